@@ -149,7 +149,7 @@ class ScenarioWriter {
              std::to_string(count) + ".");
     if (combined > 0 && !all_combined)
       remark("The files mix combined nodes and dedicated controllers. In the scenario, all controllers are dedicated.");
-    if (count > 1 || imported_.release.number < kKraftIsProductionReady)
+    if (count > 1 || (all_combined && brokers > 1) || imported_.release.number < kKraftIsProductionReady)
       put_field(cluster, "controllers", text_node(std::to_string(std::max(count, 1))));
     if (!all_combined) return;
     put_field(cluster, "combined", text_node("true"));

@@ -89,7 +89,7 @@ std::optional<std::string> default_value(const std::string& path, ClientKind kin
     return std::string{setting_in(release, *setting).fallback};
   }
   if (path == "cluster.features.eligible.leader.replicas.version" && !rules_of(release).elr) return "0";
-  if (path == "cluster.zookeeper") return release < kKraftIsProductionReady ? "3" : "none";
+  if (path == "cluster.zookeeper") return std::to_string(kDefaultZooKeeperServers);
   if (path == "cluster.features.transaction.version")
     return std::to_string(broker_defaults(rules_of(release)).transaction_version);
   if (section == "cluster")
@@ -234,13 +234,24 @@ void describe_variants(std::vector<Scenario>& scenarios, const std::vector<Node>
       else if (is_excluded_by_protocol(tree, path) || is_foreign_setting(owner_of(tree, path), path) ||
                (scenarios[i].cluster.zookeeper > 0 && (path == "cluster.controllers" || path == "cluster.combined")))
         values.emplace_back();
+      else if (path == "cluster.zookeeper" && scenarios[i].cluster.zookeeper == 0)
+        values.emplace_back("none");
       else
         values.push_back(default_value(group_level_path(path), library_of(owner_of(tree, path)), scenarios[i].release));
     }
     table.row(path, values);
   }
-  for (std::size_t i = 0; i < scenarios.size(); ++i)
-    if (!table.text(i).empty()) scenarios[i].traits.push_back({scenarios[i].variant, table.text(i)});
+  // The release has a default mode, so variants can differ in the mode without naming it.
+  const auto in_kraft_mode = [](const Scenario& scenario) { return scenario.cluster.zookeeper == 0; };
+  const bool names_mode = std::any_of(scenarios.begin(), scenarios.end(), in_kraft_mode) &&
+                          !std::all_of(scenarios.begin(), scenarios.end(), in_kraft_mode) &&
+                          std::find(paths.begin(), paths.end(), "cluster.zookeeper") == paths.end();
+  for (std::size_t i = 0; i < scenarios.size(); ++i) {
+    std::string text = table.text(i);
+    if (names_mode && !text.empty()) text += ", ";
+    if (names_mode) text += in_kraft_mode(scenarios[i]) ? "KRaft mode" : "ZooKeeper mode";
+    if (!text.empty()) scenarios[i].traits.push_back({scenarios[i].variant, std::move(text)});
+  }
 }
 
 // Describes the differences between the clients of `section`, which is "producers" or "consumers".

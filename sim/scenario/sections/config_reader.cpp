@@ -169,6 +169,9 @@ void read_setting(Context& context, const Field& field, Section section, Config&
     context.warning(field.place, "'group.id' has no effect: the group's name is its key under 'consumers'");
     return;
   }
+  if (field.key == "process.roles" && text->find("controller") != std::string::npos)
+    return context.warning(field.place,
+                           "'process.roles' has no effect; 'cluster.controllers' and 'cluster.combined' set the roles");
   if (section == Section::librdkafka_consumer && field.key == "max.poll.records")
     return context.warning(field.place,
                            "'max.poll.records' has no effect: librdkafka reads it only in a share consumer; "

@@ -164,6 +164,9 @@ void read_controllers(Context& context, const SectionReader& section, ClusterSpe
                       std::to_string(cluster.brokers) + "; add brokers or remove 'combined'");
     cluster.controllers = cluster.brokers;
   }
+  if (cluster.combined && cluster.brokers > 1 && cluster.zookeeper == 0 && !section.wrote("controllers"))
+    context.warning(section.field("combined")->place,
+                    "only broker 1 is a controller; write 'controllers' with the number of combined nodes");
   set_mode(context, cluster);
 }
 

@@ -141,6 +141,8 @@ bool unknown_target(Context& context, const std::string& text, const Place& plac
     why = "; a partition is not a machine; did you mean 'leader of " + text + "'?";
   else if (text.find(',') != std::string::npos)
     why = "; write several targets as a list, such as [broker 1, broker 2]";
+  else if (context.controllers > 1 && text.find("standby") != std::string::npos)
+    why = "; name the controller by its id, such as 'controller " + std::to_string(context.first_controller + 1) + "'";
   else if (const auto found = nearest(text, known))
     why = "; did you mean " + in_quotes(*found) + "?";
   else

@@ -30,7 +30,12 @@ void read_zookeeper(Context& context, const SectionReader& section, ClusterSpec&
   if (section.wrote("zookeeper") && context.release >= kFirstReleaseWithoutZooKeeper)
     return section.error("zookeeper",
                          release + " has no ZooKeeper mode; write 'kafka: \"3.9\"' or older, or remove 'zookeeper'");
-  section.read("zookeeper", cluster.zookeeper);
+  if (const Field* field = section.field("zookeeper"); field != nullptr && field->value.text == "true") {
+    section.error("zookeeper", "'zookeeper' is the number of ZooKeeper servers; write 'zookeeper: 3'");
+    cluster.zookeeper = kDefaultZooKeeperServers;
+  } else {
+    section.read("zookeeper", cluster.zookeeper);
+  }
   for (const std::string_view key : {"controllers", "combined"}) {
     if (cluster.zookeeper == 0 || !section.wrote(key)) continue;
     section.error(
