@@ -11,6 +11,7 @@
 #include "sim/analysis/causes/wait_rules.hpp"
 #include "sim/run/history/history.hpp"
 #include "sim/run/world/consumer_driver.hpp"
+#include "sim/scenario/model/admin_verbs.hpp"
 #include "sim/scenario/model/scenario.hpp"
 
 namespace kafkasim::sim {
@@ -38,6 +39,7 @@ class ChainAnalysis {
       cite_slow_work(analyzer_.index, slow, explanation_);
       return explanation_;
     }
+    throttle_ = follower_throttle();
     for (const WaitId id : chain_) {
       const Wait& wait = analyzer_.wait(id);
       if (wait.kind == WaitKind::impaired)
@@ -58,6 +60,8 @@ class ChainAnalysis {
       if (deciding == control_state()) explanation_.partition = last_partition();
       refine(*deciding);
     }
+    if (throttle_) explanation_.cause = Cause::reassignment_throttled;
+    analyzer_.cite_decision(explanation_, throttle_);
     if (fault_ != nullptr) blame_fault();
     cite_abandoned_membership();
     if (fault_ != nullptr && find(WaitKind::retransmission) && fault_->end.at <= at_)
@@ -90,6 +94,28 @@ class ChainAnalysis {
     return {};
   }
 
+  // The replication throttle, if the chain ends in the idle fetcher of a replica outside the ISR.
+  DecisionId follower_throttle() const {
+    constexpr Duration kReportInterval = 11s;  // a broker repeats its report while the throttle applies
+    const Wait* follower = find(WaitKind::follower);
+    if (follower == nullptr || (follower->observed == 0 && !find(WaitKind::min_isr)) ||
+        !is_fetcher_pause(analyzer_.wait(chain_.back())))
+      return std::nullopt;
+    for (const std::size_t id : analyzer_.decisions_about(follower->peer)) {
+      const DecisionFact& fact = analyzer_.facts.decisions[id];
+      const Decision kind = fact.decided.decision;
+      if ((kind == Decision::leader_throttled || kind == Decision::follower_throttled) &&
+          fact.decided.partition == follower->partition && fact.stamp.at <= at_ + 1s &&
+          std::max(fact.stamp.at, fact.last) + kReportInterval >= at_)
+        return id;
+    }
+    return std::nullopt;
+  }
+
+  static bool is_fetcher_pause(const Wait& wait) {
+    return wait.kind == WaitKind::replica_fetch_wait || wait.kind == WaitKind::fetch_backoff;
+  }
+
   // The slow record that a member in the state `processing` has at this time.
   SlowWork slow_record_of(const Wait& wait) const {
     return wait.kind == WaitKind::processing ? slow_work(analyzer_.index, {wait.host}, at_, at_) : SlowWork{};
@@ -111,6 +137,9 @@ class ChainAnalysis {
     if (wait.kind == WaitKind::controller && find(WaitKind::failover)) return {"reason.controller-unavailable"};
     if (wait.kind == WaitKind::follower && find(WaitKind::min_isr))
       return {"reason.not-rejoined", {{"broker", analyzer_.index.name(wait.peer)}}};
+    if (wait.kind == WaitKind::follower && throttle_)
+      return {"reason.recently-caught-up",
+              {{"partition", analyzer_.index.name(wait.partition)}, {"broker", analyzer_.index.name(wait.peer)}}};
     // Without a rebalance, the coordinator does not wait for the member.
     if (wait.kind == WaitKind::rejoin && !wait.consumer_protocol && !find(WaitKind::rebalance))
       return {"reason.not-joined", {{"host", analyzer_.index.name(wait.host)}}};
@@ -130,6 +159,7 @@ class ChainAnalysis {
 
   bool is_worth_citing(const Wait& wait) const {
     constexpr Duration kLocal = 2ms;
+    if (throttle_ && is_fetcher_pause(wait)) return false;
     if (wait.kind == WaitKind::controller) return lacks_controller() && control_state() == nullptr;
     if (wait.kind == WaitKind::metadata) return !find(WaitKind::no_leader) && !find(WaitKind::failover);
     return wait.kind != WaitKind::network || Duration{wait.limit} >= kLocal || !find(WaitKind::follower);
@@ -224,6 +254,9 @@ class ChainAnalysis {
           fault_->end.known())
         explanation_.cause = Cause::leader_silent;
     }
+    if (wait.kind == WaitKind::no_leader && fault_ != nullptr && fault_->entry &&
+        analyzer_.index.view.scenario().timeline[*fault_->entry].is<verbs::RemoveBroker>())
+      Analyzer::cite(explanation_, {"reason.not-reassigned", {{"partition", analyzer_.index.name(wait.partition)}}});
   }
 
   void refine_rejection(const Wait& wait) {
@@ -440,6 +473,7 @@ class ChainAnalysis {
   const Analyzer& analyzer_;
   const WaitChain& chain_;
   Instant at_;
+  DecisionId throttle_;
   const Impairment* fault_ = nullptr;
   Explanation explanation_;
 };

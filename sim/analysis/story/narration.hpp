@@ -45,8 +45,8 @@ Message end_message(const FactIndex& index, std::size_t entry);
 /// A clause on the control plane for the line of a timeline entry: that a fault hits the active controller, or that an
 /// admin request has to wait. Empty if neither applies, and with one dedicated controller.
 Message control_remark(const FactIndex& index, std::size_t entry);
-/// A clause that names the brokers for which a `reassign` with a throttle waited in vain. Empty for other entries.
-Message throttle_remark(const FactIndex& index, std::size_t entry);
+/// A clause that names the brokers because of which a `reassign` failed or got no response. Empty for other entries.
+Message reassignment_remark(const FactIndex& index, std::size_t entry);
 /// A clause that says when the timeout of an expired session began again. Empty if it began with a heartbeat.
 Message session_restart(const FactIndex& index, const FencingFact& fencing);
 /// The reason why a broker halted at its start.

@@ -94,7 +94,9 @@ class GroupNarrator {
     const DecisionFact& fact = index_.facts.decisions[decision];
     const Message reason = index_.describe_decision(decision);
     if (was_restarted(fact)) return clauses({reason, {"story.new-member-id"}});
-    if (fact.decided.decision != Decision::rejoin_for_metadata) return reason;
+    // After a deletion, the errors of its fetches make a consumer refresh its metadata at once.
+    if (fact.decided.decision != Decision::rejoin_for_metadata || !index_.view.metadata().incarnations.empty())
+      return reason;
     const Duration age = index_.view.consumer_driver(fact.host)->member.config.client.metadata_max_age;
     return clauses({reason, {"story.metadata-max-age", {{"age", age}}}});
   }
@@ -255,7 +257,10 @@ class GroupNarrator {
   void narrate_positions() {
     std::vector<PositionFact> resets;
     for (const PositionFact& position : facts_.positions) {
-      if (position.redelivered + position.deleted + position.skipped > 0) continue;
+      // The finding on a new topic with an old name does not say that the member was moved back.
+      const bool moved_back = position.topic_deletion && (position.source == PositionFact::Source::truncation ||
+                                                          position.source == PositionFact::Source::out_of_range);
+      if (position.redelivered + position.deleted + position.skipped > 0 && !moved_back) continue;
       if (position.topic_deletion && position.source == PositionFact::Source::committed && position.to > Offset{0})
         add(position.stamp, StoryKind::bad, 84,
             {"story.position-of-deleted-topic",
@@ -272,7 +277,7 @@ class GroupNarrator {
             position.topic_deletion
                 ? clauses({index_.describe_decision(position.topic_deletion), {"position.new-topic"}})
                 : Message{"story.log-truncated-below"});
-      else if (position.reset == PositionFact::Reset::earliest && position.backlog > 0)
+      else if (position.reset == PositionFact::Reset::earliest && (position.backlog > 0 || moved_back))
         resets.push_back(position);
     }
     const auto similar = [](const PositionFact& a, const PositionFact& b) { return a.source == b.source; };

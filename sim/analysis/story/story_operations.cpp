@@ -31,26 +31,36 @@ void narrate_added_broker(Narration& story, BrokerId broker) {
   const MessageArgument name{"broker", index.name(host)};
   story.add(unfenced->stamp, StoryKind::action, replicas == 0 ? 88 : 70, {"story.new-broker-empty", {name}},
             {"story.no-automatic-move"});
-  const bool leads_nothing = std::none_of(image.partitions.begin(), image.partitions.end(),
-                                          [broker](const auto& entry) { return entry.second.leader == broker; });
-  if (replicas > 0 && leads_nothing && image.active(broker))
+  const bool only_follows = std::none_of(image.partitions.begin(), image.partitions.end(), [broker](const auto& entry) {
+    return entry.second.leader == broker || has_element(entry.second.adding, broker);
+  });
+  if (replicas > 0 && only_follows && image.active(broker))
     story.add({index.facts.end.at, 0}, StoryKind::action, 60,
               {"story.new-broker-follows", {name, {"count", replicas}}});
 }
 
 void narrate_unregistration(Narration& story, const DecisionFact& fact) {
   const FactIndex& index = story.index;
+  // The facts omit the partitions of internal topics that no client uses.
+  std::set<TopicPartition> known;
+  for (const auto& [tp, facts] : index.facts.partitions) known.insert(tp);
+  for (const auto& [tp, partition] : index.view.metadata().partitions) known.insert(tp);
   std::vector<TopicPartition> partitions;
-  for (const auto& [tp, facts] : index.facts.partitions)
-    if (const PartitionRegistration* partition = index.registration(tp, fact.stamp.at);
-        partition != nullptr && has_element(partition->replicas, fact.decided.broker))
-      partitions.push_back(tp);
+  std::vector<std::string> topics;
+  for (const TopicPartition tp : known) {
+    const PartitionRegistration* partition = index.registration(tp, fact.stamp.at);
+    if (partition == nullptr || !has_element(partition->replicas, fact.decided.broker)) continue;
+    if (partitions.empty() || partitions.back().topic != tp.topic) topics.push_back(index.view.names().topic(tp.topic));
+    partitions.push_back(tp);
+  }
+  const bool counted = partitions.size() > 3;  // a short list has the names of the topics
   const MessageArgument name{"broker", index.name(index.host_of(fact.decided.broker))};
   if (partitions.empty())
     story.add(fact.stamp, StoryKind::action, 70, {"story.unregistered", {name}});
   else
     story.add(fact.stamp, StoryKind::bad, 92,
-              {"story.unregistered-with-replicas", {name, {"partitions", index.names(partitions)}}},
+              {"story.unregistered-with-replicas",
+               {name, {"partitions", index.names(partitions)}, present_if(counted, {"topics", topics})}},
               {"story.no-replacement"});
 }
 
@@ -81,6 +91,52 @@ void narrate_unread_records(Narration& story) {
               {"story.deleted-unread", {{"group", index.group_spec(key.second).name}, {"count", records}}});
 }
 
+// The findings on reassignments cover the new replicas. Each broker gets one line, at its first report.
+void narrate_throttled_replicas(Narration& story) {
+  const FactIndex& index = story.index;
+  std::map<BrokerId, std::pair<std::size_t, std::vector<TopicPartition>>> throttled;
+  for (std::size_t id = 0; id < index.facts.decisions.size(); ++id) {
+    const Decided& decided = index.facts.decisions[id].decided;
+    if (decided.decision != Decision::leader_throttled && decided.decision != Decision::follower_throttled) continue;
+    const PartitionRegistration* partition = index.registration(decided.partition, index.facts.decisions[id].stamp.at);
+    if (partition == nullptr || !has_element(partition->replicas, decided.broker) ||
+        has_element(partition->adding, decided.broker) || has_element(partition->isr, decided.broker))
+      continue;
+    auto& [first, partitions] = throttled[decided.broker];
+    if (partitions.empty()) first = id;
+    partitions.push_back(decided.partition);
+  }
+  for (const auto& [broker, reports] : throttled)
+    story.add(index.facts.decisions[reports.first].stamp, StoryKind::bad, 85,
+              {"story.throttled-replica",
+               {{"broker", index.name(index.host_of(broker))}, {"partitions", index.names(reports.second)}}},
+              clauses({index.describe_decision(reports.first), {"story.throttle-remains"}}));
+}
+
+bool is_registered(const FactIndex& index, int id, Instant at) {
+  const ClusterSpec& cluster = index.view.scenario().cluster;
+  if (!cluster.has_broker(id)) return false;
+  bool registered = !cluster.added_brokers.contains(id);
+  if (cluster.zookeeper > 0) {
+    for (const FencingFact& fact : index.facts.fencings)
+      if (fact.stamp.at <= at && fact.broker == index.host_of(BrokerId{id})) registered = !fact.fenced;
+    return registered;
+  }
+  for (const DecisionFact& fact : index.facts.decisions) {
+    if (fact.stamp.at > at || fact.decided.broker != BrokerId{id}) continue;
+    if (fact.decided.decision == Decision::broker_registered) registered = true;
+    if (fact.decided.decision == Decision::broker_unregistered) registered = false;
+  }
+  return registered;
+}
+
+Message unregistered_targets(const FactIndex& index, const verbs::Reassign& move, Instant at) {
+  std::vector<std::string> brokers;
+  for (const int id : move.replicas)
+    if (!is_registered(index, id, at)) brokers.push_back("broker " + std::to_string(id));
+  return brokers.empty() ? Message{} : Message{"story.not-registered", {{"brokers", brokers}}};
+}
+
 // The brokers of the entry's reassignment and of those in progress.
 std::set<BrokerId> throttled_brokers(const FactIndex& index, const verbs::Reassign& move, Instant at) {
   std::set<BrokerId> brokers;
@@ -102,11 +158,14 @@ std::set<BrokerId> throttled_brokers(const FactIndex& index, const verbs::Reassi
 
 }  // namespace
 
-Message throttle_remark(const FactIndex& index, std::size_t entry) {
+Message reassignment_remark(const FactIndex& index, std::size_t entry) {
   constexpr Duration kAdminTimeout = 60s;  // default.api.timeout.ms
   const auto* move = index.view.scenario().timeline[entry].get_if<verbs::Reassign>();
   const EntryState& state = index.view.timeline().entries[entry];
-  if (move == nullptr || move->throttle.value_or(kUnlimited) == kUnlimited ||
+  if (move == nullptr) return {};
+  if (state.got == name(ErrorCode::INVALID_REPLICA_ASSIGNMENT))
+    return unregistered_targets(index, *move, state.applied_at);
+  if (move->throttle.value_or(kUnlimited) == kUnlimited ||
       !(state.got.empty() || state.got == name(ErrorCode::REQUEST_TIMED_OUT)))
     return {};
   const Instant end = std::min(state.applied_at + kAdminTimeout, index.facts.end.at);
@@ -136,6 +195,7 @@ void narrate_operations(Narration& story) {
                   {"topic", index.view.names().topic(decided.partition.topic)}}});
   }
   narrate_unread_records(story);
+  narrate_throttled_replicas(story);
 }
 
 }  // namespace kafkasim::sim

@@ -166,8 +166,9 @@ class ControllerBatch {
     const PartitionChanged& change = fact.change;
     LineDraft draft;
     for (const std::size_t decision : fact.decisions) {
-      add_reason(draft, decision);
-      if (index_.facts.decisions[decision].decided.decision == Decision::reassignment_completed)
+      const Decision kind = index_.facts.decisions[decision].decided.decision;
+      if (kind != Decision::reassignment_started) add_reason(draft, decision);
+      if (kind == Decision::reassignment_completed)
         draft.add({"story.reassigned",
                    {{"partitions", index_.name(change.partition)}, {"replicas", id_list(change.after.replicas)}}},
                   80);

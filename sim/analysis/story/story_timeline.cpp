@@ -131,7 +131,7 @@ void narrate_action(Narration& story, const ActionFact& action) {
       story.add(action.stamp, verb.fault ? StoryKind::fault : StoryKind::action, verb.weight,
                 action_message(story.index, action.entry),
                 clauses({result_of(story, entry, story.index.view.timeline().entries[action.entry]),
-                         control_remark(story.index, action.entry), throttle_remark(story.index, action.entry),
+                         control_remark(story.index, action.entry), reassignment_remark(story.index, action.entry),
                          periodic ? Message{"story.every", {{"period", entry.when.period}}} : Message{}}));
   line.entry = entry.id;
   line.is_reaction = action.is_reaction || entry.is<verbs::Note>();

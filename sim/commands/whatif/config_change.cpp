@@ -28,12 +28,23 @@ bool names_slow_record(const Message& clause) {
   });
 }
 
-const Entry* last_throttled_move(const Scenario& scenario) {
-  const auto found = std::find_if(scenario.timeline.rbegin(), scenario.timeline.rend(), [](const Entry& entry) {
-    const auto* move = entry.get_if<verbs::Reassign>();
-    return move != nullptr && move->throttle.value_or(kUnlimited) != kUnlimited;
-  });
-  return found == scenario.timeline.rend() ? nullptr : &*found;
+const Entry* move_with_lowest_throttle(const Scenario& scenario) {
+  const Entry* lowest = nullptr;
+  std::int64_t rate = kUnlimited;
+  for (const Entry& entry : scenario.timeline)
+    if (const auto* move = entry.get_if<verbs::Reassign>(); move != nullptr && move->throttle.value_or(rate) < rate) {
+      lowest = &entry;
+      rate = move->throttle.value_or(rate);
+    }
+  return lowest;
+}
+
+// The name of an entry in the path of a change. Empty if it has no id and shares its line.
+std::string path_name(const Scenario& scenario, const Entry& entry) {
+  if (!entry.id.empty()) return entry.id;
+  const auto on_its_line = [&](const Entry& other) { return other.place.line == entry.place.line; };
+  const bool alone = std::count_if(scenario.timeline.begin(), scenario.timeline.end(), on_its_line) == 1;
+  return alone && entry.place.line > 0 ? "line-" + std::to_string(entry.place.line) : "";
 }
 
 // The values of the fix table's placeholders in one scenario. An empty value means that the row does not apply.
@@ -73,7 +84,8 @@ class Placeholders {
         rolling_restart_ = entry.id;
     for (const Entry& entry : scenario.timeline)
       if (entry.is<verbs::Elect>() && entry.get<verbs::Elect>().unclean) unclean_election_ = entry.id;
-    throttled_move_ = last_throttled_move(scenario);
+    throttled_move_ = move_with_lowest_throttle(scenario);
+    if (throttled_move_ != nullptr) throttled_move_name_ = path_name(scenario, *throttled_move_);
     brokers_ = scenario.cluster.brokers;
     stalls_ = scenario.cluster.disk.stalls.has_value();
     capacity_ = scenario.cluster.disk.capacity_bytes.value_or(0);
@@ -105,7 +117,7 @@ class Placeholders {
  private:
   std::string throttle_value(std::string_view placeholder) const {
     if (throttled_move_ == nullptr) return "";
-    if (placeholder == "throttled move") return throttled_move_->id;
+    if (placeholder == "throttled move") return throttled_move_name_;
     const std::int64_t rate = throttled_move_->get<verbs::Reassign>().throttle.value_or(0);
     if (placeholder != "10t" || rate == 0 || rate > kUnlimited / 10) return "";
     if (rate % 100'000 == 0) return std::to_string(rate / 100'000) + "MB/s";
@@ -248,6 +260,7 @@ class Placeholders {
   const GroupSpec* group_ = nullptr;
   const TopicSpec* topic_ = nullptr;
   const Entry* throttled_move_ = nullptr;
+  std::string throttled_move_name_;
   std::string queue_, receivers_;
   std::string rolling_restart_;     // the id of the entry that restarts brokers one by one
   std::string unclean_election_;    // the id of the entry that requests an unclean election

@@ -25,7 +25,7 @@ namespace kafkasim::sim {
 ///   {10r} {10v} {10c} {c/4}     ten times the retention, visibility timeout or disk capacity; a quarter of the disk
 ///   {more} {without}            the assignment with three replicas, or without the deciding broker
 ///   {roll} {by hand}            the timeline's rolling restart, and its unclean election
-///   {throttled move} {10t}      the last `reassign` entry with a throttle, and ten times that throttle
+///   {throttled move} {10t}      the `reassign` entry with the lowest throttle, and ten times that throttle
 ///   {kip903} {elr}              the first release with that fix, if the cluster is older and uses KRaft
 ///   {KRaft unclean}             the first release whose KRaft controller obeys the topic's unclean election setting
 ///   {kip62} {kip91} {kip211}    the first release with that change, if the scenario's is older

@@ -39,7 +39,8 @@ std::span<const Template> operation_templates() {
        "a follower takes its log end offset from the batches that it fetches. Before Kafka 4.0, the log cleaner could "
        "remove the last batch of a log (KAFKA-17076). The follower then waits for the next record"},
       {"rule.reassignment-throttled",
-       "a new replica copies the log at the throttle rate minus the throttled traffic of in-sync replicas, and it must "
+       "a throttled replica copies the log at the throttle rate minus the throttled traffic of in-sync replicas, and "
+       "it must "
        "also keep up with new records"},
       {"rule.throttle-below-traffic",
        "in-sync replicas are never throttled, but their traffic counts against the throttle, so a throttle below that "
@@ -63,7 +64,7 @@ std::span<const Template> operation_templates() {
       {"story.new-broker-follows", "{broker} has {count:replica} at the end, but leads no partition"},
       {"story.unregistered", "the controller unregisters {broker}"},
       {"story.unregistered-with-replicas",
-       "the controller unregisters {broker}, which is still a replica of {partitions#partition}"},
+       "the controller unregisters {broker}, which is still a replica of {partitions#partition}[ in {topics#topic}]"},
       {"story.no-replacement", "Kafka does not replace these replicas until they are reassigned"},
       {"story.topic-created-automatically",
        "topic {topic} is created automatically with {partitions:partition} and a replication factor of {replicas}"},
@@ -76,6 +77,13 @@ std::span<const Template> operation_templates() {
       {"story.new-broker-running", "{host} is running"},
       {"finding.topic-deleted", "{count:record} from {client}[ in {partitions#partition}] {count?is|are} deleted"},
       {"reason.new-replica-at-invalid-batch", "a new replica could not fetch past an invalid batch of its leader"},
+      {"reason.recently-caught-up",
+       "the high watermark of {partition} waited for {broker}, which had left the ISR but had been caught up within "
+       "replica.lag.time.max.ms"},
+      {"reason.not-reassigned", "{partition} had not been reassigned before the removal"},
+      {"story.throttled-replica", "{broker} is throttled while it catches up on {partitions#partition}"},
+      {"story.throttle-remains", "a throttle applies until it is removed, also without a reassignment"},
+      {"story.not-registered", "{brokers#broker} {brokers?was|were} not registered"},
       {"reason.old-replica-needed", "the reassignment needed an existing replica that was unavailable"},
       {"summary.pending.partition.moving", "the reassignment of {partition} is not complete"},
       {"journey.topic-deleted", "it is deleted with topic {topic}"},

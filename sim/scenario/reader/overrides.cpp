@@ -45,12 +45,14 @@ const Option* next_option(const Step& step, std::string_view rest) {
   return best;
 }
 
-/// The entry of the timeline with this id.
+/// The entry of the timeline with this id. Without one, line-N is the first entry that begins in line N.
 Node* entry_with_id(Node& timeline, std::string_view id) {
   for (Node& item : timeline.items) {
     const Node* own = item.find("id");
     if (own != nullptr && own->text == id) return &item;
   }
+  for (Node& item : timeline.items)
+    if (item.is_map() && item.place.line > 0 && id == "line-" + std::to_string(item.place.line)) return &item;
   return nullptr;
 }
 

@@ -44,6 +44,12 @@ void declare_broker(Context& context, const Node& entry, const Node& value, Clus
 }
 
 void read_broker_target(ActionReader& in) {
+  constexpr std::string_view kPrefix = "broker ";
+  if (const std::string& text = in.head.value.text; text.starts_with(kPrefix)) {
+    in.section.text(in.head.key);
+    return in.context.error(in.head.value.place, "write only the id of the broker: '" + std::string{in.head.key} +
+                                                     ": " + text.substr(kPrefix.size()) + "'");
+  }
   int id = 0;
   if (!in.section.read(in.head.key, id)) return;
   if (in.head.key == "remove_broker" && read_broker_id(in.context, in.head.value.text, in.head.value.place) == 0)
