@@ -225,6 +225,7 @@ void ZooKeeperController::on_written(const ZooKeeperOperationRequest& request,
       for (std::int32_t number = context_.partition_count(removed->topic); number-- > 0;) {
         const PartitionRegistration& partition = context_.partitions.at({removed->topic, number});
         for (const BrokerId replica : partition.replicas) stopped_[replica][{removed->topic, number}] = partition;
+        changed_.partitions.edit().erase({removed->topic, number});  // an ISR change that this event has read
       }
     } else if (const auto* written = std::get_if<PartitionRecord>(&record)) {
       const TopicPartition tp = written->partition;

@@ -26,8 +26,11 @@ void ZooKeeper::forget(NodeId server) {
 void ZooKeeper::set_majority(std::vector<NodeId> majority, Turn& turn) {
   // A running server makes a call in each tick. After a longer interval, no server has run.
   const bool served = !majority_.empty() && turn.now - updated_ <= kZooKeeperTick;
+  // A single server that was paused has no election after which it would renew the sessions.
+  const bool resumes = !served && servers_ == 1 && !majority_.empty() && !majority.empty();
   updated_ = turn.now;
   majority_ = std::move(majority);
+  if (resumes) return expire_sessions(turn);
   if (served && majority_.empty()) turn.out.note(ZooKeeperEvent{ZooKeeperEvent::Kind::majority_lost});
   if (served || majority_.empty()) return;
   turn.out.note(ZooKeeperEvent{ZooKeeperEvent::Kind::majority_formed});

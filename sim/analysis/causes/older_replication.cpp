@@ -2,6 +2,7 @@
 
 #include <algorithm>
 
+#include "core/replication/partition.hpp"
 #include "sim/run/check/divergence.hpp"
 #include "sim/run/history/history.hpp"
 #include "sim/scenario/model/scenario.hpp"
@@ -122,6 +123,34 @@ bool explain_isr_join(const Analyzer& analyzer, const LostOffset& lost, const Pa
   return true;
 }
 
+// An unclean election between the epochs of the two records.
+void cite_unclean_election(const Analyzer& analyzer, const DivergenceFact& fact, Explanation& explanation) {
+  for (const PartitionFact& election : analyzer.index.partition_facts(explanation.partition).changes) {
+    const PartitionRegistration& after = election.change.after;
+    if (!election.change.unclean || after.leader_epoch <= std::min(fact.follower_epoch, fact.leader_epoch) ||
+        after.leader_epoch > std::max(fact.follower_epoch, fact.leader_epoch))
+      continue;
+    const std::string leader = analyzer.index.name(analyzer.index.host_of(after.leader));
+    return Analyzer::cite(explanation, {"divergence.unclean-election", {{"leader", leader}, {"at", election.stamp.at}}},
+                          election.stamp);
+  }
+}
+
+// A follower cannot append a batch that begins below its log end offset. Kafka 0.10 has no such batches.
+void cite_stopped_follower(const Analyzer& analyzer, const Divergence& divergence, Explanation& explanation) {
+  const View& view = analyzer.index.view;
+  const core::Partition* follower = view.replica(explanation.partition, divergence.follower);
+  if (follower == nullptr || !follower->failed()) return;
+  const Offset log_end = follower->log().log_end();
+  const core::HeldBatches& batches = view.log(explanation.partition, divergence.leader)->batches();
+  const std::size_t next = batches.first_above(log_end);
+  if (next == batches.size() || batches[next].base_offset >= log_end) return;
+  Analyzer::cite(explanation, {release_rules(analyzer).release < Release{0, 11} ? "divergence.stopped-by-model"
+                                                                                : "divergence.stopped",
+                               {{"follower", analyzer.index.name(analyzer.index.host_of(divergence.follower))},
+                                {"leader", analyzer.index.name(analyzer.index.host_of(divergence.leader))}}});
+}
+
 // The producer of a batch. It is empty for the records of a coordinator and for preloaded records.
 std::string producer_name(const Analyzer& analyzer, PayloadId payload) {
   const auto host = payload.client < 0 ? std::nullopt : analyzer.index.view.history().producer_of(payload);
@@ -169,9 +198,11 @@ void find_divergences(Analyzer& analyzer) {
       if (fact.end <= divergence.first() || fact.first >= divergence.end()) continue;
       finding.stamp = fact.stamp;
       finding.explanation.host = fact.follower;
+      cite_unclean_election(analyzer, fact, finding.explanation);
       explain_divergence(analyzer, fact, finding.explanation);
       break;
     }
+    cite_stopped_follower(analyzer, divergence, finding.explanation);
     finding.from = finding.to = finding.stamp.at;
     analyzer.add(std::move(finding));
   }

@@ -100,12 +100,24 @@ void narrate_lost_majorities(Narration& story, const ControlOutage& outage) {
        (first = std::find_if(first, outage.phases.end(), lacks_majority)) != outage.phases.end();) {
     const auto next = std::find_if_not(first, outage.phases.end(), lacks_majority);
     const Instant until = next == outage.phases.end() ? outage.end.at : next->begin.at;
-    story
-        .add(first->begin, StoryKind::bad, 90, {index.mode_id("story.controller.no-majority"), {{"until", until}}},
-             {index.mode_id("story.controller.needed"), {{"needed", servers / 2 + 1}, {"count", servers}}})
-        .is_reaction = true;
+    Message line{index.mode_id("story.controller.no-majority"), {{"until", until}}};
+    Message reason{index.mode_id("story.controller.needed"), {{"needed", servers / 2 + 1}, {"count", servers}}};
+    if (index.control().zookeeper && servers == 1) {
+      line = {"story.zookeeper.unavailable", {{"until", until}}};
+      reason = {"story.zookeeper.no-changes"};
+    }
+    story.add(first->begin, StoryKind::bad, 90, std::move(line), std::move(reason)).is_reaction = true;
     first = next;
   }
+}
+
+// ZK-2. Whether the only ZooKeeper server resumed from a pause at that time, and so renewed no session.
+bool only_server_resumed(const FactIndex& index, Instant at) {
+  const std::vector<HostIndex>& servers = index.control().servers;
+  const auto ends_pause = [&](const Impairment& fault) {
+    return fault.kind == ImpairmentKind::frozen && fault.host == servers.front() && fault.end.at == at;
+  };
+  return servers.size() == 1 && std::any_of(index.facts.impairments.begin(), index.facts.impairments.end(), ends_pause);
 }
 
 void narrate_zookeeper_event(Narration& story, const ZooKeeperFact& fact) {
@@ -209,7 +221,8 @@ Message session_restart(const FactIndex& index, const FencingFact& fencing) {
   Instant since = control.zookeeper ? kStart : std::prev(next)->stamp.at;
   if (control.zookeeper)
     for (const ControlOutage& outage : control.outages)
-      if (const Instant regained = majority_regained(&outage); regained < at) since = regained;
+      if (const Instant regained = majority_regained(&outage); regained < at && !only_server_resumed(index, regained))
+        since = regained;
   // A session that lasted longer has been renewed since then.
   const Duration longest = Duration{decided.limit} + (control.zookeeper ? core::kZooKeeperTick : Duration{500ms});
   if (since == kStart || at - since > longest) return {};

@@ -122,8 +122,10 @@ class WhyCommand {
     for (std::size_t i = 0; i < results_.size(); ++i) {
       const std::optional<Symptom> found = symptom_in(asked, results_[i]);
       if (!found) continue;
+      // As in worst_symptom(), diverged replicas come before all other kinds.
+      const int seriousness = found->kind == SymptomKind::diverged ? 1 : -static_cast<int>(found->kind);
       const std::tuple rank{found->expectation.has_value(), asked.kind || !is_routine_delay(results_[i], *found),
-                            -static_cast<int>(found->kind), amount(results_[i], *found)};
+                            seriousness, amount(results_[i], *found)};
       if (chosen == results_.size() || rank > best_rank) {
         chosen = i;
         best_rank = rank;

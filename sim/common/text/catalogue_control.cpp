@@ -77,6 +77,8 @@ std::span<const Template> control_templates() {
        "{broker}, a replaced controller, overwrites the state of {count:partition} in ZooKeeper"},
       {"story.zookeeper.stale-controller", "the brokers reject {count:request} from {broker}, a replaced controller"},
       {"story.zookeeper.stale-broker", "a broker rejects a request that {broker} sent to its earlier registration"},
+      {"story.zookeeper.unavailable", "ZooKeeper is unavailable[ until {until}]"},
+      {"story.zookeeper.no-changes", "it has only one server; no leader or ISR can change"},
       {"story.zookeeper.shutdown-failed", "the controlled shutdown of {broker} fails after {count:attempt}"},
       {"story.zookeeper.no-connection", "it could not connect to ZooKeeper within {time}"},
       {"story.zookeeper.node-exists",

@@ -143,6 +143,11 @@ std::span<const Template> finding_templates() {
       {"divergence.high-watermark", "{follower} truncated only to its high watermark before it fetched"},
       {"divergence.single-round", "{follower} asked {leader} once for the end of its last epoch, and kept the record"},
       {"divergence.missed-epoch", "{follower} fetched from {leader} with no truncation since leader epoch {epoch}"},
+      {"divergence.unclean-election", "{leader} was not in sync and won an unclean election at {at}"},
+      {"divergence.stopped", "{follower} stopped fetching, because its log ended inside a batch of {leader}"},
+      {"divergence.stopped-by-model",
+       "{follower} stopped fetching, because its log ended inside a batch of {leader}; this is a limit of the "
+       "simulator, and a real follower of Kafka 0.10 continues and rejoins the ISR"},
       {"loss.led-without", "{leader} became the leader without them[ at {at}]"},
       {"loss.not-replicated", "{leader} had not fetched them and became the leader[ at {at}]"},
       {"loss.unclean-election", "{leader} was not in sync and won an unclean election[ at {at}]"},
