@@ -50,6 +50,8 @@ std::set<std::size_t> repeated_stops(const FactIndex& index, const Explanation& 
 Message describe_faults(const FactIndex& index, const Explanation& explanation) {
   const std::set<std::size_t> repeated = repeated_stops(index, explanation);
   std::vector<Message> faults;
+  if (explanation.cause == Cause::no_controller_majority || explanation.cause == Cause::zookeeper_unavailable)
+    faults.emplace_back(index.mode_id("reason.no-majority"));
   for (const std::size_t impairment : explanation.impairments) {
     if (repeated.contains(impairment)) continue;
     if (const Message fault = index.describe(impairment); faults.empty() || !faults.back().absorb(fault))

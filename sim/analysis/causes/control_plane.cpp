@@ -24,10 +24,14 @@ std::vector<OutageStep> steps_of(const Analyzer& analyzer, const ControlOutage& 
       steps.push_back({.explanation = {.cause = cause}});
       if (!single) Analyzer::cite(steps.back().explanation, analyzer.index.describe(block.wait), begin);
     }
-    steps.back().time += (i + 1 < outage.phases.size() ? outage.phases[i + 1].begin.at : end) - begin.at;
+    const Instant until = i + 1 < outage.phases.size() ? outage.phases[i + 1].begin.at : end;
+    steps.back().time += until - begin.at;
     for (const HostIndex host : block.missing)
       if (const ImpairmentId fault = analyzer.index.control_fault(host, begin.at); fault && cited.insert(*fault).second)
         analyzer.cite(steps.back().explanation, fault);
+    if (block.wait.kind == WaitKind::controller_election)
+      for (const std::size_t disk : analyzer.index.slow_voter_disks(begin.at, until))
+        analyzer.cite(steps.back().explanation, disk);
   }
   return steps;
 }

@@ -4,6 +4,7 @@
 
 #include "core/protocol/catalogue.hpp"
 #include "core/protocol/metadata_records.hpp"
+#include "sim/record/control/control_plane.hpp"
 #include "sim/scenario/model/scenario.hpp"
 
 namespace kafkasim::sim {
@@ -102,6 +103,26 @@ ImpairmentId FactIndex::control_fault(HostIndex host, Instant at) const {
     if (hits && (!found || fault.end.at > at || facts.impairments[*found].end.at <= fault.end.at)) found = id;
   }
   return found;
+}
+
+const ControlOutage* FactIndex::control_outage_before(Instant at) const {
+  const std::vector<ControlOutage>& outages = control().outages;
+  const auto next = std::partition_point(outages.begin(), outages.end(),
+                                         [&](const ControlOutage& outage) { return outage.end.at < at; });
+  return next != outages.end() && next->begin().at < at ? &*next : nullptr;
+}
+
+std::vector<std::size_t> FactIndex::slow_voter_disks(Instant from, Instant to) const {
+  const std::vector<HostIndex>& voters = control().servers;
+  std::vector<std::size_t> disks;
+  for (std::size_t id = 0; id < facts.impairments.size() && facts.impairments[id].begin.at < to; ++id) {
+    const Impairment& disk = facts.impairments[id];
+    if (disk.kind == ImpairmentKind::slow_disk && disk.end.at > from &&
+        delays_elections(view.scenario().cluster, disk.value) &&
+        std::count(voters.begin(), voters.end(), disk.host) > 0 && !outage_of(disk.host, from, from))
+      disks.push_back(id);
+  }
+  return disks;
 }
 
 std::string FactIndex::name(HostIndex host) const {

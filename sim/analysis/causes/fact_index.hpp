@@ -49,6 +49,10 @@ class FactIndex {
   const ControlFacts& control() const { return *facts.control; }
   /// The latest fault that began by `at` and stopped the host, or separated it from a voter or a ZooKeeper server.
   ImpairmentId control_fault(HostIndex host, Instant at) const;
+  /// The outage of the control plane that was in progress just before `at`, or null.
+  const ControlOutage* control_outage_before(Instant at) const;
+  /// The slow disks of running voters that delayed an election between two times, as indices into Facts::impairments.
+  std::vector<std::size_t> slow_voter_disks(Instant from, Instant to) const;
 
   /// The host's name with its kind: "broker 1", "producer checkout", "consumer billing/2", "instance biller/1", "queue
   /// jobs".

@@ -31,16 +31,39 @@ void set_values(Message& message, std::int64_t limit, std::int64_t observed) {
   message.set({"bandwidth", Bytes{limit / 8}});
 }
 
-// The other ends of a link fault, if they are few. Empty if the host is isolated from all others.
-std::vector<HostIndex> peers_of(const Impairment& impairment, std::size_t hosts, const ControlFacts& control) {
+// The hosts that got the same fault from the same entry at the same time, including the host of this one.
+std::vector<HostIndex> hosts_with_fault(const Facts& facts, const Impairment& fault) {
+  std::vector<HostIndex> hosts;
+  auto other = std::partition_point(facts.impairments.begin(), facts.impairments.end(),
+                                    [&](const Impairment& earlier) { return earlier.begin.at < fault.begin.at; });
+  for (; other != facts.impairments.end() && other->begin.at == fault.begin.at; ++other)
+    if (other->kind == fault.kind && other->entry == fault.entry) hosts.push_back(other->host);
+  return hosts;
+}
+
+// Whether a network partition leaves a server connected to a server that is not isolated together with it.
+bool is_partial(const Facts& facts, const Impairment& fault, const std::set<HostIndex>& peers) {
+  if (fault.kind != ImpairmentKind::partitioned || !facts.hosts[fault.host].is_server()) return false;
+  std::set<HostIndex> affected = peers;
+  affected.insert(fault.host);
+  for (const HostIndex host : hosts_with_fault(facts, fault)) affected.insert(host);
+  for (HostIndex host = 0; host < facts.hosts.size(); ++host)
+    if (facts.hosts[host].is_server() && !affected.contains(host)) return true;
+  return false;
+}
+
+// The other ends of a link fault. Empty if they are many, unless the host still reaches other servers.
+std::vector<HostIndex> peers_of(const Facts& facts, const Impairment& impairment) {
   constexpr std::size_t kMaxPeers = 2;
   std::set<HostIndex> peers;
   for (const auto& [from, to] : impairment.links)
     if (from == impairment.host || to == impairment.host) peers.insert(from == impairment.host ? to : from);
-  const bool only_control_plane = std::all_of(peers.begin(), peers.end(), [&](HostIndex peer) {
-    return std::count(control.servers.begin(), control.servers.end(), peer) > 0;
-  });
-  if ((peers.size() > kMaxPeers && !only_control_plane) || peers.size() + 1 == hosts) return {};
+  const std::vector<HostIndex>& servers = facts.control->servers;
+  const bool only_control_plane = std::all_of(
+      peers.begin(), peers.end(), [&](HostIndex peer) { return std::count(servers.begin(), servers.end(), peer) > 0; });
+  if (peers.size() + 1 == facts.hosts.size() ||
+      (peers.size() > kMaxPeers && !only_control_plane && !is_partial(facts, impairment, peers)))
+    return {};
   return {peers.begin(), peers.end()};
 }
 
@@ -109,13 +132,22 @@ Message FactIndex::describe(ImpairmentId impairment) const {
   if (!impairment) return {};
   const Impairment& fault = facts.impairments[*impairment];
   const bool failed_restart = fault.cause && is_process_outage(facts.impairments[*fault.cause].kind);
+  constexpr std::size_t kMaxNamedPeers = 5;
+  const std::vector<HostIndex> peers = peers_of(facts, fault);
   Message message{failed_restart ? "impairment.restart-failed" : kImpairmentIds[static_cast<std::size_t>(fault.kind)],
                   {{"host", name(fault.host)},
                    {"at", fault.begin.at},
                    {"until", fault.end.at},
-                   {"peers", names(peers_of(fault, facts.hosts.size(), control()))},
+                   {"peers", names(peers)},
                    {"value", std::chrono::abs(fault.value)},
                    {"cause", describe(fault.cause)}}};
+  if (peers.size() > kMaxNamedPeers) message.set({"peers", Message{"name.machines", {{"count", peers.size()}}}});
+  // A broker can use any ZooKeeper server, so the loss of one of them explains nothing.
+  if (fault.kind == ImpairmentKind::partitioned && host_fact(fault.host).kind == HostFact::Kind::zookeeper) {
+    std::vector<HostIndex> hosts = hosts_with_fault(facts, fault);
+    std::erase_if(hosts, [&](HostIndex host) { return host_fact(host).kind != HostFact::Kind::zookeeper; });
+    message.set({"host", names(hosts)});
+  }
   if (fault.kind == ImpairmentKind::log_damaged) message.set({"partition", name(fault.partition)});
   if (fault.kind == ImpairmentKind::wrong_clock && fault.value != Duration{})
     message.set({"direction", Message{fault.value < Duration{} ? "clock.behind" : "clock.ahead"}});
@@ -163,6 +195,7 @@ Message FactIndex::describe(const Wait& wait) const {
   if (wait.kind == WaitKind::follower && wait.observed > 0) id = "wait.joining-follower";
   if (wait.kind == WaitKind::isr_change && wait.observed > 0) id = "wait.isr-expansion";
   if (wait.kind == WaitKind::isr_change && !view.scenario().rules.isr_changes_through_controller) id = "wait.isr-write";
+  if (wait.kind == WaitKind::no_session && wait.observed > 0) id = "wait.no-broker-session";
   if (wait.kind == WaitKind::fetch_wait && wait.observed > 0) id = "wait.consume-timeout";
   if (wait.kind == WaitKind::in_flight_limit && wait.limit == 0) id = "wait.idempotence-window";
   const bool librdkafka =

@@ -144,6 +144,15 @@ class FailureAnalysis {
     analyzer_.cite(explanation_, failure_.impairment);
   }
 
+  // A broker that has started again cannot use its replicas before a controller works.
+  ImpairmentId lasting_outage(HostIndex broker, Instant at) const {
+    const FactIndex& index = analyzer_.index;
+    if (const ImpairmentId outage = index.outage_of(broker, at, at)) return outage;
+    const ControlOutage* control = index.control().single ? nullptr : index.control_outage_before(at);
+    const ImpairmentId stop = control == nullptr ? std::nullopt : index.outage_of(broker, control->begin().at, at);
+    return stop && ends_process(analyzer_.facts.impairments[*stop].kind) ? stop : std::nullopt;
+  }
+
   // An asynchronous commit blocks nothing, so no wait explains it. The state of the coordinator's partition does.
   void explain_coordinator() {
     const HostFact& client = analyzer_.index.host_fact(failure_.host);
@@ -154,7 +163,7 @@ class FailureAnalysis {
     if (partition == nullptr) return;
     const bool has_leader = partition->leader.known();
     for (const BrokerId broker : has_leader ? partition->isr : partition->replicas) {
-      const ImpairmentId outage = analyzer_.index.outage_of(analyzer_.index.host_of(broker), at, at);
+      const ImpairmentId outage = lasting_outage(analyzer_.index.host_of(broker), at);
       if (!outage) continue;
       const bool follower = has_leader && broker != partition->leader;
       explanation_.cause = follower                          ? Cause::isr_waits_for_the_slowest

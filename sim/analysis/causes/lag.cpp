@@ -147,6 +147,23 @@ Explanation explain_uncommitted(const Analyzer& analyzer, std::int32_t group, co
   return explanation;
 }
 
+// A consumer without a coordinator sends no automatic commits, so no commit fails. Returns whether that is the cause.
+bool blame_missing_coordinator(const Analyzer& analyzer, const GroupFacts& group, Instant at,
+                               Explanation& explanation) {
+  constexpr Duration kTwoCommitIntervals = 10s;
+  if (explanation.cause != Cause::not_yet_committed) return false;
+  const PartitionFact* offline = nullptr;
+  for (const PartitionFact& fact : analyzer.index.partition_facts(group.offsets_partition).changes)
+    if (fact.stamp.at <= at && fact.change.after.leader != fact.change.before.leader)
+      offline = fact.change.after.leader.known() ? nullptr : &fact;
+  if (offline == nullptr || at - offline->stamp.at < kTwoCommitIntervals) return false;
+  explanation.cause = Cause::coordinator_unavailable;
+  Analyzer::cite(explanation, {"reason.no-coordinator", {{"partition", analyzer.index.name(group.offsets_partition)}}},
+                 offline->stamp);
+  for (const std::size_t decision : offline->decisions) analyzer.cite_decision(explanation, decision);
+  return true;
+}
+
 void find_final_lag(Analyzer& analyzer, std::int32_t group, Finding::Scope scope, std::int64_t lag) {
   const GroupFacts& facts = analyzer.facts.groups[static_cast<std::size_t>(group)];
   const bool at_end = scope == Finding::Scope::end_of_run;
@@ -168,6 +185,10 @@ void find_final_lag(Analyzer& analyzer, std::int32_t group, Finding::Scope scope
   if (!share && sum.unread * 2 < lag && (sum.unread * 10 < lag || finding.explanation.cause == Cause::unknown))
     finding.explanation = explain_uncommitted(analyzer, group, sum, at);
   if (sum.unread * 2 < lag) explain_blocked_commits(analyzer, group, lag, at, at, finding.explanation);
+  if (blame_missing_coordinator(analyzer, facts, at, finding.explanation) && !at_end) {
+    finding.stamp = {at, 0};
+    finding.weight = 86;
+  }
   finding.scope = scope;
   finding.to = at;
   finding.amount = std::max(lag, sum.unread);

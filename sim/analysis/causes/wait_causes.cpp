@@ -135,6 +135,10 @@ class ChainAnalysis {
 
   Message describe(Wait wait) const {
     if (wait.kind == WaitKind::controller && find(WaitKind::failover)) return {"reason.controller-unavailable"};
+    // The session timeout does not run, or has passed, while no controller works.
+    if (wait.kind == WaitKind::failover && control_state() != nullptr)
+      return {"reason.not-replaced",
+              {{"host", analyzer_.index.name(wait.host)}, {"partition", analyzer_.index.name(wait.partition)}}};
     if (wait.kind == WaitKind::follower && find(WaitKind::min_isr))
       return {"reason.not-rejoined", {{"broker", analyzer_.index.name(wait.peer)}}};
     if (wait.kind == WaitKind::follower && throttle_)

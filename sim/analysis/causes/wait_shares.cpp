@@ -201,8 +201,10 @@ class WaitProfile {
       for (std::size_t step = 0; similar && step + 1 < length; ++step)
         similar = merged.reasons[step].absorb(parallel.reasons[step]);
       if (!similar) continue;
-      merged.append(
-          {.reasons = {parallel.reasons.back()}, .evidence = parallel.evidence, .impairments = parallel.impairments});
+      if (!std::includes(merged.impairments.begin(), merged.impairments.end(), parallel.impairments.begin(),
+                         parallel.impairments.end()))
+        merged.append({.reasons = {parallel.reasons.back()}});
+      merged.append({.evidence = parallel.evidence, .impairments = parallel.impairments});
       explanation = std::move(merged);
     }
     return explanation;

@@ -49,6 +49,10 @@ Message control_remark(const FactIndex& index, std::size_t entry);
 Message reassignment_remark(const FactIndex& index, std::size_t entry);
 /// A clause that says when the timeout of an expired session began again. Empty if it began with a heartbeat.
 Message session_restart(const FactIndex& index, const FencingFact& fencing);
+/// Whether a KRaft broker has started again, and the controller still has the registration of its previous process.
+bool runs_unregistered(const FactIndex& index, HostIndex broker, Stamp at);
+/// The reason why the session of a running broker expired without a fault of that broker. Empty if there is none.
+Message missed_heartbeats(const FactIndex& index, const FencingFact& fencing);
 /// The reason why a broker halted at its start.
 Message registration_failure(const FactIndex& index, const Impairment& halt);
 

@@ -6,19 +6,13 @@
 #include "sim/run/world/timeline.hpp"
 #include "sim/scenario/model/admin_verbs.hpp"
 #include "sim/scenario/model/network_verbs.hpp"
+#include "sim/scenario/model/process_verbs.hpp"
 
 namespace kafkasim::sim {
 namespace {
 
 bool lacks_majority(const ControlOutage::Phase& phase) {
   return phase.block.wait.kind == WaitKind::no_majority || phase.block.wait.kind == WaitKind::zookeeper_down;
-}
-
-// The outage that was in progress just before `at`, or null.
-const ControlOutage* outage_before(const ControlFacts& control, Instant at) {
-  const auto next = std::partition_point(control.outages.begin(), control.outages.end(),
-                                         [&](const ControlOutage& outage) { return outage.end.at < at; });
-  return next != control.outages.end() && next->begin().at < at ? &*next : nullptr;
 }
 
 // The time at which the last lack of a majority in the outage ended. It is kNever if there was none.
@@ -32,7 +26,7 @@ Instant majority_regained(const ControlOutage* outage) {
 // The fault of a controller that was in force between the start of its term and `at`.
 ImpairmentId fault_in_term(const FactIndex& index, const ControllerFact& controller, Instant at) {
   const ImpairmentId fault = index.control_fault(controller.host, at);
-  const ControlOutage* outage = outage_before(index.control(), at);
+  const ControlOutage* outage = index.control_outage_before(at);
   const Instant since = outage == nullptr ? at : outage->begin().at;
   return fault && index.facts.impairments[*fault].end.at > std::max(since, controller.stamp.at) ? fault : std::nullopt;
 }
@@ -53,7 +47,7 @@ Message session_end(const FactIndex& index, const ControllerFact& previous, Stam
 void narrate_takeover(Narration& story, const ControllerFact& previous, const ControllerFact& next) {
   const FactIndex& index = story.index;
   const MessageArgument former{"host", index.name(previous.host)};
-  const Instant regained = majority_regained(outage_before(index.control(), next.stamp.at));
+  const Instant regained = majority_regained(index.control_outage_before(next.stamp.at));
   ImpairmentId fault = fault_in_term(index, previous, next.stamp.at);
   Message reason;
   if (index.control().zookeeper) {
@@ -69,12 +63,16 @@ void narrate_takeover(Narration& story, const ControllerFact& previous, const Co
   } else if (next.trigger == QuorumReason::leader_resigned) {
     reason = {"story.controller.handed-over", {former}};
   }
-  const Message splits =
-      next.split_votes > 0 ? Message{"reason.split-votes", {{"count", next.split_votes}}} : Message{};
+  std::vector<Message> reasons{reason, index.describe(fault)};
+  if (const ControlOutage* outage = index.control_outage_before(next.stamp.at))
+    for (const std::size_t disk :
+         index.slow_voter_disks(regained == kNever ? outage->begin().at : regained, next.stamp.at))
+      reasons.push_back(index.describe(disk));
+  if (next.split_votes > 0) reasons.push_back({"reason.split-votes", {{"count", next.split_votes}}});
   story
       .add(next.stamp, StoryKind::election, 89,
            {index.mode_id("story.controller.active"), {{"host", index.name(next.host)}, {"epoch", next.epoch}}},
-           clauses({reason, index.describe(fault), splits}))
+           clauses(merged_clauses(reasons)))
       .cause = story.event_of(fault);
   if (!previous.stale_until.known() || previous.stale_until.at - next.stamp.at < 100ms) return;
   const Instant until = previous.stale_until.event == 0 ? kNever : previous.stale_until.at;
@@ -146,6 +144,18 @@ void narrate_zookeeper_event(Narration& story, const ZooKeeperFact& fact) {
   }
 }
 
+Message shutdown_delay(const FactIndex& index, std::size_t entry, const ControlOutage& outage) {
+  const Scenario& scenario = index.view.scenario();
+  const EntryState& state = index.view.timeline().entries[entry];
+  const bool stops_broker = scenario.timeline[entry].is<verbs::Shutdown, verbs::Restart>() &&
+                            std::any_of(state.hosts.begin(), state.hosts.end(), [&](HostIndex host) {
+                              return index.host_fact(host).kind == HostFact::Kind::broker;
+                            });
+  if (!stops_broker || !scenario.cluster.config.controlled_shutdown_enable || outage.end.at < state.applied_at + 1s)
+    return {};
+  return clauses({{"story.controller.shutdown-waits"}, {"story.controller.request-waits", {{"until", outage.end.at}}}});
+}
+
 // Names the active controller if the fault of an entry affects it.
 Message controller_in_fault(const FactIndex& index, std::size_t entry) {
   const ControlFacts& control = index.control();
@@ -153,15 +163,30 @@ Message controller_in_fault(const FactIndex& index, std::size_t entry) {
   const auto next = std::partition_point(
       control.controllers.begin(), control.controllers.end(),
       [&](const ControllerFact& fact) { return fact.stamp.event == 0 || fact.stamp.at < state.applied_at; });
-  if (next == control.controllers.begin() || outage_before(control, state.applied_at) != nullptr) return {};
+  if (const ControlOutage* outage = index.control_outage_before(state.applied_at))
+    return shutdown_delay(index, entry, *outage);
+  if (next == control.controllers.begin()) return {};
   const HostIndex active = std::prev(next)->host;
   const std::vector<Target> peers = verbs::from_targets(index.view.scenario().timeline[entry]);
   const bool is_peer = std::any_of(peers.begin(), peers.end(), [](const Target& peer) {
     return peer.kind == TargetKind::controller && peer.number == 0;
   });
   if (!is_peer && !has_element(state.hosts, active)) return {};
-  return {state.hosts.size() == 1 && peers.empty() ? "story.controller.is-active" : "story.controller.host-is-active",
+  const bool only_host = state.hosts.size() == 1 && peers.empty();
+  return {index.mode_id(only_host ? "story.controller.is-active" : "story.controller.host-is-active"),
           {{"host", index.name(active)}}};
+}
+
+// A broker can still forward a request after the call has timed out.
+Message late_creation(const FactIndex& index, std::size_t entry, Instant returned) {
+  const Entry& spec = index.view.scenario().timeline[entry];
+  if (!spec.is<verbs::CreateTopic>() || index.view.timeline().entries[entry].got != "REQUEST_TIMED_OUT") return {};
+  const auto partition = index.facts.partitions.find({index.view.topic(spec.get<verbs::TopicRequest>().topic.name), 0});
+  if (partition == index.facts.partitions.end()) return {};
+  for (const PartitionFact& fact : partition->second.changes)
+    if (fact.change.before.replicas.empty() && fact.stamp.at >= returned)
+      return {"story.controller.topic-exists", {{"at", fact.stamp.at}}};
+  return {};
 }
 
 // A call can outlast the outage, because its broker finds the new controller only after a request has failed.
@@ -175,11 +200,16 @@ Message admin_call_delay(const FactIndex& index, std::size_t entry) {
   if (!needs_controller) return {};
   const Instant begin = index.view.timeline().entries[entry].applied_at;
   std::vector<Message> parts;
-  if (const ControlOutage* outage = outage_before(control, begin + 1ns))
+  if (const ControlOutage* outage = index.control_outage_before(begin + 1ns))
     parts.push_back({"story.controller.request-waits", {{"until", outage->end.at}}});
-  if (const auto end = control.admin_returns.find(entry);
-      end != control.admin_returns.end() && end->second > begin + 1s)
-    parts.push_back({"story.controller.call-returns", {{"at", end->second}}});
+  const auto returned = control.admin_returns.find(entry);
+  if (returned == control.admin_returns.end() || returned->second < begin + 1s) return clauses(std::move(parts));
+  const Instant end = returned->second;
+  parts.push_back({"story.controller.call-returns", {{"at", end}}});
+  for (const ControllerFact& former : control.controllers)
+    if (former.stale_until.at <= end && former.stale_until.at > end - 1s && former.stale_until.event != 0)
+      parts.push_back({"story.controller.former-ends", {{"host", index.name(former.host)}}});
+  parts.push_back(late_creation(index, entry, end));
   return clauses(std::move(parts));
 }
 
@@ -227,6 +257,30 @@ Message session_restart(const FactIndex& index, const FencingFact& fencing) {
   const Duration longest = Duration{decided.limit} + (control.zookeeper ? core::kZooKeeperTick : Duration{500ms});
   if (since == kStart || at - since > longest) return {};
   return {index.mode_id("wait.fresh_session"), {{"peer", index.name(std::prev(next)->host)}, {"since", since}}};
+}
+
+bool runs_unregistered(const FactIndex& index, HostIndex broker, Stamp at) {
+  if (index.control().single || index.control().zookeeper) return false;
+  Stamp start;
+  for (const StartFact& fact : index.facts.starts)
+    if (fact.host == broker && fact.stamp < at) start = fact.stamp;
+  return start.known() && !index.outage_of(broker, at.at, at.at) &&
+         std::none_of(index.facts.fencings.begin(), index.facts.fencings.end(), [&](const FencingFact& fencing) {
+           return fencing.broker == broker && !fencing.fenced && start < fencing.stamp && fencing.stamp <= at;
+         });
+}
+
+Message missed_heartbeats(const FactIndex& index, const FencingFact& fencing) {
+  if (!fencing.decision ||
+      index.facts.decisions[*fencing.decision].decided.decision != Decision::broker_session_expired)
+    return {};
+  if (runs_unregistered(index, fencing.broker, fencing.stamp))
+    return {"story.controller.previous-process", {{"brokers", index.name(fencing.broker)}}};
+  if (index.facts.decisions[*fencing.decision].impairment) return {};
+  for (const MisdirectedBroker& fact : index.control().misdirected)
+    if (fact.fenced == fencing.stamp.at && fact.broker == fencing.broker)
+      return {"wait.former_controller", {{"host", index.name(fact.broker)}, {"peer", index.name(fact.controller)}}};
+  return {};
 }
 
 Message registration_failure(const FactIndex& index, const Impairment& halt) {

@@ -136,12 +136,21 @@ class ControllerBatch {
     if (draft.cause == 0) draft.cause = index_.causing_event(decision);
   }
 
+  bool closes_session(const FencingFact& fencing) const {
+    return index_.control().zookeeper && fencing.fenced && fencing.decision &&
+           index_.facts.decisions[*fencing.decision].decided.decision == Decision::broker_shutting_down;
+  }
+
   void add_fencing(const FencingFact& fencing) {
     (fencing.fenced ? fences_ : unfences_) = true;
     int weight = fencing.fenced ? 75 : 60;
-    if (fencing.decision) {
+    if (closes_session(fencing)) {
+      main_.reasons.push_back({"story.controller.session-closed", {{"host", index_.name(fencing.broker)}}});
+      if (main_.cause == 0) main_.cause = index_.causing_event(fencing.decision);
+    } else if (fencing.decision) {
       add_reason(main_, *fencing.decision);
       fencing_decisions_.push_back(*fencing.decision);
+      if (Message missed = missed_heartbeats(index_, fencing)) main_.reasons.push_back(std::move(missed));
       if (Message restart = session_restart(index_, fencing)) main_.reasons.push_back(std::move(restart));
     }
     for (const RegistrationFact& rejected : index_.facts.registrations)
@@ -179,6 +188,9 @@ class ControllerBatch {
       draft.add(isr_change(change, "story.isr-shrinks"), change.after.isr.size() == 1 ? 70 : 55);
     else if (change.after.isr.size() > change.before.isr.size())
       draft.add(isr_change(change, "story.isr-expands"), 35);
+    if (fact.joined.known() && runs_unregistered(index_, index_.host_of(fact.joined), fact.stamp))
+      draft.reasons.push_back(
+          {"story.controller.fetches-unregistered", {{"brokers", index_.name(index_.host_of(fact.joined))}}});
     return draft;
   }
 

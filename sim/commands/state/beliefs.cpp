@@ -86,6 +86,18 @@ Message leader_condition(const View& view, TopicPartition tp, BrokerId leader) {
   return view.leader_replica(tp) == nullptr ? Message{"state.leader.unaware"} : Message{};
 }
 
+// Empty unless a reassignment is in progress.
+Message reassignment_of(const View& view, const PartitionRegistration& registration) {
+  if (registration.adding.empty() && registration.removing.empty()) return {};
+  const auto names = [&](const std::vector<BrokerId>& brokers) {
+    std::vector<std::string> hosts;
+    for (const BrokerId broker : brokers) hosts.push_back(view.broker_host(broker)->name);
+    return hosts;
+  };
+  return {"state.partition.reassigning",
+          {{"adding", names(registration.adding)}, {"removing", names(registration.removing)}}};
+}
+
 Belief obsolete_replica(BrokerId broker) {
   const Message label{"state.broker", {{"id", broker.value()}}};
   Belief belief{label.text(), label, {"state.replica.obsolete"}};
@@ -193,7 +205,8 @@ class BeliefObserver : public EventObserver {
     const Message metadata{
         registration.leader.known() ? "state.partition.online" : "state.partition.offline",
         {{"leader", registration.leader.value()}, {"epoch", registration.leader_epoch.value()}, {"isr", isr}}};
-    return clauses({metadata, leader_condition(view, tp, registration.leader), open_transactions(view, tp)});
+    return clauses({metadata, leader_condition(view, tp, registration.leader), reassignment_of(view, registration),
+                    open_transactions(view, tp)});
   }
 
   static void broker(const View& view, TopicPartition tp, BrokerId id, const PartitionRegistration& registration,

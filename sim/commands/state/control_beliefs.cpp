@@ -9,7 +9,7 @@ namespace {
 
 Message control_truth(const View& view, const ControlPlane& plane) {
   const auto mode_id = [&](const char* id) { return variant_id(id, plane.zookeeper() ? kZooKeeperVariant : ""); };
-  const bool active = view.active_controller().known();
+  const bool active = plane.active() != nullptr;
   std::vector<Message> parts{Message{"state.control.none"}};
   if (active)
     parts = {Message{mode_id("state.control.active"),
@@ -23,6 +23,8 @@ Message control_truth(const View& view, const ControlPlane& plane) {
     parts.push_back({"state.control.loading", {{"host", view.host(wait.host).name}}});
   else if (wait.kind == WaitKind::controller_session)
     parts.push_back({"state.control.session", {{"host", view.host(wait.host).name}}});
+  else if (wait.kind == WaitKind::no_session && wait.observed > 0)
+    parts.emplace_back("state.control.no-broker-session");
   else if (active)
     parts.emplace_back("state.control.unavailable");
   return clauses(std::move(parts));
@@ -43,7 +45,7 @@ Belief control_belief(const View& view, const ControlPlane& plane, const Host& h
   if (!host.up()) return belief;
   std::vector<Message> parts;
   const std::optional<std::int32_t> claimed = ControlPlane::claimed_epoch(host);
-  const BrokerId active = view.active_controller();
+  const BrokerId active = plane.active() == nullptr ? BrokerId{} : plane.active()->node;
   if (const core::Controller* voter = host.controller()) {
     parts.push_back(describe_voter(view, *voter));
     if (voter->role() == QuorumRole::follower && voter->election().leader != active)
@@ -59,7 +61,11 @@ Belief control_belief(const View& view, const ControlPlane& plane, const Host& h
   }
   if (plane.zookeeper() && !plane.has_session(host))
     parts.emplace_back(plane.is_registered(host) ? "state.control.disconnected" : "state.control.no-session");
-  if (claimed && plane.last_term() != nullptr && *claimed < plane.last_term()->epoch)
+  if (!plane.zookeeper() && host.broker() != nullptr && !host.broker()->epoch().known())
+    parts.emplace_back("state.control.unregistered");
+  if (host.stop_begun) parts.emplace_back("state.control.stopping");
+  const bool replaced = claimed && plane.last_term() != nullptr && *claimed < plane.last_term()->epoch;
+  if (replaced || (claimed && plane.zookeeper() && !plane.is_registered(host)))
     belief.stale_reason = {"state.wrong.zombie"};
   belief.description = clauses(std::move(parts));
   return belief;

@@ -20,6 +20,10 @@ std::optional<core::ZooKeeperStatus> zookeeper_status_of(const Host& host) {
 
 bool has_single_controller(const ClusterSpec& cluster) { return cluster.dedicated_controllers() == 1; }
 
+bool delays_elections(const ClusterSpec& cluster, Duration added_flush_time) {
+  return cluster.zookeeper == 0 && added_flush_time * 4 >= cluster.config.quorum_election_timeout;
+}
+
 ControlPlane::ControlPlane(const View& view)
     : view_{view},
       single_{has_single_controller(view.scenario().cluster)},
@@ -36,6 +40,10 @@ const ControllerTerm* ControlPlane::last_term() const {
 const Host& ControlPlane::controller() const {
   if (const ControllerTerm* term = last_term()) return view_.host(term->host);
   return servers_.empty() ? view_.host(0) : *servers_.front();
+}
+
+const Host* ControlPlane::active() const {
+  return view_.active_controller().known() && (!zookeeper_ || is_registered(controller())) ? &controller() : nullptr;
 }
 
 Duration ControlPlane::session_timeout(const Host& broker) const {
@@ -87,6 +95,16 @@ std::optional<ControlBlock> ControlPlane::quorum_block() const {
   return block;
 }
 
+std::optional<ControlBlock> ControlPlane::missing_sessions() const {
+  ControlBlock block{{.kind = WaitKind::no_session, .host = controller().index, .observed = 1}};
+  for (const Host& broker : view_.hosts()) {
+    if (broker.role != Role::broker || !broker.in_cluster) continue;
+    if (executes(broker) && has_session(broker)) return std::nullopt;
+    if (!executes(broker) || !reaches_zookeeper(broker)) block.missing.push_back(broker.index);
+  }
+  return block;
+}
+
 std::optional<ControlBlock> ControlPlane::zookeeper_block() const {
   if (std::optional<ControlBlock> block = missing_majority(WaitKind::zookeeper_down)) return block;
   const Host& host = controller();
@@ -95,6 +113,7 @@ std::optional<ControlBlock> ControlPlane::zookeeper_block() const {
       view_.active_controller().known() && status && status->role != core::ZooKeeperStatus::Role::broker;
   const bool healthy = holds_role && executes(host) && reaches_zookeeper(host);
   if (healthy && has_session(host) && status->role == core::ZooKeeperStatus::Role::controller) return std::nullopt;
+  if (std::optional<ControlBlock> block = missing_sessions()) return block;
   for (const Host& other : view_.hosts())
     if (const auto own = zookeeper_status_of(other);
         own && own->role == core::ZooKeeperStatus::Role::loading && executes(other) && has_session(other))

@@ -15,6 +15,10 @@ struct ClusterSpec;
 /// Whether the control plane is one dedicated KRaft controller, which is the default.
 bool has_single_controller(const ClusterSpec& cluster);
 
+/// Whether a disk that adds this time to a flush noticeably delays an election. A voter flushes each change of its
+/// state.
+bool delays_elections(const ClusterSpec& cluster, Duration added_flush_time);
+
 /// It refers to the world, so it is valid only until the next event.
 class ControlPlane {
  public:
@@ -28,6 +32,8 @@ class ControlPlane {
   const ControllerTerm* last_term() const;
   /// The host of last_term(). It is the first server if there has been no term.
   const Host& controller() const;
+  /// Null between two terms. In ZooKeeper mode, it is also null once the controller's session has ended.
+  const Host* active() const;
   /// In ZooKeeper mode: the timeout of the broker's session, by the settings that it had at time 0.
   Duration session_timeout(const Host& broker) const;
 
@@ -52,6 +58,8 @@ class ControlPlane {
   bool is_majority(const std::vector<HostIndex>& missing) const { return missing.size() * 2 < servers_.size(); }
   /// Blames the servers that the best connected server lacks. Empty if it has a majority.
   std::optional<ControlBlock> missing_majority(WaitKind kind) const;
+  /// Empty if a broker has a working ZooKeeper session, so that it could become the controller.
+  std::optional<ControlBlock> missing_sessions() const;
   std::optional<ControlBlock> quorum_block() const;
   std::optional<ControlBlock> zookeeper_block() const;
 

@@ -20,7 +20,7 @@ ControlRecorder::ControlRecorder(const World& world) : now_{world.now(), 0} {
 
 bool ControlRecorder::watches(std::size_t note_kind) const {
   return note_kind == kNoteKind<ControllerChanged> || note_kind == kNoteKind<QuorumRoleChanged> ||
-         note_kind == kNoteKind<ZooKeeperEvent>;
+         note_kind == kNoteKind<ZooKeeperEvent> || note_kind == kNoteKind<BrokerFencing>;
 }
 
 void ControlRecorder::executing(const World& world, std::uint64_t number, const Event& event) {
@@ -36,6 +36,7 @@ void ControlRecorder::noted(const World& world, HostIndex origin, const Note& no
   changed_ = true;
   if (const auto* change = std::get_if<ControllerChanged>(&note)) add_controller(world, *change);
   if (const auto* role = std::get_if<QuorumRoleChanged>(&note)) follow_voter(origin, *role);
+  if (const auto* fencing = std::get_if<BrokerFencing>(&note)) follow_fencing(world, *fencing);
   if (const auto* event = std::get_if<ZooKeeperEvent>(&note)) follow_zookeeper(world, origin, *event);
 }
 
@@ -86,10 +87,37 @@ void ControlRecorder::add_controller(const World& world, const ControllerChanged
   if (const auto trigger = triggers_.find(fact.host); trigger != triggers_.end()) fact.trigger = trigger->second;
   // With pre-vote, a majority had a fetch timeout first, which is the better reason.
   if (deposed_ && !world.scenario().rules.quorum_pre_vote) fact.trigger = QuorumReason::higher_epoch;
+  if (const auto timeout = unexplained_timeouts_.find(fact.host);
+      timeout != unexplained_timeouts_.end() && fact.trigger == QuorumReason::fetch_timeout)
+    add_unnoticed_outage(world, timeout->second);
+  unexplained_timeouts_.clear();
   deposed_ = false;
   facts_.controllers.push_back(fact);
   triggers_.clear();
   split_epochs_.clear();
+}
+
+// The previous controller ran and was connected, but it did not respond, for example because of a slow disk. The outage
+// began when the response to the winner's fetch was due at the latest.
+void ControlRecorder::add_unnoticed_outage(const World& world, Instant fetch_timed_out) {
+  constexpr Duration kMaxFetchWait = 500ms;
+  const Duration timeout = world.scenario().cluster.config.quorum_fetch_timeout;
+  const HostIndex previous = facts_.controllers.back().host;
+  Stamp begin{fetch_timed_out - timeout + std::min(kMaxFetchWait, timeout / 2), 0};
+  if (!std::exchange(blocked_, true)) facts_.outages.emplace_back();
+  if (facts_.outages.size() > 1) begin = std::max(begin, facts_.outages[facts_.outages.size() - 2].end);
+  std::vector<ControlOutage::Phase>& phases = facts_.outages.back().phases;
+  phases.insert(phases.begin(), {begin, {{.kind = WaitKind::controller_election, .host = previous}}});
+}
+
+void ControlRecorder::follow_fencing(const World& world, const BrokerFencing& note) {
+  const View view{world};
+  const Host* broker = view.broker_host(note.broker);
+  if (facts_.zookeeper || !note.fenced || broker == nullptr || broker->frozen) return;
+  const ControlPlane plane{view};
+  const Host* believed = plane.believed_controller(*broker);
+  if (believed != nullptr && believed != &plane.controller())
+    facts_.misdirected.push_back({now_.at, broker->index, believed->index});
 }
 
 void ControlRecorder::follow_voter(HostIndex origin, const QuorumRoleChanged& note) {
@@ -102,6 +130,8 @@ void ControlRecorder::follow_voter(HostIndex origin, const QuorumRoleChanged& no
     deposed_ = deposed_ || origin == facts_.controllers.back().host;
   if (note.reason == QuorumReason::fetch_timeout || note.reason == QuorumReason::leader_resigned)
     triggers_[origin] = note.reason;
+  if (note.reason == QuorumReason::fetch_timeout && blocked_) unexplained_timeouts_.erase(origin);
+  if (note.reason == QuorumReason::fetch_timeout && !blocked_) unexplained_timeouts_[origin] = now_.at;
 }
 
 void ControlRecorder::follow_zookeeper(const World& world, HostIndex origin, const ZooKeeperEvent& note) {

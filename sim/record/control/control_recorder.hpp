@@ -28,7 +28,9 @@ class ControlRecorder : public EventObserver {
   void inspect(const World& world);
   void inspect_admin_calls(const World& world);
   void add_controller(const World& world, const ControllerChanged& note);
+  void add_unnoticed_outage(const World& world, Instant fetch_timed_out);
   void follow_voter(HostIndex origin, const QuorumRoleChanged& note);
+  void follow_fencing(const World& world, const BrokerFencing& note);
   void follow_zookeeper(const World& world, HostIndex origin, const ZooKeeperEvent& note);
   void resign(HostIndex host, bool lost_majority);
 
@@ -38,8 +40,9 @@ class ControlRecorder : public EventObserver {
   bool blocked_ = false;              // the last outage has not ended
   bool deposed_ = false;              // the controller of this term was working when it learned of a higher epoch
   std::vector<std::size_t> zombies_;  // in ControlFacts::controllers
-  std::map<HostIndex, QuorumReason> triggers_;  // why each voter last gave up on the controller of this term
-  std::set<std::int32_t> split_epochs_;         // in this term
+  std::map<HostIndex, QuorumReason> triggers_;         // why each voter last gave up on the controller of this term
+  std::map<HostIndex, Instant> unexplained_timeouts_;  // a voter's last fetch timeout, if no outage was in progress
+  std::set<std::int32_t> split_epochs_;                // in this term
 };
 
 }  // namespace kafkasim::sim

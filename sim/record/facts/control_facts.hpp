@@ -16,7 +16,8 @@ namespace kafkasim::sim {
 /// The reason why no controller can commit a change of the metadata.
 struct ControlBlock {
   /// `controller` if the only controller does not run. Otherwise no_majority, controller_election, zookeeper_down,
-  /// controller_session, controller_loading, or no_session while the controller reconnects to ZooKeeper.
+  /// controller_session, controller_loading, or no_session while the controller reconnects to ZooKeeper. The last one
+  /// has `observed` 1 if no broker has a session.
   Wait wait{};
   std::vector<HostIndex> missing{};  // the hosts whose failure is the reason
   friend bool operator==(const ControlBlock&, const ControlBlock&) = default;
@@ -57,6 +58,12 @@ struct ZooKeeperFact {
   ZooKeeperEvent event{};
 };
 
+/// The active controller fenced a running broker that sent its heartbeats to a replaced controller.
+struct MisdirectedBroker {
+  Instant fenced{};
+  HostIndex broker = 0, controller = 0;
+};
+
 struct ControlFacts {
   bool single = true;  // one dedicated KRaft controller
   bool zookeeper = false;
@@ -65,6 +72,7 @@ struct ControlFacts {
   std::vector<ControlOutage> outages;
   Instant zookeeper_recovered = kStart;  // the last time at which ZooKeeper regained its majority
   std::vector<ZooKeeperFact> zookeeper_events;
+  std::vector<MisdirectedBroker> misdirected;
   std::map<std::size_t, Instant> admin_returns;  // by timeline entry: when its admin call had its result
 };
 

@@ -237,11 +237,15 @@ void WaitReader::expand_control_state(const Wait& wait) {
     if (!add_unavailability(host_at(wait.host), wait.partition)) blame(session_cut(host_at(wait.host)));
   } else if (wait.kind == WaitKind::former_controller) {
     blame_host(wait.peer);
-  } else if (wait.kind == WaitKind::no_session) {
+  } else if (wait.kind == WaitKind::no_session && wait.observed == 0) {
     blame(session_cut(host_at(wait.host)));
   } else if (block_) {
     for (const HostIndex host : block_->missing) blame_host(host);
   }
+  if (wait.kind != WaitKind::controller_election) return;
+  for (const HostIndex voter : control_->servers)
+    for (const std::size_t id : impairments_->in_force(voter, voter, ImpairmentKind::slow_disk))
+      if (runs(host_at(voter)) && delays_elections(world_->scenario().cluster, impairments_->at(id).value)) blame(id);
 }
 
 void WaitReader::expand_controller(const Wait& wait) {

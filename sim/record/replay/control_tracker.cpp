@@ -17,7 +17,7 @@ void ControlTracker::sample(const World& world, Instant at) {
   const ControlPlane plane{view};
   next_ = later(at, interval_);
   PlaneState state;
-  if (view.active_controller().known()) state = {plane.controller().index, plane.last_term()->epoch};
+  if (const Host* active = plane.active()) state = {active->index, plane.last_term()->epoch};
   if (const std::optional<ControlBlock> block = plane.block()) state.block = block->wait.kind;
   if (states_.empty() || states_.back().second != state) states_.emplace_back(at, state);
   for (const Host& host : world.hosts) {
