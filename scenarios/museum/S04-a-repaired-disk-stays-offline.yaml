@@ -22,13 +22,13 @@ variants:
   kafka-3-6: { kafka: "3.6" }
   kafka-3-7: { kafka: "3.7" }
 expect:
-  - kafka-3-6: [leader(orders-1) == 1 at later, dead(orders-1) between 40s and 42s]
+  - kafka-3-6: [leader(orders-1) == 1 at later, "gap(shop, orders-1) between 40s and 43s"]
   - kafka-3-7: ["elapsed(failure, leader(orders-1) == 2) < 300ms", under_replicated() == 1 at later]
   - leader(orders-0) == 1 at later
   - under_replicated() == 0
   - lost(shop) == 0
 show:
-  - time without a working leader: dead(orders-1)
+  - time without writes to orders-1: gap(shop, orders-1)
 ask:
   - question: A disk fails and works again after 5 s. What is the state of its replica 35 s later?
     until: failure

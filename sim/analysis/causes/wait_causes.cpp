@@ -112,6 +112,14 @@ class ChainAnalysis {
     return std::nullopt;
   }
 
+  // The broker keeps its session, so no timeout ends the wait (KIP-858).
+  bool is_unreported_disk_fault() const {
+    return fault_ != nullptr &&
+           (fault_->kind == ImpairmentKind::disk_failed || fault_->kind == ImpairmentKind::disk_full) &&
+           !analyzer_.index.control().zookeeper && !analyzer_.index.view.scenario().rules.kraft_reports_log_dirs &&
+           !analyzer_.index.outage_of(fault_->host, at_, at_);
+  }
+
   static bool is_fetcher_pause(const Wait& wait) {
     return wait.kind == WaitKind::replica_fetch_wait || wait.kind == WaitKind::fetch_backoff;
   }
@@ -141,6 +149,9 @@ class ChainAnalysis {
               {{"host", analyzer_.index.name(wait.host)}, {"partition", analyzer_.index.name(wait.partition)}}};
     if (wait.kind == WaitKind::follower && find(WaitKind::min_isr))
       return {"reason.not-rejoined", {{"broker", analyzer_.index.name(wait.peer)}}};
+    if (wait.kind == WaitKind::failover && is_unreported_disk_fault())
+      return {"reason.offline-not-reported",
+              {{"partition", analyzer_.index.name(wait.partition)}, {"broker", analyzer_.index.name(wait.host)}}};
     if (wait.kind == WaitKind::follower && throttle_)
       return {"reason.recently-caught-up",
               {{"partition", analyzer_.index.name(wait.partition)}, {"broker", analyzer_.index.name(wait.peer)}}};

@@ -80,6 +80,8 @@ std::span<const Template> operation_templates() {
       {"reason.recently-caught-up",
        "the high watermark of {partition} waited for {broker}, which had left the ISR but had been caught up within "
        "replica.lag.time.max.ms"},
+      {"reason.offline-not-reported",
+       "the controller did not know that the replica of {partition} on {broker} was offline"},
       {"reason.not-reassigned", "{partition} had not been reassigned before the removal"},
       {"story.throttled-replica", "{broker} is throttled while it catches up on {partitions#partition}"},
       {"story.throttle-remains", "a throttle applies until it is removed, also without a reassignment"},
