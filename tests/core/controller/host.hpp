@@ -71,7 +71,9 @@ inline MetadataImage image_of(std::int32_t brokers, const std::vector<std::vecto
   return image;
 }
 
-inline CataloguePtr topics() { return std::make_shared<const Catalogue>(Catalogue{{"t0", "t1", "t2", "t3"}, {}, {}}); }
+inline CataloguePtr topics() {
+  return std::make_shared<const Catalogue>(Catalogue{{"t0", "t1", "t2", "t3", "t4", "t5", "t6", "t7"}, {}, {}});
+}
 
 inline constexpr Duration kCommitDelay = 1ms;
 /// The tests count time from an append to its commit as kCommitDelay alone.

@@ -363,5 +363,5 @@ TEST_CASE("a log is a value", "[log]") {
   CHECK_FALSE(one == two);
   int members = 0;
   one.each_field([&](const char*, const auto&) { ++members; });
-  CHECK(members == 13);
+  CHECK(members == 14);
 }

@@ -211,7 +211,7 @@ TEST_CASE("a partition is a value", "[replication]") {
   CHECK_FALSE(before == bench.partition);
   int members = 0;
   bench.partition.each_field([&](const char*, const auto&) { ++members; });
-  CHECK(members == 15);
+  CHECK(members == 16);
   const core::Log log = std::move(bench.partition).take_log();
   CHECK(log.log_end() == Offset{1});
 }

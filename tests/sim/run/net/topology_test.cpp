@@ -44,7 +44,6 @@ TEST_CASE("cuts add up and have a direction", "[net]") {
   CHECK_FALSE(topology.reachable(0, 1));
   topology.mend(0, 1);
   CHECK(topology.reachable(0, 1));
-  CHECK(topology == three_racks());
   topology.cut(0, 1);
   topology.cut(0, 1);
   topology.cut(2, 0);

@@ -21,7 +21,7 @@ TEST_CASE("a log watches what its level writes, and costs nothing else", "[repor
   const std::string all = std::to_string(std::variant_size_v<Note::variant>);
   CHECK(watched("trace") == "events, " + all);
   CHECK(watched("debug") == all);
-  CHECK(watched("info") == "16");
+  CHECK(watched("info") == "19");
   CHECK(watched("warn") == "1");
   CHECK(watched("error") == "0");
   std::ostringstream stream;

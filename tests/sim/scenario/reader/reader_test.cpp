@@ -143,7 +143,9 @@ TEST_CASE("producers", "[scenario]") {
   CHECK(p[6].manual_start);
   CHECK(p[6].key.constant == "K");
   CHECK(p[7].rate.kind == RateSpec::Kind::none);
-  CHECK(p[7].config == ProducerConfig{});
+  ProducerConfig defaults;
+  defaults.client.rules.elr = false;  // from cluster.features
+  CHECK(p[7].config == defaults);
 }
 
 TEST_CASE("pipelines: each instance is a member with a producer in its process", "[scenario]") {
