@@ -1,3 +1,4 @@
+# yaml-language-server: $schema=../scenario.schema.json
 name: On an idle topic, a follower serves each record half a second late
 about: |
   The record reaches the follower with the old high watermark. The follower's next fetch waits for

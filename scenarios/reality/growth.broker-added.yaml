@@ -1,3 +1,4 @@
+# yaml-language-server: $schema=../scenario.schema.json
 name: A new broker gets no existing replicas
 about: |
   Kafka never moves replicas by itself. Only new partitions are placed on the new broker.

@@ -1,3 +1,4 @@
+# yaml-language-server: $schema=../scenario.schema.json
 name: A throttled reassignment takes the size of the log divided by the rate
 about: |
   The new replica fetches about 1 MB whenever its measured rate is below the throttle.

@@ -1,3 +1,4 @@
+# yaml-language-server: $schema=../scenario.schema.json
 name: A reassignment makes no progress if its throttle is below the live traffic
 about: |
   In-sync followers are never throttled, but they use up the leader's throttle. Nothing is left for the new replica.

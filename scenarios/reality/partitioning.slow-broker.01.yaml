@@ -1,3 +1,4 @@
+# yaml-language-server: $schema=../scenario.schema.json
 name: The producer sends fewer keyless records to a frozen broker
 about: |
   Broker 2 is frozen. The adaptive partitioner rarely chooses its partitions, because their queues are long. With

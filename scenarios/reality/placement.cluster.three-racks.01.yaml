@@ -1,3 +1,4 @@
+# yaml-language-server: $schema=../scenario.schema.json
 name: With one broker in each of three racks, the leaders of a new topic alternate
 about: |
   The first three partitions always have three different leaders. With a replication factor of 3, this also holds for

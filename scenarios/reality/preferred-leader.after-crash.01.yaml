@@ -1,3 +1,4 @@
+# yaml-language-server: $schema=../scenario.schema.json
 name: After a crash, the periodic task restores the preferred leaders
 about: |
   Broker 1 crashes, and the next replica in each list becomes the leader. When the broker returns, it rejoins the ISRs,

@@ -1,3 +1,4 @@
+# yaml-language-server: $schema=../scenario.schema.json
 name: Adding a replica does not change the leader epoch
 about: |
   The new first replica is the preferred leader at once. Broker 3 stays the leader until a preferred leader election.

@@ -1,3 +1,4 @@
+# yaml-language-server: $schema=../scenario.schema.json
 name: Replacing a replica takes two changes of the partition
 about: |
   The first change adds the new replica and keeps the leader and its epoch. The second follows when broker 3 has caught

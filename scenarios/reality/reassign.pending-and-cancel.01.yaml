@@ -1,3 +1,4 @@
+# yaml-language-server: $schema=../scenario.schema.json
 name: Cancelling a reassignment raises the leader epoch
 about: |
   While the new replica is frozen, the partition has all three replicas. The cancellation removes the new one again, and

@@ -141,9 +141,11 @@ Json pipeline_config_schema() {
 
 Json section_schema(const std::string& path);
 
-/// What stands behind the names of a map: sections, or settings.
+/// The values of a map with free names: sections, settings or switches.
 Json named_schema(const std::string& path) {
   const Option* inner = find_option(path + "/*");
+  if (inner != nullptr && inner->kind == ValueKind::boolean)
+    return {{"type", "object"}, {"additionalProperties", {{"type", "boolean"}}}};
   Json value = inner == nullptr                   ? Json{{"type", "object"}}
                : inner->kind == ValueKind::config ? reference((std::string(inner->words) + "_config").c_str())
                                                   : section_schema(path + "/*");
