@@ -179,8 +179,15 @@ class Properties {
                   std::to_string(total));
   }
 
+  // A finding does not count if another fault takes over and causes the same problem in another way. A lag that
+  // includes all records has the same size with any fault that stops the group, and a broker whose restart fails
+  // stays down whatever follows.
   static bool has_same_finding(const Result& result, const Finding& finding) {
     return std::any_of(result.findings.begin(), result.findings.end(), [&](const Finding& other) {
+      const bool stays_down = other.explanation.reason().key().find("impairment.restart-failed") != std::string::npos;
+      if (!other.entries.empty() &&
+          (other.explanation.cause != finding.explanation.cause || finding.kind == SymptomKind::lag || stays_down))
+        return false;
       return other.kind == finding.kind && other.client == finding.client && other.amount == finding.amount &&
              other.from == finding.from && other.to == finding.to && other.partitions == finding.partitions;
     });
@@ -204,8 +211,29 @@ class Properties {
   }
 
   static bool samples_decide_cause(const Finding& finding) {
-    return has_tied_causes(finding) ||
-           (finding.kind == SymptomKind::lag && finding.to - finding.from < kSampleDistance);
+    const bool brief = (finding.kind == SymptomKind::lag || finding.kind == SymptomKind::pause) &&
+                       finding.to - finding.from < kSampleDistance;
+    // The sampled backlog of a busy member decides between these two causes.
+    const bool busy = finding.explanation.cause == sim::Cause::worked_through_first ||
+                      finding.explanation.cause == sim::Cause::reader_too_slow;
+    return has_tied_causes(finding) || brief || busy || mixes_waits(finding);
+  }
+
+  // Whether the slowest record is explained by several sampled waits, and no cause has half of their time.
+  static bool mixes_waits(const Finding& finding) {
+    const std::vector<sim::Message>& reasons = finding.explanation.reasons;
+    return finding.scope == Finding::Scope::maximum && reasons.size() > 1 && reasons.front().id() == "share.percent" &&
+           reasons.front().find("percent")->number < 50;
+  }
+
+  // Findings that count records are merged if their sampled explanations agree, so only their sum is certain.
+  static std::int64_t total_like(const Result& result, const Finding& finding) {
+    std::int64_t total = 0;
+    for (const Finding& other : result.findings)
+      if (other.kind == finding.kind && other.client == finding.client &&
+          other.explanation.cause == finding.explanation.cause)
+        total += other.amount;
+    return total;
   }
 
   void all_occur_in(const Result& result, const Result& source, const std::string& problem) {
@@ -219,7 +247,9 @@ class Properties {
                 (samples_decide_cause(finding) && samples_decide_cause(other))) &&
                std::abs(other.amount - finding.amount) <= tolerance;
       };
-      require("harmless", std::any_of(result.findings.begin(), result.findings.end(), is_same),
+      const bool same_total =
+          finding.kind == SymptomKind::failed && total_like(result, finding) == total_like(source, finding);
+      require("harmless", same_total || std::any_of(result.findings.begin(), result.findings.end(), is_same),
               problem + described(finding));
     }
   }

@@ -37,7 +37,7 @@ std::string_view rule_variant(const FactIndex& index, const Finding& finding) {
   return cluster.empty() || variant_id(id, client) != id ? client : cluster;
 }
 
-// The stops whose clause would repeat a part of the clause of a failed restart.
+// The stops after which a restart failed. The clause of that restart already names them.
 std::set<std::size_t> repeated_stops(const FactIndex& index, const Explanation& explanation) {
   std::set<std::size_t> stops;
   for (const std::size_t impairment : explanation.impairments)
@@ -73,6 +73,8 @@ void fill_in_names(const FactIndex& index, Finding& finding) {
   if (topic.known()) finding.deciding_topic = index.view.names().topic(topic);
   for (const std::size_t impairment : explanation.impairments)
     if (const auto entry = index.facts.impairments[impairment].entry) finding.entries.insert(*entry);
+  for (const std::size_t stop : repeated_stops(index, explanation))
+    if (const auto entry = index.facts.impairments[stop].entry) finding.entries.insert(*entry);
   finding.symptom.set({"count", finding.amount}).set({"time", Duration{finding.amount}});
   if (finding.part > 0) finding.symptom.set({"part", finding.part});
   finding.symptom.set({"partitions", finding.partition_names});

@@ -147,7 +147,12 @@ class FailureAnalysis {
   // A broker that has started again cannot use its replicas before a controller works.
   ImpairmentId lasting_outage(HostIndex broker, Instant at) const {
     const FactIndex& index = analyzer_.index;
-    if (const ImpairmentId outage = index.outage_of(broker, at, at)) return outage;
+    if (const ImpairmentId outage = index.outage_of(broker, at, at)) {
+      // A network partition changes nothing for a broker that is already down.
+      const Impairment& latest = analyzer_.facts.impairments[*outage];
+      const ImpairmentId earlier = index.outage_of(broker, at, latest.begin.at - 1ns);
+      return earlier && latest.kind == ImpairmentKind::partitioned ? earlier : outage;
+    }
     const ControlOutage* control = index.control().single ? nullptr : index.control_outage_before(at);
     const ImpairmentId stop = control == nullptr ? std::nullopt : index.outage_of(broker, control->begin().at, at);
     return stop && ends_process(analyzer_.facts.impairments[*stop].kind) ? stop : std::nullopt;

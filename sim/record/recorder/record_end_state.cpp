@@ -63,13 +63,15 @@ UncleanedByReason awaiting_retention(const core::Log& log, const BrokerConfig& b
   if (!config.deletes || config.retention == kNever.time_since_epoch()) return counts;
   const Instant horizon = wall - config.retention;
   bool deletable = true;
-  Duration ahead{};  // of the first closed segment with a timestamp in the future
+  Duration ahead{};  // of the first segment that a timestamp in the future keeps
   for (std::size_t i = 0; i < log.segments().size(); ++i) {
     const core::Segment& segment = log.segments()[i];
     const bool active = i + 1 == log.segments().size();
     const Offset end = active ? log.log_end() : log.segments()[i + 1].base;
     if (segment.base == end) break;
-    if (ahead == Duration{} && !active && segment.largest_timestamp > wall) ahead = segment.largest_timestamp - wall;
+    // An active segment whose first timestamp is in the future does not roll after segment.ms.
+    if (ahead == Duration{} && (active ? segment.first_timestamp : segment.largest_timestamp) > wall)
+      ahead = segment.largest_timestamp - wall;
     if (ahead == Duration{} && segment.first_timestamp >= horizon && segment.largest_timestamp >= horizon) break;
     deletable = deletable && segment.largest_timestamp < horizon;
     UncleanedFact part = expired_records(log, segment, end, horizon);
