@@ -134,7 +134,7 @@ Message unregistered_targets(const FactIndex& index, const verbs::Reassign& move
   std::vector<std::string> brokers;
   for (const int id : move.replicas)
     if (!is_registered(index, id, at)) brokers.push_back("broker " + std::to_string(id));
-  return brokers.empty() ? Message{} : Message{"story.replicas-not-registered", {{"brokers", brokers}}};
+  return brokers.empty() ? Message{} : Message{"story.replicas-unregistered-brokers", {{"brokers", brokers}}};
 }
 
 // The brokers of the entry's reassignment and of those in progress.

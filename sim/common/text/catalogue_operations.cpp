@@ -85,7 +85,7 @@ std::span<const Template> operation_templates() {
       {"reason.not-reassigned", "{partition} had not been reassigned before the removal"},
       {"story.throttled-replica", "{broker} is throttled while it catches up on {partitions#partition}"},
       {"story.throttle-remains", "a throttle applies until it is removed, also without a reassignment"},
-      {"story.replicas-not-registered", "{brokers#broker} {brokers?was|were} not registered"},
+      {"story.replicas-unregistered-brokers", "{brokers#broker} {brokers?was|were} not registered"},
       {"reason.old-replica-needed", "the reassignment needed an existing replica that was unavailable"},
       {"summary.pending.partition.moving", "the reassignment of {partition} is not complete"},
       {"journey.topic-deleted", "it is deleted with topic {topic}"},
