@@ -82,7 +82,7 @@ std::span<const Template> operation_templates() {
        "replica.lag.time.max.ms"},
       {"reason.offline-not-reported",
        "the controller did not know that the replica of {partition} on {broker} was offline"},
-      {"reason.not-reassigned", "{partition} had not been reassigned before the removal"},
+      {"reason.not-reassigned", "partition {partition} had not been reassigned before the removal"},
       {"story.throttled-replica", "{broker} is throttled while it catches up on {partitions#partition}"},
       {"story.throttle-remains", "a throttle applies until it is removed, also without a reassignment"},
       {"story.replicas-unregistered-brokers", "{brokers#broker} {brokers?was|were} not registered"},
