@@ -31,7 +31,6 @@ std::optional<std::int32_t> faulty_dir(const World& world, const Host& host, con
   return static_cast<std::int32_t>(dir_of(host, tp));
 }
 
-// Without a timeline entry behind it, the directory has reached its capacity.
 // The offline log directory that has halted a broker. In ZooKeeper mode it is the one that failed last.
 ImpairmentId fatal_log_dir(const World& world, const std::vector<ImpairmentId>& log_dirs) {
   if (world.scenario().cluster.zookeeper == 0) return log_dirs.front();
@@ -40,6 +39,7 @@ ImpairmentId fatal_log_dir(const World& world, const std::vector<ImpairmentId>& 
   return *std::max_element(log_dirs.begin(), log_dirs.end());
 }
 
+// Without a timeline entry behind it, the directory has reached its capacity.
 Impairment log_dir_failure(const World& world, const Host& host, std::int32_t dir) {
   Impairment failure{.kind = ImpairmentKind::disk_full, .host = host.index, .log_dir = dir};
   for (std::size_t i = 0; i < world.timeline.entries.size(); ++i) {
@@ -162,7 +162,9 @@ void ImpairmentTracker::update_host_faults(const World& world, std::size_t entry
     impairment.value = spec.is<verbs::Clock>() ? spec.get<verbs::Clock>().by : spec.get<verbs::SlowDisk>().fsync;
     if (spec.is<verbs::SlowDisk>()) {
       const std::optional<std::int32_t> dir = faulty_dir(world, world.hosts[fault.host], spec.get<verbs::SlowDisk>());
-      if (!dir || world.hosts[fault.host].role != Role::broker) continue;
+      const Role role = world.hosts[fault.host].role;
+      const bool is_voter = role == Role::controller && world.scenario().cluster.dedicated_controllers() > 1;
+      if (!dir || (role != Role::broker && !is_voter)) continue;
       impairment.kind = ImpairmentKind::slow_disk;
       impairment.log_dir = *dir;
     }
