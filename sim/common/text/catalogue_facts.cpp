@@ -40,7 +40,7 @@ std::span<const Template> fact_templates() {
       {"impairment.slow-link", "the link of {host}[ to {peers}] had added latency from {at} on"},
       {"impairment.lossy-link", "the link of {host}[ to {peers}] lost packets from {at} on"},
       {"impairment.narrow-link", "the bandwidth of {host}[ to {peers}] was reduced at {at}"},
-      {"impairment.slow-disk", "the disk of {host} was slow from {at} on"},
+      {"impairment.slow-disk", "the {host?disk|disks} of {host} {host?was|were} slow from {at} on"},
       {"impairment.disk-full", "a log directory of {host} was full and went offline at {at}"},
       {"impairment.disk-failed", "a log directory of {host} failed and went offline at {at}"},
       {"impairment.data-lost", "{host} lost {host?its|their} data at {at}"},
