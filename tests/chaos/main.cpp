@@ -27,6 +27,7 @@
 #include "sim/run/expect/evaluate.hpp"
 #include "sim/run/simulation/settled.hpp"
 #include "sim/run/simulation/simulation.hpp"
+#include "sim/run/world/host.hpp"
 #include "sim/scenario/model/admin_verbs.hpp"
 #include "sim/scenario/reader/reader.hpp"
 #include "tests/chaos/explanations.hpp"
@@ -52,6 +53,18 @@ void advance(sim::Simulation& simulation, Outcome& outcome) {
     outcome.problems.push_back("it does not end: " + std::to_string(kMostEvents) + " events");
     return;
   }
+}
+
+// Before KIP-380, a controller misses a restart that happens between two of its reads. The new process is registered,
+// but gets no request until the next controller failover. Such a cluster does not settle, as in Kafka.
+bool has_missed_restart(const sim::View& view) {
+  if (view.scenario().rules.zookeeper_broker_epochs || !view.active_controller().known()) return false;
+  for (const sim::Host& host : view.hosts()) {
+    if (host.broker() == nullptr || !view.metadata().active(host.node)) continue;
+    const auto status = host.broker()->zookeeper_status();
+    if (status && !status->controller.known()) return true;
+  }
+  return false;
 }
 
 void judge_run(const sim::Simulation& simulation, Outcome& outcome) {
@@ -83,7 +96,7 @@ void judge_run(const sim::Simulation& simulation, Outcome& outcome) {
   const bool deletes_topic = std::any_of(timeline.begin(), timeline.end(),
                                          [](const sim::Entry& entry) { return entry.is<sim::verbs::DeleteTopic>(); });
   for (const sim::Message& pending : sim::unsettled_work(simulation.world()))
-    if (!given_up(pending) && !(deletes_topic && is_about_consumers(pending)))
+    if (!has_missed_restart(view) && !given_up(pending) && !(deletes_topic && is_about_consumers(pending)))
       outcome.problems.push_back("not settled: " + pending.text());
   for (const sim::Outcome& one : sim::evaluate_expectations(view, sim::judge(view)))
     if (!one.holds && one.text != "lose_data")  // see erase_voter() in scenario.cpp
