@@ -219,11 +219,11 @@ class Properties {
     return has_tied_causes(finding) || brief || busy || mixes_waits(finding);
   }
 
-  // Whether the slowest record is explained by several sampled waits, and no cause has half of their time.
+  // Whether a latency is explained by several sampled waits, and no cause has clearly more than half of their time.
   static bool mixes_waits(const Finding& finding) {
     const std::vector<sim::Message>& reasons = finding.explanation.reasons;
-    return finding.scope == Finding::Scope::maximum && reasons.size() > 1 && reasons.front().id() == "share.percent" &&
-           reasons.front().find("percent")->number < 50;
+    return finding.scope != Finding::Scope::incident && sim::is_time(finding.kind) && reasons.size() > 1 &&
+           reasons.front().id() == "share.percent" && reasons.front().find("percent")->number < 60;
   }
 
   // Findings that count records are merged if their sampled explanations agree, so only their sum is certain.
