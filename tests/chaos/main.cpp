@@ -56,13 +56,12 @@ void advance(sim::Simulation& simulation, Outcome& outcome) {
 }
 
 // Before KIP-380, a controller misses a restart that happens between two of its reads. The new process is registered,
-// but gets no request until the next controller failover. Such a cluster does not settle, as in Kafka.
+// but lacks the metadata until the next failover. Such a cluster does not settle, as in Kafka.
 bool has_missed_restart(const sim::View& view) {
   if (view.scenario().rules.zookeeper_broker_epochs || !view.active_controller().known()) return false;
   for (const sim::Host& host : view.hosts()) {
     if (host.broker() == nullptr || !view.metadata().active(host.node)) continue;
-    const auto status = host.broker()->zookeeper_status();
-    if (status && !status->controller.known()) return true;
+    if (host.broker()->zookeeper_status() && !host.broker()->accepts_clients()) return true;
   }
   return false;
 }
