@@ -47,8 +47,8 @@ bool is_partial(const Facts& facts, const Impairment& fault, const std::set<Host
   std::set<HostIndex> affected = peers;
   affected.insert(fault.host);
   for (const HostIndex host : hosts_with_fault(facts, fault)) affected.insert(host);
-  for (HostIndex host = 0; host < facts.hosts.size(); ++host)
-    if (facts.hosts[host].is_server() && !affected.contains(host)) return true;
+  for (std::size_t host = 0; host < facts.hosts.size(); ++host)
+    if (facts.hosts[host].is_server() && !affected.contains(static_cast<HostIndex>(host))) return true;
   return false;
 }
 

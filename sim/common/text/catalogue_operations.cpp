@@ -3,6 +3,7 @@
 
 namespace kafkasim::sim {
 
+// NOLINTNEXTLINE(readability-function-size): the function is a table
 std::span<const Template> operation_templates() {
   static constexpr Template kTemplates[] = {
       {"decision.topic_created_automatically", "{topic} was created automatically at {at}"},

@@ -4,6 +4,7 @@
 
 namespace kafkasim::sim {
 
+// NOLINTNEXTLINE(readability-function-size): the function is a table
 std::string_view name(WaitKind kind) {
   static constexpr std::string_view kNames[] = {"produce",
                                                 "consume",

@@ -236,6 +236,27 @@ void LogTracker::write(JsonWriter& json, const World& world, const Resolution& r
   json.end_object();
 }
 
+namespace {
+
+void write_registrations(JsonWriter& json, const auto& registrations, std::size_t all_replicas) {
+  json.key("registration");
+  write_steps(json, registrations, [&](const auto& registration) {
+    write_time(json, registration.at);
+    json.integer(registration.leader.value());
+    json.integer(registration.epoch.value());
+    json.begin_array();
+    for (const BrokerId broker : registration.isr) json.integer(broker.value());
+    json.end_array();
+    // The replicas are listed only if a reassignment makes them differ from the list of all replicas.
+    if (registration.replicas.empty() || registration.replicas.size() == all_replicas) return;
+    json.begin_array();
+    for (const BrokerId broker : registration.replicas) json.integer(broker.value());
+    json.end_array();
+  });
+}
+
+}  // namespace
+
 void LogTracker::write(JsonWriter& json, const World& world, const Resolution& resolution,
                        const Partition& partition) const {
   const auto id = [&](HostIndex host) { return world.hosts[host].node.value(); };
@@ -244,20 +265,7 @@ void LogTracker::write(JsonWriter& json, const World& world, const Resolution& r
   json.key("replicas").begin_array();
   for (const Replica& replica : partition.replicas) json.integer(id(replica.host));
   json.end_array();
-  json.key("registration");
-  write_steps(json, partition.registrations, [&](const Registration& registration) {
-    write_time(json, registration.at);
-    json.integer(registration.leader.value());
-    json.integer(registration.epoch.value());
-    json.begin_array();
-    for (const BrokerId broker : registration.isr) json.integer(broker.value());
-    json.end_array();
-    // The replicas are listed only if a reassignment makes them differ from the list of all replicas.
-    if (registration.replicas.empty() || registration.replicas.size() == partition.replicas.size()) return;
-    json.begin_array();
-    for (const BrokerId broker : registration.replicas) json.integer(broker.value());
-    json.end_array();
-  });
+  write_registrations(json, partition.registrations, partition.replicas.size());
   json.key("beliefs").begin_object();
   for (const auto& [host, beliefs] : partition.beliefs) {
     json.key(world.hosts[host].name);

@@ -125,6 +125,15 @@ std::int64_t unread_by(const Result& result, const std::string& group) {
   return found == result.delivery.end() ? 0 : found->second.unread;
 }
 
+// A divergence belongs to a partition. Its finding names the producer of the first affected record.
+std::int64_t diverged_offsets(const Result& result, std::string_view filter) {
+  std::int64_t total = 0;
+  for (const auto& [name, figures] : result.partitions) total += figures.diverged;
+  for (const Finding& finding : result.findings)
+    if (finding.kind == SymptomKind::diverged && !matches_client(finding.client, filter)) total -= finding.amount;
+  return std::max<std::int64_t>(0, total);
+}
+
 }  // namespace
 
 std::string_view name(SymptomKind kind) { return row(kind).name; }
@@ -138,20 +147,12 @@ bool matches_client(std::string_view client, std::string_view filter) {
 
 std::int64_t amount(const Result& result, SymptomKind kind, std::string_view filter) {
   if (kind == SymptomKind::controller) return result.longest_controller_outage.count();
+  if (kind == SymptomKind::diverged) return diverged_offsets(result, filter);
   std::int64_t total = 0;
   const auto add = [&](std::int64_t value) { total = is_time(kind) ? std::max(total, value) : total + value; };
   for (const Finding& finding : result.findings)  // its client is a topic
     if (kind == SymptomKind::reassignment && finding.kind == kind && matches_client(finding.client, filter))
       add(finding.amount);
-  // A divergence belongs to a partition. Its finding names the producer of the first affected record.
-  if (kind == SymptomKind::diverged) {
-    for (const auto& [name, figures] : result.partitions) add(figures.diverged);
-    const auto of_other_client = [&](const Finding& finding) {
-      return finding.kind == kind && !matches_client(finding.client, filter);
-    };
-    for (const Finding& finding : result.findings) add(of_other_client(finding) ? -finding.amount : 0);
-    return std::max<std::int64_t>(0, total);
-  }
   for (const auto& [name, figures] : result.records)
     if (matches_client(name, filter) && !is_measured_by_output(result, name, kind)) add(producer_amount(figures, kind));
   for (const auto& [name, figures] : result.delivery)
