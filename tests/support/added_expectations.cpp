@@ -46,7 +46,7 @@ std::map<std::string, Words> arguments_of(const Scenario& scenario) {
     arguments["replica"].push_back(partitions[i % partitions.size()] + " on " + brokers[i % brokers.size()]);
   arguments["broker"] = brokers;
   arguments["X"] = brokers;
-  if (scenario.cluster.zookeeper == 0) arguments["X"].push_back("controller 101");
+  if (scenario.cluster.zookeeper == 0 && !scenario.cluster.combined) arguments["X"].push_back("controller 101");
   add(arguments["X"], arguments["P"]);
   add(arguments["X"], arguments["M"]);
   for (const Entry& entry : scenario.timeline)
