@@ -106,6 +106,8 @@ def compare(data: dict[str, Any], result: dict[str, Any]) -> list[str]:
     if data["lost"] != result["records"]["total"]["lost"]:
         errors.append(f"lost records: the page says {data['lost']}, the result {result['records']['total']['lost']}")
     for name, ends in data["ends"].items():
+        if name not in result["partitions"]:  # its topic was deleted
+            continue
         for broker, end in ends.items():
             replica = result["partitions"][name]["replicas"].get(broker)  # none: its directory is offline
             if replica is not None and end != replica["log_end"]:
