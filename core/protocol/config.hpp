@@ -32,6 +32,13 @@ struct ConsumerGroupConfig {
 /// The directions in which a group that has members may change its type.
 enum class MigrationPolicy : std::uint8_t { bidirectional, upgrade, downgrade, disabled };
 
+/// The values of security.protocol and security.inter.broker.protocol.
+enum class SecurityProtocol : std::uint8_t { plaintext, ssl, sasl_plaintext, sasl_ssl };
+constexpr bool uses_tls(SecurityProtocol protocol) {
+  return protocol == SecurityProtocol::ssl || protocol == SecurityProtocol::sasl_ssl;
+}
+constexpr bool uses_sasl(SecurityProtocol protocol) { return protocol >= SecurityProtocol::sasl_plaintext; }
+
 /// Broker and controller settings.
 struct BrokerConfig {
   Rules rules{};  // of the release; the same in all brokers and controllers
@@ -125,6 +132,8 @@ struct BrokerConfig {
   std::int32_t replication_quota_window_num = 11;     // replication.quota.window.num
   Duration replication_quota_window_size = 1s;        // replication.quota.window.size.seconds
 
+  SecurityProtocol inter_broker_protocol = SecurityProtocol::plaintext;  // security.inter.broker.protocol
+
   // ZooKeeper mode.
   Duration zookeeper_session_timeout = 18s;          // zookeeper.session.timeout.ms
   Duration zookeeper_connection_timeout = -1ms;      // zookeeper.connection.timeout.ms; negative: the session timeout
@@ -159,22 +168,22 @@ struct BrokerConfig {
          unclean_leader_election_interval, min_insync_replicas, auto_leader_rebalance_enable,
          leader_imbalance_check_interval, num_network_threads, num_io_threads, queued_max_requests, message_max_bytes,
          fetch_max_bytes, log_segment_bytes, log_flush_interval_messages, offsets_topic_num_partitions,
-         offsets_topic_replication_factor, zookeeper_session_timeout, zookeeper_connection_timeout,
-         controlled_shutdown_max_retries, controlled_shutdown_retry_backoff, leader_imbalance_per_broker_percentage,
-         log_retention_check_interval, log_initial_task_delay, log_retention_bytes, log_retention_ms, log_roll_ms,
-         log_append_time, offsets_commit_timeout, group_initial_rebalance_delay, group_min_session_timeout,
-         group_max_session_timeout, group_max_size, log_index_interval_bytes, log_index_size_max_bytes,
-         num_recovery_threads_per_data_dir, offsets_retention, offsets_retention_check_interval, producer_id_expiration,
-         socket_receive_buffer, timestamp_after_max, timestamp_before_max, transaction_version,
-         transaction_state_log_num_partitions, transaction_state_log_replication_factor, transaction_state_log_min_isr,
-         transaction_max_timeout, transaction_abort_interval, transactional_id_expiration,
-         transactional_id_expiry_interval, transaction_partition_verification_enable, log_flush_interval,
-         log_flush_check, log_flush_offset_checkpoint_interval, producer_id_expiration_check_interval, share,
-         rack_aware_selector, log_cleaner_enable, log_cleaner_backoff, log_cleaner_io_max_bytes,
-         log_cleaner_min_cleanable_ratio, log_cleaner_delete_retention, log_cleaner_min_compaction_lag,
-         log_cleaner_max_compaction_lag, log_deletes, log_compacts, group_consumer_enable,
-         group_consumer_session_timeout, group_consumer_min_session_timeout, group_consumer_max_session_timeout,
-         group_consumer_heartbeat_interval, group_consumer_min_heartbeat_interval,
+         inter_broker_protocol, offsets_topic_replication_factor, zookeeper_session_timeout,
+         zookeeper_connection_timeout, controlled_shutdown_max_retries, controlled_shutdown_retry_backoff,
+         leader_imbalance_per_broker_percentage, log_retention_check_interval, log_initial_task_delay,
+         log_retention_bytes, log_retention_ms, log_roll_ms, log_append_time, offsets_commit_timeout,
+         group_initial_rebalance_delay, group_min_session_timeout, group_max_session_timeout, group_max_size,
+         log_index_interval_bytes, log_index_size_max_bytes, num_recovery_threads_per_data_dir, offsets_retention,
+         offsets_retention_check_interval, producer_id_expiration, socket_receive_buffer, timestamp_after_max,
+         timestamp_before_max, transaction_version, transaction_state_log_num_partitions,
+         transaction_state_log_replication_factor, transaction_state_log_min_isr, transaction_max_timeout,
+         transaction_abort_interval, transactional_id_expiration, transactional_id_expiry_interval,
+         transaction_partition_verification_enable, log_flush_interval, log_flush_check,
+         log_flush_offset_checkpoint_interval, producer_id_expiration_check_interval, share, rack_aware_selector,
+         log_cleaner_enable, log_cleaner_backoff, log_cleaner_io_max_bytes, log_cleaner_min_cleanable_ratio,
+         log_cleaner_delete_retention, log_cleaner_min_compaction_lag, log_cleaner_max_compaction_lag, log_deletes,
+         log_compacts, group_consumer_enable, group_consumer_session_timeout, group_consumer_min_session_timeout,
+         group_consumer_max_session_timeout, group_consumer_heartbeat_interval, group_consumer_min_heartbeat_interval,
          group_consumer_max_heartbeat_interval, group_consumer_assignment_interval,
          group_consumer_min_assignment_interval, group_consumer_max_assignment_interval,
          group_consumer_regex_refresh_interval, group_consumer_max_size, group_consumer_assignors,
@@ -248,6 +257,7 @@ struct ClientConfig {
   bool rebootstrap = true;                             // metadata.recovery.strategy is rebootstrap
   Duration rebootstrap_trigger = 300s;                 // metadata.recovery.rebootstrap.trigger.ms
   bool allow_auto_create_topics = true;                // allow.auto.create.topics; always true in the Java producer
+  SecurityProtocol security_protocol = SecurityProtocol::plaintext;  // security.protocol
   ClientKind kind = ClientKind::java;
   std::uint32_t written = 0;  // librdkafka: one bit for each written setting whose default depends on other settings
   Rules rules{};              // of the release. In librdkafka, the rules of the Java client are all on.
@@ -256,7 +266,8 @@ struct ClientConfig {
   friend bool operator==(const ClientConfig&, const ClientConfig&) = default;
   FIELDS(request_timeout, retry_backoff, retry_backoff_max, reconnect_backoff, reconnect_backoff_max,
          socket_connection_setup_timeout, socket_connection_setup_timeout_max, connections_max_idle, metadata_max_age,
-         send_buffer, rebootstrap, rebootstrap_trigger, allow_auto_create_topics, kind, written, rules)
+         send_buffer, rebootstrap, rebootstrap_trigger, allow_auto_create_topics, security_protocol, kind, written,
+         rules)
 };
 
 /// The values of librdkafka's setting `partitioner` (L-21, L-22).

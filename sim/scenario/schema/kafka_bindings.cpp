@@ -214,6 +214,21 @@ std::string lower_case(std::string_view text) {
   return result;
 }
 
+/// In the order of SecurityProtocol.
+constexpr std::string_view kSecurityProtocols[] = {"PLAINTEXT", "SSL", "SASL_PLAINTEXT", "SASL_SSL"};
+
+/// The text has passed Kafka's validator. Clients accept it in any case.
+SecurityProtocol security_protocol_of(std::string_view text) {
+  for (std::size_t i = 0; i < std::size(kSecurityProtocols); ++i)
+    if (lower_case(trimmed(text)) == lower_case(kSecurityProtocols[i])) return static_cast<SecurityProtocol>(i);
+  return SecurityProtocol::plaintext;
+}
+
+void add_security_protocol(SettingValues& values, std::string_view name, SecurityProtocol protocol) {
+  if (protocol != SecurityProtocol::plaintext)
+    values.emplace_back(name, kSecurityProtocols[static_cast<std::size_t>(protocol)]);
+}
+
 /// In the order of MigrationPolicy.
 constexpr std::string_view kMigrationPolicies[] = {"bidirectional", "upgrade", "downgrade", "disabled"};
 
@@ -282,6 +297,7 @@ std::string apply_setting(BrokerConfig& config, std::string_view name, std::stri
     return !value.ok() || value.value < 0 ? std::int64_t{-1} : value.value * unit;
   };
   const auto count = [&] { return static_cast<std::int32_t>(read_integer(text).value); };
+  if (name == "security.inter.broker.protocol") config.inter_broker_protocol = security_protocol_of(text);
   if (name == "num.partitions") config.num_partitions = count();
   if (name == "default.replication.factor") config.default_replication_factor = count();
   if (name == "log.retention.minutes") config.log_retention_ms = in_ms(60'000);
@@ -328,6 +344,7 @@ std::string apply_setting(TopicConfig& config, std::string_view name, std::strin
 std::string apply_java_setting(ProducerConfig& config, std::string_view name, std::string_view text) {
   if (std::string problem = unusable_number(Section::producer, name, text); !problem.empty()) return problem;
   if (name == "metadata.recovery.strategy") config.client.rebootstrap = !is_none(text);
+  if (name == "security.protocol") config.client.security_protocol = security_protocol_of(text);
   if (name == "allow.auto.create.topics") config.client.allow_auto_create_topics = allows(text);  // librdkafka
   if (name == "acks") config.acks = text == "0" ? Acks::none : text == "1" ? Acks::leader : Acks::all;
   if (name == "partitioner.class" && text != kRoundRobinPartitioner)  // the reader of producers sees to it
@@ -362,6 +379,7 @@ std::string apply_java_setting(ConsumerConfig& config, std::string_view name, st
   if (name == "allow.auto.create.topics") config.client.allow_auto_create_topics = allows(text);
   if (name == "isolation.level") config.read_committed = text == "read_committed";
   if (name == "metadata.recovery.strategy") config.client.rebootstrap = !is_none(text);
+  if (name == "security.protocol") config.client.security_protocol = security_protocol_of(text);
   if (name == "partition.assignment.strategy") return apply_strategy(config, text);
   if (name == "group.protocol")
     config.group_protocol = lower_case(text) == "consumer" ? GroupProtocol::consumer : GroupProtocol::classic;
@@ -379,6 +397,7 @@ SettingValues setting_values(const BrokerConfig& config) {
   SettingValues values;
   if (config.rack_aware_selector) values.emplace_back("replica.selector.class", kRackAwareSelector);
   add_values(values, config, kBroker);
+  add_security_protocol(values, "security.inter.broker.protocol", config.inter_broker_protocol);
   if (config.group_consumer_migration_policy != MigrationPolicy::bidirectional)
     values.emplace_back("group.consumer.migration.policy",
                         kMigrationPolicies[static_cast<std::size_t>(config.group_consumer_migration_policy)]);
@@ -396,6 +415,7 @@ SettingValues java_setting_values(const ProducerConfig& config) {
   values.emplace_back("metadata.recovery.strategy", recovery_strategy(config.client));
   add_values(values, config, kProducer);
   add_values(values, config.client, kClient);
+  add_security_protocol(values, "security.protocol", config.client.security_protocol);
   return values;
 }
 
@@ -414,6 +434,7 @@ SettingValues java_setting_values(const ConsumerConfig& config) {
   if (!config.client_rack.empty()) values.emplace_back("client.rack", config.client_rack);
   add_values(values, config, kConsumer);
   add_values(values, config.client, kClient);
+  add_security_protocol(values, "security.protocol", config.client.security_protocol);
   if (config.group_protocol == GroupProtocol::consumer) use_consumer_protocol_values(values, config);
   return values;
 }

@@ -384,6 +384,10 @@ constexpr Binding<ConsumerConfig> kConsumer[] = {
      "The timeout of blocking calls that are given no timeout, such as commitSync()."},
 };
 
+constexpr std::string_view kSecurityProtocolDoc =
+    "The protocol of the client's connections. With SSL or SASL_SSL, both ends spend CPU time on each byte, and the "
+    "broker cannot use zero copy.";
+
 constexpr std::string_view kRecoveryDoc =
     "The behaviour of the client when none of the brokers that it knows is available. With rebootstrap, it "
     "discards its metadata and starts again from its bootstrap servers. With none, it keeps trying the known "
@@ -431,6 +435,11 @@ constexpr Special kSpecial[] = {
     {Section::producer, "partitioner.class",
      "The partitioner that replaces the default one. Only org.apache.kafka.clients.producer.RoundRobinPartitioner "
      "is modelled. It sends records to the partitions in turn and ignores keys."},
+    {Section::broker, "security.inter.broker.protocol",
+     "The protocol of the connections between brokers. With SSL or SASL_SSL, replication costs CPU time for each byte, "
+     "and the leader cannot use zero copy."},
+    {Section::producer, "security.protocol", kSecurityProtocolDoc},
+    {Section::consumer, "security.protocol", kSecurityProtocolDoc},
     {Section::producer, "metadata.recovery.strategy", kRecoveryDoc},
     {Section::consumer, "metadata.recovery.strategy", kRecoveryDoc},
     {Section::producer, "transactional.id",

@@ -6,6 +6,7 @@
 {Users::both, "allow.auto.create.topics", "allow.auto.create.topics", Shares::member,
  "Whether the client's metadata requests let a broker create a missing topic. The default is true for a producer and "
  "false for a consumer."},
+{Users::both, "security.protocol", "security.protocol", Shares::member, ""},
 {Users::both, "retry.backoff.ms", "retry.backoff.ms", Shares::member, ""},
 {Users::both, "retry.backoff.max.ms", "retry.backoff.max.ms", Shares::member, ""},
 {Users::both, "reconnect.backoff.ms", "reconnect.backoff.ms", Shares::member,
