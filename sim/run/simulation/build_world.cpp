@@ -167,7 +167,7 @@ struct Builder {
     for (int i = 1; i <= cluster.zookeeper; ++i)
       add_host(Role::zookeeper, NodeId{kFirstZooKeeperId + i - 1}, "zookeeper " + std::to_string(i), "");
     for (const ProducerSpec& producer : scenario.producers)
-      add_host(Role::producer, NodeId{}, producer.name, producer.rack);
+      add_host(Role::producer, NodeId{}, producer.name, producer.rack).principal = producer.principal;
     for (std::size_t g = 0; g < scenario.consumers.size(); ++g) group_hosts(g);
     if (std::any_of(scenario.timeline.begin(), scenario.timeline.end(),
                     [](const Entry& entry) { return entry.verb().admin_request; }))
@@ -211,6 +211,7 @@ struct Builder {
     const GroupSpec& group = scenario.consumers[g];
     const std::string name = group.name + "/" + std::to_string(member.number);
     Host& host = add_host(Role::consumer, NodeId{}, name, member.rack);
+    host.principal = member.principal;
     ConsumerDriver driver;
     driver.host = host.index;
     driver.group = g;

@@ -77,6 +77,9 @@ struct Host {
   HostIndex index = 0;
   StreamId rng_stream = 0;  // of the machine and its processes
   std::string rack;
+  /// The user that a producer or consumer authenticates as. It is empty for servers and the operator, which are super
+  /// users. A broker finds the principal of a request at the host of Connection::client.
+  std::string principal;
 
   bool voter = false;  // it runs a KRaft controller, alone or in the process of a broker
 
@@ -133,7 +136,7 @@ struct Host {
   FIELDS(node, name, role, voter, metadata_disk_failed, index, rack, rng_stream, in_cluster, powered, frozen, state,
          stop_begun, stop_waits, start_waits, generation, program, timers, stash, socket, channels, accepted, orphans,
          network_threads, io_threads, queued, waiting, differing, log_dir, metadata, quorum_state, disk, disks,
-         page_cache, clock)
+         page_cache, clock, principal)
   /// What its wall clock says.
   Instant wall(Instant now) const { return clock.empty() ? now : wrong_wall(now); }
   Instant wrong_wall(Instant now) const;

@@ -65,6 +65,7 @@ struct ProducerSpec {
   PartitionChoice partition;
   DistributionSpec timestamp_offset{};  // from now
   std::string rack;
+  std::string principal;       // the user for ACLs and quotas
   std::string member;          // "billing/1": it lives in that consumer's process and sends what that sends on
   std::string pipeline;        // ... which is an instance of that pipeline
   std::vector<int> bootstrap;  // broker ids; empty = all
@@ -95,6 +96,7 @@ struct MemberSpec {
   bool manual_start = false;
   std::optional<Duration> stop;
   std::string rack;
+  std::string principal;          // the user for ACLs and quotas
   DistributionSpec process;       // per record
   DistributionSpec process_poll;  // per poll that returned records
   Duration poll_every{};          // least time from one poll to the next
@@ -124,7 +126,7 @@ struct MemberSpec {
   friend bool operator==(const MemberSpec&, const MemberSpec&) = default;
   FIELDS(number, start, manual_start, stop, rack, process, process_poll, poll_every, manual, share, share_group, commit,
          config, polls_after_errors, is_static, topics, failure, slow, workers, deduplicate, pattern, on_revoked,
-         on_lost, on_assigned, pipeline)
+         on_lost, on_assigned, pipeline, principal)
 };
 
 struct AssignedPartition {

@@ -101,6 +101,9 @@ constexpr Option kClientsRows[] = {
     {"producers/*/client", K::words, "java",
      "The client library to simulate. librdkafka is the library behind the clients for Python, Go, .NET and Node.js. "
      "`config` takes the names and defaults of that library.", "librdkafka", "java librdkafka"},
+    {"producers/*/principal", K::text, "",
+     "The user that the producer authenticates as. ACLs and quotas refer to it. The default is the producer's name.",
+     "shop"},
     {"producers/*/rack", K::text, "",
      "The rack of the producer's machine. It determines the network latency, and the target `rack NAME` includes the "
      "producer. Without it, the latency is that of broker 1's rack.", "a"},
@@ -270,6 +273,9 @@ constexpr Option kClientsRows[] = {
     {"consumers/*/client", K::words, "java",
      "The client library to simulate. librdkafka is the library behind the clients for Python, Go, .NET and Node.js. "
      "`config` takes the names and defaults of that library.", "librdkafka", "java librdkafka"},
+    {"consumers/*/principal", K::text, "",
+     "The user that the members authenticate as. ACLs and quotas refer to it. The default is the group's name.",
+     "shop"},
     {"consumers/*/rack", K::text, "",
      "The rack of the members' machines. It determines the network latency, and the target `rack NAME` includes the "
      "members. It does not set `client.rack`, which a consumer needs to fetch from a follower.", "a"},
@@ -350,6 +356,9 @@ constexpr Option kClientsRows[] = {
      "10s", "10s, 5s..10s or manual"},
     {"pipelines/*/client", K::words, "java", "The client library of the pipeline's consumer and producer.",
      "librdkafka", "java librdkafka"},
+    {"pipelines/*/principal", K::text, "",
+     "The user that the instances authenticate as. ACLs and quotas refer to it. The default is the pipeline's name.",
+     "shop"},
     {"pipelines/*/rack", K::text, "", "The rack of the instances' machines.", "a"},
     {"pipelines/*/config", K::config, "",
      "Kafka settings for the pipeline's consumer and producer. Each setting applies to the clients that have a "

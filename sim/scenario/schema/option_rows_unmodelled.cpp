@@ -18,8 +18,6 @@ constexpr Option kUnmodelledRows[] = {
     unmodelled("cluster/features/metadata.version", "The metadata version."),
     unmodelled("cluster/features/kraft.version", "The feature level of the KRaft quorum."),
     unmodelled("cluster/features/streams.version", "The feature level of Streams groups."),
-    unmodelled("producers/*/principal", "The producer's identity for ACLs and quotas."),
-    unmodelled("consumers/*/principal", "The consumer's identity for ACLs and quotas."),
     unmodelled("timeline/*/acl", "Changing ACLs."),
     unmodelled("timeline/*/acl/principal"),
     unmodelled("timeline/*/acl/deny"),

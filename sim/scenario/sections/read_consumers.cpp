@@ -269,6 +269,7 @@ void read_consumers(Context& context, const Node* node, std::vector<GroupSpec>& 
     if (group.prototype.share) context.share_groups.insert(group.name);
     std::string on_error;
     group.prototype.polls_after_errors = section.read("on.error", on_error) && on_error == "retry";
+    group.prototype.principal = read_principal(section, field.key);
     read_member(context, section, group.prototype);
     read_record_work(context, section, group);
     check_share_group(section, group.prototype);

@@ -308,6 +308,7 @@ void add_senders(Scenario& scenario) {
     sender.manual_start = true;  // it starts with its consumer
     sender.place = group.place;
     sender.bootstrap = group.bootstrap;
+    sender.principal = group.prototype.principal;
     for (const RetryTopic& retry : failure.retry_topics) sender.topics.push_back(retry.topic);
     if (!failure.dead_letter.empty()) sender.topics.push_back(failure.dead_letter);
     for (int number = 1; number <= members; ++number) {

@@ -255,6 +255,7 @@ void read_pipelines(Context& context, const Node* node, Scenario& scenario) {
                                                 : Deduplicate::none;
     ProducerSpec sender = read_sender(context, section, pipeline, field.place);
     sender.rack = member.rack;
+    sender.principal = member.principal = read_principal(section, field.key);
     if (const Field* span = section.field("transaction"); span != nullptr && pipeline.transactional())
       warn_of_long_transactions(context, span->place, pipeline.span, sender.config);
     std::string name = field.key + "-group";

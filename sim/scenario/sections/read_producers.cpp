@@ -264,6 +264,7 @@ void read_producers(Context& context, const Node* node, std::vector<ProducerSpec
     producer.place = field.place;
     int instances = 0;
     section.read("instances", instances);
+    producer.principal = read_principal(section, field.key);
     read_producer(context, section, producer);
     count_producer_copies(context, producer, std::max(1, instances), field.place);
     context.producers[field.key] = instances;

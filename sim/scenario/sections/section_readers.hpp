@@ -115,6 +115,9 @@ std::vector<ShowLine> read_show(Context& context, const Node& node);
 /// ask: questions to bet on, with the answers that are offered.
 std::vector<AskSpec> read_ask(Context& context, const Node& node);
 
+/// The key `principal` without the prefix "User:", or `fallback` if the key is missing.
+std::string read_principal(const SectionReader& section, const std::string& fallback);
+
 /// `[broker 2]`.
 std::vector<int> read_bootstrap(Context& context, const SectionReader& section);
 

@@ -1,0 +1,22 @@
+// The user name of a client, which ACLs and quotas refer to.
+#include <algorithm>
+
+#include "sim/scenario/sections/section_readers.hpp"
+
+namespace kafkasim::sim {
+
+std::string read_principal(const SectionReader& section, const std::string& fallback) {
+  std::string name;
+  if (!section.read("principal", name)) return fallback;
+  if (name.starts_with("User:")) name.erase(0, 5);
+  const auto allowed = [](char c) {
+    return (c >= 'a' && c <= 'z') || (c >= 'A' && c <= 'Z') || (c >= '0' && c <= '9') ||
+           std::string_view{"._-@=,/ "}.find(c) != std::string_view::npos;
+  };
+  if (!name.empty() && name.size() <= 249 && std::all_of(name.begin(), name.end(), allowed)) return name;
+  section.error("principal", "a principal has 1 to 249 letters, digits, spaces or characters of . _ - @ = , /; "
+                             "write a name such as shop");
+  return fallback;
+}
+
+}  // namespace kafkasim::sim
