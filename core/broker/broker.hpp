@@ -121,6 +121,8 @@ class Broker {
   const ReplicaManager& replicas() const { return replicas_; }
   /// Empty in KRaft mode.
   std::optional<ZooKeeperStatus> zookeeper_status() const;
+  /// Null in KRaft mode.
+  const ZooKeeperMode* zookeeper_mode() const { return zookeeper_.get(); }
   /// The log directory: replicas not loaded yet, checkpoints.
   const LogDir& disk() const { return replicas_.disk(); }
   /// See Log::retire_below. Not for partitions of the offsets topic: a coordinator loads the whole log.

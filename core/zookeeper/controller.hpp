@@ -54,6 +54,7 @@ class ZooKeeperController {
 
   std::int32_t epoch() const { return epoch_; }
   bool loaded() const { return loaded_; }
+  const MetadataImage& context() const { return context_; }
 
   friend bool operator==(const ZooKeeperController&, const ZooKeeperController&) = default;
   FIELDS(id_, epoch_, config_, rules_, context_, queues_, events_, step_, write_, response_, changed_, stopped_,

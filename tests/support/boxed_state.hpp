@@ -14,3 +14,4 @@
 #include "core/raft/voter.hpp"
 #include "core/zookeeper/ensemble.hpp"
 #include "sim/run/history/share_history.hpp"
+#include "sim/run/world/alert_state.hpp"

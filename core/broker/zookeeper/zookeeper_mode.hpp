@@ -47,6 +47,8 @@ class ZooKeeperMode {
   bool listens() const { return stage_ >= Stage::registered && stage_ != Stage::stopped; }
   BrokerId known_controller() const { return known_controller_; }
   ZooKeeperStatus status() const;
+  /// Null unless this broker considers itself the controller.
+  const ZooKeeperController* elected() const { return controller_ ? &*controller_ : nullptr; }
 
   friend bool operator==(const ZooKeeperMode&, const ZooKeeperMode&) = default;
   FIELDS(id_, stage_, load_time_, session_, controller_, electing_, tried_version_, known_controller_, known_epoch_,

@@ -16,6 +16,7 @@
 #include "sim/commands/cli/command_help.hpp"
 #include "sim/commands/cli/interrupt.hpp"
 #include "sim/commands/cli/shrink_command.hpp"
+#include "sim/commands/cli/start_date.hpp"
 #include "sim/common/text/number_format.hpp"
 #include "sim/common/util/output_error.hpp"
 #include "sim/common/util/version.hpp"
@@ -174,6 +175,13 @@ void describe_run(CLI::App& run, Arguments& arguments) {
   add(run, "--out", "DIR", options.out,
       "Write the result, events, time series, latencies and the scenario to this directory. Only files that kafkasim "
       "wrote there before are replaced.");
+  add(run, "--start-date", "DATE", options.start_date,
+      "The date at which the run starts in DIR/metrics.om, as 2026-03-01 or 2026-03-01T12:00:00Z. The default is "
+      "2026-01-01.")
+      ->needs("--out")
+      ->check([](const std::string& text) -> std::string {
+        return parse_start_date(text) ? "" : "write a date from 1970 on, as 2026-03-01 or 2026-03-01T12:00:00Z";
+      });
   add(run, "--report", "FILE", options.report, "Write the HTML report to this file.")->excludes("--seeds");
   run.add_flag("--what-if,--cures", options.remedies, kWhatIf)->needs("--report");
   add_jobs(run, options.jobs);

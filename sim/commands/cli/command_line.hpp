@@ -25,12 +25,13 @@ struct RunOptions {
   std::size_t jobs = 0;                                          // threads for variants and seeds; 0 = all cores
   bool json = false;
   bool quiet = false;
-  bool stats = false;     // what each run cost, on standard error
-  std::string story;      // "all": lesser events too
-  std::string figures;    // "all": not only those that differ or matter
-  std::string out;        // directory; "" = none
-  std::string report;     // file of the page; "" = none
-  bool remedies = false;  // ... with what would have saved each loss
+  bool stats = false;      // what each run cost, on standard error
+  std::string story;       // "all": lesser events too
+  std::string figures;     // "all": not only those that differ or matter
+  std::string out;         // directory; "" = none
+  std::string start_date;  // of the OpenMetrics file; "" = the default
+  std::string report;      // file of the page; "" = none
+  bool remedies = false;   // ... with what would have saved each loss
   std::string log = "error";
   EventObserver* observer = nullptr;  // for programs built on this one: sees every event of a run without --seeds
 };

@@ -13,6 +13,7 @@
 #include "sim/commands/cli/interrupt.hpp"
 #include "sim/commands/cli/page_output.hpp"
 #include "sim/commands/cli/run_output.hpp"
+#include "sim/commands/cli/start_date.hpp"
 #include "sim/commands/runner/load.hpp"
 #include "sim/commands/runner/recorded_run.hpp"
 #include "sim/commands/whatif/symptom.hpp"
@@ -164,6 +165,7 @@ class Runner {
     made.log = &log;
     made.log_level = options_.log;
     if (output_) made.folder = output_->folder(folder);
+    made.start_date = parse_start_date(options_.start_date).value_or(kDefaultStartDate);
     made.causes = page_causes;
     made.go_on = [](std::uint64_t, Instant) { return !interrupted(); };
     return made;

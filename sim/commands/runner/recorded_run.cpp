@@ -14,6 +14,7 @@
 #include "sim/present/files/result_json.hpp"
 #include "sim/record/recorder/count_series.hpp"
 #include "sim/record/recorder/fact_recorder.hpp"
+#include "sim/record/recorder/metrics_recorder.hpp"
 #include "sim/record/recorder/series.hpp"
 #include "sim/record/replay/page_recorder.hpp"
 #include "sim/record/trace/trace_log.hpp"
@@ -26,6 +27,7 @@ namespace kafkasim::sim {
 namespace {
 
 constexpr std::uint64_t kGlanceEvery = 4096;  // events
+constexpr const char* kMetricsFile = "metrics.om";
 
 // "produce.checkout-1.hgrm" for checkout/1; should a producer be called checkout-1, it is "checkout+1".
 std::string latency_file(const Scenario& scenario, const char* kind, const std::string& name) {
@@ -99,6 +101,7 @@ std::vector<std::string> recorded_files(const Scenario& scenario) {
   for (const char* series :
        {"lag", "throughput", "latency", "availability", "faults", "backlog", "records", "offsets", "changes"})
     files.push_back("series/" + std::string{series} + ".csv");
+  if (!scenario.topics.empty()) files.emplace_back(kMetricsFile);
   for (const ProducerSpec& producer : scenario.producers)
     files.push_back(latency_file(scenario, "produce", producer.name));
   for (const GroupSpec& group : scenario.consumers) files.push_back(latency_file(scenario, "end_to_end", group.name));
@@ -120,6 +123,8 @@ std::optional<Result> run_recorded(std::shared_ptr<const Scenario> scenario, con
     observers.add(trace.emplace(*watch.folder / "events.ndjson.zst"));
     observers.add(counts.emplace(simulation.world()));
   }
+  std::optional<MetricsRecorder> metrics;
+  if (watch.folder && !scenario->topics.empty()) observers.add(metrics.emplace(simulation.world()));
   std::optional<PageRecorder> page;
   if (watch.folder || watch.page != nullptr) {
     observers.add(series.emplace(simulation.world()));
@@ -162,6 +167,7 @@ std::optional<Result> run_recorded(std::shared_ptr<const Scenario> scenario, con
     write_series(*series, *watch.folder);
     for (const auto& [name, text] : counts->finish(simulation.world(), verdict))
       write_file(*watch.folder / "series" / name, text);
+    if (metrics) write_file(*watch.folder / kMetricsFile, metrics->finish(simulation.world(), watch.start_date));
     write_latencies(view, *watch.folder);
     write_file(*watch.folder / "result.json", result_document({result}));
   }

@@ -115,6 +115,25 @@ constexpr Template kSummaryTemplates[] = {
     {"summary.totals", "{count?fingerprint|fingerprints} {list}   [{runs} x ]{time} simulated, {events:event}"},
     {"summary.next", "next:"},
 
+    // The alerts.
+    {"summary.alerts.heading", "alerts[ of {variant}] ({rules:rule}, evaluated every {every})"},
+    {"summary.alerts.none", "No alert fired.[ {failed:record} failed.][ Acknowledged records lost: {lost}.]"},
+    {"summary.alerts.none-affected",
+     "No alert fired, although clients had write outages or consumer pauses for {time}, starting at {since}."
+     "[ {failed:record} failed.][ Acknowledged records lost: {lost}.]"},
+    {"summary.alerts.first", "{name} fired first, at {at}. Clients had had no write outage or consumer pause by then."},
+    {"summary.alerts.first-affected",
+     "{name} fired first, at {at}. By then clients had had write outages or consumer pauses for {time}. The first one "
+     "began {delay} before the alert."},
+    {"summary.alert.firing", "{name}[ ({subject})]: pending at {pending}, firing at {firing}, still firing at the end"},
+    {"summary.alert.resolved",
+     "{name}[ ({subject})]: pending at {pending}, firing at {firing}, resolved at {end}[; fired {more} more "
+     "{more?time|times}]"},
+    {"summary.alert.pending", "{name}[ ({subject})]: pending at {pending}, still pending at the end"},
+    {"summary.alert.reset",
+     "{name}[ ({subject})]: pending at {pending}, reset at {end} without firing[; pending {more} more "
+     "{more?time|times}]"},
+
     // Work that was not finished when the run ended.
     {"summary.pending", "[{variant}: ]still pending at the end: {work;}[; and {more} more]"},
     {"summary.pending-under-load", "[{variant}: ]in progress at the end (settle: 0s): {work;}[; and {more} more]"},

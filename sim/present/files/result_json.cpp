@@ -8,6 +8,7 @@
 #include "sim/common/util/json_writer.hpp"
 #include "sim/common/util/version.hpp"
 #include "sim/present/files/message_json.hpp"
+#include "sim/record/result/alert_figures.hpp"
 #include "sim/record/result/result.hpp"
 
 namespace kafkasim::sim {
@@ -85,6 +86,20 @@ void expectations(JsonWriter& json, const Result& result) {
 }
 
 // Only where a scenario has queues or services.
+void monitoring(JsonWriter& json, const MonitoringFigures& figures) {
+  seconds(json, "clients_affected_s", figures.affected);
+  list(json, "alerts", figures.alerts, false, [&](const AlertFigures& one) {
+    json.begin_object(true);
+    text(json, "name", one.name);
+    text(json, "subject", one.subject);
+    seconds(json, "pending_s", one.pending);
+    seconds(json, "firing_s", one.firing);
+    seconds(json, "end_s", one.end);
+    if (one.firing != kNever) seconds(json, "clients_affected_s", one.affected);
+    json.end_object();
+  });
+}
+
 void beside_kafka(JsonWriter& json, const Result& result) {
   const auto write_all = [&](std::initializer_list<std::pair<const char*, std::int64_t>> counts) {
     json.begin_object();
@@ -426,6 +441,7 @@ void write(JsonWriter& json, const Result& result) {
       seconds(json, "end_s", one.span.end);
       json.end_object();
     });
+  if (result.monitoring) monitoring(json, *result.monitoring);
   if (!result.queues.empty() || !result.senders.empty() || !result.receivers.empty()) beside_kafka(json, result);
   list(json, "anomalies", result.anomalies, false, [&](const Anomaly& one) {
     json.begin_object(true);

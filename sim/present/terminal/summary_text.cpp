@@ -377,9 +377,9 @@ std::string summary_text(const std::vector<Result>& results, const TextOptions& 
   std::vector<Result> variants;
   for (const Result& result : results) variants.push_back(shown_safely(result));
   return heading(variants, options) + paragraph(traits_text(variants, options)) +
-         paragraph(story_text(variants, options)) + paragraph(table_text(variants, options)) +
-         paragraph(assignment_table_text(variants, options)) + paragraph(expectations(variants, options)) +
-         pending(variants, options) + closing(variants, options);
+         paragraph(story_text(variants, options)) + paragraph(alerts_text(variants, options)) +
+         paragraph(table_text(variants, options)) + paragraph(assignment_table_text(variants, options)) +
+         paragraph(expectations(variants, options)) + pending(variants, options) + closing(variants, options);
 }
 
 std::string quiet_text(const Result& raw, const TextOptions& options) {

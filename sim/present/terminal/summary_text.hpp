@@ -37,6 +37,8 @@ std::string finding_paragraph(const Finding& finding, std::size_t indent, std::s
 
 /// summary_story.cpp
 std::string story_text(const std::vector<Result>& variants, const TextOptions& options);
+/// summary_alerts.cpp
+std::string alerts_text(const std::vector<Result>& variants, const TextOptions& options);
 /// summary_assignment.cpp: who reads what at the end, where groups are the subject.
 std::string assignment_table_text(const std::vector<Result>& variants, const TextOptions& options);
 /// summary_table.cpp

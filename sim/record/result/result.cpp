@@ -4,6 +4,7 @@
 
 #include "core/client/producer.hpp"
 #include "core/group/coordinator.hpp"
+#include "sim/record/result/alert_figures.hpp"
 #include "sim/record/result/share_figures.hpp"
 #include "sim/run/check/divergence.hpp"
 #include "sim/run/check/outages.hpp"
@@ -465,6 +466,7 @@ Result make_result(const Simulation& simulation, const Verdict& verdict, const s
   result.cut_off = scenario.settle == Duration{};
   result.events = simulation.events();
   result.simulated = simulation.now() - kStart;
+  add_alert_figures(view, result);
   return result;
 }
 

@@ -4,6 +4,7 @@
 #include <array>
 #include <cstdint>
 #include <map>
+#include <memory>
 #include <optional>
 #include <string>
 #include <string_view>
@@ -25,6 +26,7 @@
 namespace kafkasim::sim {
 
 class Simulation;
+struct MonitoringFigures;
 
 template <class Figures>
 using Named = std::vector<std::pair<std::string, Figures>>;  // in the scenario's order
@@ -268,6 +270,7 @@ struct Result {
   Named<ReceiverFigures> receivers;
   Named<QueueFigures> queues;
   std::vector<Anomaly> anomalies;
+  std::shared_ptr<const MonitoringFigures> monitoring;  // null without alert rules
   std::vector<std::string> pending;
   bool cut_off = false;  // it ended with the traffic: what is pending is no trouble; not in the document
   std::uint64_t events = 0;

@@ -11,6 +11,7 @@
 #include "sim/scenario/expression/lexer.hpp"
 #include "sim/scenario/model/admin_verbs.hpp"
 #include "sim/scenario/model/control_verbs.hpp"
+#include "sim/scenario/model/monitoring_spec.hpp"
 #include "sim/scenario/yaml/invalid_definitions.hpp"
 
 namespace kafkasim::sim {
@@ -298,6 +299,8 @@ void check_conditions(const Scenario& scenario, std::vector<Diagnostic>& diagnos
     if (const WrittenCondition* awaited = entry.action().awaited_condition()) one(awaited->text, awaited->place, true);
     if (const auto* expect = entry.get_if<verbs::Expect>()) lines(expect->lines, true);
   }
+  if (scenario.monitoring)
+    for (const AlertSpec& rule : scenario.monitoring->alerts) one(rule.condition, rule.place, true);
   lines(scenario.expect, false);
   for (const AskSpec& ask : scenario.ask)
     for (const AnswerSpec& answer : ask.answers) lines(answer.lines, false);

@@ -2,6 +2,7 @@
 
 #include "sim/run/expect/compiled.hpp"
 #include "sim/scenario/model/control_verbs.hpp"
+#include "sim/scenario/model/monitoring_spec.hpp"
 
 namespace kafkasim::sim {
 namespace {
@@ -43,6 +44,8 @@ std::vector<MetricUse> metric_uses(const Scenario& scenario) {
       collector.add_line(awaited->text, awaited->place, true);
     if (const auto* expect = entry.get_if<verbs::Expect>()) collector.add_lines(expect->lines);
   }
+  if (scenario.monitoring)
+    for (const AlertSpec& rule : scenario.monitoring->alerts) collector.add_line(rule.condition, rule.place, false);
   collector.add_lines(scenario.expect);
   for (const AskSpec& ask : scenario.ask)
     for (const AnswerSpec& answer : ask.answers) collector.add_lines(answer.lines);

@@ -67,6 +67,7 @@ struct Performer {
       written = ready;
       hold_until(reply.to, ready);
     }
+    report_response(reply.to, &reply.response, written);
     world.network.transmit(reply.to.connection, reply.to.correlation, bytes, std::move(reply.response), written,
                            world.scheduler, world.rng);
     try_read(world, reply.to.connection);
@@ -74,7 +75,9 @@ struct Performer {
 
   void operator()(NoReply& none) {
     Instant written{};
-    if (finish(none.to, written)) try_read(world, none.to.connection);
+    if (!finish(none.to, written)) return;
+    report_response(none.to, nullptr, written);
+    try_read(world, none.to.connection);
   }
 
   void operator()(DropConnection& drop) { close_server_end(world, drop.of.connection, Envelope::Kind::fin); }
@@ -115,6 +118,11 @@ struct Performer {
 
   void operator()(Note& note) {
     std::visit([&](auto& what) { tell(what, note); }, note);
+  }
+
+  void report_response(RequestToken to, const Response* response, Instant sent) {
+    if (world.observer != nullptr && world.observer->watches_responses) [[unlikely]]
+      world.observer->responded(world, to.connection, response, sent);
   }
 
   // The note does not say whether the batch is a transaction marker, so the history gets the batch itself.

@@ -5,6 +5,9 @@
 
 namespace kafkasim::sim::event_kind {
 
+// An evaluation of the alert rules. It only looks (Scheduler::schedule_look), so no trace has it.
+inline constexpr std::uint16_t alerts = 0;
+
 // The target is a host index unless the comment says otherwise. A generation identifies one process of a host.
 inline constexpr std::uint16_t packet = 1;        // payload: envelope handle; target unused
 inline constexpr std::uint16_t retransmit = 2;    // payload: connection; target: 1 = towards the server

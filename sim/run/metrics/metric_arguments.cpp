@@ -11,6 +11,7 @@
 #include "sim/scenario/model/admin_verbs.hpp"
 #include "sim/scenario/model/call_outcomes.hpp"
 #include "sim/scenario/model/client_verbs.hpp"
+#include "sim/scenario/model/monitoring_spec.hpp"
 #include "sim/scenario/model/network_verbs.hpp"
 
 namespace kafkasim::sim {
@@ -155,6 +156,13 @@ struct Binder {
     return false;
   }
 
+  // Keeps the index of the rule in the scenario.
+  bool set_alert(const std::string& name) {
+    for (std::size_t i = 0; scenario.monitoring && i < scenario.monitoring->alerts.size(); ++i)
+      if (scenario.monitoring->alerts[i].name == name) return subject.number = static_cast<std::int64_t>(i), true;
+    return false;
+  }
+
   // Finds a queue, its sender or its receivers, and keeps the index in the scenario.
   bool set_queue_part(std::string_view kind, const std::string& name) {
     const auto place = [&](const auto& specs) {
@@ -184,6 +192,7 @@ struct Binder {
     if (kind == "replica") {
       return words.size() == 4 && words[1] == "on" && set_partition(words[0], true) && set_broker({words[2], words[3]});
     }
+    if (kind == "alert") return set_alert(only);
     if (kind == "broker") return set_broker(words);
     if (kind == "X") return set_process(words);
     if (kind == "pipeline") {
@@ -304,6 +313,7 @@ std::vector<std::string> known_words(const Scenario& scenario, const std::string
   if (asks({"P", "R", "X"})) add_all(scenario.producers);
   for (const GroupSpec& group : scenario.consumers)
     if (asks({"G", "M", "X"}) || (group.share() && asks({"share_group", "share_member"}))) words.push_back(group.name);
+  if (asks({"alert"}) && scenario.monitoring) add_all(scenario.monitoring->alerts);
   if (asks({"queue"})) add_all(scenario.queues);
   if (asks({"sender"})) add_all(scenario.senders);
   if (asks({"receivers"})) add_all(scenario.receivers);

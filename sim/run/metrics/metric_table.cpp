@@ -16,6 +16,7 @@ std::vector<MetricTable> metric_tables() {
           {"Rebalance pauses", pause_names()},
           {"Record processing", work_names()},
           {"Cluster and logs", cluster_names()},
+          {"Alerts", alert_names()},
           {"Transactions", transaction_names()},
           {"Share groups", share_names()},
           {"Queues", queue_names()}};

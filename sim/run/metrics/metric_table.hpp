@@ -87,6 +87,7 @@ std::span<const Name> member_names();
 std::span<const Name> pause_names();
 std::span<const Name> work_names();
 std::span<const Name> cluster_names();
+std::span<const Name> alert_names();
 std::span<const Name> transaction_names();
 std::span<const Name> queue_names();
 std::span<const Name> share_names();

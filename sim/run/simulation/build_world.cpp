@@ -13,6 +13,7 @@
 #include "sim/run/host/storage.hpp"
 #include "sim/run/kernel/event_kind.hpp"
 #include "sim/run/metrics/metric_table.hpp"
+#include "sim/run/monitoring/alerts.hpp"
 #include "sim/run/queues/queue_runtime.hpp"
 #include "sim/run/simulation/build_catalogue.hpp"
 #include "sim/run/simulation/build_storage.hpp"
@@ -95,6 +96,7 @@ struct Builder {
         for (const auto& alternative : item.alternatives)
           lines.insert(lines.end(), alternative.begin(), alternative.end());
     for (Condition& line : final_expressions(scenario)) lines.push_back(std::move(line));
+    for (Condition& line : alert_conditions(scenario)) lines.push_back(std::move(line));
     world.metric_history = watch_metrics(lines);
     plan->conditions = std::move(conditions);
     world.plan = std::move(plan);
@@ -406,6 +408,7 @@ World build_world(std::shared_ptr<const Scenario> scenario) {
   if (builder.world.plan->names->share_state_topic.known()) builder.world.shares.emplace(builder.scenario, names);
   builder.cluster();
   builder.clients();
+  begin_alerts(builder.world);
   begin_timeline(builder.world);
   return std::move(builder.world);
 }

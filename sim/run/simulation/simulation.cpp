@@ -11,6 +11,7 @@
 #include "sim/run/host/runtime.hpp"
 #include "sim/run/kernel/event_kind.hpp"
 #include "sim/run/metrics/metric_table.hpp"
+#include "sim/run/monitoring/alerts.hpp"
 #include "sim/run/simulation/build_world.hpp"
 #include "sim/run/simulation/history_gc.hpp"
 #include "sim/run/simulation/settled.hpp"
@@ -72,7 +73,10 @@ bool Simulation::step() {
   watchdog_.watch(world_, event);
   if (world_.metric_history.grows) record_growth(world_.metric_history, world_);
   if (Scheduler::looks(event)) {
-    on_entry(world_, entry_of(world_, event), event.target);
+    if (event.kind == event_kind::alerts)
+      evaluate_alerts(world_);
+    else
+      on_entry(world_, entry_of(world_, event), event.target);
   } else {
     if (world_.observer != nullptr) world_.observer->executing(world_, events(), event);
     world_.touched = 0;

@@ -12,6 +12,7 @@
 namespace kafkasim {
 struct CallReturned;
 struct PollReturned;
+struct Response;
 }  // namespace kafkasim
 
 namespace kafkasim::sim {
@@ -38,6 +39,12 @@ class EventObserver {
   virtual void call_began(const World& /*world*/, HostIndex /*who*/) {}
   virtual void call_returned(const World& /*world*/, HostIndex /*who*/, const CallReturned& /*returned*/) {}
   virtual void poll_returned(const World& /*world*/, HostIndex /*who*/, const PollReturned& /*returned*/) {}
+
+  /// A server has finished the request on this connection. `response` is null for acks=0, and leaves the server at
+  /// `sent`. It is called only if `watches_responses` is set, which is data so that other runs save a virtual call.
+  virtual void responded(const World& /*world*/, std::uint32_t /*connection*/, const Response* /*response*/,
+                         Instant /*sent*/) {}
+  bool watches_responses = false;
 };
 
 }  // namespace kafkasim::sim

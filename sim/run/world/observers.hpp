@@ -13,6 +13,7 @@ class ObserverList : public EventObserver {
  public:
   void add(EventObserver& observer) {
     if (observer.watches_events()) of_events_.push_back(&observer);
+    watches_responses = watches_responses || observer.watches_responses;
     for (std::size_t kind = 0; kind < of_notes_.size(); ++kind)
       if (observer.watches(kind)) of_notes_[kind].push_back(&observer);
   }
@@ -30,6 +31,9 @@ class ObserverList : public EventObserver {
   }
   void poll_returned(const World& world, HostIndex who, const PollReturned& returned) override {
     for (EventObserver* observer : of_events_) observer->poll_returned(world, who, returned);
+  }
+  void responded(const World& world, std::uint32_t connection, const Response* response, Instant sent) override {
+    for (EventObserver* observer : of_events_) observer->responded(world, connection, response, sent);
   }
 
  private:

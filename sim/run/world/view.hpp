@@ -41,6 +41,7 @@ class History;
 struct ShareGroupHistory;
 class LatencySplits;
 struct MetricHistory;
+struct Alerts;
 
 /// The numbers of partitions in each state, for the committed metadata that ends at `metadata_end`.
 struct PartitionCounts {
@@ -64,6 +65,8 @@ class View {
   const LatencySplits& splits() const;
   const Timeline& timeline() const;
   const MetricHistory& metric_history() const;
+  /// Null if the scenario has no alert rules.
+  const Alerts* alerts() const;
   const SlowRecords& slow_records() const;
   const QueueSystems& queues() const;
   /// Parts of the world touched by the event just executed.

@@ -67,6 +67,7 @@ struct Plan {
   bool compacts(TopicId topic) const { return std::find(compacted.begin(), compacted.end(), topic) != compacted.end(); }
 };
 
+struct Alerts;
 class EventObserver;
 class ShareHistory;
 
@@ -89,6 +90,7 @@ struct World {
   Invariants invariants;
   LatencySplits splits;
   MetricHistory metric_history;
+  Boxed<Alerts> alerts;                         // empty without alert rules
   std::optional<HostIndex> metadata_holder;     // the running KRaft controller that has the committed truth
   MetadataImage last_metadata;                  // the committed truth without such a controller
   std::map<PayloadId, BatchContents> contents;  // for applications that look at each one, and keys
@@ -108,8 +110,8 @@ struct World {
   Instant now() const { return scheduler.now(); }
 
   FIELDS(scheduler, rng, network, hosts, zookeeper, producers, consumers, queues, timeline, history, shares, invariants,
-         splits, metric_history, metadata_holder, last_metadata, contents, processed, slow_records, phase, touched,
-         next_incarnation, next_client_node)
+         splits, metric_history, alerts, metadata_holder, last_metadata, contents, processed, slow_records, phase,
+         touched, next_incarnation, next_client_node)
   NOT_STATE(plan, awaited, outbox, observer, partition_counts)
 };
 

@@ -244,6 +244,7 @@ struct SettingText {
 };
 
 struct Scenario;
+struct MonitoringSpec;
 
 /// A condition in the expression language, as written.
 struct WrittenCondition {
@@ -361,6 +362,7 @@ struct Scenario {
   std::vector<SenderSpec> senders;        // producers that use them
   std::vector<QueueGroupSpec> receivers;  // consumers that do
   std::vector<Entry> timeline;
+  std::shared_ptr<const MonitoringSpec> monitoring;  // null without that section
   std::vector<ExpectLine> expect;
   std::vector<ShowLine> show;
   std::vector<AskSpec> ask;

@@ -19,6 +19,7 @@
 #include "sim/scenario/sections/check_limits.hpp"
 #include "sim/scenario/sections/config_rules.hpp"
 #include "sim/scenario/sections/group_protocol.hpp"
+#include "sim/scenario/sections/read_monitoring.hpp"
 #include "sim/scenario/sections/read_release.hpp"
 #include "sim/scenario/sections/read_share_groups.hpp"
 #include "sim/scenario/sections/section_readers.hpp"
@@ -108,6 +109,7 @@ Scenario read_scenario(Context& context, const Node& root) {
     for (GroupSpec& group : scenario.consumers)
       if (entry.is<verbs::Join>() && entry.targets.size() == 1 && entry.targets.front().name == group.name)
         add_topics(group, entry.get<verbs::Join>().member);
+  read_monitoring(context, top, scenario);
   if (const Field* expect = top.field("expect")) scenario.expect = read_expect(context, expect->value);
   if (const Field* show = top.field("show")) scenario.show = read_show(context, show->value);
   if (const Field* ask = top.field("ask")) scenario.ask = read_ask(context, ask->value);

@@ -5,5 +5,6 @@ kafkasim_module(schema PCH base
     option_rows_timeline.cpp option_rows_unmodelled.cpp option_table.cpp schema.cpp target_forms.cpp
     unmodelled_settings.cpp
   SOURCES releases.cpp
+  SOURCES option_rows_monitoring.cpp
   SOURCES share_settings.cpp
   SOURCES librdkafka_settings.cpp)

@@ -149,6 +149,7 @@ Json named_schema(const std::string& path) {
   Json value = inner == nullptr                   ? Json{{"type", "object"}}
                : inner->kind == ValueKind::config ? reference((std::string(inner->words) + "_config").c_str())
                                                   : section_schema(path + "/*");
+  if (inner != nullptr && inner->kind == ValueKind::free_form) value = any_of({{{"type", "string"}}, value});
   return {{"type", "object"}, {"additionalProperties", value}};
 }
 

@@ -1,0 +1,50 @@
+// The state of the alert rules. sim/run/monitoring/alerts.hpp evaluates them.
+#pragma once
+
+#include <cstdint>
+#include <map>
+#include <memory>
+#include <string>
+#include <utility>
+#include <vector>
+
+#include "core/base/fields.hpp"
+#include "core/base/time.hpp"
+
+namespace kafkasim::sim {
+
+class Condition;
+
+/// One period in which an alert was pending, and then perhaps firing. All times are those of evaluations.
+struct AlertPeriod {
+  Instant pending{};
+  Instant firing = kNever;
+  Instant end = kNever;  // the first evaluation at which it was no longer firing, or no longer pending
+  std::string subject;   // of the series that fired first, such as "broker 2"; empty if the rule has one series
+  friend bool operator==(const AlertPeriod&, const AlertPeriod&) = default;
+  FIELDS(pending, firing, end, subject)
+};
+
+struct AlertState {
+  using Changes = std::vector<std::pair<Instant, std::int64_t>>;
+
+  std::map<std::string, Instant> active;  // the series that meet the condition, and since when
+  std::map<std::string, Changes> recent;  // by series; only for the rules that compare with earlier values
+  std::vector<AlertPeriod> periods;
+
+  bool is_active() const { return !periods.empty() && periods.back().end == kNever; }
+  bool is_firing() const { return is_active() && periods.back().firing != kNever; }
+  friend bool operator==(const AlertState&, const AlertState&) = default;
+  FIELDS(active, recent, periods)
+};
+
+struct Alerts {
+  std::vector<AlertState> rules;                             // as in MonitoringSpec::alerts
+  std::shared_ptr<const std::vector<Condition>> conditions;  // the same; empty for standard rules
+
+  friend bool operator==(const Alerts& a, const Alerts& b) { return a.rules == b.rules; }
+  FIELDS(rules)
+  NOT_STATE(conditions)
+};
+
+}  // namespace kafkasim::sim
