@@ -53,7 +53,7 @@ struct SelectRetained {
 Batch empty_batch_of(const Batch& batch) {
   Batch result = batch;
   result.record_count = 0;
-  result.size_bytes = kBatchHeaderBytes;
+  result.encode(Codec::none, kBatchHeaderBytes);
   result.kept = OffsetRunsPtr{OffsetRuns{}};
   result.keys.reset();
   result.contents.reset();
@@ -87,7 +87,7 @@ Batch rewritten(const Batch& batch, RetainedRecords retained, Instant horizon) {
   if (result.record_count <= result.last_offset_delta) result.kept = OffsetRunsPtr{std::move(retained.runs)};
   if (result.contents)
     result.contents = RecordContentsPtr{std::visit(SelectRetained{retained.numbers}, *batch.contents)};
-  result.size_bytes = bytes_written(result, retained.keys);
+  result.encode(batch.codec, bytes_written(result, retained.keys));
   if (result.keys) result.keys = RecordKeysPtr{std::move(retained.keys)};
   return result;
 }

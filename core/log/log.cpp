@@ -94,6 +94,17 @@ AppendResult Log::append_as_leader(Batch& batch, LeaderEpoch epoch, std::optiona
   }
   validate_records(batch, config_, wall, result);
   if (result.error != ErrorCode::NONE) return result;
+  if (batch.needs_recompression(config_.compression)) [[unlikely]] {
+    // Records that exist before the run have no `wall`, and must stay within the limits that they were checked for.
+    const std::int32_t bytes = batch.uncompressed_bytes();
+    if (wall || compressed_size(config_.compression, batch.payload_kind, bytes) < bytes)
+      batch.encode(config_.compression, bytes);
+    if (batch.size_bytes > config_.max_message_bytes) {
+      reject_batch(result, ErrorCode::MESSAGE_TOO_LARGE,
+                   {Decision::recompressed_too_large, config_.max_message_bytes, batch.size_bytes});
+      return result;
+    }
+  }
   if (batch.size_bytes > config_.segment_bytes) {
     reject_batch(result, ErrorCode::RECORD_LIST_TOO_LARGE,
                  {Decision::larger_than_segment, config_.segment_bytes, batch.size_bytes});

@@ -71,7 +71,7 @@ RecordKeysPtr keys_of(const Batch& batch) {
   else
     keys.resize(static_cast<std::size_t>(batch.record_count));
   // The sizes of single records are not known, so each gets the average.
-  const std::int32_t average_bytes = (batch.size_bytes - kBatchHeaderBytes) / std::max(1, batch.record_count);
+  const std::int32_t average_bytes = (batch.uncompressed_bytes() - kBatchHeaderBytes) / std::max(1, batch.record_count);
   for (RecordKey& key : keys) key.record_bytes = average_bytes;
   return RecordKeysPtr{std::move(keys)};
 }

@@ -15,6 +15,7 @@
 #include "core/base/shared_value.hpp"
 #include "core/base/small_vector.hpp"
 #include "core/base/time.hpp"
+#include "core/protocol/compression.hpp"
 #include "core/protocol/group_records.hpp"
 #include "core/protocol/record_key.hpp"
 #include "core/protocol/share_records.hpp"
@@ -89,6 +90,9 @@ struct Batch {
   std::int32_t base_sequence = -1;
   Instant max_timestamp{};  // of its newest record
   bool lacks_keys = false;  // of a client: its records have none
+  Codec codec = Codec::none;
+  PayloadKind payload_kind = PayloadKind::json;
+  std::int32_t size_before_compression = 0;  // only with a codec
   PayloadId payload;
   // Immutable, shared between the replicas' logs.
   RecordContentsPtr contents;  // of a broker's own batch
@@ -103,6 +107,18 @@ struct Batch {
   void set_records(std::int32_t count) {
     record_count = count;
     last_offset_delta = count - 1;
+  }
+  std::int32_t uncompressed_bytes() const { return codec == Codec::none ? size_bytes : size_before_compression; }
+  /// Writes the records with the codec `to`. Without compression, the batch would have `bytes`.
+  void encode(Codec to, std::int32_t bytes) {
+    codec = to;
+    size_before_compression = to == Codec::none ? 0 : bytes;
+    size_bytes = compressed_size(to, payload_kind, bytes);
+  }
+  /// R1.8: whether the leader of a topic with this compression.type writes the batch again. The internal topics keep
+  /// the coordinators' batches as they are, and markers are never compressed.
+  bool needs_recompression(Codec of_topic) const {
+    return of_topic != Codec::producer && of_topic != codec && payload.client >= 0;
   }
   /// Where its records are.
   OffsetRuns runs() const { return kept ? *kept : OffsetRuns{{0, record_count}}; }
@@ -124,7 +140,7 @@ struct Batch {
   friend bool operator==(const Batch&, const Batch&) = default;
   FIELDS(base_offset, record_count, last_offset_delta, size_bytes, leader_epoch, producer_id, producer_epoch, kind,
          transactional, base_sequence, max_timestamp, payload, contents, kept, times, spacing, lacks_keys, keys,
-         delete_horizon)
+         delete_horizon, codec, payload_kind, size_before_compression)
 };
 
 /// Sequence arithmetic wraps from 2^31-1 to 0 (R1.3).

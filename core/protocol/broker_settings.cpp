@@ -31,6 +31,7 @@ constexpr DynamicRow kDynamicRows[] = {
     {"log.retention.ms", copy_broker_setting<&BrokerConfig::log_retention_ms>, "retention.ms"},
     {"log.retention.bytes", copy_broker_setting<&BrokerConfig::log_retention_bytes>, "retention.bytes"},
     {"log.message.timestamp.type", copy_broker_setting<&BrokerConfig::log_append_time>, "message.timestamp.type"},
+    {"compression.type", copy_broker_setting<&BrokerConfig::compression>, "compression.type"},
     {"log.message.timestamp.before.max.ms", copy_broker_setting<&BrokerConfig::timestamp_before_max>,
      "message.timestamp.before.max.ms"},
     {"log.message.timestamp.after.max.ms", copy_broker_setting<&BrokerConfig::timestamp_after_max>,

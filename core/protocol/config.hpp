@@ -14,6 +14,7 @@
 #include "core/base/rules.hpp"
 #include "core/base/shared_map.hpp"
 #include "core/base/time.hpp"
+#include "core/protocol/compression.hpp"
 #include "core/protocol/share_config.hpp"
 
 namespace kafkasim {
@@ -87,6 +88,7 @@ struct BrokerConfig {
   std::int64_t log_retention_ms = 604'800'000;                // log.retention.ms, .minutes, .hours; -1: no limit
   std::int64_t log_roll_ms = 604'800'000;                     // log.roll.ms, log.roll.hours
   bool log_append_time = false;                               // log.message.timestamp.type is LogAppendTime
+  Codec compression = Codec::producer;                        // compression.type
   Duration timestamp_before_max = kNever.time_since_epoch();  // log.message.timestamp.before.max.ms
   Duration timestamp_after_max = 1h;                          // log.message.timestamp.after.max.ms
   std::int32_t log_index_size_max_bytes = 10 << 20;           // log.index.size.max.bytes
@@ -189,7 +191,7 @@ struct BrokerConfig {
          group_consumer_regex_refresh_interval, group_consumer_max_size, group_consumer_assignors,
          group_consumer_migration_policy, auto_create_topics_enable, delete_topic_enable, num_partitions,
          default_replication_factor, leader_throttled_rate, follower_throttled_rate, replication_quota_window_num,
-         replication_quota_window_size, consumer_groups)
+         replication_quota_window_size, compression, consumer_groups)
 };
 
 /// The replicas of a topic to which a replication quota applies (KIP-73).
@@ -215,6 +217,7 @@ struct TopicConfig {
   Duration retention = 168h;                                  // retention.ms; kNever's: no limit
   std::int64_t retention_bytes = -1;                          // retention.bytes; -1: no limit
   bool log_append_time = false;                               // message.timestamp.type is LogAppendTime
+  Codec compression = Codec::producer;                        // compression.type
   Duration timestamp_before_max = kNever.time_since_epoch();  // message.timestamp.before.max.ms
   Duration timestamp_after_max = 1h;                          // message.timestamp.after.max.ms
   std::int32_t segment_index_bytes = 10 << 20;                // segment.index.bytes
@@ -233,7 +236,7 @@ struct TopicConfig {
   FIELDS(min_insync_replicas, unclean_leader_election_enable, max_message_bytes, segment_bytes, flush_messages,
          segment_ms, retention, retention_bytes, log_append_time, deletes, compacts, index_interval_bytes,
          segment_index_bytes, timestamp_after_max, timestamp_before_max, own, flush_interval, min_cleanable_dirty_ratio,
-         delete_retention, min_compaction_lag, max_compaction_lag, leader_throttled, follower_throttled)
+         delete_retention, min_compaction_lag, max_compaction_lag, leader_throttled, follower_throttled, compression)
 };
 
 enum class Acks : std::int8_t { none = 0, leader = 1, all = -1 };
@@ -310,6 +313,8 @@ struct ProducerConfig {
   Duration linger = 5ms;                                            // linger.ms
   std::int32_t batch_size = 16384;                                  // batch.size
   std::int32_t max_request_size = 1 << 20;                          // max.request.size
+  Codec compression = Codec::none;                                  // compression.type
+  PayloadPlan payload{};                                            // not a setting: what the application sends
   std::int64_t buffer_memory = 32 << 20;                            // buffer.memory
   Duration max_block = 60s;                                         // max.block.ms
   std::int32_t max_in_flight = 5;                                   // max.in.flight.requests.per.connection
@@ -323,7 +328,7 @@ struct ProducerConfig {
   friend bool operator==(const ProducerConfig&, const ProducerConfig&) = default;
   FIELDS(client, acks, enable_idempotence, retries, delivery_timeout, linger, batch_size, max_request_size,
          buffer_memory, max_block, max_in_flight, partitioner_adaptive, partitioner_ignore_keys, transactional_id,
-         transaction_timeout, partitioner_availability_timeout, librdkafka)
+         transaction_timeout, compression, payload, partitioner_availability_timeout, librdkafka)
 };
 
 enum class OffsetReset : std::uint8_t { earliest, latest, none, by_duration };

@@ -49,6 +49,7 @@ constexpr DecisionRow kDecisionRows[] = {
     {Decision::buffer_timed_out, "buffer_timed_out", "max.block.ms", Frequency::frequent},
     {Decision::not_enough_replicas, "not_enough_replicas", "min.insync.replicas", Frequency::frequent},
     {Decision::batch_too_large, "batch_too_large", "max.message.bytes", Frequency::frequent},
+    {Decision::recompressed_too_large, "recompressed_too_large", "max.message.bytes", Frequency::frequent},
     {Decision::larger_than_segment, "larger_than_segment", "segment.bytes", Frequency::frequent},
     {Decision::sequence_out_of_order, "sequence_out_of_order", "", Frequency::frequent},
     {Decision::timestamp_too_old, "timestamp_too_old", "message.timestamp.before.max.ms", Frequency::frequent},

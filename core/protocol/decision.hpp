@@ -55,6 +55,7 @@ enum class Decision : std::uint8_t {
   // The leader of `partition` rejects `payload`, which is unknown for the records of a coordinator.
   not_enough_replicas,       // limit: the effective minimum, observed: the size of the ISR
   batch_too_large,           // limit, observed
+  recompressed_too_large,    // limit, observed: its size with the codec of the topic
   larger_than_segment,       // limit, observed
   sequence_out_of_order,     // limit: the expected sequence number, observed: that of the batch
   timestamp_too_old,         // limit, observed: the difference from the broker's clock

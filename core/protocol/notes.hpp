@@ -31,8 +31,10 @@ struct BatchClosed {
   TopicPartition partition;
   std::int32_t size_bytes = 0;
   RecordRuns runs;
+  std::int32_t uncompressed_bytes = 0;  // 0 unless the producer ran a codec
+  Duration compression_time{};
   friend bool operator==(const BatchClosed&, const BatchClosed&) = default;
-  FIELDS(payload, partition, size_bytes, runs)
+  FIELDS(payload, partition, size_bytes, runs, uncompressed_bytes, compression_time)
 };
 /// A request with this batch was written to a connection; attempt 0 = first.
 struct BatchSent {

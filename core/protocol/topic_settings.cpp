@@ -26,6 +26,7 @@ constexpr TopicRow kTopicRows[] = {
     {"retention.ms", copy_topic_setting<&TopicConfig::retention>},
     {"retention.bytes", copy_topic_setting<&TopicConfig::retention_bytes>},
     {"message.timestamp.type", copy_topic_setting<&TopicConfig::log_append_time>},
+    {"compression.type", copy_topic_setting<&TopicConfig::compression>},
     {"message.timestamp.before.max.ms", copy_topic_setting<&TopicConfig::timestamp_before_max>},
     {"message.timestamp.after.max.ms", copy_topic_setting<&TopicConfig::timestamp_after_max>},
     {"segment.index.bytes", copy_topic_setting<&TopicConfig::segment_index_bytes>},
@@ -75,6 +76,7 @@ TopicConfig topic_defaults(const BrokerConfig& broker) {
   config.retention = duration_of(broker.log_retention_ms);
   config.retention_bytes = broker.log_retention_bytes;
   config.log_append_time = broker.log_append_time;
+  config.compression = broker.compression;
   config.timestamp_before_max = broker.timestamp_before_max;
   config.timestamp_after_max = broker.timestamp_after_max;
   config.segment_index_bytes = broker.log_index_size_max_bytes;

@@ -106,11 +106,12 @@ void LibrdkafkaProducer::build_request(NodeId node, Broker& broker, Partition& p
 void LibrdkafkaProducer::write_request(NodeId node, Broker& broker, Turn& turn) {
   ProducerBatch& batch = broker.in_flight.emplace_back(std::move(broker.built.front()));
   broker.built.pop_front();
+  batch.compress(config_);  // its limits have counted uncompressed bytes
   close_batch(batch, turn);
   ProduceRequest request{config_.acks, config_.librdkafka.ack_timeout, {}, transactions_.id(), false};
   ProduceRequest::Partition& part = request.partitions.emplace_back();
   part.partition = batch.partition;
-  describe(batch, payload(batch), transactions_.enabled(), part.batch);
+  describe(batch, payload(batch), transactions_.enabled(), config_, part.batch);
   turn.out.note(BatchSent{payload(batch), batch.partition, node, batch.attempts});
   // L-14. A batch that has expired since the last scan gets another 100 ms. Only a scan notices a timeout, so a request
   // whose first record is about to expire usually gets its response.

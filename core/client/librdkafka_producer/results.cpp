@@ -225,7 +225,7 @@ void LibrdkafkaProducer::purge(ErrorCode error, Turn& turn) {
 void LibrdkafkaProducer::close_batch(ProducerBatch& batch, Turn& turn) {
   if (batch.serial != 0) return;
   batch.serial = next_serial_++;
-  turn.out.note(BatchClosed{payload(batch), batch.partition, batch.size_bytes, batch.runs});
+  turn.out.note(closed_note(batch, payload(batch), config_));
 }
 
 void LibrdkafkaProducer::acknowledge(const ProducerBatch& batch, Offset base_offset, Turn& turn) {

@@ -17,10 +17,10 @@ std::int64_t unused_overhead(std::int32_t record_bytes) {
 
 /// Appends without effect but one until the batch is full or the sticky partitioner moves on: at least 1.
 std::int32_t appendable(const ProducerBatch& batch, const ProducerBatch::Fit& each, const StickyPartitioner* sticky) {
-  std::int64_t room = batch.write_limit - batch.size_bytes;
+  std::int64_t room = batch.room(each.bytes);
   if (sticky != nullptr) {  // the record that reaches its limit is the last
     const std::int64_t header = batch.record_count == 0 ? kBatchHeaderBytes : 0;
-    room = std::min(room, sticky->hard_limit() - sticky->produced_bytes() - header + each.bytes - 1);
+    room = std::min(room, batch.uncompressed(sticky->hard_limit() - sticky->produced_bytes() - header) + each.bytes - 1);
   }
   if (room >= std::int64_t{each.alike} * each.bytes) return each.alike;
   return std::max(1, static_cast<std::int32_t>(room / each.bytes));
@@ -53,6 +53,7 @@ bool Accumulator::start_batch(Queue& queue, TopicPartition tp, const RecordRun& 
   batch.partition = tp;
   batch.write_limit = static_cast<std::int32_t>(bytes);
   if (config_.batch_size == 0) batch.write_limit = kBatchHeaderBytes + run.record_bytes + 1;  // no second record
+  if (config_.compression != Codec::none) batch.factor = estimates_[tp.topic].factor();
   batch.pool_bytes = bytes;
   batch.created = std::max(run.handed_over, earliest);
   batch.last_attempt = batch.created;
@@ -92,8 +93,7 @@ Accumulator::Appended Accumulator::append(TopicId topic, PartitionChoice choice,
       continue;
     }
     ProducerBatch::Fit each = last == nullptr || last->append_closed ? ProducerBatch::Fit{} : last->fit(run);
-    // The first test keeps has_room() from overflowing with records of a gigabyte.
-    if (last != nullptr && (each.bytes > last->write_limit - last->size_bytes || !last->has_room(each))) {
+    if (last != nullptr && !last->has_room(each)) {
       last->append_closed = true;  // counts as full from now on (P-8)
       seen_.ready_until = Instant::min();
       result.wake = true;
@@ -111,7 +111,7 @@ Accumulator::Appended Accumulator::append(TopicId topic, PartitionChoice choice,
     }
     ProducerBatch& batch = *last;
     const bool begun = batch.record_count == 0;
-    const std::int32_t bytes_before = begun ? 0 : batch.size_bytes;
+    const std::int64_t bytes_before = begun ? 0 : batch.counted_bytes();
     const std::int32_t count = appendable(batch, each, partitioner);
     batch.append(run, count, each);
     const bool full = batch.full();
@@ -121,7 +121,7 @@ Accumulator::Appended Accumulator::append(TopicId topic, PartitionChoice choice,
     }
     result.count += count;
     run.pass(count);
-    if (partitioner != nullptr && partitioner->add(batch.size_bytes - bytes_before, full)) draw();
+    if (partitioner != nullptr && partitioner->add(batch.counted_bytes() - bytes_before, full)) draw();
   }
   return result;
 }
@@ -142,8 +142,11 @@ std::int64_t Accumulator::silent_room(RecordRun next, TopicId topic) const {
   if (batch == nullptr) return 0;
   // Spacing is told in whole nanoseconds: a record may come a little later than it says, and take a byte more.
   constexpr std::int64_t kRounding = 4;
-  std::int64_t bytes = std::min<std::int64_t>(batch->write_limit - batch->size_bytes,
-                                              partitioner.hard_limit() - partitioner.produced_bytes()) -
+  // With compression, the estimate must leave room for one more record with the longest deltas.
+  constexpr std::int32_t kLongestDeltas = 16;
+  const std::int32_t reserve = batch->factor == 0 ? 0 : std::min(next.record_bytes, 1 << 30) + kLongestDeltas;
+  std::int64_t bytes = std::min(batch->room(reserve) - reserve,
+                                batch->uncompressed(partitioner.hard_limit() - partitioner.produced_bytes())) -
                        1 - kRounding;
   std::int32_t room = 0;
   while (bytes > 0) {
@@ -168,6 +171,13 @@ bool Accumulator::only_lingers(TopicId topic, Instant now) const {
 void Accumulator::release(std::int64_t pool_bytes) {
   available_ += pool_bytes;
   INVARIANT(available_ <= config_.buffer_memory, "memory comes back once");
+}
+
+std::int32_t Accumulator::reset_estimate(const ProducerBatch& rejected) {
+  if (rejected.compressed == 0) return 0;
+  CompressionEstimate& estimate = estimates_[rejected.partition.topic];
+  estimate.reset(rejected.compression_ratio());
+  return estimate.factor();
 }
 
 void Accumulator::mute(TopicPartition tp) { muted_.insert(tp); }

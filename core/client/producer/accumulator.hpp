@@ -91,6 +91,8 @@ class Accumulator {
   /// Queued batches of the partition with a sequence number, to be renumbered.
   std::vector<ProducerBatch*> sequenced(TopicPartition tp);
   void release(std::int64_t pool_bytes);
+  /// P-23: the batch is too large, so the estimate of its topic starts again. Returns the factor for its parts.
+  std::int32_t reset_estimate(const ProducerBatch& rejected);
 
   // --- questions ----------------------------------------------------------------------------------------------------
   bool empty() const { return seen_.batches == 0; }
@@ -165,7 +167,7 @@ class Accumulator {
     friend bool operator==(const Latency&, const Latency&) = default;
     FIELDS(ready, drained)
   };
-  FIELDS(config_, queues_, sticky_, drain_index_, nodes_, muted_, available_, last_batch_)
+  FIELDS(config_, queues_, sticky_, drain_index_, nodes_, muted_, available_, last_batch_, estimates_)
   NOT_STATE(seen_)  // follows from the rest
 
  private:
@@ -218,6 +220,7 @@ class Accumulator {
   ProducerConfig config_;
   PartitionMap<Queue> queues_;  // never removed: an empty queue counts for P-56
   DenseMap<TopicId, Sticky> sticky_;
+  boost::container::flat_map<TopicId, CompressionEstimate> estimates_;  // only with compression
   DenseMap<NodeId, std::uint32_t> drain_index_;
   boost::container::flat_map<NodeId, Latency> nodes_;  // only with partitioner.availability.timeout.ms
   boost::container::flat_set<TopicPartition> muted_;

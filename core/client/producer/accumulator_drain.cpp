@@ -49,7 +49,7 @@ Accumulator::Verdict Accumulator::examine(const ProducerBatch& first, std::int64
                                           const Sequences* sequences, const TransactionManager* transactions,
                                           Instant now) const {
   if (first.backing_off(now)) return Verdict::skip;
-  if (drained_bytes > 0 && drained_bytes + first.size_bytes > config_.max_request_size) return Verdict::stop;
+  if (drained_bytes > 0 && drained_bytes + first.counted_bytes() > config_.max_request_size) return Verdict::stop;
   // P-37: what the order of sequences forbids ends the pass of the whole node (head-of-line blocking, P-14).
   if (transactions != nullptr && !transactions->may_send_to(first.partition)) return Verdict::stop;
   if (sequences != nullptr && !sequences->may_drain(first)) return Verdict::stop;
@@ -90,7 +90,11 @@ std::vector<ProducerBatch> Accumulator::drain(NodeId node, const ClientMetadata&
     batch.append_closed = true;
     batch.renumbered = false;  // only while a request with the old numbers is out
     if (sequences != nullptr && !batch.has_sequence()) sequences->stamp(batch);
-    bytes += batch.size_bytes;
+    if (batch.factor != 0) {  // each attempt updates the estimate
+      batch.compress(config_);
+      estimates_[batch.partition.topic].observe(batch.compression_ratio());
+    }
+    bytes += batch.wire_bytes();
   }
   return drained;
 }

@@ -27,7 +27,7 @@ bool Accumulator::takes_record(TopicPartition tp, const RecordRun& run) {
   Queue* const queue = find(tp);
   ProducerBatch* const last = queue == nullptr ? nullptr : queue->last();
   if (last == nullptr || last->append_closed) return false;
-  if (last->fit(run).bytes <= last->write_limit - last->size_bytes) return true;
+  if (last->has_room(last->fit(run))) return true;
   last->append_closed = true;  // P-8
   seen_.ready_until = Instant::min();
   return false;

@@ -98,7 +98,7 @@ void Producer::complete(ProducerBatch& batch, const ProduceResponse::Partition& 
   const bool retried = !splits && may_retry(batch, reply, turn.now);
   LocalDecision ruling;
   if (splits)
-    ruling = {Decision::batch_split, config_.batch_size, batch.size_bytes};
+    ruling = {Decision::batch_split, config_.batch_size, batch.wire_bytes()};
   else if (divisible)
     ruling = {Decision::batch_not_split, config_.batch_size, batch.record_count};
   else if (!retried && !batch.done && retriable(error) && batch.attempts >= config_.retries)
@@ -129,10 +129,13 @@ void Producer::complete(ProducerBatch& batch, const ProduceResponse::Partition& 
 /// P-23. The parts take the place of the batch at the head of its queue; no retry is counted.
 void Producer::split(ProducerBatch& batch, Turn& turn) {
   std::int32_t target = config_.batch_size;
-  if (batch.split) target = std::max(largest_record(batch), batch.size_bytes / 2);
+  if (batch.split) target = std::max(largest_record(batch), batch.wire_bytes() / 2);
   if (batch.has_sequence()) sequences_.untrack(batch);
-  std::vector<ProducerBatch> parts = split_batch(batch, target);
-  for (ProducerBatch& part : parts) close_batch(part, turn);
+  std::vector<ProducerBatch> parts = split_batch(batch, target, accumulator_.reset_estimate(batch));
+  for (ProducerBatch& part : parts) {
+    part.compress(config_);
+    close_batch(part, turn);
+  }
   for (auto part = parts.rbegin(); part != parts.rend(); ++part) {
     if (part->has_sequence()) sequences_.track(*part);
     accumulator_.requeue(std::move(*part));
@@ -167,7 +170,7 @@ void Producer::fail(ProducerBatch& batch, ErrorCode error, bool adjust_sequences
 void Producer::close_batch(ProducerBatch& batch, Turn& turn) {
   if (batch.serial != 0) return;
   batch.serial = next_serial_++;
-  turn.out.note(BatchClosed{payload(batch), batch.partition, batch.size_bytes, batch.runs});
+  turn.out.note(closed_note(batch, payload(batch), config_));
 }
 
 }  // namespace kafkasim::core

@@ -1,6 +1,7 @@
 #include "core/client/producer/producer_batch.hpp"
 
 #include <algorithm>
+#include <limits>
 
 #include "core/base/invariant.hpp"
 #include "core/protocol/record_size.hpp"
@@ -48,9 +49,14 @@ void set_times(Batch& data, const RecordRuns& runs) {
 
 }  // namespace
 
-void describe(const ProducerBatch& batch, PayloadId payload, bool transactional, Batch& data) {
+void describe(const ProducerBatch& batch, PayloadId payload, bool transactional, const ProducerConfig& config,
+              Batch& data) {
   data.set_records(batch.record_count);
   data.size_bytes = batch.size_bytes;
+  data.payload_kind = config.payload.at(batch.created);
+  // librdkafka sends a batch uncompressed if the codec has made it larger.
+  if (batch.compressed != 0 && (batch.compressed < batch.size_bytes || !config.client.is_librdkafka()))
+    data.encode(config.compression, batch.size_bytes);
   data.producer_id = batch.producer_id;
   data.producer_epoch = batch.producer_epoch;
   data.base_sequence = batch.base_sequence;
@@ -59,6 +65,40 @@ void describe(const ProducerBatch& batch, PayloadId payload, bool transactional,
   set_times(data, batch.runs);
   for (const RecordRun& run : batch.runs) data.lacks_keys = data.lacks_keys || run.lacks_key;
   data.payload = payload;
+}
+
+BatchClosed closed_note(const ProducerBatch& batch, PayloadId payload, const ProducerConfig& config) {
+  BatchClosed note{payload, batch.partition, batch.wire_bytes(), batch.runs};
+  if (batch.compressed != 0) {
+    note.uncompressed_bytes = batch.size_bytes;
+    note.compression_time = compression_time(config.compression, config.payload.at(batch.created), batch.size_bytes);
+  }
+  return note;
+}
+
+std::int64_t ProducerBatch::estimated_bytes() const {
+  if (compressed != 0) return compressed;
+  return kBatchHeaderBytes + std::int64_t{size_bytes - kBatchHeaderBytes} * factor / CompressionEstimate::kOne;
+}
+
+std::int64_t ProducerBatch::estimated_room(std::int32_t each) const {
+  const std::int64_t allowed = std::int64_t{write_limit} - kBatchHeaderBytes - each;
+  if (allowed < 0) return 0;
+  const std::int64_t most_before_last = ((allowed + 1) * CompressionEstimate::kOne - 1) / factor;
+  return std::min<std::int64_t>(kBatchHeaderBytes + most_before_last + each, std::numeric_limits<std::int32_t>::max()) -
+         size_bytes;
+}
+
+void ProducerBatch::compress(const ProducerConfig& config) {
+  if (compressed != 0 || config.compression == Codec::none) return;
+  compressed = compressed_size(config.compression, config.payload.at(created), size_bytes);
+  if (config.client.is_librdkafka()) compressed = std::min(compressed, size_bytes);
+}
+
+std::int32_t ProducerBatch::compression_ratio() const {
+  INVARIANT(compressed != 0, "the batch is compressed");
+  return static_cast<std::int32_t>(std::int64_t{compressed - kBatchHeaderBytes} * CompressionEstimate::kOne /
+                                   (size_bytes - kBatchHeaderBytes));
 }
 
 /// `before`: records in the batch then. `alike`: how many of the run's are as far from the first by their offsets.
@@ -79,7 +119,7 @@ ProducerBatch::Fit ProducerBatch::fit_late(const RecordRun& run, std::int32_t be
 void ProducerBatch::append(const RecordRun& run, std::int32_t count, const Fit& each) {
   INVARIANT(count > 0, "an append brings records");
   INVARIANT(!append_closed, "the caller asked for room");
-  INVARIANT(record_count == 0 || size_bytes + each.bytes <= write_limit, "the caller asked for room");
+  INVARIANT(has_room(each), "the caller asked for room");
   INVARIANT(count <= each.alike, "records of one append are of one size");
   if (!runs.empty() && continues(runs.back(), run, count)) {
     RecordRun& last = runs.back();
@@ -108,7 +148,7 @@ std::int32_t largest_record(const ProducerBatch& batch) {
   return kBatchHeaderBytes + largest;
 }
 
-std::vector<ProducerBatch> split_batch(const ProducerBatch& batch, std::int32_t target_bytes) {
+std::vector<ProducerBatch> split_batch(const ProducerBatch& batch, std::int32_t target_bytes, std::int32_t factor) {
   INVARIANT(batch.record_count > 1, "a batch of one record cannot be split");
   std::vector<ProducerBatch> parts;
   const auto begin = [&](std::int32_t record_bytes) {
@@ -119,6 +159,7 @@ std::vector<ProducerBatch> split_batch(const ProducerBatch& batch, std::int32_t 
     part.last_attempt = batch.created;
     part.newest = batch.runs.front().create_time(0);
     part.split = true;
+    part.factor = factor;
     part.number = batch.number;
     parts.push_back(part);
   };
@@ -127,7 +168,8 @@ std::vector<ProducerBatch> split_batch(const ProducerBatch& batch, std::int32_t 
       if (parts.empty() || !parts.back().has_room(parts.back().fit(rest))) begin(rest.record_bytes);
       ProducerBatch& part = parts.back();
       const ProducerBatch::Fit each = part.fit(rest);
-      const std::int32_t taken = std::clamp((part.write_limit - part.size_bytes) / each.bytes, 1, each.alike);
+      const auto taken =
+          static_cast<std::int32_t>(std::clamp<std::int64_t>(part.room(each.bytes) / each.bytes, 1, each.alike));
       part.append(rest, taken, each);
       rest = after(rest, taken);
     }

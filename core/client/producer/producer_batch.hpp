@@ -8,8 +8,11 @@
 #include "core/base/fields.hpp"
 #include "core/base/ids.hpp"
 #include "core/base/time.hpp"
+#include "core/client/producer/compression_estimate.hpp"
 #include "core/network/exponential_backoff.hpp"
 #include "core/protocol/batch.hpp"
+#include "core/protocol/config.hpp"
+#include "core/protocol/notes.hpp"
 #include "core/protocol/record_run.hpp"
 #include "core/protocol/record_size.hpp"
 
@@ -20,8 +23,10 @@ struct ProducerBatch {
   std::uint32_t serial = 0;  // 0 until its records are fixed (BatchClosed)
   RecordRuns runs;
   std::int32_t record_count = 0;
-  std::int32_t size_bytes = kBatchHeaderBytes;
+  std::int32_t size_bytes = kBatchHeaderBytes;  // without compression
   std::int32_t write_limit = 0;  // P-7: max(batch.size, upper bound of its first record)
+  std::int32_t factor = 0;       // CompressionEstimate::factor() at its creation; 0: it counts uncompressed bytes
+  std::int32_t compressed = 0;   // its size after compress(); 0: no codec has run
   std::int64_t pool_bytes = 0;   // buffer.memory it holds; 0 for the products of a split
   Instant created{};             // first append: delivery.timeout.ms and the first linger count from here
   Instant newest{};              // CreateTime of the newest record
@@ -43,7 +48,23 @@ struct ProducerBatch {
   bool done = false;        // its futures are complete; only a reply is awaited (P-30)
   bool refused = false;     // send() threw for its records, so the application hears no more of them (P-67)
 
-  bool full() const { return append_closed || (record_count > 0 && size_bytes >= write_limit); }
+  bool full() const { return append_closed || (record_count > 0 && counted_bytes() >= write_limit); }
+  /// The size in a request.
+  std::int32_t wire_bytes() const { return compressed == 0 ? size_bytes : compressed; }
+  /// The size that the producer's limits count: an estimate until the batch is compressed.
+  std::int64_t counted_bytes() const { return factor == 0 ? size_bytes : estimated_bytes(); }
+  std::int64_t estimated_bytes() const;
+  /// The uncompressed bytes that records of `each` bytes may still add. P-22: the next record counts in full.
+  std::int64_t room(std::int32_t each) const { return factor == 0 ? write_limit - size_bytes : estimated_room(each); }
+  std::int64_t estimated_room(std::int32_t each) const;
+  /// The uncompressed bytes that count as `bytes`.
+  std::int64_t uncompressed(std::int64_t bytes) const {
+    return factor == 0 ? bytes : bytes * CompressionEstimate::kOne / factor;
+  }
+  /// Runs the producer's codec, unless that has been done. The batch has the payload of its first record.
+  void compress(const ProducerConfig& config);
+  /// After compress(): the ratio that a CompressionEstimate observes.
+  std::int32_t compression_ratio() const;
   /// What the run's next record takes here, and how many of the run's records in a row take as much. Times and offsets
   /// are told as differences to the batch's first record, in more bytes the larger they are (P-10).
   struct Fit {
@@ -65,7 +86,7 @@ struct ProducerBatch {
   /// P-9: the first record always fits.
   bool has_room(const Fit& record) const {
     if (append_closed) return false;
-    return record_count == 0 || size_bytes + record.bytes <= write_limit;
+    return record_count == 0 || record.bytes <= room(record.bytes);
   }
   bool has_sequence() const { return base_sequence >= 0; }
   std::int32_t last_sequence() const { return advance_sequence(base_sequence, record_count - 1); }
@@ -89,7 +110,7 @@ struct ProducerBatch {
   friend bool operator==(const ProducerBatch&, const ProducerBatch&) = default;
   FIELDS(partition, serial, runs, record_count, size_bytes, write_limit, pool_bytes, created, newest, number,
          append_closed, split, attempts, last_attempt, backoff, leader_epoch, attempts_at_leader_change, producer_id,
-         producer_epoch, base_sequence, renumbered, done, refused, counted_retries)
+         producer_epoch, base_sequence, renumbered, done, refused, counted_retries, factor, compressed)
 };
 
 /// `run` without its first `count` records.
@@ -98,13 +119,16 @@ RecordRun after(const RecordRun& run, std::int32_t count);
 RecordRun first_of(const RecordRun& run, std::int32_t count);
 
 /// Describes the batch in `data`, as a produce request carries it.
-void describe(const ProducerBatch& batch, PayloadId payload, bool transactional, Batch& data);
+void describe(const ProducerBatch& batch, PayloadId payload, bool transactional, const ProducerConfig& config,
+              Batch& data);
+/// The note that the batch's records are fixed.
+BatchClosed closed_note(const ProducerBatch& batch, PayloadId payload, const ProducerConfig& config);
 
 /// Bytes of a batch that holds only the batch's largest record.
 std::int32_t largest_record(const ProducerBatch& batch);
 
 /// P-23: the batch's records in batches of at most `target_bytes` (one record at least), oldest first. They keep
-/// creation time and sequence numbers, hold no pool memory and count as never tried.
-std::vector<ProducerBatch> split_batch(const ProducerBatch& batch, std::int32_t target_bytes);
+/// creation time and sequence numbers, hold no pool memory and count as never tried. `factor`: see ProducerBatch.
+std::vector<ProducerBatch> split_batch(const ProducerBatch& batch, std::int32_t target_bytes, std::int32_t factor = 0);
 
 }  // namespace kafkasim::core

@@ -76,7 +76,7 @@ void Producer::send_request(NodeId node, std::vector<ProducerBatch> batches, Tur
     if (config_.max_in_flight == 1) accumulator_.mute(batch.partition);  // until its answer (P-27)
     ProduceRequest::Partition& part = request.partitions.emplace_back();
     part.partition = batch.partition;
-    describe(batch, payload(batch), transactions_.enabled(), part.batch);
+    describe(batch, payload(batch), transactions_.enabled(), config_, part.batch);
     turn.out.note(BatchSent{part.batch.payload, batch.partition, node, batch.attempts});
   }
   const std::int64_t tag = next_tag_++;

@@ -5,6 +5,7 @@ kafkasim_module(causes PCH effects
     latency.cpp loss.cpp outage_windows.cpp pipeline_outputs.cpp positions.cpp processing.cpp queues.cpp stalls.cpp
     throughput.cpp wait_causes.cpp wait_graph.cpp wait_shares.cpp partitioners.cpp
   SOURCES control_plane.cpp prefetch_order.cpp slow_records.cpp wait_rules.cpp
+  SOURCES compression.cpp
   SOURCES reassignments.cpp
   SOURCES older_replication.cpp
   SOURCES share_groups.cpp)

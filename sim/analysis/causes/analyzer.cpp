@@ -2,6 +2,7 @@
 
 #include <algorithm>
 
+#include "sim/analysis/causes/compression.hpp"
 #include "sim/run/world/slow_records.hpp"
 
 namespace kafkasim::sim {
@@ -39,6 +40,7 @@ void Analyzer::add(Finding finding) {
   constexpr std::size_t kMergeCandidates = 32;
   constexpr Duration kMergeWindow = 5s;
   if (finding.amount <= 0) return;
+  explain_by_compression(*this, finding);
   if (finding.from == kNever) finding.from = finding.stamp.at;
   if (finding.to == kNever) finding.to = finding.from;
   if (finding.stamp.event != 0) finding.explanation.evidence.insert(finding.stamp.event);
@@ -140,6 +142,7 @@ Cause cause_of(const Facts& facts, DecisionId decision) {
       {Decision::request_too_large, Cause::record_too_large},
       {Decision::larger_than_buffer, Cause::record_too_large},
       {Decision::batch_too_large, Cause::record_too_large},
+      {Decision::recompressed_too_large, Cause::too_large_after_recompression},
       {Decision::larger_than_segment, Cause::record_too_large},
       {Decision::buffer_timed_out, Cause::buffer_full},
       {Decision::message_too_large, Cause::record_too_large},

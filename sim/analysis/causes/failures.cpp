@@ -28,7 +28,9 @@ class FailureAnalysis {
     } else if (timed_out() && explanation_.cause != Cause::no_retries) {
       explain_timeout();
     } else if (failure_.rejection) {
-      if (explanation_.cause == Cause::unknown) explanation_.cause = cause_of(analyzer_.facts, failure_.rejection);
+      const Cause of_rejection = cause_of(analyzer_.facts, failure_.rejection);
+      if (explanation_.cause == Cause::unknown || of_rejection == Cause::too_large_after_recompression)
+        explanation_.cause = of_rejection;
       if (explanation_.cause == Cause::record_too_large && failure_.source == FailureSource::retried)
         explanation_.cause = Cause::batch_too_large;
       cite_broker_error();
@@ -36,6 +38,7 @@ class FailureAnalysis {
     } else {
       explain_error();
     }
+    cite_uncompressed_limit();
     explain_deleted_topic();
     return explanation_;
   }
@@ -47,6 +50,12 @@ class FailureAnalysis {
            failure_.error == ErrorCode::LOCAL_MSG_TIMED_OUT || failure_.error == ErrorCode::LOCAL_QUEUE_FULL ||
            (failure_.source == FailureSource::commit &&
             (has_error(ErrorCode::REQUEST_TIMED_OUT) || has_error(ErrorCode::COORDINATOR_NOT_AVAILABLE)));
+  }
+
+  void cite_uncompressed_limit() {
+    if (explanation_.cause == Cause::record_too_large && failure_.source == FailureSource::send &&
+        analyzer_.index.producer_spec(failure_.host).config.compression != Codec::none)
+      Analyzer::cite(explanation_, {"reason.checked-before-compression"});
   }
 
   void explain_deleted_topic() {

@@ -2,6 +2,7 @@
 #include <algorithm>
 
 #include "sim/analysis/causes/analyzer.hpp"
+#include "sim/analysis/causes/compression.hpp"
 #include "sim/run/history/history.hpp"
 #include "sim/scenario/model/scenario.hpp"
 
@@ -43,7 +44,7 @@ void explain_by_parts(const Analyzer& analyzer, HostIndex producer, Duration lat
                       Explanation& explanation) {
   static constexpr Cause kCauses[kLatencyParts] = {
       Cause::one_round_trip_at_a_time,  Cause::unknown, Cause::far_away, Cause::busy_broker, Cause::unknown,
-      Cause::isr_waits_for_the_slowest, Cause::unknown};
+      Cause::isr_waits_for_the_slowest, Cause::unknown, Cause::compression_time};
   if (explanation.cause != Cause::unknown && explanation.cause != Cause::far_away) return;
   for (const auto& [client, parts] : analyzer.result.latency_split) {
     if (client != analyzer.index.host_fact(producer).name) continue;
@@ -76,6 +77,7 @@ void add_latency(Analyzer& analyzer, const std::string& client, const std::strin
     finding.scope = scope;
     finding.stamp = {std::min(analyzer.facts.traffic_end.at, analyzer.facts.end.at), 0};
     if (produce) explain_by_parts(analyzer, static_cast<HostIndex>(owner), value, scope == median, finding.explanation);
+    explain_by_compression(analyzer, finding);
     const Cause cause = finding.explanation.cause;
     const bool expected = cause == Cause::unknown || cause == Cause::reader_came_late ||
                           cause == Cause::share_assignment_delay || cause == Cause::initial_rebalance_delay ||

@@ -48,6 +48,7 @@ std::string split_csv(const View& view) {
   for (const auto& [host, producer] : view.splits().producers())
     for (std::size_t i = 0; i < kLatencyParts; ++i) {
       const LatencyHistogram& part = producer.parts[i];
+      if (i >= kBasicLatencyParts && part.count() == 0) continue;
       text += csv_field(view.history().host_name(host)) + "," + std::string{name(static_cast<LatencyPart>(i))} + "," +
               std::to_string(part.count());
       for (const Duration value : {part.mean(), part.percentile(50, 100), part.percentile(99, 100), part.max()})

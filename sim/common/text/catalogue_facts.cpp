@@ -94,6 +94,8 @@ std::span<const Template> fact_templates() {
       {"decision.metadata_timed_out", "send() waited {time} for metadata (max.block.ms)"},
       {"decision.buffer_timed_out", "send() waited {time} for space in the full buffer (max.block.ms)"},
       {"decision.not_enough_replicas", "the ISR had {observed:replica} ({minimum})"},
+      {"decision.recompressed_too_large",
+       "a batch had {observed_size} after the leader applied the topic's compression.type (max.message.bytes = {size})"},
       {"decision.batch_too_large", "a batch had {observed_size} (max.message.bytes = {size})"},
       {"decision.larger_than_segment", "a batch had {observed_size} (segment.bytes = {size})"},
       {"decision.sequence_out_of_order",

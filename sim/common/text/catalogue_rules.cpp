@@ -213,6 +213,15 @@ std::span<const Template> rule_templates() {
       {"rule.batch-too-large",
        "max.message.bytes limits the whole batch. The producer splits a rejected batch and retries, until the parts "
        "fit or hold one record"},
+      {"rule.too-large-after-recompression",
+       "if the topic's compression.type differs from the producer's, the leader rewrites each batch. "
+       "max.message.bytes limits the batch both before and after that"},
+      {"rule.compression-time",
+       "a codec takes CPU time for each byte, and one thread runs it for one batch at a time. gzip is the slowest "
+       "codec"},
+      {"rule.recompression-time",
+       "if the topic's compression.type differs from the producer's, the leader rewrites each batch on an I/O thread. "
+       "It handles one request of a connection at a time"},
       {"rule.key-missing", "a compacted topic accepts only records that have a key"},
       {"rule.sequence-gap",
        "a leader accepts the batches of an idempotent producer only in the order of their sequence numbers"},

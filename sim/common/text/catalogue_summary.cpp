@@ -47,6 +47,7 @@ constexpr Template kSummaryTemplates[] = {
     {"summary.row.latency.broker-queue", "broker request queue"},
     {"summary.row.latency.append", "log append"},
     {"summary.row.latency.replication", "replication"},
+    {"summary.row.latency.compression", "compression (in the producer)"},
     {"summary.row.latency.purgatory", "purgatory (other partitions of the request)"},
 
     // Consumers.

@@ -421,6 +421,7 @@ void write(JsonWriter& json, const Result& result) {
   named(json, "split", result.latency_split, [&](const SplitFigures& parts) {
     json.begin_object();
     for (std::size_t i = 0; i < kLatencyParts; ++i) {
+      if (i >= kBasicLatencyParts && parts[i].mean == Duration{}) continue;
       json.key(name(static_cast<LatencyPart>(i)));
       latency(json, parts[i]);
     }

@@ -244,7 +244,8 @@ void write_producer_metrics(JsonWriter& json, const Result& result, std::string_
   json.key("parts").begin_object();
   if (const SplitFigures* split = find_figures(result.latency_split, producer))
     for (std::size_t i = 0; i < kLatencyParts; ++i)
-      json.key(name(static_cast<LatencyPart>(i))).raw(seconds((*split)[i].mean));
+      if (i < kBasicLatencyParts || (*split)[i].mean > Duration{})
+        json.key(name(static_cast<LatencyPart>(i))).raw(seconds((*split)[i].mean));
   json.end_object();
 }
 

@@ -20,6 +20,7 @@
 #include "core/protocol/notes.hpp"
 #include "sim/run/history/append_times.hpp"
 #include "sim/run/history/burrow_window.hpp"
+#include "sim/run/history/compression_work.hpp"
 #include "sim/run/history/controller_history.hpp"
 #include "sim/run/history/dated_count.hpp"
 #include "sim/run/history/gap_meter.hpp"
@@ -350,6 +351,9 @@ class History {
   }
   bool has_transactions() const { return has_transactions_; }
   /// The topic ids after the deletions that were committed so far.
+  /// Empty unless the scenario uses compression.
+  const std::map<HostIndex, CompressionWork>& compression() const { return compression_; }
+  CompressionWork& compression_of(HostIndex host) { return compression_[host]; }
   const TopicIncarnations& incarnations() const { return incarnations_; }
   /// This batch is in a log of a deleted topic. Its records count as removed, and not as lost.
   void batch_deleted(TopicPartition tp, const Batch& batch);
@@ -421,7 +425,7 @@ class History {
 
   friend bool operator==(const History&, const History&) = default;
   FIELDS(hosts_, incarnations_, group_by_host_, producers_, groups_, partitions_, nodes_, min_isr_, from_beginning_,
-         idle_, lacks_dir_, story_, retired_, controllers_, keep_deliveries_, has_transactions_)
+         idle_, lacks_dir_, compression_, story_, retired_, controllers_, keep_deliveries_, has_transactions_)
   NOT_STATE(names_)
 
  private:
@@ -483,6 +487,7 @@ class History {
   std::vector<std::string> hosts_;
   DenseMap<HostIndex, std::size_t> group_by_host_;  // its place in groups_
   Producers producers_;
+  std::map<HostIndex, CompressionWork> compression_;
   Groups groups_;
   PartitionMap<PartitionHistory> partitions_;
   DenseMap<std::int32_t, HostIndex> nodes_;  // client node id -> producer

@@ -170,6 +170,7 @@ void History::on(HostIndex who, const BatchError& note, Instant) {
     return;
   }
   // It was split, which is no retry. Its parts follow: the same records, which wait on.
+  ++at.splits;
   at.split_records += at.payloads.at(note.payload).records;
   at.payloads.erase(note.payload);
   --at.open_batches;

@@ -9,8 +9,8 @@
 namespace kafkasim::sim {
 namespace {
 
-constexpr std::string_view kPartNames[kLatencyParts] = {"client_queue", "retries",     "network",  "broker_queue",
-                                                        "append",       "replication", "purgatory"};
+constexpr std::string_view kPartNames[kLatencyParts] = {
+    "client_queue", "retries", "network", "broker_queue", "append", "replication", "purgatory", "compression"};
 
 Duration& part(LatencyParts& parts, LatencyPart which) { return parts[static_cast<std::size_t>(which)]; }
 
@@ -32,6 +32,10 @@ void LatencySplits::on(HostIndex who, const BatchSent& note, Instant now, Histor
 
 void LatencySplits::on(HostIndex who, const BatchFailed& note, Instant, History& history) {
   if (const auto handle = std::exchange(history.way_of(who, note.payload), std::nullopt)) ways_.drop(*handle);
+}
+
+void LatencySplits::compressed(PayloadId batch, Instant until, const History& history) {
+  if (Way* const way = way_of(batch, history)) way->compressed = until;
 }
 
 void LatencySplits::note_served(const Envelope& request, Instant now, const History& history) {
@@ -92,10 +96,12 @@ void LatencySplits::on(HostIndex who, const BatchAcked& note, Instant now, Histo
     return instant == kNever ? before : std::clamp(instant, after, before);
   };
   const Instant first = stage(at.first_sent, runs.front().handed_over, now);
-  const Instant sent = stage(at.sent, first, now);
+  const Instant drained = stage(at.sent, first, now);
+  const Instant sent = at.compressed == kNever ? drained : std::clamp(at.compressed, drained, now);
   LatencyParts parts{};
   part(parts, LatencyPart::client_queue) = first - runs.front().handed_over;
-  part(parts, LatencyPart::retries) = sent - first;
+  part(parts, LatencyPart::retries) = drained - first;
+  part(parts, LatencyPart::compression) = sent - drained;
   if (at.served == kNever) {
     part(parts, LatencyPart::network) = now - sent;
   } else {
@@ -112,7 +118,14 @@ void LatencySplits::on(HostIndex who, const BatchAcked& note, Instant now, Histo
   }
   auto& sums = producers_[who].parts;
   for (const RecordRun& run : runs) sums[0].add_run(first - run.handed_over, run.spacing, run.count);
-  for (std::size_t i = 1; i < kLatencyParts; ++i) sums[i].add(parts[i], payload->records);
+  for (std::size_t i = 1; i < kBasicLatencyParts; ++i) sums[i].add(parts[i], payload->records);
+  // An optional part is 0 for the records before its first use.
+  for (std::size_t i = kBasicLatencyParts; i < kLatencyParts; ++i) {
+    if (parts[i] == Duration{} && sums[i].count() == 0) continue;
+    if (const std::int64_t earlier = sums[0].count() - payload->records - sums[i].count(); earlier > 0)
+      sums[i].add(Duration{}, earlier);
+    sums[i].add(parts[i], payload->records);
+  }
   last_ = {note.payload, parts, payload->records};
 }
 

@@ -28,8 +28,12 @@ enum class LatencyPart : std::uint8_t {
   append,        // -> served by the io thread
   replication,   // -> the leader's high watermark has passed the batch (acks=all)
   purgatory,     // -> the reply: other partitions of its request were not done
+  // The following parts exist only in runs that use their feature.
+  compression,  // between `retries` and `network`: the request waits until the producer has compressed its batches
 };
-inline constexpr std::size_t kLatencyParts = 7;
+inline constexpr std::size_t kLatencyParts = 8;
+/// Files list the parts from this index on only if they took time.
+inline constexpr std::size_t kBasicLatencyParts = 7;
 std::string_view name(LatencyPart part);
 
 /// Durations by part.
@@ -59,6 +63,8 @@ class LatencySplits {
   void note(HostIndex who, const What& what, Instant now, History& history) {
     if (!left_out_) on(who, what, now, history);
   }
+  /// The request with this batch leaves when the producer has finished compressing, at `until`.
+  void compressed(PayloadId batch, Instant until, const History& history);
   /// An io thread is done with a produce request and hands it to the broker's code.
   void served(const Envelope& request, Instant now, const History& history) {
     if (!left_out_) note_served(request, now, history);
@@ -78,11 +84,11 @@ class LatencySplits {
  private:
   // A batch without an answer; instants of its latest attempt, kNever = not there yet.
   struct Way {
-    Instant first_sent = kNever, sent = kNever;
+    Instant first_sent = kNever, sent = kNever, compressed = kNever;
     Instant arrived = kNever, began = kNever, served = kNever, committed = kNever, replied = kNever;
     bool awaits_replicas = false;  // acks=all, as of the latest attempt that was served
     friend bool operator==(const Way&, const Way&) = default;
-    FIELDS(first_sent, sent, arrived, began, served, committed, replied, awaits_replicas)
+    FIELDS(first_sent, sent, compressed, arrived, began, served, committed, replied, awaits_replicas)
   };
   struct Waiting {
     Offset to;

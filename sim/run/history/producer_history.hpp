@@ -110,6 +110,7 @@ struct ProducerHistory {
   RecordCounts counts;
   PartitionMap<RecordCounts> by_partition;
   std::int64_t retries = 0;
+  std::int64_t splits = 0;
   std::map<ErrorCode, std::int64_t> errors;      // per batch; from a broker or raised by the client
   std::map<ErrorCode, std::int64_t> exceptions;  // per record or call, by the error that became the exception
   std::int64_t batches = 0;                      // retries do not count
@@ -132,7 +133,7 @@ struct ProducerHistory {
   friend bool operator==(const ProducerHistory&, const ProducerHistory&) = default;
   FIELDS(counts, by_partition, retries, errors, exceptions, batches, batch_records, batch_bytes, runs, latency, blocked,
          gap, gap_by_partition, payloads, open_batches, removed, compacted, split_records, unsent, not_taken,
-         first_sent, last_acked, epoch)
+         first_sent, last_acked, epoch, splits)
 };
 
 }  // namespace kafkasim::sim

@@ -4,6 +4,7 @@
 #include "core/log/log.hpp"
 #include "core/replication/partition.hpp"
 #include "sim/run/history/share_history.hpp"
+#include "sim/run/host/codec_costs.hpp"
 #include "sim/run/host/life_cycle.hpp"
 #include "sim/run/host/runtime.hpp"
 #include "sim/run/host/storage.hpp"
@@ -46,6 +47,8 @@ struct Performer {
     const auto found = host.channels.find(send.channel);
     INVARIANT(found != host.channels.end(), "a request is written to an open channel");
     if (host.role == Role::producer) world.hooks().request_written(world, host, send.request);
+    if (world.plan->compresses && host.role == Role::producer) [[unlikely]]
+      durable = std::max(durable, compressed_at(world, host, send.request));
     const ConnectionId connection = found->second;
     world.network.transmit(connection, send.correlation, send.bytes, std::move(send.request),
                            std::max(world.now(), durable), world.scheduler, world.rng);
@@ -156,6 +159,8 @@ struct Performer {
   void tell(What& what, const Note& note) {
     // The history takes the records of a batch over, whoever else hears of them does so before.
     constexpr bool closed = std::is_same_v<What, BatchClosed>;
+    if constexpr (closed)
+      if (what.uncompressed_bytes != 0) charge_compression(world, host, what);
     if constexpr (std::is_same_v<What, LogTruncated>)
       host.disk.truncated(what.partition, point_at(host, what.partition, what.to));
     if constexpr (std::is_same_v<What, DamageFound>) {

@@ -1,6 +1,7 @@
 // The client's side of a connection, and the process's timers.
 #include <algorithm>
 
+#include "sim/run/host/codec_costs.hpp"
 #include "sim/run/host/runtime.hpp"
 #include "sim/run/host/storage.hpp"
 #include "sim/run/kernel/event_kind.hpp"
@@ -165,9 +166,11 @@ void receive(World& world, Host& host, std::uint32_t handle, const Envelope& env
     host.socket.push_back(handle);
     return;
   }
-  // Brokers take their time over a response (append, publication); clients are charged nothing (docs/accuracy.md).
+  // Brokers take their time over a response (append, publication); clients only for decompression.
   const Duration cost = host.role == Role::broker ? cost_of(world, host, on, envelope) : Duration{};
-  const Instant at = std::max(world.now(), on.handled_until) + cost;
+  Instant at = std::max(world.now(), on.handled_until) + cost;
+  if (world.plan->compresses && host.role == Role::consumer && envelope.kind == Envelope::Kind::response)
+    at = std::max(at, world.now() + charge_decompression(world, host, std::get<Response>(envelope.body)));
   if (at > world.now()) {
     on.handled_until = at;
     world.scheduler.schedule(at, host.index, event_kind::handled, handle);

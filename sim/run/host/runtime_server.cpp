@@ -1,6 +1,7 @@
 // The server's side of a connection: network threads, the request queue, io threads (R6.1, R6.2).
 #include <algorithm>
 
+#include "sim/run/host/codec_costs.hpp"
 #include "sim/run/host/runtime.hpp"
 #include "sim/run/host/settings.hpp"
 #include "sim/run/host/storage.hpp"
@@ -58,6 +59,7 @@ void serve(World& world, Host& server, const Connection& on, std::uint32_t handl
   Choices& choices = world.rng.choices(on.to_server.rng_stream);
   Duration work = costs.serve(request, envelope.bytes, choices);
   if (!appends_at_full_speed(world, server)) work += append_delay(world, server, request, choices);
+  if (world.plan->compresses) work += charge_validation(world, server, on.client, request);
   const Instant done = server.io_threads.run(thread, work);
   envelope.began = done - work;
   world.scheduler.schedule(done, on.server, event_kind::served, handle);

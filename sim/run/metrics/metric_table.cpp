@@ -13,6 +13,7 @@ std::vector<MetricTable> metric_tables() {
           {"Clients, batches and latency", client_names()},
           {"Consumer groups", group_names()},
           {"Group members", member_names()},
+          {"Compression and headers", compression_names()},
           {"Rebalance pauses", pause_names()},
           {"Record processing", work_names()},
           {"Cluster and logs", cluster_names()},

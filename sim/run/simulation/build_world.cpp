@@ -67,6 +67,7 @@ struct Builder {
     plan->no_broker_faults = no_broker_faults(scenario);
     plan->each_send_seen = waits_for_growth(domain::producers);
     plan->each_record_seen = scenario.wakes_for_each_record || waits_for_growth(domain::consumers);
+    plan->compresses = scenario.sets_a_codec;
     plan->one_by_one = tracks_each_record(scenario);
     for (const TopicSpec& topic : scenario.topics)
       if (plan->one_by_one) plan->preloaded_keys.push_back(preloaded_keys(scenario, topic));
@@ -371,6 +372,7 @@ struct Builder {
     driver.value_seed = stream(scenario.seed, "producer/" + spec.name + "/values").word();
     driver.value_size = distribution_of(spec.value_size);
     driver.key_size = distribution_of(spec.key_size);
+    driver.header_bytes = spec.header_bytes;
     driver.time_offset = distribution_of(spec.timestamp_offset);
     if (!spec.member.empty()) {
       driver.member = View{world}.find(spec.member)->index;

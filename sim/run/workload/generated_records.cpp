@@ -15,11 +15,11 @@ constexpr std::uint64_t kTimestampSalt = 0x9e37'79b9'7f4a'7c15;
 
 // The size of a record that is the first of its batch. `key` and `value` are sizes, or -1 for null. A size that does
 // not fit into 32 bits saturates, and send() then rejects the record as too large.
-std::int32_t record_bytes(std::int64_t key, std::int64_t value) {
+std::int32_t record_bytes(std::int64_t key, std::int64_t value, std::int64_t headers) {
   constexpr std::int64_t kLargest = std::numeric_limits<std::int32_t>::max();
   if (key >= kLargest || value >= kLargest) return std::numeric_limits<std::int32_t>::max();
   const auto part = [](std::int64_t size) { return size < 0 ? 1 : varint_bytes(size) + size; };
-  const std::int64_t body = 3 + part(key) + part(value) + 1;
+  const std::int64_t body = 3 + part(key) + part(value) + 1 + headers;
   return static_cast<std::int32_t>(std::min<std::int64_t>(varint_bytes(body) + body, kLargest));
 }
 
@@ -38,7 +38,7 @@ const ProducerDriver::Likeness& likeness(const ProducerDriver& driver) {
   traits.known = true;
   traits.one_size = !driver.keys.keyed() && driver.value_size.is_constant();
   traits.alike = traits.one_size && driver.topics.size() == 1 && driver.time_offset.is_constant();
-  if (traits.one_size) traits.bytes = record_bytes(-1, driver.value_size.draw(0));
+  if (traits.one_size) traits.bytes = record_bytes(-1, driver.value_size.draw(0), driver.header_bytes);
   if (traits.alike) traits.time_offset = Duration{driver.time_offset.draw(0)};
   return traits;
 }
@@ -54,7 +54,7 @@ std::int32_t bytes_of(const ProducerDriver& driver, std::int64_t index) {
     key = driver.key_size.is_constant() ? std::max(text_size, driver.key_size.draw(0))
                                         : driver.key_size.draw(index_word(~driver.value_seed, index));
   }
-  return record_bytes(key, value);
+  return record_bytes(key, value, header_bytes(driver, index));
 }
 
 core::PartitionChoice choice_of(const World& world, const ProducerDriver& driver, std::int64_t index, TopicId topic) {
@@ -120,6 +120,11 @@ std::int64_t value_bytes(const ProducerDriver& driver, std::int64_t index) {
   const GivenText* given = given_of(driver, index);
   if (given == nullptr) return driver.value_size.draw(index_word(driver.value_seed, index));
   return given->value && given->value_size >= 0 ? given->value_size : size_of(given->value);
+}
+
+std::int64_t header_bytes(const ProducerDriver& driver, std::int64_t index) {
+  const GivenText* given = given_of(driver, index);
+  return driver.header_bytes + (given == nullptr ? 0 : given->header_bytes);
 }
 
 std::optional<std::string> key_of(const ProducerDriver& driver, std::int64_t index) {

@@ -30,6 +30,7 @@ GivenText copy_of(const World& world, const RecordOrigin& record) {
   const auto given = producer.given.find(record.number);
   copy.value = given == producer.given.end() ? world.hosts[record.source.producer].name + number : given->second.value;
   copy.value_size = value_bytes(producer, record.number);
+  copy.header_bytes = header_bytes(producer, record.number);
   return copy;
 }
 

@@ -102,6 +102,7 @@ struct Host {
       orphans;                           // of killed processes, by generation, until their teardown
   std::vector<Instant> network_threads;  // each busy until
   ThreadPool io_threads;
+  Instant codec_busy_until{};         // of a client: it compresses or decompresses one batch at a time
   std::int32_t queued = 0;            // requests read and not yet served
   std::vector<ConnectionId> waiting;  // readable, but the request queue is full
 
@@ -136,7 +137,7 @@ struct Host {
   FIELDS(node, name, role, voter, metadata_disk_failed, index, rack, rng_stream, in_cluster, powered, frozen, state,
          stop_begun, stop_waits, start_waits, generation, program, timers, stash, socket, channels, accepted, orphans,
          network_threads, io_threads, queued, waiting, differing, log_dir, metadata, quorum_state, disk, disks,
-         page_cache, clock, principal)
+         codec_busy_until, page_cache, clock, principal)
   /// What its wall clock says.
   Instant wall(Instant now) const { return clock.empty() ? now : wrong_wall(now); }
   Instant wrong_wall(Instant now) const;

@@ -50,8 +50,9 @@ struct GivenText {
   std::optional<std::string> value;  // none: a tombstone
   std::optional<Instant> created;    // CreateTime; none: when it is handed over
   std::int64_t value_size = -1;      // of a value that `value` only names; -1: it is the value
+  std::int64_t header_bytes = 0;     // of the headers that a copy keeps
   friend bool operator==(const GivenText&, const GivenText&) = default;
-  FIELDS(says_key, key, value, created, value_size)
+  FIELDS(says_key, key, value, created, value_size, header_bytes)
 };
 
 /// Records that are to go through send(), at their instants or as soon as the application can.
@@ -106,6 +107,7 @@ struct ProducerDriver {
   std::uint64_t value_seed = 0;
   Distribution value_size;
   Distribution key_size;
+  std::int64_t header_bytes = 0;
   Distribution time_offset;  // CreateTime minus hand-over
 
   /// What the generated records have in common. No state: it follows from the rest.
@@ -145,6 +147,7 @@ struct ProducerDriver {
 
   friend bool operator==(const ProducerDriver&, const ProducerDriver&) = default;
   FIELDS(host, spec, topics, traffic, keys, value_seed, value_size, key_size, time_offset, next_index, able_from,
+         header_bytes,
          blocked_since, blocked, wake, stopped, gave_up, closed_loop, free_loops, loops_from, full_speed, sleeps_until,
          queue, manual, batch_open, calling, initialized, transaction, given, under_way, answers_wanted, member,
          sent_on)
@@ -165,6 +168,8 @@ std::int64_t held_up_by_hand(const ProducerDriver& driver);
 
 /// Bytes of a record's value; -1: a tombstone.
 std::int64_t value_bytes(const ProducerDriver& driver, std::int64_t index);
+/// The bytes that its headers add to a record.
+std::int64_t header_bytes(const ProducerDriver& driver, std::int64_t index);
 /// The key of a record; none: null.
 std::optional<std::string> key_of(const ProducerDriver& driver, std::int64_t index);
 

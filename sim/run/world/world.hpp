@@ -56,6 +56,7 @@ struct Plan {
   bool no_broker_faults = false;         // the same: no process of theirs ends, and no disk loses anything
   bool each_send_seen = false;           // a `when` or `wait` for `sent`: no record is handed over later than it is due
   bool each_record_seen = false;         // the same of `processed`: an application wakes after each record
+  bool compresses = false;               // some batch may be compressed
   bool one_by_one = false;               // some application looks at each of its records: what batches hold is kept
   std::vector<TopicId> compacted;        // topics of clients that are compacted at some time: the same, for their keys
   std::vector<KeyModel> preloaded_keys;  // ... and these, by topic

@@ -61,6 +61,7 @@ struct ProducerSpec {
   std::optional<Duration> stop;
   DistributionSpec value_size{.first = 100};
   DistributionSpec key_size{};  // of a constant: bytes at least, a key has its own
+  std::int64_t header_bytes = 0;  // what `headers` adds to each record
   KeySpec key;
   PartitionChoice partition;
   DistributionSpec timestamp_offset{};  // from now
@@ -367,6 +368,7 @@ struct Scenario {
   std::vector<ShowLine> show;
   std::vector<AskSpec> ask;
   std::vector<Trait> traits;           // of the variant, then of clients
+  bool sets_a_codec = false;  // compression.type is written somewhere
   bool wakes_for_each_record = false;  // applications do, as somebody looks at each of their steps; no file says it
 };
 

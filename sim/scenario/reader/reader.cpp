@@ -22,6 +22,7 @@
 #include "sim/scenario/sections/read_monitoring.hpp"
 #include "sim/scenario/sections/read_release.hpp"
 #include "sim/scenario/sections/read_share_groups.hpp"
+#include "sim/scenario/sections/read_compression.hpp"
 #include "sim/scenario/sections/section_readers.hpp"
 #include "sim/scenario/verbs/read_operations.hpp"
 #include "sim/scenario/yaml/private_values.hpp"
@@ -91,6 +92,7 @@ Scenario read_scenario(Context& context, const Node& root) {
   const Node* entries = timeline == nullptr ? nullptr : &timeline->value;
   declare_operations(context, entries, scenario.cluster);
   declare_entries(context, entries);
+  scenario.sets_a_codec = sets_a_codec(root);
   read_producers(context, top.map("producers"), scenario.producers);
   read_consumers(context, top.map("consumers"), scenario.consumers);
   read_pipelines(context, top.map("pipelines"), scenario);

@@ -229,6 +229,12 @@ void add_security_protocol(SettingValues& values, std::string_view name, Securit
     values.emplace_back(name, kSecurityProtocols[static_cast<std::size_t>(protocol)]);
 }
 
+/// Adds the compression.type of a topic or broker, unless it is the default.
+void add_stored_codec(SettingValues& values, Codec codec) {
+  if (codec != Codec::producer)
+    values.emplace_back("compression.type", codec == Codec::none ? "uncompressed" : name(codec));
+}
+
 /// In the order of MigrationPolicy.
 constexpr std::string_view kMigrationPolicies[] = {"bidirectional", "upgrade", "downgrade", "disabled"};
 
@@ -304,6 +310,7 @@ std::string apply_setting(BrokerConfig& config, std::string_view name, std::stri
   if (name == "log.retention.hours") config.log_retention_ms = in_ms(3'600'000);
   if (name == "log.roll.hours") config.log_roll_ms = in_ms(3'600'000);
   if (name == "log.message.timestamp.type") config.log_append_time = text == "LogAppendTime";
+  if (name == "compression.type") config.compression = codec_named(lower_case(text)).value_or(Codec::producer);
   if (name == "log.cleanup.policy") {
     config.log_deletes = text.find("delete") != std::string_view::npos;
     config.log_compacts = text.find("compact") != std::string_view::npos;
@@ -332,6 +339,7 @@ std::string apply_setting(TopicConfig& config, std::string_view name, std::strin
   if (name == "leader.replication.throttled.replicas") config.leader_throttled = throttled_replicas(text);
   if (name == "follower.replication.throttled.replicas") config.follower_throttled = throttled_replicas(text);
   if (name == "message.timestamp.type") config.log_append_time = text == "LogAppendTime";
+  if (name == "compression.type") config.compression = codec_named(lower_case(text)).value_or(Codec::producer);
   if (name == "min.cleanable.dirty.ratio") config.min_cleanable_dirty_ratio = millionths(text);
   if (name == "cleanup.policy") {
     config.deletes = text.find("delete") != std::string_view::npos;
@@ -346,6 +354,7 @@ std::string apply_java_setting(ProducerConfig& config, std::string_view name, st
   if (name == "metadata.recovery.strategy") config.client.rebootstrap = !is_none(text);
   if (name == "security.protocol") config.client.security_protocol = security_protocol_of(text);
   if (name == "allow.auto.create.topics") config.client.allow_auto_create_topics = allows(text);  // librdkafka
+  if (name == "compression.type") config.compression = codec_named(lower_case(text)).value_or(Codec::none);
   if (name == "acks") config.acks = text == "0" ? Acks::none : text == "1" ? Acks::leader : Acks::all;
   if (name == "partitioner.class" && text != kRoundRobinPartitioner)  // the reader of producers sees to it
     return not_modelled("partitioner.class '" + std::string(text) + "'") + "; the only supported class is " +
@@ -398,6 +407,7 @@ SettingValues setting_values(const BrokerConfig& config) {
   if (config.rack_aware_selector) values.emplace_back("replica.selector.class", kRackAwareSelector);
   add_values(values, config, kBroker);
   add_security_protocol(values, "security.inter.broker.protocol", config.inter_broker_protocol);
+  add_stored_codec(values, config.compression);
   if (config.group_consumer_migration_policy != MigrationPolicy::bidirectional)
     values.emplace_back("group.consumer.migration.policy",
                         kMigrationPolicies[static_cast<std::size_t>(config.group_consumer_migration_policy)]);
@@ -407,6 +417,7 @@ SettingValues setting_values(const BrokerConfig& config) {
 SettingValues setting_values(const TopicConfig& config) {
   SettingValues values;
   add_values(values, config, kTopic);
+  add_stored_codec(values, config.compression);
   return values;
 }
 
@@ -414,6 +425,7 @@ SettingValues java_setting_values(const ProducerConfig& config) {
   SettingValues values{{"acks", config.acks == Acks::all ? "all" : config.acks == Acks::leader ? "1" : "0"}};
   values.emplace_back("metadata.recovery.strategy", recovery_strategy(config.client));
   add_values(values, config, kProducer);
+  if (config.compression != Codec::none) values.emplace_back("compression.type", name(config.compression));
   add_values(values, config.client, kClient);
   add_security_protocol(values, "security.protocol", config.client.security_protocol);
   return values;

@@ -427,6 +427,13 @@ constexpr Special kSpecial[] = {
     {Section::topic, "cleanup.policy",
      "The cleanup policy: delete, compact or both. With delete, old segments are deleted by age and size. With "
      "compact, the log cleaner keeps the latest record of each key."},
+    {Section::broker, "compression.type",
+     "The codec with which topics store batches, unless they set their own. `producer` keeps the producer's codec."},
+    {Section::topic, "compression.type",
+     "The codec with which the topic stores batches. `producer` keeps the producer's codec. With any other value, the "
+     "leader recompresses each batch that has a different codec."},
+    {Section::producer, "compression.type",
+     "The codec with which the producer compresses the records of each batch: none, gzip, snappy, lz4 or zstd."},
     {Section::topic, "message.timestamp.type",
      "The source of record timestamps: the producer (CreateTime) or the leader (LogAppendTime)."},
     {Section::producer, "acks",

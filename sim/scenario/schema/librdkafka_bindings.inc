@@ -38,6 +38,8 @@
  "no limit. With a transactional.id, the default is transaction.timeout.ms."},
 {Users::producer, "linger.ms", "linger.ms", Shares::member,
  "The time for which the oldest record of a partition waits for more records before the producer sends a batch."},
+{Users::producer, "compression.type", "compression.type", Shares::member,
+ "The codec for the records of each batch. The producer's size limits count uncompressed bytes."},
 {Users::producer, "batch.size", "batch.size", Shares::member,
  "The maximum size of a batch in bytes. A partition with this many queued bytes does not wait for linger.ms."},
 {Users::producer, "message.max.bytes", "max.request.size", Shares::member,

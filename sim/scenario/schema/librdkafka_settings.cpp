@@ -34,6 +34,7 @@ constexpr std::pair<std::string_view, std::string_view> kAliases[] = {
     {"queue.buffering.max.ms", "linger.ms"},
     {"message.send.max.retries", "retries"},
     {"request.required.acks", "acks"},
+    {"compression.codec", "compression.type"},
     {"delivery.timeout.ms", "message.timeout.ms"},
     {"fetch.message.max.bytes", "max.partition.fetch.bytes"},
 };

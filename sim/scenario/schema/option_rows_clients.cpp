@@ -82,6 +82,13 @@ constexpr Option kClientsRows[] = {
      "When the application stops sending. The producer stays open and still delivers the records in its buffer.",
      "30s"},
     {"producers/*/value.size", K::size_distribution, "100B", "The size of each record's value.", "1KiB"},
+    {"producers/*/payload", K::free_form, "json",
+     "What the records contain, which decides how well they compress: `json`, `log`, `random`, or your own compression "
+     "factor for large batches, such as `4x`. `json then random at 10s` changes the payload during the run.", "log",
+     "json, log, random, 4x or json then random at 10s"},
+    {"producers/*/headers", K::free_form, "",
+     "The headers of each record, with the size of each value. They count towards all size limits.",
+     "{ traceparent: 55B }", "a map from a header's key to a size"},
     {"producers/*/key.size", K::size_distribution, "",
      "The size of each record's key. It has an effect only with `key`. By default a key is as long as its text, so "
      "`k17` has 3 bytes. A constant size cannot make a key shorter than that.", "36B"},
@@ -360,6 +367,10 @@ constexpr Option kClientsRows[] = {
      "The user that the instances authenticate as. ACLs and quotas refer to it. The default is the pipeline's name.",
      "shop"},
     {"pipelines/*/rack", K::text, "", "The rack of the instances' machines.", "a"},
+    {"pipelines/*/payload", K::free_form, "json", "What the output records contain, as for a producer.", "log",
+     "json, log, random, 4x or json then random at 10s"},
+    {"pipelines/*/headers", K::free_form, "", "The headers that the pipeline adds to those of each input record.",
+     "{ traceparent: 55B }", "a map from a header's key to a size"},
     {"pipelines/*/config", K::config, "",
      "Kafka settings for the pipeline's consumer and producer. Each setting applies to the clients that have a "
      "setting of that name.", "{ request.timeout.ms: 10000 }", "consumer"},

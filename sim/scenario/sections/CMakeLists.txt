@@ -2,7 +2,7 @@
 kafkasim_module(sections PCH base
   DEPENDS yaml
   SOURCES check_limits.cpp config_changes.cpp config_reader.cpp config_rules.cpp group_protocol.cpp names.cpp
-    read_ask.cpp
+    read_ask.cpp read_compression.cpp
     read_cluster.cpp read_consumers.cpp read_expect.cpp read_failures.cpp read_pipelines.cpp
     read_principal.cpp read_producers.cpp
     read_queue_clients.cpp read_queues.cpp read_show.cpp read_targets.cpp read_topics.cpp read_zookeeper.cpp section.cpp

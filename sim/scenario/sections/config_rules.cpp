@@ -141,7 +141,6 @@ constexpr std::string_view kUnmodelledDynamic[] = {"allow.everyone.if.no.acl.fou
                                                    "background.threads",
                                                    "compression.gzip.level",
                                                    "compression.lz4.level",
-                                                   "compression.type",
                                                    "compression.zstd.level",
                                                    "config.providers",
                                                    "cordoned.log.dirs",

@@ -141,6 +141,7 @@ ProducerSpec read_sender(Context& context, const SectionReader& section, const P
   Node node = map_at(section.place());
   if (!pipeline.to.empty()) add_field(node, "topic", text_at(section.place(), pipeline.to));
   const bool librdkafka = context.librdkafka_clients.contains(pipeline.name);
+  copy_keys(section, {"payload", "headers"}, node);
   if (librdkafka) copy_keys(section, {"client"}, node);
   Node settings =
       settings_of_client(section, Section::producer, librdkafka ? ClientKind::librdkafka : ClientKind::java);

@@ -5,6 +5,7 @@
 #include "sim/scenario/sections/check_limits.hpp"
 #include "sim/scenario/sections/client_library.hpp"
 #include "sim/scenario/sections/config_rules.hpp"
+#include "sim/scenario/sections/read_compression.hpp"
 #include "sim/scenario/sections/section_readers.hpp"
 #include "sim/scenario/yaml/diagnostics.hpp"
 
@@ -238,6 +239,9 @@ void read_producer(Context& context, const SectionReader& section, ProducerSpec&
   if (section.has("burst") && !paced)
     section.error("burst", "'burst' needs a 'rate' other than max or await, such as 200/s");
   const UserSettings user = read_config(context, section.map("config"), Section::producer, producer.config);
+  read_record_contents(context, section, producer);
+  check_codec_exists(context, user.place("compression.type", section.place()), producer.config.compression,
+                     Codec::none);
   if (producer.config.client.is_librdkafka()) {
     finish_librdkafka(context, user, section.place(), producer.config);
     return read_transaction(context, section, user, producer);

@@ -6,6 +6,7 @@
 #include "core/protocol/topic_settings.hpp"
 #include "sim/scenario/literals/number_parser.hpp"
 #include "sim/scenario/sections/config_rules.hpp"
+#include "sim/scenario/sections/read_compression.hpp"
 #include "sim/scenario/sections/section_readers.hpp"
 
 namespace kafkasim::sim {
@@ -118,7 +119,10 @@ void read_topic(Context& context, const Field& field, const ClusterSpec& cluster
   if (transactions || topic.name == "__consumer_offsets")
     configure_internal_topic(topic.config, cluster.config, transactions);
   if (topic.name == "__share_group_state") configure_share_state_topic(topic.config, cluster.config);
-  check_compaction(context, read_config(context, section.map("config"), Section::topic, topic.config), topic);
+  const UserSettings user = read_config(context, section.map("config"), Section::topic, topic.config);
+  check_compaction(context, user, topic);
+  check_codec_exists(context, user.place("compression.type", section.place()), topic.config.compression,
+                     Codec::producer);
   read_preload(context, section.map("preload"), shown, topic);
 }
 

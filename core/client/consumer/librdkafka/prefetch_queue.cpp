@@ -33,7 +33,8 @@ void PrefetchQueue::append(CompletedFetch& fetch) {
   fetch.take(unlimited, ranges);
   for (PolledRecords& range : ranges) {
     const Batch& batch = *range.batch;
-    const std::int64_t size = std::int64_t{batch.size_bytes - kBatchHeaderBytes} * range.count / batch.record_count;
+    const std::int64_t size =
+        std::int64_t{batch.uncompressed_bytes() - kBatchHeaderBytes} * range.count / batch.record_count;
     reached = range.first + range.count;
     push({.range = std::move(range), .next = reached, .epoch = batch.leader_epoch, .bytes = size});
   }
