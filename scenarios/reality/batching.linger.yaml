@@ -18,6 +18,7 @@ variants:                               # ids batching.r1000.l5.01, r1000.l0.01,
   r5000-l5: { producers.load: { rate: 5000/s, count: 15000 } }
   r100-l5: { producers.load: { rate: 100/s, count: 300 } }
   r100-l0: { producers.load: { rate: 100/s, count: 300, config: { linger.ms: 0 } } }
+  r1000-l50-lz4: { producers.load.config: { linger.ms: 50, compression.type: lz4 } }    # batching.r1000.l50.lz4.01
 expect:
   - r1000-l5: batch_records(load, mode) == 6
   - r1000-l5: batch_records(load, mean) between 5.5 and 6.7
@@ -32,4 +33,4 @@ expect:
   - r100-l0: batch_records(load, mode) == 1
   - r100-l0: batch_records(load, mean) between 1 and 1.05
   - failed(load) == 0
-  # left out: r1000.l50.lz4 (51 records in a batch): compression is not modelled
+  - r1000-l50-lz4: batch_records(load, mode) == 51

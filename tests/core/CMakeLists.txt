@@ -35,7 +35,7 @@ kafkasim_unit_tests(core
   SOURCES log/cleaner_test.cpp log/compacted_log_test.cpp log/epoch_cache_test.cpp log/flush_test.cpp
     log/log_dir_test.cpp log/log_test.cpp log/producer_snapshot_test.cpp log/producer_state_test.cpp
     log/retention_test.cpp log/transactions_test.cpp network/network_client_test.cpp protocol/apis_test.cpp
-    protocol/topic_settings_test.cpp
+    protocol/compression_test.cpp protocol/topic_settings_test.cpp
   SOURCES replication/broker_epoch_test.cpp replication/fetch_test.cpp replication/follower_test.cpp
     replication/isr_proposal_test.cpp replication/isr_test.cpp replication/partition_test.cpp
   SOURCES raft/voter_test.cpp

@@ -151,8 +151,8 @@ TEST_CASE("a wrong sweep is an error before the first run", "[sweep]") {
   const std::pair<Words, std::string> table[] = {
       {{"--vary", "producers.q.rate=1/s,2/s"}, "'q'"},
       {{"--vary", "producers.p.config.lingerms=1,2"}, "linger.ms"},
-      {{"--vary", "producers.p.config.compression.type=lz4,zstd"}, "not modelled"},
-      {{"--vary", "producers.p.config={compression.type: lz4},{}"}, "not modelled"},
+      {{"--vary", "producers.p.config.compression.zstd.level=1,9"}, "not modelled"},
+      {{"--vary", "producers.p.config={compression.zstd.level: 9},{}"}, "not modelled"},
       {{"--vary", "producers.p.config={ssl.key.pasword: x},{}"}, "'ssl.key.pasword'"},
       {{"--vary", "producers.p.config=[[{ssl.key.pasword: x}], {}]"}, "'ssl.key.pasword'"},
       {{"--vary", "duration=1s,1000ms,long"}, "twice"},

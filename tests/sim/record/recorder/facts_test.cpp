@@ -233,6 +233,11 @@ const std::vector<FactCase> kFactCases = {
       "failure source=retried answer=MESSAGE_TOO_LARGE decision=batch_split rejection=batch_too_large",
       "request_too_large by=q", "failure source=send host=q decision=request_too_large", "larger_than_buffer by=r",
       "larger_than_segment subject=s", "failure source=batch host=s rejection=larger_than_segment"}},
+    {"a batch is too large after the leader has decompressed it",
+     "topics: { t: { config: { max.message.bytes: 3000, compression.type: uncompressed } } }\n"
+     "producers:\n  p: { topic: t, value.size: 5KB, config: { compression.type: zstd } }\n" +
+         timeline("{ send: p, records: 1 }"),
+     {"recompressed_too_large subject=p limit=3000"}},
     {"records are invalid",
      "topics: { t: { config: { message.timestamp.before.max.ms: 1000 } }, u: { config: { cleanup.policy: compact } } "
      "}\n"
