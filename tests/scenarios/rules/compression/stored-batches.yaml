@@ -14,10 +14,10 @@ producers:
 consumers:
   java: { topics: [atomic], config: { auto.offset.reset: earliest, isolation.level: read_committed } }
   c: { topics: [preloaded], client: librdkafka }
-  queue: { topics: [atomic], type: share }
+  queue: { topics: [atomic], share: true }
 timeline:
   - { at: 20.5s, expect: ["recompressed(plain) == 0"] }
-  - { at: 20.5s, alter_config: changed, config: { compression.type: snappy } }
+  - { at: 20.5s, alter_config: changed, set: { compression.type: snappy } }
 expect:
   - size(preloaded-0) between 230000 and 300000     # 1,086,100 B without compression
   - size(compacted-0) < 40000
