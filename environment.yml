@@ -26,3 +26,4 @@ dependencies:
   - python
   - jsonschema
   - pyyaml
+  - prometheus

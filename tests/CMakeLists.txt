@@ -104,6 +104,7 @@ set(scenarios ${PROJECT_SOURCE_DIR}/scenarios)
 add_test(NAME schema COMMAND ${KAFKASIM_PYTHON} ${here}/schema_check.py ${program} ${scenarios})
 add_test(NAME docs COMMAND ${KAFKASIM_PYTHON} ${here}/docs/refresh --check --program ${program})
 add_test(NAME chaos_commands COMMAND ${KAFKASIM_PYTHON} ${here}/chaos/commands ${program} --jobs 1 --seeds 1..40)
+add_test(NAME monitoring COMMAND ${KAFKASIM_PYTHON} ${here}/monitoring/check.py ${program})
 add_test(NAME reality COMMAND ${KAFKASIM_PYTHON} ${here}/reality/compare.py --check --program ${program})
 add_test(NAME pages COMMAND ${KAFKASIM_PYTHON} ${here}/page/pages.py ${program} ${scenarios} --some)
 add_test(NAME live_pages COMMAND ${KAFKASIM_PYTHON} ${here}/page/live.py ${program})
@@ -130,6 +131,6 @@ add_test(NAME studies COMMAND ${KAFKASIM_PYTHON} ${here}/docs/studies.py ${progr
 set_tests_properties(sweep_over_ssh sweep_on_slurm PROPERTIES LABELS long SKIP_RETURN_CODE 77)
 set_tests_properties(page_sources lesson_commands answers mutants install_from_git studies PROPERTIES LABELS long)
 
-set_tests_properties(page_sources pages live_pages install_from_git PROPERTIES SKIP_RETURN_CODE 77)
+set_tests_properties(page_sources pages live_pages monitoring install_from_git PROPERTIES SKIP_RETURN_CODE 77)
 set_tests_properties(whole_runs pages kafkasim_tests PROPERTIES COST 100)  # the longest tests start first
 set_tests_properties(determinism mutants PROPERTIES RESOURCE_LOCK release)  # both bring build/release up to date

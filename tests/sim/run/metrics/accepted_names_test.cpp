@@ -19,6 +19,7 @@ producers:
   store: { queue: jobs, rate: 1/s }
 consumers: { billing: { topics: [orders] }, work: { queue: jobs }, pool: { topics: [orders], share: true, process: manual } }
 pipelines: { biller: { from: [orders], to: bills, instances: 2 } }
+monitoring: { alerts: { OfflinePartitions: strimzi } }
 timeline:
   - { id: kept, hold: Fetch request, from: broker 1, count: 1 }
   - { id: kill, crash: broker 1 }
@@ -90,6 +91,8 @@ const std::vector<std::string> kLines = {
     "first_dirty(orders-0 on broker 1) == 0", "identical(orders-0)", "differing(orders-0) == []",
     "diverged(orders-0) == 0", "truncations(orders-0 on broker 1) == []", "recovering(orders-0)",
     "believes(broker 1, leader(orders-0)) == 1", "believes(checkout, leader(orders-0)) == 1",
+    // alerts
+    "firing(OfflinePartitions)", "alerts_fired() == 0",
     // brokers and controller
     "elections(orders-0) == 0", "unclean_elections(orders-0) == 0", "isr_shrinks(orders-0) == 0",
     "isr_expands(orders-0) == 0", "controller() == 101", "controller_changes() == 0", "fenced(broker 1)",
