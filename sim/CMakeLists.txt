@@ -16,7 +16,7 @@ kafkasim_stage(common util text)
 kafkasim_stage(scenario model literals schema yaml sections verbs reader expression NATIVE import)
 kafkasim_stage(run kernel net disk history world host queues workload check metrics expect timeline monitoring
   simulation)
-kafkasim_stage(record facts control recorder result trace replay)
+kafkasim_stage(record facts control recorder result trace openmetrics replay)
 kafkasim_stage(analysis causes story)
 kafkasim_stage(present terminal files page NATIVE plot)
 kafkasim_stage(commands runner whatif why search NATIVE state explore shrink sweep sweepplot cli)

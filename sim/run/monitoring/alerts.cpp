@@ -87,13 +87,13 @@ class StandardRules {
   }
 
   template <class Predicate>
-  static QueryResult where(QueryResult all, Predicate holds) {
-    std::erase_if(all, [&holds](const auto& series) { return !holds(series); });
-    return all;
+  static QueryResult where(QueryResult values, Predicate holds) {
+    std::erase_if(values, [&holds](const auto& series) { return !holds(series); });
+    return values;
   }
 
-  static QueryResult above(QueryResult all, std::int64_t limit) {
-    return where(std::move(all), [limit](const auto& series) { return series.second > limit; });
+  static QueryResult above(QueryResult values, std::int64_t limit) {
+    return where(std::move(values), [limit](const auto& series) { return series.second > limit; });
   }
 
   QueryResult nearly_full(std::int64_t percent) const {
@@ -113,14 +113,14 @@ class StandardRules {
     return changes;
   }
 
-  QueryResult unchanged(QueryResult all, AlertState& state) const {
-    return where(std::move(all), [&](const auto& series) {
+  QueryResult unchanged(QueryResult values, AlertState& state) const {
+    return where(std::move(values), [&](const auto& series) {
       return remember(state, series, kNoMessageRange).back().first + kNoMessageRange <= view_.now();
     });
   }
 
-  QueryResult grown(QueryResult all, AlertState& state) const {
-    return where(std::move(all), [&](const auto& series) {
+  QueryResult grown(QueryResult values, AlertState& state) const {
+    return where(std::move(values), [&](const auto& series) {
       return series.second > remember(state, series, kLagGrowthRange).front().second;
     });
   }

@@ -35,7 +35,7 @@ bool responds_to_scrape(const Host& host);
 bool has_controller_metrics(const Host& host);
 
 /// The gauges that follow from the current state. The samples are valid until the next event.
-/// sim/record/recorder/metrics_recorder.hpp adds the metrics that need the past, such as counters.
+/// sim/record/openmetrics/metrics_recorder.hpp adds the metrics that need the past, such as counters.
 std::vector<ScrapedSample> scrape(const View& view);
 
 /// The time of the first scrape. The scenario must have the section `monitoring`.

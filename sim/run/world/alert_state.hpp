@@ -40,7 +40,7 @@ struct AlertState {
 
 struct Alerts {
   std::vector<AlertState> rules;                             // as in MonitoringSpec::alerts
-  std::shared_ptr<const std::vector<Condition>> conditions;  // the same; empty for standard rules
+  std::shared_ptr<const std::vector<Condition>> conditions;  // one for each rule; empty for a standard rule
 
   friend bool operator==(const Alerts& a, const Alerts& b) { return a.rules == b.rules; }
   FIELDS(rules)

@@ -1,4 +1,4 @@
-#include "sim/record/recorder/metrics_recorder.hpp"
+#include "sim/record/openmetrics/metrics_recorder.hpp"
 
 #include <algorithm>
 
@@ -274,7 +274,7 @@ void MetricsRecorder::add_alerts(const World& world) {
   for (std::size_t i = 0; i < world.alerts->rules.size(); ++i) {
     const std::vector<AlertPeriod>& periods = world.alerts->rules[i].periods;
     const auto period = std::partition_point(periods.begin(), periods.end(),
-                                             [this](const AlertPeriod& one) { return one.end <= next_; });
+                                             [this](const AlertPeriod& earlier) { return earlier.end <= next_; });
     if (period == periods.end() || period->pending > next_) continue;
     add(Family::alerts,
         metric_label("alertname", world.scenario().monitoring->alerts[i].name).substr(1) +
