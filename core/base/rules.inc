@@ -220,6 +220,14 @@ RULE(leader_hints, replication, (3, 7, 0), "KIP-951",
 RULE(clients_use_leader_epochs, replication, (2, 3, 0), "KIP-320",
      "Clients accept outdated metadata. A consumer does not notice that the log was truncated below its position.",
      "Clients ignore metadata with an older leader epoch. A consumer validates its position with each new leader.")
+// R6.4
+RULE(throttled_response_is_immediate, replication, (2, 0, 0), "KIP-219",
+     "A broker delays the response to a client that exceeds its quota, so the request can time out.",
+     "The broker responds at once and mutes the connection. The Java client sends nothing during the throttle time.")
+// R6.4
+RULE(quota_limits_fetch_size, replication, (2, 6, 0), "KAFKA-9677",
+     "A consumer gets no records if one fetch is larger than its quota allows in the whole window.",
+     "A fetch returns at most the bytes that the consumer's quota allows in the whole window.")
 // P-25
 RULE(exponential_retry_backoff, clients, (3, 7, 0), "KIP-580", "A client waits retry.backoff.ms before each retry.",
      "The retry backoff doubles up to retry.backoff.max.ms, with 20% jitter.")

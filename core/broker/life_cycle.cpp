@@ -113,7 +113,8 @@ void BrokerLifecycle::act(ControllerChannel::Signal signal, Turn& turn) {
 
 void BrokerLifecycle::transmit(Turn& turn) {
   if (!epoch_.known()) {
-    channel_.send(BrokerRegistrationRequest{id_, incarnation_, rack_, previous_epoch_, offline_replicas_}, turn);
+    channel_.send(
+        BrokerRegistrationRequest{id_, incarnation_, rack_, previous_epoch_, offline_replicas_, config_.version}, turn);
     return;
   }
   BrokerHeartbeatRequest request;

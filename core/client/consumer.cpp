@@ -92,6 +92,12 @@ void Consumer::on_written(ChannelId channel, Correlation correlation, Turn& turn
   arrived(turn);
 }
 
+void Consumer::on_throttle(ChannelId channel, Duration time, Turn& turn) {
+  if (closed_) return;
+  transport_.on_throttle(channel, time, turn);
+  if (time == Duration{}) arrived(turn);
+}
+
 void Consumer::on_timer(TimerKey key, Turn& turn) {
   if (closed_) return;
   if (librdkafka_) {

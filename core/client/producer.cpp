@@ -63,6 +63,12 @@ void Producer::on_written(ChannelId channel, Correlation correlation, Turn& turn
   pass(turn);
 }
 
+void Producer::on_throttle(ChannelId channel, Duration time, Turn& turn) {
+  if (librdkafka_) return;
+  network_.on_throttle(channel, time, turn);
+  if (time == Duration{}) pass(turn);
+}
+
 bool Producer::handle(const InFlight& answered, Response& response, Turn& turn) {
   if (const auto* produced = std::get_if<ProduceResponse>(&response))
     return on_produce_response(answered.tag, *produced, turn);

@@ -36,6 +36,11 @@ void ShareConsumer::on_written(ChannelId channel, Correlation correlation, Turn&
   client_->run(turn);
 }
 
+void ShareConsumer::on_throttle(ChannelId channel, Duration time, Turn& turn) {
+  client_->transport().on_throttle(channel, time, turn);
+  if (time == Duration{}) client_->run(turn);
+}
+
 void ShareConsumer::on_timer(TimerKey /*key*/, Turn& turn) { client_->on_timer(turn); }
 
 void ShareConsumer::poll(Duration timeout, Turn& turn) { client_->poll(timeout, turn); }

@@ -36,6 +36,8 @@ class ShareConsumer {
   void on_disconnected(ChannelId channel, bool refused, Turn& turn);
   void on_response(ChannelId channel, Correlation correlation, Response&& response, Turn& turn);
   void on_written(ChannelId channel, Correlation correlation, Turn& turn);
+  /// See NetworkClient::on_throttle(). The host calls it with the time 0 for a timer of TimerKind::throttle.
+  void on_throttle(ChannelId channel, Duration time, Turn& turn);
   void on_timer(TimerKey key, Turn& turn);
   void on_shutdown(Turn& turn) { close(turn); }
 

@@ -86,6 +86,7 @@ void Controller::load_brokers() {
 }
 
 void Controller::on_start(Turn& turn) {
+  halt_if_too_old(turn);
   INVARIANT(!active_, "a controller starts once");
   if (voter_) voter_->on_start(turn);
   if (!voter_ || voter_->leads())

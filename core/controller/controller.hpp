@@ -133,6 +133,13 @@ class Controller {
   void on_unregister_broker(RequestToken from, const UnregisterBrokerRequest& request, Turn& turn);
   void on_alter_config(RequestToken from, const IncrementalAlterConfigsRequest& request, Turn& turn);
 
+  // metadata_version.cpp
+  void on_update_features(RequestToken from, const UpdateFeaturesRequest& request, Turn& turn);
+  /// Responds with UNSUPPORTED_VERSION and returns true if the broker is older than metadata.version.
+  bool rejects_version(RequestToken from, const BrokerRegistrationRequest& request, Turn& turn) const;
+  /// Ends the process if it is older than the metadata.version that it has replayed.
+  void halt_if_too_old(Turn& turn) const;
+
   // controller_quorum.cpp
   /// False if the request is for the active controller, and this controller is active.
   bool answered_as_voter(RequestToken from, const Request& request, Turn& turn);

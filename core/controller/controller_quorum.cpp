@@ -87,6 +87,7 @@ void Controller::replay_committed(Turn& turn) {
     log_.commit_replicated(entry.record);
   }
   send_committed_replies(turn);
+  halt_if_too_old(turn);
 }
 
 /// The next leader may still commit the uncommitted records, so NOT_CONTROLLER does not mean that a request had no

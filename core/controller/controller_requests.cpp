@@ -39,6 +39,8 @@ void Controller::on_request(RequestToken from, Request&& request, Turn& turn) {
     on_alter_config(from, *configs, turn);
   else if (const auto* deletion = std::get_if<DeleteTopicsRequest>(&request))
     on_delete_topic(from, *deletion, turn);
+  else if (const auto* features = std::get_if<UpdateFeaturesRequest>(&request))
+    on_update_features(from, *features, turn);
   else if (const auto* removal = std::get_if<UnregisterBrokerRequest>(&request))
     on_unregister_broker(from, *removal, turn);
   else
@@ -62,6 +64,7 @@ void Controller::on_registration(RequestToken from, const BrokerRegistrationRequ
     turn.out.reply(from, BrokerRegistrationResponse{ErrorCode::DUPLICATE_BROKER_REGISTRATION, {}});
     return;
   }
+  if (rejects_version(from, request, turn)) return;
   Write write;
   BrokerRegistration registration;
   Decision decision = Decision::broker_registered;
@@ -70,7 +73,7 @@ void Controller::on_registration(RequestToken from, const BrokerRegistrationRequ
   } else {
     // The epoch is the offset of the write's first record, which may be a partition change.
     registration = {BrokerEpoch{log_.end()}, request.incarnation_id, request.rack, true, false,
-                    request.offline_replicas};
+                    request.offline_replicas, request.version};
     if (existing != nullptr) {
       const bool clean_shutdown = request.previous_broker_epoch == existing->epoch;
       if (!clean_shutdown) decision = Decision::broker_restarted;

@@ -191,6 +191,15 @@ std::optional<InFlight> NetworkClient::on_response(ChannelId channel, Correlatio
   return answered;
 }
 
+void NetworkClient::on_throttle(ChannelId channel, Duration time, Turn& turn) {
+  Connection* const connection = find(node_of(channel));
+  if (connection == nullptr || kind_ == ClientKind::librdkafka) return;
+  connection->throttled = time > Duration{};
+  if (!connection->throttled) return;
+  for (std::size_t i = 0; i < connection->in_flight.size(); ++i) connection->in_flight[i].timeout += time;
+  turn.out.timer({TimerKind::throttle, channel}, later(turn.now, time));
+}
+
 std::optional<InFlight> NetworkClient::on_written(ChannelId channel, Correlation correlation) {
   Connection& connection = at(channel);
   connection.writing = false;

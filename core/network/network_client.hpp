@@ -126,6 +126,9 @@ class NetworkClient {
   /// The request this reply answers: always the oldest in flight of that channel. None: it told the API versions, and
   /// the connection may be used now.
   std::optional<InFlight> on_response(ChannelId channel, Correlation correlation, Turn& turn);
+  /// KIP-219: a response names a throttle time. Nothing is sent on the channel until this is called with the time 0.
+  /// The timeouts of the requests in flight are extended by the time. librdkafka does not implement this.
+  void on_throttle(ChannelId channel, Duration time, Turn& turn);
   /// All of that request is in the socket. Returns it if that was all there is to it.
   std::optional<InFlight> on_written(ChannelId channel, Correlation correlation);
   /// Expired requests, set-ups and idle connections, by node: the connections are closed here. Notes ConnectionLost.
@@ -171,12 +174,13 @@ class NetworkClient {
     RingBuffer<InFlight> in_flight;  // oldest first
     std::int64_t unread = 0;         // bytes written that the peer may not have read yet
     bool writing = false;            // the last request is not known to be in the socket as a whole
+    bool throttled = false;          // see on_throttle()
     std::int64_t in_flight_bytes = 0;
     Duration next_backoff{};  // librdkafka: before its jitter
 
     friend bool operator==(const Connection&, const Connection&) = default;
     FIELDS(state, last_attempt, backoff, failed_attempts, setup_deadline, failed_setups, last_active, in_flight, unread,
-           writing, in_flight_bytes, next_backoff)
+           writing, throttled, in_flight_bytes, next_backoff)
   };
   /// Every node that it has tried to connect to.
   const boost::container::flat_map<NodeId, Connection>& connections() const { return connections_; }
@@ -197,7 +201,7 @@ class NetworkClient {
   const Connection* find(NodeId node) const { return const_cast<NetworkClient*>(this)->find(node); }
   Connection& at(ChannelId channel);
   bool takes(const Connection& connection) const {
-    return connection.state == ConnectionState::connected && !connection.writing &&
+    return connection.state == ConnectionState::connected && !connection.writing && !connection.throttled &&
            std::ssize(connection.in_flight) < max_in_flight_;
   }
   static bool preparing(const Connection& connection) {

@@ -129,6 +129,22 @@ struct IncrementalAlterConfigsResponse {
   FIELDS(error)
 };
 
+/// Upgrades or downgrades metadata.version. Controllers do not register with each other in the simulator, so the
+/// request also names the controller with the oldest version.
+struct UpdateFeaturesRequest {
+  Release metadata_version;
+  BrokerId oldest_controller;
+  Release oldest_version;
+  friend bool operator==(const UpdateFeaturesRequest&, const UpdateFeaturesRequest&) = default;
+  FIELDS(metadata_version, oldest_controller, oldest_version)
+};
+
+struct UpdateFeaturesResponse {
+  ErrorCode error = ErrorCode::NONE;
+  friend bool operator==(const UpdateFeaturesResponse&, const UpdateFeaturesResponse&) = default;
+  FIELDS(error)
+};
+
 /// To the leader: nobody reads what lies below `before` any more. Unknown: all up to the high watermark.
 struct DeleteRecordsRequest {
   TopicPartition partition;

@@ -55,3 +55,4 @@ API(UpdateMetadata, 6, zookeeper_mode)
 API(ControlledShutdown, 7, zookeeper_mode)
 API(ZooKeeperPing, -1, zookeeper)  // the requests to ZooKeeper have no API key in Kafka
 API(ZooKeeperOperation, -2, zookeeper)
+API(UpdateFeatures, 57, forwarded)

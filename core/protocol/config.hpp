@@ -133,6 +133,12 @@ struct BrokerConfig {
   std::int64_t follower_throttled_rate = kUnlimited;  // follower.replication.throttled.rate
   std::int32_t replication_quota_window_num = 11;     // replication.quota.window.num
   Duration replication_quota_window_size = 1s;        // replication.quota.window.size.seconds
+  std::int32_t quota_window_num = 11;                 // quota.window.num
+  Duration quota_window_size = 1s;                    // quota.window.size.seconds
+
+  // Rolling upgrades. A version has the patch number 0.
+  Release initial_version{};  // of all servers and of metadata.version at time 0
+  Release version{};          // of this process, if a `start` or `restart` has changed it
 
   SecurityProtocol inter_broker_protocol = SecurityProtocol::plaintext;  // security.inter.broker.protocol
 
@@ -191,7 +197,8 @@ struct BrokerConfig {
          group_consumer_regex_refresh_interval, group_consumer_max_size, group_consumer_assignors,
          group_consumer_migration_policy, auto_create_topics_enable, delete_topic_enable, num_partitions,
          default_replication_factor, leader_throttled_rate, follower_throttled_rate, replication_quota_window_num,
-         replication_quota_window_size, compression, consumer_groups)
+         replication_quota_window_size, compression, quota_window_num, quota_window_size, initial_version,
+         version, consumer_groups)
 };
 
 /// The replicas of a topic to which a replication quota applies (KIP-73).

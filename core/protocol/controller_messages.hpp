@@ -20,8 +20,9 @@ struct BrokerRegistrationRequest {
   std::string rack;
   BrokerEpoch previous_broker_epoch;  // from the clean-shutdown file; unknown after an unclean end (R3.11, R3.27)
   std::vector<TopicPartition> offline_replicas{};  // in directories that are offline from the start
+  Release version{};                               // see BrokerRegistration
   friend bool operator==(const BrokerRegistrationRequest&, const BrokerRegistrationRequest&) = default;
-  FIELDS(broker_id, incarnation_id, rack, previous_broker_epoch, offline_replicas)
+  FIELDS(broker_id, incarnation_id, rack, previous_broker_epoch, offline_replicas, version)
 };
 
 struct BrokerRegistrationResponse {

@@ -59,6 +59,7 @@ enum class TimerKind : std::uint8_t {
   sender,
   poll,
   heartbeat_thread,
+  throttle,  // the end of a throttle time; the index is a client's channel or a broker's connection
   // broker
   log_retention,
   transaction,

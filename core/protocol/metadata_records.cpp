@@ -39,6 +39,8 @@ void MetadataImage::replay(const MetadataRecord& record) {
     all.erase(all.lower_bound({removed->topic, 0}), all.lower_bound({TopicId{removed->topic.value() + 1}, 0}));
     topics.edit().erase(removed->topic);
     incarnations.count_deletion(removed->topic);
+  } else if (const auto* level = std::get_if<FeatureLevelRecord>(&record)) {
+    metadata_version = level->metadata_version;
   } else if (const auto* unregistered = std::get_if<UnregisterBrokerRecord>(&record)) {
     brokers.edit().erase(unregistered->broker);
   }

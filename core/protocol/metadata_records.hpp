@@ -39,10 +39,11 @@ struct BrokerRegistration {
   bool fenced = true;
   bool in_controlled_shutdown = false;
   std::vector<TopicPartition> offline_replicas{};  // ascending: replicas in its offline log directories (KIP-858)
+  Release version{};                               // of its software; zero: the cluster's initial version
 
   bool has_offline(TopicPartition tp) const;
   friend bool operator==(const BrokerRegistration&, const BrokerRegistration&) = default;
-  FIELDS(epoch, incarnation, rack, fenced, in_controlled_shutdown, offline_replicas)
+  FIELDS(epoch, incarnation, rack, fenced, in_controlled_shutdown, offline_replicas, version)
 };
 
 struct RegisterBrokerRecord {
@@ -108,6 +109,13 @@ struct UnregisterBrokerRecord {
   FIELDS(broker)
 };
 
+/// Finalizes a level of metadata.version.
+struct FeatureLevelRecord {
+  Release metadata_version;
+  friend bool operator==(const FeatureLevelRecord&, const FeatureLevelRecord&) = default;
+  FIELDS(metadata_version)
+};
+
 /// The first record that the leader of a quorum writes in its epoch. It changes no metadata.
 struct LeaderChangeRecord {
   BrokerId leader;
@@ -117,7 +125,8 @@ struct LeaderChangeRecord {
 
 using MetadataRecord =
     std::variant<RegisterBrokerRecord, BrokerRegistrationChangeRecord, TopicRecord, PartitionRecord, ProducerIdsRecord,
-                 BrokerSettingsRecord, RemoveTopicRecord, UnregisterBrokerRecord, LeaderChangeRecord>;
+                 BrokerSettingsRecord, RemoveTopicRecord, UnregisterBrokerRecord, LeaderChangeRecord,
+                 FeatureLevelRecord>;
 
 /// What replaying the log up to `end` gives: the controller's truth, or a broker's view of it. Every process has one,
 /// and they hardly ever differ or change.
@@ -128,6 +137,7 @@ struct MetadataImage {
   SharedMap<std::map<TopicPartition, PartitionRegistration>> partitions;
   SharedMap<std::map<BrokerId, DynamicSettings>> settings;  // set by operators; of the unknown broker: on all
   TopicIncarnations incarnations;
+  Release metadata_version{};  // zero: the cluster's initial version
 
   void replay(const MetadataRecord& record);
   const PartitionRegistration* partition(TopicPartition tp) const;
@@ -141,7 +151,7 @@ struct MetadataImage {
   BrokerConfig settings_of(BrokerId broker, const BrokerConfig& file) const;
 
   friend bool operator==(const MetadataImage&, const MetadataImage&) = default;
-  FIELDS(end, brokers, topics, partitions, settings, incarnations)
+  FIELDS(end, brokers, topics, partitions, settings, incarnations, metadata_version)
 };
 
 }  // namespace kafkasim

@@ -80,6 +80,9 @@ class Transport {
   void on_written(ChannelId channel, Correlation correlation) {
     client(link_of(channel)).on_written(channel, correlation);
   }
+  void on_throttle(ChannelId channel, Duration time, Turn& turn) {
+    client(link_of(channel)).on_throttle(channel, time, turn);
+  }
   /// Something waits for a pump.
   bool has_arrivals() const { return !inbox_.empty() || !outcomes_.empty(); }
 

@@ -6,6 +6,7 @@
 #include "core/protocol/metadata_records.hpp"
 #include "core/protocol/topic_settings.hpp"
 #include "sim/analysis/causes/fact_index.hpp"
+#include "sim/analysis/causes/quotas.hpp"
 #include "sim/analysis/causes/slow_records.hpp"
 #include "sim/common/text/catalogue.hpp"
 #include "sim/run/history/history.hpp"
@@ -175,6 +176,9 @@ Message FactIndex::describe_decision(DecisionId decision) const {
        {"error", variant == kLibrdkafkaVariant ? librdkafka_name(decided.error) : kafkasim::name(decided.error)},
        {"at", fact.stamp.at}}};
   set_values(message, decided.limit, decided.observed);
+  if (decided.decision >= Decision::metadata_version_finalized && decided.decision <= Decision::controller_too_old)
+    message.set({"required", release_name(series_with_number(decided.limit))})
+        .set({"present", release_name(series_with_number(decided.observed))});
   if (decided.decision == Decision::not_enough_replicas)
     message.set({"minimum", describe_min_isr(decided.partition, decided.limit)});
   if (fact.activity && fact.activity->kind == WaitKind::processing)
@@ -219,6 +223,9 @@ Message FactIndex::describe(const Wait& wait) const {
     message.set({"setting", host_fact(wait.host).kind == HostFact::Kind::broker ? "replica.socket.timeout.ms"
                             : librdkafka                                        ? "socket.timeout.ms"
                                                                                 : "request.timeout.ms"});
+  if (wait.kind >= WaitKind::produce_quota && wait.kind <= WaitKind::request_quota)
+    message.set({"entity", quota_entity(*this, static_cast<std::size_t>(wait.observed))})
+        .set({"percentage", request_percentage(wait.limit)});
   if (wait.kind == WaitKind::fresh_session) message.set({"since", kStart + Duration{wait.observed}});
   if (wait.kind == WaitKind::min_isr) message.set({"minimum", describe_min_isr(wait.partition, wait.limit)});
   return message;

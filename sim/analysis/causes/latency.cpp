@@ -44,7 +44,7 @@ void explain_by_parts(const Analyzer& analyzer, HostIndex producer, Duration lat
                       Explanation& explanation) {
   static constexpr Cause kCauses[kLatencyParts] = {
       Cause::one_round_trip_at_a_time,  Cause::unknown, Cause::far_away, Cause::busy_broker, Cause::unknown,
-      Cause::isr_waits_for_the_slowest, Cause::unknown, Cause::compression_time};
+      Cause::isr_waits_for_the_slowest, Cause::unknown, Cause::compression_time, Cause::quota_exceeded};
   if (explanation.cause != Cause::unknown && explanation.cause != Cause::far_away) return;
   for (const auto& [client, parts] : analyzer.result.latency_split) {
     if (client != analyzer.index.host_fact(producer).name) continue;

@@ -7,6 +7,7 @@
 #include "core/protocol/metadata_records.hpp"
 #include "sim/analysis/causes/analyzer.hpp"
 #include "sim/analysis/causes/prefetch_order.hpp"
+#include "sim/analysis/causes/quotas.hpp"
 #include "sim/analysis/causes/slow_records.hpp"
 #include "sim/analysis/causes/wait_rules.hpp"
 #include "sim/run/history/history.hpp"
@@ -63,6 +64,10 @@ class ChainAnalysis {
     if (throttle_) explanation_.cause = Cause::reassignment_throttled;
     analyzer_.cite_decision(explanation_, throttle_);
     if (fault_ != nullptr) blame_fault();
+    if (const DecisionId too_old = fault_ == nullptr ? std::nullopt : too_old_at(analyzer_.index, fault_->host, at_)) {
+      explanation_.cause = Cause::version_too_old;
+      analyzer_.cite_decision(explanation_, too_old);
+    }
     cite_abandoned_membership();
     if (fault_ != nullptr && find(WaitKind::retransmission) && fault_->end.at <= at_)
       Analyzer::cite(explanation_, {"reason.healed", {{"at", fault_->end.at}}}, fault_->end);
@@ -188,6 +193,8 @@ class ChainAnalysis {
     if (const Wait* busy = find(WaitKind::applying_metadata)) return busy;
     for (const WaitKind kind : kBindingWaits)
       if (const Wait* binding = find(kind)) return binding;
+    for (const WaitKind kind : {WaitKind::produce_quota, WaitKind::fetch_quota, WaitKind::request_quota})
+      if (const Wait* throttled = find(kind)) return throttled;
     const bool healthy = fault_ == nullptr && !find(WaitKind::disk) && !find(WaitKind::cold_read) &&
                          !find(WaitKind::bandwidth) && !find(WaitKind::fetch_backoff);
     for (const WaitKind kind : kRoundTripWaits)

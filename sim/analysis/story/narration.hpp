@@ -31,6 +31,7 @@ void narrate_timeline(Narration& story);
 void narrate_brokers(Narration& story);
 void narrate_controllers(Narration& story);
 void narrate_partitions(Narration& story);
+void narrate_quotas_and_versions(Narration& story);
 void narrate_operations(Narration& story);
 void narrate_groups(Narration& story);
 void narrate_share_groups(Narration& story);
@@ -41,6 +42,8 @@ void narrate_applications(Narration& story);
 /// end_message() is empty if other lines show the end.
 Message action_message(const FactIndex& index, std::size_t entry);
 Message end_message(const FactIndex& index, std::size_t entry);
+/// The action of a `quota` entry.
+Message quota_message(const FactIndex& index, std::size_t entry);
 
 /// A clause on the control plane for the line of a timeline entry: that a fault hits the active controller, or that an
 /// admin request has to wait. Empty if neither applies, and with one dedicated controller.

@@ -2,6 +2,7 @@
 #include <map>
 
 #include "core/zookeeper/channels.hpp"
+#include "sim/analysis/causes/quotas.hpp"
 #include "sim/analysis/story/narration.hpp"
 #include "sim/run/world/timeline.hpp"
 #include "sim/scenario/model/admin_verbs.hpp"
@@ -284,6 +285,7 @@ Message missed_heartbeats(const FactIndex& index, const FencingFact& fencing) {
 }
 
 Message registration_failure(const FactIndex& index, const Impairment& halt) {
+  if (const DecisionId too_old = too_old_at(index, halt.host, halt.begin.at)) return index.describe_decision(too_old);
   for (const auto& [stamp, broker, event] : index.control().zookeeper_events) {
     if (broker != halt.host || stamp.at != halt.begin.at) continue;
     if (event.kind == ZooKeeperEvent::Kind::node_exists) return {"story.zookeeper.node-exists"};

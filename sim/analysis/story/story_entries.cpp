@@ -9,6 +9,7 @@
 #include "sim/scenario/model/machine_verbs.hpp"
 #include "sim/scenario/model/network_verbs.hpp"
 #include "sim/scenario/model/process_verbs.hpp"
+#include "sim/scenario/model/quota_verbs.hpp"
 #include "sim/scenario/schema/kafka_settings.hpp"
 
 namespace kafkasim::sim {
@@ -83,7 +84,10 @@ class EntryMessages {
                                                     : other_action();
     if (entry_.lasts)
       message.set({"span", state_.ended != kNever ? state_.ended - state_.applied_at : entry_.lasts->low});
-    return message.set(hosts()).set({"does", verb_word(entry_, several())});
+    message.set(hosts()).set({"does", verb_word(entry_, several())});
+    if (const auto* start = entry_.get_if<verbs::ProcessStart>(); start != nullptr && start->version)
+      return {"story.with-version", {{"action", message}, {"version", release_name(*start->version)}}};
+    return message;
   }
 
   Message end() const {
@@ -140,6 +144,7 @@ class EntryMessages {
       return {heal->all_faults ? "story.heal-all" : "story.heal", {{"id", heal->id}}};
     if (const auto* undo = entry_.get_if<verbs::Undo>()) return {"story.undo", {{"id", undo->id}}};
     if (const auto* note = entry_.get_if<verbs::Note>()) return {"story.note", {{"text", note->text}}};
+    if (entry_.is<verbs::Quota>()) return quota_message(index_, number_);
     if (const auto* damage = entry_.get_if<verbs::Damage>()) return damage_message(*damage);
     if (const auto* records = entry_.get_if<verbs::SendRecords>()) return send(*records);
     if (const auto* rate = entry_.get_if<verbs::Rate>())
@@ -227,6 +232,8 @@ class EntryMessages {
     if (const auto* add = entry_.get_if<verbs::AddPartitions>())
       return {"story.admin.add-partitions", {{"count", add->topic.partitions}}};
     if (const auto* change = entry_.get_if<verbs::AlterConfig>()) return configuration_change(*change);
+    if (const auto* finalize = entry_.get_if<verbs::Finalize>())
+      return {"story.admin.finalize", {{"version", release_name(finalize->version)}}};
     if (entry_.is<verbs::DeleteGroup>()) return {"story.admin.delete-group"};
     if (const auto* reset = entry_.get_if<verbs::ResetOffsets>())
       return {"story.admin.reset-offsets", {{"target", seek_target(reset->target)}}};

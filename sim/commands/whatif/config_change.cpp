@@ -15,6 +15,7 @@
 #include "sim/scenario/model/scenario.hpp"
 #include "sim/scenario/schema/kafka_settings.hpp"
 #include "sim/scenario/schema/librdkafka_settings.hpp"
+#include "sim/scenario/model/quota_verbs.hpp"
 #include "sim/scenario/schema/releases.hpp"
 
 namespace kafkasim::sim {
@@ -45,6 +46,24 @@ std::string path_name(const Scenario& scenario, const Entry& entry) {
   const auto on_its_line = [&](const Entry& other) { return other.place.line == entry.place.line; };
   const bool alone = std::count_if(scenario.timeline.begin(), scenario.timeline.end(), on_its_line) == 1;
   return alone && entry.place.line > 0 ? "line-" + std::to_string(entry.place.line) : "";
+}
+
+// The placeholders that name the entry with the lowest quota of each type, and the last start with an older version.
+std::map<std::string_view, std::string> quota_placeholders(const Scenario& scenario) {
+  const Release newest = series_of(scenario.release);
+  std::map<std::string_view, std::string> values{{"newest version", release_name(newest)}};
+  std::array<std::int64_t, kQuotaTypes> lowest{kUnlimited, kUnlimited, kUnlimited};
+  for (const Entry& entry : scenario.timeline) {
+    if (const auto* start = entry.get_if<verbs::ProcessStart>(); start && start->version.value_or(newest) < newest)
+      values["rollback"] = path_name(scenario, entry);
+    const auto* quota = entry.get_if<verbs::Quota>();
+    for (std::size_t type = 0; quota != nullptr && type < kQuotaTypes; ++type) {
+      if (quota->limits[type].value_or(kUnlimited) >= lowest[type]) continue;
+      lowest[type] = *quota->limits[type];
+      values[kQuotaNames[type]] = path_name(scenario, entry);
+    }
+  }
+  return values;
 }
 
 // The values of the fix table's placeholders in one scenario. An empty value means that the row does not apply.
@@ -84,6 +103,7 @@ class Placeholders {
         rolling_restart_ = entry.id;
     for (const Entry& entry : scenario.timeline)
       if (entry.is<verbs::Elect>() && entry.get<verbs::Elect>().unclean) unclean_election_ = entry.id;
+    quota_values_ = quota_placeholders(scenario);
     throttled_move_ = move_with_lowest_throttle(scenario);
     if (throttled_move_ != nullptr) throttled_move_name_ = path_name(scenario, *throttled_move_);
     brokers_ = scenario.cluster.brokers;
@@ -116,6 +136,7 @@ class Placeholders {
 
  private:
   std::string throttle_value(std::string_view placeholder) const {
+    if (const auto found = quota_values_.find(placeholder); found != quota_values_.end()) return found->second;
     if (throttled_move_ == nullptr) return "";
     if (placeholder == "throttled move") return throttled_move_name_;
     const std::int64_t rate = throttled_move_->get<verbs::Reassign>().throttle.value_or(0);
@@ -261,6 +282,7 @@ class Placeholders {
   const TopicSpec* topic_ = nullptr;
   const Entry* throttled_move_ = nullptr;
   std::string throttled_move_name_;
+  std::map<std::string_view, std::string> quota_values_;
   std::string queue_, receivers_;
   std::string rolling_restart_;     // the id of the entry that restarts brokers one by one
   std::string unclean_election_;    // the id of the entry that requests an unclean election

@@ -11,7 +11,8 @@ const std::vector<Template>& templates() {
   static const std::vector<Template> kSorted = [] {
     std::map<std::string_view, std::string_view> by_id;
     for (const auto part :
-         {fact_templates, finding_templates, rule_templates, story_templates, why_templates, summary_templates,
+         {fact_templates, finding_templates, rule_templates, story_templates, why_templates, quota_templates,
+          summary_templates,
           command_templates, share_templates, control_templates, operation_templates})
       for (const Template& entry : part()) {
         const bool fresh = by_id.emplace(entry.id, entry.text).second;

@@ -317,7 +317,7 @@ class SummaryRows : public RowBuilder {
     static constexpr const char* kLabels[kLatencyParts] = {
         "summary.row.latency.client-queue", "summary.row.latency.retries", "summary.row.latency.network",
         "summary.row.latency.broker-queue", "summary.row.latency.append",  "summary.row.latency.replication",
-        "summary.row.latency.purgatory",    "summary.row.latency.compression"};
+        "summary.row.latency.purgatory",    "summary.row.latency.compression", "summary.row.latency.throttled"};
     if (client.instances.size() > 1) return;
     const auto mean = [&](const Result& result) {
       const LatencyFigures* total = find_figures(result.produce_latency, client.name);

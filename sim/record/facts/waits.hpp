@@ -118,6 +118,10 @@ enum class WaitKind : std::uint8_t {
   retransmission,     // TCP waits to resend -> impaired (lossy_link, or the partition or power loss that has ended)
   network,            // limit: the one-way latency of the slower direction, with faults -> impaired (slow_link)
   bandwidth,          // limit: bits per second. Data queues at a link -> impaired (narrow_link)
+  // In the next three, `peer` throttles the connection. limit: the quota per second, observed: the entry that set it
+  produce_quota,
+  fetch_quota,
+  request_quota,
   request_queue,      // the network or I/O threads of `peer` are busy -> disk
   disk,               // host: the broker, limit: flush.messages if it flushes, else 0, observed: the log directory
                       // -> impaired (slow_disk), cold_read

@@ -102,7 +102,7 @@ void ImpairmentTracker::open_stop(const World& world, const Host& host) {
   } else if (!verb.is<verbs::Shutdown, verbs::Restart, verbs::Leave, verbs::RemoveBroker>()) {
     if (host.role == Role::admin) return;
     stop.entry = tracked.leaving;
-    if (host.role == Role::broker || host.metadata_disk_failed) {
+    if (host.role == Role::broker || host.metadata_disk_failed || (host.voter && host.version != Release{})) {
       stop.kind = ImpairmentKind::halted;
       stop.cause =
           tracked.fatal_damage ? std::exchange(tracked.fatal_damage, {}) : fatal_log_dir(world, tracked.log_dirs);

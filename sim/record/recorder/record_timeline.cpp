@@ -91,7 +91,7 @@ void Recording::record_scripted_poll(HostIndex origin, const PollReturned& retur
 }
 
 void Recording::on(HostIndex origin, const BrokerRegistered& note) {
-  if (note.error == ErrorCode::NONE || control_.facts().zookeeper) return;
+  if (note.error != ErrorCode::DUPLICATE_BROKER_REGISTRATION || control_.facts().zookeeper) return;
   const HostIndex broker = host_of(note.broker);
   if (std::exchange(hosts_[broker].rejected_generation, host(broker).generation) != host(broker).generation)
     facts_.registrations.push_back({now_, broker, broker_settings(world(), host(origin)).broker_session_timeout});

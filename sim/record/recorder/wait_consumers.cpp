@@ -319,7 +319,7 @@ void WaitReader::expand_fetch(const Wait& wait, const Consumption& consumption) 
   const Host& broker = broker_of(source);
   const core::Partition* replica =
       runs(broker) && !network_partition_between(member, broker.index) ? broker.broker()->partition(tp) : nullptr;
-  if (replica == nullptr) return add(next);
+  if (replica == nullptr || throttle(next)) return add(next);
   if (add(fetch_backoff(consumer, member, tp, now_))) return;
   const auto limited = [&](WaitKind kind, std::int64_t limit) {
     next.kind = kind;

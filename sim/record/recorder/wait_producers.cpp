@@ -194,13 +194,15 @@ void WaitReader::expand_queued(const Wait& wait, const core::Producer& producer,
                     .peer = peer,
                     .partition = wait.partition,
                     .limit = producer.config().client.retry_backoff.count()});
-  if (!producer.network().connected(node) || producer.network().in_flight(node) > 0)
+  if (!producer.network().connected(node) || producer.network().in_flight(node) > 0 ||
+      throttle(request(wait.host, node, producer.network().channel(node))))
     expand_connection(wait, producer, node);
 }
 
 // The partition's records wait for the connection to their leader.
 void WaitReader::expand_connection(const Wait& wait, const core::Producer& producer, NodeId node) {
   Wait next = request(wait.host, node, producer.network().channel(node));
+  if (throttle(next)) return add(next);
   const core::ProducerBatch* head = producer.head(wait.partition);
   const auto connection = producer.network().connections().find(node);
   if (head != nullptr && head->serial == 0 && connection != producer.network().connections().end()) {

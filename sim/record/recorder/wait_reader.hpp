@@ -220,6 +220,8 @@ class WaitReader {
   void add_lookup(HostIndex client, const core::NetworkClient& network, std::int32_t api);
   const core::ParkedFetch* parked_fetch(const Wait& request) const;
   const std::vector<const Envelope*>& envelopes();
+  /// The quota that throttles the connection of a request, or did so less than `ago` before.
+  std::optional<Wait> throttle(const Wait& request, Duration ago = {}) const;
   void expand_request(const Wait& wait);
   void expand_unconnected(const Wait& wait);
   void expand_parked(const Wait& wait, ConnectionId id);

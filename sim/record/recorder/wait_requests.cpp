@@ -2,6 +2,7 @@
 #include <algorithm>
 
 #include "sim/record/recorder/wait_reader.hpp"
+#include "sim/run/world/quota_state.hpp"
 
 namespace kafkasim::sim {
 namespace {
@@ -102,6 +103,19 @@ const std::vector<const Envelope*>& WaitReader::envelopes() {
   return envelopes_;
 }
 
+std::optional<Wait> WaitReader::throttle(const Wait& request, Duration ago) const {
+  if (!world_->quotas) return std::nullopt;
+  const auto& channels = host_at(request.host).channels;
+  const auto channel = channels.find(request.channel);
+  if (channel == channels.end()) return std::nullopt;
+  const Throttle* found = world_->quotas->throttle_on(channel->second, now_ - ago);
+  if (found == nullptr) return std::nullopt;
+  static constexpr WaitKind kKinds[] = {WaitKind::produce_quota, WaitKind::fetch_quota, WaitKind::request_quota};
+  Wait wait = in_state(request, kKinds[static_cast<std::size_t>(found->type)], found->limit);
+  wait.observed = static_cast<std::int64_t>(found->entry);
+  return wait;
+}
+
 void WaitReader::expand_request(const Wait& wait) {
   const Host &sender = host_at(wait.host), &server = host_at(wait.peer);
   const auto channel = sender.channels.find(wait.channel);
@@ -113,6 +127,7 @@ void WaitReader::expand_request(const Wait& wait) {
   if (!runs(server)) return static_cast<void>(blame_process(server));
   if (blame(network_partition_between(wait.host, wait.peer))) return;
   if (connection == nullptr) return expand_unconnected(wait);
+  if (add(throttle(wait))) return;
   if (!connection->overtaken.empty()) {
     if (!blame(impairments_->on_link(wait.host, wait.peer, ImpairmentKind::messages_held, ImpairmentTracker::kInForce)))
       blame(impairments_->on_link(wait.peer, wait.host, ImpairmentKind::messages_held, ImpairmentTracker::kInForce));

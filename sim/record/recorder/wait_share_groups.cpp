@@ -125,6 +125,7 @@ void WaitReader::expand_share_members(const Wait& wait, const std::vector<const 
     if (idle == members.end()) return static_cast<void>(add_share_activity(wait, *members.front()));
     const HostIndex member = (*idle)->host;
     if (blame(network_partition_between(member, leader.index))) return;
+    if (add(throttle(request(member, leader.node, leader.node.value())))) return;
     for (const auto& [channel, id] : host_at(member).channels)
       if (const Connection& connection = world_->network.connection(id);
           connection.server == leader.index && connection.established &&
@@ -139,6 +140,10 @@ void WaitReader::expand_share_members(const Wait& wait, const std::vector<const 
         .kind = WaitKind::stale_leader, .host = member, .peer = broker_of(known).index, .partition = wait.partition});
   }
   const ConsumerDriver& holder = member_at(members_by_name_.at(held->holder));
+  // A throttled fetch acquires records that its member never receives.
+  const Duration lock = spec.prototype.share_group.record_lock_duration.value_or(
+      world_->scenario().cluster.config.share.record_lock_duration);
+  if (is_idle(&holder) && add(throttle(request(holder.host, leader.node, leader.node.value()), lock))) return;
   const core::SharePartitionView window = *share_partition_of(view, spec.name, wait.partition);
   const std::int64_t limit = spec.prototype.share_group.partition_max_record_locks.value_or(
       world_->scenario().cluster.config.share.partition_max_record_locks);

@@ -10,7 +10,8 @@ namespace kafkasim::sim {
 namespace {
 
 constexpr std::string_view kPartNames[kLatencyParts] = {
-    "client_queue", "retries", "network", "broker_queue", "append", "replication", "purgatory", "compression"};
+    "client_queue", "retries", "network", "broker_queue", "append", "replication", "purgatory", "compression",
+    "throttled"};
 
 Duration& part(LatencyParts& parts, LatencyPart which) { return parts[static_cast<std::size_t>(which)]; }
 
@@ -27,7 +28,7 @@ void LatencySplits::on(HostIndex who, const BatchSent& note, Instant now, Histor
   std::optional<std::uint32_t>& handle = history.way_of(who, note.payload);
   if (!handle) handle = ways_.put({.first_sent = now});
   Way& way = ways_.at(*handle);
-  way = {.first_sent = way.first_sent, .sent = now, .awaits_replicas = way.awaits_replicas};
+  way = {.first_sent = way.first_sent, .sent = now, .awaits_replicas = way.awaits_replicas, .leader = note.broker};
 }
 
 void LatencySplits::on(HostIndex who, const BatchFailed& note, Instant, History& history) {
@@ -117,16 +118,68 @@ void LatencySplits::on(HostIndex who, const BatchAcked& note, Instant now, Histo
     part(parts, LatencyPart::purgatory) = replied - committed;
   }
   auto& sums = producers_[who].parts;
-  for (const RecordRun& run : runs) sums[0].add_run(first - run.handed_over, run.spacing, run.count);
+  constexpr auto kThrottled = static_cast<std::size_t>(LatencyPart::throttled);
+  if (sums[kThrottled].count() > 0 || (!throttles_.empty() && throttles_.contains({who, at.leader})))
+    add_throttled(who, at, runs, parts, now);
+  else
+    for (const RecordRun& run : runs) sums[0].add_run(first - run.handed_over, run.spacing, run.count);
   for (std::size_t i = 1; i < kBasicLatencyParts; ++i) sums[i].add(parts[i], payload->records);
   // An optional part is 0 for the records before its first use.
   for (std::size_t i = kBasicLatencyParts; i < kLatencyParts; ++i) {
-    if (parts[i] == Duration{} && sums[i].count() == 0) continue;
+    if (i == kThrottled || (parts[i] == Duration{} && sums[i].count() == 0)) continue;
     if (const std::int64_t earlier = sums[0].count() - payload->records - sums[i].count(); earlier > 0)
       sums[i].add(Duration{}, earlier);
     sums[i].add(parts[i], payload->records);
   }
   last_ = {note.payload, parts, payload->records};
+}
+
+void LatencySplits::throttled(HostIndex producer, BrokerId broker, Instant from, Instant until) {
+  if (left_out_) return;
+  std::vector<ThrottleSpan>& spans = throttles_[{producer, broker}];
+  if (!spans.empty() && from <= spans.back().until)
+    spans.back().until = std::max(spans.back().until, until);
+  else
+    spans.push_back({from, until, throttled_before(producer, broker, from)});
+}
+
+Duration LatencySplits::throttled_before(HostIndex producer, BrokerId broker, Instant at) const {
+  const auto found = throttles_.find({producer, broker});
+  if (found == throttles_.end()) return {};
+  const std::vector<ThrottleSpan>& spans = found->second;
+  const auto next = std::partition_point(spans.begin(), spans.end(), [at](const auto& span) { return span.from < at; });
+  if (next == spans.begin()) return {};
+  const ThrottleSpan& span = *(next - 1);
+  return span.earlier + (std::min(at, span.until) - span.from);
+}
+
+// A throttle delays a batch in the producer, in the socket of a muted connection, or as a delayed response.
+void LatencySplits::add_throttled(HostIndex who, const Way& way, const RecordRuns& runs, LatencyParts& parts,
+                                  Instant now) {
+  const auto within = [&](Instant from, Instant to) {
+    return throttled_before(who, way.leader, to) - throttled_before(who, way.leader, from);
+  };
+  Duration& throttled = part(parts, LatencyPart::throttled);
+  const auto move_out = [&](LatencyPart which, Instant end) {
+    const Duration time = within(end - part(parts, which), end);
+    part(parts, which) -= time;
+    throttled += time;
+  };
+  const Instant first = runs.front().handed_over + part(parts, LatencyPart::client_queue);
+  move_out(LatencyPart::retries, first + part(parts, LatencyPart::retries));
+  move_out(LatencyPart::broker_queue, std::min(way.began, now));
+  move_out(LatencyPart::purgatory, std::min(way.replied, now));
+  auto& sums = producers_[who].parts;
+  LatencyHistogram& histogram = sums[static_cast<std::size_t>(LatencyPart::throttled)];
+  if (const std::int64_t earlier = sums[0].count() - histogram.count(); earlier > 0) histogram.add({}, earlier);
+  for (const RecordRun& run : runs)
+    for (std::int32_t i = 0; i < run.count; ++i) {
+      const Instant handed_over = std::min(run.handed_over + run.spacing * i, first);
+      const Duration queued = within(handed_over, first);
+      sums[0].add(first - handed_over - queued);
+      histogram.add(throttled + queued);
+    }
+  move_out(LatencyPart::client_queue, first);
 }
 
 }  // namespace kafkasim::sim

@@ -7,6 +7,7 @@
 #include <string_view>
 #include <type_traits>
 #include <utility>
+#include <vector>
 
 #include "core/base/dense_map.hpp"
 #include "core/base/ring_buffer.hpp"
@@ -30,8 +31,9 @@ enum class LatencyPart : std::uint8_t {
   purgatory,     // -> the reply: other partitions of its request were not done
   // The following parts exist only in runs that use their feature.
   compression,  // between `retries` and `network`: the request waits until the producer has compressed its batches
+  throttled,    // taken out of the other parts: a quota throttled the connection to the leader
 };
-inline constexpr std::size_t kLatencyParts = 8;
+inline constexpr std::size_t kLatencyParts = 9;
 /// Files list the parts from this index on only if they took time.
 inline constexpr std::size_t kBasicLatencyParts = 7;
 std::string_view name(LatencyPart part);
@@ -73,12 +75,14 @@ class LatencySplits {
   void replied(ConnectionId connection, Correlation correlation, Instant now, const History& history) {
     if (!requests_.empty()) note_replied(connection, correlation, now, history);
   }
+  /// A broker throttles the producer's connection in this time. Calls come in the order of `from`.
+  void throttled(HostIndex producer, BrokerId broker, Instant from, Instant until);
 
   const DenseMap<HostIndex, Producer>& producers() const { return producers_; }
   const Last& last() const { return last_; }
 
   friend bool operator==(const LatencySplits&, const LatencySplits&) = default;
-  FIELDS(producers_, ways_, requests_, appended_, last_)
+  FIELDS(producers_, ways_, requests_, appended_, throttles_, last_)
   NOT_STATE(left_out_)
 
  private:
@@ -87,8 +91,9 @@ class LatencySplits {
     Instant first_sent = kNever, sent = kNever, compressed = kNever;
     Instant arrived = kNever, began = kNever, served = kNever, committed = kNever, replied = kNever;
     bool awaits_replicas = false;  // acks=all, as of the latest attempt that was served
+    BrokerId leader{};
     friend bool operator==(const Way&, const Way&) = default;
-    FIELDS(first_sent, sent, compressed, arrived, began, served, committed, replied, awaits_replicas)
+    FIELDS(first_sent, sent, compressed, arrived, began, served, committed, replied, awaits_replicas, leader)
   };
   struct Waiting {
     Offset to;
@@ -97,6 +102,17 @@ class LatencySplits {
     FIELDS(to, payload)
   };
 
+  struct ThrottleSpan {
+    Instant from, until;
+    Duration earlier{};  // the sum of all spans before this one
+    friend bool operator==(const ThrottleSpan&, const ThrottleSpan&) = default;
+    FIELDS(from, until, earlier)
+  };
+
+  /// The total time before `at` for which the broker has throttled the producer.
+  Duration throttled_before(HostIndex producer, BrokerId broker, Instant at) const;
+  /// Adds a batch whose producer has been throttled. `parts` are those of its first record.
+  void add_throttled(HostIndex who, const Way& way, const RecordRuns& runs, LatencyParts& parts, Instant now);
   void note_served(const Envelope& request, Instant now, const History& history);
   void note_replied(ConnectionId connection, Correlation correlation, Instant now, const History& history);
   void on(HostIndex who, const BatchSent& note, Instant now, History& history);
@@ -119,6 +135,7 @@ class LatencySplits {
   boost::container::flat_multimap<std::pair<ConnectionId, Correlation>, PayloadId> requests_;
   // By a leader, above its high watermark: what is acknowledged when that has passed it.
   DenseMap<HostIndex, PartitionMap<RingBuffer<Waiting>>> appended_;
+  boost::container::flat_map<std::pair<HostIndex, BrokerId>, std::vector<ThrottleSpan>> throttles_;
   Last last_;
   bool left_out_ = false;
 };

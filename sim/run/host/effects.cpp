@@ -6,6 +6,7 @@
 #include "sim/run/history/share_history.hpp"
 #include "sim/run/host/codec_costs.hpp"
 #include "sim/run/host/life_cycle.hpp"
+#include "sim/run/host/quotas.hpp"
 #include "sim/run/host/runtime.hpp"
 #include "sim/run/host/storage.hpp"
 #include "sim/run/host/zookeeper_server.hpp"
@@ -56,6 +57,7 @@ struct Performer {
   }
 
   void operator()(SendReply& reply) {
+    if (world.quotas && !meter_response(world, host, reply.to, &reply.response)) return;
     const std::int64_t bytes = wire_size(reply.response);
     Instant written{};
     world.splits.replied(reply.to.connection, reply.to.correlation, world.now(), world.history);
@@ -77,6 +79,7 @@ struct Performer {
   }
 
   void operator()(NoReply& none) {
+    if (world.quotas) meter_response(world, host, none.to, nullptr);
     Instant written{};
     if (!finish(none.to, written)) return;
     report_response(none.to, nullptr, written);
@@ -232,7 +235,7 @@ struct Performer {
     thread = std::max(world.now(), thread) + world.plan->costs.network_thread.draw_duration(0);
     written = thread;
     on.muted = false;
-    on.readable_from = thread;
+    on.readable_from = std::max(on.readable_from, thread);  // a quota may mute it for longer
     return true;
   }
 };

@@ -2,6 +2,7 @@
 #include <algorithm>
 
 #include "sim/run/host/codec_costs.hpp"
+#include "sim/run/host/quotas.hpp"
 #include "sim/run/host/runtime.hpp"
 #include "sim/run/host/storage.hpp"
 #include "sim/run/kernel/event_kind.hpp"
@@ -189,6 +190,7 @@ void on_handled(World& world, Host& host, std::uint32_t handle) {
     return envelopes.drop(handle);
   if (envelope.kind != Envelope::Kind::response) [[unlikely]]
     return tell_of_connection(world, host, handle);
+  if (world.quotas) report_throttle(world, host, envelope.connection, envelope.correlation);
   if (host.role == Role::producer) return answer_producer(world, host, handle, envelope);
   call_process(world, host, [&](auto& program, Turn& turn) {
     program.on_response(on.channel, envelope.correlation, std::get<Response>(std::move(envelope.body)), turn);
@@ -210,7 +212,10 @@ void on_timer(World& world, Host& host, std::uint32_t payload) {
   slot.deadline = kNever;
   const TimerKey key = slot.key;
   world.hooks().catch_up(world, host);
-  call_process(world, host, [&](auto& program, Turn& turn) { program.on_timer(key, turn); });
+  if (key.kind == TimerKind::throttle) [[unlikely]]
+    end_throttle(world, host, key.index);
+  else
+    call_process(world, host, [&](auto& program, Turn& turn) { program.on_timer(key, turn); });
   world.hooks().after_step(world, host);
 }
 

@@ -2,6 +2,7 @@
 #include <algorithm>
 
 #include "sim/run/host/codec_costs.hpp"
+#include "sim/run/host/quotas.hpp"
 #include "sim/run/host/runtime.hpp"
 #include "sim/run/host/settings.hpp"
 #include "sim/run/host/storage.hpp"
@@ -157,6 +158,7 @@ void on_served(World& world, Host& host, std::uint32_t handle) {
   if (!host.up() || host.generation != on.server_generation) return envelopes.drop(handle);  // its reader is dead
   INVARIANT(host.queued > 0, "a served request was in the queue");
   --host.queued;
+  if (world.quotas) meter_request(world, host, envelope);
   world.splits.served(envelope, world.now(), world.history);
   call_process(world, host, [&](auto& program, Turn& turn) {
     if (host.voter && uses_controller_listener(host, on)) [[unlikely]] {

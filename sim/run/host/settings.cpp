@@ -25,6 +25,8 @@ BrokerConfig broker_settings(const World& world, const Host& host) {
   BrokerConfig config = own == cluster.broker_configs.end() ? cluster.config : own->second;
   change(config, host);
   config.leader_throttled_rate = config.follower_throttled_rate = kUnlimited;  // they are only dynamic settings
+  config.initial_version = cluster.metadata_version.value_or(series_of(world.scenario().release));
+  config.version = host.version;
   return config;
 }
 

@@ -19,6 +19,7 @@ std::vector<MetricTable> metric_tables() {
           {"Cluster and logs", cluster_names()},
           {"Alerts", alert_names()},
           {"Transactions", transaction_names()},
+          {"Quotas", quota_names()},
           {"Share groups", share_names()},
           {"Queues", queue_names()}};
 }

@@ -83,6 +83,7 @@ struct Name {
 std::span<const Name> record_names();
 std::span<const Name> client_names();
 std::span<const Name> compression_names();
+std::span<const Name> quota_names();
 std::span<const Name> group_names();
 std::span<const Name> member_names();
 std::span<const Name> pause_names();

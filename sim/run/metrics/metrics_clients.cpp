@@ -386,8 +386,8 @@ constexpr Name kClientsNames[] = {
      producer_epoch},
     {"latency", "P, part?, statistic", Measure::statistic, Dimension::duration, domain::producers,
      "The time from send() to the acknowledgement, per acknowledged record, or one part of that time: client_queue, "
-     "retries, network, broker_queue, append, replication, purgatory or compression. It is `none` if no record was "
-     "acknowledged.",
+     "retries, network, broker_queue, append, replication, purgatory, compression or throttled. It is `none` if no "
+     "record was acknowledged. The last two parts are also `none` if the producer never had them.",
      latency, nullptr, Past::dates, latency_within},
     {"end_to_end", "G, statistic", Measure::statistic, Dimension::duration, domain::consumers,
      "The time from send() until poll() returns the record to a member of the group, per delivery. Redeliveries "

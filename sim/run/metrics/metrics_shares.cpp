@@ -205,6 +205,7 @@ bool applies_to_share_groups(const Name& row) {
                                                  "given_up",
                                                  "in_hand",
                                                  "out_of_order",
+                                                 "throttled",
                                                  "processed",
                                                  "processed_again",
                                                  "processed_out_of_order",

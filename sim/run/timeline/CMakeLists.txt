@@ -2,6 +2,6 @@
 kafkasim_module(timeline WARM PCH world
   DEPENDS expect verbs
   SOURCES admin_actions.cpp client_actions.cpp entry_lifecycle.cpp lose_data.cpp machine_actions.cpp machine_faults.cpp
-    network_faults.cpp restart.cpp targets.cpp
+    network_faults.cpp restart.cpp targets.cpp quota_actions.cpp
     throttle_requests.cpp timeline_runner.cpp verb_actions.cpp
   SOURCES damage.cpp)

@@ -5,6 +5,7 @@
 
 #include "sim/run/host/life_cycle.hpp"
 #include "sim/run/host/runtime.hpp"
+#include "sim/run/host/settings.hpp"
 #include "sim/run/timeline/throttle_requests.hpp"
 #include "sim/run/timeline/timeline_runner.hpp"
 #include "sim/run/timeline/verb_actions.hpp"
@@ -165,6 +166,16 @@ bool verbs::Reassign::apply(World& world, std::size_t index) const {
 
 bool verbs::DeleteTopic::apply(World& world, std::size_t index) const {
   return ask(world, index, {DeleteTopicsRequest{View{world}.topic(topic.name)}});
+}
+
+bool verbs::Finalize::apply(World& world, std::size_t index) const {
+  UpdateFeaturesRequest request{version, {}, kNewestRelease};
+  for (const Host& host : world.hosts) {
+    if (!host.voter) continue;
+    const auto own = host.version == kafkasim::Release{} ? broker_settings(world, host).initial_version : host.version;
+    if (own < request.oldest_version) request = {version, host.node, own};
+  }
+  return ask(world, index, {request});
 }
 
 bool verbs::AddBroker::apply(World& world, std::size_t index) {

@@ -9,6 +9,8 @@
 namespace kafkasim::sim {
 
 void start_with(World& world, Host& host, const Entry& entry) {
+  const std::optional<Release>& version = static_cast<const verbs::ProcessStart&>(entry.action()).version;
+  if (version && host.state == ProcessState::down) host.version = *version;
   if (host.state == ProcessState::down)
     for (const SettingText& setting : entry.action().new_settings())
       host.differing.emplace_back(setting.name, setting.text);

@@ -108,6 +108,7 @@ struct Host {
 
   // What survives the process.
   std::vector<std::pair<std::string, std::string>> differing;  // settings that a `start` or `restart` has changed
+  Release version{};                                           // of a server, if they have changed it
   std::optional<core::LogDir> log_dir;                         // of a broker that is down
   std::optional<core::DurableMetadata> metadata;               // of a controller that is down
   LeaderAndEpoch quorum_state;                                 // of a broker that is down
@@ -137,7 +138,7 @@ struct Host {
   FIELDS(node, name, role, voter, metadata_disk_failed, index, rack, rng_stream, in_cluster, powered, frozen, state,
          stop_begun, stop_waits, start_waits, generation, program, timers, stash, socket, channels, accepted, orphans,
          network_threads, io_threads, queued, waiting, differing, log_dir, metadata, quorum_state, disk, disks,
-         codec_busy_until, page_cache, clock, principal)
+         codec_busy_until, page_cache, clock, version, principal)
   /// What its wall clock says.
   Instant wall(Instant now) const { return clock.empty() ? now : wrong_wall(now); }
   Instant wrong_wall(Instant now) const;

@@ -15,6 +15,7 @@ const Scenario& View::scenario() const { return world_->scenario(); }
 const Catalogue& View::names() const { return *world_->plan->names; }
 const Topology& View::topology() const { return world_->network.topology(); }
 const History& View::history() const { return world_->history; }
+const QuotaState* View::quotas() const { return world_->quotas.get(); }
 const LatencySplits& View::splits() const { return world_->splits; }
 const Timeline& View::timeline() const { return world_->timeline; }
 const MetricHistory& View::metric_history() const { return world_->metric_history; }

@@ -37,6 +37,7 @@ struct Timeline;
 struct ProducerDriver;
 struct ConsumerDriver;
 struct QueueSystems;
+struct QuotaState;
 class History;
 struct ShareGroupHistory;
 class LatencySplits;
@@ -63,6 +64,8 @@ class View {
   /// Null if there is no share group with this name.
   const ShareGroupHistory* share_history(std::string_view group) const;
   const LatencySplits& splits() const;
+  /// Null before the first `quota` entry.
+  const QuotaState* quotas() const;
   const Timeline& timeline() const;
   const MetricHistory& metric_history() const;
   /// Null if the scenario has no alert rules.

@@ -3,6 +3,7 @@
 #include "core/zookeeper/ensemble.hpp"
 #include "sim/run/history/share_history.hpp"
 #include "sim/run/world/alert_state.hpp"
+#include "sim/run/world/quota_state.hpp"
 
 namespace kafkasim::sim {
 

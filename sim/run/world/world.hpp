@@ -71,6 +71,7 @@ struct Plan {
 struct Alerts;
 class EventObserver;
 class ShareHistory;
+struct QuotaState;
 
 struct World {
   World();
@@ -88,6 +89,7 @@ struct World {
   Timeline timeline;
   History history;
   Boxed<ShareHistory> shares;  // empty without a share group
+  Boxed<QuotaState> quotas;    // empty before the first `quota` entry
   Invariants invariants;
   LatencySplits splits;
   MetricHistory metric_history;
@@ -112,7 +114,7 @@ struct World {
 
   FIELDS(scheduler, rng, network, hosts, zookeeper, producers, consumers, queues, timeline, history, shares, invariants,
          splits, metric_history, alerts, metadata_holder, last_metadata, contents, processed, slow_records, phase,
-         touched, next_incarnation, next_client_node)
+         touched, quotas, next_incarnation, next_client_node)
   NOT_STATE(plan, awaited, outbox, observer, partition_counts)
 };
 

@@ -203,6 +203,22 @@ struct RemoveBroker final : Action {
   static bool apply(World& world, std::size_t index);
 };
 
+struct Finalize final : Action {
+  static constexpr Verb kVerb{.name = "finalize", .weight = 90, .admin_request = true, .no_aftermath = true};
+  static constexpr Option kKeys[] = {
+      {"timeline/*/finalize", ValueKind::text, "",
+       "Upgrades or downgrades `metadata.version` to this release, like `kafka-features.sh`. Every registered broker "
+       "and every controller must have at least this version. A downgrade fails if the metadata format has changed.",
+       "{ at: 10s, finalize: \"4.3\" }"},
+      {"timeline/*/finalize/gets", ValueKind::text, "", kGets, "INVALID_UPDATE_VERSION"},
+  };
+
+  kafkasim::Release version;
+
+  void read(ActionReader& in);
+  bool apply(World& world, std::size_t index) const;
+};
+
 struct DeleteRecords final : PartitionRequest {
   static constexpr Verb kVerb{.name = "delete_records", .weight = 90, .admin_request = true, .no_aftermath = true};
   static constexpr Option kKeys[] = {
@@ -301,7 +317,7 @@ struct AbortTransaction final : PartitionRequest {
 };
 
 inline constexpr VerbList<Elect, CreateTopic, AddPartitions, AlterConfig, Reassign, DeleteRecords, ResetOffsets,
-                          DeleteGroup, Fence, AbortTransaction, DeleteTopic, AddBroker, RemoveBroker>
+                          DeleteGroup, Fence, AbortTransaction, DeleteTopic, AddBroker, RemoveBroker, Finalize>
     kAdminVerbs;
 
 }  // namespace kafkasim::sim::verbs

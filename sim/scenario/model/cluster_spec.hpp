@@ -65,6 +65,7 @@ struct ClusterSpec {
   BrokerConfig config;
   std::map<int, BrokerConfig> broker_configs;  // full config of brokers that differ
   bool elr = true;                             // eligible.leader.replicas.version 1
+  std::optional<Release> metadata_version;     // and the version of all servers at time 0; empty: that of `kafka`
   bool lacks_offsets_topic = false;            // __consumer_offsets needs more replicas than there are brokers
   bool lacks_transactions_topic = false;       // __transaction_state needs more replicas than there are brokers
   bool lacks_share_state_topic = false;        // __share_group_state needs more replicas than there are brokers

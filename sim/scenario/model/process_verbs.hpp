@@ -18,6 +18,9 @@ inline constexpr std::string_view kForStop =
 inline constexpr std::string_view kNewConfig =
     "Kafka settings to change at this start. They also apply to later starts. The targets must be of one kind: "
     "brokers and the controller, producers, or consumers. A producer's `transactional.id` cannot change.";
+inline constexpr std::string_view kNewVersion =
+    "The release of the software that a broker or a KRaft controller runs from this start on. It only decides whether "
+    "the process supports a `metadata.version`. The behaviour is always that of `kafka`.";
 
 /// Stops processes. They are started again when the effect ends.
 struct ProcessStop : Action {
@@ -27,6 +30,7 @@ struct ProcessStop : Action {
 /// Starts processes, possibly with other Kafka settings.
 struct ProcessStart : Action {
   std::vector<SettingText> config;
+  std::optional<kafkasim::Release> version;
 
   std::span<const SettingText> new_settings() const override { return config; }
   void read(ActionReader& in);
@@ -117,6 +121,7 @@ struct Start final : ProcessStart {
        "Starts a process that is down, or a client with `start: manual`. A broker or the controller needs the time "
        "`cluster.host.start` to come up. The entry has no effect on a running process.",
        "[{ id: kill, at: 10s, crash: leader of orders-0 }, { at: 30s, start: kill }]"},
+      {"timeline/*/start/version", ValueKind::text, "", kNewVersion, "\"4.3\""},
       {"timeline/*/start/config", ValueKind::free_form, "", kNewConfig, "{ num.io.threads: 1 }",
        "{ num.io.threads: 1 }"},
       {"timeline/*/start/gets", ValueKind::text, "", kNoResult, "ok"},
@@ -137,6 +142,7 @@ struct Restart final : ProcessStart {
        "`one_by_one` is true.",
        "{ at: 10s, restart: all brokers, one_by_one: true, next.when: under_replicated() == 0 }"},
       {"timeline/*/restart/down", ValueKind::draw, "0s", "The time between the exit of a process and its start.", "5s"},
+      {"timeline/*/restart/version", ValueKind::text, "", kNewVersion, "\"4.3\""},
       {"timeline/*/restart/config", ValueKind::free_form, "", kNewConfig, "{ num.io.threads: 1 }",
        "{ num.io.threads: 1 }"},
       {"timeline/*/restart/one_by_one", ValueKind::boolean, "false",

@@ -228,6 +228,10 @@ constexpr Binding<BrokerConfig> kBroker[] = {
      "The number of samples over which a broker measures the rate of throttled replicas."},
     {"replication.quota.window.size.seconds", &BrokerConfig::replication_quota_window_size,
      "The length of one sample of the rate of throttled replicas."},
+    {"quota.window.num", &BrokerConfig::quota_window_num,
+     "The number of samples over which a broker measures the rate of a client that has a quota."},
+    {"quota.window.size.seconds", &BrokerConfig::quota_window_size,
+     "The length of one sample of the rate of a client that has a quota."},
 };
 
 constexpr Binding<TopicConfig> kTopic[] = {

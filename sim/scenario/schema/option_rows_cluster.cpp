@@ -53,6 +53,9 @@ constexpr Option kClusterRows[] = {
      "The finalized feature levels of the cluster, as `kafka-features.sh` sets them."},
     {"cluster/features/eligible.leader.replicas.version", K::count, "1",
      "Level 1 enables eligible leader replicas (ELR, KIP-966). Level 0 disables them, and is the default before Kafka 4.1.", "0", "", 0, 1},
+    {"cluster/features/metadata.version", K::text, "the release of `kafka`",
+     "The finalized `metadata.version` at the start, and the version of all brokers and controllers. It only decides "
+     "what `finalize` and a start with `version` may do. The behaviour is always that of `kafka`.", "\"4.2\""},
     {"cluster/features/transaction.version", K::count, "2",
      "The transaction protocol. At level 2 (KIP-890) every transaction has a new producer epoch, and the first batch "
      "for a partition adds that partition to the transaction. Levels 0 and 1 use the older protocol. Before Kafka 4.0 the level is 0.", "1", "", 0, 2},

@@ -15,7 +15,6 @@ constexpr Option unmodelled(std::string_view path, std::string_view doc = "") {
 constexpr Option kUnmodelledRows[] = {
     unmodelled("cluster/features/group.version", "The feature level of the consumer group protocol (KIP-848)."),
     unmodelled("cluster/features/share.version", "The feature level of share groups (KIP-932)."),
-    unmodelled("cluster/features/metadata.version", "The metadata version."),
     unmodelled("cluster/features/kraft.version", "The feature level of the KRaft quorum."),
     unmodelled("cluster/features/streams.version", "The feature level of Streams groups."),
     unmodelled("timeline/*/acl", "Changing ACLs."),
@@ -24,11 +23,6 @@ constexpr Option kUnmodelledRows[] = {
     unmodelled("timeline/*/acl/allow"),
     unmodelled("timeline/*/acl/resource"),
     unmodelled("timeline/*/acl/gets"),
-    unmodelled("timeline/*/quota", "Setting client quotas."),
-    unmodelled("timeline/*/quota/producer_byte_rate"),
-    unmodelled("timeline/*/quota/consumer_byte_rate"),
-    unmodelled("timeline/*/quota/request_percentage"),
-    unmodelled("timeline/*/quota/gets"),
 };
 
 }  // namespace

@@ -173,6 +173,7 @@ void read_controllers(Context& context, const SectionReader& section, ClusterSpe
 void read_features(Context& context, const Node* node, ClusterSpec& cluster) {
   if (node == nullptr) return;
   const SectionReader section(context, *node, "cluster/features", "cluster.features");
+  cluster.metadata_version = read_server_version(context, section, "metadata.version");
   int level = 1;
   const auto read_level = [&](std::string_view key, std::string_view feature) {
     if (!section.read(key, level)) return false;

@@ -145,6 +145,25 @@ void require_release(Context& context, const Place& place, std::string_view feat
   if (context.release < since) context.error(place, missing_feature(context.release, feature, since));
 }
 
+std::optional<Release> read_server_version(Context& context, const SectionReader& section, std::string_view key) {
+  const Node* node = section.text(key);
+  if (node == nullptr) return std::nullopt;
+  const Read<Release> release = read_release(std::string_view{node->text}.substr(0, node->text.find("-IV")));
+  if (context.zookeeper_servers > 0)
+    context.error(node->place, "ZooKeeper mode has no metadata.version; remove " + in_quotes(key) +
+                                   ", or use KRaft mode ('cluster.controllers')");
+  else if (!release.ok())
+    context.error(node->place, release.problem);
+  else if (release.value < kKraftIsProductionReady)
+    context.error(node->place, "upgrades in KRaft mode start from Kafka 3.3; write 3.3 or a newer release");
+  else if (series_of(release.value) > context.release)
+    context.error(node->place, "this version is newer than Kafka " + release_name(context.release) +
+                                   "; set 'kafka' to the newest version of the upgrade");
+  else
+    return series_of(release.value);
+  return std::nullopt;
+}
+
 void check_release_features(Context& context, const Scenario& scenario) {
   if (context.release == kNewestRelease) return;
   for (const GroupSpec& group : scenario.consumers) {

@@ -18,4 +18,7 @@ void require_release(Context& context, const Place& place, std::string_view feat
 /// Reports the kinds of consumers and the timeline entries that the release does not have.
 void check_release_features(Context& context, const Scenario& scenario);
 
+/// Reads a level of metadata.version or the version of a server, such as 4.2 or 4.2-IV1, as a release series.
+std::optional<Release> read_server_version(Context& context, const SectionReader& section, std::string_view key);
+
 }  // namespace kafkasim::sim

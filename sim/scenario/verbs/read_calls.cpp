@@ -334,6 +334,7 @@ void verbs::SendOffsets::read(ActionReader& in) {
 
 /// `config`: settings that differ from now on.
 void verbs::ProcessStart::read(ActionReader& in) {
+  version = read_new_version(in);
   const Context& context = in.context;
   const Node* map = in.section.map("config");
   if (map == nullptr || in.entry.targets.empty()) return;

@@ -18,6 +18,9 @@ void read_action(ActionReader& in, const VerbReader& reader);
 /// Reports targets that are no producer (or no consumer group or member).
 void check_clients(const ActionReader& in, bool producer);
 
+/// The `version` of a `start` or `restart`.
+std::optional<Release> read_new_version(ActionReader& in);
+
 /// `offsets: { orders-0: 20 }`.
 void read_offsets(Context& context, const SectionReader& section, PartitionOffsets& offsets);
 /// `to: 20 / beginning / end / timestamp -1h`.

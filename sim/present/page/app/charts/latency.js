@@ -5,7 +5,7 @@ import { formatDuration } from "../model/text.js";
 
 const PARTS = {
   client_queue: "producer buffer", retries: "retries", network: "network", broker_queue: "request queue", append: "append",
-  replication: "replication", purgatory: "purgatory", compression: "compression",
+  replication: "replication", purgatory: "purgatory", compression: "compression", throttled: "throttled",
 };
 
 /** @param {HTMLElement} root @param {Run[]} runs */

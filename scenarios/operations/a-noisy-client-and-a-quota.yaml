@@ -1,0 +1,39 @@
+# How do I protect a cluster from one client that sends too much?
+# yaml-language-server: $schema=../scenario.schema.json
+# keywords: noisy neighbour, noisy neighbor, client quota, producer_byte_rate, multi-tenancy, rate limiting, KIP-13
+# keywords: throttling, throttle time, produce-throttle-time, KIP-219
+name: A quota slows a noisy producer down, and the other clients recover
+about: |
+  A backfill offers 10 MB/s to a broker whose link carries 6 MB/s. Its requests fill the link, and the small requests
+  of checkout wait behind them. With a quota of 1 MB/s, the broker throttles the backfill. The broker rejects no record.
+  It stores each request and then mutes the connection, until the rate is back at the quota. The backfill's buffer
+  fills, and its send() blocks. The rate is measured over at least 10 s, so the first 10 MB still pass at full speed.
+duration: 30s
+settle: 0s
+cluster: { brokers: 1, network: { bandwidth: 48Mbit/s } }
+topics: { orders: {}, archive: {} }
+producers:
+  checkout: { topic: orders, rate: 20/s }
+  backfill: { topic: archive, rate: 50/s, value.size: 200KB, start: 1s, config: { buffer.memory: 4MB } }
+timeline:
+  - { id: limit, at: 0s, quota: backfill, producer_byte_rate: 1MB/s }
+variants:
+  no-quota: { timeline.limit: { producer_byte_rate: none } }
+  quota: {}
+show:
+  - throttled(backfill, max)
+expect:
+  - failed() == 0
+  - throttled(checkout, max) == 0s
+  - no-quota: ["latency(checkout, p50) > 30ms"]
+  - quota: ["latency(checkout, p50) < 10ms", "latency(backfill, throttled, mean) > 1s", size(archive-0) < 40MB]
+ask:
+  - question: A producer offers 10 MB/s, and you give it a quota of 1 MB/s. What does its application notice?
+    until: limit
+    variant: quota
+    answers:
+      - acknowledgements take seconds and send() blocks: blocked(backfill, max) > 100ms
+      - nine of ten records fail with a quota error: failed(backfill) > 0
+      - nothing, because the broker drops the excess records: lost(backfill) > 0
+    overlooked: A byte rate quota only delays a client. An error follows only if one of the client's timeouts expires.
+    next: The quota applies to each broker. How much can the producer send to a topic with leaders on three brokers?

@@ -1,0 +1,44 @@
+#include "sim/analysis/causes/quotas.hpp"
+
+#include "sim/scenario/model/quota_verbs.hpp"
+
+namespace kafkasim::sim {
+
+Message quota_entity(const FactIndex& index, std::size_t entry) {
+  const QuotaEntity& entity = index.view.scenario().timeline[entry].get<verbs::Quota>().entity;
+  const Message user{entity.user == kDefaultEntity ? "quota.each-user" : "quota.user", {{"name", entity.user}}};
+  const Message client{entity.client_id == kDefaultEntity ? "quota.each-client" : "quota.client",
+                       {{"name", entity.client_id}}};
+  if (entity.user.empty()) return client;
+  return entity.client_id.empty() ? user : Message{"quota.client-of-user", {{"client", client}, {"user", user}}};
+}
+
+std::string request_percentage(std::int64_t limit) {
+  std::string digits = std::to_string(limit % kThreadTimePerPercent + kThreadTimePerPercent).substr(1);
+  digits.erase(digits.find_last_not_of('0') + 1);
+  return std::to_string(limit / kThreadTimePerPercent) + (digits.empty() ? "" : "." + digits);
+}
+
+Message quota_limit(QuotaType type, std::int64_t limit) {
+  const MessageArgument key{"name", kQuotaNames[static_cast<std::size_t>(type)]};
+  if (limit == kUnlimited) return {"quota.removed", {key}};
+  if (type == QuotaType::request) return {"quota.percentage", {key, {"percentage", request_percentage(limit)}}};
+  return {"quota.rate", {key, {"size", Bytes{limit}}}};
+}
+
+DecisionId too_old_at(const FactIndex& index, HostIndex server, Instant at) {
+  DecisionId found;
+  for (std::size_t id = 0; id < index.facts.decisions.size() && index.facts.decisions[id].stamp.at <= at; ++id) {
+    const DecisionFact& fact = index.facts.decisions[id];
+    if (fact.decided.decision == Decision::controller_too_old && fact.host == server) found = id;
+    if (fact.decided.decision == Decision::broker_too_old && index.host_of(fact.decided.broker) == server) found = id;
+  }
+  if (!found) return found;
+  // A later process has its own decision if it is too old as well.
+  for (const StartFact& start : index.facts.starts)
+    if (start.host == server && start.stamp.at > index.facts.decisions[*found].stamp.at && start.stamp.at <= at)
+      return std::nullopt;
+  return found;
+}
+
+}  // namespace kafkasim::sim

@@ -1,0 +1,19 @@
+// The wording of quotas, and the facts about servers that are too old for metadata.version.
+#pragma once
+
+#include "core/protocol/client_quota.hpp"
+#include "sim/analysis/causes/fact_index.hpp"
+
+namespace kafkasim::sim {
+
+/// The entity of the `quota` entry with this index in the timeline.
+Message quota_entity(const FactIndex& index, std::size_t entry);
+/// A request_percentage, from nanoseconds per second.
+std::string request_percentage(std::int64_t limit);
+/// The quota's name with its value.
+Message quota_limit(QuotaType type, std::int64_t limit);
+
+/// The decision because of which this server is outside the cluster at this time, if its software is too old.
+DecisionId too_old_at(const FactIndex& index, HostIndex server, Instant at);
+
+}  // namespace kafkasim::sim

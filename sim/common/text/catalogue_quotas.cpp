@@ -1,0 +1,48 @@
+// The wording of client quotas and of rolling upgrades.
+#include "sim/common/text/catalogue.hpp"
+
+namespace kafkasim::sim {
+
+std::span<const Template> quota_templates() {
+  static constexpr Template kTemplates[] = {
+      {"wait.produce_quota", "{peer} throttled {host} (producer_byte_rate = {size}/s for {entity})"},
+      {"wait.fetch_quota", "{peer} throttled {host} (consumer_byte_rate = {size}/s for {entity})"},
+      {"wait.request_quota", "{peer} throttled {host} (request_percentage = {percentage} for {entity})"},
+      {"split.throttled", "on average, a quota delayed a record by {time}"},
+      {"summary.row.latency.throttled", "throttled by a quota"},
+      {"rule.quota-exceeded",
+       "each broker measures the rate of a client that has a quota. Above the quota, it takes no requests from the "
+       "client's connection until the rate is back at the quota"},
+      {"cost.no-quota", "the client can take more of the brokers' capacity from other clients"},
+      {"quota.user", "user {name}"},
+      {"quota.each-user", "each user"},
+      {"quota.client", "client id {name}"},
+      {"quota.each-client", "each client id"},
+      {"quota.client-of-user", "{client} of {user}"},
+      {"quota.rate", "{name} = {size}/s"},
+      {"quota.percentage", "{name} = {percentage}"},
+      {"quota.removed", "no {name}"},
+      {"story.quota", "the quota for {entity} is set: {limits}"},
+      {"story.throttled", "{peer} starts to throttle {host}"},
+      {"story.over-quota", "it exceeds the quota for {entity}: {limit}"},
+
+      {"decision.metadata_version_finalized", "the controller finalized metadata.version {required} at {at}"},
+      {"decision.upgrade_rejected", "{subject} has version {present}, which lacks metadata.version {required}"},
+      {"decision.downgrade_rejected", "the metadata format changed between {required} and {present}"},
+      {"decision.broker_too_old",
+       "{subject} could not register: its version {present} is older than metadata.version {required}"},
+      {"decision.controller_too_old",
+       "{subject} could not read the metadata log: its version {present} is older than metadata.version {required}"},
+      {"rule.version-too-old",
+       "after metadata.version is finalized, a broker or controller with older software cannot join the cluster"},
+      {"story.admin.finalize", "an admin client {succeeded?sets|tries to set} metadata.version to {version}"},
+      {"story.with-version", "{action}, with version {version}"},
+      {"story.finalized", "metadata.version changes from {present} to {required}"},
+      {"story.no-older-software", "brokers and controllers older than {required} can no longer join the cluster"},
+      {"story.finalize-rejected", "the controller rejects metadata.version {required} with INVALID_UPDATE_VERSION"},
+      {"story.registration-unsupported", "the controller rejects the registration of {host} with UNSUPPORTED_VERSION"},
+  };
+  return kTemplates;
+}
+
+}  // namespace kafkasim::sim

@@ -1,0 +1,66 @@
+// The state of client quotas in a run. It exists from the first `quota` entry on.
+#pragma once
+
+#include <array>
+#include <map>
+#include <optional>
+#include <utility>
+
+#include "core/broker/client_quotas.hpp"
+#include "sim/run/history/histogram.hpp"
+#include "sim/run/net/connection.hpp"
+
+namespace kafkasim::sim {
+
+/// A broker's decision to throttle one response.
+struct Throttle {
+  Correlation correlation = 0;
+  Duration time{};
+  Instant until{};
+  QuotaType type = QuotaType::produce;
+  std::int64_t limit = 0;
+  std::size_t entry = 0;  // the timeline entry that set the quota
+  friend bool operator==(const Throttle&, const Throttle&) = default;
+  FIELDS(correlation, time, until, type, limit, entry)
+};
+
+/// A client's connection to a broker.
+struct MeteredConnection {
+  // The request that the broker works on. Its connection has only one at a time (R6.2).
+  std::optional<Correlation> serving;
+  Duration thread_time{};
+  std::int64_t produced_bytes = 0;
+  std::int64_t fetch_max_bytes = 0, partition_max_bytes = 0;
+
+  std::optional<Throttle> last;
+  std::optional<Response> delayed;  // before KIP-219: the response to `last`
+  friend bool operator==(const MeteredConnection&, const MeteredConnection&) = default;
+  FIELDS(serving, thread_time, produced_bytes, fetch_max_bytes, partition_max_bytes, last, delayed)
+};
+
+/// The rates that one process of a broker has measured.
+struct BrokerRates {
+  std::uint16_t generation = 0;
+  std::array<std::map<QuotaEntity, core::QuotaRate>, kQuotaTypes> of_type;
+  friend bool operator==(const BrokerRates&, const BrokerRates&) = default;
+  FIELDS(generation, of_type)
+};
+
+struct QuotaState {
+  std::array<core::QuotaTable, kQuotaTypes> tables;
+  std::array<std::map<QuotaEntity, std::size_t>, kQuotaTypes> set_by;  // timeline entries
+  std::map<HostIndex, BrokerRates> brokers;
+  std::map<ConnectionId, MeteredConnection> connections;
+  std::map<HostIndex, LatencyHistogram> throttle_times;  // of each client's throttled responses
+
+  /// The throttle that is in force on the connection, or null.
+  const Throttle* throttle_on(ConnectionId connection, Instant now) const {
+    const auto found = connections.find(connection);
+    const bool in_force = found != connections.end() && found->second.last && found->second.last->until > now;
+    return in_force ? &*found->second.last : nullptr;
+  }
+  friend bool operator==(const QuotaState&, const QuotaState&) = default;
+  FIELDS(tables, set_by, brokers, connections, throttle_times)
+};
+
+}  // namespace kafkasim::sim
