@@ -27,6 +27,9 @@ constexpr Row kRows[] = {
     {ErrorCode::KAFKA_EXCEPTION, "KAFKA_EXCEPTION", "KafkaException", Retry::no},
     {ErrorCode::ILLEGAL_ARGUMENT, "ILLEGAL_ARGUMENT", "IllegalArgumentException", Retry::no},
     {ErrorCode::BUFFER_EXHAUSTED, "BUFFER_EXHAUSTED", "BufferExhaustedException", Retry::no},
+    {ErrorCode::SERIALIZATION_FAILED, "SERIALIZATION_FAILED", "SerializationException", Retry::no},
+    {ErrorCode::SERIALIZATION_TIMED_OUT, "SERIALIZATION_TIMED_OUT", "TimeoutException", Retry::no},
+    {ErrorCode::DESERIALIZATION_FAILED, "DESERIALIZATION_FAILED", "RecordDeserializationException", Retry::no},
     {ErrorCode::UNKNOWN_SERVER_ERROR, "UNKNOWN_SERVER_ERROR", "UnknownServerException", Retry::no},
     {ErrorCode::NONE, "NONE", "", Retry::no},
     {ErrorCode::OFFSET_OUT_OF_RANGE, "OFFSET_OUT_OF_RANGE", "OffsetOutOfRangeException", Retry::no},
@@ -168,6 +171,11 @@ std::string_view librdkafka_name(ErrorCode code) {
 
 bool is_call_timeout(ErrorCode code) {
   return code == ErrorCode::REQUEST_TIMED_OUT || code == ErrorCode::LOCAL_TIMED_OUT;
+}
+
+bool is_schema_error(ErrorCode code) {
+  return code == ErrorCode::SERIALIZATION_FAILED || code == ErrorCode::SERIALIZATION_TIMED_OUT ||
+         code == ErrorCode::DESERIALIZATION_FAILED;
 }
 
 bool is_unanswered(ErrorCode code) {

@@ -14,6 +14,10 @@ enum class ErrorCode : std::int16_t {
   KAFKA_EXCEPTION = -103,
   ILLEGAL_ARGUMENT = -102,
   BUFFER_EXHAUSTED = -101,
+  // Made by a serializer or deserializer that uses a schema registry.
+  SERIALIZATION_FAILED = -121,
+  SERIALIZATION_TIMED_OUT = -122,
+  DESERIALIZATION_FAILED = -123,
   // Made by librdkafka itself, with its numbers. Its names for them begin with an underscore: _QUEUE_FULL.
   LOCAL_TRANSPORT = -195,
   LOCAL_MSG_TIMED_OUT = -192,
@@ -118,6 +122,8 @@ std::string_view exception_name(ErrorCode code);
 std::string_view librdkafka_name(ErrorCode code);
 /// Whether a call has given up waiting, so that the application may repeat it.
 bool is_call_timeout(ErrorCode code);
+/// Whether a serializer or deserializer has made the error.
+bool is_schema_error(ErrorCode code);
 /// Whether a request has timed out or lost its connection, so that its result is unknown.
 bool is_unanswered(ErrorCode code);
 /// Retriable for a generic client (P-34).

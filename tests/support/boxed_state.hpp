@@ -15,3 +15,4 @@
 #include "core/zookeeper/ensemble.hpp"
 #include "sim/run/history/share_history.hpp"
 #include "sim/run/world/alert_state.hpp"
+#include "sim/run/world/registry_state.hpp"

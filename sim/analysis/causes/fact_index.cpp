@@ -136,6 +136,8 @@ std::string FactIndex::name(HostIndex host) const {
     case HostFact::Kind::consumer:
     case HostFact::Kind::worker:
       return say("name.consumer", {{"name", named.name}});
+    case HostFact::Kind::registry:
+      return say("name.registry", {});
     case HostFact::Kind::queue:
       return say("name.queue", {{"name", named.name}});
     default:

@@ -2,6 +2,7 @@
 #include <algorithm>
 
 #include "sim/analysis/causes/analyzer.hpp"
+#include "sim/analysis/causes/schemas.hpp"
 #include "sim/common/text/catalogue.hpp"
 #include "sim/run/history/history.hpp"
 #include "sim/scenario/model/scenario.hpp"
@@ -18,6 +19,7 @@ class FailureAnalysis {
   }
 
   Explanation explain() {
+    if (is_schema_error(failure_.error)) return explain_schema_failure(analyzer_, failure_.host, failure_.last);
     explanation_.cause = cause_of(analyzer_.facts, failure_.decision);
     analyzer_.cite_decision(explanation_, failure_.decision);
     if (failure_.source == FailureSource::buffer) {
@@ -315,7 +317,9 @@ void find_not_sent(Analyzer& analyzer, HostIndex producer, std::int64_t records)
 }  // namespace
 
 void find_failures(Analyzer& analyzer) {
-  for (const FailureFact& failure : analyzer.facts.failures) analyzer.add(failure_finding(analyzer, failure));
+  for (const FailureFact& failure : analyzer.facts.failures)
+    if (!is_schema_error(failure.error)) analyzer.add(failure_finding(analyzer, failure));
+  find_schema_failures(analyzer);
   for (const auto& [producer, history] : analyzer.index.view.history().producers())
     if (history.not_taken > 0) find_not_sent(analyzer, producer, history.not_taken);
 }

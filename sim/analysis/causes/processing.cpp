@@ -4,10 +4,12 @@
 
 #include "core/protocol/catalogue.hpp"
 #include "sim/analysis/causes/analyzer.hpp"
+#include "sim/analysis/causes/schemas.hpp"
 #include "sim/run/check/verdict.hpp"
 #include "sim/run/history/history.hpp"
 #include "sim/run/metrics/metric_table.hpp"
 #include "sim/run/world/consumer_driver.hpp"
+#include "sim/run/world/producer_driver.hpp"
 #include "sim/scenario/model/scenario.hpp"
 
 namespace kafkasim::sim {
@@ -86,6 +88,7 @@ void find_skipped_after_retries(Analyzer& analyzer, const GroupSpec& group, cons
   const bool repeated = finding.amount > finding.part;
   finding.explanation.cause = Cause::given_up_by_the_application;
   Analyzer::cite(finding.explanation, {"reason.attempts-failed", {{"attempts", group.prototype.failure.retries + 1}}});
+  if (group.prototype.failure.unreadable) finding.explanation = explain_unreadable_records(analyzer, group.name);
   if (repeated) {
     Analyzer::cite(finding.explanation, {"reason.skipped-again", {{"times", finding.amount}}});
     for (const Finding& redelivery : analyzer.findings)
@@ -124,6 +127,26 @@ const PartitionFact* added_partition(const Analyzer& analyzer, const GroupHistor
   return nullptr;
 }
 
+// If a custom partitioner has spread a key over partitions that the group reads, makes that the cause.
+bool blame_salting(const Analyzer& analyzer, const GroupHistory& history, Explanation& explanation) {
+  for (const auto& [host, verdict] : analyzer.index.verdict.producers) {
+    const PartitionChoice& table = analyzer.index.producer_spec(host).partition;
+    const auto is_read = [&](const auto& entry) { return history.partitions.contains(entry.first); };
+    if (verdict.split_keys == 0 || std::none_of(verdict.by_partition.begin(), verdict.by_partition.end(), is_read))
+      continue;
+    for (const auto& [key, records] : analyzer.index.view.producer_driver(host)->turns) {
+      const std::vector<int>& row = key == "others" ? table.others : table.by_key.at(key);
+      const std::set<int> partitions(row.begin(), row.end());
+      if (partitions.size() < 2 || records < 2) continue;
+      explanation.cause = Cause::key_salted;
+      explanation.host = host;
+      Analyzer::cite(explanation, {key == "others" ? "reason.other-keys-spread" : "reason.key-salted",
+                                   {{"host", analyzer.index.name(host)}, {"key", key}, {"count", partitions.size()}}});
+    }
+  }
+  return explanation.cause == Cause::key_salted;
+}
+
 // The order of delivery is kept only if the scenario measures it.
 void find_delivery_order(Analyzer& analyzer, const GroupSpec& group, const GroupHistory& history, bool by_key) {
   if (history.deliveries.empty()) return;
@@ -153,6 +176,7 @@ void find_delivery_order(Analyzer& analyzer, const GroupSpec& group, const Group
     return other.kind == SymptomKind::reordered && !other.partitions.empty() &&
            history.partitions.contains(other.partitions.front()) && other.client != group.name;
   });
+  if (split && by_key && blame_salting(analyzer, history, finding.explanation)) return analyzer.add(std::move(finding));
   if (split) {
     finding.explanation.cause = Cause::order_only_within_a_partition;
     Analyzer::cite(finding.explanation, {by_key ? "reason.split-keys" : "reason.several-partitions",

@@ -8,6 +8,7 @@
 #include "sim/analysis/causes/analyzer.hpp"
 #include "sim/analysis/causes/prefetch_order.hpp"
 #include "sim/analysis/causes/quotas.hpp"
+#include "sim/analysis/causes/schemas.hpp"
 #include "sim/analysis/causes/slow_records.hpp"
 #include "sim/analysis/causes/wait_rules.hpp"
 #include "sim/run/history/history.hpp"
@@ -239,6 +240,8 @@ class ChainAnalysis {
       case WaitKind::fetch_wait:
         if (wait.observed > 0) explanation_.cause = Cause::unknown;  // consume(n) waits, and not the broker
         return;
+      case WaitKind::unreadable_record:
+        return explanation_.append(explain_schema_failure(analyzer_, wait.host, at_));
       case WaitKind::bandwidth:
         return cite_reassignment(wait);
       case WaitKind::listener:
@@ -483,6 +486,10 @@ class ChainAnalysis {
                                 rejection == Cause::migration_not_allowed;
       explanation_.cause = not_admitted ? rejection : Cause::reader_ended;
       Analyzer::cite(explanation_, {"reason.uncaught", {{"exception", failure->exception}}}, failure->stamp);
+      if (is_schema_error(failure->error)) {
+        explanation_.cause = Cause::unknown;
+        return explanation_.append(explain_schema_failure(analyzer_, failure->host, fault_->begin.at));
+      }
       if (failure->error == ErrorCode::CORRUPT_MESSAGE) return analyzer_.cite_damage(explanation_, *failure);
       return analyzer_.cite_decision(explanation_, failure->rejection ? failure->rejection : failure->decision);
     }

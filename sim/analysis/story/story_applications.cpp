@@ -1,12 +1,15 @@
 // Lines about the handling of failing and slow records by applications, and about the messages of queues.
 #include <map>
 #include <set>
+#include <tuple>
 
+#include "sim/analysis/causes/schemas.hpp"
 #include "sim/analysis/causes/slow_records.hpp"
 #include "sim/analysis/story/narration.hpp"
 #include "sim/run/history/history.hpp"
 #include "sim/run/world/consumer_driver.hpp"
 #include "sim/run/world/queue_state.hpp"
+#include "sim/run/world/registry_state.hpp"
 
 namespace kafkasim::sim {
 namespace {
@@ -93,6 +96,20 @@ void narrate_slow_records(Narration& story, const std::string& group) {
             {});
 }
 
+// The first use of version 1 is routine. So is a step that another member of the group has taken before.
+void narrate_schemas(Narration& story, const RegistryState& registry) {
+  std::set<std::tuple<SchemaEvent::Kind, std::int32_t, TopicId, int, int>> told;
+  for (const SchemaEvent& event : registry.events) {
+    constexpr std::string_view kIds[] = {"story.schema-registered", "story.schema-writes", "story.schema-reads"};
+    if (event.kind > SchemaEvent::Kind::reads) continue;
+    const std::int32_t client = story.index.host_fact(event.host).spec;
+    const bool first = told.emplace(event.kind, client, event.partition.topic, event.version, event.other).second;
+    const bool routine = event.version == 1 && event.other <= 1;
+    story.add({event.first, event.event}, StoryKind::action, first && !routine ? 88 : 40,
+              schema_message(story.index, kIds[static_cast<std::size_t>(event.kind)], event));
+  }
+}
+
 void narrate_unacknowledged(Narration& story, const QueueSpec& queue, const QueueEvent& event) {
   const auto add = [&](std::string_view id, const Message& reason) {
     story.add({event.at, event.event}, StoryKind::bad, 92,
@@ -165,6 +182,7 @@ void narrate_applications(Narration& story) {
   for (const auto& [name, group] : view.history().groups())
     for (const auto& [act, total] : work_totals(group)) narrate_work(story, group, act, total);
   for (const auto& [name, group] : view.slow_records().groups) narrate_slow_records(story, name);
+  if (view.registry() != nullptr) narrate_schemas(story, *view.registry());
   for (std::size_t server = 0; server < view.queues().servers.size(); ++server) narrate_queue(story, server);
 }
 

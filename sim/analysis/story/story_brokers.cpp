@@ -78,7 +78,7 @@ void narrate_starts(Narration& story) {
     const HostFact::Kind kind = index.host_fact(start.host).kind;
     const bool is_new = kind == HostFact::Kind::broker && added.erase(index.host_fact(start.host).broker.value()) > 0;
     const Message running{is_new ? "story.new-broker-running" : "story.running", {{"host", index.name(start.host)}}};
-    if (kind == HostFact::Kind::controller || kind == HostFact::Kind::zookeeper)
+    if (kind == HostFact::Kind::controller || kind == HostFact::Kind::zookeeper || kind == HostFact::Kind::registry)
       story.add(start.stamp, StoryKind::good, 75, running);
     if (kind != HostFact::Kind::broker) continue;
     const bool recovered = start.log_recovery >= 1s;

@@ -47,6 +47,7 @@ std::span<const Template> fact_templates();
 std::span<const Template> finding_templates();
 std::span<const Template> rule_templates();
 std::span<const Template> story_templates();
+std::span<const Template> schema_templates();
 std::span<const Template> why_templates();
 std::span<const Template> summary_templates();
 std::span<const Template> command_templates();

@@ -24,7 +24,18 @@ struct ControlFacts;  // control_facts.hpp
 struct HostFact {
   /// A `sender` and a `worker` are the producer and the consumer of a queue that is not Kafka. The order is that of
   /// Role.
-  enum class Kind : std::uint8_t { broker, controller, producer, consumer, admin, queue, sender, worker, zookeeper };
+  enum class Kind : std::uint8_t {
+    broker,
+    controller,
+    producer,
+    consumer,
+    admin,
+    queue,
+    sender,
+    worker,
+    zookeeper,
+    registry,
+  };
   Kind kind = Kind::broker;
   std::string name;        // "broker 1", "checkout", "billing/2"
   BrokerId broker{};       // of a broker

@@ -17,6 +17,8 @@ std::string_view name(WaitKind kind) {
                                                 "in_flight_limit",
                                                 "rejected",
                                                 "retry_backoff",
+                                                "schema_lookup",
+                                                "unreadable_record",
                                                 "not_started",
                                                 "no_members",
                                                 "partition_unknown",

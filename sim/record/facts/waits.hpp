@@ -43,6 +43,11 @@ enum class WaitKind : std::uint8_t {
   retry_backoff,    // host, peer, partition, limit: retry.backoff.ms. The last attempt got no response, or the reason
                     // for the retry is over -> impaired (messages_dropped)
 
+  // The schema registry.
+  schema_lookup,      // host: a client that is blocked in send() or poll(), peer: the registry -> impaired
+  unreadable_record,  // host: a member whose poll() keeps throwing, partition, limit: the offset of the record,
+                      // observed: its schema version
+
   // Consumers. `host` is the member.
   not_started,        // group: no member has started yet
   no_members,         // group: no member runs -> impaired

@@ -1,5 +1,6 @@
 #include "sim/record/recorder/activity.hpp"
 
+#include "sim/run/world/registry_state.hpp"
 #include "sim/run/world/traffic.hpp"
 #include "sim/run/world/view.hpp"
 #include "sim/run/world/world.hpp"
@@ -35,6 +36,22 @@ const DistributionSpec& processing_of(const World& world, const ConsumerDriver& 
 
 }  // namespace
 
+std::optional<std::pair<Wait, Instant>> schema_lookup_of(const World& world, HostIndex client) {
+  if (!world.registry || !world.registry->clients[client].process.lookup) return std::nullopt;
+  return std::pair{Wait{.kind = WaitKind::schema_lookup, .host = client, .peer = world.registry->host},
+                   world.registry->clients[client].process.lookup->since};
+}
+
+std::optional<Wait> unreadable_record_of(const World& world, HostIndex member) {
+  if (!world.registry || !world.registry->clients[member].process.stuck) return std::nullopt;
+  const SchemaEvent& record = *world.registry->clients[member].process.stuck;
+  return Wait{.kind = WaitKind::unreadable_record,
+              .host = member,
+              .partition = record.partition,
+              .limit = record.offset.value(),
+              .observed = record.version};
+}
+
 std::optional<std::pair<Wait, Instant>> activity_of(const World& world, const ConsumerDriver& driver) {
   using Step = ConsumerDriver::Step;
   const core::Consumer* consumer = world.hosts[driver.host].consumer();
@@ -42,6 +59,7 @@ std::optional<std::pair<Wait, Instant>> activity_of(const World& world, const Co
   const auto state = [&](WaitKind kind, Instant since, Duration limit = {}) {
     return std::pair{Wait{.kind = kind, .host = driver.host, .limit = limit.count()}, std::max(since, kStart)};
   };
+  if (const auto lookup = schema_lookup_of(world, driver.host); lookup && driver.step == Step::waiting) return lookup;
   if (driver.step == Step::listening) return state(WaitKind::listener, driver.poll_began);
   if (consumer->call().kind == core::consumer::ApplicationCall::Kind::commit_sync)
     return state(WaitKind::committing, consumer->call().deadline - consumer->config().default_api_timeout);

@@ -13,6 +13,11 @@ struct ConsumerDriver;
 struct DistributionSpec;
 struct World;
 
+/// The state of a client that waits for the schema registry, and its start. Empty if the client does not wait.
+std::optional<std::pair<Wait, Instant>> schema_lookup_of(const World& world, HostIndex client);
+/// The state of a member whose poll() keeps throwing at a record. Empty for any other member.
+std::optional<Wait> unreadable_record_of(const World& world, HostIndex member);
+
 /// Returns the member's state (processing, retrying_record, between_polls, listener or committing) and its start. For
 /// between_polls and listener the start is the last call of poll(). Empty if the member is inside poll() or close(), or
 /// does not run.

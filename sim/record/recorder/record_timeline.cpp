@@ -52,7 +52,7 @@ void Recording::record_processes() {
       facts_.starts.push_back({now_, machine.index, log_recovery_of(world(), machine)});
     state.up = machine.up();
     state.generation = machine.generation;
-    const bool server = facts_.hosts[machine.index].is_server();
+    const bool server = facts_.hosts[machine.index].is_server() || machine.role == Role::registry;
     state.needs_repair =
         machine.frozen || (server && machine.in_cluster && (machine.state == ProcessState::down || machine.stop_begun));
   }

@@ -238,6 +238,8 @@ void WaitReader::expand_consume(const Wait& wait) {
     return add(
         Wait{.kind = revokes ? WaitKind::revocation : WaitKind::rejoin, .host = owner.host, .group = wait.group});
   }
+  if (add(unreadable_record_of(*world_, owner.host))) return;
+  if (const auto lookup = schema_lookup_of(*world_, owner.host)) return add(lookup->first);
   if (consumption.on_former_leader) {
     const core::NetworkClient& network = host_at(owner.host).consumer()->network(core::consumer::Link::data);
     const BrokerId source = state.reads_from();

@@ -100,7 +100,7 @@ std::optional<Wait> WaitReader::call_of(const ProducerDriver& driver) const {
   if (producer == nullptr || !driver.blocked) return std::nullopt;
   std::optional<BlockingCall> call;
   if (driver.transaction.stands_until != kNever) call = BlockingCall::open_transaction;
-  if (producer->blocked()) call = BlockingCall::send;
+  if (producer->blocked() || schema_lookup_of(*world_, driver.host)) call = BlockingCall::send;
   if (driver.calling) call = blocking_call(driver.calling->call);
   if (!call) return std::nullopt;
   return Wait{.kind = WaitKind::call, .host = driver.host, .limit = static_cast<std::int64_t>(*call)};
@@ -121,6 +121,8 @@ void WaitReader::expand_call(const Wait& wait) {
     blame_process(host);
   } else if (call == BlockingCall::commit_sync) {
     add(coordinator_of(wait.host));
+  } else if (const auto lookup = schema_lookup_of(*world_, wait.host)) {
+    add(lookup->first);
   } else if (host.producer()->waits_for_metadata()) {
     add(Wait{.kind = WaitKind::metadata, .host = wait.host, .partition = {host.producer()->blocked_send()->topic, -1}});
   } else if (call != BlockingCall::send && call != BlockingCall::flush && host.producer()->transactions().busy()) {

@@ -3,6 +3,7 @@
 
 #include <algorithm>
 
+#include "sim/record/recorder/activity.hpp"
 #include "sim/run/history/group_terms.hpp"
 #include "sim/run/world/observer.hpp"
 #include "sim/run/world/view.hpp"
@@ -116,6 +117,9 @@ void WaitReader::expand(const Wait& wait, std::vector<Wait>& targets) {
       return expand_call(wait);
     case metadata:
       return expand_metadata(wait);
+    case schema_lookup:  // the client's own restart may have ended when the lookup began
+      return static_cast<void>(
+          blame(impairments_->between(wait.host, wait.peer, schema_lookup_of(*world_, wait.host)->second + 1ns)));
     case producer_id:
       return expand_producer_id(wait);
     case rejected:

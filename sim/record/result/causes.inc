@@ -94,6 +94,12 @@ KAFKASIM_CAUSE(given_up_and_sent_again, none)
 KAFKASIM_CAUSE(sent_again_by_the_application, none)
 KAFKASIM_CAUSE(several_in_flight_without_idempotence, none)
 
+// The schema registry and custom partitioners.
+KAFKASIM_CAUSE(schema_rejected, none)
+KAFKASIM_CAUSE(schema_unreadable, none)
+KAFKASIM_CAUSE(registry_unavailable, none)
+KAFKASIM_CAUSE(key_salted, none)
+
 // Order, positions and commits.
 KAFKASIM_CAUSE(order_only_within_a_partition, none)
 KAFKASIM_CAUSE(key_moved_by_new_partitions, none)

@@ -111,6 +111,7 @@ Program make_program(World& world, Host& host, bool formed) {
     case Role::queue:
     case Role::sender:
     case Role::worker:
+    case Role::registry:
     case Role::zookeeper:  // the servers share World::zookeeper
       return {};
   }

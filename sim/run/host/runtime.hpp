@@ -23,6 +23,8 @@ constexpr Domains domains_of(Role role) {
       return domain::producers;
     case Role::consumer:
       return domain::consumers;
+    case Role::registry:
+      return domain::hosts;
     case Role::admin:
       return domain::timeline;
     case Role::queue:

@@ -16,6 +16,7 @@ std::vector<MetricTable> metric_tables() {
           {"Compression and headers", compression_names()},
           {"Rebalance pauses", pause_names()},
           {"Record processing", work_names()},
+          {"Schema registry", schema_names()},
           {"Cluster and logs", cluster_names()},
           {"Alerts", alert_names()},
           {"Transactions", transaction_names()},

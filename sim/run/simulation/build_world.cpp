@@ -22,6 +22,7 @@
 #include "sim/run/timeline/timeline_runner.hpp"
 #include "sim/run/workload/drivers.hpp"
 #include "sim/run/workload/record_keys.hpp"
+#include "sim/run/workload/schema_clients.hpp"
 #include "sim/run/world/view.hpp"
 #include "sim/scenario/model/client_verbs.hpp"
 #include "sim/scenario/model/control_verbs.hpp"
@@ -175,6 +176,7 @@ struct Builder {
     if (std::any_of(scenario.timeline.begin(), scenario.timeline.end(),
                     [](const Entry& entry) { return entry.verb().admin_request; }))
       add_host(Role::admin, NodeId{}, "operator", "");
+    if (scenario.registry.enabled()) add_host(Role::registry, NodeId{}, "registry", "");
     for (const QueueSpec& queue : scenario.queues) add_host(Role::queue, NodeId{}, queue.name, "");
     for (const SenderSpec& sender : scenario.senders) add_host(Role::sender, NodeId{}, sender.name, "");
     for (const QueueGroupSpec& group : scenario.receivers)
@@ -339,6 +341,8 @@ struct Builder {
         start_at(driver.host, start_of(driver), driver.member.stop);
     for (const Host& host : world.hosts)
       if (host.role == Role::admin) start_at(host.index, Duration{}, std::nullopt);
+    for (Host& host : world.hosts)
+      if (host.role == Role::registry) create_registry(world, host);
     queues::create_all(world);
   }
 

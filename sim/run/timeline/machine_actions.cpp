@@ -4,6 +4,7 @@
 #include "sim/run/host/life_cycle.hpp"
 #include "sim/run/timeline/timeline_runner.hpp"
 #include "sim/run/timeline/verb_actions.hpp"
+#include "sim/run/workload/schema_clients.hpp"
 #include "sim/scenario/model/process_verbs.hpp"
 
 namespace kafkasim::sim {
@@ -14,6 +15,9 @@ void start_with(World& world, Host& host, const Entry& entry) {
   if (host.state == ProcessState::down)
     for (const SettingText& setting : entry.action().new_settings())
       host.differing.emplace_back(setting.name, setting.text);
+  if (const auto* start = entry.get_if<verbs::ProcessStart>();
+      start != nullptr && start->schema > 0 && host.state == ProcessState::down)
+    set_schema_version(world, host.index, start->schema);
   start_process(world, host);
 }
 

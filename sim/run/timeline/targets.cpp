@@ -173,6 +173,9 @@ struct Resolver {
         for (int number = 1; number <= world.scenario().cluster.zookeeper; ++number)
           if (target.number == 0 || target.number == number) add_node(BrokerId{kFirstZooKeeperId + number - 1});
         return;
+      case TargetKind::registry:
+        add(View{world}.find("registry")->index);
+        return;
       case TargetKind::coordinator_of:
         coordinator(target);
         return;

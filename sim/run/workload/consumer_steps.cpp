@@ -9,6 +9,7 @@
 #include "sim/run/workload/drivers.hpp"
 #include "sim/run/workload/pipeline_loop.hpp"
 #include "sim/run/workload/record_processing.hpp"
+#include "sim/run/workload/schema_clients.hpp"
 #include "sim/run/workload/share_calls.hpp"
 #include "sim/run/world/observer.hpp"
 #include "sim/run/world/view.hpp"
@@ -31,6 +32,7 @@ void call_consumer(World& world, ConsumerDriver& driver, Call&& call) {
 
 // The loop's next step: what the timeline asked for, else a poll.
 void poll_or_call(World& world, ConsumerDriver& driver) {
+  if (world.registry && waits_for_registry(world, driver)) return;
   if (!driver.calls.empty())
     make_call(world, driver);
   else if (!driver.member.manual && reads_something(world.hosts[driver.host]) && !waits_before_poll(world, driver))
@@ -225,6 +227,7 @@ void on_poll_returned(World& world, Host& host, PollReturned&& polled) {
   INVARIANT(driver->step == Step::polling, "a poll returns once");
   const bool one_by_one = driver->member.one_by_one();
   if (one_by_one) defer_records_not_due(world, *driver, polled);
+  if (one_by_one && world.registry && !driver->member.share) deserialize(world, *driver, polled);
   if (world.observer != nullptr) world.observer->poll_returned(world, host.index, polled);
   if (driver->member.share)
     record_share_poll(world, *driver, polled);

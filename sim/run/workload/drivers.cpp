@@ -10,6 +10,7 @@
 #include "sim/run/workload/pipeline_loop.hpp"
 #include "sim/run/workload/producer_steps.hpp"
 #include "sim/run/workload/record_processing.hpp"
+#include "sim/run/workload/schema_clients.hpp"
 
 namespace kafkasim::sim {
 
@@ -70,6 +71,7 @@ void on_process_ending(World& world, Host& host) {
 void on_process_ended(World& world, Host& host) {
   if (is_beside_kafka(host.role)) return queues::on_ended(world, host);
   world.history.process_ended(host.index, world.now());
+  if (world.registry) forget_schemas(world, host.index);
   if (ConsumerDriver* driver = consumer_driver(world, host.index)) {
     interrupted(world, *driver);
     driver->step = ConsumerDriver::Step::ended;
@@ -93,6 +95,7 @@ void on_process_ended(World& world, Host& host) {
 
 void on_shutdown_begun(World& world, Host& host) {
   if (is_beside_kafka(host.role)) return queues::on_shutdown(world, host);
+  if (host.role == Role::registry) return begin_exit(world, host);
   using Step = ConsumerDriver::Step;
   if (ConsumerDriver* driver = consumer_driver(world, host.index)) {
     // A loop that is told to stop works through what the last poll returned, and commits that. A call that waits is

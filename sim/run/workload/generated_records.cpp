@@ -77,7 +77,9 @@ core::PartitionChoice choice_of(const World& world, const ProducerDriver& driver
 }  // namespace
 
 bool uniform_records(const ProducerSpec& spec, const ProducerDriver& driver) {
-  return driver.given.empty() && likeness(driver).alike && spec.partition.kind != PartitionChoice::Kind::round_robin;
+  return driver.given.empty() && likeness(driver).alike &&
+         (spec.partition.kind == PartitionChoice::Kind::partitioner ||
+          spec.partition.kind == PartitionChoice::Kind::fixed);
 }
 
 Prepared prepare_uniform(const ProducerSpec& spec, const ProducerDriver& driver, RecordRun& run) {
@@ -109,6 +111,17 @@ Prepared prepare(const World& world, const ProducerDriver& driver, const HandOve
           manual.partition ? core::PartitionChoice::partition(*manual.partition)
                            : choice_of(world, driver, index, manual.topic),
           manual.more};
+}
+
+void apply_partition_table(const ProducerSpec& spec, ProducerDriver& driver, const HandOver& records, Prepared& to) {
+  if (records.manual && records.manual->partition) return;
+  const std::optional<std::string> key = key_of(driver, records.first);
+  const auto row = key ? spec.partition.by_key.find(*key) : spec.partition.by_key.end();
+  const bool listed = row != spec.partition.by_key.end();
+  const std::vector<int>& partitions = listed ? row->second : spec.partition.others;
+  if (partitions.empty()) return;
+  const auto turn = static_cast<std::size_t>(driver.turns[listed ? *key : "others"]++);
+  to.choice = core::PartitionChoice::partition(partitions[turn % partitions.size()]);
 }
 
 std::int32_t generated_bytes(const ProducerDriver& driver, std::int64_t index) {

@@ -1,3 +1,4 @@
+#include "sim/run/workload/schema_clients.hpp"
 #include "sim/run/world/producer_driver.hpp"
 
 #include <algorithm>
@@ -67,10 +68,16 @@ RecordRun next_run(const HandOver& records, Instant able_from) {
   return run;
 }
 
+void advance(HandOver& records, std::int32_t taken) {
+  records.first += taken;
+  records.count -= taken;
+  records.due += records.spacing * taken;
+}
+
 // The records through send(), one call for many where they are alike. What is left when it blocks waits first in line.
 void hand_over(World& world, ProducerDriver& driver, HandOver&& records) {
   const ProducerSpec& spec = spec_of(world, driver);
-  const bool bulk = !records.manual && uniform_records(spec, driver);
+  const bool bulk = !records.manual && !world.registry && uniform_records(spec, driver);
   while (records.count > 0) {
     if (!can_send(world, driver)) {
       driver.queue.push_front(records);
@@ -78,7 +85,13 @@ void hand_over(World& world, ProducerDriver& driver, HandOver&& records) {
     }
     RecordRun run = next_run(records, driver.able_from);
     if (!bulk) run.count = 1;
-    const Prepared to = bulk ? prepare_uniform(spec, driver, run) : prepare(world, driver, records, run);
+    Prepared to = bulk ? prepare_uniform(spec, driver, run) : prepare(world, driver, records, run);
+    if (const Serialized result = world.registry ? serialize(world, driver, run, to.topic) : Serialized::done;
+        result != Serialized::done) {
+      if (result == Serialized::failed) advance(records, 1);
+      continue;
+    }
+    if (spec.partition.kind == PartitionChoice::Kind::table) apply_partition_table(spec, driver, records, to);
     world.history.handed_over(driver.host, to.topic, run, world.now());
     const std::int32_t taken = call_send(world, driver, run, to.topic, to.choice, to.more);
     INVARIANT(taken > 0, "send() takes at least the record it blocks on");
@@ -89,9 +102,7 @@ void hand_over(World& world, ProducerDriver& driver, HandOver&& records) {
       rest.count -= taken;
       world.history.not_handed_over(driver.host, to.topic, rest);
     }
-    records.first += taken;
-    records.count -= taken;
-    records.due += records.spacing * taken;
+    advance(records, taken);
   }
 }
 
@@ -214,7 +225,7 @@ bool can_send(const World& world, const ProducerDriver& driver) { return can_sen
 bool hands_over_in_bulk(const World& world, const ProducerDriver& driver) {
   const ProducerSpec& spec = spec_of(world, driver);
   return !world.plan->each_send_seen && uniform_records(spec, driver) && is_even(driver) &&
-         spec.partition.kind == PartitionChoice::Kind::partitioner;
+         spec.partition.kind == PartitionChoice::Kind::partitioner && !world.registry;
 }
 
 std::int64_t sends_due(const Host& host, const ProducerSpec& spec, const ProducerDriver& driver, Instant until) {
@@ -254,6 +265,7 @@ void drive_producer(World& world, ProducerDriver& driver) {
     loop_goes_on(world, driver);
   }
   resume_after_hang(world, driver);
+  if (world.registry) resume_serializer(world, driver);
   hand_over_due(world, driver, world.now());
   plan_wake(world, driver);
 }

@@ -63,6 +63,8 @@ struct Prepared {
 /// Sets times, sizes and keys of the run's records, one or as many as are uniform.
 Prepared prepare(const World& world, const ProducerDriver& driver, const HandOver& records, RecordRun& run);
 Prepared prepare_uniform(const ProducerSpec& spec, const ProducerDriver& driver, RecordRun& run);
+/// Lets the producer's custom partitioner choose for the first of the records, unless that names its partition.
+void apply_partition_table(const ProducerSpec& spec, ProducerDriver& driver, const HandOver& records, Prepared& to);
 /// Of a record of its traffic, as the first of a batch.
 std::int32_t generated_bytes(const ProducerDriver& driver, std::int64_t index);
 

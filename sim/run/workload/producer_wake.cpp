@@ -6,6 +6,7 @@
 #include "sim/run/kernel/event_kind.hpp"
 #include "sim/run/workload/drivers.hpp"
 #include "sim/run/workload/producer_steps.hpp"
+#include "sim/run/workload/schema_clients.hpp"
 
 namespace kafkasim::sim {
 
@@ -44,7 +45,10 @@ void plan_wake(World& world, ProducerDriver& driver) {
   if (driver.transaction.stands_until != kNever) wake_producer(world, driver, driver.transaction.stands_until);
   wake_producer(world, driver, driver.sleeps_until);
   // This runs after every step of the producer, because any step may close a batch or free buffer memory.
-  if (!can_send(world, driver) || driver.stopped) return;
+  if (!can_send(world, driver) || driver.stopped) {
+    if (world.registry) wake_producer(world, driver, serializer_due(world, driver));
+    return;
+  }
   const ProducerSpec& spec = world.scenario().producers[driver.spec];
   Instant at = driver.traffic.next_at();
   if (spec.transaction) wake_producer(world, driver, end_of_transaction(world, driver));

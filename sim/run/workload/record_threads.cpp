@@ -7,6 +7,7 @@
 #include "sim/run/workload/drivers.hpp"
 #include "sim/run/workload/pipeline_loop.hpp"
 #include "sim/run/workload/record_processing.hpp"
+#include "sim/run/workload/schema_clients.hpp"
 #include "sim/run/workload/share_calls.hpp"
 
 namespace kafkasim::sim {
@@ -53,6 +54,10 @@ class ThreadRunner {
  private:
   Host& host() { return world_.hosts[driver_.host]; }
 
+  bool unreadable(const UnprocessedRecord& record) const {
+    return failure_.unreadable && is_unreadable(world_, driver_, record);
+  }
+
   WorkerThread* first_due() {
     WorkerThread* first = nullptr;
     for (WorkerThread& thread : work_.threads)
@@ -83,7 +88,8 @@ class ThreadRunner {
   void attempt(WorkerThread& thread) {
     if (thread.queue.front().origin.failures > 0) record_action(WorkAct::retried, thread.queue.front());
     thread.state = ThreadState::processing;
-    const Duration time = begin_attempt(world_, driver_, thread.queue.front().origin);
+    const Duration time =
+        unreadable(thread.queue.front()) ? Duration{} : begin_attempt(world_, driver_, thread.queue.front().origin);
     thread.until = world_.now() + std::exchange(work_.poll_overhead, {}) + time;
   }
 
@@ -126,7 +132,7 @@ class ThreadRunner {
 
   bool end_attempt(WorkerThread& thread) {
     UnprocessedRecord& record = thread.queue.front();
-    if (!fails(world_, driver_, record.origin)) {
+    if (!fails(world_, driver_, record.origin) && !unreadable(record)) {
       if (is_duplicate(world_, driver_, record)) {  // another thread or member has processed it meanwhile
         record_action(WorkAct::known, record);
         finish_record(thread);

@@ -27,7 +27,18 @@
 namespace kafkasim::sim {
 
 /// admin: the operator's tool. Beside Kafka, without one of its programs: a queue, its senders and its workers.
-enum class Role : std::uint8_t { broker, controller, producer, consumer, admin, queue, sender, worker, zookeeper };
+enum class Role : std::uint8_t {
+  broker,
+  controller,
+  producer,
+  consumer,
+  admin,
+  queue,
+  sender,
+  worker,
+  zookeeper,
+  registry,
+};
 constexpr bool is_beside_kafka(Role role) { return role >= Role::queue && role <= Role::worker; }
 constexpr bool is_server_role(Role role) {
   return role == Role::broker || role == Role::controller || role == Role::zookeeper;

@@ -20,6 +20,7 @@ const LatencySplits& View::splits() const { return world_->splits; }
 const Timeline& View::timeline() const { return world_->timeline; }
 const MetricHistory& View::metric_history() const { return world_->metric_history; }
 const Alerts* View::alerts() const { return world_->alerts.get(); }
+const RegistryState* View::registry() const { return world_->registry.get(); }
 const SlowRecords& View::slow_records() const { return world_->slow_records; }
 const QueueSystems& View::queues() const { return world_->queues; }
 Domains View::touched() const { return world_->touched; }

@@ -38,6 +38,7 @@ struct ProducerDriver;
 struct ConsumerDriver;
 struct QueueSystems;
 struct QuotaState;
+struct RegistryState;
 class History;
 struct ShareGroupHistory;
 class LatencySplits;
@@ -72,6 +73,8 @@ class View {
   const Alerts* alerts() const;
   const SlowRecords& slow_records() const;
   const QueueSystems& queues() const;
+  /// Null if the scenario has no schema registry.
+  const RegistryState* registry() const;
   /// Parts of the world touched by the event just executed.
   Domains touched() const;
 

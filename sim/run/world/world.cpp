@@ -4,6 +4,7 @@
 #include "sim/run/history/share_history.hpp"
 #include "sim/run/world/alert_state.hpp"
 #include "sim/run/world/quota_state.hpp"
+#include "sim/run/world/registry_state.hpp"
 
 namespace kafkasim::sim {
 

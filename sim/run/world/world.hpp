@@ -72,6 +72,7 @@ struct Alerts;
 class EventObserver;
 class ShareHistory;
 struct QuotaState;
+struct RegistryState;
 
 struct World {
   World();
@@ -86,6 +87,7 @@ struct World {
   std::vector<ProducerDriver> producers;
   std::vector<ConsumerDriver> consumers;
   QueueSystems queues;
+  Boxed<RegistryState> registry;  // empty without a schema registry
   Timeline timeline;
   History history;
   Boxed<ShareHistory> shares;  // empty without a share group
@@ -114,7 +116,7 @@ struct World {
 
   FIELDS(scheduler, rng, network, hosts, zookeeper, producers, consumers, queues, timeline, history, shares, invariants,
          splits, metric_history, alerts, metadata_holder, last_metadata, contents, processed, slow_records, phase,
-         touched, quotas, next_incarnation, next_client_node)
+         touched, quotas, registry, next_incarnation, next_client_node)
   NOT_STATE(plan, awaited, outbox, observer, partition_counts)
 };
 

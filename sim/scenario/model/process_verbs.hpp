@@ -21,6 +21,8 @@ inline constexpr std::string_view kNewConfig =
 inline constexpr std::string_view kNewVersion =
     "The release of the software that a broker or a KRaft controller runs from this start on. It only decides whether "
     "the process supports a `metadata.version`. The behaviour is always that of `kafka`.";
+inline constexpr std::string_view kNewSchema =
+    "The schema version that the targets use from this start on. The targets must be producers or consumers.";
 
 /// Stops processes. They are started again when the effect ends.
 struct ProcessStop : Action {
@@ -31,6 +33,7 @@ struct ProcessStop : Action {
 struct ProcessStart : Action {
   std::vector<SettingText> config;
   std::optional<kafkasim::Release> version;
+  int schema = 0;  // the new schema version; 0 keeps the version
 
   std::span<const SettingText> new_settings() const override { return config; }
   void read(ActionReader& in);
@@ -122,6 +125,7 @@ struct Start final : ProcessStart {
        "`cluster.host.start` to come up. The entry has no effect on a running process.",
        "[{ id: kill, at: 10s, crash: leader of orders-0 }, { at: 30s, start: kill }]"},
       {"timeline/*/start/version", ValueKind::text, "", kNewVersion, "\"4.3\""},
+      {"timeline/*/start/schema", ValueKind::count, "", kNewSchema, "2", "", 1, 1000},
       {"timeline/*/start/config", ValueKind::free_form, "", kNewConfig, "{ num.io.threads: 1 }",
        "{ num.io.threads: 1 }"},
       {"timeline/*/start/gets", ValueKind::text, "", kNoResult, "ok"},
@@ -143,6 +147,7 @@ struct Restart final : ProcessStart {
        "{ at: 10s, restart: all brokers, one_by_one: true, next.when: under_replicated() == 0 }"},
       {"timeline/*/restart/down", ValueKind::draw, "0s", "The time between the exit of a process and its start.", "5s"},
       {"timeline/*/restart/version", ValueKind::text, "", kNewVersion, "\"4.3\""},
+      {"timeline/*/restart/schema", ValueKind::count, "", kNewSchema, "2", "", 1, 1000},
       {"timeline/*/restart/config", ValueKind::free_form, "", kNewConfig, "{ num.io.threads: 1 }",
        "{ num.io.threads: 1 }"},
       {"timeline/*/restart/one_by_one", ValueKind::boolean, "false",

@@ -59,6 +59,7 @@ struct SlowRecordSpec {
 struct FailureSpec {
   /// Whether the scenario has `on.failure`.
   bool given = false;
+  bool unreadable = false;  // only the records that cannot be deserialized fail, and `records` is unused
   RecordSelection records;
   OnRecordFailure then = OnRecordFailure::retry;
   std::int64_t retries = 0;    // blocking retries before `then` applies
@@ -69,7 +70,8 @@ struct FailureSpec {
   std::string dead_letter;          // the dead letter topic; if empty, a record is skipped after the last retry topic
   std::optional<Duration> restart;  // the delay of the restart after `crash` or `close`; nullopt means never
   friend bool operator==(const FailureSpec&, const FailureSpec&) = default;
-  FIELDS(given, records, then, retries, backoff, backoff_max, keeps_polling, retry_topics, dead_letter, restart)
+  FIELDS(given, unreadable, records, then, retries, backoff, backoff_max, keeps_polling, retry_topics, dead_letter,
+         restart)
 };
 
 /// The key `workers`: a thread pool to which the polling thread passes its records.

@@ -22,6 +22,7 @@
 #include "sim/scenario/model/cluster_spec.hpp"
 #include "sim/scenario/model/processing_spec.hpp"
 #include "sim/scenario/model/queue_spec.hpp"
+#include "sim/scenario/model/registry_spec.hpp"
 #include "sim/scenario/model/traffic_spec.hpp"
 #include "sim/scenario/model/values.hpp"
 #include "sim/scenario/model/verb.hpp"
@@ -31,9 +32,11 @@ namespace kafkasim::sim {
 // --- clients -------------------------------------------------------------------------------------------------------
 
 struct PartitionChoice {
-  enum class Kind : std::uint8_t { partitioner, fixed, round_robin };
+  enum class Kind : std::uint8_t { partitioner, fixed, round_robin, table };
   Kind kind = Kind::partitioner;
   int partition = 0;
+  std::map<std::string, std::vector<int>> by_key{};  // of a table: the records of a key go to these partitions in turn
+  std::vector<int> others{};                         // the same for all other records; if empty, Kafka's rule applies
 };
 
 enum class OnSendFailure : std::uint8_t { ignore, resend, stop };
@@ -64,6 +67,7 @@ struct ProducerSpec {
   std::int64_t header_bytes = 0;  // what `headers` adds to each record
   KeySpec key;
   PartitionChoice partition;
+  int schema = 0;                       // the schema version of its first process; 0 without a schema registry
   DistributionSpec timestamp_offset{};  // from now
   std::string rack;
   std::string principal;       // the user for ACLs and quotas
@@ -111,6 +115,7 @@ struct MemberSpec {
   SlowRecordSpec slow;
   WorkerSpec workers;
   Deduplicate deduplicate = Deduplicate::none;
+  int schema = 0;       // the schema version of its first process; 0 without a schema registry
   std::string pattern;  // "" = by name; else `topics` are those that it matches, there or not yet
   ListenerSpec on_revoked;
   std::optional<ListenerSpec> on_lost;  // none: onPartitionsLost calls onPartitionsRevoked, as in Java
@@ -121,13 +126,13 @@ struct MemberSpec {
   bool reads_committed() const { return share ? share_group.read_committed : config.read_committed; }
   /// Its application looks at each record by itself (sim/run/history/processing_state.hpp).
   bool one_by_one() const {
-    return (share && !manual) || failure.given || slow.given || workers.threads > 0 ||
+    return ((share || schema > 0) && !manual) || failure.given || slow.given || workers.threads > 0 ||
            deduplicate != Deduplicate::none || pipeline.on();
   }
   friend bool operator==(const MemberSpec&, const MemberSpec&) = default;
   FIELDS(number, start, manual_start, stop, rack, process, process_poll, poll_every, manual, share, share_group, commit,
-         config, polls_after_errors, is_static, topics, failure, slow, workers, deduplicate, pattern, on_revoked,
-         on_lost, on_assigned, pipeline, principal)
+         config, polls_after_errors, is_static, topics, failure, slow, workers, deduplicate, schema, pattern,
+         on_revoked, on_lost, on_assigned, pipeline, principal)
 };
 
 struct AssignedPartition {
@@ -182,6 +187,7 @@ enum class TargetKind : std::uint8_t {
   clients,
   entry,      // name: id of an entry: the hosts that it was applied to
   zookeeper,  // number; 0 = all servers
+  registry,
   all_controllers,
 };
 
@@ -357,6 +363,7 @@ struct Scenario {
   std::vector<TopicSpec> topics;  // in file order; internal topics listed by the user included
   /// The topics that a broker may create when a client asks for them: undeclared ones, and those that an entry deletes.
   std::vector<TopicSpec> automatic_topics;
+  RegistrySpec registry;
   std::vector<ProducerSpec> producers;
   std::vector<GroupSpec> consumers;
   std::vector<QueueSpec> queues;          // and services

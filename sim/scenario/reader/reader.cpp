@@ -20,6 +20,7 @@
 #include "sim/scenario/sections/config_rules.hpp"
 #include "sim/scenario/sections/group_protocol.hpp"
 #include "sim/scenario/sections/read_monitoring.hpp"
+#include "sim/scenario/sections/read_registry.hpp"
 #include "sim/scenario/sections/read_release.hpp"
 #include "sim/scenario/sections/read_share_groups.hpp"
 #include "sim/scenario/sections/read_compression.hpp"
@@ -79,6 +80,7 @@ Scenario read_scenario(Context& context, const Node& root) {
   if (topics != nullptr) require_within(InputLimit::topics, std::ssize(topics->fields), topics->place);
   read_topics(context, topics, scenario.cluster, scenario.topics);
   check_internal_topics(context, scenario.cluster);
+  read_registry(context, top, scenario.registry);
   read_queues(context, top.map("queues"), top.map("direct"), scenario.queues);
   count_partitions_of(scenario, "__consumer_offsets", &BrokerConfig::offsets_topic_num_partitions);
   count_partitions_of(scenario, "__transaction_state", &BrokerConfig::transaction_state_log_num_partitions);
@@ -112,6 +114,7 @@ Scenario read_scenario(Context& context, const Node& root) {
       if (entry.is<verbs::Join>() && entry.targets.size() == 1 && entry.targets.front().name == group.name)
         add_topics(group, entry.get<verbs::Join>().member);
   read_monitoring(context, top, scenario);
+  check_registry(context, scenario);
   if (const Field* expect = top.field("expect")) scenario.expect = read_expect(context, expect->value);
   if (const Field* show = top.field("show")) scenario.show = read_show(context, show->value);
   if (const Field* ask = top.field("ask")) scenario.ask = read_ask(context, ask->value);

@@ -97,7 +97,10 @@ constexpr Option kClientsRows[] = {
      "uniform(1000)"},
     {"producers/*/partition", K::partition_choice, "by the partitioner",
      "Bypasses Kafka's default partitioner. A number sends every record to that partition. `round_robin` sends the "
-     "records to the partitions in turn.", "round_robin"},
+     "records to the partitions in turn. A map such as `{ k0: [0, 1], k1: 2, others: hash }` is a custom partitioner: "
+     "a number pins a key, and a list spreads its records in turn.", "round_robin"},
+    {"producers/*/schema", K::count, "1",
+     "The schema version that the producer writes to topics with `schemas`.", "2", "", 1, 1000},
     {"producers/*/timestamps", K::offset_distribution, "0s",
      "An offset that is added to the timestamp (CreateTime) of each record. A negative offset makes the records look "
      "older.", "-2h"},
@@ -177,6 +180,8 @@ constexpr Option kClientsRows[] = {
      "`commitSync()` or `commitAsync()` after processing the records of each poll. `sync.record` calls "
      "`commitSync()` after each record. `before` calls `commitSync()` before processing (at-most-once). `none` never "
      "commits. `enable.auto.commit: false` in `config` changes the default to `none`.", "sync", kCommits},
+    {"consumers/*/schema", K::count, "1",
+     "The schema version with which the members read topics with `schemas`.", "2", "", 1, 1000},
     {"consumers/*/on.error", K::words, "stop",
      "What the application does when `poll()` throws an exception. `stop` ends the poll loop and closes the "
      "consumer. `retry` polls again. With librdkafka, the loop always continues after `_MAX_POLL_EXCEEDED`.",
@@ -186,7 +191,8 @@ constexpr Option kClientsRows[] = {
      "`fail.keys` or `fail.offsets` selects it. Without those three keys, every record fails. With `queue`, only "
      "`fail.keys` (required) and `then` are allowed."},
     {"consumers/*/on.failure/fail", K::share, "",
-     "The share of records that fail. The same records fail at every attempt and on every member.", "1%"},
+     "The share of records that fail. The same records fail at every attempt and on every member. `unreadable` "
+     "selects the records that cannot be deserialized (see `schemas`).", "1%"},
     {"consumers/*/on.failure/fail.keys", K::names, "", "Records with these keys fail.", "[k3, k7]"},
     {"consumers/*/on.failure/fail.offsets", K::free_form, "",
      "Records at these offsets fail: a map from partition to an offset or a list of offsets.",

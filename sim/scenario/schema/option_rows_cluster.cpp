@@ -129,6 +129,12 @@ constexpr Option kClusterRows[] = {
      "The number of log directories on each broker (JBOD). Each has its own disk. In KRaft mode, the first one also "
      "holds the metadata log.", "2", "", 1, 100},
 
+    {"registry", K::section, "", "The schema registry. It exists if a topic has `schemas`, also without this key."},
+    {"registry/compatibility", K::words, "BACKWARD",
+     "The new schema versions that the registry accepts. With `BACKWARD`, the new version must be able to read records "
+     "of the latest registered version. `FORWARD` requires the reverse, and `FULL` both. The `_TRANSITIVE` modes "
+     "compare with all registered versions.", "FULL",
+     "BACKWARD BACKWARD_TRANSITIVE FORWARD FORWARD_TRANSITIVE FULL FULL_TRANSITIVE NONE"},
     {"topics", K::named, "",
      "The topics that exist at the start: a map from topic name to topic. A scenario needs at least one topic, "
      "unless it has `queues` or `direct`."},
@@ -145,6 +151,10 @@ constexpr Option kClusterRows[] = {
      "replaces `partitions` and `replication.factor`. Without it, the placement depends on the random seed.",
      "[[1, 2, 3], [2, 3, 1]]", "[[1, 2, 3], [2, 3, 1]]"},
     {"topics/*/config", K::config, "", "Kafka topic settings.", "{ min.insync.replicas: 2 }", "topic"},
+    {"topics/*/schemas", K::free_form, "",
+     "Makes the topic's clients use the schema registry. It maps each version from 2 on to its change: `add "
+     "optional`, `remove optional`, `add required`, `remove required`, `make required` or `change type`. With `{}`, "
+     "the topic has only version 1.", "{ 2: remove required }", "{ 2: remove required }"},
     {"topics/*/preload", K::section, "",
      "Records that are already in the topic when the run starts. Every replica has them on its disk, in leader epoch "
      "0."},

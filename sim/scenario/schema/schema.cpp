@@ -185,7 +185,7 @@ Json value_schema(const Option& option) {
     case ValueKind::share:
       return {{"type", Json::array({"string", "number"})}};
     case ValueKind::partition_choice:
-      return any_of({{{"type", "integer"}, {"minimum", 0}}, {{"const", "round_robin"}}});
+      return any_of({{{"type", "integer"}, {"minimum", 0}}, {{"const", "round_robin"}}, {{"type", "object"}}});
     case ValueKind::words:
       return words(option.words);
     case ValueKind::name:

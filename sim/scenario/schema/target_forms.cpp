@@ -20,6 +20,7 @@ constexpr TargetForm kTargetForms[] = {
     {"all controllers", TargetKind::all_controllers, "Every KRaft controller, running or not.", "all controllers"},
     {"zookeeper", TargetKind::zookeeper, "Every ZooKeeper server, running or not.", "zookeeper"},
     {"zookeeper N", TargetKind::zookeeper, "One ZooKeeper server. Numbers start at 1.", "zookeeper 2"},
+    {"registry", TargetKind::registry, "The schema registry, if a topic has `schemas`.", "registry"},
     {"rack NAME", TargetKind::rack,
      "Every broker in this rack, and every client with this `rack`. A dedicated controller is in no rack.", "rack a"},
     {"leader of PARTITION", TargetKind::leader_of,

@@ -1,6 +1,7 @@
 # Reads the sections of a scenario file, except the timeline: cluster, topics, clients and expectations.
 kafkasim_module(sections PCH base
   DEPENDS yaml
+  SOURCES read_partition_table.cpp read_registry.cpp
   SOURCES check_limits.cpp config_changes.cpp config_reader.cpp config_rules.cpp group_protocol.cpp names.cpp
     read_ask.cpp read_compression.cpp
     read_cluster.cpp read_consumers.cpp read_expect.cpp read_failures.cpp read_pipelines.cpp

@@ -58,6 +58,7 @@ struct Context {
   std::set<std::string> racks{};
   std::set<std::string> librdkafka_clients{};  // producers, groups and pipelines
   std::set<std::string> share_groups{};
+  int schema_versions = 0;         // the highest schema version of any topic; 0 without a schema registry
   bool of_share_consumer = false;  // the settings that are being read
   TopicConfig topic_defaults{};    // what the brokers' settings make of a topic without its own
   int partitions = 1;              // of topics that do not say how many (num.partitions)

@@ -11,6 +11,7 @@
 #include "sim/scenario/sections/client_library.hpp"
 #include "sim/scenario/sections/config_rules.hpp"
 #include "sim/scenario/sections/group_protocol.hpp"
+#include "sim/scenario/sections/read_registry.hpp"
 #include "sim/scenario/sections/read_share_groups.hpp"
 #include "sim/scenario/sections/section_readers.hpp"
 
@@ -209,6 +210,7 @@ void add_topics(GroupSpec& group, const MemberSpec& member) {
 void read_member(Context& context, const SectionReader& section, MemberSpec& member) {
   read_topics_of(context, section, member.topics);
   section.read("static", member.is_static);
+  member.schema = read_schema_version(context, section, std::max(1, member.schema));
   read_process(context, section, member);
   section.read("process.poll", member.process_poll);
   section.read("poll.every", member.poll_every);

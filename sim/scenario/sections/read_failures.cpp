@@ -173,8 +173,11 @@ void read_failure(Context& context, const SectionReader& consumer, MemberSpec& m
   }
   failure.given = true;
   const SectionReader section(context, *node, "consumers/*/on.failure", consumer.shown() + ".on.failure");
-  const bool has_share = section.read("fail", failure.records.share);
+  failure.unreadable = section.has("fail") && section.field("fail")->value.text == "unreadable";
+  const bool has_share = !failure.unreadable && section.read("fail", failure.records.share);
   read_selection(context, section, "fail.", failure.records);
+  if (failure.unreadable && !(failure.records == RecordSelection{}))
+    section.error("fail", "'fail: unreadable' selects the records by itself; remove the other keys that select them");
   section.read("retries", failure.retries);
   section.read("backoff", failure.backoff);
   section.read("backoff.max", failure.backoff_max);

@@ -6,6 +6,7 @@
 #include "sim/scenario/sections/client_library.hpp"
 #include "sim/scenario/sections/config_rules.hpp"
 #include "sim/scenario/sections/read_compression.hpp"
+#include "sim/scenario/sections/read_registry.hpp"
 #include "sim/scenario/sections/section_readers.hpp"
 #include "sim/scenario/yaml/diagnostics.hpp"
 
@@ -228,7 +229,8 @@ void read_producer(Context& context, const SectionReader& section, ProducerSpec&
   section.read("value.size", producer.value_size);
   section.read("key.size", producer.key_size);
   section.read("key", producer.key);
-  section.read("partition", producer.partition);
+  producer.schema = read_schema_version(context, section, 1);
+  if (!read_partition_table(context, section, producer)) section.read("partition", producer.partition);
   check_partition(context, section, producer);
   section.read("timestamps", producer.timestamp_offset);
   if (section.read("rack", producer.rack)) check_rack(context, section, producer.rack);
@@ -246,6 +248,7 @@ void read_producer(Context& context, const SectionReader& section, ProducerSpec&
     finish_librdkafka(context, user, section.place(), producer.config);
     return read_transaction(context, section, user, producer);
   }
+  if (producer.partition.kind == PartitionChoice::Kind::table) producer.config.partitioner_adaptive = false;
   if (user.has("partitioner.class") && !section.has("partition"))
     producer.partition.kind = PartitionChoice::Kind::round_robin;
   if (user.has("reconnect.backoff.ms") && !user.has("reconnect.backoff.max.ms"))  // then the back-off does not grow

@@ -133,12 +133,14 @@ bool unknown_target(Context& context, const std::string& text, const Place& plac
   for (const auto& clients : {context.receivers, context.senders})
     for (const std::string& name : keys_of(clients)) known.push_back(name);
   for (const TargetForm& row : target_forms())
-    if (is_fixed(row)) known.emplace_back(row.form);
+    if (is_fixed(row) && (row.kind != TargetKind::registry || context.schema_versions > 0)) known.emplace_back(row.form);
   std::string why;
   if (const std::string machine = machine_meant(text); !machine.empty())
     why = "; did you mean " + in_quotes(machine) + "?";
   else if (context.topics.contains(text.substr(0, text.rfind('-'))) || context.topics.contains(text))
     why = "; a partition is not a machine; did you mean 'leader of " + text + "'?";
+  else if (text == "registry")
+    why = "; the scenario has a schema registry only if a topic has 'schemas'";
   else if (text.find(',') != std::string::npos)
     why = "; write several targets as a list, such as [broker 1, broker 2]";
   else if (context.controllers > 1 && text.find("standby") != std::string::npos)
@@ -157,6 +159,10 @@ bool read_word(Context& context, const std::string& text, const Place& place, Ta
   if (const std::size_t slash = text.find('/'); slash != std::string::npos) {
     target.kind = TargetKind::client;
     return read_numbered_client(context, text, slash, place);
+  }
+  if (text == "registry" && context.schema_versions > 0) {
+    target.kind = TargetKind::registry;
+    return true;
   }
   if (context.producers.contains(text) || context.groups.contains(text) || context.beside_kafka(text)) {
     target.kind = TargetKind::client;
@@ -213,7 +219,7 @@ bool read_target(Context& context, const Node& node, Target& target) {
   if (!words.empty() && words.size() <= 2 && words[0] == "zookeeper")
     return read_zookeeper_target(context, words.size() == 2 ? words[1] : "", node.place, target);
   for (const TargetForm& row : target_forms()) {
-    if (is_fixed(row) && joined == row.form) {
+    if (is_fixed(row) && joined == row.form && row.kind != TargetKind::registry) {  // a client may have that name
       target.kind = row.kind;
       return row.kind != TargetKind::all_controllers || has_kraft_controllers(context, node.place);
     }

@@ -54,6 +54,9 @@ void note_used_groups(Scenario& scenario);
 /// One producer; its name and place are known.
 void read_producer(Context& context, const SectionReader& section, ProducerSpec& producer);
 
+/// Reads the key `partition` if it is a map, and returns whether it is one.
+bool read_partition_table(Context& context, const SectionReader& section, ProducerSpec& producer);
+
 /// `every: 100 records`, `every: 500ms`: when a transaction ends.
 void read_transaction_end(Context& context, const SectionReader& section, TransactionSpec& transaction);
 

@@ -4,6 +4,7 @@
 #include "sim/scenario/literals/number_parser.hpp"
 #include "sim/scenario/model/client_verbs.hpp"
 #include "sim/scenario/model/process_verbs.hpp"
+#include "sim/scenario/sections/read_registry.hpp"
 #include "sim/scenario/verbs/timeline_parts.hpp"
 #include "sim/scenario/yaml/diagnostics.hpp"
 #include "sim/scenario/yaml/private_values.hpp"
@@ -336,6 +337,7 @@ void verbs::SendOffsets::read(ActionReader& in) {
 void verbs::ProcessStart::read(ActionReader& in) {
   version = read_new_version(in);
   const Context& context = in.context;
+  schema = read_schema_version(context, in.section, 0);
   const Node* map = in.section.map("config");
   if (map == nullptr || in.entry.targets.empty()) return;
   const std::vector<Target>& targets = in.entry.targets;

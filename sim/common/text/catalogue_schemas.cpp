@@ -1,0 +1,48 @@
+// The wording of the schema registry and of custom partitioners.
+#include "sim/common/text/catalogue.hpp"
+
+namespace kafkasim::sim {
+
+std::span<const Template> schema_templates() {
+  static constexpr Template kTemplates[] = {
+      {"name.registry", "the schema registry"},
+      {"story.schema-registered", "{host} registers schema version {version} of {topic} (compatibility {mode})"},
+      {"story.schema-writes", "{host} writes {topic} with schema version {version}"},
+      {"story.schema-reads",
+       "{host} has schema version {other} and reads records of version {version}, from offset {offset} of {partition}"},
+      {"finding.poll-threw-at",
+       "poll() of {client} throws {exception} {count:time}, first at offset {offset} of {partition}[, until "
+       "{until}][{fatal}]"},
+      {"wait.schema_lookup", "{host} {host?was|were} waiting for the schema registry to look up an uncached schema"},
+      {"wait.unreadable_record", "{host} {host?was|were} stuck at offset {limit} of {partition}"},
+      {"reason.schema-not-cached", "schema version {version} of {topic} was not in the cache of the process"},
+      {"reason.registry-refused", "the lookup failed after 4 attempts with a refused connection"},
+      {"reason.registry-timed-out", "the lookup failed after 4 attempts with a timeout of 60 s"},
+      {"reason.schema-rejected",
+       "the schema registry rejected version {version} of {topic} with HTTP 409, because it is not {mode} compatible "
+       "with version {other}"},
+      {"reason.schema-unreadable", "a consumer with schema version {other} cannot read a record of version {version}"},
+      {"reason.schema.add-required", "version {breaking} adds a field without a default"},
+      {"reason.schema.remove-required", "version {breaking} removes a field without a default"},
+      {"reason.schema.make-required", "version {breaking} removes the default of a field that older records lack"},
+      {"reason.schema.change-type", "version {breaking} changes the type of a field"},
+      {"reason.key-salted", "the partitioner of {host} spreads key {key} over {count:partition}"},
+      {"reason.other-keys-spread", "the partitioner of {host} spreads each unlisted key over {count:partition}"},
+      {"rule.schema-rejected",
+       "a serializer registers its schema before the first record. If the registry rejects the schema, send() throws "
+       "and the record never reaches a broker"},
+      {"rule.schema-unreadable",
+       "brokers do not check schemas, and poll() throws at an unreadable record until the application seeks past it. "
+       "Upgrade consumers first under BACKWARD compatibility, and producers first under FORWARD"},
+      {"rule.registry-unavailable",
+       "a client asks the schema registry once for each schema and caches the response in memory. An outage of the "
+       "registry affects only new processes and new schemas"},
+      {"rule.key-salted",
+       "Kafka keeps the order only within a partition. A key that is spread over several partitions loses its order"},
+      {"cost.no-schema-check", "consumers can get records that they cannot read"},
+      {"cost.hot-partition", "one consumer gets all records of a hot key"},
+  };
+  return kTemplates;
+}
+
+}  // namespace kafkasim::sim
