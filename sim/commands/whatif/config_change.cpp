@@ -106,6 +106,8 @@ class Placeholders {
     quota_values_ = quota_placeholders(scenario);
     throttled_move_ = move_with_lowest_throttle(scenario);
     if (throttled_move_ != nullptr) throttled_move_name_ = path_name(scenario, *throttled_move_);
+    if (const auto schemas = scenario.registry.topics.find(topic); schemas != scenario.registry.topics.end())
+      last_schema_ = std::to_string(schemas->second.size() + 1);
     brokers_ = scenario.cluster.brokers;
     stalls_ = scenario.cluster.disk.stalls.has_value();
     capacity_ = scenario.cluster.disk.capacity_bytes.value_or(0);
@@ -121,6 +123,7 @@ class Placeholders {
       return visibility_timeout_ == Duration{} ? "" : std::to_string(visibility_timeout_ / 1ms * 10) + "ms";
     if (placeholder == "size limit") return consumer_protocol_ ? "group.consumer.max.size" : "group.max.size";
     if (placeholder == "successor") return successor();
+    if (placeholder == "last schema") return last_schema_;
     if (placeholder == "roll") return rolling_restart_;
     if (placeholder == "by hand") return unclean_election_;
     if (placeholder == "unused") return unused_topic();
@@ -180,6 +183,7 @@ class Placeholders {
     if (placeholder == "p" || (placeholder == "loop" && producer_->transaction))
       return producer_->name.substr(0, producer_->name.find('/'));
     if (placeholder == "pipe") return producer_->pipeline;
+    if (placeholder == "no table") return "{ others: hash }";
     if (placeholder == "its id") return producer_->transactional_id;
     if (placeholder == "own id") return producer_->transactional_id + "-of-its-own";
     return "";
@@ -285,6 +289,7 @@ class Placeholders {
   std::map<std::string_view, std::string> quota_values_;
   std::string queue_, receivers_;
   std::string rolling_restart_;     // the id of the entry that restarts brokers one by one
+  std::string last_schema_;
   std::string unclean_election_;    // the id of the entry that requests an unclean election
   Duration visibility_timeout_{};   // of the SQS queue
   bool consumer_protocol_ = false;  // of the deciding member, or else of the group

@@ -316,7 +316,7 @@ std::span<const FixRow> fix_rows() {
       {{schema_rejected}, "registry.compatibility=FORWARD"},
       {{schema_rejected}, "registry.compatibility=BACKWARD"},
       {{schema_rejected}, "registry.compatibility=NONE", "cost.no-schema-check"},
-      {{schema_unreadable}, "consumers.{g}.schema={written schema}"},
+      {{schema_unreadable}, "consumers.{g}.schema={last schema}"},
       {{reader_too_slow, uneven_assignment, too_few_partitions, hot_key, retention_faster_than_reader,
         key_moved_by_new_partitions, poll_interval_exceeded, worked_through_first},
        "consumers.{g}.process={w/4}"},
