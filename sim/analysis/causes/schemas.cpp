@@ -19,9 +19,10 @@ void cite_registry_faults(const Analyzer& analyzer, const SchemaEvent& event, Ex
   };
   for (std::size_t id = 0; id < analyzer.facts.impairments.size(); ++id) {
     const Impairment& fault = analyzer.facts.impairments[id];
-    const bool hits = is_process_outage(fault.kind) ? fault.host == registry
-                                                    : fault.kind == ImpairmentKind::partitioned &&
-                                                          std::any_of(fault.links.begin(), fault.links.end(), separates);
+    const bool hits = is_process_outage(fault.kind)
+                          ? fault.host == registry
+                          : fault.kind == ImpairmentKind::partitioned &&
+                                std::any_of(fault.links.begin(), fault.links.end(), separates);
     if (hits && fault.begin.at <= event.last && fault.end.at > event.since) analyzer.cite(explanation, id);
   }
 }
@@ -43,7 +44,8 @@ Explanation explain_schema_event(const Analyzer& analyzer, const SchemaEvent& ev
   cite(rejected ? "reason.schema-rejected" : "reason.schema-unreadable");
   const auto& changes =
       analyzer.index.view.scenario().registry.topics.at(analyzer.index.view.names().topic(event.partition.topic));
-  std::string change = kSchemaChangeWords[static_cast<std::size_t>(changes[static_cast<std::size_t>(event.breaking) - 2])];
+  std::string change =
+      kSchemaChangeWords[static_cast<std::size_t>(changes[static_cast<std::size_t>(event.breaking) - 2])];
   std::replace(change.begin(), change.end(), ' ', '-');
   cite("reason.schema." + change);
   return explanation;

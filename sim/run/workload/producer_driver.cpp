@@ -1,5 +1,5 @@
-#include "sim/run/workload/schema_clients.hpp"
 #include "sim/run/world/producer_driver.hpp"
+#include "sim/run/workload/schema_clients.hpp"
 
 #include <algorithm>
 #include <limits>

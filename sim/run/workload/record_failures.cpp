@@ -31,8 +31,8 @@ std::pair<RecordSource, std::int64_t> deduplication_key(const World& world, cons
 
 bool fails(const World& world, const ConsumerDriver& driver, const RecordOrigin& record) {
   const FailureSpec& failure = driver.member.failure;
-  if (!failure.given || failure.unreadable ||
-      (failure.records.times > 0 && record.failures >= failure.records.times)) return false;
+  if (!failure.given || failure.unreadable || (failure.records.times > 0 && record.failures >= failure.records.times))
+    return false;
   const std::string& group = world.scenario().consumers[driver.group].name;
   return selects(world, failure.records, identity_of(world, record), "consumer/" + group + "/failures");
 }

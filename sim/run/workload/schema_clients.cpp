@@ -227,7 +227,8 @@ void create_registry(World& world, Host& host) {
   RegistryState& registry = world.registry.emplace();
   registry.host = host.index;
   host.state = ProcessState::running;
-  for (const auto& [topic, changes] : world.scenario().registry.topics) registry.subjects[View{world}.topic(topic)] = {1};
+  for (const auto& [topic, changes] : world.scenario().registry.topics)
+    registry.subjects[View{world}.topic(topic)] = {1};
   registry.clients.resize(world.hosts.size());
   for (const Host& client : world.hosts)
     registry.clients[client.index].backoff = stream(world.scenario().seed, "registry/" + client.name);
@@ -248,9 +249,9 @@ Serialized serialize(World& world, ProducerDriver& driver, RecordRun& run, Topic
   if (!client.process.cache.contains({topic, version})) {
     SchemaEvent event{.host = driver.host, .partition = {topic, -1}, .version = version, .since = world.now()};
     if (client.process.lookup)
-      return fail_send(world, driver, run, topic,
-                       end_failed_lookup(world, event) ? ErrorCode::SERIALIZATION_TIMED_OUT
-                                                       : ErrorCode::SERIALIZATION_FAILED);
+      return fail_send(
+          world, driver, run, topic,
+          end_failed_lookup(world, event) ? ErrorCode::SERIALIZATION_TIMED_OUT : ErrorCode::SERIALIZATION_FAILED);
     begin_lookup(world, driver.host, topic, version);
     if (client.process.lookup) {
       driver.blocked = true;

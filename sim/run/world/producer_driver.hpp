@@ -148,10 +148,9 @@ struct ProducerDriver {
 
   friend bool operator==(const ProducerDriver&, const ProducerDriver&) = default;
   FIELDS(host, spec, topics, traffic, keys, value_seed, value_size, key_size, time_offset, next_index, able_from,
-         header_bytes,
-         blocked_since, blocked, wake, stopped, gave_up, closed_loop, free_loops, loops_from, full_speed, sleeps_until,
-         queue, manual, batch_open, calling, initialized, transaction, given, under_way, answers_wanted, member,
-         turns, sent_on)
+         header_bytes, blocked_since, blocked, wake, stopped, gave_up, closed_loop, free_loops, loops_from, full_speed,
+         sleeps_until, queue, manual, batch_open, calling, initialized, transaction, given, under_way, answers_wanted,
+         member, turns, sent_on)
   NOT_STATE(likeness)  // follows from the rest
 };
 

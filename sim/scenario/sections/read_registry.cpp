@@ -25,7 +25,8 @@ std::vector<SchemaChange> read_schema_changes(Context& context, const Node& node
     if (word == words.end())
       context.error(field.value.place,
                     in_quotes(field.value.text) + " is not a change of a schema" + hint(field.value.text, words));
-    changes.push_back(word == words.end() ? SchemaChange::add_optional : static_cast<SchemaChange>(word - words.begin()));
+    changes.push_back(word == words.end() ? SchemaChange::add_optional
+                                          : static_cast<SchemaChange>(word - words.begin()));
     if (changes.back() == SchemaChange::make_required && !std::exchange(has_optional_field, false))
       context.error(field.value.place, "'make required' needs an earlier 'add optional'; or write 'add required'");
     has_optional_field = has_optional_field || changes.back() == SchemaChange::add_optional;
@@ -38,8 +39,8 @@ void reject_with_schemas(Context& context, const RegistrySpec& registry, const s
                          const Place& place, const std::string& what) {
   for (const std::string& topic : topics)
     if (registry.topics.contains(topic))
-      return context.error(place, not_modelled("a topic with 'schemas' for " + what) + "; remove 'schemas' from " +
-                                      in_quotes(topic));
+      return context.error(
+          place, not_modelled("a topic with 'schemas' for " + what) + "; remove 'schemas' from " + in_quotes(topic));
 }
 
 // Empty if the member can use a deserializer with a registry.
@@ -108,7 +109,8 @@ void check_registry_entry(Context& context, const Entry& entry) {
   bool named = any_resolved_target(context, entry.targets, is_registry);
   for (const std::vector<Target>* targets : entry.action().other_targets())
     named = named || any_resolved_target(context, *targets, is_registry);
-  if (!named || entry.verb().stops_process || entry.verb().blocks_links || entry.is<verbs::Freeze, verbs::Thaw>()) return;
+  if (!named || entry.verb().stops_process || entry.verb().blocks_links || entry.is<verbs::Freeze, verbs::Thaw>())
+    return;
   if (start == nullptr)
     context.error(entry.place, not_modelled(in_quotes(entry.verb().name) + " for the schema registry") +
                                    "; use crash, freeze or isolate");
@@ -147,7 +149,8 @@ int read_schema_version(const Context& context, const SectionReader& section, in
 
 void check_registry(Context& context, const Scenario& scenario) {
   for (const GroupSpec& group : scenario.consumers)
-    if (scenario.registry.enabled() || group.prototype.failure.unreadable) check_registry_group(context, scenario, group);
+    if (scenario.registry.enabled() || group.prototype.failure.unreadable)
+      check_registry_group(context, scenario, group);
   if (!scenario.registry.enabled()) return;
   for (const ProducerSpec& producer : scenario.producers)
     if (!producer.pipeline.empty() || producer.config.client.is_librdkafka())

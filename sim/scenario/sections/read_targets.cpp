@@ -133,7 +133,8 @@ bool unknown_target(Context& context, const std::string& text, const Place& plac
   for (const auto& clients : {context.receivers, context.senders})
     for (const std::string& name : keys_of(clients)) known.push_back(name);
   for (const TargetForm& row : target_forms())
-    if (is_fixed(row) && (row.kind != TargetKind::registry || context.schema_versions > 0)) known.emplace_back(row.form);
+    if (is_fixed(row) && (row.kind != TargetKind::registry || context.schema_versions > 0))
+      known.emplace_back(row.form);
   std::string why;
   if (const std::string machine = machine_meant(text); !machine.empty())
     why = "; did you mean " + in_quotes(machine) + "?";
