@@ -61,6 +61,12 @@ constexpr Row kRows[] = {
     {ErrorCode::UNKNOWN_MEMBER_ID, "UNKNOWN_MEMBER_ID", "UnknownMemberIdException", Retry::no},
     {ErrorCode::INVALID_SESSION_TIMEOUT, "INVALID_SESSION_TIMEOUT", "InvalidSessionTimeoutException", Retry::no},
     {ErrorCode::REBALANCE_IN_PROGRESS, "REBALANCE_IN_PROGRESS", "RebalanceInProgressException", Retry::no},
+    {ErrorCode::TOPIC_AUTHORIZATION_FAILED, "TOPIC_AUTHORIZATION_FAILED", "TopicAuthorizationException", Retry::no},
+    {ErrorCode::GROUP_AUTHORIZATION_FAILED, "GROUP_AUTHORIZATION_FAILED", "GroupAuthorizationException", Retry::no},
+    {ErrorCode::TRANSACTIONAL_ID_AUTHORIZATION_FAILED, "TRANSACTIONAL_ID_AUTHORIZATION_FAILED",
+     "TransactionalIdAuthorizationException", Retry::no},
+    {ErrorCode::SASL_AUTHENTICATION_FAILED, "SASL_AUTHENTICATION_FAILED", "SaslAuthenticationException", Retry::no},
+    {ErrorCode::SSL_AUTHENTICATION_FAILED, "SSL_AUTHENTICATION_FAILED", "SslAuthenticationException", Retry::no},
     {ErrorCode::CLUSTER_AUTHORIZATION_FAILED, "CLUSTER_AUTHORIZATION_FAILED", "ClusterAuthorizationException",
      Retry::no},
     {ErrorCode::INVALID_TIMESTAMP, "INVALID_TIMESTAMP", "InvalidTimestampException", Retry::no},
@@ -181,6 +187,15 @@ bool is_schema_error(ErrorCode code) {
 bool is_unanswered(ErrorCode code) {
   return is_call_timeout(code) || code == ErrorCode::NETWORK_EXCEPTION || code == ErrorCode::LOCAL_TRANSPORT ||
          code == ErrorCode::LOCAL_DESTROY_BROKER;
+}
+
+bool is_authorization_error(ErrorCode code) {
+  return code == ErrorCode::TOPIC_AUTHORIZATION_FAILED || code == ErrorCode::GROUP_AUTHORIZATION_FAILED ||
+         code == ErrorCode::TRANSACTIONAL_ID_AUTHORIZATION_FAILED;
+}
+
+bool is_authentication_error(ErrorCode code) {
+  return code == ErrorCode::SASL_AUTHENTICATION_FAILED || code == ErrorCode::SSL_AUTHENTICATION_FAILED;
 }
 
 bool retriable(ErrorCode code) { return row(code).retry != Retry::no; }

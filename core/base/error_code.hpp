@@ -8,6 +8,7 @@ namespace kafkasim {
 
 enum class ErrorCode : std::int16_t {
   // Made by a client itself, on no wire: what stands for an exception without a code of its own.
+  SSL_AUTHENTICATION_FAILED = -120,
   TRANSACTION_ABORTED = -106,
   COMMIT_FAILED = -105,
   ILLEGAL_STATE = -104,
@@ -58,6 +59,8 @@ enum class ErrorCode : std::int16_t {
   UNKNOWN_MEMBER_ID = 25,
   INVALID_SESSION_TIMEOUT = 26,
   REBALANCE_IN_PROGRESS = 27,
+  TOPIC_AUTHORIZATION_FAILED = 29,
+  GROUP_AUTHORIZATION_FAILED = 30,
   CLUSTER_AUTHORIZATION_FAILED = 31,
   INVALID_TIMESTAMP = 32,
   UNSUPPORTED_VERSION = 35,
@@ -77,8 +80,10 @@ enum class ErrorCode : std::int16_t {
   INVALID_TRANSACTION_TIMEOUT = 50,
   CONCURRENT_TRANSACTIONS = 51,
   TRANSACTION_COORDINATOR_FENCED = 52,
+  TRANSACTIONAL_ID_AUTHORIZATION_FAILED = 53,
   OPERATION_NOT_ATTEMPTED = 55,
   KAFKA_STORAGE_ERROR = 56,
+  SASL_AUTHENTICATION_FAILED = 58,
   UNKNOWN_PRODUCER_ID = 59,
   NON_EMPTY_GROUP = 68,
   GROUP_ID_NOT_FOUND = 69,
@@ -126,6 +131,10 @@ bool is_call_timeout(ErrorCode code);
 bool is_schema_error(ErrorCode code);
 /// Whether a request has timed out or lost its connection, so that its result is unknown.
 bool is_unanswered(ErrorCode code);
+/// Whether an ACL has denied the request.
+bool is_authorization_error(ErrorCode code);
+/// Whether the SASL exchange or the TLS handshake of a connection has failed.
+bool is_authentication_error(ErrorCode code);
 /// Retriable for a generic client (P-34).
 bool retriable(ErrorCode code);
 /// Retriable and the client refreshes its metadata (P-34, "M").

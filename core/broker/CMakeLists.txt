@@ -9,6 +9,7 @@ kafkasim_module(broker HOT PCH effects
     replica/replica_retention.cpp replica/replica_selector.cpp transaction/broker_sender.cpp
     transaction/marker_sender.cpp transaction/producer_id_manager.cpp transaction/transaction_verifier.cpp
   SOURCES quorum/broker_quorum.cpp quorum/quorum_observer.cpp
+  SOURCES authorizer.cpp
   SOURCES broker_costs.cpp client_quotas.cpp
   SOURCES broker_topics.cpp replica/replica_throttling.cpp replica/replication_quota.cpp
   SOURCES zookeeper/controlled_shutdown.cpp zookeeper/zookeeper_metadata.cpp zookeeper/zookeeper_mode.cpp

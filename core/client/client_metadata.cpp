@@ -177,16 +177,26 @@ void ClientMetadata::copy_shared() {
   shared_.reset();
 }
 
+void ClientMetadata::forget_topic(TopicId topic, Turn& turn) {
+  copy_shared();
+  partition_counts_.erase(topic);
+  const auto first = leaders_.lower_bound({topic, 0}), end = leaders_.lower_bound({TopicId{topic.value() + 1}, 0});
+  for (auto known = first; known != end; ++known) turn.out.note(LeaderLearned{known->first, {}, {}});
+  leaders_.erase(first, end);
+  near_ = {};
+}
+
+ErrorCode ClientMetadata::take_error(TopicId topic) {
+  const bool denied = unauthorized_ && (!topic.known() || contains(*unauthorized_, topic));
+  unauthorized_.reset();
+  if (error_ != ErrorCode::NONE) return std::exchange(error_, ErrorCode::NONE);
+  return denied ? ErrorCode::TOPIC_AUTHORIZATION_FAILED : ErrorCode::NONE;
+}
+
 // OP-3: the leader epochs of a topic with another id begin anew.
 void ClientMetadata::forget_deleted_topics(const TopicIncarnations& seen, Turn& turn) {
   for (const TopicId topic : topics_) {
-    if (seen.of(topic) == incarnations_.of(topic)) continue;
-    copy_shared();
-    partition_counts_.erase(topic);
-    const auto first = leaders_.lower_bound({topic, 0}), end = leaders_.lower_bound({TopicId{topic.value() + 1}, 0});
-    for (auto known = first; known != end; ++known) turn.out.note(LeaderLearned{known->first, {}, {}});
-    leaders_.erase(first, end);
-    near_ = {};
+    if (seen.of(topic) != incarnations_.of(topic)) forget_topic(topic, turn);
   }
   incarnations_ = seen;
 }
@@ -207,6 +217,9 @@ void ClientMetadata::on_response(const MetadataResponse& response, Turn& turn) {
     partition_counts_.erase(topic);
     if (contains(topics_, topic)) request_update();  // it may be created any moment
   }
+  unauthorized_ = response.unauthorized;
+  if (unauthorized_)
+    for (const TopicId topic : *unauthorized_) forget_topic(topic, turn);
   const bool kept = keep_shared(response);
   const PartitionList& partitions =
       response.shared_partitions && !kept ? *response.shared_partitions : response.partitions;

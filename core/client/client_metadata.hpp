@@ -92,6 +92,16 @@ class ClientMetadata {
     return due > now ? due : next_chance(network, now);
   }
 
+  // --- errors for the application ----------------------------------------------------------------------------------
+  /// Keeps a failed authentication or authorization until a call throws it (Metadata.fatalError).
+  void report(ErrorCode error) { error_ = error; }
+  bool has_error() const { return error_ != ErrorCode::NONE || unauthorized_; }
+  /// Returns the reported error once. Otherwise it returns TOPIC_AUTHORIZATION_FAILED once if the last response denied
+  /// `topic`, or any topic if `topic` is unknown.
+  ErrorCode take_error(TopicId topic = {});
+  /// A new send() waits for a new response before it throws TopicAuthorizationException.
+  void forget_unauthorized() { unauthorized_.reset(); }
+
   // --- what is believed ---------------------------------------------------------------------------------------------
   Leader leader(TopicPartition tp) const;
   /// The topic was in a reply and exists.
@@ -124,7 +134,7 @@ class ClientMetadata {
   friend bool operator==(const ClientMetadata&, const ClientMetadata&) = default;
   FIELDS(config_, incarnations_, bootstrap_, nodes_, topics_, partition_counts_, leaders_, update_requested_,
          topics_added_, in_flight_, last_success_, last_refresh_, look_at_, tried_at_, trying_since_, failures_,
-         no_progress_, version_, wants_racks_, racks_, wants_all_, online_, accepts_shared_, shared_)
+         no_progress_, version_, wants_racks_, racks_, wants_all_, online_, accepts_shared_, shared_, error_, unauthorized_)
   NOT_STATE(near_)  // what was found lately
 
  private:
@@ -152,6 +162,7 @@ class ClientMetadata {
   }
   /// One that is due by itself: is its back-off over?
   bool may_go(Turn& turn);
+  void forget_topic(TopicId topic, Turn& turn);
   Instant next_chance(const NetworkClient& network, Instant now) const;
   Instant allowed_at(Turn& turn) const;
 
@@ -178,6 +189,8 @@ class ClientMetadata {
   boost::container::flat_map<TopicPartition, std::vector<std::string>> racks_;
   bool wants_all_ = false;  // topics, for a pattern
   boost::container::flat_map<TopicPartition, std::vector<BrokerId>> online_;
+  SharedValue<std::vector<TopicId>> unauthorized_;
+  ErrorCode error_ = ErrorCode::NONE;
   bool accepts_shared_ = false;
   SharedValue<std::vector<MetadataResponse::Partition>> shared_;  // `leaders_` is empty while this is set
 };

@@ -43,8 +43,11 @@ void Producer::on_disconnected(ChannelId channel, bool refused, Turn& turn) {
 
 void Producer::on_response(ChannelId channel, Correlation correlation, Response&& response, Turn& turn) {
   if (librdkafka_) return librdkafka_->on_response(channel, correlation, response, turn);
-  if (const auto* versions = std::get_if<ApiVersionsResponse>(&response))
+  if (const auto* versions = std::get_if<ApiVersionsResponse>(&response)) {
+    if (versions->authentication_error != ErrorCode::NONE)
+      return on_authentication_failed(network_.node_of(channel), versions->authentication_error, turn);
     transactions_.set_transaction_version(versions->transaction_version);
+  }
   bool only_successes = false;
   if (const std::optional<InFlight> answered = network_.on_response(channel, correlation, turn))
     only_successes = handle(*answered, response, turn);

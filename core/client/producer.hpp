@@ -159,7 +159,8 @@ class Producer {
   const RingBuffer<SentRequest>& requests() const { return requests_; }
   const std::optional<Blocked>& blocked_send() const { return blocked_; }
   FIELDS(self_, config_, network_, metadata_, accumulator_, sequences_, requests_, next_tag_, next_serial_, blocked_,
-         more_to_come_, flushes_, init_in_flight_, init_not_before_, init_error_, transactions_, to_coordinator_,
+         more_to_come_, flushes_, init_dropped_,
+         init_in_flight_, init_not_before_, init_error_, transactions_, to_coordinator_,
          inside_, closing_, closed_, last_wake_, armed_, block_armed_, librdkafka_)
   NOT_STATE(oldest_in_flight_, rest_)  // a bound on requests_; what a pass would find
 
@@ -235,6 +236,7 @@ class Producer {
   /// True: every batch was stored.
   bool on_produce_response(std::int64_t tag, const ProduceResponse& response, Turn& turn);
   void on_written(const InFlight& request, Turn& turn);
+  void on_authentication_failed(NodeId node, ErrorCode error, Turn& turn);
   void on_init_response(const InitProducerIdResponse& response, Turn& turn);
   SentRequest take_request(std::int64_t tag);
   void complete(ProducerBatch& batch, const ProduceResponse::Partition& reply, Turn& turn);
@@ -277,6 +279,7 @@ class Producer {
   bool more_to_come_ = false;  // the application's next send() comes before the network thread looks
   std::vector<Flush> flushes_;
   bool init_in_flight_ = false;
+  bool init_dropped_ = false;  // a failed authentication has discarded InitProducerId, so no batch is ever sent
   Instant init_not_before_{};
   ErrorCode init_error_ = ErrorCode::NONE;  // of InitProducerId: the next pass fails the queued batches with it
   TransactionManager transactions_;

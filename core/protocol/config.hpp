@@ -141,6 +141,9 @@ struct BrokerConfig {
   Release version{};          // of this process, if a `start` or `restart` has changed it
 
   SecurityProtocol inter_broker_protocol = SecurityProtocol::plaintext;  // security.inter.broker.protocol
+  bool allow_everyone_if_no_acl_found = false;
+  Duration connections_max_reauth{};  // 0: sessions do not expire
+  Duration failed_authentication_delay = 100ms;
 
   // ZooKeeper mode.
   Duration zookeeper_session_timeout = 18s;          // zookeeper.session.timeout.ms
@@ -176,6 +179,7 @@ struct BrokerConfig {
          unclean_leader_election_interval, min_insync_replicas, auto_leader_rebalance_enable,
          leader_imbalance_check_interval, num_network_threads, num_io_threads, queued_max_requests, message_max_bytes,
          fetch_max_bytes, log_segment_bytes, log_flush_interval_messages, offsets_topic_num_partitions,
+         allow_everyone_if_no_acl_found, connections_max_reauth, failed_authentication_delay,
          inter_broker_protocol, offsets_topic_replication_factor, zookeeper_session_timeout,
          zookeeper_connection_timeout, controlled_shutdown_max_retries, controlled_shutdown_retry_backoff,
          leader_imbalance_per_broker_percentage, log_retention_check_interval, log_initial_task_delay,

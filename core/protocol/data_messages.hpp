@@ -220,9 +220,10 @@ struct MetadataResponse {
   /// list, so that time and memory do not grow with the product of members and partitions.
   SharedValue<std::vector<Partition>> shared_partitions{};
   TopicIncarnations incarnations{};
+  SharedValue<std::vector<TopicId>> unauthorized{};  // TOPIC_AUTHORIZATION_FAILED
   BrokerId controller{};  // only in ZooKeeper mode
   friend bool operator==(const MetadataResponse&, const MetadataResponse&) = default;
-  FIELDS(brokers, unknown, partitions, racks, online, shared_partitions, incarnations, controller)
+  FIELDS(brokers, unknown, partitions, racks, online, shared_partitions, incarnations, controller, unauthorized)
 };
 
 /// What a client asks first on a new connection; until it is answered nothing else is sent there. Every broker speaks
@@ -234,8 +235,11 @@ struct ApiVersionsRequest {
 
 struct ApiVersionsResponse {
   std::int32_t transaction_version = 0;  // the cluster's finalized feature
+  /// It stands for a failed SASL exchange or TLS handshake, also in place of another response when a client
+  /// re-authenticates. The broker then closes the connection. Only Java's producers and consumers receive it.
+  ErrorCode authentication_error = ErrorCode::NONE;
   friend bool operator==(const ApiVersionsResponse&, const ApiVersionsResponse&) = default;
-  FIELDS(transaction_version)
+  FIELDS(transaction_version, authentication_error)
 };
 
 /// Without a transactional id: an idempotent producer, which any broker answers.

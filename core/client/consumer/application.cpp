@@ -104,6 +104,11 @@ void Consumer::arm(Turn& turn) {
 
 /// ConsumerCoordinator.commitOffsetsSync.
 bool Consumer::step_commit(Turn& turn) {
+  if (metadata_.has_error() && !call_.commit_result && !call_.offsets.empty()) [[unlikely]] {
+    const ErrorCode error = metadata_.take_error();
+    end_ensure(Wait::timed_out);
+    return end_commit({error, exception_name(error)}, turn), true;
+  }
   const bool expired = turn.now >= call_.deadline;
   if (call_.stage == Stage::commit) {
     if (expired && call_.attempts > 0) return end_commit(kTimeout, turn), true;

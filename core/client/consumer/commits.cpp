@@ -117,6 +117,8 @@ void Consumer::on_commit_reply(const consumer::PendingRequest& request, ErrorCod
     case ErrorCode::COORDINATOR_LOAD_IN_PROGRESS:
     case ErrorCode::UNKNOWN_TOPIC_OR_PARTITION:
     case ErrorCode::OFFSET_METADATA_TOO_LARGE:
+    case ErrorCode::TOPIC_AUTHORIZATION_FAILED:
+    case ErrorCode::GROUP_AUTHORIZATION_FAILED:
       break;
     default:  // "Unexpected error in commit"
       thrown.exception = "KafkaException";

@@ -194,6 +194,9 @@ bool Fetcher::initialize(CompletedFetch& fetch, const ConsumerConfig& config, Su
     case ErrorCode::UNKNOWN_LEADER_EPOCH:
     case ErrorCode::UNKNOWN_SERVER_ERROR:
       break;  // C-15: the broker is behind; just ask again
+    case ErrorCode::TOPIC_AUTHORIZATION_FAILED:
+      thrown = {fetch.error, exception_name(fetch.error)};
+      break;
     case ErrorCode::CORRUPT_MESSAGE:
       thrown = {fetch.error, "KafkaException"};
       break;

@@ -14,7 +14,7 @@ bool expected_by_both(ErrorCode error) {
   return error == ErrorCode::NETWORK_EXCEPTION || error == ErrorCode::REQUEST_TIMED_OUT ||  // raised by the client
          error == ErrorCode::COORDINATOR_NOT_AVAILABLE || error == ErrorCode::NOT_COORDINATOR ||
          error == ErrorCode::REBALANCE_IN_PROGRESS || error == ErrorCode::UNKNOWN_MEMBER_ID ||
-         error == ErrorCode::FENCED_INSTANCE_ID;
+         error == ErrorCode::FENCED_INSTANCE_ID || error == ErrorCode::GROUP_AUTHORIZATION_FAILED;
 }
 bool expected_by_join(ErrorCode error) {
   return expected_by_both(error) || error == ErrorCode::COORDINATOR_LOAD_IN_PROGRESS ||

@@ -139,7 +139,8 @@ Thrown Consumer::NetworkThread::fetch_committed_offsets(Consumer& self, Turn& tu
   offset_fetch_retry_.failed(self.config_.client, turn);
   const bool stale = error == ErrorCode::STALE_MEMBER_EPOCH;
   if (retriable(error) || (stale && membership_.identity().generation.known())) return {};
-  return {error, stale || error == ErrorCode::UNKNOWN_MEMBER_ID ? exception_name(error) : "KafkaException"};
+  const bool expected = stale || error == ErrorCode::UNKNOWN_MEMBER_ID || is_authorization_error(error);
+  return {error, expected ? exception_name(error) : "KafkaException"};
 }
 
 // --- the application thread -----------------------------------------------------------------------------------------

@@ -61,6 +61,8 @@ void Consumer::NetworkThread::on_commit_failure(Consumer& self, const consumer::
     case ErrorCode::UNKNOWN_TOPIC_OR_PARTITION:
     case ErrorCode::UNKNOWN_TOPIC_ID:
     case ErrorCode::OFFSET_METADATA_TOO_LARGE:
+    case ErrorCode::TOPIC_AUTHORIZATION_FAILED:
+    case ErrorCode::GROUP_AUTHORIZATION_FAILED:
       break;
     default:
       thrown.exception = "KafkaException";

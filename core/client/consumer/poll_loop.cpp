@@ -17,6 +17,10 @@ using consumer::FetchState;
 using consumer::Thrown;
 
 bool Consumer::step_poll(Turn& turn) {
+  if (metadata_.has_error()) [[unlikely]] {
+    const ErrorCode error = metadata_.take_error();
+    return end_poll({}, {error, exception_name(error)}, turn), true;
+  }
   switch (call_.stage) {
     case Stage::begin:
       if (const Thrown failed = take_failure()) return end_poll({}, failed, turn), true;

@@ -47,7 +47,7 @@ Consumer::Wait Consumer::fetch_committed(Thrown& thrown, Turn& turn) {
   }
   const ErrorCode error = std::get<ErrorCode>(result);
   if (!retriable(error)) {
-    thrown = {error, "KafkaException"};
+    thrown = {error, is_authorization_error(error) ? exception_name(error) : "KafkaException"};
     return Wait::ready;
   }
   const ExponentialBackoff backoff{config_.client.retry_backoff, config_.client.retry_backoff_max};

@@ -80,7 +80,14 @@ void Consumer::note_errors(const Response& reply, Turn& turn) {
       },
       reply);
   errors.erase(ErrorCode::NONE);
-  for (const ErrorCode error : errors) turn.out.note(ClientError{api_name(reply), error});
+  // The next call throws a denial of these requests. The handlers of the other responses throw it themselves.
+  const bool is_lookup = std::holds_alternative<FindCoordinatorResponse>(reply) ||
+                         std::holds_alternative<ListOffsetsResponse>(reply) ||
+                         std::holds_alternative<OffsetForLeaderEpochResponse>(reply);
+  for (const ErrorCode error : errors) {
+    turn.out.note(ClientError{api_name(reply), error});
+    if (is_lookup && is_authorization_error(error)) metadata_.report(error);
+  }
 }
 
 }  // namespace kafkasim::core

@@ -133,6 +133,9 @@ void Transport::take(Arrival&& arrival, ClientMetadata& metadata, Turn& turn) {
     const bool refused = arrival.kind == Arrival::Kind::refused;
     return lose(from.on_disconnected(arrival.channel, refused, turn), &metadata, turn);
   }
+  if (const auto* versions = std::get_if<ApiVersionsResponse>(&arrival.response);
+      versions != nullptr && versions->authentication_error != ErrorCode::NONE)
+    return metadata.report(versions->authentication_error);  // the end of the connection follows
   const std::optional<InFlight> answered = from.on_response(arrival.channel, arrival.correlation, turn);
   if (!answered) return;
   if (answered->tag == kMetadataTag) return metadata.on_response(std::get<MetadataResponse>(arrival.response), turn);

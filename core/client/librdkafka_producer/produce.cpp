@@ -62,7 +62,8 @@ ErrorCode LibrdkafkaProducer::refusal(const RecordRun& run, TopicId topic, Parti
   if (fatal_error_ != ErrorCode::NONE) return ErrorCode::LOCAL_FATAL;
   if (transactions_.enabled() && transactions_.send_error() != ErrorCode::NONE) return ErrorCode::LOCAL_STATE;
   if (largest_size(run) > config_.max_request_size) return ErrorCode::MESSAGE_TOO_LARGE;
-  if (metadata_.is_missing(topic)) return ErrorCode::LOCAL_UNKNOWN_TOPIC;
+  if (metadata_.is_missing(topic))
+    return metadata_.is_unauthorized(topic) ? ErrorCode::TOPIC_AUTHORIZATION_FAILED : ErrorCode::LOCAL_UNKNOWN_TOPIC;
   if (choice.kind != PartitionChoice::Kind::partition) return ErrorCode::NONE;
   const std::int32_t count = metadata_.partition_count(topic);
   return count > 0 && choice.value >= count ? ErrorCode::LOCAL_UNKNOWN_PARTITION : ErrorCode::NONE;
@@ -137,6 +138,7 @@ void LibrdkafkaProducer::enqueue(TopicPartition tp, const RecordRun& run) {
 // Metadata has arrived for the records that wait for their topic.
 void LibrdkafkaProducer::assign_waiting(Turn& turn) {
   for (auto& [id, topic] : topics_) {
+    if (metadata_.is_unauthorized(id)) fail_unassigned(topic, kNever, ErrorCode::TOPIC_AUTHORIZATION_FAILED, turn);
     if (metadata_.is_missing(id)) fail_unassigned(topic, kNever, ErrorCode::UNKNOWN_TOPIC_OR_PARTITION, turn);
     const std::int32_t count = metadata_.partition_count(id);
     for (; count > 0 && !topic.unassigned.empty(); topic.unassigned.pop_front()) {

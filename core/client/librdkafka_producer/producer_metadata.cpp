@@ -150,8 +150,11 @@ std::vector<Disconnection> ProducerMetadata::on_response(NodeId from, const Meta
   leader_rejected_ = false;
   for (const TopicId id : response.unknown) {
     Topic& topic = topics_.at(id);
+    topic.unauthorized = false;
     if (turn.now >= later(topic.since, propagation_max_)) topic = {.since = topic.since, .missing = true};
   }
+  if (response.unauthorized)
+    for (const TopicId id : *response.unauthorized) topics_.at(id) = {.since = turn.now, .unauthorized = true};
   for (const MetadataResponse::Partition& partition : response.partitions) {
     Topic& topic = topics_.at(partition.partition.topic);
     const std::int32_t incarnation = response.incarnations.of(partition.partition.topic);
@@ -193,9 +196,14 @@ std::int32_t ProducerMetadata::partition_count(TopicId topic) const {
   return found == topics_.end() ? 0 : static_cast<std::int32_t>(found->second.leaders.size());
 }
 
+bool ProducerMetadata::is_unauthorized(TopicId topic) const {
+  const auto found = topics_.find(topic);
+  return found != topics_.end() && found->second.unauthorized;
+}
+
 bool ProducerMetadata::is_missing(TopicId topic) const {
   const auto found = topics_.find(topic);
-  return found != topics_.end() && found->second.missing;
+  return found != topics_.end() && (found->second.missing || found->second.unauthorized);
 }
 
 }  // namespace kafkasim::core::librdkafka

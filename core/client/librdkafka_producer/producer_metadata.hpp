@@ -44,18 +44,21 @@ class ProducerMetadata {
   Leader leader(TopicPartition tp) const;
   /// 0 while the topic is unknown.
   std::int32_t partition_count(TopicId topic) const;
-  /// Whether brokers still denied the topic after topic.metadata.propagation.max.ms.
+  /// Whether brokers still denied the topic after topic.metadata.propagation.max.ms, or it is unauthorized.
   bool is_missing(TopicId topic) const;
+  /// Whether the last response had TOPIC_AUTHORIZATION_FAILED for the topic.
+  bool is_unauthorized(TopicId topic) const;
   /// Whether a topic is unknown or a partition has no leader.
   bool incomplete() const { return incomplete_; }
 
   struct Topic {
     Instant since{};  // when the producer first used the topic, or learned that it exists
     bool missing = false;
+    bool unauthorized = false;
     std::vector<Leader> leaders{};  // by partition
     std::int32_t incarnation = 0;
     friend bool operator==(const Topic&, const Topic&) = default;
-    FIELDS(since, missing, leaders, incarnation)
+    FIELDS(since, missing, unauthorized, leaders, incarnation)
   };
   friend bool operator==(const ProducerMetadata&, const ProducerMetadata&) = default;
   FIELDS(config_, propagation_max_, bootstrap_, brokers_, failed_, asked_, topics_, wanted_, leader_rejected_,

@@ -66,6 +66,18 @@ void Producer::on_written(const InFlight& request, Turn& turn) {
   }
 }
 
+/// The sender thread loses the request for which it was connecting (Sender.runOnce). Queued batches stay queued.
+void Producer::on_authentication_failed(NodeId node, ErrorCode error, Turn& turn) {
+  metadata_.report(error);
+  if (!transactions_.enabled() && !has_identity() && !init_in_flight_) init_dropped_ = true;
+  if (to_coordinator_ && (!to_coordinator_->node.known() || to_coordinator_->node == node)) {
+    to_coordinator_.reset();
+    transactions_.on_authentication_failed(error);
+  }
+  if (const std::optional<Disconnection> lost = network_.close(node, turn)) on_lost(*lost, turn);
+  pass(turn);
+}
+
 void Producer::on_init_response(const InitProducerIdResponse& response, Turn& turn) {
   init_in_flight_ = false;
   if (response.error != ErrorCode::NONE) {

@@ -145,7 +145,10 @@ std::int64_t Producer::records_until_event(const RecordRun& next, TopicId topic)
 void Producer::block(const RecordRun& record, TopicId topic, PartitionChoice choice, Instant deadline, Turn& turn) {
   const bool for_memory = metadata_known(topic, choice);
   blocked_ = Blocked{record, topic, choice, deadline, for_memory};
-  if (!for_memory) metadata_.request_update();
+  if (!for_memory) {
+    metadata_.forget_unauthorized();
+    metadata_.request_update();
+  }
   pass(turn);
 }
 
@@ -179,6 +182,10 @@ void Producer::try_unblock(Turn& turn) {
       unblock(turn);
       return;
     }
+  } else if (const ErrorCode denied = metadata_.take_error(waiting.topic); denied != ErrorCode::NONE) {
+    reject(waiting.record, waiting.topic, waiting.choice, denied, turn);
+    if (transactions_.enabled()) transactions_.on_batch_failed(denied);
+    return unblock(turn);
   } else {
     metadata_.request_update();  // Java's send() asks again after every reply that lacks its topic
   }

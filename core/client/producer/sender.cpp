@@ -98,6 +98,10 @@ bool Producer::identity_ready(Turn& turn) {
   }
   if (sequences_.has_producer_id()) return true;
   if (init_error_ != ErrorCode::NONE) drop_batches(false, std::exchange(init_error_, ErrorCode::NONE), turn);
+  if (init_dropped_) {
+    expire_batches(turn);
+    return false;
+  }
   if (init_in_flight_ || turn.now < init_not_before_ || metadata_.due(turn)) return false;
   const std::optional<NodeId> node = network_.least_loaded(metadata_.nodes(), turn);
   if (!node || !network_.ready(*node, turn)) return false;

@@ -56,6 +56,9 @@ ErrorCode TransactionManager::pending_error() const {
 }
 
 ErrorCode TransactionManager::start(Operation operation) {
+  const bool init_denied =
+      state_ == State::abortable_error && last_error_ == ErrorCode::TRANSACTIONAL_ID_AUTHORIZATION_FAILED;
+  if (init_denied) state_ = State::uninitialized;  // the application may call initTransactions() again
   if (operation == Operation::init)  // also if the first call failed after its timeout
     if (const ErrorCode error = pending_error(); error != ErrorCode::NONE) return error;
   if (call_ && call_->seen) call_.reset();
@@ -225,6 +228,11 @@ void TransactionManager::on_lost(Instant now) {
   look_up(kind == Kind::commit_offsets ? Kind::find_group_coordinator : Kind::find_coordinator);
 }
 
+void TransactionManager::on_authentication_failed(ErrorCode error) {
+  in_flight_.reset();
+  fatal(error);
+}
+
 void TransactionManager::on_response(const Response& response, Instant now) {
   INVARIANT(in_flight_, "an answer belongs to a request");
   if (const auto* added = std::get_if<AddPartitionsToTxnResponse>(&response)) return on_partitions(*added, now);
@@ -275,20 +283,22 @@ void TransactionManager::on_identity(const QueuedRequest& item, ProducerId id, P
 
 void TransactionManager::on_partitions(const AddPartitionsToTxnResponse& response, Instant now) {
   const QueuedRequest item = *in_flight_;
-  bool failed = false;
+  ErrorCode failure = ErrorCode::NONE;
   for (const auto& part : response.transactions.front().partitions) {
     const ErrorCode error = part.error;
     if (error == ErrorCode::NONE) continue;
     const bool known = coordinator_moved(error) || retriable(error) || fenced(error) ||
                        error == ErrorCode::INVALID_TXN_STATE || error == ErrorCode::INVALID_PRODUCER_ID_MAPPING ||
-                       error == ErrorCode::TRANSACTION_ABORTABLE || error == ErrorCode::UNKNOWN_PRODUCER_ID;
+                       error == ErrorCode::TRANSACTION_ABORTABLE || error == ErrorCode::UNKNOWN_PRODUCER_ID ||
+                       error == ErrorCode::TRANSACTIONAL_ID_AUTHORIZATION_FAILED;
     if (known) return on_error(item, error, now);
-    failed = true;
+    if (failure != ErrorCode::TOPIC_AUTHORIZATION_FAILED)
+      failure = error == ErrorCode::TOPIC_AUTHORIZATION_FAILED ? error : ErrorCode::KAFKA_EXCEPTION;
   }
   in_flight_.reset();
   const auto& results = response.transactions.front().partitions;
   for (const auto& part : results) pending_partitions_.erase(part.partition);  // others may have been added meanwhile
-  if (failed) return abortable(ErrorCode::KAFKA_EXCEPTION);
+  if (failure != ErrorCode::NONE) return abortable(failure);
   for (const auto& part : results) partitions_.insert(part.partition);
   started_ = true;
 }
@@ -315,6 +325,9 @@ void TransactionManager::on_error(const QueuedRequest& item, ErrorCode error, In
     if (awaited) fail_call(cause);
     abortable(cause);
   };
+  if (error == ErrorCode::GROUP_AUTHORIZATION_FAILED) return require_abort(error);
+  if (error == ErrorCode::TRANSACTIONAL_ID_AUTHORIZATION_FAILED)
+    return item.kind == Kind::init || item.kind == Kind::bump_epoch ? require_abort(error) : fatal(error);
   if (error == ErrorCode::TRANSACTION_ABORTABLE) {
     const bool aborts = item.kind == Kind::end && !item.commit;  // aborting again would not help
     return aborts ? fatal(ErrorCode::KAFKA_EXCEPTION) : require_abort(error);
@@ -373,7 +386,7 @@ void TransactionManager::reset_transaction() {
 
 void TransactionManager::on_batch_failed(ErrorCode error) {
   if (error == ErrorCode::PRODUCER_FENCED || error == ErrorCode::INVALID_PRODUCER_ID_MAPPING ||
-      error == ErrorCode::ILLEGAL_STATE)
+      error == ErrorCode::ILLEGAL_STATE || error == ErrorCode::TRANSACTIONAL_ID_AUTHORIZATION_FAILED)
     return fatal(error);
   const bool retries_exhausted = retriable(error) || error == ErrorCode::INVALID_TXN_STATE;
   if (!version_2() && !completing()) bump_wanted_ = true;

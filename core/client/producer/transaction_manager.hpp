@@ -116,6 +116,8 @@ class TransactionManager {
   BrokerId awaited_coordinator() const { return awaited_group().known() ? group_coordinator_ : coordinator_; }
   /// The request from next() cannot be sent, or its connection is lost.
   void on_lost(Instant now);
+  /// The connection for the request from next() has failed its authentication.
+  void on_authentication_failed(ErrorCode error);
   void on_response(const Response& response, Instant now);
 
   /// A batch has failed for good. The transaction must be aborted, or the error is fatal.

@@ -15,7 +15,7 @@ Instant Producer::next_wake(Instant now) const {
   if (accumulator_.backlog() && !blocked_) next = std::min(next, network_.next_deadline(next));
   next = std::min(next, network_.next_connection_deadline(next));
   // Batches expire when there is a producer id again (P-37) and no request of their transaction on its way (P-62).
-  if (!has_identity() || transactions_.busy()) return next;
+  if ((!has_identity() && !init_dropped_) || transactions_.busy()) return next;
   if (!config_.client.rules.delivery_timeout) return std::min(next, std::max(now, accumulator_.next_overdue()));
   next = std::min(next, accumulator_.next_expiry(next));
   return std::min(next, next_flight_expiry(next));

@@ -144,6 +144,7 @@ bool Client::continue_call(Turn& turn) {
 }
 
 bool Client::continue_poll(Turn& turn) {
+  if (call_.error == ErrorCode::NONE && metadata_.has_error()) fail_call(metadata_.take_error());
   if (call_.error == ErrorCode::NONE) fail_call(member_.take_error());
   if (call_.error == ErrorCode::NONE && std::exchange(fetch_error_, false)) fail_call(ErrorCode::ILLEGAL_STATE);
   if (call_.error != ErrorCode::NONE) return true;

@@ -51,6 +51,7 @@ void Membership::find_coordinator(const Network& network) {
 void Membership::on_response(const FindCoordinatorResponse& response, const Network& network) {
   const bool found = response.error == ErrorCode::NONE;
   if (found) coordinator_ = response.node;
+  if (is_authorization_error(response.error)) network.metadata.report(response.error);
   lookup_at_ = std::max(network.retry_time(found ? 0 : lookup_failures_), network.turn.now + 1ms);
   lookup_failures_ = found ? 0 : lookup_failures_ + 1;
 }

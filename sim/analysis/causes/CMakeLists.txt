@@ -7,6 +7,7 @@ kafkasim_module(causes PCH effects
     throughput.cpp wait_causes.cpp wait_graph.cpp wait_shares.cpp partitioners.cpp
   SOURCES control_plane.cpp prefetch_order.cpp slow_records.cpp wait_rules.cpp
   SOURCES compression.cpp
+  SOURCES security.cpp
   SOURCES reassignments.cpp quotas.cpp
   SOURCES older_replication.cpp
   SOURCES share_groups.cpp)

@@ -6,6 +6,7 @@
 #include "core/protocol/catalogue.hpp"
 #include "sim/analysis/causes/analyzer.hpp"
 #include "sim/analysis/causes/older_replication.hpp"
+#include "sim/analysis/causes/security.hpp"
 #include "sim/analysis/causes/share_groups.hpp"
 #include "sim/common/text/catalogue.hpp"
 #include "sim/run/history/history.hpp"
@@ -106,6 +107,7 @@ void analyze(const FactIndex& index, Result& result) {
                           find_processing, find_latency, find_lag, find_queue_problems, find_split_keys,
                           find_share_problems, find_reassignments, find_divergences})
     rule(analyzer);
+  explain_access_failures(analyzer);
   find_pipeline_problems(analyzer, result);
   for (Finding& finding : analyzer.findings) {
     finding.explanation.evidence.erase(0);

@@ -32,6 +32,7 @@ void narrate_brokers(Narration& story);
 void narrate_controllers(Narration& story);
 void narrate_partitions(Narration& story);
 void narrate_quotas_and_versions(Narration& story);
+void narrate_access_failures(Narration& story);
 void narrate_operations(Narration& story);
 void narrate_groups(Narration& story);
 void narrate_share_groups(Narration& story);
@@ -44,6 +45,8 @@ Message action_message(const FactIndex& index, std::size_t entry);
 Message end_message(const FactIndex& index, std::size_t entry);
 /// The action of a `quota` entry.
 Message quota_message(const FactIndex& index, std::size_t entry);
+/// The message for the start or the end of an `acl` or `expire` entry, without its hosts.
+Message security_message(const Entry& entry, bool ends);
 
 /// A clause on the control plane for the line of a timeline entry: that a fault hits the active controller, or that an
 /// admin request has to wait. Empty if neither applies, and with one dedicated controller.

@@ -139,6 +139,7 @@ std::vector<StoryLine> narrate(const FactIndex& index, std::vector<StoryLine> fi
   narrate_controllers(story);
   narrate_partitions(story);
   narrate_quotas_and_versions(story);
+  narrate_access_failures(story);
   narrate_operations(story);
   narrate_groups(story);
   narrate_share_groups(story);

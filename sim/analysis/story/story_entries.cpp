@@ -10,6 +10,7 @@
 #include "sim/scenario/model/network_verbs.hpp"
 #include "sim/scenario/model/process_verbs.hpp"
 #include "sim/scenario/model/quota_verbs.hpp"
+#include "sim/scenario/model/security_verbs.hpp"
 #include "sim/scenario/schema/kafka_settings.hpp"
 
 namespace kafkasim::sim {
@@ -92,6 +93,7 @@ class EntryMessages {
 
   Message end() const {
     if (entry_.is<verbs::Partition>()) return {"story.partition-heals"};
+    if (entry_.is<verbs::Acl, verbs::Expire>()) return security_message(entry_, true).set(hosts());
     const VerbWords& words = entry_.verb().words;
     const std::string does = several() ? words.end_plural : words.end_singular;
     if (does.empty()) return {};
@@ -145,6 +147,7 @@ class EntryMessages {
     if (const auto* undo = entry_.get_if<verbs::Undo>()) return {"story.undo", {{"id", undo->id}}};
     if (const auto* note = entry_.get_if<verbs::Note>()) return {"story.note", {{"text", note->text}}};
     if (entry_.is<verbs::Quota>()) return quota_message(index_, number_);
+    if (entry_.is<verbs::Acl, verbs::Expire>()) return security_message(entry_, false);
     if (const auto* damage = entry_.get_if<verbs::Damage>()) return damage_message(*damage);
     if (const auto* records = entry_.get_if<verbs::SendRecords>()) return send(*records);
     if (const auto* rate = entry_.get_if<verbs::Rate>())

@@ -27,6 +27,8 @@ std::span<const FixRow> fix_rows() {
       {{not_polling}, "consumers.{g}.poll.every=0ms"},
       {{acked_by_leader_alone, acked_by_the_socket, zombie_leader, isr_shrunk_to_one}, "producers.{p}.config.acks=all"},
       {{acked_by_the_socket}, "producers.{p}.config.acks=1", kOneCopy},
+      {{acl_denied_without_response}, "producers.{p}.config.acks=all", "cost.acl-reported"},
+      {{acl_closes_resource}, "cluster.config.allow.everyone.if.no.acl.found=false", "cost.explicit-acls"},
       {{isr_shrunk_to_one, unclean_election, acked_by_leader_alone, acked_by_the_socket, zombie_leader,
         unclean_election_by_hand},
        "topics.{t}.config.min.insync.replicas=2"},

@@ -14,7 +14,8 @@ const std::vector<Template>& templates() {
          {fact_templates, finding_templates, rule_templates, story_templates, why_templates, quota_templates,
           summary_templates,
           schema_templates,
-          command_templates, share_templates, control_templates, operation_templates})
+          command_templates, share_templates, control_templates,
+          security_templates, operation_templates})
       for (const Template& entry : part()) {
         const bool fresh = by_id.emplace(entry.id, entry.text).second;
         INVARIANT(fresh, "a message id has one template");

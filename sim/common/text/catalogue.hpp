@@ -54,6 +54,7 @@ std::span<const Template> command_templates();
 std::span<const Template> share_templates();
 std::span<const Template> quota_templates();
 std::span<const Template> control_templates();
+std::span<const Template> security_templates();
 std::span<const Template> operation_templates();
 
 }  // namespace kafkasim::sim

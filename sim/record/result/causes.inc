@@ -212,6 +212,13 @@ KAFKASIM_CAUSE(partitioners_differ, none)
 // Found by rerunning the scenario with a default value.
 KAFKASIM_CAUSE(setting_of_its_own, cites_rebalances)
 
+// Authorization and authentication.
+KAFKASIM_CAUSE(acl_denied, none)
+KAFKASIM_CAUSE(acl_denied_without_response, none)
+KAFKASIM_CAUSE(acl_closes_resource, none)
+KAFKASIM_CAUSE(credential_revoked, none)
+KAFKASIM_CAUSE(certificate_expired, none)
+
 // Slow records.
 KAFKASIM_CAUSE(slow_record, cites_rebalances, consumer_busy)
 KAFKASIM_CAUSE(slow_record_blocks_commit, none)

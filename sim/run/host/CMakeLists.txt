@@ -1,5 +1,6 @@
 # Runs the process of each machine: threads, sockets, storage, effects and crashes.
 kafkasim_module(host HOT PCH world
   DEPENDS world schema
+  SOURCES access_control.cpp
   SOURCES effects.cpp life_cycle.cpp make_program.cpp runtime_client.cpp runtime_server.cpp settings.cpp sockets.cpp
     codec_costs.cpp quotas.cpp storage.cpp voters.cpp zookeeper_server.cpp)

@@ -4,6 +4,7 @@
 #include "core/log/log.hpp"
 #include "core/replication/partition.hpp"
 #include "sim/run/history/share_history.hpp"
+#include "sim/run/host/access_control.hpp"
 #include "sim/run/host/codec_costs.hpp"
 #include "sim/run/host/life_cycle.hpp"
 #include "sim/run/host/quotas.hpp"
@@ -57,6 +58,8 @@ struct Performer {
   }
 
   void operator()(SendReply& reply) {
+    if (world.security) [[unlikely]]
+      report_denied_topics(world, reply.to.connection, &reply.response);
     if (world.quotas && !meter_response(world, host, reply.to, &reply.response)) return;
     const std::int64_t bytes = wire_size(reply.response);
     Instant written{};
@@ -79,6 +82,8 @@ struct Performer {
   }
 
   void operator()(NoReply& none) {
+    if (world.security && report_denied_topics(world, none.to.connection, nullptr)) [[unlikely]]
+      return close_server_end(world, none.to.connection, Envelope::Kind::fin);  // R2.38
     if (world.quotas) meter_response(world, host, none.to, nullptr);
     Instant written{};
     if (!finish(none.to, written)) return;

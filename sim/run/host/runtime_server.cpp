@@ -1,6 +1,7 @@
 // The server's side of a connection: network threads, the request queue, io threads (R6.1, R6.2).
 #include <algorithm>
 
+#include "sim/run/host/access_control.hpp"
 #include "sim/run/host/codec_costs.hpp"
 #include "sim/run/host/quotas.hpp"
 #include "sim/run/host/runtime.hpp"
@@ -27,8 +28,9 @@ bool server_end_alive(const World& world, const Connection& on) {
 [[gnu::noinline]] void on_syn(World& world, ConnectionId id) {
   Connection& on = world.network.connection(id);
   Host& server = world.hosts[on.server];
-  const bool accepted =
+  const bool listening =
       uses_controller_listener(server, on) ? server.state == ProcessState::running : listens(world, server, on.client);
+  const bool accepted = listening && (!world.security || authenticate(world, id));
   if (accepted) {
     on.server_open = true;
     on.server_generation = server.generation;
@@ -166,6 +168,9 @@ void on_served(World& world, Host& host, std::uint32_t handle) {
                                            std::get<Request>(std::move(envelope.body)), turn);
       return envelopes.drop(handle);
     }
+    if (world.security && !admit_request(world, {envelope.connection, envelope.correlation},
+                                         std::get<Request>(envelope.body), turn)) [[unlikely]]
+      return envelopes.drop(handle);
     if constexpr (requires { program.on_request(RequestToken{}, std::get<Request>(std::move(envelope.body)), turn); })
       program.on_request({envelope.connection, envelope.correlation}, std::get<Request>(std::move(envelope.body)),
                          turn);

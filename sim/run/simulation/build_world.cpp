@@ -23,6 +23,7 @@
 #include "sim/run/workload/drivers.hpp"
 #include "sim/run/workload/record_keys.hpp"
 #include "sim/run/workload/schema_clients.hpp"
+#include "sim/run/world/security.hpp"
 #include "sim/run/world/view.hpp"
 #include "sim/scenario/model/client_verbs.hpp"
 #include "sim/scenario/model/control_verbs.hpp"
@@ -411,6 +412,7 @@ World build_world(std::shared_ptr<const Scenario> scenario) {
                 const bool timed = use.name->past == Past::polls || (use.name->past == Past::dates && of_readers);
                 return use.name->past == Past::deliveries || (timed && use.over_time);
               })};
+  create_security_state(builder.world);
   if (builder.world.plan->names->share_state_topic.known()) builder.world.shares.emplace(builder.scenario, names);
   builder.cluster();
   builder.clients();

@@ -223,6 +223,8 @@ GroupId View::group(std::string_view name) const {
   return found == all.end() ? GroupId{} : GroupId{static_cast<std::int32_t>(found - all.begin())};
 }
 
+const SecurityState* View::security() const { return world_->security.get(); }
+
 TransactionalId View::transactional_id(std::string_view text) const {
   const auto& all = names().transactional_ids;
   const auto found = std::find(all.begin(), all.end(), text);

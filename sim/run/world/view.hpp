@@ -30,6 +30,7 @@ class TransactionCoordinator;
 namespace kafkasim::sim {
 
 struct World;
+struct SecurityState;
 struct Host;
 struct Scenario;
 struct SlowRecords;
@@ -124,6 +125,8 @@ class View {
   /// Topics of the scenario, those it creates included; coordinators' own only if it lists them.
   std::vector<TopicId> topics_of_interest() const;
   /// Ids by name; unknown ids when there is none.
+  /// Null without `acl` and `expire`.
+  const SecurityState* security() const;
   TopicId topic(std::string_view name) const;
   GroupId group(std::string_view name) const;
   TransactionalId transactional_id(std::string_view text) const;

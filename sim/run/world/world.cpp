@@ -5,6 +5,7 @@
 #include "sim/run/world/alert_state.hpp"
 #include "sim/run/world/quota_state.hpp"
 #include "sim/run/world/registry_state.hpp"
+#include "sim/run/world/security.hpp"
 
 namespace kafkasim::sim {
 

@@ -70,6 +70,7 @@ struct Plan {
 
 struct Alerts;
 class EventObserver;
+struct SecurityState;
 class ShareHistory;
 struct QuotaState;
 struct RegistryState;
@@ -89,6 +90,7 @@ struct World {
   QueueSystems queues;
   Boxed<RegistryState> registry;  // empty without a schema registry
   Timeline timeline;
+  Boxed<SecurityState> security;  // empty without `acl` and `expire`
   History history;
   Boxed<ShareHistory> shares;  // empty without a share group
   Boxed<QuotaState> quotas;    // empty before the first `quota` entry
@@ -116,7 +118,7 @@ struct World {
 
   FIELDS(scheduler, rng, network, hosts, zookeeper, producers, consumers, queues, timeline, history, shares, invariants,
          splits, metric_history, alerts, metadata_holder, last_metadata, contents, processed, slow_records, phase,
-         touched, quotas, registry, next_incarnation, next_client_node)
+         touched, quotas, registry, security, next_incarnation, next_client_node)
   NOT_STATE(plan, awaited, outbox, observer, partition_counts)
 };
 

@@ -26,6 +26,7 @@
 #include "sim/scenario/sections/read_share_groups.hpp"
 #include "sim/scenario/sections/section_readers.hpp"
 #include "sim/scenario/verbs/read_operations.hpp"
+#include "sim/scenario/verbs/read_security.hpp"
 #include "sim/scenario/yaml/private_values.hpp"
 
 namespace kafkasim::sim {
@@ -108,6 +109,7 @@ Scenario read_scenario(Context& context, const Node& root) {
   check_queue_entries(context, scenario.timeline);
   check_share_groups(context, scenario);
   complete_operations(context, scenario);
+  check_security(context, scenario);
   check_release_features(context, scenario);
   for (const Entry& entry : scenario.timeline)
     for (GroupSpec& group : scenario.consumers)

@@ -202,6 +202,14 @@ constexpr Binding<BrokerConfig> kBroker[] = {
      "so when a topic is created."},
     {"group.consumer.max.size", &BrokerConfig::group_consumer_max_size,
      "The maximum number of members of a group that uses the consumer protocol."},
+    {"allow.everyone.if.no.acl.found", &BrokerConfig::allow_everyone_if_no_acl_found,
+     "Whether a resource is open only while it has no ACL. If false, the simulator assumes ACLs that allow "
+     "everything, so only a `deny` has an effect."},
+    {"connections.max.reauth.ms", &BrokerConfig::connections_max_reauth,
+     "The lifetime of a SASL session. A client must authenticate again before it ends (KIP-368). With 0, an open "
+     "connection is never checked again."},
+    {"connection.failed.authentication.delay.ms", &BrokerConfig::failed_authentication_delay,
+     "The time that a broker waits before it rejects a connection whose authentication has failed."},
     {"log.cleaner.enable", &BrokerConfig::log_cleaner_enable,
      "Whether a broker runs the log cleaner. Without it, no log is compacted."},
     {"log.cleaner.backoff.ms", &BrokerConfig::log_cleaner_backoff,

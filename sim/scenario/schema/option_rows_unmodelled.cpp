@@ -17,12 +17,6 @@ constexpr Option kUnmodelledRows[] = {
     unmodelled("cluster/features/share.version", "The feature level of share groups (KIP-932)."),
     unmodelled("cluster/features/kraft.version", "The feature level of the KRaft quorum."),
     unmodelled("cluster/features/streams.version", "The feature level of Streams groups."),
-    unmodelled("timeline/*/acl", "Changing ACLs."),
-    unmodelled("timeline/*/acl/principal"),
-    unmodelled("timeline/*/acl/deny"),
-    unmodelled("timeline/*/acl/allow"),
-    unmodelled("timeline/*/acl/resource"),
-    unmodelled("timeline/*/acl/gets"),
 };
 
 }  // namespace

@@ -64,12 +64,10 @@ bool is_deployment_setting(std::string_view name) {
                                             "authorizer.",
                                             "principal.builder",
                                             "super.users",
-                                            "allow.everyone",
                                             "early.start.listeners",
                                             "auto.include.jmx",
                                             "enable.metrics.push",
                                             "delegation.token.",
-                                            "connection.failed",
                                             "interceptor.classes",
                                             "config.providers"};
   return name == "log.dir" || std::any_of(std::begin(kPrefixes), std::end(kPrefixes),

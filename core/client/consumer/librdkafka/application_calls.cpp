@@ -40,6 +40,10 @@ bool Consumer::Librdkafka::step(Consumer& self, Turn& turn) {
 
 /// consume(n) waits until it has n records or its timeout ends. poll() is consume(1).
 bool Consumer::Librdkafka::step_poll(Consumer& self, Turn& turn) {
+  if (self.metadata_.has_error()) [[unlikely]] {
+    const ErrorCode denial = self.metadata_.take_error();
+    if (std::exchange(last_denial_, denial) != denial) errors_.push_back({denial, librdkafka_name(denial)});
+  }
   if (!errors_.empty()) {
     const Thrown error = errors_.front();
     errors_.erase(errors_.begin());

@@ -67,7 +67,8 @@ class Consumer::Librdkafka {
   };
 
   friend bool operator==(const Librdkafka&, const Librdkafka&) = default;
-  FIELDS(prefetcher_, offsets_, errors_, next_pass_, next_lookup_, lookups_in_flight_, doubts_coordinator_,
+  FIELDS(prefetcher_, offsets_, errors_, last_denial_, next_pass_, next_lookup_, lookups_in_flight_,
+         doubts_coordinator_,
          last_coordinator_, offset_fetch_, next_offset_fetch_, unsent_commits_, sent_commits_, last_request_,
          next_commit_, last_generation_, callback_, running_, event_, suspended_, awaits_commits_, leaving_, closes_,
          failure_, last_poll_, poll_timer_start_, poll_interval_exceeded_, next_join_, next_heartbeat_,
@@ -133,6 +134,7 @@ class Consumer::Librdkafka {
 
   consumer::Prefetcher prefetcher_;
   consumer::OffsetStore offsets_;
+  ErrorCode last_denial_ = ErrorCode::NONE;  // poll() does not return the same authorization error twice in a row
   std::vector<consumer::Thrown> errors_;  // each poll() returns one, oldest first
   Instant next_pass_ = Instant::min();    // of the background threads
 

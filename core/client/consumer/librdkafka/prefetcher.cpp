@@ -183,6 +183,7 @@ void Prefetcher::on_partition(FetchResponse::Partition& data, const PrefetchCont
   PartitionState& partition = *fetch_positions_.find(tp);
   if (data.error != ErrorCode::NONE) {
     backoffs_[tp] = error_backoff(context);  // even if the response names the new leader (L-30)
+    if (is_authorization_error(data.error)) context.metadata.report(data.error);
     const bool from_follower = std::exchange(partition.preferred_replica, BrokerId{}).known();
     if (data.error != ErrorCode::OFFSET_OUT_OF_RANGE) {
       if (!context.metadata.apply_hint(tp, data.current_leader, context.turn)) context.metadata.request_update();

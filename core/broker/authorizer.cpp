@@ -1,0 +1,202 @@
+#include "core/broker/authorizer.hpp"
+
+#include <algorithm>
+#include <utility>
+
+namespace kafkasim::core {
+namespace {
+
+AclResource acl_resource(TopicId topic) { return {AclResource::Type::topic, topic.value()}; }
+AclResource acl_resource(GroupId group) { return {AclResource::Type::group, group.value()}; }
+AclResource acl_resource(TransactionalId id) { return {AclResource::Type::transactional_id, id.value()}; }
+
+// The check of one request.
+class AclCheck {
+ public:
+  AclCheck(const Authorizer& authorizer, const std::string& principal, Request& request)
+      : authorizer_{authorizer}, principal_{principal}, request_{request} {}
+
+  Authorization take_result() { return std::move(result_); }
+
+  void check_metadata(MetadataRequest& request, const MetadataImage& image, bool creates_topics) {
+    if (request.all) {  // the response omits the topics that the client may not describe, without an error
+      std::vector<TopicId> visible;
+      for (const auto& [topic, config] : image.topics)
+        if (!authorizer_.denial(principal_, acl_resource(topic), AclOperation::describe)) visible.push_back(topic);
+      if (visible.size() < image.topics.size()) request = {std::move(visible), request.racks};
+      return;
+    }
+    std::erase_if(request.topics, [&](TopicId topic) {
+      const bool creates = creates_topics && request.allow_auto_topic_creation && !image.topics.contains(topic);
+      if (allows(topic, AclOperation::describe) && (!creates || allows(topic, AclOperation::create))) return false;
+      result_.removed.push_back({topic, -1});
+      return true;
+    });
+  }
+
+  void check_data() {
+    if (auto* produce = std::get_if<ProduceRequest>(&request_)) {
+      if (allows(produce->transactional_id, AclOperation::write))
+        return remove_denied(produce->partitions, AclOperation::write);
+      ProduceResponse response;
+      for (const ProduceRequest::Partition& part : produce->partitions)
+        response.partitions.push_back({part.partition, ErrorCode::TRANSACTIONAL_ID_AUTHORIZATION_FAILED, {}, {}, {}});
+      result_.rejection = Response{std::move(response)};
+    } else if (auto* fetch = std::get_if<FetchRequest>(&request_)) {
+      remove_denied(fetch->partitions, AclOperation::read);
+    } else if (auto* offsets = std::get_if<ListOffsetsRequest>(&request_)) {
+      remove_denied(offsets->partitions, AclOperation::describe);
+    } else if (auto* epochs = std::get_if<OffsetForLeaderEpochRequest>(&request_)) {
+      remove_denied(epochs->partitions, AclOperation::describe);
+    }
+  }
+
+  void check_group() {
+    require_membership<JoinGroupRequest, SyncGroupRequest, HeartbeatRequest, LeaveGroupRequest,
+                       ConsumerGroupHeartbeatRequest, ShareGroupHeartbeatRequest>();
+    if (const auto* lookup = std::get_if<FindCoordinatorRequest>(&request_)) {
+      require(lookup->group, AclOperation::describe);
+      require(lookup->transactional_id, AclOperation::describe);
+    } else if (const auto* commit = std::get_if<OffsetCommitRequest>(&request_)) {
+      require(commit->group, AclOperation::read);
+      for (const auto& offset : commit->partitions) require(offset.partition.topic, AclOperation::read);
+    } else if (const auto* fetch = std::get_if<OffsetFetchRequest>(&request_)) {
+      require(fetch->group, AclOperation::describe);
+      for (const TopicPartition tp : fetch->partitions) require(tp.topic, AclOperation::describe);
+    }
+  }
+
+  void check_transaction() {
+    if (const auto* init = std::get_if<InitProducerIdRequest>(&request_)) {
+      require(init->transactional_id, AclOperation::write);
+    } else if (const auto* end = std::get_if<EndTxnRequest>(&request_)) {
+      require(end->transactional_id, AclOperation::write);
+    } else if (const auto* offsets = std::get_if<AddOffsetsToTxnRequest>(&request_)) {
+      require(offsets->transactional_id, AclOperation::write);
+      require(offsets->group, AclOperation::read);
+    } else if (const auto* commit = std::get_if<TxnOffsetCommitRequest>(&request_)) {
+      require(commit->transactional_id, AclOperation::write);
+      require(commit->group, AclOperation::read);
+      for (const auto& offset : commit->partitions) require(offset.partition.topic, AclOperation::read);
+    } else if (const auto* add = std::get_if<AddPartitionsToTxnRequest>(&request_)) {
+      check_added_partitions(add->transactions.front());
+    }
+  }
+
+ private:
+  // A request without this kind of resource has an unknown id.
+  template <class Id>
+  bool allows(Id id, AclOperation operation) {
+    const std::optional<AclDenial> denial =
+        id.known() ? authorizer_.denial(principal_, acl_resource(id), operation) : std::nullopt;
+    if (denial && (result_.denials.empty() || result_.denials.back() != *denial)) result_.denials.push_back(*denial);
+    return !denial;
+  }
+
+  // The first missing permission rejects the whole request.
+  template <class Id>
+  void require(Id id, AclOperation operation) {
+    if (!result_.rejection && !allows(id, operation))
+      result_.rejection = error_response(request_.index(), acl_resource(id).error());
+  }
+
+  template <class... Requests>
+  void require_membership() {
+    const auto check = [this](const auto* request) {
+      if (request != nullptr) require(request->group, AclOperation::read);
+    };
+    (check(std::get_if<Requests>(&request_)), ...);
+  }
+
+  template <class Partitions>
+  void remove_denied(Partitions& partitions, AclOperation operation) {
+    Partitions kept;
+    for (auto& part : partitions) {
+      if (allows(part.partition.topic, operation))
+        kept.push_back(std::move(part));
+      else
+        result_.removed.push_back(part.partition);
+    }
+    partitions = std::move(kept);
+  }
+
+  // The coordinator adds all partitions or none.
+  void check_added_partitions(const AddPartitionsToTxnRequest::Transaction& transaction) {
+    const bool id_allowed = allows(transaction.transactional_id, AclOperation::write);
+    AddPartitionsToTxnResponse::Transaction results{transaction.transactional_id, {}};
+    for (const TopicPartition tp : transaction.partitions)
+      results.partitions.push_back({tp, !id_allowed ? ErrorCode::TRANSACTIONAL_ID_AUTHORIZATION_FAILED
+                                        : allows(tp.topic, AclOperation::write)
+                                            ? ErrorCode::OPERATION_NOT_ATTEMPTED
+                                            : ErrorCode::TOPIC_AUTHORIZATION_FAILED});
+    if (!result_.denials.empty()) result_.rejection = Response{AddPartitionsToTxnResponse{{std::move(results)}}};
+  }
+
+  const Authorizer& authorizer_;
+  const std::string& principal_;
+  Request& request_;
+  Authorization result_;
+};
+
+template <class Message>
+void add_denied_partitions(Message* response, const std::vector<TopicPartition>& removed) {
+  if (response == nullptr) return;
+  for (const TopicPartition tp : removed) {
+    typename Message::Partition part;
+    part.partition = tp;
+    part.error = ErrorCode::TOPIC_AUTHORIZATION_FAILED;
+    response->partitions.push_back(std::move(part));
+  }
+}
+
+}  // namespace
+
+void Authorizer::add(Acl acl) {
+  remove(acl.id);
+  acls_.push_back(std::move(acl));
+}
+
+void Authorizer::remove(std::size_t id) {
+  std::erase_if(acls_, [id](const Acl& acl) { return acl.id == id; });
+}
+
+std::optional<AclDenial> Authorizer::denial(const std::string& principal, AclResource resource,
+                                            AclOperation operation) const {
+  const int implied =
+      operation == AclOperation::describe ? acl_bit(AclOperation::read) | acl_bit(AclOperation::write) : 0;
+  const Acl* first = nullptr;
+  bool allowed = !open_only_without_acls_;
+  for (const Acl& acl : acls_) {
+    if (acl.resource != resource) continue;
+    if (first == nullptr) first = &acl;
+    if (acl.principal != "*" && acl.principal != principal) continue;
+    if ((acl.denied & acl_bit(operation)) != 0) return AclDenial{acl.id, resource, operation, false};
+    allowed = allowed || (acl.allowed & (acl_bit(operation) | implied)) != 0;
+  }
+  if (allowed || first == nullptr) return std::nullopt;
+  return AclDenial{first->id, resource, operation, true};
+}
+
+Authorization Authorizer::authorize(const std::string& principal, Request& request, const MetadataImage& image,
+                                    bool creates_topics) const {
+  AclCheck check{*this, principal, request};
+  if (auto* metadata = std::get_if<MetadataRequest>(&request)) check.check_metadata(*metadata, image, creates_topics);
+  check.check_data();
+  check.check_group();
+  check.check_transaction();
+  return check.take_result();
+}
+
+void add_denied(Response& response, const std::vector<TopicPartition>& removed) {
+  add_denied_partitions(std::get_if<ProduceResponse>(&response), removed);
+  add_denied_partitions(std::get_if<FetchResponse>(&response), removed);
+  add_denied_partitions(std::get_if<ListOffsetsResponse>(&response), removed);
+  add_denied_partitions(std::get_if<OffsetForLeaderEpochResponse>(&response), removed);
+  if (auto* metadata = std::get_if<MetadataResponse>(&response)) {
+    std::vector<TopicId> topics;
+    for (const TopicPartition tp : removed) topics.push_back(tp.topic);
+    metadata->unauthorized = SharedValue{std::move(topics)};
+  }
+}
+
+}  // namespace kafkasim::core

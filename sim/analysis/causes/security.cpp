@@ -1,0 +1,160 @@
+#include "sim/analysis/causes/security.hpp"
+
+#include <algorithm>
+
+#include "core/protocol/catalogue.hpp"
+#include "sim/run/world/security.hpp"
+#include "sim/run/world/timeline.hpp"
+#include "sim/scenario/model/security_verbs.hpp"
+
+namespace kafkasim::sim {
+namespace {
+
+constexpr Duration kAccessRetryTime = 2s;  // a rejected client tries again within its backoff of about 1 s
+
+// Whether the host is the finding's producer, a member of its group, or a client in the process of one of them.
+bool is_client_of(const FactIndex& index, const Finding& finding, HostIndex host) {
+  const auto named = [&](HostIndex candidate) {
+    const HostFact& fact = index.host_fact(candidate);
+    return (fact.kind == HostFact::Kind::consumer ? index.group_spec(fact.spec).name : fact.name) == finding.client;
+  };
+  return named(host) || named(index.host_fact(host).process);
+}
+
+// Whether the failure kept the client from working with a partition of the finding.
+bool blocks_partitions(const FactIndex& index, const Finding& finding, const AccessFailure& failure) {
+  if (finding.partitions.empty() || failure.before_producer_id) return true;
+  return std::any_of(finding.partitions.begin(), finding.partitions.end(), [&](TopicPartition tp) {
+    if (failure.denial)
+      return failure.denial->resource.type != AclResource::Type::topic ||
+             failure.denial->resource.id == tp.topic.value() ||
+             index.host_fact(failure.client).kind == HostFact::Kind::consumer;  // its poll() throws
+    const PartitionRegistration* partition =
+        tp.partition < 0 ? nullptr : index.registration(tp, std::clamp(finding.to, failure.first, failure.last));
+    return partition == nullptr || index.host_fact(failure.client).kind == HostFact::Kind::consumer ||
+           partition->leader == index.host_fact(failure.server).broker;
+  });
+}
+
+// Whether the failure lasted for at least half of the finding's period.
+bool covers_finding(const FactIndex& index, const Finding& finding, const AccessFailure& failure, Instant from) {
+  const bool lasts = failure.before_producer_id && !index.outage_of(failure.client, failure.first, finding.from);
+  const Instant end = lasts ? kNever : later(failure.last, kAccessRetryTime);
+  return (std::min(finding.to, end) - std::max(from, failure.first)) * 2 >= finding.to - from;
+}
+
+const FailureFact* failure_behind(const Analyzer& analyzer, const Finding& finding) {
+  if (finding.kind != SymptomKind::failed && finding.kind != SymptomKind::errors) return nullptr;
+  for (const FailureFact& fact : analyzer.facts.failures)
+    if (fact.stamp == finding.stamp && is_client_of(analyzer.index, finding, fact.host)) return &fact;
+  return nullptr;
+}
+
+// Whether the client's own rejection caused the finding.
+bool rejection_explains(const Analyzer& analyzer, const Finding& finding, const FailureFact* fact,
+                        const AccessFailure& failure) {
+  const FactIndex& index = analyzer.index;
+  if (failure.first > std::max(finding.to, finding.stamp.at) || !is_client_of(index, finding, failure.client))
+    return false;
+  if (fact != nullptr && (fact->error == failure.error || fact->broker_error == failure.error ||
+                          fact->exception == exception_name(failure.error)))
+    return !failure.denial || blocks_partitions(index, finding, failure);
+  if (!blocks_partitions(index, finding, failure)) return false;
+  if (finding.kind == SymptomKind::lost)
+    return failure.without_response && finding.explanation.cause == Cause::acked_by_the_socket &&
+           finding.from <= later(failure.last, kAccessRetryTime);
+  if (fact != nullptr) {
+    // In the error state of a transaction, every call throws until the application aborts.
+    if (fact->error == ErrorCode::KAFKA_EXCEPTION && finding.explanation.cause == Cause::unknown) return true;
+    const bool waited = is_call_timeout(fact->error) || fact->error == ErrorCode::BUFFER_EXHAUSTED ||
+                        fact->error == ErrorCode::LOCAL_MSG_TIMED_OUT || fact->error == ErrorCode::LOCAL_QUEUE_FULL;
+    return waited && covers_finding(index, finding, failure, std::min(fact->since, finding.from));
+  }
+  if (finding.kind != SymptomKind::failed && severity_of(finding.kind) != SymptomSeverity::delay) return false;
+  if (finding.from == kNever || finding.to == kNever) return false;
+  // The application of a consumer has ended because of the exception.
+  for (const std::size_t id : finding.explanation.impairments)
+    if (const Impairment& end = analyzer.facts.impairments[id]; end.kind == ImpairmentKind::exited)
+      for (const FailureFact& thrown : analyzer.facts.failures)
+        if (thrown.host == end.host && thrown.error == failure.error && thrown.stamp.at <= end.begin.at) return true;
+  return covers_finding(index, finding, failure, finding.from);
+}
+
+// Whether a follower could not connect to the leader of a partition that the finding waited for.
+bool replication_explains(const Analyzer& analyzer, const Finding& finding, const AccessFailure& failure) {
+  const FactIndex& index = analyzer.index;
+  const Cause cause = finding.explanation.cause;
+  if (index.host_fact(failure.client).kind != HostFact::Kind::broker || finding.from == kNever ||
+      (cause != Cause::min_isr_not_met && cause != Cause::isr_waits_for_the_slowest && cause != Cause::unknown &&
+       cause != Cause::follower_paused_at_a_new_leader))
+    return false;
+  if (failure.first > finding.to || later(failure.last, kAccessRetryTime) < finding.from) return false;
+  const TopicPartition tp = finding.explanation.partition.topic.known() || finding.partitions.empty()
+                                ? finding.explanation.partition
+                                : finding.partitions.front();
+  const PartitionRegistration* partition =
+      tp.topic.known() ? index.registration(tp, std::max(finding.from, failure.first)) : nullptr;
+  return partition != nullptr && partition->leader == index.host_fact(failure.server).broker &&
+         std::find(partition->replicas.begin(), partition->replicas.end(), index.host_fact(failure.client).broker) !=
+             partition->replicas.end();
+}
+
+void cite_access_failure(const FactIndex& index, Finding& finding, const AccessFailure& failure) {
+  Explanation& explanation = finding.explanation;
+  const Stamp stamp{failure.first, failure.event};
+  if (!failure.denial)
+    Analyzer::cite(
+        explanation,
+        {"reason.authentication-failed",
+         {{"client", index.name(failure.client)}, {"broker", index.name(failure.server)}, {"at", failure.first}}},
+        stamp);
+  Analyzer::cite(explanation, access_failure_reason(index, failure), stamp);
+  if (failure.without_response) Analyzer::cite(explanation, {"reason.no-response-to-denial"});
+  if (failure.before_producer_id) Analyzer::cite(explanation, {"reason.producer-id-request-dropped"});
+  explanation.cause = failure.error == ErrorCode::SASL_AUTHENTICATION_FAILED  ? Cause::credential_revoked
+                      : failure.error == ErrorCode::SSL_AUTHENTICATION_FAILED ? Cause::certificate_expired
+                      : failure.without_response                              ? Cause::acl_denied_without_response
+                      : failure.denial->by_default                            ? Cause::acl_closes_resource
+                                                                              : Cause::acl_denied;
+  finding.entries.insert(failure.entry);
+}
+
+}  // namespace
+
+Message access_failure_reason(const FactIndex& index, const AccessFailure& failure) {
+  if (!failure.denial)
+    return {failure.error == ErrorCode::SSL_AUTHENTICATION_FAILED ? "reason.certificate-expired"
+                                                                  : "reason.credential-revoked",
+            {{"owner", index.name(failure.owner)}, {"at", failure.since}}};
+  const verbs::Acl& acl = index.view.scenario().timeline[failure.entry].get<verbs::Acl>();
+  return {failure.denial->by_default ? "reason.acl-closes" : "reason.acl-denies",
+          {{"operation", kAclOperationNames[static_cast<std::size_t>(failure.denial->operation)]},
+           {"resource", acl.resource_text()},
+           {"at", failure.since}}};
+}
+
+void explain_access_failures(Analyzer& analyzer) {
+  const SecurityState* security = analyzer.index.view.security();
+  if (security == nullptr) return;
+  const std::vector<AccessFailure>& failures = security->failures;
+  for (Finding& finding : analyzer.findings) {
+    const FailureFact* fact = failure_behind(analyzer, finding);
+    // Of the series that explain it, take the first one of the entry that was the last to reject the client.
+    const AccessFailure* own = nullptr;
+    for (const AccessFailure& failure : failures)
+      if ((own == nullptr || (own->since != failure.since && failure.first <= finding.from)) &&
+          rejection_explains(analyzer, finding, fact, failure))
+        own = &failure;
+    if (own != nullptr) {
+      finding.explanation = {.host = own->client, .partition = finding.explanation.partition};
+      cite_access_failure(analyzer.index, finding, *own);
+      continue;
+    }
+    const auto follower = std::find_if(failures.begin(), failures.end(), [&](const AccessFailure& failure) {
+      return replication_explains(analyzer, finding, failure);
+    });
+    if (follower != failures.end()) cite_access_failure(analyzer.index, finding, *follower);
+  }
+}
+
+}  // namespace kafkasim::sim

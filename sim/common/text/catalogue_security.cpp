@@ -1,0 +1,46 @@
+// The wording of ACLs, revoked credentials and expired certificates.
+#include "sim/common/text/catalogue.hpp"
+
+namespace kafkasim::sim {
+
+std::span<const Template> security_templates() {
+  static constexpr Template kTemplates[] = {
+      {"story.acl",
+       "new ACL on {resource}[ for principal {principal}]:[ deny {denied}][ allow {allowed}][ for {span}]"},
+      {"story.acl-deleted", "the ACL on {resource} is deleted"},
+      {"story.credential-revoked", "the credential of {hosts} is revoked[ for {span}]"},
+      {"story.credential-restored", "the credential of {hosts} is valid again"},
+      {"story.certificate-expires", "the certificate of {hosts} expires[ and is renewed after {span}]"},
+      {"story.certificate-renewed", "the certificate of {hosts} is renewed"},
+      {"story.authentication-fails", "a new connection from {client} to {broker} fails its authentication"},
+      {"story.reauthentication-fails", "{client} fails to re-authenticate at {broker} (connections.max.reauth.ms)"},
+      {"story.request-denied", "{broker} denies a request of {client} with {error}"},
+      {"story.write-denied-silently", "{broker} discards records of {client} and closes the connection"},
+      {"reason.acl-denies", "an ACL from {at} denies {operation} on {resource}"},
+      {"reason.acl-closes",
+       "no ACL allows {operation} on {resource}, and its ACL from {at} ends allow.everyone.if.no.acl.found"},
+      {"reason.no-response-to-denial", "with acks=0 the broker cannot report the error"},
+      {"reason.credential-revoked", "the credential of {owner} was revoked at {at}"},
+      {"reason.certificate-expired", "the certificate of {owner} expired at {at}"},
+      {"reason.authentication-failed", "{client} could not authenticate with {broker} from {at} on"},
+      {"reason.producer-id-request-dropped", "the producer dropped its InitProducerId request and did not repeat it"},
+      {"rule.acl-denied",
+       "a broker checks the ACLs for every request, a deny wins over an allow, and clients do not retry a denied "
+       "request"},
+      {"rule.acl-denied-without-response",
+       "with acks=0 a broker sends no response, so the producer reports records as sent that an ACL has denied"},
+      {"rule.acl-closes-resource",
+       "allow.everyone.if.no.acl.found opens only a resource without ACLs, so the first ACL denies everything that it "
+       "does not allow"},
+      {"rule.credential-revoked",
+       "a broker checks a credential when a client connects or re-authenticates, so a revocation takes effect only "
+       "then"},
+      {"rule.certificate-expired",
+       "a certificate is checked only in the TLS handshake, so open connections keep working and new ones fail"},
+      {"cost.explicit-acls", "every client then needs ACLs that allow its operations"},
+      {"cost.acl-reported", "the records still fail, but the application gets the error"},
+  };
+  return kTemplates;
+}
+
+}  // namespace kafkasim::sim
