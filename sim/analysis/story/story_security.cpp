@@ -44,11 +44,12 @@ void narrate_access_failures(Narration& story) {
                      : failure.denial           ? "story.request-denied"
                      : failure.reauthentication ? "story.reauthentication-fails"
                                                 : "story.authentication-fails";
-    story.add(
-        {failure.first, failure.event}, StoryKind::bad, failure.denial ? 70 : 88,
-        {id,
-         {{"client", index.name(failure.client)}, {"broker", index.name(failure.server)}, {"error", name(failure.error)}}},
-        access_failure_reason(index, failure));
+    story.add({failure.first, failure.event}, StoryKind::bad, failure.denial ? 70 : 88,
+              {id,
+               {{"client", index.name(failure.client)},
+                {"broker", index.name(failure.server)},
+                {"error", name(failure.error)}}},
+              access_failure_reason(index, failure));
   }
 }
 

@@ -51,8 +51,8 @@ struct Expire final : Action {
        "Revokes the SASL `credential of CLIENT`, or lets the TLS `certificate of CLIENT` or `certificate of BROKER` "
        "expire. New connections fail their authentication, and open connections keep working.",
        "{ at: 10s, expire: certificate of broker 2, for: 30s }"},
-      {"timeline/*/expire/for", ValueKind::draw, "", "Restores the credential or renews the certificate after this time.",
-       "30s"},
+      {"timeline/*/expire/for", ValueKind::draw, "",
+       "Restores the credential or renews the certificate after this time.", "30s"},
   };
 
   bool certificate = false;  // else the credential

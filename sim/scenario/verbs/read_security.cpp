@@ -127,8 +127,9 @@ void verbs::Expire::read(ActionReader& in) {
     return in.context.error(node->place, not_modelled("authentication at controllers and ZooKeeper servers") +
                                              "; name a broker or a client");
   if (!certificate && !client)
-    return in.context.error(node->place, "only a client's credential can be revoked; for a broker, write "
-                                         "'certificate of'");
+    return in.context.error(node->place,
+                            "only a client's credential can be revoked; for a broker, write "
+                            "'certificate of'");
   in.entry.targets.push_back(std::move(target));
 }
 
