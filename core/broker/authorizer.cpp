@@ -103,7 +103,7 @@ class AclCheck {
   template <class... Requests>
   void require_membership() {
     const auto check = [this](const auto* request) {
-      if (request != nullptr) require(request->group, AclOperation::read);
+      if (request != nullptr) this->require(request->group, AclOperation::read);
     };
     (check(std::get_if<Requests>(&request_)), ...);
   }

@@ -451,9 +451,8 @@ bool has_unknown_error(const Json& part) {
   if (part.is_object() && part.contains("error") && part.at("error").is_string() &&
       !parse_error_code(part.at("error").get<std::string>(), known))
     return true;
-  if (part.is_object() && part.contains("throws"))
-    for (const char* const word : {"Authorization", "Authentication", "Wakeup"})
-      if (part.at("throws").get<std::string>().find(word) != std::string::npos) return true;
+  if (part.is_object() && part.contains("throws") && part.at("throws").get<std::string>().starts_with("Wakeup"))
+    return true;
   return part.is_structured() && std::any_of(part.begin(), part.end(), has_unknown_error);
 }
 
@@ -469,7 +468,7 @@ Adapter consumer_adapter() {
        {subscribes_by_pattern, "the case does not tell the pattern"},
        {changes_metadata, "metadata changes within a call; a consumer here asks for it (tests/core/client/consumer)"},
        {misses_one_partition, "committed offsets of one partition among several that are there cannot be asked for"},
-       {has_unknown_error, "authorisation, wakeup(), errors of a broken broker"},
+       {has_unknown_error, "wakeup(), errors of a broken broker"},
        {has_no_leader_epochs, "needs a broker that is older than the client"},
        {reads_transactions, "transactions"},
        {reads_from_a_follower, "whether the preferred replica is in service is not told"},

@@ -288,10 +288,6 @@ bool answer_has_changed(const Json& golden_case) {
            event.at("resp").at("error") == "INVALID_PRODUCER_ID_MAPPING";
   });
 }
-bool access_control(const Json& golden_case) {
-  return golden_case.dump().find("uthorization") != std::string::npos ||
-         golden_case.dump().find("AUTHORIZATION") != std::string::npos;
-}
 bool old_brokers(const Json& golden_case) {
   if (golden_case.at("source") ==
       "TransactionManagerTest.testAbortTransactionAndResetSequenceNumberOnUnknownProducerId")
@@ -317,7 +313,6 @@ Adapter producer_transactions_adapter() {
   return {"producer-transactions",
           judge,
           {{no_transactions, "no transactional producer in it"},
-           {access_control, "access control is not modelled"},
            {sets_state_directly, "the test puts the state there by hand"},
            {answer_has_changed,
             "INVALID_PRODUCER_ID_MAPPING is fatal here, as in 4.3, and was abortable when it was recorded"},

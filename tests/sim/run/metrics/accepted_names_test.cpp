@@ -172,6 +172,8 @@ const std::vector<std::string> kEntries = {
     "{ reassign: orders, cancel: true }",
     "{ reassign: orders, throttle: 1MB/s }",
     "{ delete_topic: bills, gets: ok }",
+    "{ acl: topic orders, deny: [write], for: 1s }",
+    "{ expire: certificate of broker 1, for: 1s }",
     "{ add_broker: 9, config: { num.io.threads: 4 }, gets: ok }",
     "{ remove_broker: 3, gets: ok }",
     "{ quota: checkout, producer_byte_rate: 50KB/s, gets: ok }",

@@ -1,0 +1,42 @@
+# Does a client stop working when its password is revoked?
+# yaml-language-server: $schema=../scenario.schema.json
+# keywords: SASL, SCRAM, authentication, password rotation, credential, SaslAuthenticationException, security
+# keywords: re-authentication, connections.max.reauth.ms, KIP-368
+name: A revoked credential keeps working until the client has to connect again
+about: |
+  A broker checks a credential only when a client connects. Here the credential is revoked at 5 s, and the producer
+  keeps writing. The failure shows at 30 s, when the broker restarts. The queued records then fail with
+  TimeoutException, and later calls of send() fail with SaslAuthenticationException. The same producer works again when
+  the credential is restored at 50 s. With connections.max.reauth.ms = 10 s, the producer must authenticate again about
+  every 9 s, so the revocation takes effect before 10 s.
+duration: 60s
+cluster: { brokers: 1 }
+topics:
+  orders: { partitions: 1 }
+producers:
+  checkout:
+    topic: orders
+    rate: 10/s
+    config: { security.protocol: SASL_SSL, request.timeout.ms: 5000, delivery.timeout.ms: 10000 }
+timeline:
+  - { id: revoke, at: 5s, expire: credential of checkout, for: 45s }
+  - { id: restart, at: 30s, restart: broker 1 }
+variants:
+  default: {}
+  reauthentication: { cluster.config.connections.max.reauth.ms: 10000 }
+expect:
+  - exceptions(checkout, TimeoutException) > 0
+  - exceptions(checkout, SaslAuthenticationException) > 0
+  - lost(checkout) == 0
+  - default: elapsed(revoke, failed(checkout) > 0) > 25s
+  - reauthentication: elapsed(revoke, failed(checkout) > 0) < 15s
+ask:
+  - question: A running producer's credential is revoked at 5 s, and its broker restarts at 30 s. When do sends fail?
+    until: revoke
+    variant: default
+    answers:
+      - within seconds of the revocation: elapsed(revoke, failed(checkout) > 0) < 20s
+      - only after the restart: elapsed(revoke, failed(checkout) > 0) > 25s
+      - never: failed(checkout) == 0
+    overlooked: A broker authenticates a connection once. It does not check the credential for each request.
+    next: Which broker setting limits the time for which a revoked credential works?
