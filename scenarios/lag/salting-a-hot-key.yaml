@@ -1,0 +1,40 @@
+# One key has 80% of the records. What do you gain and lose if you spread it over four partitions?
+# yaml-language-server: $schema=../scenario.schema.json
+# keywords: salting, key salting, custom partitioner, partitioner.class, hot key, hot partition, data skew
+# keywords: spread a key, dedicated partition, order per key
+name: Salting a hot key removes the consumer lag, and the key loses its order
+about: |
+  The busiest of 8 partitions gets 82% of the records, and its consumer cannot keep up. A custom partitioner sends the
+  hot key to four partitions in turn. The busiest partition then gets 23%, and the consumer lag stops growing. But four
+  consumers now receive the records of that key, in no common order. Pinning the key to a partition of its own keeps
+  the order and protects the other keys. The hot key is then still limited to the speed of one consumer.
+duration: 30s
+settle: 0s
+topics:
+  clicks: { partitions: 8 }
+producers:
+  web: { topic: clicks, rate: 500/s, start: 8s, key: "hot(80%, 100)", config: { linger.ms: 100 } }
+consumers:
+  stats: { topics: [clicks], members: 8, process: 5ms, config: { auto.offset.reset: earliest, max.poll.records: 50 } }
+variants:
+  hashed: {}
+  salted: { producers.web.partition: { k0: [0, 1, 2, 3], others: hash } }
+expect:
+  - hashed: ["partition_share(web, clicks-1) between 81% and 84%", "position_lag(stats) > 4000"]
+  - hashed: out_of_order(stats, key) == 0
+  - salted: ["partition_share(web, clicks-1) between 21% and 24%", "position_lag(stats) < 200"]
+  - salted: out_of_order(stats, key) > 1000
+show:
+  - share of partition 1: partition_share(web, clicks-1)
+  - records out of order for their key: out_of_order(stats, key)
+ask:
+  - question: >-
+      One key has 80% of the records, and its consumer falls behind. A custom partitioner now sends that key to four
+      partitions in turn. What is the result?
+    variant: salted
+    answers:
+      - the lag keeps growing, because it is still one key: position_lag(stats) > 4000
+      - the lag disappears and the order stays: ["position_lag(stats) < 200", "out_of_order(stats, key) == 0"]
+      - the lag disappears and the key loses its order: ["position_lag(stats) < 200", "out_of_order(stats, key) > 0"]
+    overlooked: Kafka orders records within a partition. A key keeps its order only while it stays in one partition.
+    next: Which applications can accept that?
