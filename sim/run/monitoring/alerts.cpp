@@ -11,11 +11,12 @@
 #include "sim/run/world/alert_state.hpp"
 #include "sim/run/world/world.hpp"
 #include "sim/scenario/model/monitoring_spec.hpp"
+#include "sim/scenario/model/security_verbs.hpp"
 
 namespace kafkasim::sim {
 namespace {
 
-constexpr Duration kNoMessageRange = 10min, kLagGrowthRange = 5min;
+constexpr Duration kNoMessageRange = 10min, kLagGrowthRange = 5min, kCertificateWarning = 30 * 24h;
 
 /// The result of a query: a value for each subject, such as "broker 2".
 using QueryResult = std::map<std::string, std::int64_t>;
@@ -47,7 +48,7 @@ class StandardRules {
       case AlertKind::scrape_problem:
         return where(query(Family::up, By::series), [](const auto& up) { return up.second == 0; });
       case AlertKind::certificate:
-        return {};
+        return expiring(state);
       case AlertKind::topic_replicas:
         return where(query(Family::in_sync_replicas, By::topic), [&](const auto& isr) { return isr.second < limit; });
       case AlertKind::group_lag:
@@ -104,6 +105,26 @@ class StandardRules {
     });
   }
 
+  // A certificate has its expiry date long before the run, so the condition has been true since the warning began.
+  QueryResult expiring(AlertState& state) const {
+    QueryResult certificates;
+    const std::vector<Entry>& timeline = view_.scenario().timeline;
+    for (std::size_t i = 0; i < timeline.size(); ++i) {
+      const auto* expiry = timeline[i].get_if<verbs::Expire>();
+      if (expiry == nullptr || !expiry->certificate) continue;
+      const Target& owner = timeline[i].targets.front();
+      if (owner.kind == TargetKind::client || owner.kind == TargetKind::clients) continue;
+      const EntryState& entry = view_.timeline().entries[i];
+      const bool scheduled = entry.applied_at == kNever && timeline[i].when.kind == When::Kind::at;
+      if (!scheduled && entry.in_force.empty()) continue;
+      const Instant since = (scheduled ? kStart + timeline[i].when.at.low : entry.applied_at) - kCertificateWarning;
+      if (since > view_.now()) continue;
+      certificates[owner.text] = 1;
+      state.active.try_emplace(owner.text, since);
+    }
+    return certificates;
+  }
+
   // Adds the current value. The first element of the result is the value that the series had `range` ago, or else its
   // first value.
   const AlertState::Changes& remember(AlertState& state, const QueryResult::value_type& series, Duration range) const {
@@ -138,7 +159,7 @@ void advance_alert(AlertState& state, const QueryResult& matches, Duration lasts
   const bool fires = !state.active.empty() && now - oldest->second >= lasts;
   if (state.is_active() && (state.active.empty() || (state.is_firing() && !fires))) state.periods.back().end = now;
   if (state.active.empty()) return;
-  if (!state.is_active()) state.periods.push_back({oldest->second, kNever, kNever, oldest->first});
+  if (!state.is_active()) state.periods.push_back({std::max(oldest->second, kStart), kNever, kNever, oldest->first});
   if (fires && !state.is_firing()) {
     state.periods.back().firing = now;
     state.periods.back().subject = oldest->first;

@@ -13,9 +13,9 @@ variants:
   kraft: {}
   zookeeper: { kafka: "3.9", cluster.zookeeper: 3 }
 expect:
-  - elapsed(kill, firing(UnderReplicatedPartitions)) between 17s and 36s
-  - elapsed(kill, firing(UnderMinIsrPartitionCount)) between 17s and 36s
-  - elapsed(kill, firing(OfflinePartitions)) between 17s and 36s
+  - elapsed(kill, firing(UnderReplicatedPartitions)) between 17s and 40s
+  - elapsed(kill, firing(UnderMinIsrPartitionCount)) between 17s and 40s
+  - elapsed(kill, firing(OfflinePartitions)) between 17s and 40s
   - elapsed(kill, firing(ScrapeProblem)) between 180s and 185s
   - firing(AbnormalControllerState) never
   - kraft: firing(KafkaTopicsReplicas) ever

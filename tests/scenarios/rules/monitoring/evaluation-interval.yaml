@@ -1,4 +1,4 @@
-# `promtool test rules` fires a rule with `for: 10s` at these times if its metric rises between 15 s and 20 s.
+# `promtool test rules` fires a rule with `for: 10s` at 30, 45 and 60 s if its metric rises between 15 s and 20 s.
 name: The evaluation interval decides when an alert fires
 duration: 65s
 cluster: { config: { broker.heartbeat.interval.ms: 500 } }
@@ -8,7 +8,7 @@ monitoring:
   phase: 0s
   alerts: { UnderReplicatedPartitions: strimzi, OfflinePartitions: strimzi }
 timeline:
-  - { id: kill, at: 10s, crash: leader of orders-0 }
+  - { id: kill, at: 8s, crash: leader of orders-0 }
   - { id: reaction, when: firing(UnderReplicatedPartitions), note: the alert triggers an entry }
 variants:
   5s: {}
@@ -17,6 +17,6 @@ variants:
 expect:
   - firing(OfflinePartitions) never
   - under_replicated() > 0 at reaction
-  - 5s: elapsed(kill, firing(UnderReplicatedPartitions)) == 20s
-  - 15s: elapsed(kill, firing(UnderReplicatedPartitions)) == 35s
-  - 30s: elapsed(kill, firing(UnderReplicatedPartitions)) == 50s
+  - 5s: elapsed(kill, firing(UnderReplicatedPartitions)) == 22s
+  - 15s: elapsed(kill, firing(UnderReplicatedPartitions)) == 37s
+  - 30s: elapsed(kill, firing(UnderReplicatedPartitions)) == 52s
