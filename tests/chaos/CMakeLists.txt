@@ -16,6 +16,7 @@ foreach(control quorum zookeeper)
   add_test(NAME chaos_${control}_releases_long COMMAND ${command} --old-releases --operations --seeds 21..300)
   set_tests_properties(chaos_${control}_long chaos_${control}_releases_long PROPERTIES LABELS long)
 endforeach()
+add_test(NAME chaos_features COMMAND kafkasim_chaos --features --seeds 1..40)
 add_test(NAME chaos_truncation COMMAND kafkasim_chaos --truncation --seeds 1..100)
 # With more seeds, read each "blame" report: it also appears if a second fault would have caused the same harm.
 add_test(NAME chaos_explanations COMMAND kafkasim_chaos --explanations --seeds 1..20)

@@ -288,6 +288,7 @@ int main(int argc, char** argv) {
       ->check(CLI::IsMember({"single", "quorum", "zookeeper"}));
   app.add_flag("--old-releases", options.old_releases, "Draw the Kafka release");
   app.add_flag("--operations", options.operations, "Also add brokers, reassign, delete topics and damage logs");
+  app.add_flag("--features", options.features, "Also draw optional features, such as alert rules");
   bool explanations = false;
   app.add_flag("--explanations", explanations, "Check the properties of the findings instead");
   bool truncation = false;

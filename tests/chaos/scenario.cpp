@@ -6,6 +6,7 @@
 #include "tests/chaos/clients.hpp"
 #include "tests/chaos/control_plane.hpp"
 #include "tests/chaos/faults.hpp"
+#include "tests/chaos/monitoring.hpp"
 
 namespace kafkasim::chaos {
 namespace {
@@ -247,6 +248,10 @@ class Writer {
 
 }  // namespace
 
-std::string scenario_text(std::uint64_t seed, const Options& options) { return Writer{seed, options}.write(); }
+std::string scenario_text(std::uint64_t seed, const Options& options) {
+  std::string scenario = Writer{seed, options}.write();
+  if (options.features) scenario.insert(scenario.find("cluster:"), monitoring_section(seed));
+  return scenario;
+}
 
 }  // namespace kafkasim::chaos
