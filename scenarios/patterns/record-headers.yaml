@@ -34,7 +34,8 @@ ask:
       - 170 B, because headers are not stored in the log: batch_bytes(checkout, mode) == 170
       - 225 B, because only the value counts: batch_bytes(checkout, mode) == 225
       - 238 B, because each record also stores the key and two lengths: batch_bytes(checkout, mode) == 238
-    overlooked: Kafka has no dictionary of header keys. Each record repeats them, and only compression removes that cost.
+    overlooked: >-
+      Kafka has no dictionary of header keys. Each record repeats them, and only compression removes that cost.
     next: How much of that cost remains with zstd and large batches?
 show:
   - batch size: batch_bytes(checkout, mode)

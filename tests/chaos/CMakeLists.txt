@@ -1,12 +1,13 @@
 # Drawn scenarios, swarm style. The tests are a sample; `kafkasim_chaos --seeds 1..10000` runs more (see main.cpp).
 kafkasim_executable(kafkasim_chaos)
 kafkasim_sources(kafkasim_chaos PCH world SOURCES explanations.cpp faults.cpp main.cpp
-  SOURCES clients.cpp control_plane.cpp failovers.cpp scenario.cpp)
+  SOURCES clients.cpp compression.cpp control_plane.cpp failovers.cpp scenario.cpp)
 
 add_test(NAME chaos COMMAND kafkasim_chaos --seeds 1..100)
 add_test(NAME chaos_long COMMAND kafkasim_chaos --seeds 101..1000)
 add_test(NAME chaos_clients COMMAND kafkasim_chaos --clients all --seeds 1..60)
 add_test(NAME chaos_clients_long COMMAND kafkasim_chaos --clients all --seeds 61..500)
+add_test(NAME chaos_features_clients COMMAND kafkasim_chaos --features --clients all --seeds 1..60)
 set_tests_properties(chaos_long chaos_clients_long PROPERTIES LABELS long)
 foreach(control quorum zookeeper)
   set(command kafkasim_chaos --control ${control})

@@ -4,6 +4,7 @@
 #include <vector>
 
 #include "tests/chaos/clients.hpp"
+#include "tests/chaos/compression.hpp"
 #include "tests/chaos/control_plane.hpp"
 #include "tests/chaos/faults.hpp"
 #include "tests/chaos/monitoring.hpp"
@@ -250,6 +251,7 @@ class Writer {
 
 std::string scenario_text(std::uint64_t seed, const Options& options) {
   std::string scenario = Writer{seed, options}.write();
+  if (options.features) scenario = with_compression(scenario, seed);
   if (options.features) scenario.insert(scenario.find("cluster:"), monitoring_section(seed));
   return scenario;
 }

@@ -20,7 +20,8 @@ std::int32_t appendable(const ProducerBatch& batch, const ProducerBatch::Fit& ea
   std::int64_t room = batch.room(each.bytes);
   if (sticky != nullptr) {  // the record that reaches its limit is the last
     const std::int64_t header = batch.record_count == 0 ? kBatchHeaderBytes : 0;
-    room = std::min(room, batch.uncompressed(sticky->hard_limit() - sticky->produced_bytes() - header) + each.bytes - 1);
+    const std::int64_t left = sticky->hard_limit() - sticky->produced_bytes() - header;
+    room = std::min(room, batch.uncompressed(left) + each.bytes - 1);
   }
   if (room >= std::int64_t{each.alike} * each.bytes) return each.alike;
   return std::max(1, static_cast<std::int32_t>(room / each.bytes));

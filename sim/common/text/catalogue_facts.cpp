@@ -95,7 +95,7 @@ std::span<const Template> fact_templates() {
       {"decision.buffer_timed_out", "send() waited {time} for space in the full buffer (max.block.ms)"},
       {"decision.not_enough_replicas", "the ISR had {observed:replica} ({minimum})"},
       {"decision.recompressed_too_large",
-       "a batch had {observed_size} after the leader applied the topic's compression.type (max.message.bytes = {size})"},
+       "a batch had {observed_size} with the topic's compression.type (max.message.bytes = {size})"},
       {"decision.batch_too_large", "a batch had {observed_size} (max.message.bytes = {size})"},
       {"decision.larger_than_segment", "a batch had {observed_size} (segment.bytes = {size})"},
       {"decision.sequence_out_of_order",

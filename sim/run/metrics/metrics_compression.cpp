@@ -10,9 +10,9 @@ namespace kafkasim::sim {
 namespace {
 
 CompressionWork codec_work_of(const Asked& asked, HostIndex host) {
-  const auto& all = asked.view.history().compression();
-  const auto found = all.find(host);
-  return found == all.end() ? CompressionWork{} : found->second;
+  const auto& by_host = asked.view.history().compression();
+  const auto found = by_host.find(host);
+  return found == by_host.end() ? CompressionWork{} : found->second;
 }
 
 template <class Number>
@@ -24,7 +24,8 @@ Number sum_of_producers(const Asked& asked, Number CompressionWork::*member) {
 
 Value compression_ratio(const Asked& asked) {
   const std::int64_t before = sum_of_producers(asked, &CompressionWork::uncompressed_bytes);
-  return before == 0 ? Value::none() : Value::share(sum_of_producers(asked, &CompressionWork::compressed_bytes), before);
+  if (before == 0) return Value::none();
+  return Value::share(sum_of_producers(asked, &CompressionWork::compressed_bytes), before);
 }
 
 Value produced_bytes(const Asked& asked) {
