@@ -16,3 +16,4 @@
 #include "sim/run/history/share_history.hpp"
 #include "sim/run/world/alert_state.hpp"
 #include "sim/run/world/registry_state.hpp"
+#include "sim/run/world/state_stores.hpp"

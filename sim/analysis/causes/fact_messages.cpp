@@ -196,6 +196,8 @@ Message FactIndex::describe(const Wait& wait) const {
   if (wait.kind == WaitKind::coordinator && wait.partition.topic == view.names().transactions_topic)
     id = "wait.transaction-coordinator";
   if (wait.kind == WaitKind::between_polls && wait.limit == 0) id = "wait.no-poll";
+  if (wait.kind == WaitKind::restoring && wait.limit == 0)
+    id = wait.observed > 0 ? "wait.restoring-wiped" : "wait.restoring-all";
   if (wait.kind == WaitKind::follower && wait.observed > 0) id = "wait.joining-follower";
   if (wait.kind == WaitKind::isr_change && wait.observed > 0) id = "wait.isr-expansion";
   if (wait.kind == WaitKind::isr_change && !view.scenario().rules.isr_changes_through_controller) id = "wait.isr-write";
@@ -213,6 +215,7 @@ Message FactIndex::describe(const Wait& wait) const {
                    {"group", wait.group < 0 ? "" : group_spec(wait.group).name},
                    {"error", wait.error == ErrorCode::NONE ? "" : kafkasim::name(wait.error)}}};
   set_values(message, wait.limit, wait.observed);
+  if (wait.kind == WaitKind::restoring) message.set({"offset", wait.limit});
   if (wait.kind == WaitKind::fetch_min_bytes) {
     const GroupSpec& group = group_spec(host_fact(wait.host).spec);
     for (const MemberSpec& member : group.members)

@@ -25,6 +25,7 @@ constexpr WaitRule kWaitRules[] = {
     {WaitKind::between_polls, Cause::few_records_per_poll},
     {WaitKind::committing, Cause::commit_for_each_record},
     {WaitKind::paused, Cause::paused_by_the_application},
+    {WaitKind::restoring, Cause::state_restore},
     {WaitKind::pending_offsets, Cause::pending_offsets},
     {WaitKind::fetch_min_bytes, Cause::fetch_waits_for_bytes},
     {WaitKind::fetch_wait, Cause::fetch_waits_for_bytes},

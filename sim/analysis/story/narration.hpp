@@ -38,6 +38,7 @@ void narrate_groups(Narration& story);
 void narrate_share_groups(Narration& story);
 void narrate_clients(Narration& story);
 void narrate_applications(Narration& story);
+void narrate_restores(Narration& story);
 
 /// These two describe the action of a timeline entry and its end. `entry` is an index into Scenario::timeline.
 /// end_message() is empty if other lines show the end.

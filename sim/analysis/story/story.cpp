@@ -145,6 +145,7 @@ std::vector<StoryLine> narrate(const FactIndex& index, std::vector<StoryLine> fi
   narrate_share_groups(story);
   narrate_clients(story);
   narrate_applications(story);
+  narrate_restores(story);
   for (StoryLine& line : story.lines) {
     name_share_groups(index, line.message);
     name_share_groups(index, line.reason);

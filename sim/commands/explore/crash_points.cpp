@@ -112,6 +112,7 @@ class RoundObserver : public EventObserver {
     std::int64_t records = 0;
     for (const RecordRun& run : payload->runs)
       for (std::int64_t number = run.first; number < run.first + run.count; ++number) {
+        if (!origins.contains(number)) continue;  // a changelog record
         const RecordOrigin& input = origins.at(number);
         const auto range = round_.inputs.find(input.partition);
         const std::int64_t offset = input.offset.value();

@@ -154,7 +154,8 @@ class BeliefObserver : public EventObserver {
   void capture(const View& view) {
     Beliefs state{at_, {}, {}};
     for (const Host& host : view.hosts())
-      if (Message condition = process_condition(view, host); condition && host.role != Role::admin)
+      if (Message condition = process_condition(view, host);
+          condition && host.role != Role::admin && host.role != Role::restorer)
         state.impaired.push_back(std::move(condition));
     for (const TopicId topic : view.topics_of_interest()) {
       for (const TopicPartition tp : view.partitions(topic)) state.partitions.push_back(partition(view, tp));

@@ -158,6 +158,8 @@ std::span<const FixRow> fix_rows() {
        "pipelines.{pipe}.delivery=transactional"},
       {{offsets_before_output}, "pipelines.{pipe}.delivery=at_least_once"},
       {{output_before_offsets}, "pipelines.{pipe}.delivery=at_most_once"},
+      {{state_restore}, "pipelines.{pipe}.state.store.num.standby.replicas=1"},
+      {{state_restore}, "pipelines.{pipe}.state.store.persistent=true"},
       {{went_on_after_an_abort}, "pipelines.{pipe}.on.abort=seek"},
       {{aborted_input_was_read}, "pipelines.{pipe}.consumer.config.isolation.level=read_committed"},
       {{transaction_timed_out}, "pipelines.{pipe}.transaction.every=10 records"},

@@ -222,6 +222,11 @@ std::span<const Template> fact_templates() {
       {"wait.no-poll", "{host} did not call poll()"},
       {"wait.committing", "{host} waited in commitSync()"},
       {"wait.paused", "{host} had paused {partition}"},
+      {"wait.restoring", "{host} was restoring its state store from offset {offset} of {partition}"},
+      {"wait.restoring-all", "{host} was restoring its state store from the start of {partition}"},
+      {"wait.restoring-wiped",
+       "{host} was restoring its state store from the start of {partition}, because its transactional task had not "
+       "closed cleanly"},
       {"wait.positioning", "{host} had no valid position in {partition} yet"},
       {"wait.pending_offsets",
        "the group had pending offsets in an open transaction, so OffsetFetch returned UNSTABLE_OFFSET_COMMIT"},

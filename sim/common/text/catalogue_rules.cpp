@@ -405,6 +405,9 @@ std::span<const Template> rule_templates() {
        "an assignor ignores the load of partitions and never divides one. The range assignor also assigns each topic "
        "separately, so its first members can get more partitions"},
       {"rule.paused-by-the-application", "a partition stays paused until resume() or until it is revoked"},
+      {"rule.state-restore",
+       "a task processes no input until its state store has every record of its changelog partition. A checkpoint or "
+       "a standby replica shortens the restore"},
       {"rule.rebalance-in-progress",
        "a commit fails while the member waits for its new assignment. The member stays in the group and can commit "
        "after the next poll()"},

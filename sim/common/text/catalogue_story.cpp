@@ -288,6 +288,13 @@ std::span<const Template> story_templates() {
        "{member} exits on an exception for the record at {record}[; members exit this way {times} times][, until "
        "{until}]"},
       {"story.restarted-after", "it is restarted after {delay}"},
+      {"story.restore", "{member} restores its state store from {partition}: {records:record} in {time}"},
+      {"story.restore-incomplete",
+       "{member} does not finish restoring its state store from {partition}: {records:record} in {time}"},
+      {"story.restore.no-state", "it has no local state"},
+      {"story.restore.checkpoint", "its checkpoint is at offset {offset}"},
+      {"story.restore.standby", "its standby task has reached offset {offset}"},
+      {"story.restore.wiped", "it wiped the store, because the transactional task did not close cleanly"},
       {"story.to-retry-topic",
        "[{kind} ]group {group} sends {records:record} to the retry topic {topic}[, until {until}]"},
       {"story.to-dead-letter-topic",

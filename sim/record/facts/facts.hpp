@@ -35,6 +35,7 @@ struct HostFact {
     worker,
     zookeeper,
     registry,
+    restorer,
   };
   Kind kind = Kind::broker;
   std::string name;        // "broker 1", "checkout", "billing/2"

@@ -38,6 +38,7 @@ std::string_view name(WaitKind kind) {
                                                 "between_polls",
                                                 "committing",
                                                 "paused",
+                                                "restoring",
                                                 "positioning",
                                                 "pending_offsets",
                                                 "fetch_min_bytes",

@@ -74,6 +74,8 @@ enum class WaitKind : std::uint8_t {
   between_polls,      // host, limit: poll.every, or 0 if it has none -> impaired (sleeping)
   committing,         // host -> coordinator
   paused,             // host, partition
+  restoring,          // host, partition: of the changelog, limit: the first offset to restore, observed: 1 if the store
+                      // was wiped. The task of the input partition restores its state store -> an outage, transaction
   positioning,        // host, partition: OffsetFetch, ListOffsets or validation -> coordinator, pending_offsets,
                       // rebalance, metadata, an outage, stale_leader, request, replication
   pending_offsets,    // group: UNSTABLE_OFFSET_COMMIT -> transaction, replication

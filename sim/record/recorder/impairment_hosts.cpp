@@ -100,7 +100,7 @@ void ImpairmentTracker::open_stop(const World& world, const Host& host) {
   } else if (tracked.stopping || !(ended || closes || host.stop_begun || host.state == ProcessState::stopping)) {
     return;
   } else if (!verb.is<verbs::Shutdown, verbs::Restart, verbs::Leave, verbs::RemoveBroker>()) {
-    if (host.role == Role::admin) return;
+    if (host.role == Role::admin || host.role == Role::restorer) return;
     stop.entry = tracked.leaving;
     if (host.role == Role::broker || host.metadata_disk_failed || (host.voter && host.version != Release{})) {
       stop.kind = ImpairmentKind::halted;

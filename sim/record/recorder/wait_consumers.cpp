@@ -240,6 +240,7 @@ void WaitReader::expand_consume(const Wait& wait) {
   }
   if (add(unreadable_record_of(*world_, owner.host))) return;
   if (const auto lookup = schema_lookup_of(*world_, owner.host)) return add(lookup->first);
+  if (add(restore_of(owner.host, wait.partition))) return;
   if (consumption.on_former_leader) {
     const core::NetworkClient& network = host_at(owner.host).consumer()->network(core::consumer::Link::data);
     const BrokerId source = state.reads_from();

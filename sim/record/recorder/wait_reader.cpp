@@ -146,6 +146,8 @@ void WaitReader::expand(const Wait& wait, std::vector<Wait>& targets) {
     case between_polls:
     case committing:
       return expand_application(wait);
+    case restoring:
+      return expand_restoring(wait);
     case positioning:
       return expand_positioning(wait);
     case pending_offsets:

@@ -131,6 +131,9 @@ class WaitReader {
   void expand_owner(const Wait& wait, const Consumption& consumption);
   void expand_fetch(const Wait& wait, const Consumption& consumption);
   void expand_positioning(const Wait& wait);
+  /// Empty unless the restore of a state store keeps the member from processing this input partition.
+  std::optional<Wait> restore_of(HostIndex member, TopicPartition input) const;
+  void expand_restoring(const Wait& wait);
   void expand_application(const Wait& wait);
 
   // wait_groups.cpp

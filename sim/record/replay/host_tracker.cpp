@@ -126,7 +126,7 @@ void HostTracker::update(const World& world, Instant at) {
 void HostTracker::write(JsonWriter& json, const World& world, Instant end) const {
   json.key("machines").begin_object();
   for (const Host& host : world.hosts) {
-    if (host.role == Role::admin) continue;
+    if (host.role == Role::admin || host.role == Role::restorer) continue;
     json.key(host.name).begin_array();
     for (const auto& [at, state] : hosts_[host.index].states) {
       json.begin_array();

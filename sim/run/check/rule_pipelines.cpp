@@ -241,6 +241,7 @@ class PipelineChecker {
       if (sender == nullptr || !belongs_to_pipeline(view_.scenario().producers[sender->spec])) continue;
       const auto add = [this, &attempts, sender](std::int64_t number, Instant from, Instant until,
                                                  bool removed = false) {
+        if (!sender->sent_on.contains(number)) return;  // a changelog record
         Attempt& latest = attempts[input_of(*sender, number)];
         removed = removed || latest.removed;
         if (latest.from == kNever || latest.from <= from) latest = {sender->member, from, until};

@@ -128,6 +128,7 @@ struct Performer {
   }
 
   void operator()(Note& note) {
+    if (host.role == Role::restorer) return;  // it is in no group, and StateStores records what it does
     std::visit([&](auto& what) { tell(what, note); }, note);
   }
 

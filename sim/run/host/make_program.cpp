@@ -6,6 +6,7 @@
 #include "sim/run/host/storage.hpp"
 #include "sim/run/host/voters.hpp"
 #include "sim/run/host/zookeeper_server.hpp"
+#include "sim/run/world/state_stores.hpp"
 #include "sim/run/world/view.hpp"
 #include "sim/scenario/model/admin_verbs.hpp"
 
@@ -56,9 +57,28 @@ Program make_consumer(World& world, Host& host) {
   return consumer;
 }
 
+// A restore consumer has the settings of its instance's consumer, and no group.
+Program make_restorer(World& world, const Host& host) {
+  const auto& instances = world.state_stores->instances;
+  const StoreInstance& instance = std::find_if(instances.begin(), instances.end(), [&host](const auto& one) {
+                                    return one.second.restorer == host.index;
+                                  })->second;
+  const ConsumerDriver& driver = *View{world}.consumer_driver(instance.member);
+  ConsumerConfig config = consumer_settings(world.hosts[instance.member], driver.member);
+  config.group_instance_id.clear();
+  config.group_protocol = GroupProtocol::classic;
+  config.auto_offset_reset = OffsetReset::earliest;
+  std::vector<TopicPartition> partitions;
+  for (TopicPartition tp{instance.changelog, 0}; tp.partition < std::ssize(instance.tasks); ++tp.partition)
+    partitions.push_back(tp);
+  const std::vector<NodeId> bootstrap = bootstrap_of(world, world.scenario().consumers[driver.group].bootstrap);
+  return core::Consumer{host.node, host.name, GroupId{}, config, world.plan->names, partitions, bootstrap};
+}
+
 }  // namespace
 
 core::consumer::ListenerCallbacks listens(const MemberSpec& member) {
+  if (member.pipeline.stateful()) return {true, true};
   return {member.on_revoked.acts() || (member.on_lost && member.on_lost->acts()) || member.pipeline.transactional(),
           member.on_assigned.acts() || keeps_own_offsets(member)};
 }
@@ -105,6 +125,9 @@ Program make_program(World& world, Host& host, bool formed) {
     case Role::consumer:
       host.node = NodeId{world.next_client_node++};
       return make_consumer(world, host);
+    case Role::restorer:
+      host.node = NodeId{world.next_client_node++};
+      return make_restorer(world, host);
     case Role::admin:
       host.node = NodeId{world.next_client_node++};
       return core::Admin{host.node, admin_bootstrap(world), cluster.zookeeper > 0 || cluster.controllers > 1};

@@ -22,6 +22,7 @@ constexpr Domains domains_of(Role role) {
     case Role::producer:
       return domain::producers;
     case Role::consumer:
+    case Role::restorer:
       return domain::consumers;
     case Role::registry:
       return domain::hosts;

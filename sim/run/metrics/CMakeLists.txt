@@ -7,4 +7,5 @@ kafkasim_module(metrics WARM PCH world
     metrics_compression.cpp metrics_members.cpp
     metrics_pauses.cpp metrics_processing.cpp metrics_queues.cpp metrics_records.cpp metrics_transactions.cpp
     statistic.cpp metrics_quotas.cpp
+  SOURCES metrics_state_stores.cpp
   SOURCES metrics_shares.cpp)

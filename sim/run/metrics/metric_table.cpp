@@ -17,6 +17,7 @@ std::vector<MetricTable> metric_tables() {
           {"Rebalance pauses", pause_names()},
           {"Record processing", work_names()},
           {"Schema registry", schema_names()},
+          {"State stores", state_store_names()},
           {"Cluster and logs", cluster_names()},
           {"Alerts", alert_names()},
           {"Transactions", transaction_names()},

@@ -89,6 +89,7 @@ std::span<const Name> member_names();
 std::span<const Name> pause_names();
 std::span<const Name> work_names();
 std::span<const Name> schema_names();
+std::span<const Name> state_store_names();
 std::span<const Name> cluster_names();
 std::span<const Name> alert_names();
 std::span<const Name> transaction_names();

@@ -24,6 +24,7 @@
 #include "sim/run/workload/record_keys.hpp"
 #include "sim/run/workload/schema_clients.hpp"
 #include "sim/run/world/security.hpp"
+#include "sim/run/workload/store_tasks.hpp"
 #include "sim/run/world/view.hpp"
 #include "sim/scenario/model/client_verbs.hpp"
 #include "sim/scenario/model/control_verbs.hpp"
@@ -183,6 +184,18 @@ struct Builder {
     for (const QueueGroupSpec& group : scenario.receivers)
       for (int number = 1; number <= group.members; ++number)
         add_host(Role::worker, NodeId{}, group.name + "/" + std::to_string(number), "");
+  }
+
+  // Each instance of a pipeline with a state store has a restore consumer, which is named after the instance.
+  void restorer_hosts() {
+    for (const ProducerSpec& producer : scenario.producers) {
+      if (producer.pipeline.empty()) continue;
+      const ConsumerDriver& driver = *consumer_driver(world, View{world}.find(producer.member)->index);
+      if (!driver.member.pipeline.stateful()) continue;
+      Host& host = add_host(Role::restorer, NodeId{}, producer.name + "/restore", driver.member.rack);
+      host.principal = producer.principal;
+      add_store_instance(world, driver, host.index);
+    }
   }
 
   // How often an entry strikes at most.
@@ -400,6 +413,7 @@ struct Builder {
 World build_world(std::shared_ptr<const Scenario> scenario) {
   Builder builder{std::move(scenario)};
   builder.hosts();
+  builder.restorer_hosts();
   builder.network();
   std::vector<std::string> names;
   for (const Host& host : builder.world.hosts) names.push_back(host.name);

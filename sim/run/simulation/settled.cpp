@@ -11,6 +11,7 @@
 #include "sim/run/check/share_groups.hpp"
 #include "sim/run/queues/queue_runtime.hpp"
 #include "sim/run/world/group_view.hpp"
+#include "sim/run/world/state_stores.hpp"
 #include "sim/run/world/view.hpp"
 #include "sim/run/world/world.hpp"
 #include "sim/scenario/model/process_verbs.hpp"
@@ -168,6 +169,8 @@ struct Pending {
     for (const TopicPartition tp : consumer.assignment()) {
       const core::Partition* leader = view.leader_replica(tp);
       if (leader == nullptr) continue;
+      if (world.state_stores && world.state_stores->holding_up(host.index, tp) != nullptr)
+        return found.push_back({"summary.pending.busy", {{"consumer", host.name}}});
       // Who stands behind the end of a log that was cut goes back with its next fetch, and may have all to read again.
       if (consumer.position(tp) != leader->high_watermark()) {
         found.push_back(

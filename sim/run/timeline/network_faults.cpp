@@ -19,7 +19,9 @@ bool among(const Machines& machines, HostIndex host) {
   return std::find(machines.begin(), machines.end(), host) != machines.end();
 }
 
-bool is_application(const Host& host) { return host.role == Role::producer || host.role == Role::consumer; }
+bool is_application(const Host& host) {
+  return host.role == Role::producer || host.role == Role::consumer || host.role == Role::restorer;
+}
 
 /// The lists of targets of one entry; those that say `others` last, when it is known what the rest are.
 std::vector<Machines> resolve_lists(World& world, std::size_t entry,

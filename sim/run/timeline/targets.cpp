@@ -115,6 +115,7 @@ struct Resolver {
   bool meant(const Host& host) const {
     if (host.role == Role::consumer) return true;
     if (host.role == Role::sender || host.role == Role::worker) return !affects_links();
+    if (host.role == Role::restorer) return affects_links();
     if (host.role != Role::producer) return false;
     const ProducerDriver* driver = View{world}.producer_driver(host.index);
     return driver == nullptr || !driver->member || affects_links();
@@ -151,7 +152,8 @@ struct Resolver {
     const bool links = entry.verb().blocks_links;
     for (const Host& host : world.hosts) {
       const bool left = std::find(named.begin(), named.end(), host.index) == named.end();
-      if (left && !is_beside_kafka(host.role) && (links || host.role != Role::admin)) add(host.index);
+      const bool only_links = host.role == Role::admin || host.role == Role::restorer;
+      if (left && !is_beside_kafka(host.role) && (links || !only_links)) add(host.index);
     }
   }
 

@@ -11,6 +11,7 @@
 #include "sim/run/workload/record_processing.hpp"
 #include "sim/run/workload/schema_clients.hpp"
 #include "sim/run/workload/share_calls.hpp"
+#include "sim/run/workload/store_tasks.hpp"
 #include "sim/run/world/observer.hpp"
 #include "sim/run/world/view.hpp"
 
@@ -182,6 +183,10 @@ void ask_commit(World& world, ConsumerDriver& driver, std::optional<Offsets> off
 
 void next_poll(World& world, ConsumerDriver& driver) {
   if (driver.close_after) {
+    if (driver.member.pipeline.stateful() && driver.work.pipeline.open) {  // it commits before it closes
+      driver.step = Step::processing;
+      if (waits_before_poll(world, driver)) return;
+    }
     driver.step = Step::closing;
     if (driver.sender) shut_down(world, world.hosts[*driver.sender]);
     if (driver.member.share) return share_close(world, driver);
@@ -213,6 +218,7 @@ void poll(World& world, ConsumerDriver& driver, Duration timeout) {
   driver.step = Step::polling;
   driver.poll_began = world.now();
   if (driver.member.share) return share_poll(world, driver, timeout);
+  if (driver.member.pipeline.stateful()) maintain_tasks(world, driver);
   call_consumer(world, driver, [timeout](core::Consumer& consumer, Turn& turn) { consumer.poll(timeout, turn); });
 }
 
@@ -221,6 +227,7 @@ void count_processed(World& world, ConsumerDriver& driver) {
 }
 
 void on_poll_returned(World& world, Host& host, PollReturned&& polled) {
+  if (host.role == Role::restorer) return on_restorer_polled(world, host, polled);
   ConsumerDriver* driver = consumer_driver(world, host.index);
   INVARIANT(driver != nullptr, "only a consumer polls");
   if (driver->step == Step::closing || driver->step == Step::ended) return;

@@ -11,6 +11,7 @@
 #include "sim/run/workload/producer_steps.hpp"
 #include "sim/run/workload/record_processing.hpp"
 #include "sim/run/workload/schema_clients.hpp"
+#include "sim/run/workload/store_tasks.hpp"
 
 namespace kafkasim::sim {
 
@@ -34,12 +35,14 @@ ConsumerDriver* consumer_driver(World& world, HostIndex host) { return driver_of
 void on_application(World& world, Host& host, std::uint32_t payload) {
   if (is_beside_kafka(host.role)) return queues::on_event(world, host, payload);
   if ((payload >> 16) != host.generation || !host.up()) return;
+  if (host.role == Role::restorer) return on_restorer_event(world, host);
   if (ProducerDriver* producer = producer_driver(world, host.index)) producer_event(world, *producer);
   if (ConsumerDriver* consumer = consumer_driver(world, host.index)) consumer_event(world, *consumer, payload & 0xffff);
 }
 
 void on_process_started(World& world, Host& host) {
   if (is_beside_kafka(host.role)) return queues::on_started(world, host);
+  if (host.role == Role::restorer) return on_restorer_started(world, host);
   world.history.process_started(host.index, host.node, world.now());
   if (ProducerDriver* driver = producer_driver(world, host.index)) {
     start_producer(world, *driver);
@@ -66,10 +69,13 @@ void on_process_started(World& world, Host& host) {
 
 void on_process_ending(World& world, Host& host) {
   if (ProducerDriver* producer = producer_driver(world, host.index)) end_producer(world, *producer);
+  if (const ConsumerDriver* driver = consumer_driver(world, host.index); driver && driver->member.pipeline.stateful())
+    end_tasks(world, *driver);
 }
 
 void on_process_ended(World& world, Host& host) {
   if (is_beside_kafka(host.role)) return queues::on_ended(world, host);
+  if (host.role == Role::restorer) return;
   world.history.process_ended(host.index, world.now());
   if (world.registry) forget_schemas(world, host.index);
   if (ConsumerDriver* driver = consumer_driver(world, host.index)) {
@@ -102,6 +108,9 @@ void on_shutdown_begun(World& world, Host& host) {
     // woken up, but for a listener within it, which ends first.
     host.stop_waits =
         driver->step == Step::idle || driver->step == Step::processing || driver->step == Step::committing;
+    // Kafka Streams also commits its open transaction. An abort would wipe its state stores.
+    if (driver->member.pipeline.stateful() && driver->work.pipeline.open && driver->step != Step::listening)
+      host.stop_waits = true;
     if (host.stop_waits) {
       driver->close_after = true;
     } else {
@@ -117,20 +126,24 @@ void on_shutdown_begun(World& world, Host& host) {
 
 void on_freezing(World& world, Host& host) {
   if (is_beside_kafka(host.role)) return queues::on_freezing(world, host);
+  if (host.role == Role::restorer) return;
   world.history.process_frozen(host.index, true, world.now());
   // A record with a commit of its own is counted with that.
   ConsumerDriver* consumer = consumer_driver(world, host.index);
   if (consumer != nullptr && consumer->member.commit != CommitMode::sync_record) interrupted(world, *consumer);
   if (consumer != nullptr && consumer->sender) freeze(world, world.hosts[*consumer->sender]);
+  if (consumer != nullptr && consumer->member.pipeline.stateful()) freeze(world, restorer_of(world, *consumer));
   if (ProducerDriver* producer = producer_driver(world, host.index)) settle_sends(world, *producer);
 }
 
 void on_thawed(World& world, Host& host) {
   if (is_beside_kafka(host.role)) return queues::on_thawed(world, host);
+  if (host.role == Role::restorer) return;
   world.history.process_frozen(host.index, false, world.now());
   if (ConsumerDriver* driver = consumer_driver(world, host.index)) {
     driver->able_from = world.now();
     if (driver->sender) thaw(world, world.hosts[*driver->sender]);
+    if (driver->member.pipeline.stateful()) thaw(world, restorer_of(world, *driver));
   }
   if (ProducerDriver* driver = producer_driver(world, host.index)) {
     driver->able_from = world.now();

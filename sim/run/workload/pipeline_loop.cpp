@@ -10,6 +10,7 @@
 #include "sim/run/workload/drivers.hpp"
 #include "sim/run/workload/producer_steps.hpp"
 #include "sim/run/workload/record_processing.hpp"
+#include "sim/run/workload/store_tasks.hpp"
 #include "sim/run/world/view.hpp"
 
 namespace kafkasim::sim {
@@ -138,6 +139,7 @@ bool flush_outputs(World& world, ConsumerDriver& driver) {
     work.resend_at = kNever;
     const TopicId to = View{world}.topic(driver.member.pipeline.to);
     for (const std::int64_t number : std::exchange(work.to_resend, {})) {
+      if (driver.member.pipeline.stateful() && resend_update(world, driver, number)) continue;
       ++work.in_flight;
       sender.manual.push_back({.index = number, .topic = to, .again = true});
     }
@@ -181,6 +183,7 @@ void produce(World& world, ConsumerDriver& driver, const UnprocessedRecord& reco
     if (!work.open) return;  // beginTransaction() threw
     ++work.records;
   }
+  if (driver.member.pipeline.stateful()) update_store(world, driver, record);
   ++work.in_flight;  // the result may come before send() returns
   forward_record(world, sender, record.origin, View{world}.topic(driver.member.pipeline.to));
 }
@@ -219,6 +222,9 @@ void producer_returned(World& world, ProducerDriver& sender, ProducerMethod call
   if (call == ProducerMethod::send_offsets) work.offsets_sent = succeeded;
   if (call == ProducerMethod::commit_transaction && succeeded) on_committed(*driver);
   if (call == ProducerMethod::abort_transaction && succeeded) on_aborted(world, *driver);
+  const bool ends = call == ProducerMethod::commit_transaction || call == ProducerMethod::abort_transaction;
+  if (ends && succeeded && driver->member.pipeline.stateful())
+    end_store_transaction(world, *driver, call == ProducerMethod::commit_transaction);
   if (!succeeded && !timed_out) work.fatal = call == ProducerMethod::abort_transaction || !has_failed(world, *driver);
   producer_ready(world, sender);
 }

@@ -6,6 +6,7 @@
 #include "sim/run/workload/drivers.hpp"
 #include "sim/run/workload/producer_steps.hpp"
 #include "sim/run/workload/record_processing.hpp"
+#include "sim/run/workload/store_tasks.hpp"
 
 namespace kafkasim::sim {
 namespace {
@@ -99,6 +100,7 @@ void on_producer_note(World& world, Host& host, const Note& note) {
   };
   const auto* failed = std::get_if<BatchFailed>(&note);
   if (const auto* acked = std::get_if<BatchAcked>(&note)) {
+    if (world.state_stores) on_changelog_acked(world, *driver, *acked);
     take(acked->payload.serial);
   } else if (failed != nullptr) {
     take(failed->payload.serial);

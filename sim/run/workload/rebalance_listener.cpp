@@ -7,6 +7,7 @@
 #include "sim/run/workload/drivers.hpp"
 #include "sim/run/workload/pipeline_loop.hpp"
 #include "sim/run/workload/record_processing.hpp"
+#include "sim/run/workload/store_tasks.hpp"
 #include "sim/run/world/observer.hpp"
 
 namespace kafkasim::sim {
@@ -42,6 +43,7 @@ void listen(World& world, ConsumerDriver& driver) {
   const ListenerSpec& spec = callback_for(driver.member, driver.listener.event);
   if (!std::exchange(driver.listener.begun, true)) {
     if (driver.listener.event == ListenerCalled::Event::assigned) seek_own_offsets(world, driver);
+    if (driver.member.pipeline.stateful()) rebalance_tasks(world, driver);
     if (!spec.commits) {
       const Distribution duration = distribution_of(spec.takes);
       const std::uint64_t draw = duration.is_constant() ? 0 : driver.stream.word();

@@ -10,6 +10,7 @@
 #include "sim/run/workload/consumer_steps.hpp"
 #include "sim/run/workload/drivers.hpp"
 #include "sim/run/workload/record_processing.hpp"
+#include "sim/run/workload/store_tasks.hpp"
 
 namespace kafkasim::sim {
 namespace {
@@ -70,6 +71,7 @@ void init_record_work(World& world, ConsumerDriver& driver) {
   if (!driver.member.one_by_one()) return;
   driver.work.threads.resize(static_cast<std::size_t>(std::max(1, driver.member.workers.threads)));
   if (driver.sender) start_process(world, world.hosts[*driver.sender]);
+  if (driver.member.pipeline.stateful()) start_tasks(world, driver);
   seek_own_offsets(world, driver);  // with manual assignment, no rebalance listener does this
 }
 
@@ -140,6 +142,7 @@ void enqueue_polled(World& world, ConsumerDriver& driver, const PollReturned& po
       // A share consumer takes each earlier delivery of a failing record for a failed attempt.
       if (range.delivery_count > 1 && fails(world, driver, record.origin))
         record.origin.failures = range.delivery_count - 1;
+      if (driver.member.pipeline.stateful()) note_store_input(world, driver, record);
       ++work.unprocessed;
       if (shared)
         work.waiting.push_back(record);

@@ -27,6 +27,7 @@
 namespace kafkasim::sim {
 
 /// admin: the operator's tool. Beside Kafka, without one of its programs: a queue, its senders and its workers.
+/// restorer: the restore consumer in the process of a pipeline with a state store.
 enum class Role : std::uint8_t {
   broker,
   controller,
@@ -38,6 +39,7 @@ enum class Role : std::uint8_t {
   worker,
   zookeeper,
   registry,
+  restorer,
 };
 constexpr bool is_beside_kafka(Role role) { return role >= Role::queue && role <= Role::worker; }
 constexpr bool is_server_role(Role role) {

@@ -34,6 +34,7 @@ struct SecurityState;
 struct Host;
 struct Scenario;
 struct SlowRecords;
+struct StateStores;
 struct Timeline;
 struct ProducerDriver;
 struct ConsumerDriver;
@@ -73,6 +74,8 @@ class View {
   /// Null if the scenario has no alert rules.
   const Alerts* alerts() const;
   const SlowRecords& slow_records() const;
+  /// Null if no pipeline has a state store.
+  const StateStores* state_stores() const;
   const QueueSystems& queues() const;
   /// Null if the scenario has no schema registry.
   const RegistryState* registry() const;

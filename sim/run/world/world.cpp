@@ -6,6 +6,7 @@
 #include "sim/run/world/quota_state.hpp"
 #include "sim/run/world/registry_state.hpp"
 #include "sim/run/world/security.hpp"
+#include "sim/run/world/state_stores.hpp"
 
 namespace kafkasim::sim {
 

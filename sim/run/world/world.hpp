@@ -74,6 +74,7 @@ struct SecurityState;
 class ShareHistory;
 struct QuotaState;
 struct RegistryState;
+struct StateStores;
 
 struct World {
   World();
@@ -103,6 +104,7 @@ struct World {
   std::map<PayloadId, BatchContents> contents;  // for applications that look at each one, and keys
   std::vector<std::map<RecordSource, IntervalSet>> processed;  // [group]: what one that deduplicates has written down
   SlowRecords slow_records;
+  Boxed<StateStores> state_stores;  // empty without a pipeline that has one
   Phase phase = Phase::traffic;
   Domains touched = domain::all;
   Domains awaited = domain::all;  // by the timeline, as of its last look; all: an entry has moved on since
@@ -118,7 +120,7 @@ struct World {
 
   FIELDS(scheduler, rng, network, hosts, zookeeper, producers, consumers, queues, timeline, history, shares, invariants,
          splits, metric_history, alerts, metadata_holder, last_metadata, contents, processed, slow_records, phase,
-         touched, quotas, registry, security, next_incarnation, next_client_node)
+         touched, quotas, registry, security, state_stores, next_incarnation, next_client_node)
   NOT_STATE(plan, awaited, outbox, observer, partition_counts)
 };
 

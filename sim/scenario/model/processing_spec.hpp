@@ -87,6 +87,17 @@ struct WorkerSpec {
 /// The delivery guarantee of a pipeline: it writes output before offsets, offsets before output, or both atomically.
 enum class DeliveryMode : std::uint8_t { at_least_once, at_most_once, transactional };
 
+/// The key `state.store`: a count for each key, which is backed by a changelog topic as in Kafka Streams.
+struct StateStoreSpec {
+  std::string changelog;          // empty if the pipeline has no store
+  std::int64_t value_size = 100;  // of a changelog record
+  Duration restore_time = 10us;   // to apply one changelog record
+  bool persistent = true;         // the local state survives the process
+  int standby_replicas = 0;       // if it is not 0, each instance has a standby task for every other partition
+  friend bool operator==(const StateStoreSpec&, const StateStoreSpec&) = default;
+  FIELDS(changelog, value_size, restore_time, persistent, standby_replicas)
+};
+
 /// The consume-process-produce loop of a group member.
 struct PipelineSpec {
   std::string name;  // empty if the member is not part of a pipeline
@@ -95,10 +106,12 @@ struct PipelineSpec {
   std::int64_t records = 0;  // records per transaction; if 0, a transaction ends `span` after its first record
   Duration span{};
   bool seeks_back = true;  // returns to the committed offsets after an aborted transaction
+  StateStoreSpec store;
+  bool stateful() const { return !store.changelog.empty(); }
   bool on() const { return !name.empty(); }
   bool transactional() const { return mode == DeliveryMode::transactional; }
   friend bool operator==(const PipelineSpec&, const PipelineSpec&) = default;
-  FIELDS(name, to, mode, records, span, seeks_back)
+  FIELDS(name, to, mode, records, span, seeks_back, store)
 };
 
 /// How a group recognizes records that it has already processed.

@@ -24,6 +24,7 @@
 #include "sim/scenario/sections/read_registry.hpp"
 #include "sim/scenario/sections/read_release.hpp"
 #include "sim/scenario/sections/read_share_groups.hpp"
+#include "sim/scenario/sections/read_state_stores.hpp"
 #include "sim/scenario/sections/section_readers.hpp"
 #include "sim/scenario/verbs/read_operations.hpp"
 #include "sim/scenario/verbs/read_security.hpp"
@@ -104,6 +105,7 @@ Scenario read_scenario(Context& context, const Node& root) {
   count_joins_and_senders(context, scenario);
   check_changed_settings(context, scenario);
   add_joining_instances(scenario);
+  check_state_stores(context, scenario);
   note_used_groups(scenario);
   add_group_settings(scenario);
   check_queue_entries(context, scenario.timeline);

@@ -355,6 +355,21 @@ constexpr Option kClientsRows[] = {
      "Skips input records that the group has already processed, as `deduplicate` does for consumers. A skipped "
      "record gets no output. The database of processed records is not part of the Kafka transaction.",
      "id", "none id offset"},
+    {"pipelines/*/state.store", K::section, "",
+     "Gives the pipeline a state store that counts the records of each key, as in Kafka Streams. A task restores its "
+     "store from a changelog topic before it processes records."},
+    {"pipelines/*/state.store/changelog", K::name, "",
+     "The changelog topic. The default is the pipeline's name followed by `-changelog`. Unless `topics` declares it, "
+     "it is a compacted topic with as many partitions as the input.", "counts"},
+    {"pipelines/*/state.store/value.size", K::size, "100", "The size of the value of a changelog record.", "1KB"},
+    {"pipelines/*/state.store/restore.process", K::duration, "10us",
+     "The time to write one changelog record to the store during a restore. The default is an estimate.", "50us"},
+    {"pipelines/*/state.store/persistent", K::boolean, "true",
+     "Whether the store and its checkpoint survive the process. Write `false` for an in-memory store, or for a "
+     "container without a persistent volume.", "false"},
+    {"pipelines/*/state.store/num.standby.replicas", K::count, "0",
+     "The number of other instances that keep a replica of each store up to date. It must be 0, or at least "
+     "`instances` minus 1.", "1"},
     {"pipelines/*/process", K::duration_distribution, "0s",
      "The time that the application needs to process one record.", "2ms"},
     {"pipelines/*/slow.records", K::section, "", kSlowRecords},

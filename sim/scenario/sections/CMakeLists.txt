@@ -8,6 +8,7 @@ kafkasim_module(sections PCH base
     read_principal.cpp read_producers.cpp
     read_queue_clients.cpp read_queues.cpp read_show.cpp read_targets.cpp read_topics.cpp read_zookeeper.cpp section.cpp
     section_values.cpp
+  SOURCES read_state_stores.cpp
   SOURCES partition_warnings.cpp
   SOURCES read_monitoring.cpp
   SOURCES read_release.cpp

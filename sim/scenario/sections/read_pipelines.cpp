@@ -14,6 +14,7 @@
 #include "sim/scenario/schema/releases.hpp"
 #include "sim/scenario/sections/check_limits.hpp"
 #include "sim/scenario/sections/client_library.hpp"
+#include "sim/scenario/sections/read_state_stores.hpp"
 #include "sim/scenario/sections/section_readers.hpp"
 #include "sim/scenario/yaml/diagnostics.hpp"
 
@@ -159,6 +160,7 @@ ProducerSpec read_sender(Context& context, const SectionReader& section, const P
   sender.pipeline = pipeline.name;
   if (!pipeline.to.empty())
     read_producer(context, SectionReader{context, node, "producers/*", section.shown()}, sender);
+  if (pipeline.stateful() && !sender.topics.empty()) sender.topics.push_back(pipeline.store.changelog);
   sender.manual_start = true;  // it starts with its consumer
   return sender;
 }
@@ -246,6 +248,7 @@ void read_pipelines(Context& context, const Node* node, Scenario& scenario) {
     std::vector<std::string> from;
     read_input_and_output(context, section, pipeline, from);
     read_delivery(context, section, pipeline);
+    read_state_store(context, section, from, pipeline, scenario);
     int instances = 0;
     section.read("instances", instances);
     MemberSpec member = read_instance(context, section, pipeline, from);
