@@ -99,7 +99,10 @@ void check_state_stores(Context& context, const Scenario& scenario) {
             const std::string name = t.name.substr(0, t.name.find('/'));
             return name == group.name || name == member->pipeline.name;
           });
-      if (resizes || resubscribes)
+      const auto* join = entry.get_if<verbs::Join>();
+      const bool joins_elsewhere = join != nullptr && join->member.pipeline.name == member->pipeline.name &&
+                                   (join->member.topics != member->topics || !join->member.pattern.empty());
+      if (resizes || resubscribes || joins_elsewhere)
         context.error(entry.place, "the input and the changelog of a pipeline with 'state.store' must keep their "
                                    "partitions; remove this entry or 'state.store'");
     }

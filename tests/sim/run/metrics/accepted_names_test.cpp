@@ -107,6 +107,9 @@ const std::vector<std::string> kLines = {
     "torn_transactions(shop) == 0", "effects(biller, once) == 0", "effects(biller, twice) == 0",
     "effects(biller, missing) == 0", "held_by(orders-0) == shop", "held_for(orders-0) < 1s", "withheld(orders-0) == 0",
     "stable_lag(billing) == 0", "stable_lag(billing, orders-0) == 0", "commit_wait(billing, p99) < 1s",
+    // state stores
+    "restored_records(biller) == 0", "restoring_tasks(biller) == 0", "restore_time(biller) < 1s",
+    "wiped_stores(biller) == 0", "overcounted(biller) == 0", "undercounted(biller) == 0",
     // sides and time
     "max(lag(billing)) == 0", "min(lag(billing)) == 0", "time(leader(orders-0) == 1) < 1s",
     "elapsed(kill, leader(orders-0) == 2) < 1s", "first(acked(checkout)) < 1s", "last(acked(checkout)) < 1s",
