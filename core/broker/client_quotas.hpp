@@ -7,8 +7,8 @@
 #include <string>
 #include <vector>
 
+#include "core/base/client_quota.hpp"
 #include "core/base/fields.hpp"
-#include "core/protocol/client_quota.hpp"
 #include "core/protocol/config.hpp"
 
 namespace kafkasim::core {

@@ -72,7 +72,7 @@ void Controller::on_registration(RequestToken from, const BrokerRegistrationRequ
     registration = *existing;  // a repeated request: the first one's answer was lost
   } else {
     // The epoch is the offset of the write's first record, which may be a partition change.
-    registration = {BrokerEpoch{log_.end()}, request.incarnation_id, request.rack, true, false,
+    registration = {BrokerEpoch{log_.end()},  request.incarnation_id, request.rack, true, false,
                     request.offline_replicas, request.version};
     if (existing != nullptr) {
       const bool clean_shutdown = request.previous_broker_epoch == existing->epoch;

@@ -127,14 +127,14 @@ enum class Decision : std::uint8_t {
   transaction_failed,  // error: the error after which the transaction takes and sends no records
 
   // Operations. The controller makes the first three decisions. Rates are bytes per second.
-  topic_created_automatically,    // partition: the first one; a client asked for the metadata of the topic
-  topic_deleted,                  // partition: the first one
+  topic_created_automatically,  // partition: the first one; a client asked for the metadata of the topic
+  topic_deleted,                // partition: the first one
   // In the next five, `limit` and `observed` are values of series_number().
   metadata_version_finalized,     // broker: the controller, limit: the new level, observed: the previous one
   upgrade_rejected,               // broker: a server that is too old, limit: the requested level, observed: its version
   downgrade_rejected,             // broker: the controller, limit: the requested level, observed: the current one
   broker_too_old,                 // broker, limit: metadata.version, observed: its version. It cannot register.
-  controller_too_old,             // the same for a controller, which halts
+  controller_too_old,             // broker: a controller that halts; limit and observed as for broker_too_old
   broker_unregistered,            // broker
   deleted_topic_offsets_removed,  // group, partition: the coordinator removes the committed offset
   leader_throttled,    // partition, broker: the follower, limit; observed: the rate of the in-sync followers alone

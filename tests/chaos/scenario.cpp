@@ -7,6 +7,7 @@
 #include "tests/chaos/compression.hpp"
 #include "tests/chaos/control_plane.hpp"
 #include "tests/chaos/faults.hpp"
+#include "tests/chaos/quotas.hpp"
 #include "tests/chaos/monitoring.hpp"
 
 namespace kafkasim::chaos {
@@ -18,6 +19,7 @@ class Writer {
  public:
   Writer(std::uint64_t seed, const Options& options)
       : seed_{seed}, all_clients_{options.clients == Clients::all}, operations_{options.operations}, draws_{seed} {
+    draws_quotas_ = options.features;
     cast_.brokers = draws_.of(std::vector<int>{1, 2, 3, 3, 3, 3, 4, 5});
     unclean_ = draws_.one_in(10);
     duration_ =
@@ -193,6 +195,9 @@ class Writer {
       entries.emplace_back(at, what);
     }
     erase_voter(entries);
+    if (draws_quotas_)
+      for (auto& entry : quota_and_upgrade_entries(seed_, cast_, plane_.release, duration_))
+        entries.push_back(std::move(entry));
     if (entries.empty()) return "";
     std::sort(entries.begin(), entries.end());
     std::string lines = "timeline:\n";
@@ -236,6 +241,7 @@ class Writer {
   Cast cast_;
   ControlPlane plane_;
   bool racks_ = false;
+  bool draws_quotas_ = false;
   bool topic_deleted_ = false;
   bool unclean_ = false;
   int duration_ = 10;

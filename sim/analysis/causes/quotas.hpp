@@ -1,7 +1,7 @@
 // The wording of quotas, and the facts about servers that are too old for metadata.version.
 #pragma once
 
-#include "core/protocol/client_quota.hpp"
+#include "core/base/client_quota.hpp"
 #include "sim/analysis/causes/fact_index.hpp"
 
 namespace kafkasim::sim {

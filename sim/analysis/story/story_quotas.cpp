@@ -38,7 +38,8 @@ void narrate_versions(Narration& story) {
   for (std::size_t id = 0; id < index.facts.decisions.size(); ++id) {
     const DecisionFact& fact = index.facts.decisions[id];
     const Decided& decided = fact.decided;
-    if (decided.decision < Decision::metadata_version_finalized || decided.decision > Decision::broker_too_old) continue;
+    if (decided.decision < Decision::metadata_version_finalized || decided.decision > Decision::broker_too_old)
+      continue;
     const MessageArgument required{"required", release_name(series_with_number(decided.limit))};
     if (decided.decision == Decision::broker_too_old) {
       const HostIndex broker = index.host_of(decided.broker);

@@ -9,9 +9,9 @@
 namespace kafkasim::sim {
 namespace {
 
-constexpr std::string_view kPartNames[kLatencyParts] = {
-    "client_queue", "retries", "network", "broker_queue", "append", "replication", "purgatory", "compression",
-    "throttled"};
+constexpr std::string_view kPartNames[kLatencyParts] = {"client_queue", "retries",     "network",
+                                                        "broker_queue", "append",      "replication",
+                                                        "purgatory",    "compression", "throttled"};
 
 Duration& part(LatencyParts& parts, LatencyPart which) { return parts[static_cast<std::size_t>(which)]; }
 

@@ -73,7 +73,8 @@ void remove_fetched_records(Response& response) {
 template <class Fetch>
 void limit_fetch_size(const World& world, const Host& broker, const Host& client, Fetch& fetch) {
   const BrokerConfig& config = quota_config(broker);
-  const auto quota = world.quotas->tables[static_cast<std::size_t>(QuotaType::fetch)].find(quota_identity(world, client));
+  const auto quota =
+      world.quotas->tables[static_cast<std::size_t>(QuotaType::fetch)].find(quota_identity(world, client));
   if (!quota || quota->limit == kUnlimited || !config.rules.quota_limits_fetch_size) return;
   fetch.max_bytes = std::min(fetch.max_bytes, std::max(1, core::largest_fetch(quota->limit, config)));
   fetch.min_bytes = std::min(fetch.min_bytes, fetch.max_bytes);

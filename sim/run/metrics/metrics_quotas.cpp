@@ -8,12 +8,12 @@ namespace kafkasim::sim {
 namespace {
 
 Value throttle_statistic(const Asked& asked, const std::vector<HostIndex>& clients) {
-  LatencyHistogram all;
+  LatencyHistogram times;
   if (const QuotaState* quotas = asked.view.quotas())
     for (const HostIndex client : clients)
       if (const auto found = quotas->throttle_times.find(client); found != quotas->throttle_times.end())
-        all.merge(found->second);
-  return all.count() == 0 ? Value::duration({}) : histogram_statistic(all, asked.subject.word);
+        times.merge(found->second);
+  return times.count() == 0 ? Value::duration({}) : histogram_statistic(times, asked.subject.word);
 }
 
 Value producer_throttled(const Asked& asked) { return throttle_statistic(asked, producers_of(asked)); }

@@ -162,7 +162,8 @@ void put_right(World& world) {
     if (world.scenario().timeline[i].verb().affects != Affects::other) undo(world, i);
   Hosts thawed, started;
   Release least = View{world}.metadata().metadata_version;
-  if (least == Release{}) least = world.scenario().cluster.metadata_version.value_or(series_of(world.scenario().release));
+  if (least == Release{})
+    least = world.scenario().cluster.metadata_version.value_or(series_of(world.scenario().release));
   for (Host& host : world.hosts) {
     if (host.frozen) {
       thaw(world, host);

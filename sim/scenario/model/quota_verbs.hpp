@@ -6,7 +6,7 @@
 #include <cstddef>
 #include <optional>
 
-#include "core/protocol/client_quota.hpp"
+#include "core/base/client_quota.hpp"
 #include "sim/scenario/model/verb_definition.hpp"
 
 namespace kafkasim::sim::verbs {
@@ -16,7 +16,8 @@ struct Quota final : Action {
   static constexpr Option kKeys[] = {
       {"timeline/*/quota", ValueKind::text, "",
        "Sets client quotas, like `kafka-configs.sh --alter`. Each broker enforces them separately. The value is a "
-       "client id, `user NAME`, `default client` or `default user`. A client's id is the name of its producer, group or "
+       "client id, `user NAME`, `default client` or `default user`. A client's id is the name of its producer, group "
+       "or "
        "pipeline, and its user is its `principal`.",
        "{ at: 10s, quota: checkout, producer_byte_rate: 50KB/s }"},
       {"timeline/*/quota/client", ValueKind::text, "",

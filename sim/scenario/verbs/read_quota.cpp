@@ -48,7 +48,7 @@ std::optional<std::int64_t> read_quota_limit(Context& context, const Node& node,
   const bool is_time = type == QuotaType::request;
   if (is_time) require_release(context, node.place, "request quotas (KIP-124)", {0, 11});
   const Read<std::int64_t> limit =
-      is_time                ? read_with_unit(text.ends_with('%') ? node.text : node.text + "%", kPercent, "share", "5%")
+      is_time ? read_with_unit(text.ends_with('%') ? node.text : node.text + "%", kPercent, "share", "5%")
       : text.ends_with("/s") ? read_size(text.substr(0, text.size() - 2))
                              : read_integer(text);
   if (limit.ok() && limit.value > 0) return std::min(limit.value, kLargest);
@@ -68,7 +68,8 @@ void verbs::Quota::read(ActionReader& in) {
     if (const Node* node = in.section.text(kQuotaNames[i]))
       limits[i] = read_quota_limit(in.context, *node, static_cast<QuotaType>(i));
   }
-  if (!any) in.section.error("quota", "'quota' needs 'producer_byte_rate', 'consumer_byte_rate' or 'request_percentage'");
+  if (!any)
+    in.section.error("quota", "'quota' needs 'producer_byte_rate', 'consumer_byte_rate' or 'request_percentage'");
 }
 
 }  // namespace kafkasim::sim
