@@ -102,22 +102,22 @@ void on_process_ended(World& world, Host& host) {
 void on_shutdown_begun(World& world, Host& host) {
   if (is_beside_kafka(host.role)) return queues::on_shutdown(world, host);
   if (host.role == Role::registry) return begin_exit(world, host);
-  using Step = ConsumerDriver::Step;
+  using Kind = ConsumerDriver::Step;
   if (ConsumerDriver* driver = consumer_driver(world, host.index)) {
     // A loop that is told to stop works through what the last poll returned, and commits that. A call that waits is
     // woken up, but for a listener within it, which ends first.
     host.stop_waits =
-        driver->step == Step::idle || driver->step == Step::processing || driver->step == Step::committing;
+        driver->step == Kind::idle || driver->step == Kind::processing || driver->step == Kind::committing;
     // Kafka Streams also commits its open transaction. An abort would wipe its state stores.
-    if (driver->member.pipeline.stateful() && driver->work.pipeline.open && driver->step != Step::listening)
+    if (driver->member.pipeline.stateful() && driver->work.pipeline.open && driver->step != Kind::listening)
       host.stop_waits = true;
     if (host.stop_waits) {
       driver->close_after = true;
     } else {
       if (driver->sender) shut_down(world, world.hosts[*driver->sender]);
-      if (driver->step == Step::calling && driver->calling)  // its outcome still goes to the timeline entry
+      if (driver->step == Kind::calling && driver->calling)  // its outcome still goes to the timeline entry
         driver->unheard.emplace(driver->awaited_call, *std::exchange(driver->calling, std::nullopt));
-      (driver->step == Step::listening ? driver->listener.within : driver->step) = Step::closing;
+      (driver->step == Kind::listening ? driver->listener.within : driver->step) = Kind::closing;
     }
   } else if (ProducerDriver* producer = producer_driver(world, host.index)) {
     stop_sending(world, *producer);
