@@ -9,6 +9,7 @@
 #include "tests/chaos/faults.hpp"
 #include "tests/chaos/quotas.hpp"
 #include "tests/chaos/monitoring.hpp"
+#include "tests/chaos/schemas.hpp"
 
 namespace kafkasim::chaos {
 namespace {
@@ -258,6 +259,7 @@ class Writer {
 std::string scenario_text(std::uint64_t seed, const Options& options) {
   std::string scenario = Writer{seed, options}.write();
   if (options.features) scenario = with_compression(scenario, seed);
+  if (options.features) scenario = with_schemas(scenario, seed);
   if (options.features) scenario.insert(scenario.find("cluster:"), monitoring_section(seed));
   return scenario;
 }
