@@ -183,7 +183,9 @@ class Placeholders {
     if (placeholder == "p" || (placeholder == "loop" && producer_->transaction))
       return producer_->name.substr(0, producer_->name.find('/'));
     if (placeholder == "pipe") return producer_->pipeline;
-    if (placeholder == "no table") return "{ others: hash }";
+    for (const auto& [key, partitions] : producer_->partition.by_key)
+      if (placeholder == "pinned key" && partitions.size() > 1 && key.find_first_of(".=<>") == std::string::npos)
+        return key + "=" + std::to_string(partitions.front());
     if (placeholder == "its id") return producer_->transactional_id;
     if (placeholder == "own id") return producer_->transactional_id + "-of-its-own";
     return "";

@@ -8,5 +8,7 @@ timeline:
   - { at: 5s, crash: registry, for: 25s }
   - { at: 29s, expect: processed(g) == 0 }
 expect:
-  - [processed(g) == 400, redelivered(g) == 0, failed(p) == 0]
+  - processed(g) == 400
+  - redelivered(g) == 0
+  - failed(p) == 0
   - exceptions(g, RecordDeserializationException) >= 2

@@ -16,4 +16,5 @@ expect:
   - latest: ["latest_schema(t) == 3", "failed(p) == 0", "unreadable_offset(g, t-0) == 0", "processed(g) == 0"]
   - transitive: ["latest_schema(t) == 2", "exceptions(p, SerializationException) > 100"]
   - from-the-end: ["exceptions(g) == 0", "processed(g) > 0"]
-  - [schema_version(p) == 3, schema_version(g/1) == 3]
+  - schema_version(p) == 3
+  - schema_version(g/1) == 3
