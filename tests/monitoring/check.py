@@ -128,7 +128,7 @@ def check(program: str, work: pathlib.Path) -> Iterator[str]:
         yield "two equal runs wrote different files"
     results = [(work / name / "result.json").read_text() for name in samples]
     results.append(output_of(program, "run", plain, "--json"))
-    if len({json.loads(result)["runs"][0]["fingerprint"] for result in results}) != 1:
+    if len({json.loads(result)["fingerprint"] for result in results}) != 1:
         yield "the alert rules or --out change the fingerprint"
     yield from check_queries(work / "alerts")
 
