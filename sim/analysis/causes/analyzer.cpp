@@ -40,9 +40,9 @@ void Analyzer::add(Finding finding) {
   constexpr std::size_t kMergeCandidates = 32;
   constexpr Duration kMergeWindow = 5s;
   if (finding.amount <= 0) return;
-  explain_by_compression(*this, finding);
   if (finding.from == kNever) finding.from = finding.stamp.at;
   if (finding.to == kNever) finding.to = finding.from;
+  explain_by_compression(*this, finding);
   if (finding.stamp.event != 0) finding.explanation.evidence.insert(finding.stamp.event);
   const bool mergeable = !is_time(finding.kind) && finding.scope == Finding::Scope::incident;
   for (std::size_t i = findings.size(); mergeable && i > 0 && findings.size() - i < kMergeCandidates; --i) {

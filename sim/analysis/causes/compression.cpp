@@ -1,6 +1,7 @@
 #include "sim/analysis/causes/compression.hpp"
 
 #include <algorithm>
+#include <optional>
 
 #include "sim/run/history/history.hpp"
 #include "sim/scenario/model/scenario.hpp"
@@ -11,14 +12,21 @@ namespace {
 bool may_hide_a_codec(const Finding& finding) {
   const Cause cause = finding.explanation.cause;
   return cause == Cause::far_away || cause == Cause::one_round_trip_at_a_time || cause == Cause::small_fetches ||
-         cause == Cause::compression_time || cause == Cause::buffer_full ||
+         cause == Cause::compression_time || cause == Cause::buffer_full || cause == Cause::queue_full ||
          (cause == Cause::unknown && finding.kind == SymptomKind::latency);
 }
 
-bool codec_is_saturated(const CompressionWork& work) {
-  constexpr Duration kShortestSpan = 100ms;
-  return work.first != kNever && work.last - work.first >= kShortestSpan &&
-         work.cpu >= (work.last - work.first) / 10 * 9;
+// The busy periods of a codec during a finding, joined into one. None unless they cover half of the finding's time.
+std::optional<CodecPeriod> codec_overload(const CompressionWork& work, const Finding& finding) {
+  std::optional<CodecPeriod> joined;
+  Duration covered{};
+  for (const CodecPeriod& period : work.busy) {
+    if (period.to - period.from < CodecPeriod::kShortest || period.to < finding.from || period.from > finding.to)
+      continue;
+    covered += std::min(period.to, finding.to) - std::max(period.from, finding.from);
+    joined = joined ? CodecPeriod{joined->from, period.to, joined->cpu + period.cpu} : period;
+  }
+  return 2 * covered >= finding.to - finding.from ? joined : std::nullopt;
 }
 
 // Most of the time of the producer's requests passed in the brokers, and most of that work was recompression.
@@ -50,11 +58,11 @@ void explain_by_compression(const Analyzer& analyzer, Finding& finding) {
       explanation.host = client;
       explanation.reasons = {std::move(reason)};
     };
-    if (may_hide_a_codec(finding) && codec_is_saturated(work))
+    if (const auto busy = codec_overload(work, finding); busy && may_hide_a_codec(finding))
       return name_cause(
           Cause::compression_time,
           {producer ? "reason.compressing" : "reason.decompressing",
-           {{"client", analyzer.index.name(host)}, {"time", work.cpu}, {"span", Duration{work.last - work.first}}}});
+           {{"client", analyzer.index.name(host)}, {"time", busy->cpu}, {"span", Duration{busy->to - busy->from}}}});
     if ((may_hide_a_codec(finding) || explanation.cause == Cause::busy_broker) &&
         recompression_dominates(analyzer, process.name, work))
       return name_cause(Cause::recompression_time, {"reason.recompressing",

@@ -47,6 +47,7 @@ class SummaryRows : public RowBuilder {
       count("summary.row.reordered-by-key", &RecordFigures::reordered_by_key, {0, 91, {"reordered"}, kProblem});
       count("summary.row.split-keys", &RecordFigures::split_keys, {0, 90, {"split_keys"}, kProblem});
       if (!is_in_group(client)) producer_times(client);
+      compression(client);
     }
   }
 
@@ -155,6 +156,34 @@ class SummaryRows : public RowBuilder {
                        {0, 57, {}, kTime});
     latencies("summary.row.produce-latency", &Result::produce_latency, client, "latency");
     split(client);
+  }
+
+  void compression(const Client& client) {
+    MetricRow ratio{subject_, {"summary.row.compression-ratio"}, {}, 57};
+    MetricRow payload{subject_, {"summary.row.assumed-payload"}, {}, kAlwaysShown};
+    for (const Result& result : variants_) {
+      std::int64_t before = 0, after = 0;
+      bool assumed = false;
+      for (const std::string& instance : client.instances)
+        if (const RecordFigures* figures = find_figures(result.records, instance)) {
+          before += figures->uncompressed_bytes;
+          after += figures->compressed_bytes;
+          assumed = assumed || figures->assumes_payload;
+        }
+      ratio.cells.push_back(before == 0 ? "-" : to_text(Value::share(after, before)));
+      payload.cells.emplace_back(assumed ? "json" : "-");
+    }
+    const auto has_value = [](const MetricRow& row) {
+      return std::any_of(row.cells.begin(), row.cells.end(), [](const std::string& cell) { return cell != "-"; });
+    };
+    const std::vector<ShownValue>& shown = variants_.front().shown;
+    const bool in_show = std::any_of(shown.begin(), shown.end(), [&](const ShownValue& value) {
+      return value.expression == "compression_ratio(" + client.name + ")";
+    });
+    if (has_value(ratio) && !in_show) rows_.push_back(std::move(ratio));
+    add_count("summary.row.recompressed", &Result::records, client, &RecordFigures::recompressed,
+              {0, 57, {"recompressed"}});
+    if (has_value(payload)) rows_.push_back(std::move(payload));
   }
 
   void deliveries(const Client& client) {

@@ -118,6 +118,13 @@ class Filler {
       const bool stands = driver != nullptr && driver->blocked && !driver->calling;
       one.blocked = std::max(history->blocked.max(), stands ? view_.now() - driver->blocked_since : Duration{});
       one.not_taken = records_not_taken(view_, host->index);
+      const auto& codecs = view_.history().compression();
+      if (const auto work = codecs.find(host->index); work != codecs.end()) {
+        one.uncompressed_bytes = work->second.uncompressed_bytes;
+        one.compressed_bytes = work->second.compressed_bytes;
+        one.recompressed = work->second.recompressed;
+        one.assumes_payload = !spec.has_payload && one.compressed_bytes + one.recompressed > 0;
+      }
       const ClientKind kind =
           driver == nullptr ? ClientKind::java : view_.scenario().producers[driver->spec].config.client.kind;
       for (const auto& [code, count] : history->errors) one.errors[std::string{name(code)}] += count;

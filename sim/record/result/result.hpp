@@ -94,6 +94,9 @@ struct RecordFigures {
   Duration silence{};          // ... in any
   Duration blocked{};          // longest call of send()
   std::int64_t under_way = 0;  // of lost_unacked: their process runs and may yet send them
+  // The batches that the producer compressed, and the number that leaders recompressed.
+  std::int64_t uncompressed_bytes = 0, compressed_bytes = 0, recompressed = 0;
+  bool assumes_payload = false;  // a codec ran, and the scenario does not give `payload`
 
   void add(const RecordFigures& other);
 };

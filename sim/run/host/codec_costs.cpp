@@ -21,11 +21,17 @@ Duration time_to_decompress_all(const Fetched* response) {
 }
 
 CompressionWork& occupy_codec(World& world, Host& client, Duration time) {
-  client.codec_busy_until = std::max(world.now(), client.codec_busy_until) + time;
+  const Instant from = std::max(world.now(), client.codec_busy_until), to = from + time;
+  client.codec_busy_until = to;
   CompressionWork& work = world.history.compression_of(client.index);
   work.cpu += time;
-  work.first = std::min(work.first, world.now());
-  work.last = client.codec_busy_until;
+  CodecPeriod* const last = work.busy.empty() ? nullptr : &work.busy.back();
+  if (last != nullptr && last->cpu + time >= (to - last->from) / 10 * 9)
+    *last = {last->from, to, last->cpu + time};
+  else if (last != nullptr && last->to - last->from < CodecPeriod::kShortest)
+    *last = {from, to, time};
+  else
+    work.busy.push_back({from, to, time});
   world.touched |= domain::producers | domain::consumers;
   return work;
 }
@@ -74,7 +80,7 @@ Duration charge_validation(World& world, const Host& broker, HostIndex client, c
 Duration charge_decompression(World& world, Host& consumer, const Response& response) {
   const Duration time = time_to_decompress_all(std::get_if<FetchResponse>(&response)) +
                         time_to_decompress_all(std::get_if<ShareFetchResponse>(&response));
-  return time == Duration{} ? time : occupy_codec(world, consumer, time).last - world.now();
+  return time == Duration{} ? time : occupy_codec(world, consumer, time).busy.back().to - world.now();
 }
 
 }  // namespace kafkasim::sim

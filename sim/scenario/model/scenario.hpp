@@ -65,6 +65,7 @@ struct ProducerSpec {
   DistributionSpec value_size{.first = 100};
   DistributionSpec key_size{};  // of a constant: bytes at least, a key has its own
   std::int64_t header_bytes = 0;  // what `headers` adds to each record
+  bool has_payload = false;       // the scenario gives `payload`
   KeySpec key;
   PartitionChoice partition;
   int schema = 0;                       // the schema version of its first process; 0 without a schema registry

@@ -58,6 +58,7 @@ void read_record_contents(Context& context, const SectionReader& section, Produc
   if (const Node* headers = section.map("headers")) producer.header_bytes = read_header_bytes(context, *headers);
   const Node* node = section.text("payload");
   if (node == nullptr) return;
+  producer.has_payload = true;
   if (const auto plan = payload_plan_of(node->text))
     producer.config.payload = *plan;
   else
