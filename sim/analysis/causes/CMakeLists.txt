@@ -1,6 +1,7 @@
 # Turns the recorded facts into findings. Each rule is one file.
 kafkasim_module(causes PCH effects
   DEPENDS result
+  SOURCES failover_causes.cpp
   SOURCES schemas.cpp
   SOURCES analysis.cpp analyzer.cpp cleanup.cpp duplicates.cpp fact_index.cpp fact_messages.cpp failures.cpp lag.cpp
     latency.cpp loss.cpp outage_windows.cpp pipeline_outputs.cpp positions.cpp processing.cpp queues.cpp stalls.cpp

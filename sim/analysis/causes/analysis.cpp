@@ -108,6 +108,7 @@ void analyze(const FactIndex& index, Result& result) {
                           find_share_problems, find_reassignments, find_divergences})
     rule(analyzer);
   explain_access_failures(analyzer);
+  find_failover_problems(analyzer);
   find_pipeline_problems(analyzer, result);
   for (Finding& finding : analyzer.findings) {
     finding.explanation.evidence.erase(0);

@@ -104,6 +104,8 @@ void find_failures(Analyzer& analyzer);
 void find_split_keys(Analyzer& analyzer);
 void find_cleanup(Analyzer& analyzer);
 void find_reassignments(Analyzer& analyzer);
+/// failover_causes.cpp: this rule also replaces the lag findings of the groups that have failed over.
+void find_failover_problems(Analyzer& analyzer);
 /// cleanup.cpp: if the partition did not exist at that time because its topic was deleted, makes that the cause.
 void cite_topic_deletion(const Analyzer& analyzer, Explanation& explanation, TopicPartition tp, Instant at);
 /// cleanup.cpp: the same for any partition of the topics that a consumer reads.

@@ -73,7 +73,10 @@ class DuplicateAnalysis {
     constexpr Duration kMergeWindow = 5s;
     for (const auto& [tp, records] : verdict_.by_partition) {
       std::map<std::tuple<bool, bool, bool, ErrorCode, ErrorCode, ImpairmentId>, Finding> open;
-      for (const auto& [date, count] : (records.*metric).dates()) {
+      for (auto [date, count] : (records.*metric).dates()) {
+        const DatedCount::Dates& by_mirror = records.mirror_duplicates.dates();  // see failover_causes.cpp
+        if (kind == SymptomKind::duplicated && by_mirror.contains(date)) count -= by_mirror.at(date);
+        if (count == 0) continue;
         const auto [first, end] = batches_.equal_range({tp, date});
         const auto found = std::find_if(first, end, [&](const auto& entry) { return can_explain(kind, entry.second); });
         const SentBatch batch = found == end ? SentBatch{} : found->second;

@@ -5,6 +5,7 @@
 
 #include "sim/analysis/causes/analyzer.hpp"
 #include "sim/analysis/causes/older_replication.hpp"
+#include "sim/run/check/failover.hpp"
 #include "sim/run/check/verdict.hpp"
 #include "sim/run/history/history.hpp"
 
@@ -288,6 +289,7 @@ Finding loss_finding(const Analyzer& analyzer, HostIndex producer, const Payload
 }  // namespace
 
 void find_losses(Analyzer& analyzer) {
+  const std::set<PayloadId> unreplicated = unreplicated_batches(analyzer.index.view);  // see failover_causes.cpp
   for (const auto& [producer, verdict] : analyzer.index.verdict.producers) {
     if (verdict.all.lost.total() == 0) continue;
     std::map<decltype(LostBatch{}.key()), std::size_t> known;
@@ -299,7 +301,7 @@ void find_losses(Analyzer& analyzer) {
           const bool lost = std::any_of(payload.runs.begin(), payload.runs.end(), [&](const RecordRun& records) {
             return producer_verdict.lost_records.count(records.first, records.first + records.count) > 0;
           });
-          if (!lost || payload.state != Payload::State::acked) return;
+          if (!lost || payload.state != Payload::State::acked || unreplicated.contains(id)) return;
           const auto partition = producer_verdict.by_partition.find(payload.partition);
           if (partition == producer_verdict.by_partition.end()) return;
           const auto date = partition->second.lost.dates().find(payload.done);

@@ -9,6 +9,7 @@
 #include "core/replication/partition.hpp"
 #include "sim/commands/state/control_beliefs.hpp"
 #include "sim/commands/state/group_beliefs.hpp"
+#include "sim/commands/state/mirror_beliefs.hpp"
 #include "sim/commands/state/share_beliefs.hpp"
 #include "sim/common/text/catalogue.hpp"
 #include "sim/common/text/number_format.hpp"
@@ -21,6 +22,7 @@
 #include "sim/run/simulation/simulation.hpp"
 #include "sim/run/world/consumer_driver.hpp"
 #include "sim/run/world/host.hpp"
+#include "sim/run/world/mirror_state.hpp"
 #include "sim/run/world/producer_driver.hpp"
 
 namespace kafkasim::sim {
@@ -44,6 +46,9 @@ Message process_label(const Host& host) {
 // Empty for a healthy process.
 Message process_condition(const View& view, const Host& host) {
   std::vector<Message> conditions;
+  if (view.mirror() != nullptr && view.mirror()->moved_hosts.contains(host.index))
+    return {"state.impaired",
+            {{"process", process_label(host)}, {"conditions", Message{"state.condition.failed-over"}}}};
   if (!host.up() && !host.in_cluster) {
     conditions.emplace_back(host.generation == 0 ? "state.condition.not-added" : "state.condition.removed");
     return {"state.impaired", {{"process", process_label(host)}, {"conditions", conditions}}};
@@ -168,6 +173,7 @@ class BeliefObserver : public EventObserver {
         add_share_beliefs(view, group, state.groups);
       else if (auto members = consumer_group_beliefs(view, group.name))
         state.groups.push_back(std::move(*members));
+    add_mirror_beliefs(view, state.groups);
     state.controller = control_beliefs(view);
     beliefs_ = std::move(state);
   }

@@ -49,6 +49,15 @@ std::span<const FixRow> fix_rows() {
       {{no_transactions_topic}, "cluster.config.transaction.state.log.replication.factor=1"},
       {{group_is_full}, "cluster.config.{size limit}>1000"},
 
+      {{mirror_resumed_from_saved_position}, "mirror.config.exactly.once.source.support=enabled"},
+      {{mirror_resumed_from_saved_position}, "mirror.config.offset.flush.interval.ms=1000"},
+      {{checkpoint_is_old, failover_without_offsets}, "mirror.config.emit.checkpoints.interval.seconds=1"},
+      {{checkpoint_is_old}, "mirror.config.sync.group.offsets.interval.seconds=1"},
+      {{offset_translation_rounds_down}, "mirror.config.offset.lag.max=0"},
+      {{failover_without_offsets}, "mirror.config.sync.group.offsets.enabled=true"},
+      {{failover_without_offsets}, "consumers.{g}.config.auto.offset.reset=earliest"},
+      {{failover_before_the_next_commit}, "consumers.{g}.config.auto.commit.interval.ms<1000"},
+
       {{log_damaged}, "topics.{t}.replication.factor=3"},
       {{log_damaged}, "topics.{t}.assignment={more}"},
       {{many_logs_to_load}, "cluster.config.num.recovery.threads.per.data.dir=8"},

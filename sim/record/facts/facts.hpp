@@ -36,6 +36,7 @@ struct HostFact {
     zookeeper,
     registry,
     restorer,
+    mirror,
   };
   Kind kind = Kind::broker;
   std::string name;        // "broker 1", "checkout", "billing/2"

@@ -9,6 +9,7 @@
 #include "sim/common/text/csv.hpp"
 #include "sim/common/text/number_format.hpp"
 #include "sim/record/recorder/series.hpp"
+#include "sim/run/check/failover.hpp"
 #include "sim/run/check/positions.hpp"
 #include "sim/run/check/share_groups.hpp"
 #include "sim/run/check/verdict.hpp"
@@ -92,6 +93,11 @@ std::int64_t backlog_of(const View& view, const GroupSpec& group) {
     std::int64_t incomplete = 0;
     for (const TopicPartition tp : partitions_read(view, group)) incomplete += share_backlog(view, group.name, tp);
     return incomplete;
+  }
+  if (moved_client(view, group.name) != nullptr) {
+    std::int64_t unread = 0;
+    for (const TopicPartition tp : partitions_read(view, group)) unread += unread_of(view, group.name, tp);
+    return unread;
   }
   std::map<TopicPartition, OffsetRanges> polled = polled_offsets(view, group);
   std::int64_t records = 0;

@@ -12,6 +12,7 @@
 #include "sim/scenario/model/client_verbs.hpp"
 #include "sim/scenario/model/control_verbs.hpp"
 #include "sim/scenario/model/machine_verbs.hpp"
+#include "sim/scenario/model/mirror_verbs.hpp"
 #include "sim/scenario/model/process_verbs.hpp"
 
 namespace kafkasim::sim {
@@ -99,7 +100,7 @@ void ImpairmentTracker::open_stop(const World& world, const Host& host) {
     stop.kind = ImpairmentKind::crashed;
   } else if (tracked.stopping || !(ended || closes || host.stop_begun || host.state == ProcessState::stopping)) {
     return;
-  } else if (!verb.is<verbs::Shutdown, verbs::Restart, verbs::Leave, verbs::RemoveBroker>()) {
+  } else if (!verb.is<verbs::Shutdown, verbs::Restart, verbs::Leave, verbs::RemoveBroker, verbs::FailOver>()) {
     if (host.role == Role::admin || host.role == Role::restorer) return;
     stop.entry = tracked.leaving;
     if (host.role == Role::broker || host.metadata_disk_failed || (host.voter && host.version != Release{})) {

@@ -5,6 +5,7 @@
 
 #include "core/group/coordinator.hpp"
 #include "core/replication/partition.hpp"
+#include "sim/run/check/failover.hpp"
 #include "sim/run/check/positions.hpp"
 #include "sim/run/history/share_history.hpp"
 #include "sim/run/world/view.hpp"
@@ -67,6 +68,7 @@ void LagMeter::noted(const World& world, HostIndex, const Note& note) {
   const auto readers = readers_.find(moved.partition.topic);
   if (readers == readers_.end()) return;
   for (const std::string& name : readers->second) {
+    if (world.mirror && moved_client(View{world}, name) != nullptr) continue;
     Group& group = groups_[name];
     std::int64_t& visible = group.visible[moved.partition];
     visible = std::max(visible, moved.to.value());  // followers and new leaders are behind for a moment

@@ -12,6 +12,18 @@ KAFKASIM_CAUSE(data_deleted, none)
 KAFKASIM_CAUSE(zombie_leader, none)
 KAFKASIM_CAUSE(only_one_copy, cites_partition_changes)
 
+// MirrorMaker 2 and a failover to the second cluster.
+KAFKASIM_CAUSE(mirror_is_asynchronous, none)
+KAFKASIM_CAUSE(mirror_stopped, none)
+KAFKASIM_CAUSE(mirror_resumed_from_saved_position, none)
+KAFKASIM_CAUSE(checkpoint_is_old, none)
+KAFKASIM_CAUSE(offset_translation_rounds_down, none)
+KAFKASIM_CAUSE(failover_before_the_next_commit, none)
+KAFKASIM_CAUSE(failover_without_offsets, none)
+KAFKASIM_CAUSE(failover_to_an_end_of_the_log, none)
+KAFKASIM_CAUSE(offsets_differ_between_clusters, none)
+KAFKASIM_CAUSE(backlog_after_failover, none)
+
 // Leaders and replicas.
 KAFKASIM_CAUSE(last_in_sync_replica_away, cites_partition_changes)
 KAFKASIM_CAUSE(min_isr_not_met, cites_partition_changes)

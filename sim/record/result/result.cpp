@@ -7,6 +7,7 @@
 #include "sim/record/result/alert_figures.hpp"
 #include "sim/record/result/share_figures.hpp"
 #include "sim/run/check/divergence.hpp"
+#include "sim/run/check/failover.hpp"
 #include "sim/run/check/outages.hpp"
 #include "sim/run/check/pauses.hpp"
 #include "sim/run/check/positions.hpp"
@@ -16,6 +17,7 @@
 #include "sim/run/simulation/settled.hpp"
 #include "sim/run/simulation/simulation.hpp"
 #include "sim/run/world/group_view.hpp"
+#include "sim/run/world/mirror_state.hpp"
 #include "sim/run/world/producer_driver.hpp"
 #include "sim/run/world/timeline.hpp"
 
@@ -195,6 +197,15 @@ class Filler {
         figures.with_traffic = found->second.with_traffic;
         figures.at_first_commit = found->second.at_first_commit;
         if (found->second.drained != kNever) figures.drained = found->second.drained;
+      }
+      if (const MovedClient* moved = moved_client(view_, spec.name)) {
+        if (moved->max_lag >= figures.max) {
+          figures.max = moved->max_lag;
+          figures.at_first_commit = false;
+          figures.drained = moved->drained == kNever ? std::nullopt : std::optional{moved->drained};
+        }
+        figures.max_partition = std::max(figures.max_partition, moved->max_partition_lag);
+        figures.with_traffic = moved->lag_with_traffic;
       }
       result_.lag.emplace_back(spec.name, figures);
       if (spec.assign.empty() && !spec.share()) result_.groups.emplace_back(spec.name, group(spec.name, *history));

@@ -4,6 +4,7 @@
 
 #include "core/log/log.hpp"
 #include "core/replication/partition.hpp"
+#include "sim/run/check/failover.hpp"
 #include "sim/run/history/history.hpp"
 #include "sim/run/world/host.hpp"
 #include "sim/run/world/view.hpp"
@@ -106,6 +107,7 @@ const core::Log* authoritative_log(const View& view, TopicPartition tp) {
 }
 
 std::int64_t unread_of(const View& view, std::string_view group, TopicPartition tp) {
+  if (const auto unread = unread_after_failover(view, group, tp)) return *unread;
   const core::Log* const log = authoritative_log(view, tp);
   if (log == nullptr) return -1;
   Offset position = position_of(view, group, tp);

@@ -4,6 +4,7 @@
 #include "core/base/invariant.hpp"
 #include "core/log/log.hpp"
 #include "core/replication/partition.hpp"
+#include "sim/run/check/failover.hpp"
 #include "sim/run/check/positions.hpp"
 #include "sim/run/check/verdict.hpp"
 #include "sim/run/history/history.hpp"
@@ -46,6 +47,7 @@ StoredRecords judge_stored(const View& view, Verdict& verdict) {
     if (log == nullptr) continue;
     const std::int64_t end = std::min(history.partition(tp).preloaded, log->log_end().value());
     if (log->log_start().value() < end) verdict.preloaded[tp] = records_in(*log, log->log_start().value(), end, false);
+    if (is_failed_over(view, tp)) continue;
     const LogSummary& retired = history.retired(tp);
     for (const SegmentSummary& segment : retired.segments()) {
       if (segment.end <= log->log_start()) continue;
@@ -67,6 +69,7 @@ StoredRecords judge_stored(const View& view, Verdict& verdict) {
         add(tp, *history.producer_of(batch.payload), batch, *payload);
     }
   }
+  store_second_cluster(view, stored);
   for (const auto& [host, partitions] : stored.producers())
     for (const auto& [tp, at] : partitions) {
       RecordVerdict& record = verdict.producers[host].by_partition[tp];

@@ -4,6 +4,7 @@
 #include <string>
 #include <string_view>
 
+#include "sim/run/check/failover.hpp"
 #include "sim/run/history/history.hpp"
 
 namespace kafkasim::sim {
@@ -66,6 +67,7 @@ Verdict judge(const View& view) {
   judge_lost(view, verdict, judge_stored(view, verdict));
   judge_keys(view, verdict);
   judge_delivery(view, verdict);
+  judge_failover(view, verdict);
   judge_effects(view, verdict);
   for (auto& [host, producer] : verdict.producers) producer.all = sum_of(producer.by_partition);
   list_anomalies(view, verdict);

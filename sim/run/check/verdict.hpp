@@ -30,6 +30,7 @@ struct RecordVerdict {
   DatedCount duplicated;     // further copies
   DatedCount reordered;      // stored after a later one of the same producer and partition
   std::int64_t indeterminate = 0;
+  DatedCount mirror_duplicates;  // the part of `duplicated` that the mirror wrote; only by partition
 };
 
 struct ProducerVerdict {

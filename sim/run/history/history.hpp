@@ -213,6 +213,7 @@ struct GroupHistory {
   PartitionMap<Standing> standing;
   std::map<TopicPartition, std::int64_t> began;  // what lay below when the group came is none of its business
   Instant reads_since = kNever;                  // its first assignment
+  bool failed_over = false;                      // it reads from the second cluster
   Instant last_delivery = kStart;
   std::map<std::pair<WorkAct, TopicPartition>, WorkIncident> work;
   std::map<RecordSource, IntervalSet> done;  // of applications that look at each record: worked through at least once
@@ -232,8 +233,8 @@ struct GroupHistory {
   friend bool operator==(const GroupHistory&, const GroupHistory&) = default;
   FIELDS(name, unread_at_deletion, delivered, processed, redelivered, partitions, deliveries, end_to_end, gap, errors,
          exceptions, rebalances, ownerless_since, owned, frozen_since, last_owner, members, gap_by_partition, state,
-         takeovers, behind, committed, commits, standing, began, reads_since, last_delivery, work, done, acted_on,
-         jumps, latest_done, bytes_between_racks, epoch, size, consumer_protocol, assigning)
+         takeovers, behind, committed, commits, standing, began, reads_since, failed_over, last_delivery, work, done,
+         acted_on, jumps, latest_done, bytes_between_racks, epoch, size, consumer_protocol, assigning)
 };
 
 /// A time in which no process served a partition; at first the controller does not know it.
@@ -365,6 +366,8 @@ class History {
   /// A share group has no position. Its `standing` is the offset after the highest record that was delivered or is
   /// complete, and this raises it to `next`.
   void share_group_reached(std::string_view name, TopicPartition tp, std::int64_t next, Instant now);
+  /// The group has left the first cluster, so it no longer waits for the records and partitions there.
+  void group_failed_over(std::string_view name, Instant now);
   void processed(HostIndex member, TopicPartition tp, Offset first, std::int32_t count, Instant now);
   /// The same of one that the application looked at by itself.
   void worked_through(HostIndex member, const WorkedRecord& record, Instant now, std::uint64_t event);

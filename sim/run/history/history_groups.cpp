@@ -21,7 +21,7 @@ void renew(GapMeter& gap, std::int64_t change, Instant now) {
 // position or log end has moved. By how many more there are now; the group's own gap is that of all its partitions.
 std::int64_t renew_partition(GroupHistory& group, TopicPartition tp, std::int64_t log_end, Instant now) {
   const auto standing = group.standing.find(tp);
-  if (standing == group.standing.end()) return 0;
+  if (standing == group.standing.end() || group.failed_over) return 0;
   GapMeter& gap = group.gap_by_partition[tp];
   const std::int64_t change = std::max<std::int64_t>(0, log_end - standing->second.next) - gap.outstanding();
   renew(gap, change, now);
@@ -178,6 +178,14 @@ void History::share_group_reached(std::string_view name, TopicPartition tp, std:
   Standing& standing = group.standing[tp];
   standing = {std::max(standing.next, next), true};
   renew(group.gap, renew_partition(group, tp, partitions_[tp].log_end, now), now);
+}
+
+void History::group_failed_over(std::string_view name, Instant now) {
+  GroupHistory& group = groups_.find(name)->second;
+  group.failed_over = true;
+  group.ownerless_since.clear();
+  group.gap.withdrawn(group.gap.outstanding(), now);
+  for (auto& [tp, gap] : group.gap_by_partition) gap.withdrawn(gap.outstanding(), now);
 }
 
 void History::fetched_between_racks(HostIndex member, std::int64_t bytes) {

@@ -9,6 +9,7 @@
 #include "sim/run/host/storage.hpp"
 #include "sim/run/host/voters.hpp"
 #include "sim/run/kernel/event_kind.hpp"
+#include "sim/run/world/mirror_state.hpp"
 
 namespace kafkasim::sim {
 namespace {
@@ -94,6 +95,7 @@ void close_sockets(World& world, Host& host, Envelope::Kind kind) {
 }  // namespace
 
 void start_process(World& world, Host& host) {
+  if (world.mirror && world.mirror->moved_hosts.contains(host.index)) return;  // it runs in the second cluster
   host.in_cluster = true;
   if (host.state != ProcessState::down) {
     host.start_waits = host.stop_begun;

@@ -131,6 +131,7 @@ Program make_program(World& world, Host& host, bool formed) {
     case Role::admin:
       host.node = NodeId{world.next_client_node++};
       return core::Admin{host.node, admin_bootstrap(world), cluster.zookeeper > 0 || cluster.controllers > 1};
+    case Role::mirror:
     case Role::queue:
     case Role::sender:
     case Role::worker:

@@ -26,6 +26,8 @@ constexpr Domains domains_of(Role role) {
       return domain::consumers;
     case Role::registry:
       return domain::hosts;
+    case Role::mirror:
+      return domain::logs;
     case Role::admin:
       return domain::timeline;
     case Role::queue:

@@ -1,6 +1,7 @@
 # The tables of metrics: what a scenario can measure, and how each value is computed.
 kafkasim_module(metrics WARM PCH world
   DEPENDS check
+  SOURCES metrics_mirror.cpp
   SOURCES metrics_schemas.cpp
   SOURCES dimension.cpp metric_arguments.cpp metric_table.cpp metrics_clients.cpp metrics_cluster.cpp metrics_groups.cpp
     metrics_alerts.cpp

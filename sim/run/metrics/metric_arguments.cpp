@@ -149,7 +149,8 @@ struct Binder {
       return true;
     }
     if (words.size() != 1) return false;
-    if (!producers(words[0]).empty() || member(words[0]) || group(words[0]) != nullptr) {
+    if (!producers(words[0]).empty() || member(words[0]) || group(words[0]) != nullptr ||
+        (scenario.mirror && words[0] == kMirrorName)) {
       subject.process = words[0];
       return true;
     }

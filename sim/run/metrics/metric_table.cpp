@@ -22,6 +22,7 @@ std::vector<MetricTable> metric_tables() {
           {"Alerts", alert_names()},
           {"Transactions", transaction_names()},
           {"Quotas", quota_names()},
+          {"Mirroring", mirror_names()},
           {"Share groups", share_names()},
           {"Queues", queue_names()}};
 }

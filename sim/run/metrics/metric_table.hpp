@@ -94,6 +94,7 @@ std::span<const Name> cluster_names();
 std::span<const Name> alert_names();
 std::span<const Name> transaction_names();
 std::span<const Name> queue_names();
+std::span<const Name> mirror_names();
 std::span<const Name> share_names();
 
 /// Whether a row that takes a group or a member has a meaning for a share group.

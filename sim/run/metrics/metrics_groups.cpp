@@ -4,6 +4,7 @@
 #include "core/group/coordinator.hpp"
 #include "core/log/log.hpp"
 #include "core/replication/partition.hpp"
+#include "sim/run/check/failover.hpp"
 #include "sim/run/check/pauses.hpp"
 #include "sim/run/check/positions.hpp"
 #include "sim/run/check/verdict.hpp"
@@ -14,6 +15,7 @@
 #include "sim/run/world/consumer_driver.hpp"
 #include "sim/run/world/group_view.hpp"
 #include "sim/run/world/host.hpp"
+#include "sim/run/world/mirror_state.hpp"
 #include "sim/run/world/producer_driver.hpp"
 
 namespace kafkasim::sim {
@@ -144,9 +146,14 @@ std::int64_t stable_end(const Asked& asked, TopicPartition tp) {
   return leader == nullptr ? -1 : leader->last_stable_offset().value();
 }
 
+Value unread(const Asked& asked);
+
 template <Offset (*from)(const Asked&, TopicPartition),
           std::int64_t (*end_of)(const Asked&, TopicPartition) = visible_end>
 Value lag(const Asked& asked) {
+  // In the second cluster, a group commits each record when it receives it.
+  if (const MovedClient* moved = moved_client(asked.view, asked.subject.group))
+    return moved->resumed == kNever ? Value::none() : unread(asked);
   std::int64_t total = 0;
   bool any = false;
   for (const TopicPartition tp : read_by(asked)) {

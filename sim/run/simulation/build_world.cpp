@@ -21,6 +21,7 @@
 #include "sim/run/timeline/network_faults.hpp"
 #include "sim/run/timeline/timeline_runner.hpp"
 #include "sim/run/workload/drivers.hpp"
+#include "sim/run/workload/mirror.hpp"
 #include "sim/run/workload/record_keys.hpp"
 #include "sim/run/workload/schema_clients.hpp"
 #include "sim/run/world/security.hpp"
@@ -179,6 +180,7 @@ struct Builder {
                     [](const Entry& entry) { return entry.verb().admin_request; }))
       add_host(Role::admin, NodeId{}, "operator", "");
     if (scenario.registry.enabled()) add_host(Role::registry, NodeId{}, "registry", "");
+    if (scenario.mirror) add_host(Role::mirror, NodeId{}, std::string{kMirrorName}, "");
     for (const QueueSpec& queue : scenario.queues) add_host(Role::queue, NodeId{}, queue.name, "");
     for (const SenderSpec& sender : scenario.senders) add_host(Role::sender, NodeId{}, sender.name, "");
     for (const QueueGroupSpec& group : scenario.receivers)
@@ -358,6 +360,11 @@ struct Builder {
     for (Host& host : world.hosts)
       if (host.role == Role::registry) create_registry(world, host);
     queues::create_all(world);
+    if (scenario.mirror) {
+      const HostIndex host = View{world}.find(kMirrorName)->index;
+      mirror::create(world, host);
+      start_at(host, Duration{}, std::nullopt);
+    }
   }
 
   // Members of a group are processes of their own. Unless told when, they start somewhen in a heartbeat interval, so

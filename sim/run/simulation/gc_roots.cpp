@@ -146,6 +146,7 @@ std::vector<GcRoot> gc_roots(const Scenario& scenario) {
   };
   for (const MetricUse& use : metric_uses(scenario)) add(use.place, reason_to_keep(use));
   for (const Entry& entry : scenario.timeline) add(entry.place, std::string{entry.action().needs_history(scenario)});
+  if (scenario.mirror) add(scenario.mirror->place, "the second cluster keeps every replicated record");
   for_each_compacted(scenario, [&add](const std::string& name, const Place& place) {
     add(place, "'" + name + "' is compacted, and the log cleaner reads the whole log");
   });

@@ -7,10 +7,13 @@
 
 #include "core/group/coordinator.hpp"
 #include "sim/common/text/catalogue.hpp"
+#include "sim/run/check/failover.hpp"
 #include "sim/run/check/positions.hpp"
 #include "sim/run/check/share_groups.hpp"
 #include "sim/run/queues/queue_runtime.hpp"
+#include "sim/run/workload/mirror.hpp"
 #include "sim/run/world/group_view.hpp"
+#include "sim/run/world/mirror_state.hpp"
 #include "sim/run/world/state_stores.hpp"
 #include "sim/run/world/view.hpp"
 #include "sim/run/world/world.hpp"
@@ -28,10 +31,30 @@ struct Pending {
   bool enough() const { return first_only && !found.empty(); }
 
   void collect() {
-    for (const auto step : {&Pending::controllers, &Pending::brokers, &Pending::partitions, &Pending::producers,
-                            &Pending::requests_without_acks, &Pending::groups, &Pending::restarts})
+    // The first cluster is not repaired after a failover.
+    for (const auto step : {&Pending::controllers, &Pending::brokers, &Pending::partitions})
+      if (!enough() && !has_failover(view)) (this->*step)();
+    for (const auto step : {&Pending::producers, &Pending::requests_without_acks, &Pending::groups, &Pending::restarts,
+                            &Pending::second_cluster})
       if (!enough()) (this->*step)();
     for (Message& work : queues::pending(world)) found.push_back(std::move(work));
+  }
+
+  void second_cluster() {
+    if (!world.mirror) return;
+    for (const auto& [tp, partition] : world.mirror->partitions) {
+      const core::Partition* leader = mirror::reachable_leader(world, tp);
+      const Host& host = world.hosts[world.mirror->host];
+      const bool in_flight = partition.in_flight && !partition.in_flight->runs.empty() && host.up() && !host.frozen;
+      if (in_flight || host.state == ProcessState::starting ||
+          (leader != nullptr && partition.position < leader->high_watermark().value()))
+        found.push_back({"summary.pending.mirror", {{"partition", world.plan->names->name(tp)}}});
+    }
+    for (const auto& [name, client] : world.mirror->moved)
+      if (std::any_of(client.partitions.begin(), client.partitions.end(), [&, &group = client](const auto& entry) {
+            return group.resumed == kNever || world.mirror->unread(group, entry.first) > 0;
+          }))
+        found.push_back({"summary.pending.second-cluster", {{"group", name}}});
   }
 
   // Without an active controller, the committed metadata may list dead brokers as leaders.

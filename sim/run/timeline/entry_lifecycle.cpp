@@ -2,6 +2,7 @@
 #include <algorithm>
 #include <utility>
 
+#include "sim/run/check/failover.hpp"
 #include "sim/run/expect/condition.hpp"
 #include "sim/run/expect/recorder.hpp"
 #include "sim/run/host/life_cycle.hpp"
@@ -158,6 +159,7 @@ void note_undone(World& world, const std::vector<HostIndex>& hosts, Recovery rec
 }
 
 void put_right(World& world) {
+  if (has_failover(View{world})) return;  // a repaired first cluster would hide what the failover has lost
   for (std::size_t i = 0; i < world.timeline.entries.size(); ++i)
     if (world.scenario().timeline[i].verb().affects != Affects::other) undo(world, i);
   Hosts thawed, started;

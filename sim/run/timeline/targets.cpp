@@ -128,7 +128,7 @@ struct Resolver {
     for (const Host& host : world.hosts) {
       if (host.name != name && host.name.compare(0, prefix.size(), prefix) != 0) continue;
       add_process_of(host);
-      if (meant(host) || host.role == Role::queue) add(host.index);
+      if (meant(host) || host.role == Role::queue || host.role == Role::mirror) add(host.index);
     }
   }
 

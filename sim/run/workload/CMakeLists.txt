@@ -1,6 +1,7 @@
 # The applications that call the Kafka clients: producer loops, poll loops and pipelines.
 kafkasim_module(workload HOT PCH world
   DEPENDS queues
+  SOURCES mirror_process.cpp second_cluster.cpp
   SOURCES schema_clients.cpp
   SOURCES consumer_steps.cpp drivers.cpp generated_records.cpp member_calls.cpp pipeline_loop.cpp producer_results.cpp
     producer_calls.cpp producer_driver.cpp producer_transactions.cpp producer_wake.cpp rebalance_listener.cpp

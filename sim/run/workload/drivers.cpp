@@ -7,6 +7,7 @@
 #include "sim/run/kernel/event_kind.hpp"
 #include "sim/run/queues/queue_runtime.hpp"
 #include "sim/run/workload/consumer_steps.hpp"
+#include "sim/run/workload/mirror.hpp"
 #include "sim/run/workload/pipeline_loop.hpp"
 #include "sim/run/workload/producer_steps.hpp"
 #include "sim/run/workload/record_processing.hpp"
@@ -33,6 +34,7 @@ ProducerDriver* producer_driver(World& world, HostIndex host) { return driver_of
 ConsumerDriver* consumer_driver(World& world, HostIndex host) { return driver_of(world.consumers, host); }
 
 void on_application(World& world, Host& host, std::uint32_t payload) {
+  if (world.mirror && mirror::takes_event(world, host, payload)) return;
   if (is_beside_kafka(host.role)) return queues::on_event(world, host, payload);
   if ((payload >> 16) != host.generation || !host.up()) return;
   if (host.role == Role::restorer) return on_restorer_event(world, host);
@@ -41,6 +43,7 @@ void on_application(World& world, Host& host, std::uint32_t payload) {
 }
 
 void on_process_started(World& world, Host& host) {
+  if (host.role == Role::mirror) return mirror::on_started(world, host);
   if (is_beside_kafka(host.role)) return queues::on_started(world, host);
   if (host.role == Role::restorer) return on_restorer_started(world, host);
   world.history.process_started(host.index, host.node, world.now());
@@ -100,6 +103,7 @@ void on_process_ended(World& world, Host& host) {
 }
 
 void on_shutdown_begun(World& world, Host& host) {
+  if (host.role == Role::mirror) return mirror::on_shutdown(world, host);
   if (is_beside_kafka(host.role)) return queues::on_shutdown(world, host);
   if (host.role == Role::registry) return begin_exit(world, host);
   using Kind = ConsumerDriver::Step;

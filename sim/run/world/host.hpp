@@ -40,6 +40,7 @@ enum class Role : std::uint8_t {
   zookeeper,
   registry,
   restorer,
+  mirror,
 };
 constexpr bool is_beside_kafka(Role role) { return role >= Role::queue && role <= Role::worker; }
 constexpr bool is_server_role(Role role) {

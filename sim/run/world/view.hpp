@@ -38,6 +38,7 @@ struct StateStores;
 struct Timeline;
 struct ProducerDriver;
 struct ConsumerDriver;
+struct MirrorState;
 struct QueueSystems;
 struct QuotaState;
 struct RegistryState;
@@ -77,6 +78,8 @@ class View {
   /// Null if no pipeline has a state store.
   const StateStores* state_stores() const;
   const QueueSystems& queues() const;
+  /// Null without a mirror.
+  const MirrorState* mirror() const;
   /// Null if the scenario has no schema registry.
   const RegistryState* registry() const;
   /// Parts of the world touched by the event just executed.

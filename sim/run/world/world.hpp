@@ -72,6 +72,7 @@ struct Alerts;
 class EventObserver;
 struct SecurityState;
 class ShareHistory;
+struct MirrorState;
 struct QuotaState;
 struct RegistryState;
 struct StateStores;
@@ -90,6 +91,7 @@ struct World {
   std::vector<ConsumerDriver> consumers;
   QueueSystems queues;
   Boxed<RegistryState> registry;  // empty without a schema registry
+  Boxed<MirrorState> mirror;      // empty without a mirror
   Timeline timeline;
   Boxed<SecurityState> security;  // empty without `acl` and `expire`
   History history;
@@ -118,9 +120,9 @@ struct World {
   const Hooks& hooks() const { return plan->hooks; }
   Instant now() const { return scheduler.now(); }
 
-  FIELDS(scheduler, rng, network, hosts, zookeeper, producers, consumers, queues, timeline, history, shares, invariants,
-         splits, metric_history, alerts, metadata_holder, last_metadata, contents, processed, slow_records, phase,
-         touched, quotas, registry, security, state_stores, next_incarnation, next_client_node)
+  FIELDS(scheduler, rng, network, hosts, zookeeper, producers, consumers, queues, mirror, timeline, history, shares,
+         invariants, splits, metric_history, alerts, metadata_holder, last_metadata, contents, processed, slow_records,
+         phase, touched, quotas, registry, security, state_stores, next_incarnation, next_client_node)
   NOT_STATE(plan, awaited, outbox, observer, partition_counts)
 };
 

@@ -20,6 +20,7 @@
 #include "core/protocol/broker_settings.hpp"
 #include "core/protocol/config.hpp"
 #include "sim/scenario/model/cluster_spec.hpp"
+#include "sim/scenario/model/mirror_spec.hpp"
 #include "sim/scenario/model/processing_spec.hpp"
 #include "sim/scenario/model/queue_spec.hpp"
 #include "sim/scenario/model/registry_spec.hpp"
@@ -370,6 +371,7 @@ struct Scenario {
   std::vector<QueueSpec> queues;          // and services
   std::vector<SenderSpec> senders;        // producers that use them
   std::vector<QueueGroupSpec> receivers;  // consumers that do
+  std::optional<MirrorSpec> mirror;
   std::vector<Entry> timeline;
   std::shared_ptr<const MonitoringSpec> monitoring;  // null without that section
   std::vector<ExpectLine> expect;

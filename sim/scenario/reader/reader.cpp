@@ -26,6 +26,7 @@
 #include "sim/scenario/sections/read_share_groups.hpp"
 #include "sim/scenario/sections/read_state_stores.hpp"
 #include "sim/scenario/sections/section_readers.hpp"
+#include "sim/scenario/verbs/read_mirror.hpp"
 #include "sim/scenario/verbs/read_operations.hpp"
 #include "sim/scenario/verbs/read_security.hpp"
 #include "sim/scenario/yaml/private_values.hpp"
@@ -101,6 +102,7 @@ Scenario read_scenario(Context& context, const Node& root) {
   read_consumers(context, top.map("consumers"), scenario.consumers);
   read_pipelines(context, top.map("pipelines"), scenario);
   read_queue_clients(context, top.map("producers"), top.map("consumers"), scenario);
+  read_mirror(context, top.map("mirror"), scenario);
   read_timeline(context, entries, scenario.consumers, scenario.timeline);
   count_joins_and_senders(context, scenario);
   check_changed_settings(context, scenario);
@@ -122,6 +124,7 @@ Scenario read_scenario(Context& context, const Node& root) {
   if (const Field* expect = top.field("expect")) scenario.expect = read_expect(context, expect->value);
   if (const Field* show = top.field("show")) scenario.show = read_show(context, show->value);
   if (const Field* ask = top.field("ask")) scenario.ask = read_ask(context, ask->value);
+  complete_mirror(context, scenario);
   check_timeline(context, scenario.timeline, scenario.duration);
   warn_of_idle_producers(context, scenario.producers, scenario.duration);
   warn_of_failing_keys(context, scenario);

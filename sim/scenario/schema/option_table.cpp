@@ -10,8 +10,9 @@ namespace kafkasim::sim {
 const std::vector<Option>& option_table() {
   static const std::vector<Option> kTable = [] {
     std::vector<Option> all;
-    for (const std::span<const Option> part : {cluster_options(), queue_options(), client_options(),
-                                               monitoring_options(), timeline_options(), unmodelled_options()})
+    for (const std::span<const Option> part :
+         {cluster_options(), queue_options(), client_options(), monitoring_options(), mirror_options(),
+          timeline_options(), unmodelled_options()})
       all.insert(all.end(), part.begin(), part.end());
     return all;
   }();

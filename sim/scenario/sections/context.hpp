@@ -63,6 +63,7 @@ struct Context {
   TopicConfig topic_defaults{};    // what the brokers' settings make of a topic without its own
   int partitions = 1;              // of topics that do not say how many (num.partitions)
   int replicas = 0;                // the same (default.replication.factor); 0: 3, or as many as there are brokers
+  bool has_mirror = false;
   int brokers = 0;
   int first_controller = kFirstControllerId;  // see ClusterSpec
   int controllers = 1;                        // 0 in ZooKeeper mode

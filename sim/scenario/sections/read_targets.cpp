@@ -169,6 +169,10 @@ bool read_word(Context& context, const std::string& text, const Place& place, Ta
     target.kind = TargetKind::client;
     return true;
   }
+  if (context.has_mirror && text == kMirrorName) {
+    target.kind = TargetKind::client;
+    return true;
+  }
   if (context.ids.contains(text)) {
     target.kind = TargetKind::entry;
     return true;

@@ -1,0 +1,240 @@
+// Explains what a failover to the second cluster loses, duplicates, redelivers and skips.
+#include <algorithm>
+
+#include "sim/analysis/causes/analyzer.hpp"
+#include "sim/run/check/failover.hpp"
+#include "sim/run/check/verdict.hpp"
+#include "sim/run/history/history.hpp"
+#include "sim/run/world/mirror_state.hpp"
+
+namespace kafkasim::sim {
+namespace {
+
+Stamp failover_stamp(const Analyzer& analyzer, const MovedClient& client) {
+  for (const ActionFact& action : analyzer.facts.actions)
+    if (action.entry == client.entry) return action.stamp;
+  return {client.at, 0};
+}
+
+// The producer's own failover, or else the first one of the run.
+const MovedClient& failover_for(const MirrorState& state, std::string_view producer) {
+  if (const MovedClient* own = state.find_moved(producer)) return *own;
+  return std::min_element(state.moved.begin(), state.moved.end(),
+                          [](const auto& a, const auto& b) { return a.second.at < b.second.at; })
+      ->second;
+}
+
+// The fault that ended the replication began within one round trip of the mirror's last fetch.
+Explanation explain_unreplicated(const Analyzer& analyzer, TopicPartition tp) {
+  const MirrorState& state = *analyzer.index.view.mirror();
+  const MirroredPartition& partition = state.partitions.at(tp);
+  const Duration latency = analyzer.index.view.scenario().mirror->latency;
+  const Instant next_fetch = partition.last_fetch + 2 * latency;
+  Explanation explanation{.cause = Cause::mirror_is_asynchronous, .partition = tp};
+  Analyzer::cite(explanation, {"failover.not-replicated", {{"at", partition.last_fetch}, {"latency", latency}}});
+  const ImpairmentId source =
+      partition.leader ? analyzer.index.outage_of(*partition.leader, partition.last_fetch, next_fetch) : ImpairmentId{};
+  const ImpairmentId own = analyzer.index.outage_of(state.host, partition.last_fetch, next_fetch);
+  if (own) explanation.cause = Cause::mirror_stopped;
+  analyzer.cite(explanation, own ? own : source);
+  return explanation;
+}
+
+void find_unreplicated(Analyzer& analyzer) {
+  const FactIndex& index = analyzer.index;
+  const std::set<PayloadId> batches = unreplicated_batches(index.view);
+  for (const auto& [host, verdict] : index.verdict.producers) {
+    const std::string& name = index.host_fact(host).name;
+    std::map<TopicPartition, Finding> losses;
+    index.view.history().producer(host)->payloads.each(
+        [&, producer = host, &lost = verdict.lost_records](PayloadId id, const Payload& payload) {
+          if (payload.state != Payload::State::acked || !batches.contains(id)) return;
+          Finding& finding = losses[payload.partition];
+          if (finding.amount == 0)
+            finding = {.kind = SymptomKind::lost,
+                       .client = name,
+                       .symptom = {"finding.failover.lost", {{"client", index.name(producer)}}},
+                       .stamp = failover_stamp(analyzer, failover_for(*index.view.mirror(), name)),
+                       .from = payload.done,
+                       .partitions = {payload.partition},
+                       .explanation = explain_unreplicated(analyzer, payload.partition),
+                       .weight = 97,
+                       .example = payload.runs.front().first};
+          for (const RecordRun& run : payload.runs) finding.amount += lost.count(run.first, run.first + run.count);
+          finding.to = payload.done;
+        });
+    for (auto& [tp, finding] : losses) analyzer.add(std::move(finding));
+  }
+}
+
+// `written` is the time at which the mirror wrote a duplicate.
+Explanation explain_mirror_duplicates(const Analyzer& analyzer, Instant written) {
+  Explanation explanation{.cause = Cause::mirror_resumed_from_saved_position};
+  ImpairmentId stop;
+  for (std::size_t i = 0; i < analyzer.facts.impairments.size(); ++i)
+    if (const Impairment& fault = analyzer.facts.impairments[i];
+        fault.host == analyzer.index.view.mirror()->host && fault.begin.at <= written &&
+        (fault.kind == ImpairmentKind::crashed || fault.kind == ImpairmentKind::power_lost))
+      stop = i;
+  analyzer.cite(explanation, stop);
+  Analyzer::cite(explanation,
+                 {"failover.saved-position", {{"interval", analyzer.index.view.scenario().mirror->flush_interval}}});
+  return explanation;
+}
+
+void find_mirror_duplicates(Analyzer& analyzer) {
+  for (const auto& [host, verdict] : analyzer.index.verdict.producers)
+    for (const auto& [tp, records] : verdict.by_partition)
+      for (const auto& [date, count] : records.mirror_duplicates.dates())
+        analyzer.add({.kind = SymptomKind::duplicated,
+                      .client = analyzer.index.host_fact(host).name,
+                      .symptom = {"finding.failover.duplicated", {{"client", analyzer.index.name(host)}}},
+                      .amount = count,
+                      .stamp = {date, 0},
+                      .partitions = {tp},
+                      .explanation = explain_mirror_duplicates(analyzer, date),
+                      .weight = 88});
+}
+
+class ResumedGroupAnalysis {
+ public:
+  ResumedGroupAnalysis(Analyzer& analyzer, const GroupSpec& group, const MovedClient& client)
+      : analyzer_{analyzer}, spec_{*analyzer.index.view.scenario().mirror}, group_{group}, client_{client} {}
+
+  void find() {
+    replace_source_findings();
+    for (std::size_t cause = 0; cause < kRedeliveries; ++cause)
+      for (const auto& [tp, resumed] : client_.partitions)
+        if (resumed.redelivered[cause] > 0)
+          add(SymptomKind::duplicated, "finding.failover.redelivered", tp, resumed.redelivered[cause],
+              explain_redelivery(static_cast<Redelivery>(cause), tp, resumed));
+    for (const auto& [tp, resumed] : client_.partitions)
+      add(SymptomKind::skipped, "finding.failover.skipped", tp,
+          skipped_in_remote_topic(analyzer_.index.view, group_.name, tp), explain_start(resumed));
+    const bool chosen = client_.offsets == FailoverOffsets::latest;
+    for (const auto& [tp, resumed] : client_.partitions)
+      add(SymptomKind::skipped, "finding.failover.skipped-local", tp, resumed.local_start,
+          chosen ? explain_start(resumed)
+                 : Explanation{.cause = Cause::failover_without_offsets, .reasons = {{"failover.local-topic"}}});
+  }
+
+ private:
+  void add(SymptomKind kind, std::string_view id, TopicPartition tp, std::int64_t amount, Explanation explanation) {
+    explanation.evidence.insert(failover_stamp(analyzer_, client_).event);
+    analyzer_.add({.kind = kind,
+                   .client = group_.name,
+                   .symptom = {id, {{"group", group_.name}}},
+                   .amount = amount,
+                   .stamp = {client_.resumed, 0},
+                   .partitions = {tp},
+                   .explanation = std::move(explanation),
+                   .weight = kind == SymptomKind::skipped ? 95 : 88});
+  }
+
+  // The waits of the first cluster say nothing about the group's lag after the failover.
+  void replace_source_findings() {
+    const auto figures = std::find_if(analyzer_.result.lag.begin(), analyzer_.result.lag.end(),
+                                      [&](const auto& entry) { return entry.first == group_.name; });
+    const bool peak = client_.max_lag >= figures->second.max;
+    std::erase_if(analyzer_.findings, [&](const Finding& finding) {
+      const bool outdated = finding.scope != Finding::Scope::maximum || peak || finding.stamp.at >= client_.at;
+      return finding.client == group_.name && finding.kind == SymptomKind::lag && outdated;
+    });
+    const Instant end = analyzer_.facts.end.at;
+    if (peak) add_lag(Finding::Scope::maximum, client_.max_lag, client_.max_lag_at);
+    add_lag(Finding::Scope::end_of_traffic, client_.lag_with_traffic, std::min(analyzer_.facts.traffic_end.at, end));
+    add_lag(Finding::Scope::end_of_run, figures->second.at_end.value_or(0), end);
+  }
+
+  void add_lag(Finding::Scope scope, std::int64_t lag, Instant at) {
+    std::int64_t initial = 0;
+    for (const auto& [tp, resumed] : client_.partitions) {
+      const MirroredPartition& logs = analyzer_.index.view.mirror()->partitions.at(tp);
+      initial += size_at_resume(logs.remote) - resumed.remote_start + size_at_resume(logs.local) - resumed.local_start;
+    }
+    analyzer_.add({.kind = SymptomKind::lag,
+                   .client = group_.name,
+                   .symptom = {"finding.failover.lag", {{"group", group_.name}, {"at", at}}},
+                   .amount = lag,
+                   .stamp = {at, 0},
+                   .explanation = {.cause = initial >= lag ? Cause::backlog_after_failover : Cause::unknown,
+                                   .reasons = {{"failover.backlog", {{"count", initial}, {"at", client_.resumed}}}}},
+                   .scope = scope});
+  }
+
+  std::int64_t size_at_resume(const TargetLog& log) const {
+    const auto later_run = std::partition_point(log.runs.begin(), log.runs.end(),
+                                                [&](const TargetRun& run) { return run.written <= client_.resumed; });
+    return later_run == log.runs.end() ? log.end() : later_run->offset;
+  }
+
+  // Why the group resumed at an offset that is not from a checkpoint.
+  Explanation explain_start(const ResumedPartition& resumed) const {
+    if (client_.offsets == FailoverOffsets::earliest || client_.offsets == FailoverOffsets::latest)
+      return {.cause = Cause::failover_to_an_end_of_the_log,
+              .reasons = {{client_.offsets == FailoverOffsets::latest ? "failover.latest" : "failover.earliest"}}};
+    const bool same = client_.offsets == FailoverOffsets::same;
+    Explanation explanation{.cause = same && resumed.committed >= 0 ? Cause::offsets_differ_between_clusters
+                                                                    : Cause::failover_without_offsets};
+    const bool listed = std::find(spec_.groups.begin(), spec_.groups.end(), group_.name) != spec_.groups.end();
+    if (same && resumed.committed >= 0)
+      Analyzer::cite(explanation, {resumed.reset ? "failover.same-out-of-range" : "failover.same"});
+    else if (same)
+      Analyzer::cite(explanation, {"failover.never-committed"});
+    else if (!listed)
+      Analyzer::cite(explanation, {"failover.group-not-listed"});
+    else if (client_.offsets == FailoverOffsets::translated)
+      Analyzer::cite(explanation, {"failover.no-checkpoint", {{"interval", spec_.checkpoint_interval}}});
+    else if (spec_.syncs_group_offsets)
+      Analyzer::cite(explanation, {"failover.not-synced", {{"interval", spec_.sync_interval}}});
+    else
+      Analyzer::cite(explanation, {"failover.sync-disabled"});
+    const bool latest = group_.prototype.config.auto_offset_reset == OffsetReset::latest;
+    if (resumed.reset) Analyzer::cite(explanation, {"position.reset", {{"policy", latest ? "latest" : "earliest"}}});
+    return explanation;
+  }
+
+  Explanation explain_redelivery(Redelivery cause, TopicPartition tp, const ResumedPartition& resumed) const {
+    if (cause == Redelivery::start_offset) return explain_start(resumed);
+    if (cause == Redelivery::uncommitted)
+      return {.cause = Cause::failover_before_the_next_commit, .reasons = {{"failover.uncommitted"}}};
+    if (cause == Redelivery::translation)
+      return {.cause = Cause::offset_translation_rounds_down,
+              .reasons = {{"failover.translation", {{"lag", spec_.offset_lag_max}}}}};
+    if (cause == Redelivery::mirror_duplicate) {
+      const std::vector<TargetRun>& runs = analyzer_.index.view.mirror()->partitions.at(tp).remote.runs;
+      const auto first = std::find_if(runs.begin(), runs.end(), [&](const TargetRun& run) {
+        return run.duplicate && run.offset + run.count > resumed.remote_start;
+      });
+      return explain_mirror_duplicates(analyzer_, first->written);
+    }
+    const Instant at = resumed.checkpoint->at;
+    Explanation explanation{.cause = Cause::checkpoint_is_old};
+    Analyzer::cite(explanation, {"failover.checkpoint", {{"at", at}, {"interval", spec_.checkpoint_interval}}});
+    if (client_.offsets == FailoverOffsets::synced)
+      Analyzer::cite(explanation, {"failover.synced", {{"interval", spec_.sync_interval}}});
+    // A fault of the mirror matters if it prevented the next checkpoint while the group still committed.
+    if (const Instant next = at + spec_.checkpoint_interval; next < client_.last_success)
+      analyzer_.cite(explanation, analyzer_.index.outage_of(analyzer_.index.view.mirror()->host, at, next));
+    return explanation;
+  }
+
+  Analyzer& analyzer_;
+  const MirrorSpec& spec_;
+  const GroupSpec& group_;
+  const MovedClient& client_;
+};
+
+}  // namespace
+
+void find_failover_problems(Analyzer& analyzer) {
+  const View& view = analyzer.index.view;
+  if (!has_failover(view)) return;
+  find_unreplicated(analyzer);
+  find_mirror_duplicates(analyzer);
+  for (const GroupSpec& group : view.scenario().consumers)
+    if (const MovedClient* client = moved_client(view, group.name))
+      ResumedGroupAnalysis{analyzer, group, *client}.find();
+}
+
+}  // namespace kafkasim::sim

@@ -1,0 +1,109 @@
+// The templates of MirrorMaker 2 and of a failover to the second cluster.
+#include "sim/common/text/catalogue.hpp"
+
+namespace kafkasim::sim {
+
+// NOLINTNEXTLINE(readability-function-size): the function is a table
+std::span<const Template> mirror_templates() {
+  static constexpr Template kTemplates[] = {
+      {"finding.failover.lost",
+       "{count} acknowledged {count?record|records} from {client} {count?is|are} lost in the failover[ of "
+       "{partitions#partition}]"},
+      {"finding.failover.duplicated",
+       "the second cluster gets {count:duplicate} of records from {client}[ in {partitions#partition}]"},
+      {"finding.failover.redelivered",
+       "{count:record} of {partitions#partition} {count?is|are} redelivered to group {group} in the second cluster"},
+      {"finding.failover.skipped",
+       "group {group} skips {count} replicated {count?record|records} of {partitions#partition} in the second cluster"},
+      {"finding.failover.skipped-local",
+       "group {group} skips {count:record} that producers wrote to {partitions#partition} in the second cluster"},
+      {"finding.failover.lag", "group {group} has a consumer lag of {count:record} in the second cluster[ at {at}]"},
+      {"failover.not-replicated",
+       "the mirror had not replicated them: its last fetch was at {at}, and the latency between the clusters is "
+       "{latency}"},
+      {"failover.saved-position",
+       "the mirror resumed from its saved position and replicated the later records again (offset.flush.interval.ms = "
+       "{interval})"},
+      {"failover.backlog", "the group had {count:record} to read[ when it resumed at {at}]"},
+      {"failover.local-topic",
+       "the group had no offset in the second cluster's own topic, so it started at the end (auto.offset.reset = "
+       "latest)"},
+      {"failover.earliest", "the failover moved the group to the start of the logs (offsets: earliest)"},
+      {"failover.latest", "the failover moved the group to the end of the logs (offsets: latest)"},
+      {"failover.same",
+       "the group reused its committed offset, which belongs to another record in the second cluster (offsets: same)"},
+      {"failover.same-out-of-range",
+       "the group's committed offset was beyond the end of the log in the second cluster (offsets: same)"},
+      {"failover.never-committed", "the group had committed no offset in the first cluster"},
+      {"failover.group-not-listed", "the group has no checkpoints, because it is not in mirror.groups"},
+      {"failover.no-checkpoint",
+       "the mirror had emitted no checkpoint for the group (emit.checkpoints.interval.seconds = {interval})"},
+      {"failover.not-synced",
+       "the mirror had committed no checkpoint of the group in the second cluster "
+       "(sync.group.offsets.interval.seconds = {interval})"},
+      {"failover.sync-disabled", "the group had no offsets in the second cluster (sync.group.offsets.enabled = false)"},
+      {"failover.uncommitted", "the group had received them in the first cluster and had not committed their offsets"},
+      {"failover.translation",
+       "the mirror translated the committed offset with an offset sync for an earlier record (offset.lag.max = {lag})"},
+      {"failover.checkpoint",
+       "the group resumed from the checkpoint of {at} and had committed later offsets since "
+       "(emit.checkpoints.interval.seconds = {interval})"},
+      {"failover.synced",
+       "it was the last checkpoint that the mirror committed in the second cluster "
+       "(sync.group.offsets.interval.seconds = {interval})"},
+
+      {"story.failover.producer",
+       "producer {name} writes to the second cluster, {span} after its last acknowledgement in the first"},
+      {"story.failover.group",
+       "group {name} consumes from the second cluster, {span} after its last delivery in the first"},
+      {"story.mirror.duplicates", "the mirror writes {count:duplicate} to the second cluster"},
+      {"summary.pending.mirror", "the mirror has not replicated all of {partition}"},
+      {"summary.pending.second-cluster", "group {group} has not caught up in the second cluster"},
+
+      {"state.condition.failed-over", "in the second cluster"},
+      {"state.mirror.title", "{partition} in the second cluster"},
+      {"state.mirror.logs",
+       "the remote topic ends at offset {remote} and the local topic at {local}; mirror lag {lag}"},
+      {"state.mirror.process", "source position {position}, saved position {saved}"},
+      {"state.mirror.group", "group {name}"},
+      {"state.mirror.joining", "has failed over and waits for its partitions"},
+      {"state.mirror.position", "position {remote} in the remote topic and {local} in the local topic"},
+      {"state.mirror.checkpoint", "the checkpoint of {at} translates offset {source} to {target}"},
+
+      {"rule.mirror-is-asynchronous",
+       "MirrorMaker 2 is a consumer of the first cluster, so it replicates a record after the acknowledgement. "
+       "acks=all "
+       "does not wait for the second cluster. A failover loses the records that were not replicated, unless the first "
+       "cluster returns with them."},
+      {"rule.mirror-stopped",
+       "The first cluster keeps acknowledging records while MirrorMaker 2 is stopped or disconnected. A failover loses "
+       "all records since the mirror's last fetch, unless the first cluster returns with them. Monitor the mirror's "
+       "lag."},
+      {"rule.mirror-resumed-from-saved-position",
+       "MirrorMaker 2 saves its position every offset.flush.interval.ms. After a crash it replicates all later records "
+       "again, unless exactly.once.source.support is enabled."},
+      {"rule.checkpoint-is-old",
+       "MirrorMaker 2 translates committed offsets every emit.checkpoints.interval.seconds. A group that resumes from "
+       "a "
+       "checkpoint receives all records since that checkpoint again."},
+      {"rule.offset-translation-rounds-down",
+       "MirrorMaker 2 translates an offset with the nearest offset sync at or below it, so a group never skips a "
+       "record. It keeps fewer syncs for older offsets, so a group with a larger lag receives more records again."},
+      {"rule.failover-before-the-next-commit",
+       "Only committed offsets reach the second cluster. A group receives the records after its last commit again."},
+      {"rule.failover-without-offsets",
+       "Committed offsets belong to one cluster. Without an offset in the second cluster, a group starts where "
+       "auto.offset.reset says."},
+      {"rule.failover-to-an-end-of-the-log",
+       "A group that starts at the earliest offset receives all replicated records again. A group that starts at the "
+       "latest offset skips the records that it had not received."},
+      {"rule.offsets-differ-between-clusters",
+       "MirrorMaker 2 keeps the partition of a record, but not its offset. Retention, compaction, transaction markers "
+       "and duplicates make the offsets of the two clusters differ."},
+      {"rule.backlog-after-failover",
+       "After a failover, a group must read all records from its start offset in the second cluster."},
+  };
+  return kTemplates;
+}
+
+}  // namespace kafkasim::sim

@@ -1,0 +1,137 @@
+#include "sim/run/check/failover.hpp"
+
+#include <algorithm>
+
+#include "core/log/log.hpp"
+#include "core/replication/partition.hpp"
+#include "sim/run/check/positions.hpp"
+#include "sim/run/check/verdict.hpp"
+#include "sim/run/history/history.hpp"
+#include "sim/run/world/mirror_state.hpp"
+
+namespace kafkasim::sim {
+namespace {
+
+const MirroredPartition* mirrored_partition(const View& view, TopicPartition tp) {
+  if (view.mirror() == nullptr) return nullptr;
+  const auto found = view.mirror()->partitions.find(tp);
+  return found == view.mirror()->partitions.end() ? nullptr : &found->second;
+}
+
+// Calls visit(tp, run, producer, payload) for the records of producers in the partitions that have failed over.
+template <class Visit>
+void each_target_run(const View& view, Visit&& visit) {
+  if (view.mirror() == nullptr) return;
+  for (const auto& [tp, partition] : view.mirror()->partitions)
+    for (const TargetLog* log : {&partition.remote, &partition.local})
+      for (const TargetRun& run : log->runs)
+        if (const Payload* payload = partition.failed_over ? view.history().payload(run.batch->payload) : nullptr)
+          visit(tp, run, *view.history().producer_of(run.batch->payload), *payload);
+}
+
+}  // namespace
+
+const MovedClient* moved_client(const View& view, std::string_view name) {
+  return view.mirror() == nullptr ? nullptr : view.mirror()->find_moved(name);
+}
+
+bool has_failover(const View& view) { return view.mirror() != nullptr && !view.mirror()->moved.empty(); }
+
+bool is_failed_over(const View& view, TopicPartition tp) {
+  const MirroredPartition* partition = mirrored_partition(view, tp);
+  return partition != nullptr && partition->failed_over;
+}
+
+std::int64_t mirror_lag(const View& view, TopicPartition tp) {
+  const MirroredPartition* partition = mirrored_partition(view, tp);
+  if (partition == nullptr) return 0;
+  // Without a leader, the log end offset of the last leader counts.
+  const core::Partition* leader = view.leader_replica(tp);
+  const std::int64_t end = leader != nullptr ? leader->high_watermark().value() : view.history().partition(tp).log_end;
+  const std::int64_t start = leader != nullptr ? leader->log().log_start().value() : 0;
+  return std::max<std::int64_t>(0, end - std::max(start, partition->replicated));
+}
+
+Duration mirror_lag_time(const View& view, TopicPartition tp) {
+  if (mirror_lag(view, tp) == 0) return {};
+  const MirroredPartition& partition = *mirrored_partition(view, tp);
+  Instant oldest = partition.last_fetch;  // if the first cluster has lost the record
+  if (const core::Log* log = authoritative_log(view, tp))
+    if (const std::size_t at = log->batches().first_above(Offset{partition.replicated}); at < log->batches().size())
+      oldest = log->batches()[at].oldest_timestamp();
+  return std::max(Duration{}, view.now() - oldest);
+}
+
+std::optional<std::int64_t> unread_after_failover(const View& view, std::string_view group, TopicPartition tp) {
+  const MovedClient* client = moved_client(view, group);
+  return client == nullptr ? std::nullopt : std::optional{view.mirror()->unread(*client, tp)};
+}
+
+void store_second_cluster(const View& view, StoredRecords& stored) {
+  each_target_run(view, [&](TopicPartition tp, const TargetRun& run, HostIndex producer, const Payload& payload) {
+    if (run.duplicate) return;
+    Batch part;
+    part.kept = OffsetRunsPtr{OffsetRuns{{run.skip, run.count}}};
+    stored.add(tp, producer, part, payload);
+  });
+}
+
+std::int64_t skipped_in_remote_topic(const View& view, std::string_view group, TopicPartition tp) {
+  const GroupHistory& history = *view.history().group(group);
+  const auto standing = history.standing.find(tp);
+  if (standing == history.standing.end()) return 0;  // it would have started at the end in the first cluster, too
+  const auto delivered = history.partitions.find(tp);
+  const std::int64_t start = moved_client(view, group)->partitions.at(tp).remote_start;
+  std::int64_t skipped = 0;
+  for (const TargetRun& run : mirrored_partition(view, tp)->remote.runs) {
+    const std::int64_t from = std::max(run.source(), standing->second.next);
+    const std::int64_t to = run.source() + std::min<std::int64_t>(run.count, start - run.offset);
+    if (run.duplicate || from >= to) continue;
+    skipped += to - from - (delivered == history.partitions.end() ? 0 : delivered->second.handed_out.count(from, to));
+  }
+  return skipped;
+}
+
+void judge_failover(const View& view, Verdict& verdict) {
+  if (!has_failover(view)) return;
+  each_target_run(view, [&](TopicPartition tp, const TargetRun& run, HostIndex producer, const Payload& payload) {
+    ProducerVerdict& result = verdict.producers[producer];
+    RecordVerdict& records = result.by_partition[tp];
+    if (!run.duplicate) {
+      if (payload.state == Payload::State::failed) records.failed_in_log.add(payload.done, run.count);
+      return;
+    }
+    records.duplicated.add(run.written, run.count);
+    records.mirror_duplicates.add(run.written, run.count);
+    each_part(payload.runs, run.skip, run.count,
+              [&](const RecordRun& part) { result.duplicated_records.insert(part.first, part.first + part.count); });
+  });
+  for (const auto& [name, client] : view.mirror()->moved)
+    for (const auto& [tp, resumed] : client.partitions) {
+      GroupVerdict& result = verdict.groups[name];
+      const std::int64_t skipped = skipped_in_remote_topic(view, name, tp) + resumed.local_start;
+      result.by_partition[tp].skipped.add(client.resumed, skipped);
+      result.all.skipped.add(client.resumed, skipped);
+    }
+}
+
+std::set<PayloadId> unreplicated_batches(const View& view) {
+  std::set<PayloadId> batches;
+  if (!has_failover(view)) return batches;
+  for (const auto& [host, producer] : view.history().producers()) {
+    const MovedClient* client = moved_client(view, view.history().host_name(host));
+    producer.payloads.each([&](PayloadId id, const Payload& payload) {
+      if (!is_failed_over(view, payload.partition) || (client != nullptr && id.client == client->last_batch.client))
+        return;
+      if (payload.base_offset.value() >= mirrored_partition(view, payload.partition)->replicated) batches.insert(id);
+    });
+  }
+  // With acks=0, only the log has the offset of a batch.
+  for (const auto& [tp, partition] : view.mirror()->partitions)
+    if (const core::Log* log = partition.failed_over ? authoritative_log(view, tp) : nullptr)
+      for (std::size_t i = log->batches().first_above(Offset{partition.replicated}); i < log->batches().size(); ++i)
+        batches.insert(log->batches()[i].payload);
+  return batches;
+}
+
+}  // namespace kafkasim::sim

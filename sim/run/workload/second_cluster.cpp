@@ -1,0 +1,302 @@
+// The producers and groups that have failed over. They run no Kafka client: at a fixed interval they write to the logs
+// of the second cluster or read from them, and report that to the history.
+#include <algorithm>
+#include <limits>
+#include <utility>
+
+#include "core/client/librdkafka_producer/partitioner.hpp"
+#include "sim/run/host/life_cycle.hpp"
+#include "sim/run/kernel/event_kind.hpp"
+#include "sim/run/workload/drivers.hpp"
+#include "sim/run/workload/mirror.hpp"
+#include "sim/run/workload/producer_steps.hpp"
+#include "sim/run/world/mirror_state.hpp"
+
+namespace kafkasim::sim::mirror {
+namespace {
+
+constexpr Duration kClientInterval = 10ms;
+// The history names a record by its partition and offset in the first cluster. Records that were written in the second
+// cluster get an offset and a leader epoch above all of those.
+constexpr std::int64_t kLocalOffsets = std::int64_t{1} << 50;
+constexpr LeaderEpoch kLocalEpoch{std::numeric_limits<std::int32_t>::max()};
+// The payload of an application event that no process of the first cluster has scheduled.
+constexpr std::uint32_t kMovedClientEvent = std::numeric_limits<std::uint32_t>::max();
+
+void schedule_moved_client(World& world, const MovedClient& client, Duration after) {
+  world.scheduler.schedule(world.now() + after, client.hosts.front(), event_kind::application, kMovedClientEvent);
+}
+
+void mark_failed_over(World& world, TopicId topic) {
+  for (const TopicPartition tp : View{world}.partitions(topic)) world.mirror->partitions.at(tp).failed_over = true;
+}
+
+// --- producers -------------------------------------------------------------------------------------------------------
+
+// Records without a key go to one partition in each interval.
+TopicPartition local_partition(const World& world, ProducerDriver& driver, std::int64_t index) {
+  const ProducerSpec& spec = world.scenario().producers[driver.spec];
+  const TopicId topic = driver.topics[static_cast<std::size_t>(index) % driver.topics.size()];
+  const std::int32_t count = View{world}.metadata().partition_count(topic);
+  std::int64_t number = (world.now() - kStart) / kClientInterval;
+  Prepared table{topic, core::PartitionChoice::keyless()};
+  if (spec.partition.kind == PartitionChoice::Kind::table) apply_partition_table(spec, driver, {.first = index}, table);
+  if (table.choice.kind == core::PartitionChoice::Kind::partition) {
+    number = table.choice.value;
+  } else if (spec.partition.kind == PartitionChoice::Kind::fixed) {
+    number = spec.partition.partition;
+  } else if (spec.partition.kind == PartitionChoice::Kind::round_robin) {
+    number = index / std::ssize(driver.topics);
+  } else if (const auto key = key_of(driver, index); key && !spec.config.partitioner_ignore_keys) {
+    const core::PartitionChoice choice = core::choice_for_key(spec.config, *key);
+    if (choice.kind == core::PartitionChoice::Kind::key)
+      number = core::partition_for(core::key_hash_of(spec.config), choice.value, count);
+  }
+  return {topic, static_cast<std::int32_t>(number % count)};
+}
+
+void write_local_batch(World& world, MovedClient& client, TopicPartition tp, const RecordRuns& runs) {
+  const HostIndex host = client.hosts.front();
+  TargetLog& log = world.mirror->partitions.at(tp).local;
+  ++client.last_batch.serial;
+  Batch batch;
+  batch.set_records(static_cast<std::int32_t>(runs.size()));
+  batch.base_offset = Offset{kLocalOffsets + log.end()};
+  batch.leader_epoch = kLocalEpoch;
+  batch.payload = client.last_batch;
+  batch.max_timestamp = runs.back().handed_over;
+  batch.size_bytes = kBatchHeaderBytes;
+  for (const RecordRun& run : runs) batch.size_bytes += run.record_bytes;
+  BatchClosed closed;
+  closed.payload = batch.payload;
+  closed.partition = tp;
+  closed.size_bytes = batch.size_bytes;
+  closed.runs = runs;
+  const BatchSent sent{batch.payload, tp, BrokerId{}, 0};
+  const BatchAcked acked{batch.payload, tp, Offset{log.end()}};
+  world.history.note(host, closed, world.now(), 0);
+  world.history.note(host, sent, world.now(), 0);
+  world.history.note(host, acked, world.now(), 0);
+  log.runs.push_back(
+      {.batch = SharedBatch{batch}, .count = batch.record_count, .offset = log.end(), .written = world.now()});
+  client.first_success = std::min(client.first_success, world.now());
+}
+
+// Returns false if the producer has no more records to send.
+bool produce_locally(World& world, MovedClient& client, ProducerDriver& driver) {
+  const Scenario& scenario = world.scenario();
+  const ProducerSpec& spec = scenario.producers[driver.spec];
+  Instant end = scenario.duration ? kStart + *scenario.duration : kNever;
+  if (spec.stop) end = std::min(end, kStart + *spec.stop);
+  const std::int64_t most = spec.count.value_or(std::numeric_limits<std::int64_t>::max());
+  std::map<TopicPartition, RecordRuns> batches;
+  for (; driver.traffic.next_at() < std::min(end, world.now()) && driver.next_index < most; driver.traffic.advance(1))
+    for (std::int64_t i = 0; i < driver.traffic.burst() && driver.next_index < most; ++i, ++driver.next_index) {
+      const RecordRun run{.first = driver.next_index,
+                          .record_bytes = generated_bytes(driver, driver.next_index),
+                          .handed_over = driver.traffic.next_at()};
+      const TopicPartition tp = local_partition(world, driver, run.first);
+      world.history.handed_over(driver.host, tp.topic, run, world.now());
+      batches[tp].push_back(run);
+    }
+  for (const auto& [tp, runs] : batches) write_local_batch(world, client, tp, runs);
+  world.touched |= domain::producers | domain::consumers;
+  return world.phase == Phase::traffic && driver.traffic.next_at() < end && driver.next_index < most;
+}
+
+void move_producer(World& world, MovedClient& client, ProducerDriver& driver) {
+  const ProducerSpec& spec = world.scenario().producers[driver.spec];
+  client.last_success = world.history.producer(driver.host)->last_acked;
+  client.last_batch = {world.next_client_node++, 0};
+  world.history.process_started(driver.host, NodeId{client.last_batch.client}, world.now());
+  driver.traffic = Traffic{spec.rate, spec.burst, world.now(),
+                           stream(world.scenario().seed, "producer/" + spec.name + "/arrivals after the failover")};
+  for (const TopicId topic : driver.topics) mark_failed_over(world, topic);
+  schedule_moved_client(world, client, kClientInterval);
+}
+
+// --- groups ----------------------------------------------------------------------------------------------------------
+
+// The offset that the `fail_over` gives the group in a remote topic. None: auto.offset.reset applies.
+std::optional<std::int64_t> remote_start_offset(const MirrorState& state, const GroupSpec& group,
+                                                FailoverOffsets offsets, TopicPartition tp, ResumedPartition& resumed) {
+  const std::int64_t end = state.partitions.at(tp).remote.end();
+  if (offsets == FailoverOffsets::earliest) return 0;
+  if (offsets == FailoverOffsets::latest) return end;
+  if (offsets == FailoverOffsets::same)
+    return resumed.committed >= 0 && resumed.committed <= end ? std::optional{resumed.committed} : std::nullopt;
+  const MirrorCheckpoints& known = offsets == FailoverOffsets::synced ? state.synced : state.checkpoints;
+  const auto found = known.find({group.name, tp});
+  if (found == known.end()) return std::nullopt;
+  resumed.checkpoint = found->second;
+  return found->second.offsets.target;
+}
+
+// The group has no offsets in the local topics, so auto.offset.reset applies there unless the `fail_over` names an end.
+void resume_group(World& world, MovedClient& client, const GroupSpec& group) {
+  const MirrorState& state = *world.mirror;
+  const bool resets_to_end = group.prototype.config.auto_offset_reset == OffsetReset::latest;
+  const bool local_end =
+      client.offsets == FailoverOffsets::latest || (resets_to_end && client.offsets != FailoverOffsets::earliest);
+  for (auto& [tp, resumed] : client.partitions) {
+    const MirroredPartition& logs = state.partitions.at(tp);
+    const std::optional<std::int64_t> start = remote_start_offset(state, group, client.offsets, tp, resumed);
+    resumed.reset = !start;
+    resumed.remote_next = resumed.remote_start = start.value_or(resets_to_end ? logs.remote.end() : 0);
+    resumed.local_next = resumed.local_start = local_end ? logs.local.end() : 0;
+  }
+  client.resumed = world.now();
+}
+
+// Call it before the history learns of the delivery of the source offsets [begin, end).
+void count_redeliveries(const IntervalSet& received, ResumedPartition& resumed, bool duplicate, std::int64_t begin,
+                        std::int64_t end) {
+  const auto count = [&](Redelivery cause, std::int64_t below) {
+    const std::int64_t to = std::clamp(below, begin, end);
+    if (begin < to) resumed.redelivered[static_cast<std::size_t>(cause)] += received.count(begin, to);
+    begin = to;
+  };
+  if (duplicate) return count(Redelivery::mirror_duplicate, end);
+  if (resumed.checkpoint) count(Redelivery::translation, resumed.checkpoint->offsets.source);
+  count(resumed.checkpoint ? Redelivery::checkpoint_age : Redelivery::start_offset, resumed.committed);
+  count(Redelivery::uncommitted, end);
+}
+
+// Delivers up to `room` records from `next` on, and returns their number.
+std::int64_t deliver_from(World& world, HostIndex member, const std::string& group, TopicPartition tp,
+                          ResumedPartition& resumed, bool remote, std::int64_t room) {
+  const MirroredPartition& logs = world.mirror->partitions.at(tp);
+  const std::vector<TargetRun>& runs = (remote ? logs.remote : logs.local).runs;
+  std::int64_t& next = remote ? resumed.remote_next : resumed.local_next;
+  const std::int64_t start = next;
+  auto run = std::partition_point(runs.begin(), runs.end(),
+                                  [start](const TargetRun& one) { return one.offset + one.count <= start; });
+  for (; run != runs.end() && next - start < room; ++run) {
+    const auto passed = static_cast<std::int32_t>(next - run->offset);
+    const auto count = static_cast<std::int32_t>(std::min<std::int64_t>(run->count - passed, room - (next - start)));
+    const Offset first{run->source() + passed};
+    const auto& delivered = world.history.group(group)->partitions;
+    if (const auto known = delivered.find(tp); remote && known != delivered.end())
+      count_redeliveries(known->second.handed_out, resumed, run->duplicate, first.value(), first.value() + count);
+    PollReturned poll;
+    poll.records.push_back({tp, first, count, run->skip + passed, run->batch});
+    world.history.polled(member, poll, world.now());
+    world.history.processed(member, tp, first, count, world.now());
+    next += count;
+  }
+  return next - start;
+}
+
+// The members take the partitions in turn. Returns false if the poll was empty.
+bool poll_locally(World& world, MovedClient& client, const GroupSpec& group, std::size_t member) {
+  ConsumerDriver& driver = *consumer_driver(world, client.hosts[member]);
+  const std::int64_t most = driver.member.config.max_poll_records;
+  std::int64_t records = 0;
+  for (const bool remote : {true, false}) {
+    std::size_t number = 0;
+    for (auto& [tp, resumed] : client.partitions)
+      if (number++ % client.hosts.size() == member)
+        records += deliver_from(world, driver.host, group.name, tp, resumed, remote, most - records);
+  }
+  if (records == 0) return false;
+  Duration work = driver.process_poll.draw_duration(driver.stream.word());
+  for (std::int64_t i = 0; i < records; ++i) work += driver.process.draw_duration(driver.stream.word());
+  Instant& busy_until = client.busy_until[member];
+  busy_until = std::max(busy_until, world.now() - kClientInterval) + std::max(work, driver.member.poll_every);
+  client.first_success = std::min(client.first_success, world.now());
+  return true;
+}
+
+std::int64_t measure_local_lag(const World& world, MovedClient& client) {
+  std::int64_t lag = 0;
+  for (const auto& [tp, resumed] : client.partitions) {
+    const std::int64_t unread = world.mirror->unread(client, tp);
+    client.max_partition_lag = std::max(client.max_partition_lag, unread);
+    lag += unread;
+  }
+  if (world.phase == Phase::traffic) client.lag_with_traffic = lag;
+  if (lag > client.max_lag) {
+    client.max_lag = lag;
+    client.max_lag_at = world.now();
+    client.drained = kNever;
+  }
+  if (lag == 0 && client.drained == kNever) client.drained = world.now();
+  return lag;
+}
+
+void consume_locally(World& world, MovedClient& client, const GroupSpec& group) {
+  if (client.resumed == kNever) resume_group(world, client, group);
+  measure_local_lag(world, client);
+  for (std::size_t member = 0; member < client.hosts.size(); ++member)
+    while (client.busy_until[member] <= world.now() && poll_locally(world, client, group, member)) {
+    }
+  measure_local_lag(world, client);
+  world.touched |= domain::consumers | domain::groups;
+}
+
+void move_group(World& world, MovedClient& client, const GroupSpec& group) {
+  const View view{world};
+  const GroupHistory& history = *world.history.group(group.name);
+  client.last_success = history.last_delivery;
+  client.busy_until.assign(client.hosts.size(), world.now());
+  for (const std::string& topic : group.topics) {
+    mark_failed_over(world, view.topic(topic));
+    for (const TopicPartition tp : view.partitions(view.topic(topic))) {
+      const auto committed = history.committed.find(tp);
+      client.partitions[tp].committed = committed == history.committed.end() ? -1 : committed->second.value();
+    }
+  }
+  world.history.group_failed_over(group.name, world.now());
+  const bool classic = group.prototype.config.group_protocol != GroupProtocol::consumer;
+  const Duration delay = classic ? world.scenario().cluster.config.group_initial_rebalance_delay : Duration{};
+  schedule_moved_client(world, client, delay + kClientInterval);
+}
+
+}  // namespace
+
+void fail_over(World& world, Host& host, std::size_t entry, FailoverOffsets offsets) {
+  MirrorState& state = *world.mirror;
+  ProducerDriver* producer = producer_driver(world, host.index);
+  const ConsumerDriver* consumer = consumer_driver(world, host.index);
+  if (state.moved_hosts.contains(host.index) || (producer == nullptr && consumer == nullptr)) return;
+  const std::string& name = consumer != nullptr ? world.scenario().consumers[consumer->group].name : host.name;
+  MovedClient& client = state.moved[name];
+  client.entry = entry;
+  client.at = world.now();
+  client.offsets = offsets;
+  const auto stop = [&](Host& process, bool moves) {
+    if (moves) client.hosts.push_back(process.index);
+    crash(world, process);
+    state.moved_hosts[process.index] = name;
+  };
+  if (producer != nullptr) {
+    stop(host, true);
+    return move_producer(world, client, *producer);
+  }
+  // A member that a `join` has not added yet stays behind.
+  for (const ConsumerDriver& member : world.consumers)
+    if (member.group == consumer->group)
+      stop(world.hosts[member.host], !member.joins_later || world.hosts[member.host].up());
+  if (client.hosts.empty()) client.hosts.push_back(host.index);
+  move_group(world, client, world.scenario().consumers[consumer->group]);
+}
+
+bool takes_event(World& world, Host& host, std::uint32_t payload) {
+  if (host.role == Role::mirror) {
+    on_event(world, host, payload);
+    return true;
+  }
+  const auto name = world.mirror->moved_hosts.find(host.index);
+  if (name == world.mirror->moved_hosts.end()) return false;
+  if (payload != kMovedClientEvent) return true;
+  MovedClient& client = world.mirror->moved.at(name->second);
+  if (ProducerDriver* producer = producer_driver(world, host.index)) {
+    if (!produce_locally(world, client, *producer)) return true;
+  } else {
+    consume_locally(world, client, world.scenario().consumers[consumer_driver(world, host.index)->group]);
+  }
+  schedule_moved_client(world, client, kClientInterval);
+  return true;
+}
+
+}  // namespace kafkasim::sim::mirror
