@@ -1,7 +1,7 @@
 # Drawn scenarios, swarm style. The tests are a sample; `kafkasim_chaos --seeds 1..10000` runs more (see main.cpp).
 kafkasim_executable(kafkasim_chaos)
 kafkasim_sources(kafkasim_chaos PCH world SOURCES explanations.cpp faults.cpp main.cpp
-  SOURCES schemas.cpp
+  SOURCES mirror.cpp schemas.cpp
   SOURCES clients.cpp compression.cpp control_plane.cpp failovers.cpp quotas.cpp scenario.cpp)
 
 add_test(NAME chaos COMMAND kafkasim_chaos --seeds 1..100)

@@ -7,6 +7,7 @@
 #include "tests/chaos/compression.hpp"
 #include "tests/chaos/control_plane.hpp"
 #include "tests/chaos/faults.hpp"
+#include "tests/chaos/mirror.hpp"
 #include "tests/chaos/quotas.hpp"
 #include "tests/chaos/monitoring.hpp"
 #include "tests/chaos/schemas.hpp"
@@ -261,6 +262,7 @@ std::string scenario_text(std::uint64_t seed, const Options& options) {
   if (options.features) scenario = with_compression(scenario, seed);
   if (options.features) scenario = with_schemas(scenario, seed);
   if (options.features) scenario.insert(scenario.find("cluster:"), monitoring_section(seed));
+  if (options.features) scenario = with_mirror(scenario, seed, options.clients != Clients::all);
   return scenario;
 }
 

@@ -2,6 +2,7 @@
 #include <algorithm>
 
 #include "sim/record/recorder/recording.hpp"
+#include "sim/run/check/failover.hpp"
 #include "sim/run/host/settings.hpp"
 #include "sim/run/host/storage.hpp"
 #include "sim/run/metrics/metric_table.hpp"
@@ -52,7 +53,8 @@ void Recording::record_processes() {
       facts_.starts.push_back({now_, machine.index, log_recovery_of(world(), machine)});
     state.up = machine.up();
     state.generation = machine.generation;
-    const bool server = facts_.hosts[machine.index].is_server() || machine.role == Role::registry;
+    const bool server = facts_.hosts[machine.index].is_server() || machine.role == Role::registry ||
+                        machine.role == Role::mirror;
     state.needs_repair =
         machine.frozen || (server && machine.in_cluster && (machine.state == ProcessState::down || machine.stop_begun));
   }
@@ -65,7 +67,7 @@ void Recording::record_end_of_traffic() {
     if (entry.applied_at != kNever) facts_.traffic_end.at = std::max(facts_.traffic_end.at, entry.applied_at);
   for (std::size_t group = 0; group < groups_.size(); ++group)
     facts_.groups[group].at_end_of_traffic = offsets_of(group);
-  if (world().phase != Phase::settling) return;
+  if (world().phase != Phase::settling || has_failover(view())) return;
   for (const Host& machine : world().hosts)
     if (hosts_[machine.index].needs_repair) facts_.repaired.push_back(machine.index);
 }

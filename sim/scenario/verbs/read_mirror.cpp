@@ -55,6 +55,8 @@ std::string failover_obstacle(const Scenario& scenario, const std::vector<std::s
   for (const std::string& topic : topics) {
     if (!lists_name(scenario.mirror->topics, topic))
       return "the topic " + in_quotes(topic) + " is not replicated; add it to mirror.topics";
+    if (scenario.registry.topics.contains(topic))
+      return "the failover of a topic with schemas is not modelled; remove the schemas of " + in_quotes(topic);
     for (const ProducerSpec& producer : scenario.producers)
       if (!producer.transactional_id.empty() && lists_name(producer.topics, topic))
         return "the failover of a topic with transactions is not modelled; remove the transactional.id of " +

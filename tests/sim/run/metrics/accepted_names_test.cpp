@@ -93,6 +93,9 @@ const std::vector<std::string> kLines = {
     "first_dirty(orders-0 on broker 1) == 0", "identical(orders-0)", "differing(orders-0) == []",
     "diverged(orders-0) == 0", "truncations(orders-0 on broker 1) == []", "recovering(orders-0)",
     "believes(broker 1, leader(orders-0)) == 1", "believes(checkout, leader(orders-0)) == 1",
+    // mirroring
+    "mirror_lag(orders) == 0", "mirror_lag_time() < 1s", "mirrored(orders-0) == 0", "mirror_duplicates() == 0",
+    "failover_time(billing) < 1s",
     // alerts
     "firing(OfflinePartitions)", "alerts_fired() == 0",
     // brokers and controller
@@ -138,6 +141,7 @@ const std::vector<std::string> kEntries = {
     "{ hold: AlterPartition response, from: broker 1, to: broker 2, count: 1, for: 1s }",
     "{ release: kept }",
     "{ drop: Fetch request, from: broker 1, to: broker 2, count: 1, for: 1s }",
+    "{ fail_over: [checkout, billing], offsets: translated }",
     "{ heal: all }",
     "{ undo: kill }",
     "{ slow_disk: broker 1, by: 10x, fsync: +200ms, dir: 1, for: 1s }",
@@ -235,6 +239,11 @@ TEST_CASE("every verb of the contract is accepted", "[scenario]") {
     std::string text = std::string{kWorld} + "  - " + entry + "\n";
     const std::string_view share = "share: true, ";  // damage is not modelled with share groups
     if (entry.starts_with("{ damage:")) text.erase(text.find(share), share.size());
+    if (entry.starts_with("{ fail_over:")) {  // it needs a mirror, and a topic without transactions
+      const std::string_view shop = "shop: { topic: orders";
+      text.replace(text.find(shop), shop.size(), "shop: { topic: bills");
+      text += "mirror: {}\n";
+    }
     const Loaded loaded = load_scenario("x.yaml", text);
     CHECK(render(loaded.diagnostics, false) == "");
   }
