@@ -70,6 +70,8 @@ Cause cause_of(const Facts& facts, DecisionId decision);
 
 /// wait_causes.cpp: the cause that one chain shows at a time, and its clauses.
 Explanation explain_chain(const Analyzer& analyzer, const WaitChain& chain, Instant at);
+/// load.cpp: applies the thought experiments and the measured bottleneck to a chain that ends in no fault.
+void explain_load(const Analyzer& analyzer, const WaitChain& chain, Explanation& explanation);
 /// Describes the record that made members of this member's group crash or close. Empty if there was none.
 Message failing_record(const Analyzer& analyzer, HostIndex member);
 /// wait_shares.cpp: divides the time of the windows among the causes. With `one_wait`, the shares are shown as

@@ -65,6 +65,7 @@ class ChainAnalysis {
     if (throttle_) explanation_.cause = Cause::reassignment_throttled;
     analyzer_.cite_decision(explanation_, throttle_);
     if (fault_ != nullptr) blame_fault();
+    if (fault_ == nullptr) explain_load(analyzer_, chain_, explanation_);
     if (const DecisionId too_old = fault_ == nullptr ? std::nullopt : too_old_at(analyzer_.index, fault_->host, at_)) {
       explanation_.cause = Cause::version_too_old;
       analyzer_.cite_decision(explanation_, too_old);

@@ -48,6 +48,8 @@ constexpr WaitRule kWaitRules[] = {
     {WaitKind::request_quota, Cause::quota_exceeded},
     {WaitKind::disk, Cause::slow_disk},
     {WaitKind::cold_read, Cause::page_cache_miss},
+    {WaitKind::encrypting, Cause::tls_encryption},
+    {WaitKind::copying, Cause::no_zero_copy},
     {WaitKind::loading_logs, Cause::many_logs_to_load},
     {WaitKind::applying_metadata, Cause::many_partitions},
     {WaitKind::damaged_log, Cause::unreadable_batch},

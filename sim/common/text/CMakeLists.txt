@@ -4,7 +4,7 @@ kafkasim_module(text WARM PCH base
   SOURCES catalogue_mirror.cpp
   SOURCES catalogue_schemas.cpp
   SOURCES csv.cpp catalogue.cpp catalogue_commands.cpp catalogue_facts.cpp catalogue_findings.cpp catalogue_rules.cpp
-    catalogue_story.cpp catalogue_summary.cpp catalogue_why.cpp message.cpp number_format.cpp
+    catalogue_story.cpp catalogue_summary.cpp catalogue_why.cpp catalogue_load.cpp message.cpp number_format.cpp
   SOURCES catalogue_security.cpp
   SOURCES catalogue_operations.cpp catalogue_quotas.cpp
   SOURCES catalogue_shares.cpp

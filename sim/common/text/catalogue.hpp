@@ -46,6 +46,7 @@ const std::vector<Template>& templates();
 std::span<const Template> fact_templates();
 std::span<const Template> finding_templates();
 std::span<const Template> rule_templates();
+std::span<const Template> load_templates();
 std::span<const Template> story_templates();
 std::span<const Template> schema_templates();
 std::span<const Template> why_templates();

@@ -65,6 +65,15 @@ void ids(JsonWriter& json, std::string_view key, const std::vector<std::int64_t>
   list(json, key, all, true, [&](std::int64_t one) { json.integer(one); });
 }
 
+void bottleneck_json(JsonWriter& json, const BottleneckFigures& bottleneck) {
+  json.key("bottleneck").begin_object(true);
+  text(json, "resource", bottleneck.resource);
+  names(json, "hosts", bottleneck.hosts);
+  seconds(json, "saturated_s", bottleneck.time);
+  count(json, "busy_percent", bottleneck.busy_percent);
+  json.end_object();
+}
+
 void expectations(JsonWriter& json, const Result& result) {
   list(json, "expectations", result.expectations, false, [&](const ExpectationResult& one) {
     json.begin_object(true);
@@ -433,6 +442,7 @@ void write(JsonWriter& json, const Result& result) {
   if (!result.share_groups.empty())
     named(json, "share_groups", result.share_groups, [&](const ShareGroupFigures& one) { share_group(json, one); });
   named(json, "partitions", result.partitions, [&](const PartitionFigures& one) { partition(json, one); });
+  if (result.bottleneck) bottleneck_json(json, *result.bottleneck);
   if (!result.controllers.empty())
     list(json, "controllers", result.controllers, false, [&](const ControllerFigures& one) {
       json.begin_object(true);

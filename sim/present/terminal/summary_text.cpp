@@ -152,6 +152,22 @@ std::string expectations(const std::vector<Result>& variants, const TextOptions&
   return text;
 }
 
+// The bottleneck and the thought experiments of each variant.
+std::string load_text(const std::vector<Result>& variants, const TextOptions& options) {
+  std::string text;
+  for (const Result& result : variants) {
+    Message bottleneck;
+    if (result.bottleneck) bottleneck = {"summary.bottleneck", {{"what", result.bottleneck->message}}};
+    for (Message line : {result.thought_experiments, bottleneck}) {
+      if (!line) continue;
+      if (variants.size() > 1) line.set({"variant", result.variant});
+      for (std::size_t i = 0; const std::string& part : wrap(printable(line.text()), options.columns - 4))
+        text += (i++ == 0 ? "  " : "    ") + part + "\n";
+    }
+  }
+  return text;
+}
+
 std::string pending(const std::vector<Result>& variants, const TextOptions& options) {
   const Style style{options.coloured};
   std::string text;
@@ -378,8 +394,9 @@ std::string summary_text(const std::vector<Result>& results, const TextOptions& 
   for (const Result& result : results) variants.push_back(shown_safely(result));
   return heading(variants, options) + paragraph(traits_text(variants, options)) +
          paragraph(story_text(variants, options)) + paragraph(alerts_text(variants, options)) +
-         paragraph(table_text(variants, options)) + paragraph(assignment_table_text(variants, options)) +
-         paragraph(expectations(variants, options)) + pending(variants, options) + closing(variants, options);
+         paragraph(table_text(variants, options)) + paragraph(load_text(variants, options)) +
+         paragraph(assignment_table_text(variants, options)) + paragraph(expectations(variants, options)) +
+         pending(variants, options) + closing(variants, options);
 }
 
 std::string quiet_text(const Result& raw, const TextOptions& options) {

@@ -73,6 +73,8 @@ std::string_view name(WaitKind kind) {
                                                 "request_queue",
                                                 "disk",
                                                 "cold_read",
+                                                "encrypting",
+                                                "copying",
                                                 "loading_logs",
                                                 "applying_metadata",
                                                 "damaged_log",

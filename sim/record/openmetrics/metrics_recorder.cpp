@@ -129,6 +129,7 @@ MetricsRecorder::Process& MetricsRecorder::process_of(const World& world, HostIn
     at->second = {};
     at->second.generation = generation;
     at->second.since = at->second.scraped_at = std::min(world.now(), next_);
+    at->second.network_busy = network_threads_busy(world.hosts[host], world.now());
   }
   return at->second;
 }
@@ -146,7 +147,6 @@ void MetricsRecorder::executing(const World& world, std::uint64_t /*number*/, co
                                     fetch != nullptr && fetch->replica_id.known()};
   Process& process = process_of(world, on.server);
   process.io_busy += event.at - envelope.began;
-  process.network_busy += 2 * world.plan->costs.network_thread.draw_duration(0);
 }
 
 void MetricsRecorder::responded(const World& world, ConnectionId connection, const Response* response, Instant sent) {
@@ -240,9 +240,10 @@ void MetricsRecorder::add_process(const World& world, const Host& host) {
   add(Family::isr_expands, instance, process.isr_expands);
   add(Family::handler_idle, instance,
       idle_fraction(process.io_busy, next_ - process.since, host.io_threads.free_at.size()));
+  const Duration network_busy = std::max(process.network_busy, network_threads_busy(host, next_));
   add(Family::network_idle, instance,
-      idle_fraction(std::exchange(process.network_busy, {}), next_ - std::exchange(process.scraped_at, next_),
-                    host.network_threads.size()));
+      idle_fraction(network_busy - std::exchange(process.network_busy, network_busy),
+                    next_ - std::exchange(process.scraped_at, next_), host.network_threads.size()));
   std::int64_t max_lag = 0;
   for (const auto& [tp, high_watermark] : process.leader_high_watermarks)
     if (const core::Partition* replica = broker->partition(tp); replica != nullptr && replica->can_fetch())

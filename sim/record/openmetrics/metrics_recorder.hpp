@@ -43,7 +43,8 @@ class MetricsRecorder : public EventObserver {
     std::uint16_t generation = 0;
     Instant since{}, scraped_at{};
     std::int64_t isr_shrinks = 0, isr_expands = 0, unclean_elections = 0;
-    Duration io_busy{}, network_busy{};  // since `since`, and since `scraped_at`
+    Duration io_busy{};       // since `since`
+    Duration network_busy{};  // network_threads_busy() at `scraped_at`
     std::map<TopicId, TopicCounters> topics;
     std::map<std::string_view, RequestTimes> times;                         // by request
     std::map<std::pair<std::string_view, ErrorCode>, std::int64_t> errors;  // by request and error

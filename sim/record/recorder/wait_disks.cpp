@@ -15,6 +15,8 @@ const Message* message_in(const Envelope& envelope) {
 }
 
 bool reads_from_disk(const Host& broker, const Envelope& envelope) {
+  if (const auto* shared = message_in<ShareFetchResponse, Response>(envelope))
+    return broker.page_cache.is_off() && !shared->partitions.empty();
   const auto* response = message_in<FetchResponse, Response>(envelope);
   if (response == nullptr || broker.page_cache.holds_all()) return false;
   return std::any_of(response->partitions.begin(), response->partitions.end(), [&](const auto& part) {
@@ -71,15 +73,17 @@ std::optional<Wait> WaitReader::busy_disk(const Host& broker) {
 }
 
 std::optional<Wait> WaitReader::slow_append(const Host& broker, const Envelope& envelope, Duration span) const {
-  const std::optional<TopicPartition> tp =
-      appends_at_full_speed(*world_, broker) ? std::nullopt : appended_partition(envelope);
+  const std::optional<TopicPartition> tp = appends_at_full_speed(*world_, broker) && !broker.page_cache.is_off()
+                                               ? std::nullopt
+                                               : appended_partition(envelope);
   if (!tp) return std::nullopt;
   const std::size_t dir = dir_of(broker, *tp);
   const DiskSpec& spec = world_->scenario().cluster.disk;
   const Duration usual = 100us + time_of(envelope.bytes, world_->plan->costs.copy_bytes_per_second);
   const Duration write = 20us + time_of(envelope.bytes, spec.throughput_bytes);
   const bool stalls = spec.stalls && span > usual + 1ms;
-  if (!stalls && broker.disks[dir].scaled(write) - write < usual) return std::nullopt;
+  const bool uncached = broker.page_cache.is_off() && broker.disks[dir].busy_until > now_;
+  if (!stalls && !uncached && broker.disks[dir].scaled(write) - write < usual) return std::nullopt;
   return Wait{.kind = WaitKind::disk, .host = broker.index, .observed = static_cast<std::int64_t>(dir)};
 }
 
@@ -100,7 +104,10 @@ void WaitReader::expand_request_queue(const Wait& wait) {
   const Connection& waiting = world_->network.connection(host_at(wait.host).channels.at(wait.channel));
   const Instant thread_free = server.network_threads[waiting.network_thread % server.network_threads.size()];
   if (thread_free > now_ + 100us && add(busy_disk(server))) return;
-  if (appends_at_full_speed(*world_, server)) return;
+  if (thread_free > now_ + 10us && waiting.transport != Transport::zero_copy)
+    return add(Wait{.kind = waiting.transport == Transport::tls ? WaitKind::encrypting : WaitKind::copying,
+                    .host = wait.peer});
+  if (appends_at_full_speed(*world_, server) && !server.page_cache.is_off()) return;
   for (const Envelope* envelope : envelopes()) {
     if (envelope->began > now_ || world_->network.connection(envelope->connection).server != wait.peer) continue;
     if (add(slow_append(server, *envelope, now_ - envelope->began))) return;

@@ -178,6 +178,14 @@ void WaitReader::expand_parked(const Wait& wait, ConnectionId id) {
 
 void WaitReader::expand_envelope(const Wait& wait, const Connection& connection, const Envelope& envelope) {
   const Lane& lane = envelope.to_server ? connection.to_server : connection.to_client;
+  const Host& client = host_at(wait.host);
+  if (connection.transport == Transport::tls && client.role != Role::broker && client.network_threads.front() > now_) {
+    const bool unsent = envelope.to_server && !envelope.admitted &&
+                        lane.last_arrival - one_way(world_->network, lane.from, lane.to).total > now_ &&
+                        world_->network.link(lane.from).out.busy_until < client.network_threads.front();
+    const bool unread = !envelope.to_server && envelope.admitted && connection.handled_until > now_;
+    if (unsent || unread) return add(Wait{.kind = WaitKind::encrypting, .host = wait.host});
+  }
   if (envelope.to_server && envelope.arrived != kNever) {
     if (envelope.began > now_) return add(in_state(wait, WaitKind::request_queue));
     add(slow_append(host_at(wait.peer), envelope, now_ - envelope.began));

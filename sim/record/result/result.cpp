@@ -5,6 +5,7 @@
 #include "core/client/producer.hpp"
 #include "core/group/coordinator.hpp"
 #include "sim/record/result/alert_figures.hpp"
+#include "sim/record/result/bottleneck.hpp"
 #include "sim/record/result/share_figures.hpp"
 #include "sim/run/check/divergence.hpp"
 #include "sim/run/check/failover.hpp"
@@ -478,6 +479,7 @@ Result make_result(const Simulation& simulation, const Verdict& verdict, const s
   filler.groups(lag);
   filler.effects();
   filler.partitions();
+  add_bottleneck(view, result);
   filler.queues();
   result.anomalies = verdict.anomalies;
   result.pending = unsettled_work_text(simulation.world());

@@ -247,6 +247,17 @@ struct ControllerFigures {
   Span span;  // the end is kNever if it is still active
 };
 
+/// The resource that limited a saturated run.
+struct BottleneckFigures {
+  std::string resource;
+  std::vector<std::string> hosts;
+  Duration time{};                // for which it was saturated
+  std::int64_t busy_percent = 0;  // in that time
+  // Not in the document:
+  bool encrypts = false, copies = false;  // the main work of the network threads is TLS, or copies without zero copy
+  Message message;
+};
+
 struct Result {
   Result();
   SPECIAL_MEMBERS(Result);
@@ -272,6 +283,8 @@ struct Result {
   Named<SenderFigures> senders;
   Named<ReceiverFigures> receivers;
   Named<QueueFigures> queues;
+  std::optional<BottleneckFigures> bottleneck;
+  Message thought_experiments;  // the keys of the scenario that Kafka has no setting for; not in the document
   std::vector<Anomaly> anomalies;
   std::shared_ptr<const MonitoringFigures> monitoring;  // null without alert rules
   std::vector<std::string> pending;

@@ -7,11 +7,15 @@
 namespace kafkasim::sim {
 
 Instant DiskQueue::serve(Instant from, Duration cost) {
+  work += scaled(cost);
   busy_until = std::max(busy_until, from) + scaled(cost);
   return busy_until;
 }
 
-void DiskQueue::write_behind(Instant now, Duration cost) { writes_until = std::max(writes_until, now) + scaled(cost); }
+void DiskQueue::write_behind(Instant now, Duration cost) {
+  work += scaled(cost);
+  writes_until = std::max(writes_until, now) + scaled(cost);
+}
 
 void Disk::scan(Instant now, Duration age, const std::map<TopicPartition, Point>& log_ends) {
   for (const auto& [tp, end] : log_ends) {

@@ -19,6 +19,9 @@ struct DiskQueue {
   Instant writes_until{};             // in the background, if nobody else wants the disk
   std::int64_t slower = 1, than = 1;  // how many times slower than it should be: slower / than
   Duration extra_fsync{};
+  Duration work{};              // the time of all accesses so far
+  Duration awaited{};           // the time in which requests occupied the disk or waited for it
+  TopicPartition last_write{};  // without a page cache: the log at whose end the disk's head is
 
   /// When an access that wants the disk at `from` and takes `cost` on a sound disk is done.
   Instant serve(Instant from, Duration cost);
@@ -29,7 +32,7 @@ struct DiskQueue {
     return Duration{cost.count() / than * slower + cost.count() % than * slower / than};
   }
   friend bool operator==(const DiskQueue&, const DiskQueue&) = default;
-  FIELDS(rng_stream, busy_until, writes_until, slower, than, extra_fsync)
+  FIELDS(rng_stream, busy_until, writes_until, slower, than, extra_fsync, work, awaited, last_write)
 };
 
 /// The operating system's flusher looks every 5 s (vm.dirty_writeback_centisecs) for pages older than the expiry age

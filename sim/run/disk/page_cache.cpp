@@ -1,6 +1,7 @@
 #include "sim/run/disk/page_cache.hpp"
 
 #include <algorithm>
+#include <limits>
 
 namespace kafkasim::sim {
 
@@ -30,10 +31,14 @@ void PageCache::deleted(TopicPartition tp) {
 }
 
 Offset PageCache::cached_from(TopicPartition tp) const {
+  if (off_) return Offset{std::numeric_limits<std::int64_t>::max()};
   const auto found = from_.find(tp);
   return found == from_.end() ? Offset{0} : found->second;
 }
 
-void PageCache::clear() { *this = PageCache{}; }
+void PageCache::clear() {
+  marks_.clear();
+  from_.clear();
+}
 
 }  // namespace kafkasim::sim

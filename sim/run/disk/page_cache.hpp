@@ -22,13 +22,16 @@ class PageCache {
   void cold_below(TopicPartition tp, Offset offset);
   /// Offsets from here on are read from memory.
   Offset cached_from(TopicPartition tp) const;
-  bool holds_all() const { return from_.empty(); }
+  bool holds_all() const { return from_.empty() && !off_; }
+  /// The machine has no page cache: every append and every read waits for the disk.
+  void turn_off() { off_ = true; }
+  bool is_off() const { return off_; }
   void clear();
   /// The log is gone.
   void deleted(TopicPartition tp);
 
   friend bool operator==(const PageCache&, const PageCache&) = default;
-  FIELDS(marks_, from_)
+  FIELDS(marks_, from_, off_)
 
  private:
   struct Mark {
@@ -41,6 +44,7 @@ class PageCache {
 
   boost::container::flat_map<TopicPartition, Marks> marks_;  // oldest first
   boost::container::flat_map<TopicPartition, Offset> from_;
+  bool off_ = false;
 };
 
 }  // namespace kafkasim::sim

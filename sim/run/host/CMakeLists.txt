@@ -3,4 +3,4 @@ kafkasim_module(host HOT PCH world
   DEPENDS world schema
   SOURCES access_control.cpp
   SOURCES effects.cpp life_cycle.cpp make_program.cpp runtime_client.cpp runtime_server.cpp settings.cpp sockets.cpp
-    codec_costs.cpp quotas.cpp storage.cpp voters.cpp zookeeper_server.cpp)
+    codec_costs.cpp quotas.cpp saturation.cpp storage.cpp transport.cpp voters.cpp zookeeper_server.cpp)

@@ -23,6 +23,7 @@ Duration time_to_decompress_all(const Fetched* response) {
 CompressionWork& occupy_codec(World& world, Host& client, Duration time) {
   const Instant from = std::max(world.now(), client.codec_busy_until), to = from + time;
   client.codec_busy_until = to;
+  client.load.codec += time;
   CompressionWork& work = world.history.compression_of(client.index);
   work.cpu += time;
   CodecPeriod* const last = work.busy.empty() ? nullptr : &work.busy.back();

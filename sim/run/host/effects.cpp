@@ -10,6 +10,7 @@
 #include "sim/run/host/quotas.hpp"
 #include "sim/run/host/runtime.hpp"
 #include "sim/run/host/storage.hpp"
+#include "sim/run/host/transport.hpp"
 #include "sim/run/host/zookeeper_server.hpp"
 #include "sim/run/kernel/event_kind.hpp"
 #include "sim/run/world/observer.hpp"
@@ -38,6 +39,8 @@ struct Performer {
     INVARIANT(peer != nullptr, "a process connects to a node that exists");
     host.channels[open.channel] =
         world.network.connect(host.index, host.generation, open.channel, peer->index, world.scheduler, world.rng);
+    Connection& opened = world.network.connection(host.channels[open.channel]);
+    opened.transport = transport_of(world, host, opened);
   }
 
   void operator()(CloseChannel& close) {
@@ -52,8 +55,11 @@ struct Performer {
     if (world.plan->compresses && host.role == Role::producer) [[unlikely]]
       durable = std::max(durable, compressed_at(world, host, send.request));
     const ConnectionId connection = found->second;
-    world.network.transmit(connection, send.correlation, send.bytes, std::move(send.request),
-                           std::max(world.now(), durable), world.scheduler, world.rng);
+    Instant from = std::max(world.now(), durable);
+    if (world.network.connection(connection).transport == Transport::tls && host.role != Role::broker) [[unlikely]]
+      from = std::max(from, encrypt_request(world, host, send.bytes));
+    world.network.transmit(connection, send.correlation, send.bytes, std::move(send.request), from, world.scheduler,
+                           world.rng);
     wrote_request(world, connection, send.correlation, send.bytes, send.send_buffer);
   }
 
@@ -66,11 +72,21 @@ struct Performer {
     world.splits.replied(reply.to.connection, reply.to.correlation, world.now(), world.history);
     if (!finish(reply.to, written)) return;
     Instant ready = std::max(written, durable);
+    const Connection& on = world.network.connection(reply.to.connection);
+    std::int64_t record_bytes = 0;
     if (const auto* const fetched = std::get_if<FetchResponse>(&reply.response)) {
       count_traffic(reply.to, bytes);
-      ready = bytes_read(world, host, *fetched, ready);
+      record_bytes = read_records(on, *fetched, true, ready);
     }
-    if (std::holds_alternative<ShareFetchResponse>(reply.response)) count_traffic(reply.to, bytes);
+    if (const auto* const fetched = std::get_if<ShareFetchResponse>(&reply.response)) {
+      count_traffic(reply.to, bytes);
+      record_bytes = read_records(on, *fetched, host.page_cache.is_off(), ready);
+    }
+    if (on.transport != Transport::zero_copy) [[unlikely]] {
+      const Instant end = ready + write_response(host, on, bytes, record_bytes);
+      hold_until(reply.to, end);
+      ready = departure_of(world, bytes, ready, end);
+    }
     if (ready > written) {
       written = ready;
       hold_until(reply.to, ready);
@@ -172,6 +188,9 @@ struct Performer {
       if (what.uncompressed_bytes != 0) charge_compression(world, host, what);
     if constexpr (std::is_same_v<What, LogTruncated>)
       host.disk.truncated(what.partition, point_at(host, what.partition, what.to));
+    if constexpr (std::is_same_v<What, LogAppended>)
+      if (host.page_cache.is_off()) [[unlikely]]
+        host.disk.flushed(what.partition, point_at(host, what.partition, what.to));
     if constexpr (std::is_same_v<What, DamageFound>) {
       host.disk.truncated(what.partition, point_at(host, what.partition, what.to));
       if (what.to < what.from) world.invariants.data_lost(what.partition, host.index);
@@ -217,6 +236,22 @@ struct Performer {
     if constexpr (closed) world.history.note(host.index, what, world.now(), world.scheduler.executing());
   }
 
+  // Returns the bytes of the batches in a fetch response, and moves `ready` to the time at which they are in memory.
+  template <class Fetched>
+  std::int64_t read_records(const Connection& on, const Fetched& response, bool may_be_cold, Instant& ready) {
+    std::int64_t bytes = 0;
+    for (const auto& part : response.partitions) {
+      for (const Batch& batch : part.records) bytes += batch.size_bytes;
+      if (may_be_cold && !host.page_cache.holds_all() && !part.records.empty())
+        ready = bytes_read(world, host, part.partition, part.records, ready);
+    }
+    if (bytes == 0) return 0;
+    host.load.read_bytes += bytes;
+    if (on.transport == Transport::zero_copy) host.load.sendfile_bytes += bytes;
+    if (world.hosts[on.client].role != Role::broker) host.load.fetched.add(bytes, world.now());
+    return bytes;
+  }
+
   // What leaves a rack for a reader is what clouds charge for. Who has no rack sits beside broker 1.
   void count_traffic(RequestToken token, std::int64_t bytes) {
     const Host& reader = world.hosts[world.network.connection(token.connection).client];
@@ -238,7 +273,9 @@ struct Performer {
     if (!on.server_open || on.server_generation != host.generation) return false;
     INVARIANT(on.muted, "a reply ends the request that is being worked on");
     Instant& thread = host.network_threads[on.network_thread];
-    thread = std::max(world.now(), thread) + world.plan->costs.network_thread.draw_duration(0);
+    const Duration writing = world.plan->costs.network_thread.draw_duration(0);
+    thread = std::max(world.now(), thread) + writing;
+    host.load.add_network(on.network_thread, writing);
     written = thread;
     on.muted = false;
     on.readable_from = std::max(on.readable_from, thread);  // a quota may mute it for longer

@@ -5,6 +5,7 @@
 #include "sim/run/host/quotas.hpp"
 #include "sim/run/host/runtime.hpp"
 #include "sim/run/host/storage.hpp"
+#include "sim/run/host/transport.hpp"
 #include "sim/run/kernel/event_kind.hpp"
 
 namespace kafkasim::sim {
@@ -15,11 +16,13 @@ bool client_end_alive(const World& world, const Connection& on) {
   return on.client_open && client.generation == on.client_generation && client.up();
 }
 
-Duration cost_of(World& world, const Host& host, const Connection& on, const Envelope& envelope) {
+Duration cost_of(World& world, Host& host, const Connection& on, const Envelope& envelope) {
   if (envelope.kind != Envelope::Kind::response) return {};
   const auto& response = std::get<Response>(envelope.body);
   Choices& choices = world.rng.choices(on.to_client.rng_stream);
-  const Duration cost = world.plan->costs.handle(response, envelope.bytes, choices);
+  Duration cost = world.plan->costs.handle(response, envelope.bytes, choices);
+  if (appends_use_disk(world, host)) [[unlikely]]
+    cost += append_to_disk(world, host, response, std::max(world.now(), on.handled_until) + cost);
   return appends_at_full_speed(world, host) ? cost : cost + append_delay(world, host, response, choices);
 }
 
@@ -170,6 +173,8 @@ void receive(World& world, Host& host, std::uint32_t handle, const Envelope& env
   // Brokers take their time over a response (append, publication); clients only for decompression.
   const Duration cost = host.role == Role::broker ? cost_of(world, host, on, envelope) : Duration{};
   Instant at = std::max(world.now(), on.handled_until) + cost;
+  if (on.transport == Transport::tls && host.role != Role::broker) [[unlikely]]
+    at = std::max(at, world.now() + decrypt_response(world, host, envelope.bytes));
   if (world.plan->compresses && host.role == Role::consumer && envelope.kind == Envelope::Kind::response)
     at = std::max(at, world.now() + charge_decompression(world, host, std::get<Response>(envelope.body)));
   if (at > world.now()) {

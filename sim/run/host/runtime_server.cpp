@@ -5,8 +5,10 @@
 #include "sim/run/host/codec_costs.hpp"
 #include "sim/run/host/quotas.hpp"
 #include "sim/run/host/runtime.hpp"
+#include "sim/run/host/saturation.hpp"
 #include "sim/run/host/settings.hpp"
 #include "sim/run/host/storage.hpp"
+#include "sim/run/host/transport.hpp"
 #include "sim/run/host/voters.hpp"
 #include "sim/run/kernel/event_kind.hpp"
 
@@ -49,23 +51,44 @@ bool server_end_alive(const World& world, const Connection& on) {
   on.unread.clear();
 }
 
+// The time in which an I/O thread waits for the disk, after `work` on a request that is `ready` for it.
+[[gnu::noinline]] Duration wait_for_disk(World& world, Host& server, const Request& request, Choices& choices,
+                                         Instant ready, Duration work) {
+  Duration wait = appends_at_full_speed(world, server) ? Duration{} : append_delay(world, server, request, choices);
+  const std::vector<Instant>& threads = server.io_threads.free_at;
+  const Instant begin = std::max(ready, *std::min_element(threads.begin(), threads.end()));
+  if (appends_use_disk(world, server)) wait += append_to_disk(world, server, request, begin + work);
+  server.load.io_blocked += wait;
+  return wait;
+}
+
 // Through the network thread into the request queue, until an io thread is done with it.
 void serve(World& world, Host& server, const Connection& on, std::uint32_t handle, Envelope& envelope) {
   ++server.queued;
   const HostCosts& costs = world.plan->costs;
   // What is served for a closed connection may come from a network thread that has ended.
   const std::size_t threads = server.network_threads.size();
-  Instant& thread =
-      server.network_threads[on.network_thread < threads ? on.network_thread : on.network_thread % threads];
-  thread = std::max(world.now(), thread) + costs.network_thread.draw_duration(0);
+  const std::size_t number = on.network_thread < threads ? on.network_thread : on.network_thread % threads;
+  Instant& thread = server.network_threads[number];
+  const Duration reading = costs.network_thread.draw_duration(0);
+  thread = std::max(world.now(), thread) + reading;
+  server.load.add_network(number, reading);
+  if (on.transport == Transport::tls) [[unlikely]]
+    thread += decrypt_request(server, number, envelope.bytes);
   const auto& request = std::get<Request>(envelope.body);
   Choices& choices = world.rng.choices(on.to_server.rng_stream);
   Duration work = costs.serve(request, envelope.bytes, choices);
-  if (!appends_at_full_speed(world, server)) work += append_delay(world, server, request, choices);
   if (world.plan->compresses) work += charge_validation(world, server, on.client, request);
+  server.load.io += work;
+  if (std::holds_alternative<ProduceRequest>(request)) {
+    server.load.produced.add(envelope.bytes, world.now());
+    if (!appends_at_full_speed(world, server) || appends_use_disk(world, server)) [[unlikely]]
+      work += wait_for_disk(world, server, request, choices, thread, work);
+  }
   const Instant done = server.io_threads.run(thread, work);
   envelope.began = done - work;
   world.scheduler.schedule(done, on.server, event_kind::served, handle);
+  count_request(world);
 }
 
 // A request that was held back while its connection ended: the process that should have read it does, and nobody hears

@@ -36,7 +36,8 @@ Duration delay_of(const World& world, const Host& host, TopicPartition tp, std::
   constexpr Duration kAppend = 20us;  // HostCosts::append, median
   const DiskQueue& disk = host.disks.at(dir_of(host, tp));
   const Duration sound = kAppend + transfer(world, bytes);
-  Duration delay = disk.slower == disk.than ? Duration{} : std::max(Duration{}, disk.scaled(sound) - sound);
+  const bool slowed = disk.slower != disk.than && !host.page_cache.is_off();  // else the disk's queue scales it
+  Duration delay = slowed ? std::max(Duration{}, disk.scaled(sound) - sound) : Duration{};
   if (const auto& stalls = world.scenario().cluster.disk.stalls) {
     const auto draw = choices.below(Choice::disk_stall, static_cast<std::uint64_t>(stalls->share.denominator));
     if (draw < static_cast<std::uint64_t>(stalls->share.numerator)) delay += disk.scaled(stalls->length);
@@ -58,6 +59,33 @@ Instant served_by(const World& world, DiskQueue& disk, Instant from, Duration co
   disk.busy_until += written;
   disk.writes_until = disk.busy_until + behind - written;
   return disk.busy_until;
+}
+
+// The same for an access that a request waits for.
+Instant awaited_access(const World& world, DiskQueue& disk, Instant from, Duration cost) {
+  const Instant begin = std::max(disk.busy_until, from);
+  const Instant done = served_by(world, disk, from, cost);
+  disk.awaited += done - begin;
+  return done;
+}
+
+// A sequential write of cached data. With random access, each append has already been charged its seek.
+Duration write_of_log(const World& world, std::int64_t bytes) {
+  const DiskSpec& spec = world.scenario().cluster.disk;
+  return transfer(world, bytes) + (bytes > 0 && !spec.random_access ? spec.seek : Duration{});
+}
+
+// When the append of one batch is done. A sequential append needs a seek only after another access.
+Instant append_batch(const World& world, Host& host, TopicPartition tp, std::int64_t bytes, Instant from) {
+  const DiskSpec& spec = world.scenario().cluster.disk;
+  DiskQueue& disk = host.disks.at(dir_of(host, tp));
+  if (!host.page_cache.is_off()) {
+    disk.write_behind(world.now(), spec.seek);
+    return from;
+  }
+  const bool seeks = spec.random_access || disk.last_write != tp;
+  disk.last_write = tp;
+  return awaited_access(world, disk, from, transfer(world, bytes) + (seeks ? spec.seek : Duration{}));
 }
 
 }  // namespace
@@ -86,18 +114,39 @@ std::size_t dir_of(const Host& host, TopicPartition tp) {
 }
 
 // sendfile of what is not in memory blocks the network thread until the disk has it.
-Instant bytes_read(World& world, Host& host, const FetchResponse& response, Instant from) {
-  if (host.page_cache.holds_all()) return from;
-  Instant done = from;
-  for (const FetchResponse::Partition& part : response.partitions) {
-    if (part.records.empty()) continue;
-    const Offset cached = host.page_cache.cached_from(part.partition);
-    std::int64_t cold = 0;
-    for (const Batch& batch : part.records)
-      if (batch.base_offset < cached) cold += batch.size_bytes;
-    if (cold > 0) done = served_by(world, host.disks.at(dir_of(host, part.partition)), done, transfer(world, cold));
-  }
+Instant bytes_read(World& world, Host& host, TopicPartition tp, const Batches& batches, Instant from) {
+  const Offset cached = host.page_cache.cached_from(tp);
+  std::int64_t cold = 0, count = 0;
+  for (const Batch& batch : batches)
+    if (batch.base_offset < cached) {
+      cold += batch.size_bytes;
+      ++count;
+    }
+  if (cold == 0) return from;
+  const DiskSpec& spec = world.scenario().cluster.disk;
+  DiskQueue& disk = host.disks.at(dir_of(host, tp));
+  disk.last_write = {};
+  const Instant done =
+      awaited_access(world, disk, from, transfer(world, cold) + spec.seek * (spec.random_access ? count : 1));
+  host.load.disk_read_bytes += cold;
+  host.load.network_blocked += done - from;
   return done;
+}
+
+Duration append_to_disk(World& world, Host& host, const Request& request, Instant from) {
+  Instant done = from;
+  if (const auto* produce = std::get_if<ProduceRequest>(&request))
+    for (const ProduceRequest::Partition& part : produce->partitions)
+      done = append_batch(world, host, part.partition, part.batch.size_bytes, done);
+  return done - from;
+}
+
+Duration append_to_disk(World& world, Host& host, const Response& response, Instant from) {
+  Instant done = from;
+  if (const auto* fetched = std::get_if<FetchResponse>(&response))
+    for (const FetchResponse::Partition& part : fetched->partitions)
+      for (const Batch& batch : part.records) done = append_batch(world, host, part.partition, batch.size_bytes, done);
+  return done - from;
 }
 
 Instant synced(World& world, Host& host, TopicPartition tp, Offset end, bool waits) {
@@ -113,11 +162,14 @@ Instant synced(World& world, Host& host, TopicPartition tp, Offset end, bool wai
       fsync.is_constant()
           ? 0
           : static_cast<std::int64_t>(world.rng.choices(disk.rng_stream).below(Choice::disk_stall, ~std::uint64_t{0}));
-  const Duration writing = transfer(world, dirty);
+  const Duration writing = write_of_log(world, dirty);
+  const Instant begin = std::max(disk.busy_until, world.now());
   if (!waits) disk.write_behind(world.now(), writing);
   served_by(world, disk, world.now(),
             (waits ? writing : Duration{}) + fsync.draw_duration(static_cast<std::uint64_t>(draw)));
   disk.busy_until += disk.extra_fsync;
+  disk.work += disk.extra_fsync;
+  if (waits) disk.awaited += disk.busy_until - begin;
   return disk.busy_until;
 }
 
@@ -151,7 +203,7 @@ void write_back(World& world, Host& host) {
   each_log(host, [&](TopicPartition tp, const core::Log& log) {
     host.page_cache.wrote(tp, log.log_end(), written);
     const std::int64_t bytes = written_out(log, host.disk.durable_end(tp)) - clean.at(next++);
-    if (bytes > 0) host.disks.at(dir_of(host, tp)).write_behind(world.now(), transfer(world, bytes));
+    if (bytes > 0) host.disks.at(dir_of(host, tp)).write_behind(world.now(), write_of_log(world, bytes));
   });
   host.page_cache.trim(written, world.scenario().cluster.host.page_cache_bytes);
 }

@@ -11,8 +11,16 @@ const core::LogDir* disk_of(const Host& host);
 std::size_t dir_of(const Host& host, TopicPartition tp);
 /// That place in the log of a replica of that broker, running or down.
 Disk::Point point_at(const Host& host, TopicPartition tp, Offset offset);
-/// When the bytes of that answer are in memory, if they are wanted at `from`.
-Instant bytes_read(World& world, Host& host, const FetchResponse& response, Instant from);
+/// When these batches of a fetch response are in memory, if they are wanted at `from`.
+Instant bytes_read(World& world, Host& host, TopicPartition tp, const Batches& batches, Instant from);
+/// Whether appends need more than the page cache and a later sequential write.
+inline bool appends_use_disk(const World& world, const Host& host) {
+  return host.page_cache.is_off() || (world.scenario().cluster.disk.random_access && host.role == Role::broker);
+}
+/// Gives the disk the appends of a request, or of a response to a follower, which begin at `from`. Returns the time for
+/// which they wait. Call these only if appends_use_disk().
+Duration append_to_disk(World& world, Host& host, const Request& request, Instant from);
+Duration append_to_disk(World& world, Host& host, const Response& response, Instant from);
 /// fsync of that replica's log up to `end`, asked for now: when it is done. The disk writes what the system has not
 /// written out yet, in the background if nobody waits.
 Instant synced(World& world, Host& host, TopicPartition tp, Offset end, bool waits);

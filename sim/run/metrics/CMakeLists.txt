@@ -5,7 +5,7 @@ kafkasim_module(metrics WARM PCH world
   SOURCES metrics_schemas.cpp
   SOURCES dimension.cpp metric_arguments.cpp metric_table.cpp metrics_clients.cpp metrics_cluster.cpp metrics_groups.cpp
     metrics_alerts.cpp
-    metrics_compression.cpp metrics_members.cpp
+    metrics_compression.cpp metrics_load.cpp metrics_members.cpp
     metrics_pauses.cpp metrics_processing.cpp metrics_queues.cpp metrics_records.cpp metrics_transactions.cpp
     statistic.cpp metrics_quotas.cpp
   SOURCES metrics_state_stores.cpp

@@ -19,6 +19,7 @@ std::vector<MetricTable> metric_tables() {
           {"Schema registry", schema_names()},
           {"State stores", state_store_names()},
           {"Cluster and logs", cluster_names()},
+          {"Throughput and utilization", load_names()},
           {"Alerts", alert_names()},
           {"Transactions", transaction_names()},
           {"Quotas", quota_names()},

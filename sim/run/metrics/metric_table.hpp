@@ -91,6 +91,7 @@ std::span<const Name> work_names();
 std::span<const Name> schema_names();
 std::span<const Name> state_store_names();
 std::span<const Name> cluster_names();
+std::span<const Name> load_names();
 std::span<const Name> alert_names();
 std::span<const Name> transaction_names();
 std::span<const Name> queue_names();

@@ -75,6 +75,9 @@ struct RequestStream {
   FIELDS(sent, arrived, read, writing, last, from, torn)
 };
 
+/// How the bytes of a connection reach the socket: by sendfile, through the broker's memory, or encrypted.
+enum class Transport : std::uint8_t { zero_copy, copy, tls };
+
 struct Connection {
   HostIndex client = 0;
   HostIndex server = 0;
@@ -85,6 +88,7 @@ struct Connection {
   bool server_open = false;  // the server's end exists
   bool established = false;  // the client's machine has seen the SYN-ACK
   bool severed = false;      // reset by a `drop`: whatever else is on it vanishes
+  Transport transport = Transport::zero_copy;
   Lane to_server;
   Lane to_client;
 
@@ -101,7 +105,8 @@ struct Connection {
 
   friend bool operator==(const Connection&, const Connection&) = default;
   FIELDS(client, server, client_generation, server_generation, channel, client_open, server_open, established, severed,
-         to_server, to_client, unread, muted, readable_from, network_thread, requests, handled_until, overtaken, parked)
+         transport, to_server, to_client, unread, muted, readable_from, network_thread, requests, handled_until,
+         overtaken, parked)
 };
 
 }  // namespace kafkasim::sim

@@ -33,15 +33,17 @@ struct Degradation {
 /// Bytes leave a link one after the other.
 struct SerialQueue {
   Instant busy_until{};
+  Duration work{};  // the time of everything that was offered so far
 
   /// When the last byte of something ready at `ready` (>= now) has passed a link on which it takes `time`. What is
   /// offered first goes first; a gap until `ready` is left to others.
   Instant pass(Instant now, Instant ready, Duration time) {
+    work += time;
     busy_until = (busy_until > now ? busy_until : now) + time;
     return busy_until > ready + time ? busy_until : ready + time;
   }
   friend bool operator==(const SerialQueue&, const SerialQueue&) = default;
-  FIELDS(busy_until)
+  FIELDS(busy_until, work)
 };
 
 /// A machine's link to its switch, both directions.

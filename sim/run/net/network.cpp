@@ -179,6 +179,7 @@ Envelope* Network::arrived(std::uint32_t handle, Scheduler& scheduler, RandomStr
   // here now.
   SerialQueue& link = links_[on.to].in;
   const Duration time = serialisation(envelope.bytes, costs_.bandwidth_bits);
+  link.work += time;
   link.busy_until = std::max(scheduler.now(), link.busy_until + time);
   if (link.busy_until == scheduler.now()) return &envelope;
   scheduler.schedule(link.busy_until, 0, event_kind::packet, handle);

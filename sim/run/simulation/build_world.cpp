@@ -294,6 +294,7 @@ struct Builder {
       if (host.in_cluster) disk.metadata = image;
       const DiskSpec& spec = scenario.cluster.disk;
       disk.dirs.assign(static_cast<std::size_t>(spec.dirs), {.capacity = spec.capacity_bytes.value_or(kUnlimited)});
+      if (scenario.cluster.host.page_cache_bytes == 0) host.page_cache.turn_off();
       host.disks.resize(static_cast<std::size_t>(spec.dirs));
       for (std::size_t dir = 0; dir < host.disks.size(); ++dir)
         host.disks[dir].rng_stream = world.rng.stream_id(host.name + " disk " + std::to_string(dir + 1));

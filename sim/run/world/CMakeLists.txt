@@ -2,6 +2,6 @@
 kafkasim_module(world HOT PCH world
   DEPENDS history disk expression broker client controller queue
   SOURCES security.cpp
-  SOURCES offset_syncs.cpp
+  SOURCES load.cpp offset_syncs.cpp
   SOURCES queue_state.cpp compacted_logs.cpp costs.cpp group_view.cpp host.cpp invariants.cpp slow_records.cpp
     traffic.cpp view.cpp world.cpp quorum_invariants.cpp)

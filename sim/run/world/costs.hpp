@@ -26,6 +26,13 @@ struct HostCosts {
   Distribution publish = Distribution::uniform(5'000'000, 39'000'000);    // a broker applies a metadata change
   std::int64_t copy_bytes_per_second = 2'000'000'000;                     // memory copies, checksums
 
+  /// Picoseconds of a network thread for each byte, measured with the JDK on a loopback socket. kDecrypt is what TLS
+  /// adds to a plaintext read. kSendfile counts as busy time, and delays nothing.
+  static constexpr std::int64_t kSendfile = 120, kReadAndWrite = 690, kEncrypt = 2'200, kDecrypt = 1'900;
+  static constexpr Duration per_byte(std::int64_t picoseconds, std::int64_t bytes) {
+    return Duration{bytes / 1000 * picoseconds + bytes % 1000 * picoseconds / 1000};
+  }
+
   friend bool operator==(const HostCosts&, const HostCosts&) = default;
 
   /// io thread time of a request of so many bytes at a broker or controller.

@@ -23,6 +23,7 @@
 #include "sim/run/kernel/event.hpp"
 #include "sim/run/kernel/random_streams.hpp"
 #include "sim/run/net/connection.hpp"
+#include "sim/run/world/load.hpp"
 
 namespace kafkasim::sim {
 
@@ -130,6 +131,7 @@ struct Host {
   Disk disk;
   std::vector<DiskQueue> disks{DiskQueue{}};  // of each log directory
   PageCache page_cache;
+  HostLoad load;
   std::vector<ClockFault> clock;  // what is wrong with its wall clock now
 
   bool up() const { return state == ProcessState::running || state == ProcessState::stopping; }
@@ -152,7 +154,7 @@ struct Host {
   FIELDS(node, name, role, voter, metadata_disk_failed, index, rack, rng_stream, in_cluster, powered, frozen, state,
          stop_begun, stop_waits, start_waits, generation, program, timers, stash, socket, channels, accepted, orphans,
          network_threads, io_threads, queued, waiting, differing, log_dir, metadata, quorum_state, disk, disks,
-         codec_busy_until, page_cache, clock, version, principal)
+         codec_busy_until, page_cache, load, clock, version, principal)
   /// What its wall clock says.
   Instant wall(Instant now) const { return clock.empty() ? now : wrong_wall(now); }
   Instant wrong_wall(Instant now) const;

@@ -16,6 +16,8 @@ const Catalogue& View::names() const { return *world_->plan->names; }
 const Topology& View::topology() const { return world_->network.topology(); }
 const History& View::history() const { return world_->history; }
 const QuotaState* View::quotas() const { return world_->quotas.get(); }
+const LoadSampler& View::load() const { return world_->load; }
+const HostLink& View::link(HostIndex host) const { return world_->network.link(host); }
 const LatencySplits& View::splits() const { return world_->splits; }
 const Timeline& View::timeline() const { return world_->timeline; }
 const MetricHistory& View::metric_history() const { return world_->metric_history; }

@@ -45,6 +45,8 @@ struct RegistryState;
 class History;
 struct ShareGroupHistory;
 class LatencySplits;
+struct HostLink;
+struct LoadSampler;
 struct MetricHistory;
 struct Alerts;
 
@@ -68,6 +70,8 @@ class View {
   /// Null if there is no share group with this name.
   const ShareGroupHistory* share_history(std::string_view group) const;
   const LatencySplits& splits() const;
+  const LoadSampler& load() const;
+  const HostLink& link(HostIndex host) const;
   /// Null before the first `quota` entry.
   const QuotaState* quotas() const;
   const Timeline& timeline() const;

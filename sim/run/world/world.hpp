@@ -99,6 +99,7 @@ struct World {
   Boxed<QuotaState> quotas;    // empty before the first `quota` entry
   Invariants invariants;
   LatencySplits splits;
+  LoadSampler load;
   MetricHistory metric_history;
   Boxed<Alerts> alerts;                         // empty without alert rules
   std::optional<HostIndex> metadata_holder;     // the running KRaft controller that has the committed truth
@@ -121,8 +122,8 @@ struct World {
   Instant now() const { return scheduler.now(); }
 
   FIELDS(scheduler, rng, network, hosts, zookeeper, producers, consumers, queues, mirror, timeline, history, shares,
-         invariants, splits, metric_history, alerts, metadata_holder, last_metadata, contents, processed, slow_records,
-         phase, touched, quotas, registry, security, state_stores, next_incarnation, next_client_node)
+         invariants, splits, load, metric_history, alerts, metadata_holder, last_metadata, contents, processed,
+         slow_records, phase, touched, quotas, registry, security, state_stores, next_incarnation, next_client_node)
   NOT_STATE(plan, awaited, outbox, observer, partition_counts)
 };
 

@@ -32,6 +32,7 @@ struct HostSpec {
   DurationRange teardown{20ms, 60ms};       // from a kill to the reset of the process's connections
   std::int64_t recovery_bytes = 100 << 20;  // per second and log directory thread
   std::int64_t page_cache_bytes = std::int64_t{8} << 30;
+  bool zero_copy = true;
   PartitionCosts partition;
 };
 
@@ -43,6 +44,8 @@ struct StallSpec {
 
 struct DiskSpec {
   std::int64_t throughput_bytes = 500'000'000;  // per second
+  Duration seek{};
+  bool random_access = false;  // each batch needs a seek
   DistributionSpec fsync{.first = 2'000'000};
   Duration writeback = 30s;                    // age at which the system flushes dirty pages
   std::optional<std::int64_t> capacity_bytes;  // of each log directory

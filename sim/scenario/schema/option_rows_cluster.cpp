@@ -87,7 +87,11 @@ constexpr Option kClusterRows[] = {
      "recovery thread (`num.recovery.threads.per.data.dir`).", "20MiB/s"},
     {"cluster/host/page.cache", K::size, "8GiB",
      "The size of each broker's page cache, which holds the most recently written data. A fetch of older data must "
-     "read from the disk.", "512MiB", "", 1},
+     "read from the disk. `0B` is a thought experiment in which every append and every fetch waits for the disk.",
+     "512MiB", "", 0},
+    {"cluster/host/zero.copy", K::boolean, "true",
+     "Whether brokers send fetched records with sendfile on plaintext connections. `false` is a thought experiment in "
+     "which the network thread copies each byte. See throughput.md.", "false"},
     {"cluster/host/partitions.included", K::count, "100",
      "The number of partitions whose cost the fixed times include. The following keys apply to each further "
      "partition. The first 50 partitions of each internal topic are always included.", "0", "", 0, 1'000'000},
@@ -115,6 +119,12 @@ constexpr Option kClusterRows[] = {
     {"cluster/disk", K::section, "", "The disks of the brokers. The values apply to each log directory."},
     {"cluster/disk/throughput", K::throughput, "500MB/s",
      "The speed of the disk. Reads and writes share it.", "100MB/s"},
+    {"cluster/disk/seek", K::duration, "0ms",
+     "The time that the disk needs to move to another place. Estimates are 8 ms for a hard disk and 0.1 ms for an SSD.",
+     "8ms", "", 0, 1'000'000'000},
+    {"cluster/disk/access", K::words, "sequential",
+     "With `sequential`, a read or write of one log costs at most one `seek`. `random` is a thought experiment in "
+     "which each batch costs one. See throughput.md.", "random", "sequential random"},
     {"cluster/disk/fsync", K::duration_distribution, "2ms",
      "The time of one fsync, not counting the time to write the unflushed data.", "10ms"},
     {"cluster/disk/writeback", K::duration, "30s",

@@ -28,6 +28,7 @@ void read_host(Context& context, const Node* node, HostSpec& host) {
   section.read("teardown", host.teardown);
   section.read("recovery", host.recovery_bytes);
   section.read("page.cache", host.page_cache_bytes);
+  section.read("zero.copy", host.zero_copy);
   section.read("partitions.included", host.partition.included);
   section.read("partition.metadata", host.partition.metadata);
   section.read("replica.change", host.partition.change);
@@ -61,6 +62,11 @@ void read_disk(Context& context, const Node* node, DiskSpec& disk) {
   if (node == nullptr) return;
   const SectionReader section(context, *node, "cluster/disk", "cluster.disk");
   section.read("throughput", disk.throughput_bytes);
+  section.read("seek", disk.seek);
+  if (std::string access; section.read("access", access)) disk.random_access = access == "random";
+  if (disk.random_access && disk.seek == Duration{})
+    context.warning(section.field("access")->place,
+                    "'access: random' has no effect without a seek time; add 'seek: 8ms' for a hard disk");
   section.read("fsync", disk.fsync);
   section.read("writeback", disk.writeback);
   section.read("capacity", disk.capacity_bytes);

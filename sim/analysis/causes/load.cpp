@@ -1,0 +1,61 @@
+// Makes the explanation of a wait agree with the measured bottleneck, and names the thought experiments on disks.
+#include <algorithm>
+
+#include "sim/analysis/causes/analyzer.hpp"
+#include "sim/scenario/model/scenario.hpp"
+
+namespace kafkasim::sim {
+namespace {
+
+// These causes say only that requests took their time. A saturated thread on their way is the deeper reason.
+bool blames_round_trips(Cause cause) {
+  return cause == Cause::unknown || cause == Cause::far_away || cause == Cause::one_round_trip_at_a_time ||
+         cause == Cause::small_fetches || cause == Cause::isr_waits_for_the_slowest || cause == Cause::busy_broker ||
+         cause == Cause::tls_encryption || cause == Cause::no_zero_copy;
+}
+
+// A wait with a limit is one for a flush, which has its own cause.
+void explain_disk_experiment(const ClusterSpec& cluster, const Wait& disk, Explanation& explanation) {
+  if (disk.limit != 0 || (explanation.cause != Cause::slow_disk && explanation.cause != Cause::page_cache_miss)) return;
+  if (cluster.host.page_cache_bytes == 0) {
+    explanation.cause = Cause::no_page_cache;
+    Analyzer::cite(explanation, {"reason.no-page-cache"});
+  }
+  if (cluster.disk.random_access && cluster.disk.seek > Duration{} && explanation.cause != Cause::slow_disk) {
+    explanation.cause = Cause::random_disk_access;
+    Analyzer::cite(explanation, {"reason.random-access", {{"time", cluster.disk.seek}}});
+  }
+}
+
+}  // namespace
+
+void explain_load(const Analyzer& analyzer, const WaitChain& chain, Explanation& explanation) {
+  const std::optional<BottleneckFigures>& bottleneck = analyzer.result.bottleneck;
+  const auto saturated = [&](HostIndex host) {
+    return bottleneck && std::find(bottleneck->hosts.begin(), bottleneck->hosts.end(),
+                                   analyzer.index.host_fact(host).name) != bottleneck->hosts.end();
+  };
+  std::optional<HostIndex> on_the_way;
+  bool waits_for_it = false;
+  for (const WaitId id : chain) {
+    const Wait& wait = analyzer.wait(id);
+    if (wait.kind == WaitKind::disk) explain_disk_experiment(analyzer.index.view.scenario().cluster, wait, explanation);
+    if (wait.kind == WaitKind::disk && saturated(wait.host)) waits_for_it = bottleneck->resource == "disk";
+    if (wait.kind == WaitKind::bandwidth && (saturated(wait.host) || saturated(wait.peer)))
+      waits_for_it = bottleneck->resource == "link";
+    if (wait.kind != WaitKind::request && wait.kind != WaitKind::in_flight_limit) continue;
+    for (const HostIndex host : {wait.host, wait.peer})
+      if (saturated(host)) on_the_way = host;
+  }
+  if (on_the_way && blames_round_trips(explanation.cause) &&
+      (bottleneck->resource == "network_thread" || bottleneck->resource == "io_threads")) {
+    explanation.cause = bottleneck->encrypts ? Cause::tls_encryption
+                        : bottleneck->copies ? Cause::no_zero_copy
+                                             : Cause::busy_broker;
+    explanation.host = on_the_way;
+    waits_for_it = true;
+  }
+  if (waits_for_it) Analyzer::cite(explanation, {"reason.bottleneck", {{"what", bottleneck->message}}});
+}
+
+}  // namespace kafkasim::sim

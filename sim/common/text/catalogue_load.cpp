@@ -1,0 +1,50 @@
+// The wording of bottlenecks, of the costs of TLS, and of the thought experiments on why Kafka is fast.
+#include "sim/common/text/catalogue.hpp"
+
+namespace kafkasim::sim {
+
+std::span<const Template> load_templates() {
+  static constexpr Template kTemplates[] = {
+      {"summary.bottleneck", "[{variant}: ]bottleneck: {what}"},
+      {"reason.bottleneck", "this is the bottleneck of the run: {what}"},
+      {"bottleneck.network-thread", "a network thread of {hosts} was {percent} % busy for {time}[, mostly {work}]"},
+      {"bottleneck.work.tls", "with TLS encryption and decryption"},
+      {"bottleneck.work.copy", "with copying records to sockets"},
+      {"bottleneck.io-threads", "the I/O threads of {hosts} were {percent} % busy for {time}"},
+      {"bottleneck.disk", "{hosts?a disk|disks} of {hosts} {hosts?was|were} {percent} % busy for {time}"},
+      {"bottleneck.link", "the network {hosts?link|links} of {hosts} {hosts?was|were} {percent} % busy for {time}"},
+      {"bottleneck.limited-link",
+       "{hosts?a degraded link|degraded links} of {hosts} {hosts?was|were} {percent} % busy for {time}"},
+      {"bottleneck.compression", "the compression codec of {hosts} was {percent} % busy for {time}"},
+      {"bottleneck.requests-in-flight",
+       "batches of {hosts} queued behind the requests in flight for {time}, while no thread, disk or link was "
+       "saturated"},
+
+      {"summary.thought-experiment",
+       "[{variant}: ]thought experiment: {parts} (Kafka has no setting for {count?this|these})"},
+      {"experiment.random-access", "random disk access"},
+      {"experiment.no-page-cache", "no page cache"},
+      {"experiment.no-zero-copy", "no zero copy in plaintext"},
+
+      {"wait.encrypting", "a network thread of {host} was encrypting or decrypting data for TLS"},
+      {"wait.copying", "a network thread of {host} was copying records to a socket, because zero copy is off"},
+      {"reason.no-page-cache", "the brokers have no page cache (page.cache: 0B)"},
+      {"reason.random-access", "each batch costs a seek of {time} (access: random)"},
+      {"cost.no-encryption", "the traffic is no longer encrypted"},
+      {"rule.tls-encryption",
+       "TLS costs CPU time for each byte, and it prevents zero copy. One network thread does this work for each "
+       "connection"},
+      {"rule.no-zero-copy",
+       "this is a thought experiment. In plaintext, Kafka passes records from the page cache to the socket with "
+       "sendfile, and does not copy them through the broker's memory"},
+      {"rule.no-page-cache",
+       "this is a thought experiment. Kafka appends to the page cache and serves recent records from it, so neither "
+       "waits for the disk"},
+      {"rule.random-disk-access",
+       "this is a thought experiment. Kafka appends to the end of a log and reads it in order, so many batches share "
+       "one seek"},
+  };
+  return kTemplates;
+}
+
+}  // namespace kafkasim::sim
