@@ -15,7 +15,7 @@
 #include "core/base/shared_value.hpp"
 #include "core/base/small_vector.hpp"
 #include "core/base/time.hpp"
-#include "core/protocol/compression.hpp"
+#include "core/protocol/codecs/compression.hpp"
 #include "core/protocol/group_records.hpp"
 #include "core/protocol/record_key.hpp"
 #include "core/protocol/share_records.hpp"

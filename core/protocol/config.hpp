@@ -14,7 +14,7 @@
 #include "core/base/rules.hpp"
 #include "core/base/shared_map.hpp"
 #include "core/base/time.hpp"
-#include "core/protocol/compression.hpp"
+#include "core/protocol/codecs/compression.hpp"
 #include "core/protocol/share_config.hpp"
 
 namespace kafkasim {

@@ -6,7 +6,7 @@
 #include "core/protocol/catalogue.hpp"
 #include "sim/analysis/causes/analyzer.hpp"
 #include "sim/analysis/causes/older_replication.hpp"
-#include "sim/analysis/causes/security.hpp"
+#include "sim/analysis/causes/operations/security.hpp"
 #include "sim/analysis/causes/share_groups.hpp"
 #include "sim/common/text/catalogue.hpp"
 #include "sim/run/history/history.hpp"

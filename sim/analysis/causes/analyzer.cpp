@@ -2,7 +2,7 @@
 
 #include <algorithm>
 
-#include "sim/analysis/causes/compression.hpp"
+#include "sim/analysis/causes/operations/compression.hpp"
 #include "sim/run/world/slow_records.hpp"
 
 namespace kafkasim::sim {

@@ -6,7 +6,7 @@
 #include "core/protocol/metadata_records.hpp"
 #include "core/protocol/topic_settings.hpp"
 #include "sim/analysis/causes/fact_index.hpp"
-#include "sim/analysis/causes/quotas.hpp"
+#include "sim/analysis/causes/operations/quotas.hpp"
 #include "sim/analysis/causes/slow_records.hpp"
 #include "sim/common/text/catalogue.hpp"
 #include "sim/run/history/history.hpp"

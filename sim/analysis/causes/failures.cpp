@@ -2,7 +2,7 @@
 #include <algorithm>
 
 #include "sim/analysis/causes/analyzer.hpp"
-#include "sim/analysis/causes/schemas.hpp"
+#include "sim/analysis/causes/operations/schemas.hpp"
 #include "sim/common/text/catalogue.hpp"
 #include "sim/run/history/history.hpp"
 #include "sim/scenario/model/scenario.hpp"

@@ -2,7 +2,7 @@
 #include <algorithm>
 
 #include "sim/analysis/causes/analyzer.hpp"
-#include "sim/analysis/causes/compression.hpp"
+#include "sim/analysis/causes/operations/compression.hpp"
 #include "sim/run/history/history.hpp"
 #include "sim/scenario/model/scenario.hpp"
 

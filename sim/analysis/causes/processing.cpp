@@ -4,7 +4,7 @@
 
 #include "core/protocol/catalogue.hpp"
 #include "sim/analysis/causes/analyzer.hpp"
-#include "sim/analysis/causes/schemas.hpp"
+#include "sim/analysis/causes/operations/schemas.hpp"
 #include "sim/run/check/verdict.hpp"
 #include "sim/run/history/history.hpp"
 #include "sim/run/metrics/metric_table.hpp"

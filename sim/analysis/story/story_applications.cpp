@@ -3,7 +3,7 @@
 #include <set>
 #include <tuple>
 
-#include "sim/analysis/causes/schemas.hpp"
+#include "sim/analysis/causes/operations/schemas.hpp"
 #include "sim/analysis/causes/slow_records.hpp"
 #include "sim/analysis/story/narration.hpp"
 #include "sim/run/history/history.hpp"

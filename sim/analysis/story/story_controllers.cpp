@@ -2,7 +2,7 @@
 #include <map>
 
 #include "core/zookeeper/channels.hpp"
-#include "sim/analysis/causes/quotas.hpp"
+#include "sim/analysis/causes/operations/quotas.hpp"
 #include "sim/analysis/story/narration.hpp"
 #include "sim/run/world/timeline.hpp"
 #include "sim/scenario/model/admin_verbs.hpp"

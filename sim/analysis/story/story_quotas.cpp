@@ -3,7 +3,7 @@
 #include <map>
 #include <tuple>
 
-#include "sim/analysis/causes/quotas.hpp"
+#include "sim/analysis/causes/operations/quotas.hpp"
 #include "sim/analysis/story/narration.hpp"
 #include "sim/scenario/model/quota_verbs.hpp"
 

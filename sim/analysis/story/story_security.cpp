@@ -3,7 +3,7 @@
 #include <set>
 #include <tuple>
 
-#include "sim/analysis/causes/security.hpp"
+#include "sim/analysis/causes/operations/security.hpp"
 #include "sim/analysis/story/narration.hpp"
 #include "sim/run/world/security.hpp"
 #include "sim/scenario/model/security_verbs.hpp"

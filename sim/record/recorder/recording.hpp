@@ -14,7 +14,7 @@
 #include "sim/record/control/control_recorder.hpp"
 #include "sim/record/facts/facts.hpp"
 #include "sim/record/recorder/impairment_tracker.hpp"
-#include "sim/record/recorder/wait_sampler.hpp"
+#include "sim/record/recorder/waits/wait_sampler.hpp"
 #include "sim/run/world/view.hpp"
 #include "sim/run/world/world.hpp"
 

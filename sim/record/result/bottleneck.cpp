@@ -33,15 +33,15 @@ void add_bottleneck(const View& view, Result& result) {
   BottleneckFigures& figures = result.bottleneck.emplace();
   Duration busy{}, time{}, network{}, encrypting{}, copying{};
   std::vector<std::string> labels;
-  for (const Saturation& one : found) {
-    const Host& host = view.host(one.host);
+  for (const Saturation& saturation : found) {
+    const Host& host = view.host(saturation.host);
     figures.hosts.push_back(host.name);
     labels.push_back((host.role == Role::producer   ? "producer "
                       : host.role == Role::consumer ? "consumer "
                                                     : "") +
                      host.name);
-    figures.time = std::max(figures.time, one.time);
-    busy += one.busy;
+    figures.time = std::max(figures.time, saturation.time);
+    busy += saturation.busy;
     time += one.time;
     for (const Duration thread : host.load.network) network += thread;
     encrypting += host.load.encrypting;

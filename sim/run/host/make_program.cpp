@@ -60,8 +60,8 @@ Program make_consumer(World& world, Host& host) {
 // A restore consumer has the settings of its instance's consumer, and no group.
 Program make_restorer(World& world, const Host& host) {
   const auto& instances = world.state_stores->instances;
-  const StoreInstance& instance = std::find_if(instances.begin(), instances.end(), [&host](const auto& one) {
-                                    return one.second.restorer == host.index;
+  const StoreInstance& instance = std::find_if(instances.begin(), instances.end(), [&host](const auto& entry) {
+                                    return entry.second.restorer == host.index;
                                   })->second;
   const ConsumerDriver& driver = *View{world}.consumer_driver(instance.member);
   ConsumerConfig config = consumer_settings(world.hosts[instance.member], driver.member);

@@ -110,10 +110,10 @@ class LoadInterval {
   void note(Resource resource, HostIndex host, Duration busy) {
     if (busy < length_ - length_ / 10) return;
     any_saturated_ = true;
-    std::vector<Saturation>& all = world_.load.saturated;
-    auto found = std::find_if(all.begin(), all.end(),
-                              [&](const Saturation& one) { return one.resource == resource && one.host == host; });
-    if (found == all.end()) found = all.insert(all.end(), {.resource = resource, .host = host});
+    std::vector<Saturation>& periods = world_.load.saturated;
+    auto found = std::find_if(periods.begin(), periods.end(),
+                              [&](const Saturation& period) { return period.resource == resource && period.host == host; });
+    if (found == periods.end()) found = periods.insert(periods.end(), {.resource = resource, .host = host});
     found->time += length_;
     found->busy += std::min(busy, length_);
     found->bytes += bytes_;

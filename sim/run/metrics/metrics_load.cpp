@@ -17,13 +17,13 @@ std::vector<const HostLoad*> loads_of(const Asked& asked) {
 }
 
 Value megabytes_per_second(const Asked& asked, HostLoad::Flow HostLoad::*direction) {
-  HostLoad::Flow all;
+  HostLoad::Flow total;
   for (const HostLoad* load : loads_of(asked)) {
     const HostLoad::Flow& flow = load->*direction;
-    all = {all.bytes + flow.bytes, std::min(all.first, flow.first), std::max(all.last, flow.last)};
+    total = {total.bytes + flow.bytes, std::min(total.first, flow.first), std::max(total.last, flow.last)};
   }
-  if (all.bytes == 0 || all.last - all.first < 1ms) return Value::none();
-  return Value::ratio(all.bytes * 10 / ((all.last - all.first) / 1us), 10);
+  if (total.bytes == 0 || total.last - total.first < 1ms) return Value::none();
+  return Value::ratio(total.bytes * 10 / ((total.last - total.first) / 1us), 10);
 }
 Value produce_megabytes(const Asked& asked) { return megabytes_per_second(asked, &HostLoad::produced); }
 Value fetch_megabytes(const Asked& asked) { return megabytes_per_second(asked, &HostLoad::fetched); }

@@ -32,7 +32,7 @@ Value restoring_tasks(const Asked& asked) {
 
 Value wiped_stores(const Asked& asked) {
   std::int64_t stores = 0;
-  each_restore(asked, [&](const StoreRestore& one) { stores += one.source == StoreRestore::Source::wiped ? 1 : 0; });
+  each_restore(asked, [&](const StoreRestore& restore) { stores += restore.source == StoreRestore::Source::wiped ? 1 : 0; });
   return Value::integer(stores);
 }
 

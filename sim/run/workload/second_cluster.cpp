@@ -170,7 +170,7 @@ std::int64_t deliver_from(World& world, HostIndex member, const std::string& gro
   std::int64_t& next = remote ? resumed.remote_next : resumed.local_next;
   const std::int64_t start = next;
   auto run = std::partition_point(runs.begin(), runs.end(),
-                                  [start](const TargetRun& one) { return one.offset + one.count <= start; });
+                                  [start](const TargetRun& copied) { return copied.offset + copied.count <= start; });
   for (; run != runs.end() && next - start < room; ++run) {
     const auto passed = static_cast<std::int32_t>(next - run->offset);
     const auto count = static_cast<std::int32_t>(std::min<std::int64_t>(run->count - passed, room - (next - start)));

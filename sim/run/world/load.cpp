@@ -52,14 +52,14 @@ std::vector<Saturation> bottleneck_of(const View& view) {
   std::int64_t bytes = 0;
   for (const Host& host : view.hosts()) bytes += host.load.produced.bytes + host.load.read_bytes;
   std::vector<Saturation> found;
-  for (const Saturation& one : view.load().saturated)
-    if (one.time >= kShortest && 2 * one.bytes > bytes) found.push_back(one);
+  for (const Saturation& period : view.load().saturated)
+    if (period.time >= kShortest && 2 * period.bytes > bytes) found.push_back(period);
   if (found.empty()) return found;
   // Of two saturated resources, the one with more busy time sets the pace.
   const Resource busiest = std::max_element(found.begin(), found.end(), [](const Saturation& a, const Saturation& b) {
                              return a.busy < b.busy;
                            })->resource;
-  std::erase_if(found, [&](const Saturation& one) { return one.resource != busiest; });
+  std::erase_if(found, [&](const Saturation& period) { return period.resource != busiest; });
   std::sort(found.begin(), found.end(), [](const Saturation& a, const Saturation& b) { return a.host < b.host; });
   return found;
 }

@@ -79,7 +79,7 @@ struct LoadSampler {
   std::int64_t bytes = 0;          // the record bytes of all earlier intervals
   /// At the start of the interval, by host: the completed work of each meter, in the order in which they are read.
   std::vector<std::vector<std::int64_t>> done;
-  std::map<std::uint32_t, std::int64_t> done_by_queue;  // the same of the limited links, by Degradation::queue
+  std::map<std::uint32_t, std::int64_t> done_by_queue;  // the completed work of limited links, by Degradation::queue
   std::vector<Saturation> saturated;
   friend bool operator==(const LoadSampler&, const LoadSampler&) = default;
   FIELDS(requests_left, since, bytes, done, done_by_queue, saturated)
@@ -89,7 +89,7 @@ struct LoadSampler {
 /// disk, as Kafka's idle percentages do. It does not start again at a restart.
 Duration network_threads_busy(const Host& host, Instant now);
 Duration io_threads_busy(const Host& host, Instant now);
-/// The same of the busiest disk, including write-back, and of the busier direction of the host's link.
+/// The busy time of the busiest disk, including write-back, and of the busier direction of the link.
 Duration disk_busy(const Host& host, Instant now);
 Duration link_busy(const View& view, HostIndex host);
 

@@ -11,7 +11,7 @@
 #include "sim/scenario/sections/client_library.hpp"
 #include "sim/scenario/sections/config_rules.hpp"
 #include "sim/scenario/sections/group_protocol.hpp"
-#include "sim/scenario/sections/read_registry.hpp"
+#include "sim/scenario/sections/operations/read_registry.hpp"
 #include "sim/scenario/sections/read_share_groups.hpp"
 #include "sim/scenario/sections/section_readers.hpp"
 

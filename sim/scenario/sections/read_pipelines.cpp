@@ -14,7 +14,7 @@
 #include "sim/scenario/schema/releases.hpp"
 #include "sim/scenario/sections/check_limits.hpp"
 #include "sim/scenario/sections/client_library.hpp"
-#include "sim/scenario/sections/read_state_stores.hpp"
+#include "sim/scenario/sections/operations/read_state_stores.hpp"
 #include "sim/scenario/sections/section_readers.hpp"
 #include "sim/scenario/yaml/diagnostics.hpp"
 

@@ -5,8 +5,8 @@
 #include "sim/scenario/sections/check_limits.hpp"
 #include "sim/scenario/sections/client_library.hpp"
 #include "sim/scenario/sections/config_rules.hpp"
-#include "sim/scenario/sections/read_compression.hpp"
-#include "sim/scenario/sections/read_registry.hpp"
+#include "sim/scenario/sections/operations/read_compression.hpp"
+#include "sim/scenario/sections/operations/read_registry.hpp"
 #include "sim/scenario/sections/section_readers.hpp"
 #include "sim/scenario/yaml/diagnostics.hpp"
 

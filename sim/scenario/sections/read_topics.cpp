@@ -6,7 +6,7 @@
 #include "core/protocol/topic_settings.hpp"
 #include "sim/scenario/literals/number_parser.hpp"
 #include "sim/scenario/sections/config_rules.hpp"
-#include "sim/scenario/sections/read_compression.hpp"
+#include "sim/scenario/sections/operations/read_compression.hpp"
 #include "sim/scenario/sections/section_readers.hpp"
 
 namespace kafkasim::sim {

@@ -4,7 +4,7 @@
 #include "sim/scenario/literals/number_parser.hpp"
 #include "sim/scenario/model/client_verbs.hpp"
 #include "sim/scenario/model/process_verbs.hpp"
-#include "sim/scenario/sections/read_registry.hpp"
+#include "sim/scenario/sections/operations/read_registry.hpp"
 #include "sim/scenario/verbs/timeline_parts.hpp"
 #include "sim/scenario/yaml/diagnostics.hpp"
 #include "sim/scenario/yaml/private_values.hpp"

@@ -87,11 +87,11 @@ std::string failover_obstacle(const Scenario& scenario, const GroupSpec& group) 
 std::set<std::string> failover_clients(Context& context, const Scenario& scenario, const Entry& entry) {
   std::set<std::string> clients;
   for (const Target& target : entry.targets) {
-    const bool all = target.kind == TargetKind::clients;
-    bool found = all;
+    const bool every_client = target.kind == TargetKind::clients;
+    bool found = every_client;
     const auto take = [&](const auto& client) {
       const std::string name = without_instance(client.name);
-      if (!all && (target.kind != TargetKind::client || target.name != name)) return;
+      if (!every_client && (target.kind != TargetKind::client || target.name != name)) return;
       found = true;
       if (!clients.insert(name).second) return;
       if (const std::string obstacle = failover_obstacle(scenario, client); !obstacle.empty())

@@ -4,7 +4,7 @@
 #include <sstream>
 #include <string>
 
-#include "core/protocol/compression.hpp"
+#include "core/protocol/codecs/compression.hpp"
 #include "tests/support/catch.hpp"
 
 using namespace kafkasim;

@@ -8,7 +8,7 @@
 #include "sim/record/facts/control_facts.hpp"
 #include "sim/record/recorder/activity.hpp"
 #include "sim/record/recorder/impairment_tracker.hpp"
-#include "sim/record/recorder/wait_sampler.hpp"
+#include "sim/record/recorder/waits/wait_sampler.hpp"
 #include "sim/run/simulation/simulation.hpp"
 #include "sim/scenario/reader/reader.hpp"
 #include "tests/support/catch.hpp"

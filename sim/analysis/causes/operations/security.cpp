@@ -1,4 +1,4 @@
-#include "sim/analysis/causes/security.hpp"
+#include "sim/analysis/causes/operations/security.hpp"
 
 #include <algorithm>
 

@@ -1,4 +1,4 @@
-#include "sim/scenario/sections/read_compression.hpp"
+#include "sim/scenario/sections/operations/read_compression.hpp"
 
 #include <algorithm>
 #include <cmath>

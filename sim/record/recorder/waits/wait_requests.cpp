@@ -1,7 +1,7 @@
 // Finds the state of the oldest request of a connection. A broker serves a connection's requests one at a time.
 #include <algorithm>
 
-#include "sim/record/recorder/wait_reader.hpp"
+#include "sim/record/recorder/waits/wait_reader.hpp"
 #include "sim/run/world/quota_state.hpp"
 
 namespace kafkasim::sim {

@@ -1,7 +1,7 @@
 // The waits of requests for a broker's disk or for its threads.
 #include <algorithm>
 
-#include "sim/record/recorder/wait_reader.hpp"
+#include "sim/record/recorder/waits/wait_reader.hpp"
 #include "sim/run/host/storage.hpp"
 #include "sim/scenario/model/machine_verbs.hpp"
 

@@ -3,7 +3,7 @@
 
 #include "core/client/consumer/librdkafka/librdkafka.hpp"
 #include "core/group/consumer/consumer_group.hpp"
-#include "sim/record/recorder/wait_reader.hpp"
+#include "sim/record/recorder/waits/wait_reader.hpp"
 
 namespace kafkasim::sim {
 

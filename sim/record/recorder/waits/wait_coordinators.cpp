@@ -1,7 +1,7 @@
 // The waits of clients at a group or transaction coordinator, and the waits of open transactions.
 #include <algorithm>
 
-#include "sim/record/recorder/wait_reader.hpp"
+#include "sim/record/recorder/waits/wait_reader.hpp"
 
 namespace kafkasim::sim {
 namespace {

@@ -1,4 +1,4 @@
-#include "sim/analysis/causes/quotas.hpp"
+#include "sim/analysis/causes/operations/quotas.hpp"
 
 #include "sim/scenario/model/quota_verbs.hpp"
 

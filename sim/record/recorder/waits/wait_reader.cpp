@@ -1,5 +1,5 @@
 // Starts a sample, chooses the rule for each kind of wait, and defines the helpers that all rules share.
-#include "sim/record/recorder/wait_reader.hpp"
+#include "sim/record/recorder/waits/wait_reader.hpp"
 
 #include <algorithm>
 

@@ -1,7 +1,7 @@
 // The waits of partitions in the cluster: for a leader, for the controller, and for their followers.
 #include <algorithm>
 
-#include "sim/record/recorder/wait_reader.hpp"
+#include "sim/record/recorder/waits/wait_reader.hpp"
 #include "sim/run/host/settings.hpp"
 
 namespace kafkasim::sim {

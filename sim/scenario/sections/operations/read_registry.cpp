@@ -1,4 +1,4 @@
-#include "sim/scenario/sections/read_registry.hpp"
+#include "sim/scenario/sections/operations/read_registry.hpp"
 
 #include <algorithm>
 

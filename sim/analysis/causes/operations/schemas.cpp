@@ -1,4 +1,4 @@
-#include "sim/analysis/causes/schemas.hpp"
+#include "sim/analysis/causes/operations/schemas.hpp"
 
 #include <algorithm>
 

@@ -1,9 +1,9 @@
 // Decides when samples are taken, and stores their graphs.
-#include "sim/record/recorder/wait_sampler.hpp"
+#include "sim/record/recorder/waits/wait_sampler.hpp"
 
 #include <algorithm>
 
-#include "sim/record/recorder/wait_reader.hpp"
+#include "sim/record/recorder/waits/wait_reader.hpp"
 #include "sim/run/kernel/event_kind.hpp"
 #include "sim/run/world/observer.hpp"
 

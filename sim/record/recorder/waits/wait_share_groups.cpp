@@ -2,7 +2,7 @@
 #include <algorithm>
 
 #include "core/client/client_metadata.hpp"
-#include "sim/record/recorder/wait_reader.hpp"
+#include "sim/record/recorder/waits/wait_reader.hpp"
 #include "sim/run/check/positions.hpp"
 #include "sim/run/check/share_groups.hpp"
 #include "sim/run/history/share_history.hpp"

@@ -1,5 +1,5 @@
 // The waits of a task that restores its state store.
-#include "sim/record/recorder/wait_reader.hpp"
+#include "sim/record/recorder/waits/wait_reader.hpp"
 #include "sim/run/world/state_stores.hpp"
 
 namespace kafkasim::sim {

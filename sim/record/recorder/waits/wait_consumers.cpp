@@ -3,7 +3,7 @@
 
 #include "core/client/consumer/librdkafka/librdkafka.hpp"
 #include "sim/record/recorder/activity.hpp"
-#include "sim/record/recorder/wait_reader.hpp"
+#include "sim/record/recorder/waits/wait_reader.hpp"
 #include "sim/run/world/view.hpp"
 
 namespace kafkasim::sim {

@@ -1,4 +1,4 @@
-#include "sim/scenario/sections/read_state_stores.hpp"
+#include "sim/scenario/sections/operations/read_state_stores.hpp"
 
 #include <algorithm>
 
@@ -84,11 +84,11 @@ void read_state_store(Context& context, const SectionReader& section, const std:
 void check_state_stores(Context& context, const Scenario& scenario) {
   for (const GroupSpec& group : scenario.consumers) {
     const auto member = std::find_if(group.members.begin(), group.members.end(),
-                                     [](const MemberSpec& one) { return one.pipeline.stateful(); });
+                                     [](const MemberSpec& spec) { return spec.pipeline.stateful(); });
     if (member == group.members.end()) continue;
     const auto has_tasks = [&group](const std::string& topic) {
-      return std::any_of(group.members.begin(), group.members.end(), [&topic](const MemberSpec& one) {
-        return one.pipeline.stateful() && (one.topics.front() == topic || one.pipeline.store.changelog == topic);
+      return std::any_of(group.members.begin(), group.members.end(), [&topic](const MemberSpec& spec) {
+        return spec.pipeline.stateful() && (spec.topics.front() == topic || spec.pipeline.store.changelog == topic);
       });
     };
     for (const Entry& entry : scenario.timeline) {

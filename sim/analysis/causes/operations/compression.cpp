@@ -1,4 +1,4 @@
-#include "sim/analysis/causes/compression.hpp"
+#include "sim/analysis/causes/operations/compression.hpp"
 
 #include <algorithm>
 #include <optional>

@@ -4,7 +4,7 @@
 
 #include "core/client/librdkafka_producer/librdkafka_producer.hpp"
 #include "sim/record/recorder/activity.hpp"
-#include "sim/record/recorder/wait_reader.hpp"
+#include "sim/record/recorder/waits/wait_reader.hpp"
 
 namespace kafkasim::sim {
 namespace {

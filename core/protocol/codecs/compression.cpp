@@ -1,4 +1,4 @@
-#include "core/protocol/compression.hpp"
+#include "core/protocol/codecs/compression.hpp"
 
 #include <algorithm>
 #include <iterator>

@@ -1,7 +1,7 @@
 // The waits of rebalances and of partitions without an owner.
 #include <algorithm>
 
-#include "sim/record/recorder/wait_reader.hpp"
+#include "sim/record/recorder/waits/wait_reader.hpp"
 
 namespace kafkasim::sim {
 namespace {

@@ -1,4 +1,4 @@
-#include "sim/scenario/sections/read_monitoring.hpp"
+#include "sim/scenario/sections/operations/read_monitoring.hpp"
 
 #include <algorithm>
 #include <memory>
