@@ -4,29 +4,31 @@
 # keywords: throttling, throttle time, produce-throttle-time, KIP-219
 name: A quota slows a noisy producer down, and the other clients recover
 about: |
-  A backfill offers 10 MB/s to a broker whose link carries 6 MB/s. Its requests fill the link, and the small requests
-  of checkout wait behind them. With a quota of 1 MB/s, the broker throttles the backfill. The broker rejects no record.
-  It stores each request and then mutes the connection, until the rate is back at the quota. The backfill's buffer
-  fills, and its send() blocks. The rate is measured over at least 10 s, so the first 10 MB still pass at full speed.
+  A backfill offers 10 MB/s to a broker whose disk writes 6 MB/s and flushes every batch. The small writes of checkout
+  wait behind those of the backfill. With a quota of 1 MB/s, the broker throttles the backfill, but it rejects no
+  record. It stores each request and then mutes the connection, until the rate is back at the quota. The backfill's
+  buffer fills, and its send() blocks. The rate is measured over at least 10 s, so bursts of 10 MB still pass at full
+  speed. The quota therefore improves the median latency of checkout, but not its worst latency.
 duration: 30s
 settle: 0s
-cluster: { brokers: 1, network: { bandwidth: 48Mbit/s } }
+cluster: { brokers: 1, disk: { throughput: 6MB/s }, config: { log.flush.interval.messages: 1 } }
 topics: { orders: {}, archive: {} }
 producers:
   checkout: { topic: orders, rate: 20/s }
-  backfill: { topic: archive, rate: 50/s, value.size: 200KB, start: 1s, config: { buffer.memory: 4MB } }
+  backfill: { topic: archive, rate: 50/s, value.size: 200KB, start: 1s, config: { buffer.memory: 4000000 } }
 timeline:
   - { id: limit, at: 0s, quota: backfill, producer_byte_rate: 1MB/s }
 variants:
   no-quota: { timeline.limit: { producer_byte_rate: none } }
   quota: {}
 show:
+  - latency(checkout, p50)
   - throttled(backfill, max)
 expect:
   - failed() == 0
   - throttled(checkout, max) == 0s
-  - no-quota: ["latency(checkout, p50) > 30ms"]
-  - quota: ["latency(checkout, p50) < 10ms", "latency(backfill, throttled, mean) > 1s", size(archive-0) < 40MB]
+  - no-quota: ["latency(checkout, p50) > 15ms"]
+  - quota: ["latency(checkout, p50) < 15ms", "latency(backfill, throttled, mean) > 1s", size(archive-0) < 40MB]
 ask:
   - question: A producer offers 10 MB/s, and you give it a quota of 1 MB/s. What does its application notice?
     until: limit

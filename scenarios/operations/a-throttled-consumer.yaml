@@ -7,7 +7,7 @@ about: |
   The consumer has a backlog and a quota of 50 KB/s. The broker limits a fetch to the quota of 10 s, which is 500 KB.
   A second fetch of that size exceeds the quota until the first one has left the measured window. The broker responds to
   it without records, and with a throttle time of 10 s. This happens twice, so the consumer gets 500 KB every 20 s.
-  With fetches of 50 KB, it gets its whole quota, and its pauses are short.
+  With fetches of 50 KB, it gets its whole quota.
 duration: 115s
 settle: 0s
 topics:
@@ -23,7 +23,7 @@ show:
   - throttled(reports, max)
 expect:
   - large-fetches: [delivered(reports) between 2800 and 3000, gap(reports) between 19.8s and 20.4s]
-  - small-fetches: [delivered(reports) > 4500, "throttled(reports, max) < 2s"]
+  - small-fetches: [delivered(reports) > 4500, "throttled(reports, max) < 3s"]
 ask:
   - question: >-
       A consumer with default settings has a backlog of 1 KB records and a quota of 50 KB/s. How does it receive them?

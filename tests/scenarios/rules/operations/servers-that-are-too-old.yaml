@@ -7,8 +7,8 @@ timeline:
   - { at: 1s, restart: [broker 3, controller 103], version: "4.2" }
 expect:
   - errors(broker 3, UNSUPPORTED_VERSION) > 0
-  - running(broker 3) at 60s
-  - not running(broker 3) at 75s
-  - not running(controller 103) at 10s
+  - alive(broker 3) at 60s
+  - not alive(broker 3) at 75s
+  - not alive(controller 103) at 10s
   - under_replicated() == 0
   - failed() == 0

@@ -5,7 +5,7 @@ topics: { t: {} }
 producers:
   unacked: { topic: t, rate: 10/s, value.size: 4KB, config: { acks: 0 } }
   rd: { topic: t, rate: 10/s, value.size: 4KB, client: librdkafka }
-  txn: { topic: t, rate: 10/s, value.size: 4KB, transaction: { records: 5 }, config: { transactional.id: x } }
+  txn: { topic: t, rate: 10/s, value.size: 4KB, transaction: { every: 500ms }, config: { transactional.id: x } }
 consumers:
   rdc: { topics: [t], client: librdkafka }
   next: { topics: [t], config: { group.protocol: consumer } }

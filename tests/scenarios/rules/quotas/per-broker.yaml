@@ -12,5 +12,5 @@ timeline:
 expect:
   - throttled(narrow, max) > 0s
   - throttled(wide, max) == 0s
-  - latency(narrow, max) < 100ms during 22s..30s
+  - latency(narrow, max) < 100ms from 22s to 30s
   - failed() == 0
