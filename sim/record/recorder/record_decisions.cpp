@@ -104,6 +104,10 @@ std::optional<HostIndex> Recording::subject_of(HostIndex origin, const Decided& 
   if (host(origin).role == Role::producer || host(origin).role == Role::consumer) return origin;
   if (const auto member = members_.find(decided.member); member != members_.end()) return member->second;
   if (decided.payload.client >= 0) return world().history.producer_of(decided.payload);
+  // A decision on metadata.version can be about a dedicated controller.
+  if (decided.decision >= Decision::metadata_version_finalized && decided.decision <= Decision::controller_too_old)
+    for (const Host& server : world().hosts)
+      if (server.role == Role::controller && server.node == decided.broker) return server.index;
   if (decided.broker.known()) return host_of(decided.broker);
   switch (decided.decision) {
     case Decision::committed_offset_lowered:
