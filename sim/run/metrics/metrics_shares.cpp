@@ -193,6 +193,7 @@ std::span<const Name> share_names() { return kShareMetrics; }
 bool applies_to_share_groups(const Name& row) {
   static constexpr std::string_view kCommon[] = {"aborted_reads",
                                                  "bytes_between_racks",
+                                                 "cpu",
                                                  "dead_lettered",
                                                  "dead_lettered_again",
                                                  "deduplicated",
