@@ -92,7 +92,11 @@ std::vector<ProducerBatch> Accumulator::drain(NodeId node, const ClientMetadata&
     if (sequences != nullptr && !batch.has_sequence()) sequences->stamp(batch);
     if (batch.factor != 0) {  // each attempt updates the estimate
       batch.compress(config_);
-      estimates_[batch.partition.topic].observe(batch.compression_ratio());
+      CompressionEstimate& estimate = estimates_[batch.partition.topic];
+      const CompressionEstimate before = estimate;
+      estimate.observe(batch.compression_ratio());
+      // Real batches differ a little, so one soon exceeds an estimate that has reached their ratio.
+      if (estimate == before) estimate.observe(batch.compression_ratio() + 1);
     }
     bytes += batch.wire_bytes();
   }

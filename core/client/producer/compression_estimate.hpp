@@ -15,12 +15,11 @@ class CompressionEstimate {
 
   /// The factor with which a new batch counts its records. It has a margin of 5 %.
   std::int32_t factor() const { return ratio_ + ratio_ / 20; }
-  /// The estimate falls slowly and rises at once. Kafka keeps it if the ratio is equal, but real batches always differ
-  /// a little. The size model has no such variation, so an equal ratio counts as a higher one.
+  /// The estimate falls slowly and rises at once.
   void observe(std::int32_t ratio) {
     if (ratio < ratio_)
       ratio_ = std::max(ratio_ - kOne / 200, ratio);
-    else
+    else if (ratio > ratio_)
       ratio_ = std::max(ratio_ + kOne / 20, ratio);
   }
   /// The broker has rejected a batch with this ratio as too large.
