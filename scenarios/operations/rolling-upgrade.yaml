@@ -8,7 +8,7 @@ about: |
   still uses the old metadata.version, so a broker can return to the old software. Second, the operator finalizes the
   new metadata.version. After that, the controller rejects the registration of an older broker. It also rejects a
   downgrade of metadata.version, because Kafka 4.3 changed the metadata format. No record is lost or fails.
-duration: 50s
+duration: 80s
 cluster: { features: { metadata.version: "4.2" } }
 topics:
   orders: { partitions: 3, config: { min.insync.replicas: 2 } }
@@ -28,8 +28,8 @@ variants:
 expect:
   - lost() == 0
   - failed() == 0
-  - not-finalized: ["errors(broker 3, UNSUPPORTED_VERSION) == 0", under_replicated() == 0 at 49s]
-  - finalized: ["errors(broker 3, UNSUPPORTED_VERSION) > 0", under_replicated() > 0 at 49s]
+  - not-finalized: ["errors(broker 3, UNSUPPORTED_VERSION) == 0", under_replicated() == 0 at 79s]
+  - finalized: ["errors(broker 3, UNSUPPORTED_VERSION) > 0", under_replicated() > 0 at 79s]
 ask:
   - question: >-
       All servers run Kafka 4.3, and you have finalized metadata.version 4.3. You restart one broker with Kafka 4.2.
@@ -38,7 +38,7 @@ ask:
     variant: finalized
     answers:
       - the broker cannot join the cluster: errors(broker 3, UNSUPPORTED_VERSION) > 0
-      - the broker rejoins the ISR as before: under_replicated() == 0 at 49s
+      - the broker rejoins the ISR as before: under_replicated() == 0 at 79s
       - the cluster loses records: lost() > 0
     overlooked: Finalizing metadata.version, and not the restart, is the step that cannot be undone.
     next: How long would you run the new software before you finalize?
