@@ -66,7 +66,7 @@ class ChainAnalysis {
     analyzer_.cite_decision(explanation_, throttle_);
     if (fault_ != nullptr) blame_fault();
     if (fault_ == nullptr) explain_load(analyzer_, chain_, explanation_);
-    if (const DecisionId too_old = fault_ == nullptr ? std::nullopt : too_old_at(analyzer_.index, fault_->host, at_)) {
+    if (const DecisionId too_old = outdated_software()) {
       explanation_.cause = Cause::version_too_old;
       analyzer_.cite_decision(explanation_, too_old);
     }
@@ -117,6 +117,17 @@ class ChainAnalysis {
         return id;
     }
     return std::nullopt;
+  }
+
+  // The decision that keeps the stopped server out of the cluster. A starting broker gets it when it tries to register.
+  DecisionId outdated_software() const {
+    if (fault_ == nullptr) return std::nullopt;
+    const Wait* starting = find(WaitKind::starting);
+    if (starting == nullptr || starting->host != fault_->host) return too_old_at(analyzer_.index, fault_->host, at_);
+    Instant process_end = analyzer_.facts.end.at;
+    for (const StartFact& start : analyzer_.facts.starts)
+      if (start.host == fault_->host && start.stamp.at > at_) process_end = std::min(process_end, start.stamp.at - 1ns);
+    return too_old_at(analyzer_.index, fault_->host, process_end);
   }
 
   // The broker keeps its session, so no timeout ends the wait (KIP-858).

@@ -103,7 +103,10 @@ void ImpairmentTracker::open_stop(const World& world, const Host& host) {
   } else if (!verb.is<verbs::Shutdown, verbs::Restart, verbs::Leave, verbs::RemoveBroker, verbs::FailOver>()) {
     if (host.role == Role::admin || host.role == Role::restorer) return;
     stop.entry = tracked.leaving;
-    if (host.role == Role::broker || host.metadata_disk_failed || (host.voter && host.version != Release{})) {
+    // The end of the traffic shuts a broker down that is too old for metadata.version.
+    const bool replaced = host.stop_begun && host.version != Release{};
+    if (!replaced &&
+        (host.role == Role::broker || host.metadata_disk_failed || (host.voter && host.version != Release{}))) {
       stop.kind = ImpairmentKind::halted;
       stop.cause =
           tracked.fatal_damage ? std::exchange(tracked.fatal_damage, {}) : fatal_log_dir(world, tracked.log_dirs);
