@@ -42,7 +42,7 @@ void add_bottleneck(const View& view, Result& result) {
                      host.name);
     figures.time = std::max(figures.time, saturation.time);
     busy += saturation.busy;
-    time += one.time;
+    time += saturation.time;
     for (const Duration thread : host.load.network) network += thread;
     encrypting += host.load.encrypting;
     copying += host.load.copying;

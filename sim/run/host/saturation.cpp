@@ -111,8 +111,9 @@ class LoadInterval {
     if (busy < length_ - length_ / 10) return;
     any_saturated_ = true;
     std::vector<Saturation>& periods = world_.load.saturated;
-    auto found = std::find_if(periods.begin(), periods.end(),
-                              [&](const Saturation& period) { return period.resource == resource && period.host == host; });
+    auto found = std::find_if(periods.begin(), periods.end(), [&](const Saturation& period) {
+      return period.resource == resource && period.host == host;
+    });
     if (found == periods.end()) found = periods.insert(periods.end(), {.resource = resource, .host = host});
     found->time += length_;
     found->busy += std::min(busy, length_);
