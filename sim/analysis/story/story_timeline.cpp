@@ -26,7 +26,7 @@ Message roles_of(const Narration& story, const Entry& entry, const EntryState& s
     return target.kind == TargetKind::broker || target.kind == TargetKind::client ||
            target.kind == TargetKind::clients || target.kind == TargetKind::all_brokers ||
            target.kind == TargetKind::controller || target.kind == TargetKind::all_controllers ||
-           target.kind == TargetKind::zookeeper;
+           target.kind == TargetKind::zookeeper || target.kind == TargetKind::registry;
   });
   if (!by_name) return {"story.role", {{"role", written_targets(entry.targets)}}};
   if (!entry.verb().fault || entry.is<verbs::Restart>()) return {};
