@@ -11,6 +11,7 @@
 #include "tests/chaos/quotas.hpp"
 #include "tests/chaos/monitoring.hpp"
 #include "tests/chaos/schemas.hpp"
+#include "tests/chaos/security.hpp"
 
 namespace kafkasim::chaos {
 namespace {
@@ -261,6 +262,7 @@ std::string scenario_text(std::uint64_t seed, const Options& options) {
   std::string scenario = Writer{seed, options}.write();
   if (options.features) scenario = with_compression(scenario, seed);
   if (options.features) scenario = with_schemas(scenario, seed);
+  if (options.features) scenario = with_security(scenario, seed);
   if (options.features) scenario.insert(scenario.find("cluster:"), monitoring_section(seed));
   if (options.features) scenario = with_mirror(scenario, seed, options.clients != Clients::all);
   return scenario;

@@ -137,8 +137,7 @@ class BrokerRules {
 };
 
 /// The dynamic settings that are not modelled, apart from those of listeners.
-constexpr std::string_view kUnmodelledDynamic[] = {"allow.everyone.if.no.acl.found",
-                                                   "background.threads",
+constexpr std::string_view kUnmodelledDynamic[] = {"background.threads",
                                                    "compression.gzip.level",
                                                    "compression.lz4.level",
                                                    "compression.zstd.level",
@@ -233,6 +232,7 @@ void start_broker(Context& context, SettingTexts& settings, const UserSettings& 
 }
 
 bool is_dynamic(std::string_view broker_setting) {
+  if (broker_setting == "allow.everyone.if.no.acl.found") return true;  // accepted, but the authorizer ignores it
   if (is_modelled(Section::broker, broker_setting)) return dynamic_bit(broker_setting) != 0;
   for (const std::string_view prefix : {"ssl.", "sasl.", "listener"})
     if (broker_setting.starts_with(prefix)) return true;

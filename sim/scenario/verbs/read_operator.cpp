@@ -4,6 +4,7 @@
 #include "core/protocol/broker_settings.hpp"
 #include "sim/scenario/literals/number_parser.hpp"
 #include "sim/scenario/model/admin_verbs.hpp"
+#include "sim/scenario/model/client_verbs.hpp"
 #include "sim/scenario/sections/config_rules.hpp"
 #include "sim/scenario/verbs/timeline_parts.hpp"
 #include "sim/scenario/yaml/diagnostics.hpp"
@@ -49,6 +50,8 @@ void alter_brokers(ActionReader& in, const Node* set, verbs::AlterConfig& change
   for (const auto& [name, place] : user.places) {
     change.settings.push_back(name);
     change.set_on_brokers.own |= dynamic_bit(name);
+    if (name == "allow.everyone.if.no.acl.found")
+      in.context.warning(place, "the authorizer reads " + in_quotes(name) + " only once; set it in cluster.config");
     if (is_dynamic(name)) continue;
     change.topic.invalid_config = true;
     if (!refusal)
