@@ -21,7 +21,8 @@ variants:
   acks-0: { producers.checkout.config: { acks: 0, enable.idempotence: false } }
 expect:
   - failed(warehouse) == 0
-  - acks-all: [exceptions(checkout, TopicAuthorizationException) between 495 and 505, lost(checkout) == 0]
+  - acks-all: exceptions(checkout, TopicAuthorizationException) between 495 and 505
+  - acks-all: lost(checkout) == 0
   - acks-0: [failed(checkout) == 0, lost(checkout) between 470 and 505]
 ask:
   - question: An ACL denies a producer with acks=0 to write for 5 s. What happens to its records?
@@ -29,7 +30,7 @@ ask:
     variant: acks-0
     answers:
       - they fail with TopicAuthorizationException: exceptions(checkout, TopicAuthorizationException) > 0
-      - the producer retries them until the ACL is deleted: failed(checkout) + lost(checkout) == 0
+      - the producer retries them until the ACL is deleted: lost(checkout) == 0
       - they are lost, and the producer reports no error: lost(checkout) > 400
     overlooked: With acks=0 a broker sends no response. It can only close the connection.
     next: What does the producer see with acks=all?

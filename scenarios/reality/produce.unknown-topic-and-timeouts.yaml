@@ -5,7 +5,7 @@ about: |
   reachable broker, four batches fill the buffer. Each send() then blocks for 4 s, until the queued batches fail at
   delivery.timeout.ms and free their memory.
 duration: 150s
-cluster: { brokers: 3, controllers: 1 }
+cluster: { brokers: 3, controllers: 1, config: { auto.create.topics.enable: true } }   # Kafka's default
 topics:
   one: { assignment: [[1, 2, 3]] }
   full: { assignment: [[1, 2, 3]] }
@@ -13,24 +13,27 @@ producers:
   creates: { topic: fresh, config: { linger.ms: 0 } }
   seventh: { topic: one, partition: 7, config: { linger.ms: 0, max.block.ms: 8000 } }
   patient: { topic: one, partition: 7, config: { linger.ms: 0 } }
-  stuffed: { topic: full, rate: 50/s, start: manual, count: 120, value.size: 1000B, config: { linger.ms: 0, buffer.memory: 65536, max.block.ms: 4000, request.timeout.ms: 5000, delivery.timeout.ms: 10000 } }
+  stuffed: { topic: full, count: 121, value.size: 1000B, config: { linger.ms: 0, buffer.memory: 65536, max.block.ms: 4000, request.timeout.ms: 5000, delivery.timeout.ms: 10000 } }
   alone: { topic: nowhere, start: manual, config: { linger.ms: 0, max.block.ms: 5000 } }
 timeline:
   - { send: creates, values: [hello], gets: ok }
   - expect: count(replicas(fresh-0)) == 1
   - { id: seven, send: seventh, values: [x], gets: TimeoutException }
   - { id: wait-long, send: patient, values: [x], gets: TimeoutException }
-  - { id: fill, start: stuffed }
+  - { send: stuffed, records: 1, gets: ok }   # the recorded producer knew its leader before the cut
   - { cut: all brokers, from: [stuffed, alone] }
+  - { id: fill, rate: stuffed, to: 50/s }
   - { start: alone }
   - { send: alone, values: [x], gets: TimeoutException }
+  # Not recorded: the reader rejects a partition that never exists, so it is added after all recorded steps.
+  - { at: 149s, add_partitions: one, to: 8 }
 expect:
   - elapsed(seven, exceptions(seventh, TimeoutException) == 1) between 8s and 8.1s
   - elapsed(wait-long, exceptions(patient, TimeoutException) == 1) between 60s and 60.1s
   - blocked(alone, max) between 5s and 5.1s
   - elapsed(fill, exceptions(stuffed, BufferExhaustedException) == 1) between 4s and 4.3s       # the fifth record, 0.08 s after the first
   - elapsed(fill, exceptions(stuffed, BufferExhaustedException) == 2) between 8s and 8.3s
-  - elapsed(fill, exceptions(stuffed, TimeoutException) >= 1) between 10s and 10.2s
+  - elapsed(fill, exceptions(stuffed, TimeoutException) > 2) between 10s and 10.2s
   - blocked(stuffed, max) between 4s and 4.1s
   - exceptions(stuffed, BufferExhaustedException) == 4
-  - exceptions(stuffed, TimeoutException) == 116
+  - exceptions(stuffed, TimeoutException) == 120   # 116 expired records, and the 4 of its subclass above

@@ -39,7 +39,8 @@ bool blocks_partitions(const FactIndex& index, const Finding& finding, const Acc
 // Whether the failure lasted for at least half of the finding's period.
 bool covers_finding(const FactIndex& index, const Finding& finding, const AccessFailure& failure, Instant from) {
   const bool lasts = failure.before_producer_id && !index.outage_of(failure.client, failure.first, finding.from);
-  const Instant end = lasts ? kNever : later(failure.last, kAccessRetryTime);
+  const bool summarizes = finding.scope == Finding::Scope::p99 || finding.scope == Finding::Scope::median;
+  const Instant end = lasts ? kNever : summarizes ? failure.last : later(failure.last, kAccessRetryTime);
   return (std::min(finding.to, end) - std::max(from, failure.first)) * 2 >= finding.to - from;
 }
 
@@ -72,6 +73,10 @@ bool rejection_explains(const Analyzer& analyzer, const Finding& finding, const 
   }
   if (finding.kind != SymptomKind::failed && severity_of(finding.kind) != SymptomSeverity::delay) return false;
   if (finding.from == kNever || finding.to == kNever) return false;
+  // A denied record fails at once, so it adds nothing to the latency of a producer.
+  if (finding.kind == SymptomKind::latency && failure.denial &&
+      index.host_fact(failure.client).kind == HostFact::Kind::producer)
+    return false;
   // The application of a consumer has ended because of the exception.
   for (const std::size_t id : finding.explanation.impairments)
     if (const Impairment& end = analyzer.facts.impairments[id]; end.kind == ImpairmentKind::exited)
@@ -110,7 +115,8 @@ void cite_access_failure(const FactIndex& index, Finding& finding, const AccessF
         stamp);
   Analyzer::cite(explanation, access_failure_reason(index, failure), stamp);
   if (failure.without_response) Analyzer::cite(explanation, {"reason.no-response-to-denial"});
-  if (failure.before_producer_id) Analyzer::cite(explanation, {"reason.producer-id-request-dropped"});
+  if (failure.before_producer_id && finding.to > later(failure.last, kAccessRetryTime))
+    Analyzer::cite(explanation, {"reason.producer-id-request-dropped"});
   explanation.cause = failure.error == ErrorCode::SASL_AUTHENTICATION_FAILED  ? Cause::credential_revoked
                       : failure.error == ErrorCode::SSL_AUTHENTICATION_FAILED ? Cause::certificate_expired
                       : failure.without_response                              ? Cause::acl_denied_without_response
@@ -146,7 +152,11 @@ void explain_access_failures(Analyzer& analyzer) {
           rejection_explains(analyzer, finding, fact, failure))
         own = &failure;
     if (own != nullptr) {
-      finding.explanation = {.host = own->client, .partition = finding.explanation.partition};
+      // If the exception has ended the application, the problem outlasts the rejection, and that clause stays.
+      const auto& blamed = finding.explanation.impairments;
+      if (std::none_of(blamed.begin(), blamed.end(),
+                       [&](std::size_t id) { return analyzer.facts.impairments[id].kind == ImpairmentKind::exited; }))
+        finding.explanation = {.host = own->client, .partition = finding.explanation.partition};
       cite_access_failure(analyzer.index, finding, *own);
       continue;
     }

@@ -25,7 +25,9 @@ expect:
   - not alive(next/1)
   - exceptions(retrying, TopicAuthorizationException) > 10
   - exceptions(native, TOPIC_AUTHORIZATION_FAILED) == 1
-  - unread(retrying) + unread(native) + unread(other) == 0
+  - unread(retrying) == 0
+  - unread(native) == 0
+  - unread(other) == 0
   - exceptions(other, TopicAuthorizationException) == 0
   - exceptions(no-join, GroupAuthorizationException) == 1
   - exceptions(no-heartbeat, GroupAuthorizationException) == 1

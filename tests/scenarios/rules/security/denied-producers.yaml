@@ -1,5 +1,5 @@
 name: a denied topic fails only its own records, and an allowed principal keeps its access
-cluster: { config: { allow.everyone.if.no.acl.found: true } }
+cluster: { config: { allow.everyone.if.no.acl.found: true, auto.create.topics.enable: true } }
 topics: { t: { assignment: [[1]] }, u: { assignment: [[1]] } }
 producers:
   java: { topics: [t, u], config: { linger.ms: 50 } }
