@@ -8,7 +8,7 @@ about: |
   keeps writing. The failure shows at 30 s, when the broker restarts. The queued records then fail with
   TimeoutException, and later calls of send() fail with SaslAuthenticationException. The same producer works again when
   the credential is restored at 50 s. With connections.max.reauth.ms = 10 s, the producer must authenticate again about
-  every 9 s, so the revocation takes effect before 10 s.
+  every 9 s, so the revocation takes effect at about 9 s.
 duration: 60s
 cluster: { brokers: 1 }
 topics:
