@@ -8,6 +8,7 @@ about: |
   leave 36%. The brokers store and replicate the compressed batches, and the consumer decompresses them. The saving
   therefore applies to the network and the disks. zstd is a good default, and lz4 suits producers with little CPU time.
 duration: 5s
+cluster: { config: { group.initial.rebalance.delay.ms: 0 } }
 topics:
   events: {}
 producers:

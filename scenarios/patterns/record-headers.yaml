@@ -9,34 +9,34 @@ about: |
   100 B record grows from 170 B to 238 B. Error handlers also use headers. The record in the dead letter topic keeps its
   key and value, and its headers tell where it came from, how often it failed, and with which exception.
 duration: 10s
+cluster: { config: { group.initial.rebalance.delay.ms: 0 } }
 topics:
   orders: {}
   orders-dlt: {}
 producers:
-  checkout: { topic: orders, rate: 10/s, value.size: 100B }
+  plain: { topic: orders, rate: 10/s, value.size: 100B }
+  traced: { topic: orders, rate: 10/s, value.size: 100B, headers: { traceparent: 55B } }
 consumers:
   billing:
     topics: [orders]
+    start: 0s
     on.failure: { fail.offsets: { orders-0: 20 }, retries: 2, then: dead_letter(orders-dlt) }
     config: { auto.offset.reset: earliest }
-variants:
-  no-headers: {}
-  traceparent: { producers.checkout.headers: { traceparent: 55B } }
 expect:
-  - no-headers: batch_bytes(checkout, mode) == 170
-  - traceparent: batch_bytes(checkout, mode) == 238
+  - batch_bytes(plain, mode) == 170
+  - batch_bytes(traced, mode) == 238
   - error_headers(orders-dlt-0) == [[orders-0, 20, 3, ListenerExecutionFailedException]]
 ask:
   - question: >-
       A batch with one 100 B record has 170 B. How large is it with a header `traceparent` whose value has 55 B?
-    variant: traceparent
     answers:
-      - 170 B, because headers are not stored in the log: batch_bytes(checkout, mode) == 170
-      - 225 B, because only the value counts: batch_bytes(checkout, mode) == 225
-      - 238 B, because each record also stores the key and two lengths: batch_bytes(checkout, mode) == 238
+      - 170 B, because headers are not stored in the log: batch_bytes(traced, mode) == 170
+      - 225 B, because only the value counts: batch_bytes(traced, mode) == 225
+      - 238 B, because each record also stores the key and two lengths: batch_bytes(traced, mode) == 238
     overlooked: >-
       Kafka has no dictionary of header keys. Each record repeats them, and only compression removes that cost.
     next: How much of that cost remains with zstd and large batches?
 show:
-  - batch size: batch_bytes(checkout, mode)
+  - batch size without headers: batch_bytes(plain, mode)
+  - batch size with traceparent: batch_bytes(traced, mode)
   - dead letter (origin, offset, attempts, error): error_headers(orders-dlt-0)

@@ -226,6 +226,7 @@ std::span<const Template> finding_templates() {
       {"reason.decompressing", "{client} spent {time} of {span} on decompression"},
       {"reason.recompressing",
        "the leaders recompressed {count} {count?batch|batches} from {client}, which took {time} per request"},
+      {"reason.broker-recompressing", "the I/O threads of {broker} spent {time} on recompression"},
       {"reason.checked-before-compression", "the producer checks the size of a record before it compresses it"},
       {"split.purgatory", "on average, a record waited {time} for the other partitions of its request"},
       {"reason.failing-offset", "it could not process offset {offset} of {partition}"},

@@ -70,6 +70,7 @@ Duration charge_validation(World& world, const Host& broker, HostIndex client, c
       time += compression_time(topic.compression, batch.payload_kind, batch.uncompressed_bytes());
       ++sent.recompressed;
       sent.at_leaders += time;
+      world.history.compression_of(broker.index).at_leaders += time;  // a broker has the sum over all producers
     }
     total += time;
   }

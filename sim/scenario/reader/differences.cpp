@@ -69,6 +69,16 @@ const Node* owner_of(const Node& tree, std::string_view path) {
   return at_path(tree, path.substr(0, path.find('.', path.find('.') + 1)));
 }
 
+// The value that a librdkafka client gives to the setting at `path` under its other name, or null.
+const Node* under_alias(const Node* client, std::string_view path) {
+  const std::size_t at = path.find("config.");
+  const Node* config = library_of(client) == ClientKind::librdkafka ? client->find("config") : nullptr;
+  if (config == nullptr || at == std::string_view::npos) return nullptr;
+  for (const Field& field : config->fields)
+    if (canonical_name(field.key) == canonical_name(path.substr(at + 7))) return &field.value;
+  return nullptr;
+}
+
 // Returns the value that applies if the file does not set `path`. The name of a client or topic in it may be `*`.
 std::optional<std::string> default_value(const std::string& path, ClientKind kind, Release release) {
   if (path == "kafka") return release_name(release);
@@ -229,6 +239,7 @@ void describe_variants(std::vector<Scenario>& scenarios, const std::vector<Node>
       const Node& tree = trees[i];
       const Node* node = at_path(tree, path);
       if (node == nullptr) node = at_path(tree, group_level_path(path));
+      if (node == nullptr) node = under_alias(owner_of(tree, path), path);
       if (node != nullptr)
         values.push_back(value_text(*node));
       else if (is_excluded_by_protocol(tree, path) || is_foreign_setting(owner_of(tree, path), path) ||
@@ -265,6 +276,7 @@ void describe_clients(Scenario& scenario, const Node& tree, const std::string& s
     std::vector<std::optional<std::string>> values;
     for (const Field& client : clients->fields) {
       const Node* node = at_path(client.value, path);
+      if (node == nullptr) node = under_alias(&client.value, path);
       if (node != nullptr)
         values.push_back(value_text(*node));
       else

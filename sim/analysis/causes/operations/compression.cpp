@@ -45,6 +45,23 @@ bool recompression_dominates(const Analyzer& analyzer, const std::string& produc
 
 }  // namespace
 
+void explain_queue_by_recompression(const Analyzer& analyzer, const WaitChain& chain, Explanation& explanation) {
+  if (explanation.cause != Cause::busy_broker && explanation.cause != Cause::isr_waits_for_the_slowest) return;
+  const auto& codecs = analyzer.index.view.history().compression();
+  const Duration span = std::min(analyzer.facts.traffic_end.at, analyzer.facts.end.at) - kStart;
+  for (const WaitId id : chain) {
+    const Wait& wait = analyzer.wait(id);
+    const auto work = wait.kind == WaitKind::request_queue ? codecs.find(wait.peer) : codecs.end();
+    if (work == codecs.end() || !explanation.impairments.empty()) continue;
+    const Duration per_thread = work->second.at_leaders / analyzer.index.view.scenario().cluster.config.num_io_threads;
+    if (4 * per_thread < span) continue;
+    explanation.cause = Cause::recompression_time;
+    return Analyzer::cite(explanation,
+                          {"reason.broker-recompressing",
+                           {{"broker", analyzer.index.name(wait.peer)}, {"time", work->second.at_leaders}}});
+  }
+}
+
 void explain_by_compression(const Analyzer& analyzer, Finding& finding) {
   Explanation& explanation = finding.explanation;
   for (const auto& [host, work] : analyzer.index.view.history().compression()) {

@@ -9,4 +9,8 @@ namespace kafkasim::sim {
 /// such a cause if the measured time of a codec explains the finding.
 void explain_by_compression(const Analyzer& analyzer, Finding& finding);
 
+/// Blames recompression for a wait in the request queue of a broker whose I/O threads spend much of their time on it.
+/// The batches can belong to any producer.
+void explain_queue_by_recompression(const Analyzer& analyzer, const WaitChain& chain, Explanation& explanation);
+
 }  // namespace kafkasim::sim

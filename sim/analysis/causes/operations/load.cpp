@@ -2,6 +2,7 @@
 #include <algorithm>
 
 #include "sim/analysis/causes/analyzer.hpp"
+#include "sim/analysis/causes/operations/compression.hpp"
 #include "sim/scenario/model/scenario.hpp"
 
 namespace kafkasim::sim {
@@ -56,6 +57,7 @@ void explain_load(const Analyzer& analyzer, const WaitChain& chain, Explanation&
     waits_for_it = true;
   }
   if (waits_for_it) Analyzer::cite(explanation, {"reason.bottleneck", {{"what", bottleneck->message}}});
+  explain_queue_by_recompression(analyzer, chain, explanation);
 }
 
 }  // namespace kafkasim::sim

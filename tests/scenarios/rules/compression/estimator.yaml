@@ -11,6 +11,7 @@ timeline:
   - { when: batches(p) == 50, expect: ["batch_records(p, max) between 102 and 106"] }
   - { when: batches(p) == 100, expect: ["batch_records(p, max) between 151 and 157"] }
 expect:
-  - batch_records(p, max) between 236 and 354
+  - batch_records(p, mean) between 236 and 354 after 20s
+  - batch_records(p, max) - batch_records(p, p10) > 40 after 20s     # the estimate keeps rising and falling
   - batch_bytes(p, max) <= 16384
   - batch_splits(p) == 0

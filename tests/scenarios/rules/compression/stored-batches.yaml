@@ -8,8 +8,8 @@ topics:
   changed: {}
   atomic: { config: { compression.type: gzip } }
 producers:
-  keys: { topic: compacted, rate: 1/s, burst: 100, stop: 20s, key: uniform(500), config: { compression.type: zstd } }
-  plain: { topic: changed, rate: 1/s, burst: 100 }
+  keys: { topic: compacted, rate: 100/s, burst: 100, stop: 20s, key: uniform(500), config: { compression.type: zstd } }
+  plain: { topic: changed, rate: 100/s, burst: 100 }
   txn: { topic: atomic, rate: 20/s, transaction: { every: 1s }, config: { transactional.id: x, compression.type: lz4 } }
 consumers:
   java: { topics: [atomic], config: { auto.offset.reset: earliest, isolation.level: read_committed } }

@@ -51,6 +51,19 @@ TEST_CASE("a group without a committed offset has no consumer lag", "[report]") 
   CHECK(found == 1);
 }
 
+TEST_CASE("the summary shows the compression ratio, and says when it assumed the payload", "[report]") {
+  Result given = sample_result();
+  given.records.front().second.uncompressed_bytes = 1000;
+  given.records.front().second.compressed_bytes = 250;
+  Result assumed = given;
+  assumed.records.front().second.assumes_payload = true;
+  std::vector<std::vector<std::string>> cells;
+  for (const MetricRow& row : metric_rows({sample_result(), given, assumed}))
+    if (row.label.id() == "summary.row.compression-ratio" || row.label.id() == "summary.row.assumed-payload")
+      cells.push_back(row.cells);
+  CHECK(cells == std::vector<std::vector<std::string>>{{"-", "25 %", "25 %"}, {"-", "-", "json"}});
+}
+
 TEST_CASE("escape sequences in the arguments of an event are shown as text", "[report]") {
   Result result = sample_result();
   result.story.front().reason = clauses({sample_text("a"), sample_text("\x1b[31m")});

@@ -76,6 +76,12 @@ producers:
   idle: { topic: t, config: { transactional.id: i } }
   busy: { topic: t, rate: 1/s }
 )") == "idle: transactional.id=i\nbusy: rate=1/s\n");
+  CHECK(traits(R"(topics: { t: {} }
+producers:
+  java: { topic: t, rate: 1/s, config: { compression.type: gzip } }
+  c: { topic: t, rate: 1/s, client: librdkafka, config: { compression.codec: lz4 } }
+)")
+            .find("c: compression.type=lz4") != std::string::npos);
   CHECK(traits("topics: { t: {} }\nproducers: { p: { topic: t, rate: 1/s } }\n").empty());
 }
 

@@ -18,7 +18,7 @@ TEST_CASE("lines are shown without values of settings that are not modelled", "[
       {"    ssl.key.password: hunter2, \"x\"", 5, "    ssl.key.password: ...", 5},
       {"  p: { topic: t, config: { ssl.key.password: 'hun, ter', acks: 7 } }", 64,
        "  p: { topic: t, config: { ssl.key.password: ..., acks: 7 } }", 57},
-      {"  config: { compression.type: lz4, acks: 1 }", 31, "  config: { compression.type: ..., acks: 1 }", 31},
+      {"  config: { metric.reporters: a.B, acks: 1 }", 31, "  config: { metric.reporters: ..., acks: 1 }", 31},
       {"  config: { sasl.jass.config: hunter2 }", 13, "  config: { sasl.jass.config: ... }", 13},  // a typo
       {"  a: { producers.p.config: { acks: 2 } }", 6, "  a: { producers.p.config: { acks: 2 } }", 6},
       {"  a: { producers.p.config.acks: 2 }", 8, "  a: { producers.p.config.acks: 2 }", 8},
