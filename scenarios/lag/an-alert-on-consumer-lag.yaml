@@ -6,7 +6,8 @@ about: |
   Not reliably. Brokers export no consumer lag. kafka_exporter subtracts the committed offset from the high watermark,
   and the standard rule fires above 1,000 records in a partition. Group billing keeps up with 400 records a second, but
   it commits every 30 s, so its lag rises to 12,000. Group refunds stops at 20 s. Its topic gets 2 records a second,
-  so its lag needs more than 8 minutes to reach 1,000. Set the threshold for each topic, or alert on lag in seconds.
+  so its lag needs more than 8 minutes to reach 1,000. A rule with a threshold of 30 for this group
+  fires within about 30 s. Choose the threshold for each group, or alert on lag in seconds.
 duration: 70s
 topics: { orders: {}, returns: {} }
 producers:

@@ -11,7 +11,7 @@ timeline:
   - { id: kill, at: 10s, crash: [broker 2, broker 3] }
 variants:
   kraft: {}
-  zookeeper: { kafka: "3.9", cluster.zookeeper: 3 }
+  zookeeper-mode: { kafka: "3.9", cluster.zookeeper: 3 }
 expect:
   - elapsed(kill, firing(UnderReplicatedPartitions)) between 17s and 40s
   - elapsed(kill, firing(UnderMinIsrPartitionCount)) between 17s and 40s

@@ -7,7 +7,7 @@ timeline:
   - { id: kill, at: 10s, crash: [controller 101, controller 102] }
 variants:
   majority: {}
-  all: { timeline.kill.crash: all controllers }
+  all-dead: { timeline.kill.crash: all controllers }
 expect:
   - majority: elapsed(kill, firing(AbnormalControllerState)) between 10s and 15s
-  - all: alerts_fired() == 0 at 39s
+  - all-dead: alerts_fired() == 0 at 39s

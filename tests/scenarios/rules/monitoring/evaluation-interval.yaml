@@ -11,12 +11,12 @@ timeline:
   - { id: kill, at: 8s, crash: leader of orders-0 }
   - { id: reaction, when: firing(UnderReplicatedPartitions), note: the alert triggers an entry }
 variants:
-  5s: {}
-  15s: { monitoring.every: 15s }
-  30s: { monitoring.every: 30s }
+  every-5s: {}
+  every-15s: { monitoring.every: 15s }
+  every-30s: { monitoring.every: 30s }
 expect:
   - firing(OfflinePartitions) never
   - under_replicated() > 0 at reaction
-  - 5s: elapsed(kill, firing(UnderReplicatedPartitions)) == 22s
-  - 15s: elapsed(kill, firing(UnderReplicatedPartitions)) == 37s
-  - 30s: elapsed(kill, firing(UnderReplicatedPartitions)) == 52s
+  - every-5s: elapsed(kill, firing(UnderReplicatedPartitions)) == 22s
+  - every-15s: elapsed(kill, firing(UnderReplicatedPartitions)) == 37s
+  - every-30s: elapsed(kill, firing(UnderReplicatedPartitions)) == 52s
