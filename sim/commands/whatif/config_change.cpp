@@ -184,8 +184,8 @@ class Placeholders {
       return producer_->name.substr(0, producer_->name.find('/'));
     if (placeholder == "pipe") return producer_->pipeline;
     for (const auto& [key, partitions] : producer_->partition.by_key)
-      if (placeholder == "pinned key" && partitions.size() > 1 && key.find_first_of(".=<>") == std::string::npos)
-        return key + "=" + std::to_string(partitions.front());
+      if (placeholder == "pinned key" && partitions.size() > 1 && key.find_first_of("\"\\") == std::string::npos)
+        return "{ \"" + key + "\": " + std::to_string(partitions.front()) + " }";
     if (placeholder == "its id") return producer_->transactional_id;
     if (placeholder == "own id") return producer_->transactional_id + "-of-its-own";
     return "";

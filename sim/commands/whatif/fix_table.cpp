@@ -333,7 +333,7 @@ std::span<const FixRow> fix_rows() {
        "consumers.{g}.slow.records.process={s/4}"},
       {{slow_message}, "consumers.{r}.prefetch=1"},
       {{hot_key}, "producers.{p}.key=none"},
-      {{key_salted}, "producers.{p}.partition.{pinned key}", "cost.hot-partition"},
+      {{key_salted}, "producers.{p}.partition={pinned key}", "cost.hot-partition"},
       {{schema_rejected}, "registry.compatibility=FORWARD"},
       {{schema_rejected}, "registry.compatibility=BACKWARD"},
       {{schema_rejected}, "registry.compatibility=NONE", "cost.no-schema-check"},
