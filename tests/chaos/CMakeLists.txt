@@ -3,6 +3,7 @@ kafkasim_executable(kafkasim_chaos)
 kafkasim_sources(kafkasim_chaos PCH world SOURCES explanations.cpp faults.cpp main.cpp
   SOURCES mirror.cpp schemas.cpp
   SOURCES security.cpp
+  SOURCES state_stores.cpp
   SOURCES clients.cpp compression.cpp control_plane.cpp failovers.cpp quotas.cpp scenario.cpp)
 
 add_test(NAME chaos COMMAND kafkasim_chaos --seeds 1..100)

@@ -12,6 +12,7 @@
 #include "tests/chaos/monitoring.hpp"
 #include "tests/chaos/schemas.hpp"
 #include "tests/chaos/security.hpp"
+#include "tests/chaos/state_stores.hpp"
 
 namespace kafkasim::chaos {
 namespace {
@@ -260,6 +261,7 @@ class Writer {
 
 std::string scenario_text(std::uint64_t seed, const Options& options) {
   std::string scenario = Writer{seed, options}.write();
+  if (options.features) scenario = with_state_store(scenario, seed);
   if (options.features) scenario = with_compression(scenario, seed);
   if (options.features) scenario = with_schemas(scenario, seed);
   if (options.features) scenario = with_security(scenario, seed);

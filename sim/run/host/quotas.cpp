@@ -16,6 +16,8 @@ QuotaEntity quota_identity(const World& world, const Host& client) {
   if (const ProducerDriver* driver = view.producer_driver(client.index)) {
     const ProducerSpec& spec = scenario.producers[driver->spec];
     name = spec.pipeline.empty() ? spec.name : spec.pipeline;
+  } else if (client.role == Role::restorer) {
+    name = client.name;  // it begins with the name of its pipeline
   } else {
     name = scenario.consumers[view.consumer_driver(client.index)->group].name;
   }
@@ -84,7 +86,7 @@ void limit_fetch_size(const World& world, const Host& broker, const Host& client
 
 void meter_request(World& world, const Host& broker, Envelope& request) {
   const Host& client = world.hosts[world.network.connection(request.connection).client];
-  if (client.role != Role::producer && client.role != Role::consumer) return;
+  if (client.role != Role::producer && client.role != Role::consumer && client.role != Role::restorer) return;
   MeteredConnection& metered = world.quotas->connections[request.connection];
   auto& message = std::get<Request>(request.body);
   metered.serving = request.correlation;
