@@ -1,6 +1,6 @@
 # Drawn scenarios, swarm style. The tests are a sample; `kafkasim_chaos --seeds 1..10000` runs more (see main.cpp).
 kafkasim_executable(kafkasim_chaos)
-kafkasim_sources(kafkasim_chaos PCH world SOURCES explanations.cpp faults.cpp main.cpp
+kafkasim_sources(kafkasim_chaos PCH world SOURCES explanations.cpp transport.cpp faults.cpp main.cpp
   SOURCES mirror.cpp schemas.cpp
   SOURCES security.cpp
   SOURCES state_stores.cpp

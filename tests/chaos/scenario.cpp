@@ -13,6 +13,7 @@
 #include "tests/chaos/schemas.hpp"
 #include "tests/chaos/security.hpp"
 #include "tests/chaos/state_stores.hpp"
+#include "tests/chaos/transport.hpp"
 
 namespace kafkasim::chaos {
 namespace {
@@ -265,6 +266,7 @@ std::string scenario_text(std::uint64_t seed, const Options& options) {
   if (options.features) scenario = with_compression(scenario, seed);
   if (options.features) scenario = with_schemas(scenario, seed);
   if (options.features) scenario = with_security(scenario, seed);
+  if (options.features) scenario = with_transport_costs(scenario, seed);
   if (options.features) scenario.insert(scenario.find("cluster:"), monitoring_section(seed));
   if (options.features) scenario = with_mirror(scenario, seed, options.clients != Clients::all);
   return scenario;

@@ -52,6 +52,9 @@ const std::vector<std::string> kLines = {
     // groups
     "redelivered(billing) == 0", "bytes_between_racks(billing) == 0B", "skipped(billing) == 0", "unread(billing) == 0",
     "out_of_order(billing) == 0", "out_of_order(billing, key) == 0", "out_of_order(billing, producer) == 0",
+    "produce_mb_per_s() > 0", "fetch_mb_per_s() > 0", "read_from_cache() > 0", "read_from_disk(broker 1) == 0",
+    "network_threads_busy(broker 1) < 50%", "io_threads_busy(broker 1) < 50%", "disk_busy(broker 1) < 50%",
+    "link_busy(broker 1) < 50%", "bottleneck() == none",
     "throughput(billing) > 100/s", "lag(billing) == 0", "failures(billing) == 0", "retried(billing, orders-0) == 0",
     "sent_on(billing) == 0", "dead_lettered(billing) == 0", "dead_lettered_again(billing) == 0",
     "given_up(billing) == 0", "processed_again(billing) == 0", "processed_out_of_order(billing) == 0",

@@ -1,0 +1,42 @@
+# How do I find the bottleneck of a Kafka cluster?
+# yaml-language-server: $schema=../scenario.schema.json
+# keywords: bottleneck, saturation, utilization, num.io.threads, num.network.threads, RequestHandlerAvgIdlePercent
+# keywords: NetworkProcessorAvgIdlePercent, disk bound, network bound, low throughput, requests in flight
+name: The bottleneck is the resource that is always busy, and if none is, it is the requests in flight
+about: |
+  ABOUT
+duration: 1s
+settle: 0s
+cluster: { brokers: 1, config: { offsets.topic.replication.factor: 1 } }
+topics: { logs: {} }
+producers:
+  app: { topic: logs, instances: 4, rate: max, value.size: 10KB, config: { batch.size: 500000 } }
+variants:
+  slow-link: { cluster.network.bandwidth: 1Gbit/s }
+  flush: { topics.logs.config.flush.messages: 1 }
+  tls: { producers.app.config.security.protocol: SSL, cluster.config.num.network.threads: 1 }
+  one-io-thread: { cluster.config.num.io.threads: 1, cluster.network.bandwidth: 100Gbit/s }
+  far-away: { cluster.network.clients: 20ms }
+expect:
+  - slow-link: bottleneck() == link
+  - flush: bottleneck() == disk
+  - tls: bottleneck() == network_thread
+  - one-io-thread: bottleneck() == io_threads
+  - far-away: bottleneck() == requests_in_flight
+show:
+  - received, MB/s: produce_mb_per_s()
+  - link busy: link_busy(broker 1)
+  - disk busy: disk_busy(broker 1)
+  - network threads busy: network_threads_busy(broker 1)
+  - I/O threads busy: io_threads_busy(broker 1)
+ask:
+  - question: >-
+      Four producers send as fast as they can to a broker that is 20 ms away. Their buffers are full. What limits their
+      throughput?
+    variant: far-away
+    answers:
+      - the broker's I/O threads: bottleneck() == io_threads
+      - the bandwidth of the link: bottleneck() == link
+      - the requests that each producer may have in flight: bottleneck() == requests_in_flight
+    overlooked: A producer sends at most five requests to a broker in one round trip, however idle the broker is.
+    next: Which settings put more bytes in flight?
