@@ -4,8 +4,12 @@
 # keywords: append-only log, request overhead, page cache, zero copy, sendfile, random access
 name: "Five reasons make Kafka fast: batching, compression, zero copy, the page cache and sequential I/O"
 about: |
-  ABOUT
-duration: 3s
+  A producer sends as fast as it can, and reaches about 380,000 records/s. Each variant turns off one reason. Without
+  batching, each record needs a request, and the producer reaches about 4,000/s. Without compression, the link carries
+  more bytes, and it reaches about 145,000/s. The other three variants are thought experiments. Without zero copy, the
+  network thread copies each fetched byte. Without the page cache, each append and each fetch waits for the disk. If
+  the disk access is also random instead of sequential, each batch costs a seek.
+duration: 1s
 settle: 0s
 cluster:
   brokers: 1
@@ -29,7 +33,12 @@ variants:
   no-page-cache: { cluster.host.page.cache: 0B }
   random-access: { cluster.host.page.cache: 0B, cluster.disk.access: random }
 expect:
-  - lost() == 0
+  - kafka: [throughput(bulk) between 350000/s and 420000/s, read_from_disk() == 0, network_threads_busy(broker 1) < 5%]
+  - no-batches: throughput(bulk) between 3600/s and 4400/s
+  - no-compression: throughput(bulk) between 130000/s and 160000/s
+  - no-zero-copy: network_threads_busy(broker 1) > 5%
+  - no-page-cache: [throughput(bulk) < 250000/s, read_from_cache() == 0]
+  - random-access: [throughput(bulk) < 30000/s, bottleneck() == disk]
 show:
   - throughput, records/s: throughput(bulk)
   - network thread busy: network_threads_busy(broker 1)

@@ -4,7 +4,10 @@
 # keywords: NetworkProcessorAvgIdlePercent, disk bound, network bound, low throughput, requests in flight
 name: The bottleneck is the resource that is always busy, and if none is, it is the requests in flight
 about: |
-  ABOUT
+  Compare the busy shares of the link, the disk, the network threads and the I/O threads. Four producers send as fast
+  as they can, and each variant has another limit. A link of 1 Gbit/s carries 125 MB/s. A flush after each batch keeps
+  the disk busy at about 165 MB/s. One network thread is saturated by TLS, and one I/O thread by about 1,400 MB/s. If
+  the broker is 20 ms away, it is almost idle and receives only about 75 MB/s: the producers wait for responses.
 duration: 1s
 settle: 0s
 cluster: { brokers: 1, config: { offsets.topic.replication.factor: 1 } }

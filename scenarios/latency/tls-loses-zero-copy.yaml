@@ -3,8 +3,11 @@
 # keywords: TLS, SSL, encryption in transit, security.protocol, zero copy, sendfile, TLS overhead, network threads
 name: TLS loses zero copy, but it lowers the throughput only when a network thread is saturated
 about: |
-  ABOUT
-duration: 5s
+  In plaintext, the broker passes records from the page cache to the socket with sendfile. With TLS, its network thread
+  reads and encrypts each byte for each consumer, which takes about 2.2 ns. Here three consumers read 250 MB/s each.
+  If one of them uses TLS, the network thread is busier, but the throughput stays the same. If all three use it, the
+  thread is saturated at about 450 MB/s, and the consumers fall behind.
+duration: 2s
 settle: 0s
 cluster:
   brokers: 1
@@ -24,7 +27,9 @@ variants:
     consumers.search.config.security.protocol: SSL
   tls-for-one: { consumers.archive.config.security.protocol: SSL }
 expect:
-  - lost() == 0
+  - plaintext: [fetch_mb_per_s() > 700, network_threads_busy(broker 1) < 20%]
+  - tls: [fetch_mb_per_s() between 420 and 470, bottleneck() == network_thread]
+  - tls-for-one: [fetch_mb_per_s() > 700, network_threads_busy(broker 1) between 50% and 80%]
 show:
   - sent to consumers, MB/s: fetch_mb_per_s()
   - network thread busy: network_threads_busy(broker 1)
