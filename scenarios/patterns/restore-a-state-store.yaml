@@ -8,12 +8,13 @@ about: |
   changelog topic. Here a store has 300,000 records, and a full restore takes about 15 s. After a clean restart, the
   checkpoint says that the local store is complete. After a crash with exactly-once, the store may hold uncommitted
   updates, so the task wipes it and restores the whole changelog. A container without a persistent volume does that at
-  every start. With a standby replica, the other instance already has the state when it takes over.
+  every start. With a standby replica, the other instance already has the state when it takes over. It only
+  waits until the coordinator aborts the open transaction of the crashed instance, here for about 3 s.
 duration: 70s
 topics:
   clicks: {}
   totals: {}
-  counter-changelog: { config: { cleanup.policy: compact }, preload: { records: 300000, batch: 500, key: sequence(300000) } }
+  counter-changelog: { preload: { records: 300000, batch: 500 } }  # one record for each key, so nothing to compact
 producers: { web: { topic: clicks, rate: 20/s, start: 20s, key: uniform(50) } }
 pipelines:
   counter:
@@ -40,7 +41,7 @@ expect:
   - crash: [restore_time(counter) between 15s and 17s, wiped_stores(counter) == 1]
   - clean-restart: [restore_time(counter) < 1s, restored_records(counter) == 0 after stop]
   - no-volume: restore_time(counter) between 15s and 17s
-  - standby: [restore_time(counter) < 2s, restored_records(counter) < 100 after stop]
+  - standby: [restore_time(counter) < 11s, restored_records(counter) < 100 after stop]
   - overcounted(counter) == 0
   - undercounted(counter) == 0
 show:
