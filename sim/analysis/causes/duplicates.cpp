@@ -4,6 +4,7 @@
 #include <tuple>
 
 #include "sim/analysis/causes/analyzer.hpp"
+#include "sim/analysis/causes/operations/quotas.hpp"
 #include "sim/run/check/verdict.hpp"
 #include "sim/run/history/history.hpp"
 #include "sim/scenario/model/scenario.hpp"
@@ -150,10 +151,16 @@ class DuplicateAnalysis {
     if (batch.payload->error == ErrorCode::ILLEGAL_STATE)
       return Analyzer::cite(explanation, {"copy.outside-transaction"}, append.stamp);
     const bool late = append.stamp > batch.trail->done;
+    const Wait* throttle =
+        late ? throttle_between(analyzer_.index, producer_, append.broker, batch.trail->done.at - 1s, append.stamp.at)
+             : nullptr;
     Analyzer::cite(explanation,
-                   {late ? "copy.arrived-after-failure" : "copy.not-acknowledged",
+                   {throttle != nullptr ? "quota.read-after-failure"
+                    : late              ? "copy.arrived-after-failure"
+                                        : "copy.not-acknowledged",
                     {{"broker", broker}, {"at", append.stamp.at}, {"failed", batch.trail->done.at}}},
                    append.stamp);
+    if (throttle != nullptr) Analyzer::cite(explanation, analyzer_.index.describe(*throttle));
     cite_attempt(explanation, batch, "");
   }
 

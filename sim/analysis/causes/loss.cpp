@@ -5,6 +5,7 @@
 
 #include "sim/analysis/causes/analyzer.hpp"
 #include "sim/analysis/causes/older_replication.hpp"
+#include "sim/analysis/causes/operations/quotas.hpp"
 #include "sim/run/check/failover.hpp"
 #include "sim/run/check/verdict.hpp"
 #include "sim/run/history/history.hpp"
@@ -258,6 +259,20 @@ class LossAnalysis {
   Explanation explanation_;
 };
 
+// With acks=0, acknowledged records wait in the socket of a muted connection until a fault or the end of the run.
+void cite_muted_connection(const FactIndex& index, HostIndex producer, const BatchTrail::Attempt& attempt,
+                           Explanation& explanation) {
+  if (explanation.cause != Cause::acked_by_the_socket || attempt.rejection) return;
+  const Instant until = attempt.impairment ? index.facts.impairments[*attempt.impairment].begin.at : index.facts.end.at;
+  const Wait* throttle =
+      throttle_between(index, producer, attempt.broker, std::max(attempt.sent.at, until - 1s), until);
+  if (throttle == nullptr) return;
+  Analyzer::cite(explanation, index.describe(*throttle));
+  if (attempt.impairment) return;
+  explanation.cause = Cause::quota_exceeded;
+  Analyzer::cite(explanation, {"quota.unread-at-the-end"});
+}
+
 Finding loss_finding(const Analyzer& analyzer, HostIndex producer, const Payload& payload, const LostBatch& batch) {
   Finding finding{.kind = SymptomKind::lost,
                   .client = analyzer.index.host_fact(producer).name,
@@ -269,6 +284,8 @@ Finding loss_finding(const Analyzer& analyzer, HostIndex producer, const Payload
                   .example = payload.runs.front().first};
   if (batch.ack == nullptr) return finding;
   finding.explanation = LossAnalysis{analyzer, payload.partition, batch, payload.done}.explain();
+  if (batch.undelivered != nullptr && !batch.ack->stale)
+    cite_muted_connection(analyzer.index, producer, *batch.undelivered, finding.explanation);
   // The records are lost when a fault destroys the last copy, or else when a leader without them takes over.
   const bool destroyed =
       !batch.copies.empty() &&

@@ -2,6 +2,7 @@
 
 #include <algorithm>
 
+#include "sim/analysis/causes/operations/quotas.hpp"
 #include "sim/analysis/causes/slow_records.hpp"
 #include "sim/record/recorder/activity.hpp"
 #include "sim/run/check/share_groups.hpp"
@@ -81,6 +82,11 @@ void cite_lock_holder(const FactIndex& index, Explanation& explanation, const Sh
   if (explanation.reasons.size() == known && per_record > Duration{} && incident.offsets.size() > lock / per_record)
     Analyzer::cite(explanation,
                    {"reason.share.too-many-records", {{"member", index.name(member)}, {"time", per_record}}});
+  const Wait* throttle = throttle_between(index, member, incident.first.host, from, at);
+  if (throttle == nullptr) return;
+  if (explanation.reasons.size() == known) explanation.cause = Cause::quota_exceeded;
+  Analyzer::cite(explanation, index.describe(*throttle));
+  Analyzer::cite(explanation, {"quota.share-fetch"});
 }
 
 class ShareAnalysis {

@@ -19,7 +19,9 @@ QuotaEntity quota_identity(const World& world, const Host& client) {
   } else if (client.role == Role::restorer) {
     name = client.name;  // it begins with the name of its pipeline
   } else {
-    name = scenario.consumers[view.consumer_driver(client.index)->group].name;
+    const ConsumerDriver& consumer = *view.consumer_driver(client.index);
+    const std::string& pipeline = consumer.member.pipeline.name;
+    name = pipeline.empty() ? scenario.consumers[consumer.group].name : pipeline;
   }
   return {client.principal, name.substr(0, name.find('/'))};
 }

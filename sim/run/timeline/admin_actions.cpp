@@ -179,7 +179,12 @@ bool verbs::Finalize::apply(World& world, std::size_t index) const {
 }
 
 bool verbs::AddBroker::apply(World& world, std::size_t index) {
-  for_each_target(world, index, [&](Host& host) { start_process(world, host); });
+  for_each_target(world, index, [&](Host& host) {
+    // A new broker has software that supports the finalized metadata.version.
+    const kafkasim::Release finalized = View{world}.metadata().metadata_version;
+    if (finalized > broker_settings(world, host).initial_version) host.version = finalized;
+    start_process(world, host);
+  });
   return false;
 }
 

@@ -163,16 +163,16 @@ void put_right(World& world) {
   for (std::size_t i = 0; i < world.timeline.entries.size(); ++i)
     if (world.scenario().timeline[i].verb().affects != Affects::other) undo(world, i);
   Hosts thawed, started;
-  Release least = View{world}.metadata().metadata_version;
-  if (least == Release{})
-    least = world.scenario().cluster.metadata_version.value_or(series_of(world.scenario().release));
+  const Release initial = world.scenario().cluster.metadata_version.value_or(series_of(world.scenario().release));
+  const auto or_initial = [initial](Release version) { return version == Release{} ? initial : version; };
+  const Release least = or_initial(View{world}.metadata().metadata_version);
   for (Host& host : world.hosts) {
     if (host.frozen) {
       thaw(world, host);
       thawed.push_back(host.index);
     }
     // A server that is too old for metadata.version gets newer software.
-    if (host.version != Release{} && host.version < least) {
+    if ((host.role == Role::broker || host.role == Role::controller) && or_initial(host.version) < least) {
       host.version = least;
       if (host.up()) shut_down(world, host);
     }

@@ -22,9 +22,9 @@
 #include "sim/scenario/sections/operations/read_compression.hpp"
 #include "sim/scenario/sections/operations/read_monitoring.hpp"
 #include "sim/scenario/sections/operations/read_registry.hpp"
+#include "sim/scenario/sections/operations/read_state_stores.hpp"
 #include "sim/scenario/sections/read_release.hpp"
 #include "sim/scenario/sections/read_share_groups.hpp"
-#include "sim/scenario/sections/operations/read_state_stores.hpp"
 #include "sim/scenario/sections/section_readers.hpp"
 #include "sim/scenario/verbs/read_mirror.hpp"
 #include "sim/scenario/verbs/read_operations.hpp"
@@ -114,6 +114,7 @@ Scenario read_scenario(Context& context, const Node& root) {
   check_share_groups(context, scenario);
   complete_operations(context, scenario);
   check_security(context, scenario);
+  check_quotas(context, scenario);
   check_release_features(context, scenario);
   for (const Entry& entry : scenario.timeline)
     for (GroupSpec& group : scenario.consumers)

@@ -4,6 +4,7 @@
 #include "sim/scenario/literals/number_parser.hpp"
 #include "sim/scenario/model/quota_verbs.hpp"
 #include "sim/scenario/sections/read_release.hpp"
+#include "sim/scenario/verbs/read_security.hpp"
 #include "sim/scenario/verbs/timeline_parts.hpp"
 
 namespace kafkasim::sim {
@@ -58,7 +59,51 @@ std::optional<std::int64_t> read_quota_limit(Context& context, const Node& node,
   return std::nullopt;
 }
 
+// The identities with which the clients use a quota of this type. sim/run/host/quotas.cpp gives them the same ids.
+std::vector<QuotaEntity> quota_clients(const Scenario& scenario, QuotaType type) {
+  std::vector<QuotaEntity> clients;
+  if (type != QuotaType::fetch)
+    for (const ProducerSpec& producer : scenario.producers)
+      clients.push_back({producer.principal, producer.pipeline.empty()
+                                                 ? producer.name.substr(0, producer.name.find('/'))
+                                                 : producer.pipeline});
+  if (type == QuotaType::produce) return clients;
+  for (const GroupSpec& group : scenario.consumers) {
+    const auto add = [&](const MemberSpec& member) {
+      clients.push_back({member.principal, member.pipeline.name.empty() ? group.name : member.pipeline.name});
+    };
+    add(group.prototype);
+    for (const MemberSpec& member : group.members) add(member);
+  }
+  return clients;
+}
+
+bool quota_covers(const QuotaEntity& entry, const QuotaEntity& client) {
+  const auto matches = [](const std::string& pattern, const std::string& name) {
+    return pattern.empty() || pattern == kDefaultEntity || pattern == name;
+  };
+  return matches(entry.user, client.user) && matches(entry.client_id, client.client_id);
+}
+
 }  // namespace
+
+void check_quotas(Context& context, const Scenario& scenario) {
+  static constexpr std::string_view kClients[kQuotaTypes] = {"producer", "consumer", "client"};
+  for (const Entry& entry : scenario.timeline) {
+    const auto* quota = entry.get_if<verbs::Quota>();
+    for (std::size_t type = 0; quota != nullptr && type < kQuotaTypes; ++type) {
+      if (quota->limits[type].value_or(kUnlimited) == kUnlimited) continue;
+      const std::vector<QuotaEntity> clients = quota_clients(scenario, static_cast<QuotaType>(type));
+      if (std::none_of(clients.begin(), clients.end(),
+                       [&](const QuotaEntity& client) { return quota_covers(quota->entity, client); }))
+        context.warning(entry.place, in_quotes(kQuotaNames[type]) +
+                                         " has no effect, because this quota applies to no " +
+                                         std::string{kClients[type]} +
+                                         "; a client's user is its 'principal', and its id is the name of its "
+                                         "producer, pipeline or group");
+    }
+  }
+}
 
 void verbs::Quota::read(ActionReader& in) {
   entity = read_quota_entity(in);

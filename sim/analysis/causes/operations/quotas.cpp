@@ -26,6 +26,19 @@ Message quota_limit(QuotaType type, std::int64_t limit) {
   return {"quota.rate", {key, {"size", Bytes{limit}}}};
 }
 
+const Wait* throttle_between(const FactIndex& index, HostIndex client, HostIndex broker, Instant from, Instant to) {
+  if (index.view.quotas() == nullptr) return nullptr;
+  const WaitFacts& graph = index.facts.waits;
+  for (const WaitEdge& edge : graph.edges) {
+    const Wait& wait = graph.waits[edge.to];
+    if (wait.kind < WaitKind::produce_quota || wait.kind > WaitKind::request_quota) continue;
+    if (wait.host != client || wait.peer != broker) continue;
+    for (const SampleRange& range : edge.samples)
+      if (graph.samples[range.first].at <= to && graph.samples[range.end - 1].at >= from) return &wait;
+  }
+  return nullptr;
+}
+
 DecisionId too_old_at(const FactIndex& index, HostIndex server, Instant at) {
   DecisionId found;
   for (std::size_t id = 0; id < index.facts.decisions.size() && index.facts.decisions[id].stamp.at <= at; ++id) {

@@ -13,6 +13,9 @@ std::string request_percentage(std::int64_t limit);
 /// The quota's name with its value.
 Message quota_limit(QuotaType type, std::int64_t limit);
 
+/// A wait of the client for a quota at this broker between two times, or null if no sample shows one.
+const Wait* throttle_between(const FactIndex& index, HostIndex client, HostIndex broker, Instant from, Instant to);
+
 /// The decision because of which this server is outside the cluster at this time, if its software is too old.
 DecisionId too_old_at(const FactIndex& index, HostIndex server, Instant at);
 
