@@ -5,6 +5,7 @@
 //   kafkasim_chaos --reduce N                the same without every line that its failure does not need
 //   kafkasim_chaos --clients all ...         other scenarios for the seeds, with every kind of client (clients.hpp)
 //   kafkasim_chaos --control quorum ...      the same for the control plane; also --old-releases, --operations
+//   kafkasim_chaos --features ...            the same scenarios with optional features (features.hpp)
 //   kafkasim_chaos --truncation ...          fast leader changes under several releases (failovers.hpp)
 //   kafkasim_chaos FILE...
 //   kafkasim_chaos --explanations ...        checks the properties of explanations.hpp instead, on seeds or files
@@ -288,7 +289,7 @@ int main(int argc, char** argv) {
       ->check(CLI::IsMember({"single", "quorum", "zookeeper"}));
   app.add_flag("--old-releases", options.old_releases, "Draw the Kafka release");
   app.add_flag("--operations", options.operations, "Also add brokers, reassign, delete topics and damage logs");
-  app.add_flag("--features", options.features, "Also draw optional features, such as alert rules");
+  app.add_flag("--features", options.features, "Also draw compression, security, quotas and other optional features");
   bool explanations = false;
   app.add_flag("--explanations", explanations, "Check the properties of the findings instead");
   bool truncation = false;
@@ -300,6 +301,10 @@ int main(int argc, char** argv) {
   options.clients = kinds == "all" ? chaos::Clients::all : chaos::Clients::classic;
   if (options.clients == chaos::Clients::all && (options.old_releases || control == "zookeeper")) {
     std::cerr << "kafkasim_chaos: --clients all needs the newest release\n";
+    return sim::exit_code::usage;
+  }
+  if (options.features && (options.old_releases || control == "zookeeper")) {
+    std::cerr << "kafkasim_chaos: --features needs the newest release\n";
     return sim::exit_code::usage;
   }
   if (*shown) {

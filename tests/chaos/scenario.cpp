@@ -4,16 +4,9 @@
 #include <vector>
 
 #include "tests/chaos/clients.hpp"
-#include "tests/chaos/compression.hpp"
 #include "tests/chaos/control_plane.hpp"
 #include "tests/chaos/faults.hpp"
-#include "tests/chaos/mirror.hpp"
-#include "tests/chaos/quotas.hpp"
-#include "tests/chaos/monitoring.hpp"
-#include "tests/chaos/schemas.hpp"
-#include "tests/chaos/security.hpp"
-#include "tests/chaos/state_stores.hpp"
-#include "tests/chaos/transport.hpp"
+#include "tests/chaos/features.hpp"
 
 namespace kafkasim::chaos {
 namespace {
@@ -24,7 +17,6 @@ class Writer {
  public:
   Writer(std::uint64_t seed, const Options& options)
       : seed_{seed}, all_clients_{options.clients == Clients::all}, operations_{options.operations}, draws_{seed} {
-    draws_quotas_ = options.features;
     cast_.brokers = draws_.of(std::vector<int>{1, 2, 3, 3, 3, 3, 4, 5});
     unclean_ = draws_.one_in(10);
     duration_ =
@@ -39,6 +31,11 @@ class Writer {
     const std::string settle = operations_ ? "15min" : "10min";
     return text({"name: chaos ", seed, "\nseed: ", seed, "\nduration: ", number(duration_), "s\nsettle: ", settle, "\n",
                  plane_.top_keys, cluster(), topics(), producers(), consumers(), timeline(), promises()});
+  }
+
+  Draft draft() {
+    std::string scenario = write();
+    return {std::move(scenario), cast_, duration_};
   }
 
  private:
@@ -200,9 +197,6 @@ class Writer {
       entries.emplace_back(at, what);
     }
     erase_voter(entries);
-    if (draws_quotas_)
-      for (auto& entry : quota_and_upgrade_entries(seed_, cast_, plane_.release, duration_))
-        entries.push_back(std::move(entry));
     if (entries.empty()) return "";
     std::sort(entries.begin(), entries.end());
     std::string lines = "timeline:\n";
@@ -246,7 +240,6 @@ class Writer {
   Cast cast_;
   ControlPlane plane_;
   bool racks_ = false;
-  bool draws_quotas_ = false;
   bool topic_deleted_ = false;
   bool unclean_ = false;
   int duration_ = 10;
@@ -261,15 +254,9 @@ class Writer {
 }  // namespace
 
 std::string scenario_text(std::uint64_t seed, const Options& options) {
-  std::string scenario = Writer{seed, options}.write();
-  if (options.features) scenario = with_state_store(scenario, seed);
-  if (options.features) scenario = with_compression(scenario, seed);
-  if (options.features) scenario = with_schemas(scenario, seed);
-  if (options.features) scenario = with_security(scenario, seed);
-  if (options.features) scenario = with_transport_costs(scenario, seed);
-  if (options.features) scenario.insert(scenario.find("cluster:"), monitoring_section(seed));
-  if (options.features) scenario = with_mirror(scenario, seed, options.clients != Clients::all);
-  return scenario;
+  Draft draft = Writer{seed, options}.draft();
+  if (options.features) add_features(draft, seed);
+  return draft.scenario();
 }
 
 }  // namespace kafkasim::chaos

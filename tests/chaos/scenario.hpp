@@ -18,7 +18,7 @@ struct Options {
   Control control = Control::single;
   bool old_releases = false;  // a random release that has this control plane; it needs classic clients
   bool operations = false;    // added brokers, reassignments, deleted topics and damaged logs
-  bool features = false;      // optional features, each drawn from its own random stream
+  bool features = false;      // see features.hpp
 };
 
 /// The scenario of that seed as a file's text. Its `expect` lines are what Kafka promises of it, nothing more.

@@ -1,0 +1,49 @@
+// Adds optional features, such as compression or quotas, to a chaos scenario that is already drawn.
+#pragma once
+
+#include <cstdint>
+#include <string>
+
+#include "tests/chaos/faults.hpp"
+
+namespace kafkasim::chaos {
+
+/// The text of a scenario. An owner is `cluster`, or the name of a topic or client. Each owner is one line.
+class Draft {
+ public:
+  Draft(std::string scenario, Cast cast, int duration_s);
+
+  const std::string& scenario() const { return scenario_; }
+  const Cast& cast() const { return cast_; }
+  /// A time within the run, in milliseconds.
+  int draw_time(Draws& draws) const { return draws.between(500, duration_s_ * 1000 - 500); }
+  bool contains(const std::string& part) const { return scenario_.find(part) != std::string::npos; }
+  bool has_owner(const std::string& owner) const { return contains("\n  " + owner + ": { "); }
+  int duration_ms() const { return duration_s_ * 1000; }
+  /// Whether the owner's line contains the text.
+  bool has(const std::string& owner, const std::string& part) const;
+
+  void add_key(const std::string& owner, const std::string& key_and_value);
+  /// Adds to a map such as `config`. It creates a missing map.
+  void add_to_map(const std::string& owner, const std::string& map, const std::string& key_and_value);
+  /// Does nothing if another feature has already set it.
+  void configure(const std::string& owner, const std::string& setting, const std::string& value);
+  /// Adds a line to a top-level section, such as `consumers`. It creates a missing section.
+  void add_line(const std::string& section, const std::string& line);
+  /// Adds an entry such as "crash: broker 2, for: 3s" to the timeline.
+  void add_entry(int at_ms, const std::string& entry);
+  /// Removes the expectations that contain the text, because Kafka does not guarantee them with a feature.
+  void drop_expectations(const std::string& part);
+
+ private:
+  std::size_t keys_of(const std::string& owner) const;
+
+  std::string scenario_;
+  Cast cast_;
+  int duration_s_;
+};
+
+/// Adds each feature to some of the scenarios. A feature has its own random stream, which its name seeds.
+void add_features(Draft& draft, std::uint64_t seed);
+
+}  // namespace kafkasim::chaos
