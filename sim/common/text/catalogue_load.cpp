@@ -12,6 +12,9 @@ std::span<const Template> load_templates() {
       {"bottleneck.work.copy", "with copying records to sockets"},
       {"bottleneck.io-threads", "the I/O threads of {hosts} were {percent} % busy for {time}"},
       {"bottleneck.disk", "{hosts?a disk|disks} of {hosts} {hosts?was|were} {percent} % busy for {time}"},
+      {"bottleneck.disks-in-turn",
+       "produce requests spent most of their time waiting for the {hosts?disk|disks} of {hosts}, which "
+       "{hosts?was|were} {percent} % busy for {time}"},
       {"bottleneck.link", "the network {hosts?link|links} of {hosts} {hosts?was|were} {percent} % busy for {time}"},
       {"bottleneck.limited-link",
        "{hosts?a degraded link|degraded links} of {hosts} {hosts?was|were} {percent} % busy for {time}"},

@@ -50,7 +50,8 @@ void add_bottleneck(const View& view, Result& result) {
   const Resource resource = found.front().resource;
   figures.resource = name(resource);
   figures.busy_percent = (busy + time / 200) / (time / 100);
-  figures.message = {kIds[static_cast<std::size_t>(resource)],
+  const bool in_turn = resource == Resource::disk && figures.busy_percent < 90;
+  figures.message = {in_turn ? "bottleneck.disks-in-turn" : kIds[static_cast<std::size_t>(resource)],
                      {{"hosts", std::move(labels)}, {"percent", figures.busy_percent}, {"time", figures.time}}};
   if (resource != Resource::network_thread) return;
   figures.encrypts = 2 * encrypting > network;

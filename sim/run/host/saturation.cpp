@@ -1,6 +1,7 @@
 #include "sim/run/host/saturation.hpp"
 
 #include <algorithm>
+#include <set>
 
 #include "sim/run/host/storage.hpp"
 #include "sim/run/world/quota_state.hpp"
@@ -9,7 +10,7 @@ namespace kafkasim::sim {
 namespace {
 
 constexpr Duration kShortestInterval = 100ms;
-constexpr std::int32_t kRequestsPerHost = 16;
+constexpr std::int32_t kRequestsPerHost = 4;
 
 // Whether a batch has been ready for longer than the oldest request to its leader has been in flight.
 bool waits_for_responses(const core::Producer& producer, TopicPartition tp, Instant since) {
@@ -66,15 +67,16 @@ class LoadInterval {
     for (const auto& [host, busy] : busiest) note(Resource::limited_link, host, busy);
   }
 
-  // Requests in flight are the limit only if nothing else was saturated, and no slow disk delays the responses.
+  // A producer's backlog is examined only if nothing else was saturated, and no slow disk delays the responses.
   void measure_producers() {
     if (any_saturated_ || any_slow_disk_) return;
     for (const Host& host : world_.hosts)
-      if (host.producer() != nullptr && host.up() && !host.frozen && has_backlog(host))
-        note(Resource::requests_in_flight, host.index, length_);
+      if (host.producer() != nullptr && host.up() && !host.frozen) measure_backlog(host);
   }
 
  private:
+  using DiskWait = std::pair<const Host*, Duration>;  // the time in which requests waited for a broker's busiest disk
+
   void measure_broker(const Host& host) {
     Duration queued = host.load.io;
     for (const Instant busy_until : host.io_threads.free_at) queued -= std::max(Duration{}, busy_until - now_);
@@ -82,18 +84,46 @@ class LoadInterval {
     Duration busiest{};
     for (const DiskQueue& disk : host.disks) busiest = std::max(busiest, advance(disk.awaited, disk.busy_until));
     note(Resource::disk, host.index, busiest);
+    if (busiest > Duration{}) disk_waits_.emplace_back(&host, busiest);
     any_slow_disk_ = any_slow_disk_ || !appends_at_full_speed(world_, host);
   }
 
-  bool has_backlog(const Host& host) const {
+  void measure_backlog(const Host& host) {
     const core::Producer& producer = *host.producer();
-    if (producer.network().in_flight() == 0) return false;
-    if (world_.quotas && world_.quotas->throttle_times.contains(host.index)) return false;  // the quota is its limit
+    if (producer.network().in_flight() == 0) return;
+    if (world_.quotas && world_.quotas->throttle_times.contains(host.index)) return;  // the quota is its limit
     const ProducerHistory* history = world_.history.producer(host.index);
-    if (history == nullptr || history->last_acked < world_.load.since) return false;
-    for (const auto& [tp, counts] : history->by_partition)
-      if (tp.partition >= 0 && waits_for_responses(producer, tp, world_.load.since)) return true;
-    return false;
+    if (history == nullptr || history->last_acked < world_.load.since) return;
+    bool queues = false, waits_for_disks = false;
+    for (const auto& [tp, counts] : history->by_partition) {
+      if (tp.partition < 0 || !waits_for_responses(producer, tp, world_.load.since)) continue;
+      queues = true;
+      if (disk_waits_.empty()) break;
+      waits_for_disks = measure_replica_disks(producer, tp) || waits_for_disks;
+    }
+    if (queues && !waits_for_disks) note(Resource::requests_in_flight, host.index, length_);
+  }
+
+  // A request with acks=all waits for the leader's disk and then for the slowest follower's. Together they can be the
+  // limit although neither is saturated. Returns whether they took a considerable part of the interval.
+  bool measure_replica_disks(const core::Producer& producer, TopicPartition tp) {
+    DiskWait leader{}, follower{};
+    for (const DiskWait& wait : disk_waits_) {
+      const core::Broker* broker = wait.first->broker();
+      if (broker == nullptr || broker->partition(tp) == nullptr) continue;
+      if (wait.first->node == producer.believed_leader(tp).id)
+        leader = wait;
+      else if (producer.config().acks == Acks::all && wait.second > follower.second)
+        follower = wait;
+    }
+    const Duration total = leader.second + follower.second;
+    if (total >= length_ - length_ / 4)
+      for (const auto& [host, busy] : disk_waits_)
+        if (host->broker() != nullptr && host->broker()->partition(tp) != nullptr &&
+            (host == leader.first || (follower.first != nullptr && 2 * busy > follower.second)) &&
+            named_disks_.insert(host->index).second)
+          add_period(Resource::disk, host->index, busy);
+    return total >= length_ / 3;
   }
 
   // The work that a meter has completed in this interval.
@@ -110,6 +140,10 @@ class LoadInterval {
   void note(Resource resource, HostIndex host, Duration busy) {
     if (busy < length_ - length_ / 10) return;
     any_saturated_ = true;
+    add_period(resource, host, busy);
+  }
+
+  void add_period(Resource resource, HostIndex host, Duration busy) {
     std::vector<Saturation>& periods = world_.load.saturated;
     auto found = std::find_if(periods.begin(), periods.end(), [&](const Saturation& period) {
       return period.resource == resource && period.host == host;
@@ -126,6 +160,8 @@ class LoadInterval {
   std::int64_t bytes_;
   std::vector<std::int64_t>* done_ = nullptr;
   std::size_t next_ = 0;
+  std::vector<DiskWait> disk_waits_;
+  std::set<HostIndex> named_disks_;
   bool any_saturated_ = false, any_slow_disk_ = false;
 };
 
