@@ -50,6 +50,20 @@ FACTS: list[tuple[str, int, float | None]] = [
     ('count_over_time(ALERTS{alertname="UnderReplicatedPartitions",alertstate="pending"}[30s])', 40, 2),
 ]
 
+# A series of faults.yaml, and the bounds of its highest value.
+PEAKS: list[tuple[str, float, float]] = [
+    *((f'uncleanleaderelections_total{{instance="controller-{node}"}}', 1, 1) for node in (101, 102, 103)),
+    ('failedproducerequests_total{instance="broker-1",topic="safe"}', 3, 3),
+    ('failedproducerequests_total{instance="broker-1",topic="compacted"}', 2, 2),
+    ('failedproducerequests_total{instance="broker-1",topic="small"}', 0, 0),
+    ('errors_total{instance="broker-1",request="Produce",error="NOT_ENOUGH_REPLICAS"}', 3, 3),
+    ('errors_total{instance="broker-1",request="Produce",error="MESSAGE_TOO_LARGE"}', 1, 1),
+    ('maxlag{instance="broker-3"}', 50, 200),
+    ('maxlag{instance="broker-1"}', 0, 0),
+    ('requestqueuesize{instance="broker-4"}', 2, 6),
+    ('requestqueuesize{instance="broker-1"}', 0, 0),
+]
+
 
 def output_of(*command: str | pathlib.Path) -> str:
     return subprocess.run(command, check=True, stdout=subprocess.PIPE, text=True).stdout
@@ -110,6 +124,21 @@ def check_queries(out: pathlib.Path) -> Iterator[str]:
     print(f"{len(expressions)} queries of the dashboard and {len(FACTS)} facts were checked")
 
 
+def check_faults(program: str, work: pathlib.Path) -> Iterator[str]:
+    samples = [line.replace('job="kafka",', "").split() for line in run(program, HERE / "faults.yaml", work / "faults")]
+
+    def values(ending: str) -> list[float]:
+        return [float(value) for series, value, _ in samples if series.endswith(ending)]
+
+    for ending, low, high in PEAKS:
+        if not low <= (peak := max(values(ending), default=-1)) <= high:
+            yield f"the highest value of {ending} is {peak}, not {low} to {high}"
+    # The only I/O thread of broker 4 waits for its disk for most of the run.
+    idle = [values(f'requesthandleravgidle_percent{{instance="broker-{node}"}}')[-1] for node in (1, 4)]
+    if idle[0] < 0.95 or idle[1] > 0.5:
+        yield f"the idle fractions of the I/O threads of brokers 1 and 4 are {idle}"
+
+
 def check(program: str, work: pathlib.Path) -> Iterator[str]:
     scenario, plain = HERE / "cluster.yaml", work / "plain.yaml"
     tree = yaml.safe_load(scenario.read_text())
@@ -124,6 +153,8 @@ def check(program: str, work: pathlib.Path) -> Iterator[str]:
             yield f"{name}: Prometheus did not load all samples"
     if not samples["plain"][0].endswith(" 1803902405.000"):
         yield f"--start-date has no effect: {samples['plain'][0]}"
+    if run(program, work / "plain", work / "repeated") != samples["plain"]:
+        yield "a repeated run does not keep the start date"
     if run(program, scenario, work / "again") != samples["alerts"]:
         yield "two equal runs wrote different files"
     results = [(work / name / "result.json").read_text() for name in samples]
@@ -131,6 +162,7 @@ def check(program: str, work: pathlib.Path) -> Iterator[str]:
     if len({json.loads(result)["fingerprint"] for result in results}) != 1:
         yield "the alert rules or --out change the fingerprint"
     yield from check_queries(work / "alerts")
+    yield from check_faults(program, work)
 
 
 def main() -> int:

@@ -67,6 +67,7 @@ void save_run(const RunOptions& options, const SavedRun& saved, const std::vecto
   if (options.seeds)
     json.key("seeds").raw("[" + std::to_string(options.seeds->first) + ", " + std::to_string(options.seeds->second) +
                           "]");
+  if (!options.start_date.empty()) json.key("start_date").string(options.start_date);
   write_strings(json, "runs", runs);
   json.end_object();
   write_file(folder / kRunFile, json.take());
@@ -93,6 +94,7 @@ RunOptions with_saved_run(RunOptions options, const Terminal& terminal) {
   sets.insert(sets.end(), options.sets.begin(), options.sets.end());
   options.sets = std::move(sets);
   take_seeds(document, options);
+  if (options.start_date.empty()) options.start_date = document["start_date"].string();
   if (options.variants.empty()) options.variants = document["variants"].strings();
   if (const std::string program = document["program"].string(); !program.empty() && program != program_name())
     terminal.err << from << " was written by " << program << ", but this is " << program_name()

@@ -125,10 +125,11 @@ constexpr Template kSummaryTemplates[] = {
     {"summary.alerts.none-affected",
      "No alert fired, although clients had write outages or consumer pauses for {time}, starting at {since}."
      "[ {failed:record} failed.][ Acknowledged records lost: {lost}.]"},
-    {"summary.alerts.first", "{name} fired first, at {at}. Clients had had no write outage or consumer pause by then."},
+    {"summary.alerts.first",
+     "{name} fired first, at {at}. Before that, clients had no write outage or consumer pause of 1 s or more."},
     {"summary.alerts.first-affected",
-     "{name} fired first, at {at}. By then clients had had write outages or consumer pauses for {time}. The first one "
-     "began {delay} before the alert."},
+     "{name} fired first, at {at}. Before that, clients had write outages or consumer pauses for {time}. The "
+     "first one began {delay} before the alert."},
     {"summary.alert.firing", "{name}[ ({subject})]: pending at {pending}, firing at {firing}, still firing at the end"},
     {"summary.alert.resolved",
      "{name}[ ({subject})]: pending at {pending}, firing at {firing}, resolved at {end}[; fired {more} more "

@@ -14,7 +14,8 @@ namespace {
 
 constexpr Duration kDefaultScrapeInterval = 5s;
 // The interval doubles after this many samples, so that the file of a long run grows only logarithmically.
-constexpr std::int64_t kSamplesPerInterval = 500'000;
+// A sample has about 120 bytes. A scenario without the section `monitoring` gets the smaller file.
+constexpr std::int64_t kSamplesPerInterval = 500'000, kDefaultSamplesPerInterval = 50'000;
 constexpr std::int64_t kWholeFraction = 1'000'000;
 
 enum class FamilyType : std::uint8_t { gauge, counter, fraction };
@@ -68,14 +69,20 @@ std::int64_t idle_fraction(Duration busy, Duration span, std::size_t threads) {
   return kWholeFraction - static_cast<std::int64_t>(std::min<Wide>(share, kWholeFraction));
 }
 
-// Kafka does not count the errors that it expects, such as NOT_LEADER_OR_FOLLOWER, nor those after the append.
-bool counts_as_failed_produce(ErrorCode error) {
-  return error == ErrorCode::NOT_ENOUGH_REPLICAS || error == ErrorCode::OUT_OF_ORDER_SEQUENCE_NUMBER ||
-         error == ErrorCode::INVALID_PRODUCER_EPOCH || error == ErrorCode::UNKNOWN_PRODUCER_ID ||
-         error == ErrorCode::INVALID_RECORD || error == ErrorCode::INVALID_TIMESTAMP;
+// Kafka counts only failures of the append itself, and not those that it expects, such as a batch that is too large.
+bool counts_as_failed_produce(Decision decision) {
+  return decision == Decision::not_enough_replicas || decision == Decision::sequence_out_of_order ||
+         decision == Decision::key_missing || decision == Decision::timestamp_too_old ||
+         decision == Decision::timestamp_too_new;
 }
 
-// The error code of each partition, or else that of the whole response.
+// These failures of an append have no Decision, so only the response shows them.
+bool is_producer_state_error(ErrorCode error) {
+  return error == ErrorCode::INVALID_PRODUCER_EPOCH || error == ErrorCode::UNKNOWN_PRODUCER_ID ||
+         error == ErrorCode::INVALID_TXN_STATE;
+}
+
+// The error codes of the partitions, of the topics of a Metadata response, and of the whole response.
 std::vector<ErrorCode> response_errors(const Response& response) {
   std::vector<ErrorCode> errors;
   std::visit(
@@ -84,7 +91,14 @@ std::vector<ErrorCode> response_errors(const Response& response) {
           for (const auto& part : body.partitions) errors.push_back(part.error);
       },
       response);
-  if (errors.empty()) errors.push_back(error_of(response));
+  if (const auto* metadata = std::get_if<MetadataResponse>(&response)) {
+    errors.insert(errors.end(), metadata->unknown.size(), ErrorCode::UNKNOWN_TOPIC_OR_PARTITION);
+    if (metadata->unauthorized)
+      errors.insert(errors.end(), metadata->unauthorized->size(), ErrorCode::TOPIC_AUTHORIZATION_FAILED);
+  }
+  const ErrorCode whole = error_of(response);
+  if (errors.empty() || whole != ErrorCode::NONE || std::holds_alternative<FetchResponse>(response))
+    errors.push_back(whole);
   return errors;
 }
 
@@ -114,12 +128,14 @@ std::int64_t MetricsRecorder::RequestTimes::quantile(std::int64_t per_mille) con
 
 MetricsRecorder::MetricsRecorder(const World& world)
     : next_{world.scenario().monitoring ? first_scrape(world.scenario()) : kStart},
-      every_{world.scenario().monitoring ? world.scenario().monitoring->every : kDefaultScrapeInterval} {
+      every_{world.scenario().monitoring ? world.scenario().monitoring->every : kDefaultScrapeInterval},
+      samples_per_interval_{world.scenario().monitoring ? kSamplesPerInterval : kDefaultSamplesPerInterval} {
   watches_responses = true;
 }
 
 bool MetricsRecorder::watches(std::size_t note_kind) const {
-  return note_kind == kNoteKind<LogAppended> || note_kind == kNoteKind<PartitionChanged>;
+  return note_kind == kNoteKind<LogAppended> || note_kind == kNoteKind<BatchKnown> ||
+         note_kind == kNoteKind<PartitionChanged> || note_kind == kNoteKind<Decided>;
 }
 
 MetricsRecorder::Process& MetricsRecorder::process_of(const World& world, HostIndex host) {
@@ -129,6 +145,7 @@ MetricsRecorder::Process& MetricsRecorder::process_of(const World& world, HostIn
     at->second = {};
     at->second.generation = generation;
     at->second.since = at->second.scraped_at = std::min(world.now(), next_);
+    at->second.io_busy = io_threads_busy(world.hosts[host], world.now());
     at->second.network_busy = network_threads_busy(world.hosts[host], world.now());
   }
   return at->second;
@@ -145,8 +162,7 @@ void MetricsRecorder::executing(const World& world, std::uint64_t /*number*/, co
   const auto* fetch = std::get_if<FetchRequest>(&request);
   requests_[envelope.connection] = {request.index(), std::max(envelope.arrived, on.readable_from),
                                     fetch != nullptr && fetch->replica_id.known()};
-  Process& process = process_of(world, on.server);
-  process.io_busy += event.at - envelope.began;
+  process_of(world, on.server);  // the idle fractions start no later than the first request
 }
 
 void MetricsRecorder::responded(const World& world, ConnectionId connection, const Response* response, Instant sent) {
@@ -161,8 +177,14 @@ void MetricsRecorder::responded(const World& world, ConnectionId connection, con
   if (response == nullptr) return;
   for (const ErrorCode error : response_errors(*response)) ++process.errors[{api, error}];
   if (const auto* produce = std::get_if<ProduceResponse>(response))
-    for (const ProduceResponse::Partition& part : produce->partitions)
-      if (counts_as_failed_produce(part.error)) ++process.topics[part.partition.topic].failed_produces;
+    for (const ProduceResponse::Partition& part : produce->partitions) {
+      if (!is_producer_state_error(part.error)) continue;
+      TopicCounters& topic = process.topics[part.partition.topic];
+      if (topic.unverified > 0)
+        --topic.unverified;
+      else
+        ++topic.failed_produces;
+    }
   if (const auto* shared = std::get_if<ShareFetchResponse>(response))
     for (const auto& part : shared->partitions)
       process.topics[part.partition.topic].bytes_out += part.records.size_bytes();
@@ -171,27 +193,50 @@ void MetricsRecorder::responded(const World& world, ConnectionId connection, con
   ++process.times[request.from_follower ? "FetchFollower" : "FetchConsumer"].fresh[millis];
   for (const FetchResponse::Partition& part : fetch->partitions) {
     if (part.error != ErrorCode::NONE) continue;
-    if (request.from_follower)
-      process_of(world, on.client).leader_high_watermarks[part.partition] = part.high_watermark;
-    else
+    if (!request.from_follower)
       process.topics[part.partition.topic].bytes_out += part.records.size_bytes();
+    else if (world.hosts[on.client].broker() != nullptr)  // the follower may have crashed
+      process_of(world, on.client).leader_high_watermarks[part.partition] = part.high_watermark;
   }
 }
 
 void MetricsRecorder::noted(const World& world, HostIndex who, const Note& note) {
   if (const auto* change = std::get_if<PartitionChanged>(&note)) {
-    const View view{world};
-    const Host* controller = change->unclean ? view.node_host(view.active_controller()) : nullptr;
-    if (controller != nullptr) ++process_of(world, controller->index).unclean_elections;
+    if (change->unclean) count_unclean_election(world, who);
     return count_isr_change(world, *change);
   }
-  const auto& appended = std::get<LogAppended>(note);
+  if (const auto* decided = std::get_if<Decided>(&note)) return count_rejection(world, who, *decided);
+  // Kafka also counts a batch that it recognizes as a duplicate.
+  const auto* appended = std::get_if<LogAppended>(&note);
+  const TopicPartition tp = appended != nullptr ? appended->partition : std::get<BatchKnown>(note).partition;
+  const Offset from = appended != nullptr ? appended->from : std::get<BatchKnown>(note).from;
   const core::Broker* broker = world.hosts[who].broker();
-  const core::Partition* replica = broker == nullptr ? nullptr : broker->partition(appended.partition);
-  if (replica == nullptr || !replica->is_leader() || appended.from < replica->log().first_held()) return;
-  TopicCounters& topic = process_of(world, who).topics[appended.partition.topic];
-  topic.messages_in += appended.to - appended.from;
-  if (const Batch* batch = replica->log().batch_at(appended.from)) topic.bytes_in += batch->size_bytes;
+  const core::Partition* replica = broker == nullptr ? nullptr : broker->partition(tp);
+  if (replica == nullptr || !replica->is_leader() || from < replica->log().first_held()) return;
+  const Batch* batch = replica->log().batch_at(from);
+  if (batch == nullptr) return;
+  TopicCounters& topic = process_of(world, who).topics[tp.topic];
+  topic.messages_in += batch->last_offset_delta + 1;
+  topic.bytes_in += batch->size_bytes;
+}
+
+void MetricsRecorder::count_rejection(const World& world, HostIndex who, const Decided& decided) {
+  if (counts_as_failed_produce(decided.decision))
+    ++process_of(world, who).topics[decided.partition.topic].failed_produces;
+  if (decided.decision == Decision::transaction_not_verified && is_producer_state_error(decided.error))
+    ++process_of(world, who).topics[decided.partition.topic].unverified;
+}
+
+// Every running KRaft controller counts the election when it replays it. In ZooKeeper mode, only the active one does.
+void MetricsRecorder::count_unclean_election(const World& world, HostIndex who) {
+  const View view{world};
+  if (const core::Controller* reporter = world.hosts[who].controller()) {
+    for (const Host& host : world.hosts)
+      if (host.controller() != nullptr)
+        process_of(world, host.index).unclean_elections.push_back(reporter->image().end);
+  } else if (const Host* active = view.node_host(view.active_controller())) {
+    process_of(world, active->index).unclean_elections.push_back(0);
+  }
 }
 
 // A leader counts only its own requests. It does not count a follower that the controller removes when it fences it.
@@ -221,7 +266,7 @@ void MetricsRecorder::scrape_before(const World& world, Instant end) {
     for (const Host& host : world.hosts)
       if (responds_to_scrape(host)) add_process(world, host);
     if (world.alerts) add_alerts(world);
-    if (samples_ >= kSamplesPerInterval) {
+    if (samples_ >= samples_per_interval_) {
       every_ *= 2;
       samples_ = 0;
     }
@@ -232,14 +277,20 @@ void MetricsRecorder::scrape_before(const World& world, Instant end) {
 void MetricsRecorder::add_process(const World& world, const Host& host) {
   Process& process = process_of(world, host.index);
   const std::string instance = instance_labels(&host);
-  if (has_controller_metrics(host)) add(Family::unclean_elections, instance, process.unclean_elections);
+  if (has_controller_metrics(host)) {
+    const std::int64_t replayed = host.controller() != nullptr ? host.controller()->image().end : 0;
+    add(Family::unclean_elections, instance,
+        std::count_if(process.unclean_elections.begin(), process.unclean_elections.end(),
+                      [replayed](std::int64_t end) { return end <= replayed; }));
+  }
   add_requests(instance, process);
   const core::Broker* broker = host.broker();
   if (broker == nullptr) return;
   add(Family::isr_shrinks, instance, process.isr_shrinks);
   add(Family::isr_expands, instance, process.isr_expands);
   add(Family::handler_idle, instance,
-      idle_fraction(process.io_busy, next_ - process.since, host.io_threads.free_at.size()));
+      idle_fraction(std::max(Duration{}, io_threads_busy(host, next_) - process.io_busy), next_ - process.since,
+                    host.io_threads.free_at.size()));
   const Duration network_busy = std::max(process.network_busy, network_threads_busy(host, next_));
   add(Family::network_idle, instance,
       idle_fraction(network_busy - std::exchange(process.network_busy, network_busy),

@@ -37,13 +37,15 @@ class MetricsRecorder : public EventObserver {
   };
   struct TopicCounters {
     std::int64_t messages_in = 0, bytes_in = 0, bytes_out = 0, failed_produces = 0;
+    std::int64_t unverified = 0;  // producer state errors that precede the append and are not yet in a response
   };
   /// What one process has counted since its start.
   struct Process {
     std::uint16_t generation = 0;
     Instant since{}, scraped_at{};
-    std::int64_t isr_shrinks = 0, isr_expands = 0, unclean_elections = 0;
-    Duration io_busy{};       // since `since`
+    std::int64_t isr_shrinks = 0, isr_expands = 0;
+    std::vector<std::int64_t> unclean_elections;  // for each, the end of the KRaft metadata that has it, or 0
+    Duration io_busy{};       // io_threads_busy() at `since`
     Duration network_busy{};  // network_threads_busy() at `scraped_at`
     std::map<TopicId, TopicCounters> topics;
     std::map<std::string_view, RequestTimes> times;                         // by request
@@ -58,6 +60,8 @@ class MetricsRecorder : public EventObserver {
   using Points = std::vector<std::pair<Instant, std::int64_t>>;
 
   Process& process_of(const World& world, HostIndex host);
+  void count_unclean_election(const World& world, HostIndex who);
+  void count_rejection(const World& world, HostIndex who, const Decided& decided);
   void count_isr_change(const World& world, const PartitionChanged& change);
   void scrape_before(const World& world, Instant end);
   void add_process(const World& world, const Host& host);
@@ -67,6 +71,7 @@ class MetricsRecorder : public EventObserver {
 
   Instant next_;  // the time of the scrape that is in progress or comes next
   Duration every_;
+  std::int64_t samples_per_interval_;
   std::int64_t samples_ = 0;  // since the interval was last doubled
   std::map<HostIndex, Process> processes_;
   std::map<ConnectionId, OpenRequest> requests_;
