@@ -5,10 +5,10 @@
 name: A revoked credential keeps working until the client has to connect again
 about: |
   A broker checks a credential only when a client connects. Here the credential is revoked at 5 s, and the producer
-  keeps writing. The failure shows at 30 s, when the broker restarts. The queued records then fail with
-  TimeoutException, and later calls of send() fail with SaslAuthenticationException. The same producer works again when
-  the credential is restored at 50 s. With connections.max.reauth.ms = 10 s, the producer must authenticate again about
-  every 9 s, so the revocation takes effect at about 9 s.
+  keeps writing. The broker restarts at 30 s and is back at 40 s, but it rejects the producer's new connection. Calls of
+  send() then fail with SaslAuthenticationException, and the queued records fail with TimeoutException. The same
+  producer works again when the credential is restored at 50 s. With connections.max.reauth.ms = 10 s, the producer must
+  authenticate again about every 9 s, so the revocation takes effect at about 9 s.
 duration: 60s
 cluster: { brokers: 1 }
 topics:
@@ -17,7 +17,7 @@ producers:
   checkout:
     topic: orders
     rate: 10/s
-    config: { security.protocol: SASL_SSL, request.timeout.ms: 5000, delivery.timeout.ms: 10000 }
+    config: { security.protocol: SASL_SSL, request.timeout.ms: 5000, delivery.timeout.ms: 15000 }
 timeline:
   - { id: revoke, at: 5s, expire: credential of checkout, for: 45s }
   - { id: restart, at: 30s, restart: broker 1 }

@@ -69,6 +69,8 @@ class FetcherScript {
     if (op == "collect_fetch") {
       const Json seen = collect();
       if (!event.contains("throws")) comparison.same(op, event.at("records"), seen);
+      if (event.value("throws", std::string{}).ends_with("AuthorizationException"))
+        comparison.same(op + " throws", event.at("throws"), thrown_);
     } else if (op == "send_fetches") {
       turn([&](Turn& now) { fetcher_.send_fetches(config_, subscriptions_, metadata_, transport_, now); });
     } else if (op == "send" && event.at("api") == "Fetch") {
@@ -223,6 +225,7 @@ class FetcherScript {
     core::consumer::Thrown thrown;
     core::consumer::Fetched fetched;
     turn([&](Turn& now) { fetched = fetcher_.collect(config_, subscriptions_, metadata_, thrown, now); });
+    thrown_ = thrown.exception;
     Json seen = Json::object();
     std::int32_t records = 0;
     for (const PolledRecords& run : fetched.records) {
@@ -351,6 +354,7 @@ class FetcherScript {
   std::map<TopicPartition, Leader> leaders_;
   std::deque<InFlightFetch> fetches_;
   std::vector<std::string> topics_;
+  std::string thrown_;  // the exception of the last collection
   MidpointChoices choices_;
   Instant now_{};
   std::vector<std::pair<ChannelId, Correlation>> queued_metadata_;  // Metadata requests behind a fetch
@@ -445,6 +449,9 @@ bool changes_metadata(const Json& golden_case) {
 bool misses_one_partition(const Json& golden_case) {
   return golden_case.at("source").get<std::string>().ends_with("testRefreshOffsetUnknownTopicOrPartition");
 }
+bool omits_denied_metadata(const Json& golden_case) {
+  return golden_case.at("source").get<std::string>().ends_with("testSubscriptionChangeWithAuthorizationFailure");
+}
 // Whether the case contains, at any depth, an error that the simulator does not model.
 bool has_unknown_error(const Json& part) {
   ErrorCode known = ErrorCode::NONE;
@@ -468,6 +475,7 @@ Adapter consumer_adapter() {
        {subscribes_by_pattern, "the case does not tell the pattern"},
        {changes_metadata, "metadata changes within a call; a consumer here asks for it (tests/core/client/consumer)"},
        {misses_one_partition, "committed offsets of one partition among several that are there cannot be asked for"},
+       {omits_denied_metadata, "the case does not record the Metadata response that denies the topic"},
        {has_unknown_error, "wakeup(), errors of a broken broker"},
        {has_no_leader_epochs, "needs a broker that is older than the client"},
        {reads_transactions, "transactions"},

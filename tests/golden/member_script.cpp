@@ -82,6 +82,7 @@ void MemberScript::perform(const Json& event, Comparison& comparison) {
   comparison.same(where, expected_, seen_);
   const std::string late =
       event.value("returns", Json{true}) == false && op == "commit_offsets_sync" ? "TimeoutException" : "";
+  if (thrown_ == "SaslAuthenticationException") thrown_ = "AuthenticationException";  // The test throws the superclass.
   comparison.same(where + " throws", event.value("throws", late), thrown_);
 }
 
@@ -97,8 +98,7 @@ void MemberScript::read(const Json& event) {
     if (InFlightRequest* const in_flight = oldest_unanswered(api, channel); in_flight == nullptr) {
       stored_responses_[api].push_back(event);
     } else {
-      in_flight->lost = event.value("disconnected", false);
-      in_flight->answer = response(api, event.value("resp", Json::object()));
+      respond(*in_flight, event);
     }
   }
   for (const char* const callback : {"assigned", "revoked", "lost"})
@@ -136,7 +136,8 @@ void MemberScript::call(const Json& event) {
       if (!consumer_->subscribed()) advance_to(now_ + 50ms);
       poll(0);
     }
-  } else if (op == "poll" || op == "join_group_if_needed" || op == "init_with_committed_offsets_if_needed") {
+  } else if (op == "poll" || op == "join_group_if_needed" || op == "init_with_committed_offsets_if_needed" ||
+             (op == "ensure_coordinator_ready" && event.contains("throws"))) {
     poll(expected_.size(), event.contains("throws"));
   } else if (op == "commit_offsets_sync") {
     turn([&](core::Consumer& consumer, Turn& now) { consumer.commit_sync(1, offsets(event.at("offsets")), now); });
@@ -205,6 +206,12 @@ void MemberScript::deliver_responses() {
       queue.pop_front();
       const ChannelId connection = channel;
       more = true;
+      if (next.rejected)
+        turn([&](core::Consumer& consumer, Turn& now) {
+          ApiVersionsResponse rejection;
+          rejection.authentication_error = ErrorCode::SASL_AUTHENTICATION_FAILED;
+          consumer.on_response(connection, next.correlation, Response{rejection}, now);
+        });
       if (next.lost) {
         disconnect(connection);
         break;
@@ -255,11 +262,15 @@ void MemberScript::send(SendRequest& sent) {
   if (unrecorded || (api == "FindCoordinator" && ready.empty())) {
     in_flight.answer = response(api, Json::object());
   } else if (!ready.empty()) {
-    const Json recorded = ready.front();
+    respond(in_flight, ready.front());
     ready.pop_front();
-    in_flight.lost = recorded.value("disconnected", false);
-    in_flight.answer = response(api, recorded.value("resp", Json::object()));
   }
+}
+
+void MemberScript::respond(InFlightRequest& request, const Json& receive) {
+  request.lost = receive.value("disconnected", false);
+  request.rejected = receive.value("auth_error", false);
+  request.answer = response(request.api, receive.value("resp", Json::object()));
 }
 
 // Fetch returns no records. ListOffsets always fails, which makes the consumer refresh its metadata.

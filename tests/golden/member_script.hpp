@@ -31,7 +31,8 @@ class MemberScript {
     Correlation correlation = 0;
     std::string api;
     std::optional<Response> answer{};
-    bool lost = false;  // The connection breaks instead.
+    bool lost = false;      // The connection breaks instead.
+    bool rejected = false;  // It breaks because the authentication fails.
   };
   class MidpointChoices : public Choices {
    public:
@@ -50,6 +51,8 @@ class MemberScript {
   void turn(Call&& call);
   void perform(Effect& effect);
   void send(SendRequest& sent);
+  /// Gives the request the outcome of a recorded `receive` event.
+  void respond(InFlightRequest& request, const Json& receive);
   std::optional<Response> default_response(const Request& request) const;
   /// The oldest request of this API that has no response yet, or null.
   InFlightRequest* oldest_unanswered(const std::string& api, ChannelId& channel);

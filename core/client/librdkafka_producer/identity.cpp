@@ -164,7 +164,9 @@ void LibrdkafkaProducer::send_to_coordinator(Turn& turn) {
 void LibrdkafkaProducer::on_coordinator_response(const Response& response, Turn& turn) {
   const bool had_error = transactions_.has_error();
   transactions_.on_response(response, turn.now);
-  if (transactions_.state() == ClientState::fatal_error && fatal_error_ == ErrorCode::NONE) {
+  // Unlike Java, librdkafka also treats a denied InitProducerId as fatal.
+  const bool denied = transactions_.last_error() == ErrorCode::TRANSACTIONAL_ID_AUTHORIZATION_FAILED;
+  if ((denied || transactions_.state() == ClientState::fatal_error) && fatal_error_ == ErrorCode::NONE) {
     const bool fenced = transactions_.last_error() == ErrorCode::PRODUCER_FENCED;
     const ErrorCode error = fenced ? ErrorCode::PRODUCER_FENCED : coordinator_error(response);
     fatal_error_ = error == ErrorCode::NONE ? ErrorCode::LOCAL_FATAL : error;

@@ -56,9 +56,6 @@ ErrorCode TransactionManager::pending_error() const {
 }
 
 ErrorCode TransactionManager::start(Operation operation) {
-  const bool init_denied =
-      state_ == State::abortable_error && last_error_ == ErrorCode::TRANSACTIONAL_ID_AUTHORIZATION_FAILED;
-  if (init_denied) state_ = State::uninitialized;  // the application may call initTransactions() again
   if (operation == Operation::init)  // also if the first call failed after its timeout
     if (const ErrorCode error = pending_error(); error != ErrorCode::NONE) return error;
   if (call_ && call_->seen) call_.reset();
@@ -144,6 +141,11 @@ void TransactionManager::enqueue_partitions() {
 
 std::optional<TransactionManager::Next> TransactionManager::next(bool incomplete, Instant now) {
   INVARIANT(!in_flight_, "one transactional request at a time (P-62)");
+  // After a denied InitProducerId the application may call initTransactions() again (Sender.runOnce).
+  if (state_ == State::abortable_error && last_error_ == ErrorCode::TRANSACTIONAL_ID_AUTHORIZATION_FAILED) {
+    state_ = State::uninitialized;
+    last_error_ = ErrorCode::NONE;
+  }
   enqueue_partitions();
   while (!queue_.empty()) {
     const Kind kind = queue_.front().kind;

@@ -44,6 +44,11 @@ bool covers_finding(const FactIndex& index, const Finding& finding, const Access
   return (std::min(finding.to, end) - std::max(from, failure.first)) * 2 >= finding.to - from;
 }
 
+bool is_timeout_or_full_buffer(const FailureFact& fact) {
+  return is_call_timeout(fact.error) || fact.error == ErrorCode::BUFFER_EXHAUSTED ||
+         fact.error == ErrorCode::LOCAL_MSG_TIMED_OUT || fact.error == ErrorCode::LOCAL_QUEUE_FULL;
+}
+
 const FailureFact* failure_behind(const Analyzer& analyzer, const Finding& finding) {
   if (finding.kind != SymptomKind::failed && finding.kind != SymptomKind::errors) return nullptr;
   for (const FailureFact& fact : analyzer.facts.failures)
@@ -67,9 +72,8 @@ bool rejection_explains(const Analyzer& analyzer, const Finding& finding, const 
   if (fact != nullptr) {
     // In the error state of a transaction, every call throws until the application aborts.
     if (fact->error == ErrorCode::KAFKA_EXCEPTION && finding.explanation.cause == Cause::unknown) return true;
-    const bool waited = is_call_timeout(fact->error) || fact->error == ErrorCode::BUFFER_EXHAUSTED ||
-                        fact->error == ErrorCode::LOCAL_MSG_TIMED_OUT || fact->error == ErrorCode::LOCAL_QUEUE_FULL;
-    return waited && covers_finding(index, finding, failure, std::min(fact->since, finding.from));
+    return is_timeout_or_full_buffer(*fact) &&
+           covers_finding(index, finding, failure, std::min(fact->since, finding.from));
   }
   if (finding.kind != SymptomKind::failed && severity_of(finding.kind) != SymptomSeverity::delay) return false;
   if (finding.from == kNever || finding.to == kNever) return false;
@@ -83,6 +87,25 @@ bool rejection_explains(const Analyzer& analyzer, const Finding& finding, const 
       for (const FailureFact& thrown : analyzer.facts.failures)
         if (thrown.host == end.host && thrown.error == failure.error && thrown.stamp.at <= end.begin.at) return true;
   return covers_finding(index, finding, failure, finding.from);
+}
+
+// Whether the client's failed authentication prolonged a wait that is mostly due to another cause, such as a restart.
+bool authentication_prolongs(const Analyzer& analyzer, const Finding& finding, const FailureFact* fact,
+                             const AccessFailure& failure) {
+  const bool waits = fact != nullptr ? is_timeout_or_full_buffer(*fact)
+                                     : finding.kind == SymptomKind::outage || finding.kind == SymptomKind::pause ||
+                                           finding.kind == SymptomKind::blocked;
+  if (!waits || failure.denial || finding.from == kNever || finding.to == kNever ||
+      !is_client_of(analyzer.index, finding, failure.client) || !blocks_partitions(analyzer.index, finding, failure))
+    return false;
+  if (failure.last < (fact != nullptr ? std::min(fact->since, finding.from) : finding.from)) return false;
+  if (failure.first <= finding.to) return true;
+  // A write outage also ends when its records expire. If the next connection fails, the writes do not resume.
+  return finding.kind == SymptomKind::outage && failure.first <= later(finding.to, kAccessRetryTime) &&
+         std::any_of(analyzer.facts.failures.begin(), analyzer.facts.failures.end(), [&](const FailureFact& expired) {
+           return expired.host == failure.client && is_timeout_or_full_buffer(expired) &&
+                  expired.stamp.at <= finding.to && finding.to <= expired.last;
+         });
 }
 
 // Whether a follower could not connect to the leader of a partition that the finding waited for.
@@ -152,12 +175,23 @@ void explain_access_failures(Analyzer& analyzer) {
           rejection_explains(analyzer, finding, fact, failure))
         own = &failure;
     if (own != nullptr) {
-      // If the exception has ended the application, the problem outlasts the rejection, and that clause stays.
+      // The other clauses stay if a fault had started the wait, or if the exception has ended the application.
       const auto& blamed = finding.explanation.impairments;
-      if (std::none_of(blamed.begin(), blamed.end(),
-                       [&](std::size_t id) { return analyzer.facts.impairments[id].kind == ImpairmentKind::exited; }))
+      const bool began_earlier = !own->denial && finding.from != kNever && later(finding.from, 1s) < own->first;
+      if (std::none_of(blamed.begin(), blamed.end(), [&](std::size_t id) {
+            return began_earlier || analyzer.facts.impairments[id].kind == ImpairmentKind::exited;
+          }))
         finding.explanation = {.host = own->client, .partition = finding.explanation.partition};
       cite_access_failure(analyzer.index, finding, *own);
+      continue;
+    }
+    const auto prolonging = std::find_if(failures.begin(), failures.end(), [&](const AccessFailure& failure) {
+      return authentication_prolongs(analyzer, finding, fact, failure);
+    });
+    if (prolonging != failures.end()) {
+      const Cause main_cause = finding.explanation.cause;
+      cite_access_failure(analyzer.index, finding, *prolonging);
+      if (main_cause != Cause::unknown) finding.explanation.cause = main_cause;
       continue;
     }
     const auto follower = std::find_if(failures.begin(), failures.end(), [&](const AccessFailure& failure) {
