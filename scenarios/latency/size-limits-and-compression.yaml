@@ -12,7 +12,12 @@ duration: 10s
 topics:
   documents: { config: { compression.type: producer } }
 producers:
-  app: { topic: documents, rate: 1/s, value.size: 2MB, config: { compression.type: zstd, max.request.size: 5000000 } }
+  app:
+    topic: documents
+    rate: 1/s
+    value.size: 2MB
+    payload: json
+    config: { compression.type: zstd, max.request.size: 5000000 }
 variants:
   default-limit: { producers.app.config.max.request.size: 1048576 }
   raised-limit: {}

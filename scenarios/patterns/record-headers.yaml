@@ -39,4 +39,4 @@ ask:
 show:
   - batch size without headers: batch_bytes(plain, mode)
   - batch size with traceparent: batch_bytes(traced, mode)
-  - dead letter (origin, offset, attempts, error): error_headers(orders-dlt-0)
+  - origin, offset, attempts, error: error_headers(orders-dlt-0)

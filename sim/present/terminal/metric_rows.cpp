@@ -159,7 +159,7 @@ class SummaryRows : public RowBuilder {
   }
 
   void compression(const Client& client) {
-    MetricRow ratio{subject_, {"summary.row.compression-ratio"}, {}, 57};
+    MetricRow ratio{subject_, {"summary.row.compression-ratio"}, {}, 53};
     MetricRow payload{subject_, {"summary.row.assumed-payload"}, {}, kAlwaysShown};
     for (const Result& result : variants_) {
       std::int64_t before = 0, after = 0;
@@ -182,7 +182,7 @@ class SummaryRows : public RowBuilder {
     });
     if (has_value(ratio) && !in_show) rows_.push_back(std::move(ratio));
     add_count("summary.row.recompressed", &Result::records, client, &RecordFigures::recompressed,
-              {0, 57, {"recompressed"}});
+              {0, 53, {"recompressed"}});
     if (has_value(payload)) rows_.push_back(std::move(payload));
   }
 
