@@ -50,12 +50,12 @@ FACTS: list[tuple[str, int, float | None]] = [
     ('count_over_time(ALERTS{alertname="UnderReplicatedPartitions",alertstate="pending"}[30s])', 40, 2),
 ]
 
-# A series of faults.yaml, and the bounds of its highest value.
+# A series of faults.yaml, and the bounds of its highest value. -1 means that the series does not exist.
 PEAKS: list[tuple[str, float, float]] = [
     *((f'uncleanleaderelections_total{{instance="controller-{node}"}}', 1, 1) for node in (101, 102, 103)),
     ('failedproducerequests_total{instance="broker-1",topic="safe"}', 3, 3),
     ('failedproducerequests_total{instance="broker-1",topic="compacted"}', 2, 2),
-    ('failedproducerequests_total{instance="broker-1",topic="small"}', 0, 0),
+    ('failedproducerequests_total{instance="broker-1",topic="small"}', -1, -1),
     ('errors_total{instance="broker-1",request="Produce",error="NOT_ENOUGH_REPLICAS"}', 3, 3),
     ('errors_total{instance="broker-1",request="Produce",error="MESSAGE_TOO_LARGE"}', 1, 1),
     ('maxlag{instance="broker-3"}', 50, 200),
