@@ -16,5 +16,7 @@
 #include "sim/run/history/share_history.hpp"
 #include "sim/run/world/alert_state.hpp"
 #include "sim/run/world/mirror_state.hpp"
+#include "sim/run/world/quota_state.hpp"
 #include "sim/run/world/registry_state.hpp"
+#include "sim/run/world/security.hpp"
 #include "sim/run/world/state_stores.hpp"
