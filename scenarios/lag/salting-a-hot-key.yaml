@@ -2,12 +2,12 @@
 # yaml-language-server: $schema=../scenario.schema.json
 # keywords: salting, key salting, custom partitioner, partitioner.class, hot key, hot partition, data skew
 # keywords: spread a key, dedicated partition, order per key
-name: Salting a hot key removes the consumer lag, and the key loses its order
+name: Salting a hot key lets the consumers keep up, and the key loses its order
 about: |
   The busiest of 8 partitions gets 82% of the records, and its consumer cannot keep up. A custom partitioner sends the
-  hot key to four partitions in turn. The busiest partition then gets 23%, and the consumer lag stops growing. But four
-  consumers now receive the records of that key, in no common order. Pinning the key to a partition of its own keeps
-  the order and protects the other keys. The hot key is then still limited to the speed of one consumer.
+  hot key to four partitions in turn. The busiest partition then gets 23%, and no backlog builds up. But four
+  consumers now receive the records of that key, in no common order. The remaining consumer lag consists of records
+  that the consumers have processed since their last auto-commit.
 duration: 30s
 settle: 0s
 topics:
@@ -33,8 +33,8 @@ ask:
       partitions in turn. What is the result?
     variant: salted
     answers:
-      - the lag keeps growing, because it is still one key: position_lag(stats) > 4000
-      - the lag disappears and the order stays: ["position_lag(stats) < 200", "out_of_order(stats, key) == 0"]
-      - the lag disappears and the key loses its order: ["position_lag(stats) < 200", "out_of_order(stats, key) > 0"]
+      - the backlog keeps growing, because it is still one key: position_lag(stats) > 4000
+      - the group keeps up, and the order stays: ["position_lag(stats) < 200", "out_of_order(stats, key) == 0"]
+      - the group keeps up, and the order is lost: ["position_lag(stats) < 200", "out_of_order(stats, key) > 0"]
     overlooked: Kafka orders records within a partition. A key keeps its order only while it stays in one partition.
     next: Which applications can accept that?

@@ -5,8 +5,8 @@
 name: With the device id as the key, added consumers share the load and each device stays in order
 about: |
   Let a few gateways produce for the devices, use the device id as the key, and create more partitions than you have
-  consumers. Here 100,000 devices send 900 readings per second to 12 partitions. Two consumers process 400 per second,
-  so consumer lag grows. At a lag of 5,000 an autoscaling rule adds ten consumers, and the group catches up. The
+  consumers. Here 100,000 devices send 900 readings per second to 12 partitions. Two consumers process 200 per second
+  each, so a backlog grows. At 5,000 unread records an autoscaling rule adds ten consumers. The group catches up. The
   readings of each device stay in order. With the type of reading as the key, there are only three keys. At most three
   partitions get records, each more than one consumer can process, so the added consumers do not stop the lag.
 duration: 45s
@@ -15,7 +15,11 @@ topics: { readings: { partitions: 12 } }
 producers:
   gateway: { topic: readings, instances: 3, rate: 300/s, start: 5s, key: uniform(100000), config: { linger.ms: 200 } }
 consumers:
-  storage: { topics: [readings], members: 2, process: 5ms, config: { auto.offset.reset: earliest, max.poll.records: 100 } }
+  storage:
+    topics: [readings]
+    members: 2
+    process: 5ms
+    config: { auto.offset.reset: earliest, max.poll.records: 100 }
 timeline:
   - { id: scale, when: position_lag(storage) > 5000, join: storage, members: 10 }
 variants:

@@ -18,8 +18,10 @@ timeline:
   - { id: outage, at: 10s, crash: registry, for: 30s }
 variants:
   warm-caches: {}
-  producer-restarts: { timeline: [{ at: 10s, crash: registry, for: 30s }, { at: 15s, restart: checkout }] }
-  consumer-restarts: { timeline: [{ at: 10s, crash: registry, for: 30s }, { at: 15s, restart: billing }] }
+  producer-restarts:
+    timeline: [{ id: outage, at: 10s, crash: registry, for: 30s }, { at: 15s, restart: checkout }]
+  consumer-restarts:
+    timeline: [{ id: outage, at: 10s, crash: registry, for: 30s }, { at: 15s, restart: billing }]
 expect:
   - warm-caches: ["failed(checkout) == 0", "exceptions(billing) == 0", "acked(checkout) == 2500"]
   - producer-restarts: ["failed(checkout) between 3 and 14", "exceptions(checkout, SerializationException) >= 3"]

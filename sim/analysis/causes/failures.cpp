@@ -290,7 +290,14 @@ void find_not_sent(Analyzer& analyzer, HostIndex producer, std::int64_t records)
     explanation.append(FailureAnalysis{analyzer, *fatal}.explain());
   } else if (longest == nullptr) {
     analyzer.cite(explanation, analyzer.index.outage_of(producer, kStart, analyzer.facts.end.at));
-    if (!explanation.impairments.empty()) explanation.cause = Cause::client_not_running;
+    if (!explanation.impairments.empty())
+      explanation.cause = Cause::client_not_running;
+    else if (analyzer.index.view.registry() != nullptr &&
+             analyzer.index.producer_spec(producer).on_failure == OnSendFailure::resend) {
+      explanation = explain_schema_failure(analyzer, producer, finding.stamp.at);
+      if (!explanation.reasons.empty())
+        explanation.reasons.insert(explanation.reasons.begin(), Message{"reason.paused-before-resend"});
+    }
   } else {
     const auto call = static_cast<BlockingCall>(analyzer.wait(longest->wait).limit);
     const bool for_memory = std::any_of(longest->backlog.begin(), longest->backlog.end(), [&](const Backlog& backlog) {

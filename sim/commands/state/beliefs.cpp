@@ -24,6 +24,7 @@
 #include "sim/run/world/host.hpp"
 #include "sim/run/world/mirror_state.hpp"
 #include "sim/run/world/producer_driver.hpp"
+#include "sim/run/world/registry_state.hpp"
 
 namespace kafkasim::sim {
 namespace {
@@ -130,6 +131,17 @@ bool is_paused(const core::Consumer& consumer, TopicPartition tp) {
       if (const auto* state = member.find(tp)) paused = state->paused;
   });
   return paused;
+}
+
+// Empty unless the deserializer keeps poll() from returning records. The model pauses partitions then, but the
+// application has not.
+Message blocked_deserializer(const View& view, const Host& host) {
+  if (view.registry() == nullptr) return {};
+  const SchemaProcess& process = view.registry()->clients[host.index].process;
+  if (process.lookup) return {"state.client.schema-lookup"};
+  if (!process.stuck) return {};
+  return {"state.client.unreadable",
+          {{"offset", process.stuck->offset.value()}, {"partition", view.names().name(process.stuck->partition)}}};
 }
 
 // Whether the consumer is still a member of its group and still the partition's owner.
@@ -262,7 +274,10 @@ class BeliefObserver : public EventObserver {
       if (const Offset position = consumer->position(tp); position.known())
         parts.push_back({"state.client.position", {{"offset", position.value()}}});
       if (consumer->librdkafka() != nullptr) parts.push_back(describe_offsets(consumer->librdkafka()->offsets(), tp));
-      if (is_paused(*consumer, tp)) parts.emplace_back("state.client.paused");
+      if (const Message blocked = blocked_deserializer(view, host))
+        parts.push_back(blocked);
+      else if (is_paused(*consumer, tp))
+        parts.emplace_back("state.client.paused");
     }
     belief.description = clauses(std::move(parts));
     out.beliefs.push_back(std::move(belief));

@@ -101,6 +101,7 @@ std::string effective_value(std::string_view path, const Scenario& scenario) {
       return producer.config.librdkafka.waits_for_space ? "wait" : "fail";
   for (const GroupSpec& group : scenario.consumers)
     if (path == "consumers." + group.name + ".consume") return std::to_string(group.prototype.config.max_poll_records);
+  if (path == "registry.compatibility") return scenario.registry.compatibility;
   const std::size_t config = path.find(".config.");
   if (config == std::string_view::npos) return "";
   const std::string_view name = path.substr(config + 8), owner = path.substr(0, config);

@@ -2,5 +2,5 @@
 kafkasim_module(terminal PCH effects
   DEPENDS result
   SOURCES command_text.cpp metric_rows.cpp row_builder.cpp shell_text.cpp shown_rows.cpp summary_assignment.cpp
-    summary_alerts.cpp
+    schema_rows.cpp summary_alerts.cpp
     summary_story.cpp summary_table.cpp summary_text.cpp drill_setup.cpp drill_text.cpp progress.cpp)

@@ -7,6 +7,7 @@
 
 #include "sim/common/text/number_format.hpp"
 #include "sim/present/terminal/row_builder.hpp"
+#include "sim/present/terminal/schema_rows.hpp"
 #include "sim/present/terminal/shown_rows.hpp"
 
 namespace kafkasim::sim {
@@ -48,6 +49,7 @@ class SummaryRows : public RowBuilder {
       count("summary.row.split-keys", &RecordFigures::split_keys, {0, 90, {"split_keys"}, kProblem});
       if (!is_in_group(client)) producer_times(client);
       compression(client);
+      if (!is_in_group(client)) add_schema_rows(variants_, client.name, subject_, rows_);
     }
   }
 
@@ -56,6 +58,7 @@ class SummaryRows : public RowBuilder {
       subject_ = {is_share_group(client) ? "summary.subject.share-group" : "summary.subject.group",
                   {{"name", client.name}}};
       deliveries(client);
+      add_schema_rows(variants_, client.name, subject_, rows_);
       latencies("summary.row.end-to-end", &Result::end_to_end_latency, client, "end_to_end");
       lag(client);
       add<GroupFigures>({"summary.row.rebalances"}, &Result::groups, client, {[](const GroupFigures& group) {

@@ -156,6 +156,11 @@ int written_version(const World& world, const RecordOrigin& record) {
   return 1;
 }
 
+// Such an application seeks past the record and polls again at once, so one poll() stands for the whole series.
+bool continues_after_unreadable(const ConsumerDriver& driver) {
+  return driver.member.failure.unreadable && driver.member.failure.then != OnRecordFailure::crash;
+}
+
 // `later`: poll() ends before the record, and a later poll() deserializes it.
 enum class Deserialized : std::uint8_t { done, failed, later };
 
@@ -186,10 +191,9 @@ Deserialized deserialize_record(World& world, const ConsumerDriver& driver, cons
   }
   event.breaking = breaking_version(schema_changes(world, topic), event.other, version);
   if (event.breaking != 0) {
-    const bool handled = driver.member.failure.unreadable;  // the application then continues without a pause
-    if (!first && !handled) return Deserialized::later;
+    if (!first && !continues_after_unreadable(driver)) return Deserialized::later;
     event.kind = SchemaStep::unreadable;
-    if (!handled) process.stuck = event;
+    if (!driver.member.failure.unreadable) process.stuck = event;
   }
   record_schema_event(world, event);
   return event.breaking == 0 ? Deserialized::done : Deserialized::failed;
@@ -300,10 +304,12 @@ void deserialize(World& world, ConsumerDriver& driver, PollReturned& polled) {
       if (result == Deserialized::failed && driver.member.failure.unreadable) {
         process.failing.emplace(record.partition, record.offset);
         report_for_client(world, driver.host, thrown);
-        result = Deserialized::done;
+        result = continues_after_unreadable(driver) ? Deserialized::done : Deserialized::later;
+        ++kept;
+      } else if (result == Deserialized::done) {
+        ++kept;
       }
       if (result != Deserialized::done) break;
-      ++kept;
     }
   }
   if (kept > 0 && process.lookup) process.lookup.reset();  // the record that it failed for is no longer the next one

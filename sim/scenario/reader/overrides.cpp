@@ -164,7 +164,9 @@ void set_path(Diagnostics& diagnostics, Node& root, std::string_view path, const
     const bool settings =
         option != nullptr && (option->kind == ValueKind::config || option->path.ends_with("/restart/config") ||
                               option->path.ends_with("/start/config"));
-    if (settings) {  // the rest is one setting's name
+    const bool table = (step.pattern == "producers/*/partition" || step.pattern == "topics/*/schemas") &&
+                       (step.node->is_map() || step.node->kind == Node::Kind::nothing);
+    if (settings || table) {  // the rest is one setting's name, record key or schema version
       if (step.node->kind == Node::Kind::nothing) step.node->kind = Node::Kind::map;
       step.node = &child(*step.node, rest, place);
       break;
