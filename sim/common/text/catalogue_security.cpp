@@ -20,6 +20,7 @@ std::span<const Template> security_templates() {
       {"reason.acl-closes",
        "no ACL allows {operation} on {resource}, and its ACL from {at} ends allow.everyone.if.no.acl.found"},
       {"reason.no-response-to-denial", "with acks=0 the broker cannot report the error"},
+      {"reason.denied-heartbeat-is-fatal", "after a denied heartbeat the consumer does not join its group again"},
       {"reason.credential-revoked", "the credential of {owner} was revoked at {at}"},
       {"reason.certificate-expired", "the certificate of {owner} expired at {at}"},
       {"reason.authentication-failed", "{client} could not authenticate with {broker} from {at} on"},

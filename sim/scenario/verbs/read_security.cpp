@@ -63,6 +63,8 @@ void check_acl(Context& context, const Scenario& scenario, const Entry& entry, c
       context.error(entry.place, not_modelled("an ACL that can deny a share group to read a topic") +
                                      "; write 'acl: group " + group.name + "'");
   }
+  std::sort(principals.begin(), principals.end());
+  principals.erase(std::unique(principals.begin(), principals.end()), principals.end());
   // Under allow.everyone.if.no.acl.found, an ACL for another user is how the clients of a scenario lose their access.
   if (!closes && acl.principal != "*" &&
       std::find(principals.begin(), principals.end(), acl.principal) == principals.end())

@@ -44,6 +44,19 @@ bool covers_finding(const FactIndex& index, const Finding& finding, const Access
   return (std::min(finding.to, end) - std::max(from, failure.first)) * 2 >= finding.to - from;
 }
 
+// Whether the finding began with a denied heartbeat of the consumer protocol or a share group, and outlasted it.
+bool follows_fatal_heartbeat(const FactIndex& index, const Finding& finding, const AccessFailure& failure) {
+  const HostFact& client = index.host_fact(failure.client);
+  if (client.kind != HostFact::Kind::consumer || index.uses_librdkafka(failure.client) || !failure.denial ||
+      failure.denial->resource.type != AclResource::Type::group || failure.denial->operation != AclOperation::read)
+    return false;
+  const MemberSpec& member = index.group_spec(client.spec).prototype;
+  const Instant last = later(failure.last, kAccessRetryTime);
+  return (member.share || member.config.group_protocol == GroupProtocol::consumer) &&
+         finding.kind != SymptomKind::errors && finding.from <= last && finding.to > last &&
+         later(finding.from, kAccessRetryTime) >= failure.first;
+}
+
 bool is_timeout_or_full_buffer(const FailureFact& fact) {
   return is_call_timeout(fact.error) || fact.error == ErrorCode::BUFFER_EXHAUSTED ||
          fact.error == ErrorCode::LOCAL_MSG_TIMED_OUT || fact.error == ErrorCode::LOCAL_QUEUE_FULL;
@@ -86,7 +99,7 @@ bool rejection_explains(const Analyzer& analyzer, const Finding& finding, const 
     if (const Impairment& end = analyzer.facts.impairments[id]; end.kind == ImpairmentKind::exited)
       for (const FailureFact& thrown : analyzer.facts.failures)
         if (thrown.host == end.host && thrown.error == failure.error && thrown.stamp.at <= end.begin.at) return true;
-  return covers_finding(index, finding, failure, finding.from);
+  return follows_fatal_heartbeat(index, finding, failure) || covers_finding(index, finding, failure, finding.from);
 }
 
 // Whether the client's failed authentication prolonged a wait that is mostly due to another cause, such as a restart.
@@ -138,6 +151,8 @@ void cite_access_failure(const FactIndex& index, Finding& finding, const AccessF
         stamp);
   Analyzer::cite(explanation, access_failure_reason(index, failure), stamp);
   if (failure.without_response) Analyzer::cite(explanation, {"reason.no-response-to-denial"});
+  if (explanation.impairments.empty() && follows_fatal_heartbeat(index, finding, failure))
+    Analyzer::cite(explanation, {"reason.denied-heartbeat-is-fatal"});
   if (failure.before_producer_id && finding.to > later(failure.last, kAccessRetryTime))
     Analyzer::cite(explanation, {"reason.producer-id-request-dropped"});
   explanation.cause = failure.error == ErrorCode::SASL_AUTHENTICATION_FAILED  ? Cause::credential_revoked
