@@ -72,10 +72,10 @@ void keep_one_order(std::vector<const Finding*>& findings, const ExpectationResu
     return expected != nullptr && finding->amount == expected->measured.number;
   };
   const auto by_producer = [](const Finding* finding) { return finding->symptom.id() == "finding.producer-order"; };
-  if (std::any_of(findings.begin(), findings.end(), is_measured))
-    std::erase_if(findings, std::not_fn(is_measured));
-  else if (!std::all_of(findings.begin(), findings.end(), by_producer))
-    std::erase_if(findings, by_producer);
+  const bool any_measured = std::any_of(findings.begin(), findings.end(), is_measured);
+  if (any_measured) std::erase_if(findings, std::not_fn(is_measured));
+  const bool prefers_key = !any_measured || expected->text.find("key)") != std::string::npos;
+  if (prefers_key && !std::all_of(findings.begin(), findings.end(), by_producer)) std::erase_if(findings, by_producer);
 }
 
 // The slowest records of a group are often those from before its start. They say nothing about the usual latency.
@@ -152,7 +152,8 @@ std::int64_t failed_calls(const Result& result, const std::string& client) {
   const bool is_group = std::any_of(result.delivery.begin(), result.delivery.end(),
                                     [&](const auto& group) { return group.first == client; });
   const Finding* selected = select(result, {SymptomKind::errors, client}).finding;
-  if (!is_group || selected == nullptr || selected->symptom.id() != "finding.call-threw") return 0;
+  if (!is_group || selected == nullptr) return 0;
+  if (selected->symptom.id() != "finding.call-threw" && selected->symptom.id() != "finding.poll-threw-at") return 0;
   std::int64_t calls = 0;
   for (const Finding& finding : result.findings)
     if (finding.symptom.id() == selected->symptom.id() && matches_client(finding.client, client))

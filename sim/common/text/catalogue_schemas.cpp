@@ -44,6 +44,8 @@ std::span<const Template> schema_templates() {
        "registry affects only new processes and new schemas"},
       {"rule.key-salted",
        "Kafka keeps the order only within a partition. A key that is spread over several partitions loses its order"},
+      {"cost.consumers-first", "the consumers must be upgraded before the producers"},
+      {"cost.older-records", "upgraded consumers may be unable to read older records"},
       {"cost.no-schema-check", "consumers can get records that they cannot read"},
       {"cost.hot-partition", "one consumer gets all records of a hot key"},
   };
