@@ -8,7 +8,8 @@ about: |
   a record after the acknowledgement. With a healthy mirror, the loss of the first data center costs the records of at
   most one round trip between the clusters. If the mirror stopped 5 s earlier, it costs about 5,000 records, and no
   producer saw an error in that time. The mirror's lag is the recovery point (RPO). The 10 s until the operator moves
-  the producer are the recovery time (RTO).
+  the producer are the recovery time (RTO). The records of those 10 s were never acknowledged. They are in the
+  producer's buffer when the failover stops it, so the summary counts them as `indeterminate`.
 duration: 25s
 topics:
   orders: { config: { min.insync.replicas: 2 } }

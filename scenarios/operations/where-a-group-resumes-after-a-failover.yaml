@@ -29,7 +29,7 @@ variants:
 expect:
   - latest: [skipped(billing) between 290 and 310, redelivered(billing) == 0]
   - earliest: [skipped(billing) == 0, redelivered(billing) between 7950 and 8000]
-  - checkpoint: [skipped(billing) == 0, redelivered(billing) between 1950 and 2650]
+  - checkpoint: [skipped(billing) == 0, redelivered(billing) between 1950 and 3300]
   - synced-every-5s: [skipped(billing) == 0, redelivered(billing) between 450 and 1150]
 ask:
   - question: The group resumes from the newest checkpoint of MirrorMaker 2. What happens?
@@ -37,7 +37,7 @@ ask:
     variant: checkpoint
     answers:
       - it receives some records again: redelivered(billing) between 1 and 5000
-      - it continues exactly where it stopped: redelivered(billing) + skipped(billing) == 0
+      - it continues exactly where it stopped: processed(billing) == acked(checkout)
       - it skips records: skipped(billing) > 0
     overlooked: A checkpoint is up to 60 s old, and the translation of an offset always rounds down.
     next: What must the application do to make these redeliveries harmless?

@@ -10,6 +10,7 @@
 #include "sim/analysis/causes/slow_records.hpp"
 #include "sim/common/text/catalogue.hpp"
 #include "sim/run/history/history.hpp"
+#include "sim/scenario/model/mirror_verbs.hpp"
 #include "sim/scenario/model/scenario.hpp"
 
 namespace kafkasim::sim {
@@ -135,6 +136,8 @@ Message FactIndex::describe(ImpairmentId impairment) const {
   const bool failed_restart = fault.cause && is_process_outage(facts.impairments[*fault.cause].kind);
   constexpr std::size_t kMaxNamedPeers = 5;
   const std::vector<HostIndex> peers = peers_of(facts, fault);
+  if (fault.entry && view.scenario().timeline[*fault.entry].is<verbs::FailOver>())
+    return {"impairment.failed-over", {{"host", name(fault.host)}, {"at", fault.begin.at}}};
   Message message{failed_restart ? "impairment.restart-failed" : kImpairmentIds[static_cast<std::size_t>(fault.kind)],
                   {{"host", name(fault.host)},
                    {"at", fault.begin.at},

@@ -10,9 +10,11 @@ void narrate_mirror(Narration& story) {
   for (const auto& [name, client] : state->moved) {
     if (client.first_success == kNever) continue;
     const bool group = !client.partitions.empty();
-    story.add({client.first_success, 0}, StoryKind::action, 86,
-              {group ? "story.failover.group" : "story.failover.producer",
-               {{"name", name}, {"span", client.first_success - client.last_success}}});
+    Message line{group ? "story.failover.group-starts" : "story.failover.producer-starts", {{"name", name}}};
+    if (client.last_success < client.at)  // otherwise it had no success in the first cluster
+      line = {group ? "story.failover.group" : "story.failover.producer",
+              {{"name", name}, {"span", client.first_success - client.last_success}}};
+    story.add({client.first_success, 0}, StoryKind::action, 86, line);
   }
   // After a failover, the duplicates are findings.
   Instant first = kNever;

@@ -185,7 +185,7 @@ class BeliefObserver : public EventObserver {
         add_share_beliefs(view, group, state.groups);
       else if (auto members = consumer_group_beliefs(view, group.name))
         state.groups.push_back(std::move(*members));
-    add_mirror_beliefs(view, state.groups);
+    add_mirror_beliefs(view, state.partitions);
     state.controller = control_beliefs(view);
     beliefs_ = std::move(state);
   }

@@ -57,6 +57,7 @@ std::span<const FixRow> fix_rows() {
       {{no_transactions_topic}, "cluster.config.transaction.state.log.replication.factor=1"},
       {{group_is_full}, "cluster.config.{size limit}>1000"},
 
+      {{mirror_is_asynchronous}, "mirror.config.max.partition.fetch.bytes=52428800"},
       {{mirror_resumed_from_saved_position}, "mirror.config.exactly.once.source.support=enabled"},
       {{mirror_resumed_from_saved_position}, "mirror.config.offset.flush.interval.ms=1000"},
       {{checkpoint_is_old, failover_without_offsets}, "mirror.config.emit.checkpoints.interval.seconds=1"},

@@ -21,6 +21,15 @@ std::span<const Template> mirror_templates() {
       {"failover.not-replicated",
        "the mirror had not replicated them: its last fetch was at {at}, and the latency between the clusters is "
        "{latency}"},
+      {"impairment.failed-over", "{host} failed over to the second cluster at {at}"},
+      {"failover.group-latency",
+       "the group failed over at {at}, and the latency covers both clusters; a redelivered record counts with its full "
+       "age"},
+      {"failover.producer-latency",
+       "the producer failed over at {at}, and the latency in the second cluster is an estimate"},
+      {"failover.never-fetched", "the mirror never fetched from the partition"},
+      {"failover.fetch-limit",
+       "the mirror was behind, and its last fetch was full (max.partition.fetch.bytes = {bytes})"},
       {"failover.saved-position",
        "the mirror resumed from its saved position and replicated the later records again (offset.flush.interval.ms = "
        "{interval})"},
@@ -56,6 +65,8 @@ std::span<const Template> mirror_templates() {
        "producer {name} writes to the second cluster, {span} after its last acknowledgement in the first"},
       {"story.failover.group",
        "group {name} consumes from the second cluster, {span} after its last delivery in the first"},
+      {"story.failover.producer-starts", "producer {name} writes to the second cluster"},
+      {"story.failover.group-starts", "group {name} consumes from the second cluster"},
       {"story.mirror.duplicates", "the mirror writes {count:duplicate} to the second cluster"},
       {"summary.pending.mirror", "the mirror has not replicated all of {partition}"},
       {"summary.pending.second-cluster", "group {group} has not caught up in the second cluster"},
@@ -72,9 +83,8 @@ std::span<const Template> mirror_templates() {
 
       {"rule.mirror-is-asynchronous",
        "MirrorMaker 2 is a consumer of the first cluster, so it replicates a record after the acknowledgement. "
-       "acks=all "
-       "does not wait for the second cluster. A failover loses the records that were not replicated, unless the first "
-       "cluster returns with them."},
+       "acks=all does not wait for the second cluster. A failover loses the records that were not replicated, unless "
+       "the first cluster returns with them."},
       {"rule.mirror-stopped",
        "The first cluster keeps acknowledging records while MirrorMaker 2 is stopped or disconnected. A failover loses "
        "all records since the mirror's last fetch, unless the first cluster returns with them. Monitor the mirror's "
@@ -84,8 +94,7 @@ std::span<const Template> mirror_templates() {
        "again, unless exactly.once.source.support is enabled."},
       {"rule.checkpoint-is-old",
        "MirrorMaker 2 translates committed offsets every emit.checkpoints.interval.seconds. A group that resumes from "
-       "a "
-       "checkpoint receives all records since that checkpoint again."},
+       "a checkpoint receives all records since that checkpoint again."},
       {"rule.offset-translation-rounds-down",
        "MirrorMaker 2 translates an offset with the nearest offset sync at or below it, so a group never skips a "
        "record. It keeps fewer syncs for older offsets, so a group with a larger lag receives more records again."},

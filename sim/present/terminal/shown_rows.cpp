@@ -29,14 +29,25 @@ bool is_metric_of(const ShownValue& shown, std::initializer_list<std::string_vie
          (call.arguments.empty() || call.arguments.front().words == std::vector{client});
 }
 
+// A mirror adds lines that depend on the variant. Those match by their label, and all other lines by their position.
+const ShownValue* counterpart(const Result& result, const ShownValue& line, std::size_t position) {
+  if (!line.expression.starts_with("failover_time(") && !line.expression.starts_with("max(mirror_lag("))
+    return position < result.shown.size() ? &result.shown[position] : nullptr;
+  const auto found = std::find_if(result.shown.begin(), result.shown.end(),
+                                  [&](const ShownValue& other) { return other.label == line.label; });
+  return found == result.shown.end() ? nullptr : &*found;
+}
+
 }  // namespace
 
 std::vector<MetricRow> shown_rows(const std::vector<Result>& variants) {
   std::vector<MetricRow> rows;
   for (std::size_t i = 0; i < variants.front().shown.size(); ++i) {
     MetricRow row{{}, {"summary.row.shown", {{"label", variants.front().shown[i].label}}}, {}, 100};
-    for (const Result& result : variants)
-      row.cells.push_back(i < result.shown.size() ? shown_cell(result.shown[i]) : "-");
+    for (const Result& result : variants) {
+      const ShownValue* shown = counterpart(result, variants.front().shown[i], i);
+      row.cells.push_back(shown != nullptr ? shown_cell(*shown) : "-");
+    }
     rows.push_back(std::move(row));
   }
   return rows;

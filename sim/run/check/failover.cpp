@@ -123,10 +123,13 @@ std::set<PayloadId> unreplicated_batches(const View& view) {
     producer.payloads.each([&](PayloadId id, const Payload& payload) {
       if (!is_failed_over(view, payload.partition) || (client != nullptr && id.client == client->last_batch.client))
         return;
-      if (payload.base_offset.value() >= mirrored_partition(view, payload.partition)->replicated) batches.insert(id);
+      // If the mirror still fetches, a batch that is not in the leader's log was lost in the first cluster.
+      const MirroredPartition& partition = *mirrored_partition(view, payload.partition);
+      const bool fetches = partition.leader && view.now() <= partition.last_fetch + 2 * view.scenario().mirror->latency;
+      if (!fetches && payload.base_offset.value() >= partition.replicated) batches.insert(id);
     });
   }
-  // With acks=0, only the log has the offset of a batch.
+  // The rest of the log counts, too. With acks=0, only the log has the offset of a batch.
   for (const auto& [tp, partition] : view.mirror()->partitions)
     if (const core::Log* log = partition.failed_over ? authoritative_log(view, tp) : nullptr)
       for (std::size_t i = log->batches().first_above(Offset{partition.replicated}); i < log->batches().size(); ++i)

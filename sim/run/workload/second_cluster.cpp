@@ -11,6 +11,7 @@
 #include "sim/run/workload/mirror.hpp"
 #include "sim/run/workload/producer_steps.hpp"
 #include "sim/run/world/mirror_state.hpp"
+#include "sim/scenario/model/client_verbs.hpp"
 
 namespace kafkasim::sim::mirror {
 namespace {
@@ -106,10 +107,12 @@ bool produce_locally(World& world, MovedClient& client, ProducerDriver& driver) 
 
 void move_producer(World& world, MovedClient& client, ProducerDriver& driver) {
   const ProducerSpec& spec = world.scenario().producers[driver.spec];
-  client.last_success = world.history.producer(driver.host)->last_acked;
+  const Instant start = std::max(world.now(), kStart + spec.start.low);
+  const Instant last_acked = world.history.producer(driver.host)->last_acked;
+  client.last_success = last_acked == kStart ? start : last_acked;
   client.last_batch = {world.next_client_node++, 0};
   world.history.process_started(driver.host, NodeId{client.last_batch.client}, world.now());
-  driver.traffic = Traffic{spec.rate, spec.burst, world.now(),
+  driver.traffic = Traffic{spec.rate, spec.burst, start,
                            stream(world.scenario().seed, "producer/" + spec.name + "/arrivals after the failover")};
   for (const TopicId topic : driver.topics) mark_failed_over(world, topic);
   schedule_moved_client(world, client, kClientInterval);
@@ -237,7 +240,12 @@ void consume_locally(World& world, MovedClient& client, const GroupSpec& group) 
 void move_group(World& world, MovedClient& client, const GroupSpec& group) {
   const View view{world};
   const GroupHistory& history = *world.history.group(group.name);
-  client.last_success = history.last_delivery;
+  Instant start = kNever;  // of the first member
+  for (const HostIndex host : client.hosts) {
+    const std::optional<DurationRange>& planned = consumer_driver(world, host)->member.start;
+    start = std::min(start, std::max(world.now(), kStart + (planned ? planned->low : Duration{})));
+  }
+  client.last_success = history.delivered == 0 ? start : history.last_delivery;
   client.busy_until.assign(client.hosts.size(), world.now());
   for (const std::string& topic : group.topics) {
     mark_failed_over(world, view.topic(topic));
@@ -249,7 +257,18 @@ void move_group(World& world, MovedClient& client, const GroupSpec& group) {
   world.history.group_failed_over(group.name, world.now());
   const bool classic = group.prototype.config.group_protocol != GroupProtocol::consumer;
   const Duration delay = classic ? world.scenario().cluster.config.group_initial_rebalance_delay : Duration{};
-  schedule_moved_client(world, client, delay + kClientInterval);
+  schedule_moved_client(world, client, start - world.now() + delay + kClientInterval);
+}
+
+// A member stays behind if a `join` has not added it yet, or if a `leave` has removed it.
+bool stays_behind(const World& world, const ConsumerDriver& member) {
+  const Host& host = world.hosts[member.host];
+  if (host.state != ProcessState::down) return false;
+  for (std::size_t i = 0; i < world.timeline.entries.size(); ++i)
+    if (const std::vector<HostIndex>& hosts = world.timeline.entries[i].hosts;
+        world.scenario().timeline[i].is<verbs::Leave>() && std::count(hosts.begin(), hosts.end(), host.index) > 0)
+      return true;
+  return member.joins_later && host.generation == 0;
 }
 
 }  // namespace
@@ -273,10 +292,8 @@ void fail_over(World& world, Host& host, std::size_t entry, FailoverOffsets offs
     stop(host, true);
     return move_producer(world, client, *producer);
   }
-  // A member that a `join` has not added yet stays behind.
   for (const ConsumerDriver& member : world.consumers)
-    if (member.group == consumer->group)
-      stop(world.hosts[member.host], !member.joins_later || world.hosts[member.host].up());
+    if (member.group == consumer->group) stop(world.hosts[member.host], !stays_behind(world, member));
   if (client.hosts.empty()) client.hosts.push_back(host.index);
   move_group(world, client, world.scenario().consumers[consumer->group]);
 }

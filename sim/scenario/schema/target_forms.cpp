@@ -41,7 +41,7 @@ constexpr TargetForm kTargetForms[] = {
      "producer.", "coordinator of billing"},
     {"CLIENT", TargetKind::client,
      "All processes of the producer, consumer group or pipeline with this name. The name of a RabbitMQ queue or "
-     "Redis stream means its server.", "billing"},
+     "Redis stream means its server. In a scenario with a mirror, `mirror` means MirrorMaker 2.", "billing"},
     {"CLIENT/N", TargetKind::client,
      "One member of a group, or one instance of a producer or pipeline. Numbers start at 1.", "billing/2"},
     {"clients", TargetKind::clients, "Every producer, consumer and pipeline.", "clients"},

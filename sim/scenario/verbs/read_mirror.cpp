@@ -77,6 +77,9 @@ std::string failover_obstacle(const Scenario& scenario, const GroupSpec& group) 
   if (group.one_by_one() || group.prototype.manual || !group.assign.empty())
     return "only a plain poll loop with a subscription is modelled in the second cluster; remove the keys for "
            "failures, slow records, threads, deduplication, manual calls and `assign`";
+  if (group.prototype.stop || std::any_of(group.members.begin(), group.members.end(),
+                                          [](const MemberSpec& member) { return member.stop.has_value(); }))
+    return "a group's `stop` is not modelled in the second cluster; use a `shutdown` before the `fail_over`";
   const OffsetReset reset = group.prototype.config.auto_offset_reset;
   if (reset != OffsetReset::earliest && reset != OffsetReset::latest)
     return "only auto.offset.reset=earliest and latest are modelled in the second cluster";

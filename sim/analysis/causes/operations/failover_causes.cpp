@@ -24,17 +24,51 @@ const MovedClient& failover_for(const MirrorState& state, std::string_view produ
       ->second;
 }
 
-// The fault that ended the replication began within one round trip of the mirror's last fetch.
-Explanation explain_unreplicated(const Analyzer& analyzer, TopicPartition tp) {
-  const MirrorState& state = *analyzer.index.view.mirror();
-  const MirroredPartition& partition = state.partitions.at(tp);
-  const Duration latency = analyzer.index.view.scenario().mirror->latency;
-  const Instant next_fetch = partition.last_fetch + 2 * latency;
+// The latest fault between two times that stopped the mirror or cut its links. With `peer`, only the links to it count.
+ImpairmentId mirror_fault(const Analyzer& analyzer, std::optional<HostIndex> peer, Instant from, Instant to) {
+  const HostIndex mirror = analyzer.index.view.mirror()->host;
+  const auto separates = [&](const std::pair<HostIndex, HostIndex>& link) {
+    return (link.first == mirror && peer.value_or(link.second) == link.second) ||
+           (link.second == mirror && peer.value_or(link.first) == link.first);
+  };
+  ImpairmentId found;
+  for (std::size_t id = 0; id < analyzer.facts.impairments.size(); ++id) {
+    const Impairment& fault = analyzer.facts.impairments[id];
+    const bool cut =
+        fault.kind == ImpairmentKind::partitioned && std::any_of(fault.links.begin(), fault.links.end(), separates);
+    if ((cut || (is_process_outage(fault.kind) && fault.host == mirror)) && fault.begin.at <= to && fault.end.at > from)
+      found = id;
+  }
+  return found;
+}
+
+// Whether the mirror's last write came from a response that had no room for a further batch of this size.
+bool filled_last_fetch(const MirroredPartition& partition, const MirrorSpec& spec, std::int64_t bytes) {
+  const std::vector<TargetRun>& runs = partition.remote.runs;
+  if (runs.empty() || runs.back().written < partition.last_fetch - spec.latency) return false;
+  for (auto run = runs.rbegin(); run != runs.rend() && run->written == runs.back().written; ++run)
+    if (run == runs.rbegin() || run->source() - run->skip != std::prev(run)->source() - std::prev(run)->skip)
+      bytes += run->batch->size_bytes;
+  return bytes > spec.fetch_bytes;
+}
+
+// `first_acked` is the time at which the first lost batch was acknowledged. The fault that ended the replication began
+// within one round trip of the mirror's last fetch.
+Explanation explain_unreplicated(const Analyzer& analyzer, TopicPartition tp, Instant first_acked) {
+  const MirroredPartition& partition = analyzer.index.view.mirror()->partitions.at(tp);
+  const MirrorSpec& spec = *analyzer.index.view.scenario().mirror;
+  const Instant next_fetch = partition.last_fetch + 2 * spec.latency;
   Explanation explanation{.cause = Cause::mirror_is_asynchronous, .partition = tp};
-  Analyzer::cite(explanation, {"failover.not-replicated", {{"at", partition.last_fetch}, {"latency", latency}}});
+  if (partition.leader)
+    Analyzer::cite(explanation, {"failover.not-replicated", {{"at", partition.last_fetch}, {"latency", spec.latency}}});
+  else
+    Analyzer::cite(explanation, {"failover.never-fetched"});
+  if (first_acked < partition.last_fetch && !partition.remote.runs.empty() &&
+      filled_last_fetch(partition, spec, partition.remote.runs.back().batch->size_bytes))
+    Analyzer::cite(explanation, {"failover.fetch-limit", {{"bytes", Bytes{spec.fetch_bytes}}}});
   const ImpairmentId source =
       partition.leader ? analyzer.index.outage_of(*partition.leader, partition.last_fetch, next_fetch) : ImpairmentId{};
-  const ImpairmentId own = analyzer.index.outage_of(state.host, partition.last_fetch, next_fetch);
+  const ImpairmentId own = mirror_fault(analyzer, partition.leader, partition.last_fetch, next_fetch);
   if (own) explanation.cause = Cause::mirror_stopped;
   analyzer.cite(explanation, own ? own : source);
   return explanation;
@@ -57,7 +91,7 @@ void find_unreplicated(Analyzer& analyzer) {
                        .stamp = failover_stamp(analyzer, failover_for(*index.view.mirror(), name)),
                        .from = payload.done,
                        .partitions = {payload.partition},
-                       .explanation = explain_unreplicated(analyzer, payload.partition),
+                       .explanation = explain_unreplicated(analyzer, payload.partition, payload.done),
                        .weight = 97,
                        .example = payload.runs.front().first};
           for (const RecordRun& run : payload.runs) finding.amount += lost.count(run.first, run.first + run.count);
@@ -94,6 +128,23 @@ void find_mirror_duplicates(Analyzer& analyzer) {
                       .partitions = {tp},
                       .explanation = explain_mirror_duplicates(analyzer, date),
                       .weight = 88});
+}
+
+// The recorded waits are those of the first cluster, so they cannot explain a latency that includes the second one.
+void replace_latency_causes(Analyzer& analyzer) {
+  constexpr Duration kLongestEstimate = 10ms;  // of a produce latency in the second cluster
+  for (Finding& finding : analyzer.findings) {
+    const MovedClient* client = moved_client(analyzer.index.view, finding.client);
+    if (client == nullptr) continue;
+    const bool group = finding.symptom.id().starts_with("finding.end-to-end-");
+    const bool producer =
+        finding.symptom.id().starts_with("finding.produce-") && Duration{finding.amount} <= kLongestEstimate;
+    if (!group && !producer) continue;
+    finding.explanation = {};
+    Analyzer::cite(finding.explanation,
+                   {group ? "failover.group-latency" : "failover.producer-latency", {{"at", client->at}}});
+    finding.weight = 0;
+  }
 }
 
 class ResumedGroupAnalysis {
@@ -215,7 +266,7 @@ class ResumedGroupAnalysis {
       Analyzer::cite(explanation, {"failover.synced", {{"interval", spec_.sync_interval}}});
     // A fault of the mirror matters if it prevented the next checkpoint while the group still committed.
     if (const Instant next = at + spec_.checkpoint_interval; next < client_.last_success)
-      analyzer_.cite(explanation, analyzer_.index.outage_of(analyzer_.index.view.mirror()->host, at, next));
+      analyzer_.cite(explanation, mirror_fault(analyzer_, std::nullopt, next, next + 2 * spec_.latency));
     return explanation;
   }
 
@@ -232,6 +283,7 @@ void find_failover_problems(Analyzer& analyzer) {
   if (!has_failover(view)) return;
   find_unreplicated(analyzer);
   find_mirror_duplicates(analyzer);
+  replace_latency_causes(analyzer);
   for (const GroupSpec& group : view.scenario().consumers)
     if (const MovedClient* client = moved_client(view, group.name))
       ResumedGroupAnalysis{analyzer, group, *client}.find();
