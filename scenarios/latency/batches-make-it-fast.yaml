@@ -4,11 +4,11 @@
 # keywords: append-only log, request overhead, page cache, zero copy, sendfile, random access
 name: "Five reasons make Kafka fast: batching, compression, zero copy, the page cache and sequential I/O"
 about: |
-  A producer sends as fast as it can, and reaches about 380,000 records/s. Each variant turns off one reason. Without
+  A producer sends as fast as it can, and reaches about 370,000 records/s. Each variant turns off one reason. Without
   batching, each record needs a request, and the producer reaches about 4,000/s. Without compression, the link carries
   more bytes, and it reaches about 145,000/s. The other three variants are thought experiments. Without zero copy, the
-  network thread copies each fetched byte. Without the page cache, each append and each fetch waits for the disk. If
-  the disk access is also random instead of sequential, each batch costs a seek.
+  network thread is three times as busy, but it is not the limit here. Without the page cache, each append and each
+  fetch waits for the disk: about 150,000/s. If each batch also costs a seek (random access), it is about 17,000/s.
 duration: 1s
 settle: 0s
 cluster:
@@ -24,7 +24,12 @@ producers:
     value.size: 500B
     payload: json
     config: { batch.size: 131072, compression.type: snappy }
-consumers: { stats: { assign: [clicks-0], commit: none, start: 0s, config: { auto.offset.reset: earliest } } }
+consumers:
+  stats:
+    assign: [clicks-0]
+    commit: none
+    start: 0s
+    config: { auto.offset.reset: earliest, fetch.min.bytes: 1000000 }
 variants:
   kafka: {}
   no-batches: { producers.bulk.config.batch.size: 0 }
@@ -33,12 +38,12 @@ variants:
   no-page-cache: { cluster.host.page.cache: 0B }
   random-access: { cluster.host.page.cache: 0B, cluster.disk.access: random }
 expect:
-  - kafka: [throughput(bulk) between 350000/s and 420000/s, read_from_disk() == 0, network_threads_busy(broker 1) < 5%]
+  - kafka: [throughput(bulk) between 340000/s and 410000/s, read_from_disk() == 0, network_threads_busy(broker 1) < 2%]
   - no-batches: throughput(bulk) between 3600/s and 4400/s
   - no-compression: throughput(bulk) between 130000/s and 160000/s
-  - no-zero-copy: network_threads_busy(broker 1) > 5%
-  - no-page-cache: [throughput(bulk) < 250000/s, read_from_cache() == 0]
-  - random-access: [throughput(bulk) < 30000/s, bottleneck() == disk]
+  - no-zero-copy: network_threads_busy(broker 1) > 4.5%
+  - no-page-cache: [throughput(bulk) between 130000/s and 175000/s, read_from_cache() == 0]
+  - random-access: [throughput(bulk) between 14000/s and 20000/s, bottleneck() == disk]
 show:
   - throughput, records/s: throughput(bulk)
   - network thread busy: network_threads_busy(broker 1)

@@ -2,12 +2,12 @@
 # yaml-language-server: $schema=../scenario.schema.json
 # keywords: bottleneck, saturation, utilization, num.io.threads, num.network.threads, RequestHandlerAvgIdlePercent
 # keywords: NetworkProcessorAvgIdlePercent, disk bound, network bound, low throughput, requests in flight
-name: The bottleneck is the resource that is always busy, and if none is, it is the requests in flight
+name: The bottleneck is the busiest resource, and if all are mostly idle, it is the requests in flight
 about: |
   Compare the busy shares of the link, the disk, the network threads and the I/O threads. Four producers send as fast
   as they can, and each variant has another limit. A link of 1 Gbit/s carries 125 MB/s. A flush after each batch keeps
   the disk busy at about 165 MB/s. One network thread is saturated by TLS, and one I/O thread by about 1,400 MB/s. If
-  the broker is 20 ms away, it is almost idle and receives only about 75 MB/s: the producers wait for responses.
+  the broker is 20 ms away, it is almost idle and receives only about 250 MB/s: the producers wait for responses.
 duration: 1s
 settle: 0s
 cluster: { brokers: 1, config: { offsets.topic.replication.factor: 1 } }
@@ -19,13 +19,13 @@ variants:
   flush: { topics.logs.config.flush.messages: 1 }
   tls: { producers.app.config.security.protocol: SSL, cluster.config.num.network.threads: 1 }
   one-io-thread: { cluster.config.num.io.threads: 1, cluster.network.bandwidth: 100Gbit/s }
-  far-away: { cluster.network.clients: 20ms }
+  far-away: { cluster.network.clients: 20ms, producers.app.config.send.buffer.bytes: 8000000 }
 expect:
   - slow-link: bottleneck() == link
   - flush: bottleneck() == disk
   - tls: bottleneck() == network_thread
   - one-io-thread: bottleneck() == io_threads
-  - far-away: bottleneck() == requests_in_flight
+  - far-away: [bottleneck() == requests_in_flight, produce_mb_per_s() between 230 and 260]
 show:
   - received, MB/s: produce_mb_per_s()
   - link busy: link_busy(broker 1)

@@ -7,7 +7,7 @@ about: |
   Yes, if the records are small and the batches are large. Three producers send 100-byte records as fast as they can,
   with batch.size=131072 and acks=all. Each writes to a partition with three replicas and a different leader. In this
   simulation each producer reaches about a million records/s. Real throughput depends on the hardware. With one record
-  per request, a producer reaches only about 1,300 records/s. The lesson batches-make-it-fast shows the reasons.
+  per request, a producer reaches only 1,000 to 4,000 records/s (see the lesson batches-make-it-fast).
 duration: 20s
 settle: 0s
 topics:

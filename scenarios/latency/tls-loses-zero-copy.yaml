@@ -6,7 +6,7 @@ about: |
   In plaintext, the broker passes records from the page cache to the socket with sendfile. With TLS, its network thread
   reads and encrypts each byte for each consumer, which takes about 2.2 ns. Here three consumers read 250 MB/s each.
   If one of them uses TLS, the network thread is busier, but the throughput stays the same. If all three use it, the
-  thread is saturated at about 450 MB/s, and the consumers fall behind.
+  thread is saturated at about 450 MB/s, and the producer's requests also wait for it.
 duration: 2s
 settle: 0s
 cluster:

@@ -1,5 +1,6 @@
 // Explains latency. The rule finds the times in which the slow records waited, and explains the waits at those times.
 #include <algorithm>
+#include <cstdlib>
 
 #include "sim/analysis/causes/analyzer.hpp"
 #include "sim/analysis/causes/operations/compression.hpp"
@@ -43,7 +44,7 @@ std::vector<WaitWindow> windows_of_latency(const Analyzer& analyzer, const std::
 void explain_by_parts(const Analyzer& analyzer, HostIndex producer, Duration latency, bool median,
                       Explanation& explanation) {
   static constexpr Cause kCauses[kLatencyParts] = {
-      Cause::one_round_trip_at_a_time,  Cause::unknown, Cause::far_away, Cause::busy_broker, Cause::unknown,
+      Cause::one_round_trip_at_a_time,  Cause::unknown, Cause::far_away,         Cause::busy_broker,   Cause::unknown,
       Cause::isr_waits_for_the_slowest, Cause::unknown, Cause::compression_time, Cause::quota_exceeded};
   if (explanation.cause != Cause::unknown && explanation.cause != Cause::far_away) return;
   for (const auto& [client, parts] : analyzer.result.latency_split) {
@@ -65,6 +66,30 @@ void explain_by_parts(const Analyzer& analyzer, HostIndex producer, Duration lat
   }
 }
 
+// A group waits only for records that are in a log. If they spent nearly all their time in the backlog of a producer
+// that reached the run's bottleneck, the group's own short waits do not explain the end-to-end latency.
+void explain_by_producer(const Analyzer& analyzer, std::int32_t group, Finding& finding) {
+  const Cause cause = finding.explanation.cause;
+  if (!analyzer.result.bottleneck || (cause != Cause::unknown && cause != Cause::far_away &&
+                                      cause != Cause::small_fetches && cause != Cause::full_links))
+    return;
+  const std::vector<PartitionProgress>& progress = analyzer.facts.waits.progress;
+  for (const auto& [host, producer] : analyzer.index.view.history().producers()) {
+    bool feeds_group = false;
+    for (const auto& [tp, counts] : producer.by_partition)
+      for (const PartitionProgress& consumed : progress)
+        feeds_group = feeds_group || (consumed.group == group && consumed.partition == tp);
+    if (!feeds_group) continue;
+    for (const Finding& produced : analyzer.findings)
+      if (produced.kind == finding.kind && produced.scope == finding.scope &&
+          produced.client == analyzer.index.host_fact(host).name &&
+          std::abs(produced.amount - finding.amount) < finding.amount / 5) {
+        finding.explanation = produced.explanation;
+        return;
+      }
+  }
+}
+
 void add_latency(Analyzer& analyzer, const std::string& client, const std::string& label,
                  const LatencyHistogram& latency, WaitKind wait_kind, std::int32_t owner) {
   using enum Finding::Scope;
@@ -77,6 +102,7 @@ void add_latency(Analyzer& analyzer, const std::string& client, const std::strin
     finding.scope = scope;
     finding.stamp = {std::min(analyzer.facts.traffic_end.at, analyzer.facts.end.at), 0};
     if (produce) explain_by_parts(analyzer, static_cast<HostIndex>(owner), value, scope == median, finding.explanation);
+    if (!produce && kind == SymptomKind::latency) explain_by_producer(analyzer, owner, finding);
     explain_by_compression(analyzer, finding);
     const Cause cause = finding.explanation.cause;
     const bool expected = cause == Cause::unknown || cause == Cause::reader_came_late ||

@@ -21,7 +21,8 @@ std::span<const Template> load_templates() {
       {"bottleneck.compression", "the compression codec of {hosts} was {percent} % busy for {time}"},
       {"bottleneck.requests-in-flight",
        "batches of {hosts} queued behind the requests in flight for {time}, while no thread, disk or link was "
-       "saturated"},
+       "90 % busy"},
+      {"bottleneck.busiest", "{what}, while batches queued behind the requests in flight"},
 
       {"summary.thought-experiment",
        "[{variant}: ]thought experiment: {parts} (Kafka has no setting for {count?this|these})"},

@@ -49,15 +49,16 @@ void add_bottleneck(const View& view, Result& result) {
   }
   const Resource resource = found.front().resource;
   figures.resource = name(resource);
-  figures.busy_percent = (busy + time / 200) / (time / 100);
+  figures.busy_percent = resource == Resource::requests_in_flight ? 100 : (busy + time / 200) / (time / 100);
   const bool in_turn = resource == Resource::disk && figures.busy_percent < 90;
   figures.message = {in_turn ? "bottleneck.disks-in-turn" : kIds[static_cast<std::size_t>(resource)],
                      {{"hosts", std::move(labels)}, {"percent", figures.busy_percent}, {"time", figures.time}}};
-  if (resource != Resource::network_thread) return;
-  figures.encrypts = 2 * encrypting > network;
-  figures.copies = 2 * copying > network;
+  figures.encrypts = resource == Resource::network_thread && 2 * encrypting > network;
+  figures.copies = resource == Resource::network_thread && 2 * copying > network;
   if (figures.encrypts) figures.message.set({"work", Message{"bottleneck.work.tls"}});
   if (figures.copies) figures.message.set({"work", Message{"bottleneck.work.copy"}});
+  if (figures.busy_percent < 90 && !in_turn)
+    figures.message = Message{"bottleneck.busiest", {{"what", figures.message}}};
 }
 
 }  // namespace kafkasim::sim

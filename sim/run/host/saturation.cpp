@@ -98,10 +98,22 @@ class LoadInterval {
     for (const auto& [tp, counts] : history->by_partition) {
       if (tp.partition < 0 || !waits_for_responses(producer, tp, world_.load.since)) continue;
       queues = true;
-      if (disk_waits_.empty()) break;
+      if (disk_waits_.empty() && half_busy_.empty()) break;
+      name_busy_resources(host, tp);
       waits_for_disks = measure_replica_disks(producer, tp) || waits_for_disks;
     }
-    if (queues && !waits_for_disks) note(Resource::requests_in_flight, host.index, length_);
+    // It counts as half busy, so that a busier resource on the way of the requests becomes the bottleneck.
+    if (queues && !waits_for_disks) add_period(Resource::requests_in_flight, host.index, length_ / 2);
+  }
+
+  // A request passes several resources in turn, so the one that takes most of its time need not be saturated.
+  void name_busy_resources(const Host& producer, TopicPartition tp) {
+    for (const Saturation& meter : half_busy_) {
+      const core::Broker* broker = world_.hosts[meter.host].broker();
+      const bool on_the_way = meter.host == producer.index || (broker != nullptr && broker->partition(tp) != nullptr);
+      if (on_the_way && named_.emplace(meter.resource, meter.host).second)
+        add_period(meter.resource, meter.host, meter.busy);
+    }
   }
 
   // A request with acks=all waits for the leader's disk and then for the slowest follower's. Together they can be the
@@ -121,7 +133,7 @@ class LoadInterval {
       for (const auto& [host, busy] : disk_waits_)
         if (host->broker() != nullptr && host->broker()->partition(tp) != nullptr &&
             (host == leader.first || (follower.first != nullptr && 2 * busy > follower.second)) &&
-            named_disks_.insert(host->index).second)
+            named_.emplace(Resource::disk, host->index).second)
           add_period(Resource::disk, host->index, busy);
     return total >= length_ / 3;
   }
@@ -138,6 +150,8 @@ class LoadInterval {
   }
 
   void note(Resource resource, HostIndex host, Duration busy) {
+    if (busy <= length_ / 2) return;
+    if (resource != Resource::disk) half_busy_.push_back({.resource = resource, .host = host, .busy = busy});
     if (busy < length_ - length_ / 10) return;
     any_saturated_ = true;
     add_period(resource, host, busy);
@@ -161,7 +175,8 @@ class LoadInterval {
   std::vector<std::int64_t>* done_ = nullptr;
   std::size_t next_ = 0;
   std::vector<DiskWait> disk_waits_;
-  std::set<HostIndex> named_disks_;
+  std::vector<Saturation> half_busy_;
+  std::set<std::pair<Resource, HostIndex>> named_;  // the unsaturated resources that have a period for this interval
   bool any_saturated_ = false, any_slow_disk_ = false;
 };
 

@@ -44,11 +44,13 @@ void explain_load(const Analyzer& analyzer, const WaitChain& chain, Explanation&
     if (wait.kind == WaitKind::disk && saturated(wait.host)) waits_for_it = bottleneck->resource == "disk";
     if (wait.kind == WaitKind::bandwidth && (saturated(wait.host) || saturated(wait.peer)))
       waits_for_it = bottleneck->resource == "link";
+    if ((wait.kind == WaitKind::encrypting || wait.kind == WaitKind::copying) && saturated(wait.host))
+      waits_for_it = bottleneck->resource == "network_thread";
     if (wait.kind != WaitKind::request && wait.kind != WaitKind::in_flight_limit) continue;
     for (const HostIndex host : {wait.host, wait.peer})
       if (saturated(host)) on_the_way = host;
   }
-  if (on_the_way && blames_round_trips(explanation.cause) &&
+  if (on_the_way && bottleneck->busy_percent >= 90 && blames_round_trips(explanation.cause) &&
       (bottleneck->resource == "network_thread" || bottleneck->resource == "io_threads")) {
     explanation.cause = bottleneck->encrypts ? Cause::tls_encryption
                         : bottleneck->copies ? Cause::no_zero_copy

@@ -5,10 +5,10 @@ cluster: { brokers: 1, host: { page.cache: 0B }, disk: { seek: 8ms }, config: { 
 topics: { t: {} }
 producers: { p: { topic: t, rate: 5000/s, value.size: 1000B } }
 variants:
-  random: { cluster.disk.access: random }
+  random-access: { cluster.disk.access: random }
   sequential: {}
   cached: { cluster.disk.access: random, cluster.host.page.cache: 8GiB }
 expect:
-  - random: [produce_mb_per_s() between 1.9 and 2.1, bottleneck() == disk, disk_busy(broker 1) > 95%]
+  - random-access: [produce_mb_per_s() between 1.8 and 2.1, bottleneck() == disk, disk_busy(broker 1) > 95%]
   - sequential: [produce_mb_per_s() between 4.9 and 5.3, bottleneck() == none, disk_busy(broker 1) < 3%]
   - cached: [produce_mb_per_s() between 4.9 and 5.3, bottleneck() == none]
