@@ -99,7 +99,9 @@ std::span<const FixRow> fix_rows() {
       {{retention_faster_than_reader, retention_before_the_reader}, "topics.{t}.config.retention.ms={10r}"},
       {{retention_by_size_or_age, retention_faster_than_reader}, "topics.{t}.config.retention.bytes=-1"},
 
-      {{quota_exceeded}, "timeline.{producer_byte_rate}.producer_byte_rate=none", "cost.no-quota"},
+      {{quota_exceeded, reported_failed_yet_stored, retry_after_lost_answer},
+       "timeline.{producer_byte_rate}.producer_byte_rate=none",
+       "cost.no-quota"},
       {{quota_exceeded}, "timeline.{consumer_byte_rate}.consumer_byte_rate=none", "cost.no-quota"},
       {{quota_exceeded}, "timeline.{request_percentage}.request_percentage=none", "cost.no-quota"},
       {{version_too_old}, "timeline.{rollback}.version={newest version}"},

@@ -31,7 +31,8 @@ std::span<const Template> quota_templates() {
       {"story.over-quota", "the measured rate exceeds the quota for {entity}: {limit}"},
 
       {"decision.metadata_version_finalized", "the controller finalized metadata.version {required} at {at}"},
-      {"decision.upgrade_rejected", "{subject} has version {present}, which lacks metadata.version {required}"},
+      {"decision.upgrade_rejected",
+       "{subject} is registered with version {present}, which lacks metadata.version {required}"},
       {"decision.downgrade_rejected", "the metadata format changed between {required} and {present}"},
       {"decision.broker_too_old",
        "{subject} could not register: its version {present} is older than metadata.version {required}"},

@@ -359,10 +359,10 @@ const std::vector<FactCase> kFactCases = {
      {"reassignment_started partition=t-0", "reassignment_completed", "reassignment_cancelled", "requested_election",
       "change decision=isr_altered decision=reassignment_completed", "loss kind=replica_deleted broker=broker2 to=10"}},
     {"upgrade",
-     "duration: 30s\ncluster: { features: { metadata.version: 4.2 } }\ntopics: { t: {} }\n" +
+     "duration: 50s\ncluster: { features: { metadata.version: 4.2 } }\ntopics: { t: {} }\n" +
          timeline("{ finalize: 4.3 }, { restart: [controller, all brokers], version: 4.3, one_by_one: true }, "
-                  "{ at: 20s, finalize: 4.3 }, { finalize: 4.2 }, { restart: broker 3, version: 4.2 }, "
-                  "{ at: 26s, restart: controller, version: 4.2 }"),
+                  "{ at: 30s, finalize: 4.3 }, { finalize: 4.2 }, { restart: broker 3, version: 4.2 }, "
+                  "{ at: 44s, restart: controller, version: 4.2 }"),
      {"upgrade_rejected", "metadata_version_finalized", "downgrade_rejected", "broker_too_old", "controller_too_old"}},
     {"operations",
      "duration: 20s\ncluster: { brokers: 4 }\n"
