@@ -136,6 +136,8 @@ std::string FactIndex::name(HostIndex host) const {
     case HostFact::Kind::consumer:
     case HostFact::Kind::worker:
       return say("name.consumer", {{"name", named.name}});
+    case HostFact::Kind::restorer:
+      return say("name.restorer", {{"instance", name(named.process)}});
     case HostFact::Kind::registry:
       return say("name.registry", {});
     case HostFact::Kind::queue:

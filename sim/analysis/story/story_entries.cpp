@@ -101,7 +101,7 @@ class EntryMessages {
   }
 
  private:
-  bool several() const { return state_.hosts.empty() ? entry_.targets.size() > 1 : state_.hosts.size() > 1; }
+  bool several() const { return state_.hosts.empty() ? entry_.targets.size() > 1 : host_names().size() > 1; }
 
   // As the scenario writes them. The name of a client or a group gets its kind.
   std::vector<std::string> targets(const std::vector<Target>& written) const {
@@ -118,12 +118,22 @@ class EntryMessages {
     return names;
   }
 
+  // The clients in the process of a pipeline's instance are named once, as that instance.
+  std::vector<std::string> host_names() const {
+    std::vector<HostIndex> sorted = state_.hosts;
+    if (!verbs::is_rolling_restart(entry_)) std::sort(sorted.begin(), sorted.end());
+    std::erase_if(sorted, [this](HostIndex host) {
+      const HostIndex process = index_.host_fact(host).process;
+      return process != host && index_.host_fact(process).instance &&
+             std::find(state_.hosts.begin(), state_.hosts.end(), process) != state_.hosts.end();
+    });
+    return index_.names(sorted);
+  }
+
   MessageArgument hosts() const {
     constexpr std::size_t kMostNamed = 4;
     if (state_.hosts.empty()) return {"hosts", targets(entry_.targets)};
-    std::vector<HostIndex> sorted = state_.hosts;
-    if (!verbs::is_rolling_restart(entry_)) std::sort(sorted.begin(), sorted.end());
-    const std::vector<std::string> names = index_.names(sorted);
+    const std::vector<std::string> names = host_names();
     if (names.size() <= kMostNamed) return {"hosts", names};
     return {"hosts", Message{"story.many-hosts", {{"first", names.front()}, {"others", names.size() - 1}}}};
   }

@@ -25,6 +25,7 @@
 #include "sim/run/world/mirror_state.hpp"
 #include "sim/run/world/producer_driver.hpp"
 #include "sim/run/world/registry_state.hpp"
+#include "sim/run/world/state_stores.hpp"
 
 namespace kafkasim::sim {
 namespace {
@@ -276,6 +277,8 @@ class BeliefObserver : public EventObserver {
       if (consumer->librdkafka() != nullptr) parts.push_back(describe_offsets(consumer->librdkafka()->offsets(), tp));
       if (const Message blocked = blocked_deserializer(view, host))
         parts.push_back(blocked);
+      else if (view.state_stores() != nullptr && view.state_stores()->holding_up(host.index, tp) != nullptr)
+        parts.emplace_back("state.client.restoring");
       else if (is_paused(*consumer, tp))
         parts.emplace_back("state.client.paused");
     }

@@ -193,6 +193,9 @@ class Placeholders {
   std::string group_value(std::string_view placeholder) const {
     if (group_ == nullptr) return "";
     if (placeholder == "g" || placeholder == (consumer_protocol_ ? "kip848" : "classic")) return group_->name;
+    for (const MemberSpec& member : group_->members)
+      if (placeholder == "store" && member.pipeline.stateful()) return member.pipeline.name;
+    if (placeholder == "standbys") return group_->members.size() > 1 ? std::to_string(group_->members.size() - 1) : "";
     if (placeholder == "2m") return std::to_string(group_->members.size() * 2);
     if (placeholder == "s/4") return slow_record_ ? shorter_slow_time() : "";
     if (placeholder == "w/4") return slow_record_ ? "" : shorter_processing_time();

@@ -13,6 +13,7 @@ namespace kafkasim::sim {
 /// is left out if the scenario has nothing for one of its placeholders:
 ///
 ///   {p} {t} {g} {pipe} {q} {r}  the producer, topic, group, pipeline, queue and the queue's consumers
+///   {store} {standbys}          the group's pipeline, if it has a state store, and its instances minus one
 ///   {classic} {kip848}          the group, if the deciding member uses the classic protocol, or the consumer protocol
 ///   {size limit}                the broker's setting for the size of a group with that protocol
 ///   {loop}                      the producer, if it groups its records into transactions

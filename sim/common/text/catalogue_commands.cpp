@@ -245,6 +245,7 @@ constexpr Template kCommandTemplates[] = {
     {"state.client.committed", "committed offset {offset}"},
     {"state.client.nothing-stored", "no stored offset"},
     {"state.client.nothing-committed", "knows no committed offset"},
+    {"state.client.restoring", "paused until its state store is restored"},
     {"state.client.paused", "paused by the application"},
     {"state.wrong.metadata", "stale metadata"},
     {"state.wrong.ownership", "no longer the owner"},

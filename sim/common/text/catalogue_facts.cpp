@@ -11,6 +11,7 @@ std::span<const Template> fact_templates() {
       {"name.producer", "producer {name}"},
       {"name.consumer", "consumer {name}"},
       {"name.instance", "instance {name}"},
+      {"name.restorer", "the restore consumer of {instance}"},
       {"name.queue", "queue {name}"},
       {"name.member", "a member"},
       {"name.group", "[{kind} ]group {name}"},

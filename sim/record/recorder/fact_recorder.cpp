@@ -6,6 +6,7 @@
 #include "sim/record/recorder/recording.hpp"
 #include "sim/run/kernel/event_kind.hpp"
 #include "sim/run/timeline/timeline_runner.hpp"
+#include "sim/run/world/state_stores.hpp"
 
 namespace kafkasim::sim {
 namespace {
@@ -77,6 +78,8 @@ void Recording::add_hosts() {
     facts_.hosts[driver.host].spec = static_cast<std::int32_t>(driver.group);
     if (driver.member.pipeline.on()) facts_.hosts[driver.host].instance = driver.sender;
   }
+  if (const StateStores* stores = view().state_stores())
+    for (const auto& [member, instance] : stores->instances) facts_.hosts[instance.restorer].process = member;
 }
 
 template <class NoteType>

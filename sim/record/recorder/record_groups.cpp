@@ -26,9 +26,10 @@ void Recording::follow_member_decision(std::size_t id, const Decided& decided) {
   Process& process = hosts_[member].process;
   switch (decided.decision) {
     case Decision::paused_partition_revoked:
-      // An application that pauses a partition by itself pauses it again.
-      if (const RecordWork& work = consumer_driver(member).work;
-          !work.backpressure && !work.paused_until.contains(decided.partition))
+      // An application that pauses a partition by itself pauses it again. So does the restore of a state store.
+      if (const ConsumerDriver& driver = consumer_driver(member);
+          !driver.work.backpressure && !driver.work.paused_until.contains(decided.partition) &&
+          !driver.member.pipeline.stateful())
         process.paused.push_back(decided.partition);
       return;
     case Decision::no_committed_offset:

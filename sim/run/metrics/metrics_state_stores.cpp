@@ -1,6 +1,7 @@
 // Metrics of the state stores of pipelines: their restores, and whether their counts are correct.
 #include <algorithm>
 #include <iterator>
+#include <map>
 
 #include "sim/run/metrics/metric_table.hpp"
 #include "sim/run/world/consumer_driver.hpp"
@@ -32,7 +33,14 @@ Value restoring_tasks(const Asked& asked) {
 
 Value wiped_stores(const Asked& asked) {
   std::int64_t stores = 0;
-  each_restore(asked, [&](const StoreRestore& restore) { stores += restore.source == StoreRestore::Source::wiped ? 1 : 0; });
+  // An abort and the loss of the partition can follow each other. The second one finds the store already empty.
+  std::map<std::pair<HostIndex, std::int32_t>, bool> still_empty;
+  each_restore(asked, [&](const StoreRestore& restore) {
+    const bool wiped = restore.source == StoreRestore::Source::wiped;
+    bool& empty = still_empty[{restore.member, restore.changelog.partition}];
+    if (wiped && !empty) ++stores;
+    empty = wiped && !restore.completed && restore.records == 0;
+  });
   return Value::integer(stores);
 }
 

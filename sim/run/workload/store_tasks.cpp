@@ -70,7 +70,7 @@ class TaskManager {
     pause(partition, false);
   }
 
-  // Only a clean close writes a checkpoint. With transactions, any other close of an active task wipes its store.
+  // Only a clean close writes a checkpoint. With transactions, any other close wipes the store.
   void close(std::int32_t partition, bool clean) {
     StoreTask& closed = task(partition);
     if (closed.phase == TaskPhase::closed) return;
@@ -79,7 +79,7 @@ class TaskManager {
     const bool flushed = spec_.transactional() ? !closed.uncommitted : !has_unacknowledged(partition);
     if (clean && flushed) {
       write_checkpoint(closed);
-    } else if (spec_.transactional() && closed.active()) {
+    } else if (spec_.transactional()) {
       closed.wiped = true;
       closed.checkpoint.reset();
     }
@@ -98,8 +98,7 @@ class TaskManager {
 
   void checkpoint_if_due(std::int32_t partition) {
     StoreTask& open = task(partition);
-    const bool committed = open.phase == TaskPhase::running && !spec_.transactional() && !has_unacknowledged(partition);
-    if (!committed && open.phase != TaskPhase::standby) return;
+    if (spec_.transactional() || open.phase == TaskPhase::closed || has_unacknowledged(partition)) return;
     if (open.store.offset - (open.checkpoint ? open.checkpoint->offset : 0) > kCheckpointOffsets)
       write_checkpoint(open);
   }
@@ -195,18 +194,14 @@ void maintain_tasks(World& world, const ConsumerDriver& driver) {
   TaskManager tasks{world, driver};
   for (std::int32_t partition = 0; partition < tasks.count(); ++partition) {
     const StoreTask& task = tasks.task(partition);
+    tasks.checkpoint_if_due(partition);
     if (tasks.input(partition) == nullptr) {
-      if (!task.active()) {
-        tasks.checkpoint_if_due(partition);
-        continue;
-      }
+      if (!task.active()) continue;
       tasks.close(partition, true);
       tasks.stand_by(partition);
     } else if (task.phase == TaskPhase::restored) {
       tasks.run(partition);
-    } else if (task.phase == TaskPhase::running) {
-      tasks.checkpoint_if_due(partition);
-    } else {
+    } else if (task.phase != TaskPhase::running) {
       tasks.pause(partition, true);  // the timeline may have resumed it
     }
   }

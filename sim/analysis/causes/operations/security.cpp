@@ -75,6 +75,10 @@ bool rejection_explains(const Analyzer& analyzer, const Finding& finding, const 
   const FactIndex& index = analyzer.index;
   if (failure.first > std::max(finding.to, finding.stamp.at) || !is_client_of(index, finding, failure.client))
     return false;
+  // A restore consumer holds up only the tasks that restore. It also fetches for standby tasks.
+  if (index.host_fact(failure.client).kind == HostFact::Kind::restorer)
+    return finding.explanation.cause == Cause::state_restore && finding.from != kNever && finding.to != kNever &&
+           covers_finding(index, finding, failure, finding.from);
   if (fact != nullptr && (fact->error == failure.error || fact->broker_error == failure.error ||
                           fact->exception == exception_name(failure.error)))
     return !failure.denial || blocks_partitions(index, finding, failure);
@@ -191,9 +195,11 @@ void explain_access_failures(Analyzer& analyzer) {
         own = &failure;
     if (own != nullptr) {
       // The other clauses stay if a fault had started the wait, or if the exception has ended the application.
+      // So does the clause about a restore that the rejection holds up.
       const auto& blamed = finding.explanation.impairments;
       const bool began_earlier = !own->denial && finding.from != kNever && later(finding.from, 1s) < own->first;
-      if (std::none_of(blamed.begin(), blamed.end(), [&](std::size_t id) {
+      const bool restores = analyzer.index.host_fact(own->client).kind == HostFact::Kind::restorer;
+      if (!restores && std::none_of(blamed.begin(), blamed.end(), [&](std::size_t id) {
             return began_earlier || analyzer.facts.impairments[id].kind == ImpairmentKind::exited;
           }))
         finding.explanation = {.host = own->client, .partition = finding.explanation.partition};

@@ -22,7 +22,10 @@ void WaitReader::expand_restoring(const Wait& wait) {
   if (!task.restores() || !instance.polled.empty() || restorer == nullptr) return;
   if (restorer->has_fetched(wait.partition, Offset{task.store.offset})) return;
   if (add(outage(wait.host, wait.partition, false))) return;
-  const core::Partition* replica = leading(*leader_of(wait.partition), wait.partition);
+  const Host& leader = *leader_of(wait.partition);
+  const ChannelId channel = restorer->network(core::consumer::Link::data).channel(leader.node);
+  if (add(throttle(request(instance.restorer, leader.node, channel)))) return;
+  const core::Partition* replica = leading(leader, wait.partition);
   if (task.phase == StoreTask::Phase::restoring && restorer->config().read_committed &&
       replica->last_stable_offset().value() <= task.store.offset)
     add(blocking_transaction(wait.partition, *replica));

@@ -20,7 +20,9 @@ const TopicSpec* declared_topic(const Scenario& scenario, const std::string& nam
 bool is_changelog(const Scenario& scenario, const std::string& topic) {
   return std::any_of(scenario.consumers.begin(), scenario.consumers.end(), [&topic](const GroupSpec& group) {
     return std::any_of(group.members.begin(), group.members.end(),
-                       [&topic](const MemberSpec& member) { return member.pipeline.store.changelog == topic; });
+                       [&topic](const MemberSpec& member) {
+                         return member.pipeline.stateful() && member.pipeline.store.changelog == topic;
+                       });
   });
 }
 
@@ -63,6 +65,7 @@ void read_state_store(Context& context, const SectionReader& section, const std:
                     std::to_string(instances - 1));
   if (const Node* client = section.text("client"); client != nullptr && client->text == "librdkafka")
     return section.error("client", "Kafka Streams uses the Java clients; remove 'client' or 'state.store'");
+  if (from.size() == 1 && !context.topics.contains(from.front())) return;  // the unknown topic has its own error
   const TopicSpec* input = from.size() == 1 ? declared_topic(scenario, from.front()) : nullptr;
   if (input == nullptr)
     return section.error("from", "a pipeline with 'state.store' needs exactly one input topic, declared in 'topics'");
@@ -102,7 +105,10 @@ void check_state_stores(Context& context, const Scenario& scenario) {
       const auto* join = entry.get_if<verbs::Join>();
       const bool joins_elsewhere = join != nullptr && join->member.pipeline.name == member->pipeline.name &&
                                    (join->member.topics != member->topics || !join->member.pattern.empty());
-      if (resizes || resubscribes || joins_elsewhere)
+      if (resubscribes || joins_elsewhere)
+        context.error(entry.place, "the instances of a pipeline with 'state.store' must keep their input topic; remove "
+                                   "this entry or 'state.store'");
+      if (resizes)
         context.error(entry.place, "the input and the changelog of a pipeline with 'state.store' must keep their "
                                    "partitions; remove this entry or 'state.store'");
     }

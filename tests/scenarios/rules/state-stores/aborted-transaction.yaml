@@ -14,5 +14,6 @@ pipelines:
 expect:
   - effects(pipe, once) == 100
   - restored_records(pipe) == 30
+  - wiped_stores(pipe) == 1
   - overcounted(pipe) == 0
   - undercounted(pipe) == 0

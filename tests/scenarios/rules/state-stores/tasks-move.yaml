@@ -28,4 +28,4 @@ expect:
   - undercounted(pipe) == 0
   - wiped_stores(pipe) == 0
   - eager: restored_records(pipe) > 300
-  - standby: restored_records(pipe) < 100 after 25s  # the instance that joins at 15 s has no standby tasks yet
+  - standby: restored_records(pipe) < 100 from 25s to 38s  # the instances that start at 15 s and 38 s lack state
