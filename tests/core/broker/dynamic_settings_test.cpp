@@ -38,6 +38,14 @@ std::string timestamp_source(Cluster& cluster) {
   produce_error(cluster, Acks::leader, 1min);
   return cluster.now() - topic_log(cluster).batches().back().max_timestamp < 1s ? "of the append" : "of the producer";
 }
+std::string stored_codec(Cluster& cluster) {
+  ProduceRequest request = produce_to(kOffsets, Acks::leader, 1, 4);
+  request.partitions.front().batch.max_timestamp = cluster.now();
+  request.partitions.front().batch.payload.client = 0;
+  cluster.send(1, request);
+  cluster.run_for(100ms);
+  return topic_log(cluster).batches().back().codec == Codec::gzip ? "gzip" : "of the producer";
+}
 std::string flushed(Cluster& cluster) {
   produce_error(cluster, Acks::leader);
   return topic_log(cluster).flushed_end() == topic_log(cluster).log_end() ? "yes" : "no";
@@ -163,6 +171,8 @@ TEST_CASE("each dynamic setting takes effect on running brokers", "[broker][sett
        "INVALID_TIMESTAMP"},
       {"log.message.timestamp.after.max.ms", [](BrokerConfig& c) { c.timestamp_after_max = 48h; }, produce_future,
        "INVALID_TIMESTAMP", "NONE"},
+      {"compression.type", [](BrokerConfig& c) { c.compression = Codec::gzip; }, stored_codec, "of the producer",
+       "gzip"},
       {"log.message.timestamp.type", [](BrokerConfig& c) { c.log_append_time = true; }, timestamp_source,
        "of the producer", "of the append"},
       {"log.flush.interval.messages", [](BrokerConfig& c) { c.log_flush_interval_messages = 1; }, flushed, "no", "yes"},

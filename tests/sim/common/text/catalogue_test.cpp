@@ -47,8 +47,8 @@ void add_literals(const std::string& source, Ids& literals) {
   }
 }
 
-// String literals in sim/ that look like ids. File names, Kafka's settings and the metrics that every sweep has look
-// the same and are left out.
+// String literals in sim/ that look like ids. File names, scenario keys, Kafka's settings and the metrics that every
+// sweep has look the same and are left out.
 Ids literal_ids() {
   Ids literals, prefixes;
   for (const auto& file : std::filesystem::recursive_directory_iterator(test::source_path("sim"))) {
@@ -57,7 +57,7 @@ Ids literal_ids() {
       add_literals(test::read_text(file.path().string()), literals);
   }
   for (const Template& entry : templates()) prefixes.insert(first_word(entry.id));
-  Ids others{"run.failed", "run.not_taken", "run.throughput"};
+  Ids others{"run.failed", "run.not_taken", "run.throughput", "state.store"};
   add_literals(test::read_text(test::source_path("sim/scenario/schema/kafka_settings.inc")), others);
   add_literals(test::read_text(test::source_path("sim/scenario/schema/librdkafka_settings.inc")), others);
   std::erase_if(literals, [&](const std::string& literal) {
@@ -80,6 +80,8 @@ Ids composed_ids() {
     ids.insert("total." + std::string{kind == SymptomKind::passed ? "passed" : name(kind)});
   }
   for (std::size_t i = 0; i < kLatencyParts; ++i) ids.insert("split." + std::string{name(static_cast<LatencyPart>(i))});
+  for (const std::string change : {"add-required", "remove-required", "make-required", "change-type"})
+    ids.insert("reason.schema." + change);
   return ids;
 }
 

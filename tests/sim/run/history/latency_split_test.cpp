@@ -28,7 +28,9 @@ std::int64_t mean_error(const std::string& text) {
   for (const auto& [host, producer] : view.splits().producers()) {
     const LatencyHistogram& whole = view.history().producer(host)->latency;
     Duration sum{};
-    for (const LatencyHistogram& part : producer.parts) {
+    for (std::size_t i = 0; i < kLatencyParts; ++i) {
+      const LatencyHistogram& part = producer.parts[i];
+      if (static_cast<LatencyPart>(i) >= LatencyPart::compression && part.count() == 0) continue;  // it is optional
       CHECK(part.count() == whole.count());
       sum += part.mean();
     }
@@ -44,6 +46,7 @@ TEST_CASE("the parts of produce latency add up to the whole", "[latency-split]")
   // Means are rounded down to a nanosecond each.
   constexpr auto kRounding = static_cast<std::int64_t>(kLatencyParts);
   CHECK(mean_error(quiet("acks: all")) <= kRounding);
+  CHECK(mean_error(quiet("acks: all, compression.type: gzip")) <= kRounding);
   CHECK(mean_error(quiet("acks: 0, enable.idempotence: false")) <= kRounding);
   CHECK(mean_error(quiet("acks: 1, enable.idempotence: false, linger.ms: 1500")) <= kRounding);
   CHECK(mean_error(quiet("acks: all", R"(timeline:

@@ -15,7 +15,7 @@ topics: { orders: { partitions: 2 }, bills: {} }
 queues: { jobs: {} }
 producers:
   checkout: { topic: orders }
-  shop: { topic: orders, config: { transactional.id: shop } }
+  shop: { topic: orders, config: { transactional.id: shop, security.protocol: SSL } }
   store: { queue: jobs, rate: 1/s }
 consumers: { billing: { topics: [orders] }, work: { queue: jobs }, pool: { topics: [orders], share: true, process: manual } }
 pipelines: { biller: { from: [orders], to: bills, instances: 2 } }
