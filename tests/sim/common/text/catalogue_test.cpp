@@ -63,7 +63,7 @@ Ids literal_ids() {
   std::erase_if(literals, [&](const std::string& literal) {
     if (others.contains(literal) || literal.ends_with(".csv") || literal.ends_with(".json")) return true;
     const bool id = literal.find('.') != std::string::npos && prefixes.contains(first_word(literal));
-    return literal != "clauses" && (!id || literal.ends_with('.'));
+    return literal != "clauses" && (!id || literal.ends_with('.') || literal.ends_with('-'));
   });
   return literals;
 }
