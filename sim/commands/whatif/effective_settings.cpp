@@ -39,6 +39,25 @@ std::string value_in(const Entry& entry, std::string_view path) {
   return "";
 }
 
+// The value of a Kafka setting such as "topics.orders.config.retention.ms". It is empty for any other path.
+std::string value_of_setting(std::string_view path, const Scenario& scenario) {
+  const std::size_t config = path.find(".config.");
+  if (config == std::string_view::npos) return "";
+  const std::string_view name = path.substr(config + 8), owner = path.substr(0, config);
+  if (owner == "cluster") return value_of(setting_values(scenario.cluster.config), name);
+  const std::string_view section = owner.substr(0, owner.find('.')), client = owner.substr(owner.find('.') + 1);
+  if (section == "topics")
+    for (const TopicSpec& topic : scenario.topics)
+      if (topic.name == client) return value_of(setting_values(topic.config), name);
+  if (section == "producers")
+    for (const ProducerSpec& producer : scenario.producers)
+      if (matches_client(producer.name, client)) return value_of(setting_values(producer.config), name);
+  if (section == "consumers")
+    for (const GroupSpec& group : scenario.consumers)
+      if (group.name == client) return group_value(group, name, scenario);
+  return "";
+}
+
 }  // namespace
 
 std::string assignment_text(const std::vector<std::vector<int>>& partitions) {
@@ -102,21 +121,7 @@ std::string effective_value(std::string_view path, const Scenario& scenario) {
   for (const GroupSpec& group : scenario.consumers)
     if (path == "consumers." + group.name + ".consume") return std::to_string(group.prototype.config.max_poll_records);
   if (path == "registry.compatibility") return scenario.registry.compatibility;
-  const std::size_t config = path.find(".config.");
-  if (config == std::string_view::npos) return "";
-  const std::string_view name = path.substr(config + 8), owner = path.substr(0, config);
-  if (owner == "cluster") return value_of(setting_values(scenario.cluster.config), name);
-  const std::string_view section = owner.substr(0, owner.find('.')), client = owner.substr(owner.find('.') + 1);
-  if (section == "topics")
-    for (const TopicSpec& topic : scenario.topics)
-      if (topic.name == client) return value_of(setting_values(topic.config), name);
-  if (section == "producers")
-    for (const ProducerSpec& producer : scenario.producers)
-      if (matches_client(producer.name, client)) return value_of(setting_values(producer.config), name);
-  if (section == "consumers")
-    for (const GroupSpec& group : scenario.consumers)
-      if (group.name == client) return group_value(group, name, scenario);
-  return "";
+  return value_of_setting(path, scenario);
 }
 
 const ClientConfig* client_at(std::string_view owner, const Scenario& scenario) {
