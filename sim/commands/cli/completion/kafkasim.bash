@@ -18,7 +18,7 @@ _kafkasim() {
   case $command in
     run)
       if [ "${current#-}" != "$current" ]; then
-        COMPREPLY=($(compgen -W "--seed --seeds --jobs --set --json --quiet --stats --variant --events --metrics --out --report --what-if --log --max-events --timeout --help" -- "$current"))
+        COMPREPLY=($(compgen -W "--seed --seeds --jobs --set --json --quiet --stats --variant --events --metrics --out --start-date --report --what-if --log --max-events --timeout --help" -- "$current"))
       else
         COMPREPLY=($(compgen -f -X '!*.yaml' -- "$current") $(compgen -d -- "$current"))
       fi ;;

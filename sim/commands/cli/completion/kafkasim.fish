@@ -43,6 +43,7 @@ end
 complete -c kafkasim -n "__fish_seen_subcommand_from run" -l events -x -a 'short all'
 complete -c kafkasim -n "__fish_seen_subcommand_from run" -l metrics -x -a 'few all'
 complete -c kafkasim -n "__fish_seen_subcommand_from run" -l out -r
+complete -c kafkasim -n "__fish_seen_subcommand_from run" -l start-date -x
 complete -c kafkasim -n "__fish_seen_subcommand_from run" -l report -r -F
 complete -c kafkasim -n "__fish_seen_subcommand_from run" -l log -x -a 'trace debug info warn error off'
 complete -c kafkasim -n "__fish_seen_subcommand_from sweep merge" -F
