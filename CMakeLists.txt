@@ -1,4 +1,5 @@
 cmake_minimum_required(VERSION 3.20)
+include(sim/cmake/choose_compiler.cmake)
 project(kafkasim VERSION 0.3.0 LANGUAGES CXX
         DESCRIPTION "Deterministic discrete-event simulator of an Apache Kafka cluster")
 
@@ -8,7 +9,8 @@ option(KAFKASIM_SANITIZE "Enable the address and undefined behaviour sanitizers"
 option(KAFKASIM_FUZZ "Build the libFuzzer targets (clang)" OFF)
 option(KAFKASIM_COVERAGE "Count the executed lines of core/ (gcov)" OFF)
 option(KAFKASIM_PCH "Use precompiled headers" ON)
-option(KAFKASIM_UNITY "Compile the sources of a module together" ON)
+option(KAFKASIM_UNITY "Compile many sources together as one unit" ON)
+set(KAFKASIM_UNIT_SIZE 0 CACHE STRING "The most source files in one unit; 0 means no limit")
 set(KAFKASIM_PARTS "" CACHE STRING "Build only the unit tests of these folders (core/log;sim/run/kernel); empty means all")
 if(KAFKASIM_PARTS OR KAFKASIM_FUZZ OR KAFKASIM_COVERAGE)  # these options are about tests
   option(KAFKASIM_TESTS "Build the tests" ON)
@@ -20,6 +22,7 @@ include(sim/cmake/compiler.cmake)
 include(sim/cmake/dependencies.cmake)
 include(sim/cmake/pgo.cmake)
 include(sim/cmake/module.cmake)
+include(sim/cmake/units.cmake)
 
 add_subdirectory(core)
 add_subdirectory(sim)

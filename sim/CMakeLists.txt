@@ -1,5 +1,4 @@
 # The stages, in the order in which data passes through them. A module may depend only on the modules above it.
-kafkasim_precompiled_header(world <filesystem> <sstream> [["sim/run/world/view.hpp"]] [["sim/run/world/world.hpp"]])
 
 # Adds the modules of one stage. The playground is built without the modules after NATIVE.
 function(kafkasim_stage stage)

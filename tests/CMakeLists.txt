@@ -1,7 +1,6 @@
 find_package(Catch2 REQUIRED)
 add_compile_definitions(KAFKASIM_SOURCE_DIR="${PROJECT_SOURCE_DIR}" KAFKASIM_BINARY_DIR="${PROJECT_BINARY_DIR}")
 add_subdirectory(bench EXCLUDE_FROM_ALL)
-add_compile_options(${KAFKASIM_COLD_OPTIONS})  # tests spend their time in the code that they test
 if(KAFKASIM_WERROR AND KAFKASIM_UNITY)  # in one unit, a local name may shadow a constant of another test file
   add_compile_options(-Wno-shadow)
 endif()
@@ -30,31 +29,30 @@ foreach(part IN LISTS KAFKASIM_PARTS)
   endif()
 endforeach()
 kafkasim_executable(kafkasim_tests)
+target_compile_options(kafkasim_tests PRIVATE ${KAFKASIM_COLD_OPTIONS})
+target_link_libraries(kafkasim_tests PRIVATE Catch2::Catch2)
 
-# Adds the sources of one folder to kafkasim_tests. It takes the SOURCES and ALONE arguments of kafkasim_sources.
-# Files whose local names collide must be in different units.
-function(kafkasim_unit_tests name)
-  set(arguments "")
-  set(empty TRUE)
-  foreach(word IN LISTS ARGN)
-    if(NOT word STREQUAL "SOURCES" AND NOT word STREQUAL "ALONE")
-      kafkasim_is_selected(selected ${CMAKE_CURRENT_SOURCE_DIR}/${word})
-      if(NOT selected)
-        continue()
-      endif()
-      set(empty FALSE)
+# Tests spend their time in the code that they test, so they are not optimized. Those of tests/tidy spend it in
+# std::regex.
+kafkasim_objects(core_tests PCH world)
+kafkasim_objects(sim_tests PCH world)
+kafkasim_objects(tidy_tests HOT)
+
+# Adds test files to kafkasim_tests, in the unit core, sim or tidy.
+function(kafkasim_unit_tests unit)
+  foreach(file IN LISTS ARGN)
+    kafkasim_is_selected(selected ${CMAKE_CURRENT_SOURCE_DIR}/${file})
+    if(selected)
+      target_sources(${unit}_tests PRIVATE ${file})
     endif()
-    list(APPEND arguments ${word})
   endforeach()
-  if(empty)
-    return()
-  endif()
-  add_library(kafkasim_${name}_tests OBJECT)
-  kafkasim_sources(kafkasim_${name}_tests PCH world ${arguments})
-  target_link_libraries(kafkasim_${name}_tests PRIVATE kafkasim_headers Catch2::Catch2 nlohmann_json::nlohmann_json)
-  # An exception then ends the test case instead of the assertion.
-  target_compile_definitions(kafkasim_${name}_tests PRIVATE CATCH_CONFIG_FAST_COMPILE)
-  target_link_libraries(kafkasim_tests PRIVATE kafkasim_${name}_tests)
+endfunction()
+
+# Defines a test program with its own main().
+function(kafkasim_test_program target)
+  kafkasim_executable(${target})
+  target_sources(${target} PRIVATE ${ARGN})
+  kafkasim_compile_as_unit(${target} PCH world)
 endfunction()
 
 # Sets `out` to whether KAFKASIM_PARTS includes a test source.
@@ -80,6 +78,17 @@ add_subdirectory(closed_forms)
 add_subdirectory(scenarios)
 add_subdirectory(released)
 add_subdirectory(tidy)
+foreach(unit core_tests sim_tests tidy_tests)
+  target_link_libraries(${unit} PRIVATE Catch2::Catch2 nlohmann_json::nlohmann_json)
+  # An exception then ends the test case instead of the assertion.
+  target_compile_definitions(${unit} PRIVATE CATCH_CONFIG_FAST_COMPILE)
+  get_target_property(sources ${unit} SOURCES)
+  if(sources)
+    target_link_libraries(kafkasim_tests PRIVATE ${unit})
+  else()  # KAFKASIM_PARTS selects none of its files, and CMake refuses a library without sources
+    target_sources(${unit} PRIVATE ${KAFKASIM_EMPTY_SOURCE})
+  endif()
+endforeach()
 
 # Two processes share the unit tests: one runs whole scenarios, the other runs the rest.
 add_test(NAME whole_runs COMMAND kafkasim_tests
@@ -116,9 +125,9 @@ set(pytest ${KAFKASIM_PYTHON} -B -m pytest -q -p no:cacheprovider)
 add_test(NAME real_clients COMMAND ${pytest} ${here}/serve/test_clients.py)
 add_test(NAME pytest_example COMMAND ${pytest} ${PROJECT_SOURCE_DIR}/docs/examples)
 
-get_property(modules GLOBAL PROPERTY KAFKASIM_MODULES)
-file(GENERATE OUTPUT ${PROJECT_BINARY_DIR}/modules.txt CONTENT "${modules}")
-add_test(NAME libraries COMMAND ${KAFKASIM_PYTHON} ${here}/tidy/libraries ${PROJECT_BINARY_DIR}/modules.txt)
+kafkasim_program_objects(objects)
+file(GENERATE OUTPUT ${PROJECT_BINARY_DIR}/objects.txt CONTENT "$<JOIN:${objects},\n>\n")
+add_test(NAME libraries COMMAND ${KAFKASIM_PYTHON} ${here}/tidy/libraries ${PROJECT_BINARY_DIR}/objects.txt)
 add_test(NAME layers COMMAND ${KAFKASIM_PYTHON} ${here}/tidy/layers)
 add_test(NAME vocabulary COMMAND ${KAFKASIM_PYTHON} ${here}/tidy/vocabulary)
 
@@ -138,6 +147,6 @@ set_tests_properties(real_clients pytest_example registry_clients PROPERTIES
 set_tests_properties(sweep_over_ssh sweep_on_slurm PROPERTIES LABELS long SKIP_RETURN_CODE 77)
 set_tests_properties(page_sources lesson_commands answers mutants install_from_git studies PROPERTIES LABELS long)
 
-set_tests_properties(page_sources pages live_pages monitoring install_from_git PROPERTIES SKIP_RETURN_CODE 77)
+set_tests_properties(page_sources pages live_pages monitoring install_from_git libraries PROPERTIES SKIP_RETURN_CODE 77)
 set_tests_properties(whole_runs pages kafkasim_tests PROPERTIES COST 100)  # the longest tests start first
 set_tests_properties(determinism mutants PROPERTIES RESOURCE_LOCK release)  # both bring build/release up to date

@@ -35,18 +35,18 @@ class AclCheck {
   }
 
   void check_data() {
-    if (auto* produce = std::get_if<ProduceRequest>(&request_)) {
+    if (auto* produce = get_if<ProduceRequest>(&request_)) {
       if (allows(produce->transactional_id, AclOperation::write))
         return remove_denied(produce->partitions, AclOperation::write);
       ProduceResponse response;
       for (const ProduceRequest::Partition& part : produce->partitions)
         response.partitions.push_back({part.partition, ErrorCode::TRANSACTIONAL_ID_AUTHORIZATION_FAILED, {}, {}, {}});
       result_.rejection = Response{std::move(response)};
-    } else if (auto* fetch = std::get_if<FetchRequest>(&request_)) {
+    } else if (auto* fetch = get_if<FetchRequest>(&request_)) {
       remove_denied(fetch->partitions, AclOperation::read);
-    } else if (auto* offsets = std::get_if<ListOffsetsRequest>(&request_)) {
+    } else if (auto* offsets = get_if<ListOffsetsRequest>(&request_)) {
       remove_denied(offsets->partitions, AclOperation::describe);
-    } else if (auto* epochs = std::get_if<OffsetForLeaderEpochRequest>(&request_)) {
+    } else if (auto* epochs = get_if<OffsetForLeaderEpochRequest>(&request_)) {
       remove_denied(epochs->partitions, AclOperation::describe);
     }
   }
@@ -54,31 +54,31 @@ class AclCheck {
   void check_group() {
     require_membership<JoinGroupRequest, SyncGroupRequest, HeartbeatRequest, LeaveGroupRequest,
                        ConsumerGroupHeartbeatRequest, ShareGroupHeartbeatRequest>();
-    if (const auto* lookup = std::get_if<FindCoordinatorRequest>(&request_)) {
+    if (const auto* lookup = get_if<FindCoordinatorRequest>(&request_)) {
       require(lookup->group, AclOperation::describe);
       require(lookup->transactional_id, AclOperation::describe);
-    } else if (const auto* commit = std::get_if<OffsetCommitRequest>(&request_)) {
+    } else if (const auto* commit = get_if<OffsetCommitRequest>(&request_)) {
       require(commit->group, AclOperation::read);
       for (const auto& offset : commit->partitions) require(offset.partition.topic, AclOperation::read);
-    } else if (const auto* fetch = std::get_if<OffsetFetchRequest>(&request_)) {
+    } else if (const auto* fetch = get_if<OffsetFetchRequest>(&request_)) {
       require(fetch->group, AclOperation::describe);
       for (const TopicPartition tp : fetch->partitions) require(tp.topic, AclOperation::describe);
     }
   }
 
   void check_transaction() {
-    if (const auto* init = std::get_if<InitProducerIdRequest>(&request_)) {
+    if (const auto* init = get_if<InitProducerIdRequest>(&request_)) {
       require(init->transactional_id, AclOperation::write);
-    } else if (const auto* end = std::get_if<EndTxnRequest>(&request_)) {
+    } else if (const auto* end = get_if<EndTxnRequest>(&request_)) {
       require(end->transactional_id, AclOperation::write);
-    } else if (const auto* offsets = std::get_if<AddOffsetsToTxnRequest>(&request_)) {
+    } else if (const auto* offsets = get_if<AddOffsetsToTxnRequest>(&request_)) {
       require(offsets->transactional_id, AclOperation::write);
       require(offsets->group, AclOperation::read);
-    } else if (const auto* commit = std::get_if<TxnOffsetCommitRequest>(&request_)) {
+    } else if (const auto* commit = get_if<TxnOffsetCommitRequest>(&request_)) {
       require(commit->transactional_id, AclOperation::write);
       require(commit->group, AclOperation::read);
       for (const auto& offset : commit->partitions) require(offset.partition.topic, AclOperation::read);
-    } else if (const auto* add = std::get_if<AddPartitionsToTxnRequest>(&request_)) {
+    } else if (const auto* add = get_if<AddPartitionsToTxnRequest>(&request_)) {
       check_added_partitions(add->transactions.front());
     }
   }
@@ -105,7 +105,7 @@ class AclCheck {
     const auto check = [this](const auto* request) {
       if (request != nullptr) this->require(request->group, AclOperation::read);
     };
-    (check(std::get_if<Requests>(&request_)), ...);
+    (check(get_if<Requests>(&request_)), ...);
   }
 
   template <class Partitions>
@@ -180,7 +180,7 @@ std::optional<AclDenial> Authorizer::denial(const std::string& principal, AclRes
 Authorization Authorizer::authorize(const std::string& principal, Request& request, const MetadataImage& image,
                                     bool creates_topics) const {
   AclCheck check{*this, principal, request};
-  if (auto* metadata = std::get_if<MetadataRequest>(&request)) check.check_metadata(*metadata, image, creates_topics);
+  if (auto* metadata = get_if<MetadataRequest>(&request)) check.check_metadata(*metadata, image, creates_topics);
   check.check_data();
   check.check_group();
   check.check_transaction();
@@ -188,11 +188,11 @@ Authorization Authorizer::authorize(const std::string& principal, Request& reque
 }
 
 void add_denied(Response& response, const std::vector<TopicPartition>& removed) {
-  add_denied_partitions(std::get_if<ProduceResponse>(&response), removed);
-  add_denied_partitions(std::get_if<FetchResponse>(&response), removed);
-  add_denied_partitions(std::get_if<ListOffsetsResponse>(&response), removed);
-  add_denied_partitions(std::get_if<OffsetForLeaderEpochResponse>(&response), removed);
-  if (auto* metadata = std::get_if<MetadataResponse>(&response)) {
+  add_denied_partitions(get_if<ProduceResponse>(&response), removed);
+  add_denied_partitions(get_if<FetchResponse>(&response), removed);
+  add_denied_partitions(get_if<ListOffsetsResponse>(&response), removed);
+  add_denied_partitions(get_if<OffsetForLeaderEpochResponse>(&response), removed);
+  if (auto* metadata = get_if<MetadataResponse>(&response)) {
     std::vector<TopicId> topics;
     for (const TopicPartition tp : removed) topics.push_back(tp.topic);
     metadata->unauthorized = SharedValue{std::move(topics)};

@@ -96,33 +96,32 @@ void Broker::on_request(RequestToken from, Request&& request, Turn& turn) {
     turn.out.drop(from);
     return;
   }
-  if (std::holds_alternative<ApiVersionsRequest>(request)) {
+  if (holds_alternative<ApiVersionsRequest>(request)) {
     turn.out.reply(from, ApiVersionsResponse{transaction_version_});
-  } else if (auto* produce = std::get_if<ProduceRequest>(&request);
+  } else if (auto* produce = get_if<ProduceRequest>(&request);
              produce != nullptr && !produce->transactional_id.known()) {
     replicas_.on_produce(from, std::move(*produce), turn);
-  } else if (produce != nullptr || std::holds_alternative<TxnOffsetCommitRequest>(request)) {
+  } else if (produce != nullptr || holds_alternative<TxnOffsetCommitRequest>(request)) {
     verify({from, std::move(request), {}, turn.now}, turn);
-  } else if (const auto* markers = std::get_if<WriteTxnMarkersRequest>(&request)) {
+  } else if (const auto* markers = get_if<WriteTxnMarkersRequest>(&request)) {
     coordinators_.write_markers(replicas_.on_markers(from, *markers, turn), turn);
-  } else if (auto* fetch = std::get_if<FetchRequest>(&request)) {
+  } else if (auto* fetch = get_if<FetchRequest>(&request)) {
     replicas_.on_fetch(from, std::move(*fetch), turn);
-  } else if (const auto* records = std::get_if<DeleteRecordsRequest>(&request)) {
+  } else if (const auto* records = get_if<DeleteRecordsRequest>(&request)) {
     replicas_.on_delete_records(from, *records, turn);
-  } else if (const auto* offsets = std::get_if<ListOffsetsRequest>(&request)) {
+  } else if (const auto* offsets = get_if<ListOffsetsRequest>(&request)) {
     turn.out.reply(from, replicas_.list_offsets(*offsets));
-  } else if (const auto* epochs = std::get_if<OffsetForLeaderEpochRequest>(&request)) {
+  } else if (const auto* epochs = get_if<OffsetForLeaderEpochRequest>(&request)) {
     turn.out.reply(from, replicas_.offsets_for_leader_epochs(*epochs));
-  } else if (const auto* topics = std::get_if<MetadataRequest>(&request)) {
+  } else if (const auto* topics = get_if<MetadataRequest>(&request)) {
     turn.out.reply(from, metadata(*topics));
     create_missing_topics(*topics, turn);
-  } else if (const auto* init = std::get_if<InitProducerIdRequest>(&request);
+  } else if (const auto* init = get_if<InitProducerIdRequest>(&request);
              init != nullptr && !init->transactional_id.known()) {
     turn.out.reply(from, producer_ids_.claim(life_cycle_.epoch(), turn));
-  } else if (const auto* group = std::get_if<FindCoordinatorRequest>(&request)) {
+  } else if (const auto* group = get_if<FindCoordinatorRequest>(&request)) {
     turn.out.reply(from, coordinators_.find(*group, image()));
-  } else if (const auto* alter = std::get_if<IncrementalAlterConfigsRequest>(&request);
-             alter != nullptr && !takes(*alter)) {
+  } else if (const auto* alter = get_if<IncrementalAlterConfigsRequest>(&request); alter != nullptr && !takes(*alter)) {
     turn.out.reply(from, IncrementalAlterConfigsResponse{ErrorCode::INVALID_REQUEST});
   } else if (api_handler(request) == ApiHandler::forwarded) {
     forwarder_.submit(from, std::move(request), turn);
@@ -206,17 +205,17 @@ void Broker::on_response(ChannelId channel, Correlation correlation, Response&& 
   } else if (observer_.owns(channel)) {
     on_observer_response(channel, correlation, std::move(response), turn);
   } else if (producer_ids_.owns(channel)) {
-    producer_ids_.on_response(channel, correlation, std::get<AllocateProducerIdsResponse>(response), turn);
+    producer_ids_.on_response(channel, correlation, get<AllocateProducerIdsResponse>(response), turn);
   } else if (forwarder_.owns(channel)) {
     forwarder_.on_response(channel, correlation, std::move(response), turn);
   } else if (coordinators_.owns(channel)) {
     coordinators_.on_response(channel, correlation, response, turn);
   } else if (verifier_.owns(channel)) {
-    verifier_.on_response(channel, correlation, std::get_if<AddPartitionsToTxnResponse>(&response), turn);
+    verifier_.on_response(channel, correlation, get_if<AddPartitionsToTxnResponse>(&response), turn);
   } else if (shares_ && shares_->persister().owns(channel)) {
     shares_->persister().on_response(channel, correlation, std::move(response), turn);
   } else {
-    replicas_.on_alter_response(channel, correlation, std::get<AlterPartitionResponse>(std::move(response)), turn);
+    replicas_.on_alter_response(channel, correlation, get<AlterPartitionResponse>(std::move(response)), turn);
   }
   settle(turn);
 }
@@ -335,7 +334,5 @@ void Broker::settle(Turn& turn) {
   if (controller_) return controller_->on_shutdown(turn);  // it stops after the broker, and ends the process
   turn.out.add(Terminate{});
 }
-
-DEFINE_SPECIAL_MEMBERS(Broker)
 
 }  // namespace kafkasim::core

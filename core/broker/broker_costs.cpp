@@ -84,7 +84,7 @@ PartitionWork Broker::work_for(const std::vector<MetadataRecord>& records) const
   if (std::ssize(records) <= costs_.included) return {};
   std::set<TopicPartition> seen;
   for (auto record = records.rbegin(); record != records.rend(); ++record) {
-    const auto* change = std::get_if<PartitionRecord>(&*record);
+    const auto* change = get_if<PartitionRecord>(&*record);
     if (change == nullptr || !seen.insert(change->partition).second) continue;
     changed.add(change->partition);
     const std::vector<BrokerId>& replicas = change->registration.replicas;

@@ -18,7 +18,7 @@ void Broker::on_metadata(MetadataFetchResponse&& response, Turn& turn) {
     INVARIANT(response.base_offset == image().end, "an observer is sent what follows its image");
   std::set<TopicPartition> changed;
   for (const MetadataRecord& record : response.records) {
-    if (const auto* partition = std::get_if<PartitionRecord>(&record)) changed.insert(partition->partition);
+    if (const auto* partition = get_if<PartitionRecord>(&record)) changed.insert(partition->partition);
   }
   replicas_.replay(response.records);
   if (!image().incarnations.empty())
@@ -32,7 +32,7 @@ void Broker::on_metadata(MetadataFetchResponse&& response, Turn& turn) {
     publish_first(turn);
   }
   for (const MetadataRecord& record : response.records)  // settings come last: what changed before saw the old ones
-    if (const auto* topic = std::get_if<TopicRecord>(&record)) replicas_.reconfigure(topic->topic, turn);
+    if (const auto* topic = get_if<TopicRecord>(&record)) replicas_.reconfigure(topic->topic, turn);
   if (published_) follow_settings(turn);
   observer_.fetch_from(image().end, turn);
 }

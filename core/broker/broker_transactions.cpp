@@ -21,12 +21,12 @@ void Broker::verify(TransactionVerifier::HeldRequest&& held, Turn& turn) {
     transaction.producer_epoch = batch.producer_epoch;
     held.verified.push_back(verification);
   };
-  if (const auto* produce = std::get_if<ProduceRequest>(&held.request)) {
+  if (const auto* produce = get_if<ProduceRequest>(&held.request)) {
     transaction.transactional_id = produce->transactional_id;
     adds_partitions = produce->adds_partitions;
     for (const ProduceRequest::Partition& part : produce->partitions) begin_partition(part.partition, part.batch);
   } else {
-    const auto& commit = std::get<TxnOffsetCommitRequest>(held.request);
+    const auto& commit = get<TxnOffsetCommitRequest>(held.request);
     const auto deleted = [this](const OffsetCommitRequest::Partition& offset) {  // OP-4
       return image().incarnations.of(offset.partition.topic) > 0 && image().partition(offset.partition) == nullptr;
     };
@@ -46,10 +46,10 @@ void Broker::verify(TransactionVerifier::HeldRequest&& held, Turn& turn) {
 }
 
 void Broker::go_on(TransactionVerifier::HeldRequest&& held, Turn& turn) {
-  if (auto* produce = std::get_if<ProduceRequest>(&held.request))
+  if (auto* produce = get_if<ProduceRequest>(&held.request))
     replicas_.on_produce(held.from, std::move(*produce), turn, held.verified);
   else
-    coordinators_.on_txn_offset_commit(held.from, std::get<TxnOffsetCommitRequest>(held.request), held.verified.front(),
+    coordinators_.on_txn_offset_commit(held.from, get<TxnOffsetCommitRequest>(held.request), held.verified.front(),
                                        turn);
 }
 

@@ -15,9 +15,9 @@ constexpr std::int32_t kLogLoaded = 1;     // a load is done
 constexpr std::int32_t kWriteExpired = 2;  // a write has waited long enough
 
 std::int32_t records_in(const RecordContents& contents) {
-  if (std::holds_alternative<TransactionMarker>(contents)) return 1;
-  if (const auto* records = std::get_if<GroupRecords>(&contents)) return static_cast<std::int32_t>(records->size());
-  return static_cast<std::int32_t>(std::get<TransactionRecords>(contents).size());
+  if (holds_alternative<TransactionMarker>(contents)) return 1;
+  if (const auto* records = get_if<GroupRecords>(&contents)) return static_cast<std::int32_t>(records->size());
+  return static_cast<std::int32_t>(get<TransactionRecords>(contents).size());
 }
 
 // OP-4: a deleted partition gets an error, and the offsets of the others are committed.
@@ -46,30 +46,30 @@ void CoordinatorHost::on_request(RequestToken from, Request&& request, const Met
   GroupCoordinator& groups = groups_.coordinator;
   TransactionCoordinator& transactions = transactions_.coordinator;
   groups.on_metadata(image);
-  if (auto* join = std::get_if<JoinGroupRequest>(&request)) {
+  if (auto* join = get_if<JoinGroupRequest>(&request)) {
     groups.on_join(from, std::move(*join), turn);
-  } else if (auto* sync = std::get_if<SyncGroupRequest>(&request)) {
+  } else if (auto* sync = get_if<SyncGroupRequest>(&request)) {
     groups.on_sync(from, std::move(*sync), turn);
-  } else if (const auto* heartbeat = std::get_if<HeartbeatRequest>(&request)) {
+  } else if (const auto* heartbeat = get_if<HeartbeatRequest>(&request)) {
     groups.on_heartbeat(from, *heartbeat, turn);
-  } else if (const auto* member = std::get_if<ConsumerGroupHeartbeatRequest>(&request)) {
+  } else if (const auto* member = get_if<ConsumerGroupHeartbeatRequest>(&request)) {
     groups.on_consumer_heartbeat(from, *member, image, turn);
-  } else if (const auto* leave = std::get_if<LeaveGroupRequest>(&request)) {
+  } else if (const auto* leave = get_if<LeaveGroupRequest>(&request)) {
     groups.on_leave(from, *leave, turn);
-  } else if (const auto* commit = std::get_if<OffsetCommitRequest>(&request)) {
+  } else if (const auto* commit = get_if<OffsetCommitRequest>(&request)) {
     commit_offsets(groups, from, *commit, image, turn);
-  } else if (const auto* fetch = std::get_if<OffsetFetchRequest>(&request)) {
+  } else if (const auto* fetch = get_if<OffsetFetchRequest>(&request)) {
     groups.on_offset_fetch(from, *fetch, turn);
-  } else if (const auto* group = std::get_if<DeleteGroupsRequest>(&request)) {
+  } else if (const auto* group = get_if<DeleteGroupsRequest>(&request)) {
     groups.on_delete_group(from, *group, turn);
-  } else if (const auto* init = std::get_if<InitProducerIdRequest>(&request)) {
+  } else if (const auto* init = get_if<InitProducerIdRequest>(&request)) {
     transactions.on_init_producer_id(from, *init, ids, turn);
-  } else if (const auto* partitions = std::get_if<AddPartitionsToTxnRequest>(&request)) {
+  } else if (const auto* partitions = get_if<AddPartitionsToTxnRequest>(&request)) {
     transactions.on_add_partitions(from, *partitions, image, turn);
-  } else if (const auto* offsets = std::get_if<AddOffsetsToTxnRequest>(&request)) {
+  } else if (const auto* offsets = get_if<AddOffsetsToTxnRequest>(&request)) {
     const TopicPartition of_group = groups_.log.partition(groups.partition_for(offsets->group));
     transactions.on_add_offsets(from, *offsets, of_group, turn);
-  } else if (const auto* end_txn = std::get_if<EndTxnRequest>(&request)) {
+  } else if (const auto* end_txn = get_if<EndTxnRequest>(&request)) {
     transactions.on_end_txn(from, *end_txn, ids, turn);
   } else {
     fail_unhandled(request, "CoordinatorHost::on_request");
@@ -232,7 +232,7 @@ void CoordinatorHost::append(Hosted<Coordinator>& hosted, PendingWrite&& write, 
     batch.producer_id = write.producer_id;
     batch.producer_epoch = write.producer_epoch;
     batch.transactional = true;
-    if (std::holds_alternative<TransactionMarker>(*batch.contents)) batch.kind = Batch::Kind::control;
+    if (holds_alternative<TransactionMarker>(*batch.contents)) batch.kind = Batch::Kind::control;
   }
   const TopicPartition tp = hosted.log.partition(write.partition);
   const ProduceAppend result = replicas.append(tp, std::move(batch), turn, write.terms);

@@ -56,8 +56,8 @@ class CoordinatorHost {
     markers_.on_disconnected(channel, refused, turn);
   }
   void on_response(ChannelId channel, Correlation correlation, const Response& response, Turn& turn) {
-    markers_.on_response(channel, correlation, std::get_if<WriteTxnMarkersResponse>(&response),
-                         transactions_.coordinator, turn);
+    markers_.on_response(channel, correlation, get_if<WriteTxnMarkersResponse>(&response), transactions_.coordinator,
+                         turn);
   }
 
   /// Completes writes that are committed, appends new ones, sends markers, until nothing moves.

@@ -12,16 +12,14 @@ namespace {
 constexpr ControllerChannelTimes kForwardingTimes{50ms, 50ms, 30s, 60s};
 
 Response timed_out(const Request& request) {
-  return std::visit(
-      []<class Message>(const Message&) {
-        Response response;
-        if constexpr (kApiTable[kApi<Message>].handler == ApiHandler::forwarded)
-          response.emplace<ResponseTo<Message>>().error = ErrorCode::REQUEST_TIMED_OUT;
-        else
-          INVARIANT(false, "only forwarded requests wait here");
-        return response;
-      },
-      request);
+  return request.visit([]<class Message>(const Message&) {
+    Response response;
+    if constexpr (kApiTable[kApi<Message>].handler == ApiHandler::forwarded)
+      response.emplace<ResponseTo<Message>>().error = ErrorCode::REQUEST_TIMED_OUT;
+    else
+      INVARIANT(false, "only forwarded requests wait here");
+    return response;
+  });
 }
 
 }  // namespace
@@ -35,7 +33,7 @@ void Forwarder::submit(RequestToken from, Request&& request, Turn& turn) {
 
 void Forwarder::create_topic(CreateTopicsRequest&& request, Turn& turn) {
   for (const Waiting& one : waiting_)
-    if (const auto* earlier = std::get_if<CreateTopicsRequest>(&one.request);
+    if (const auto* earlier = get_if<CreateTopicsRequest>(&one.request);
         earlier != nullptr && earlier->automatic && earlier->topic == request.topic)
       return;
   waiting_.push_back({RequestToken{}, std::move(request), turn.now, false});

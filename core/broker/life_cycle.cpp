@@ -81,10 +81,10 @@ void BrokerLifecycle::on_disconnected(ChannelId channel, bool refused, Turn& tur
 void BrokerLifecycle::on_response(ChannelId channel, Correlation correlation, const Response& response, Turn& turn) {
   channel_.on_response(channel, correlation, turn);
   if (state_ == State::stopped) return;
-  if (const auto* registration = std::get_if<BrokerRegistrationResponse>(&response)) {
+  if (const auto* registration = get_if<BrokerRegistrationResponse>(&response)) {
     on_registration_response(*registration, turn);
   } else {
-    on_heartbeat_response(std::get<BrokerHeartbeatResponse>(response), turn);
+    on_heartbeat_response(get<BrokerHeartbeatResponse>(response), turn);
   }
 }
 

@@ -48,26 +48,26 @@ ErrorCode error_of(const Message& response) {
 }
 
 ErrorCode outcome_of(const Response& response) {
-  return std::visit([](const auto& message) { return error_of(message); }, response);
+  return response.visit([](const auto& message) { return error_of(message); });
 }
 
 /// The partition whose leader a request is for.
 std::optional<TopicPartition> partition_of(const Request& request) {
-  if (const auto* records = std::get_if<DeleteRecordsRequest>(&request)) return records->partition;
-  if (const auto* end = std::get_if<WriteTxnMarkersRequest>(&request)) return end->markers.front().partitions.front();
+  if (const auto* records = get_if<DeleteRecordsRequest>(&request)) return records->partition;
+  if (const auto* end = get_if<WriteTxnMarkersRequest>(&request)) return end->markers.front().partitions.front();
   return std::nullopt;
 }
 
 /// Who does it has to be found out: the question that tells (PartitionLeaderStrategy, CoordinatorStrategy).
 std::optional<Request> lookup_for(const Request& request, bool finds_controller) {
   if (finds_controller && api_handler(request) == ApiHandler::forwarded &&
-      !std::holds_alternative<IncrementalAlterConfigsRequest>(request))
+      !holds_alternative<IncrementalAlterConfigsRequest>(request))
     return MetadataRequest{};
   if (const auto led = partition_of(request)) return MetadataRequest{{led->topic}};
-  if (const auto* fence = std::get_if<InitProducerIdRequest>(&request))
+  if (const auto* fence = get_if<InitProducerIdRequest>(&request))
     return FindCoordinatorRequest{GroupId{}, fence->transactional_id};
-  if (const auto* group = std::get_if<DeleteGroupsRequest>(&request)) return FindCoordinatorRequest{group->group};
-  if (const auto* offsets = std::get_if<OffsetCommitRequest>(&request)) return FindCoordinatorRequest{offsets->group};
+  if (const auto* group = get_if<DeleteGroupsRequest>(&request)) return FindCoordinatorRequest{group->group};
+  if (const auto* offsets = get_if<OffsetCommitRequest>(&request)) return FindCoordinatorRequest{offsets->group};
   return std::nullopt;
 }
 
@@ -93,7 +93,7 @@ void Admin::call(std::int32_t number, Request request, Turn& turn) {
 /// A broker checks itself what it is told (ConfigAdminManager).
 std::vector<NodeId> Admin::askable(const Call& call) const {
   if (call.to.known()) return {call.to};
-  const auto* alter = std::get_if<IncrementalAlterConfigsRequest>(&call.request);
+  const auto* alter = get_if<IncrementalAlterConfigsRequest>(&call.request);
   const bool of_one = alter != nullptr && alter->broker && alter->broker->known();
   return of_one ? std::vector<NodeId>{*alter->broker} : bootstrap_;
 }
@@ -136,13 +136,13 @@ void Admin::lose(const Disconnection& lost, Turn& turn) {
 /// It tells who is to be asked; false: it is the answer itself.
 bool Admin::found(const Response& response) {
   Call& call = calls_.front();
-  if (const auto* topics = std::get_if<MetadataResponse>(&response)) {
+  if (const auto* topics = get_if<MetadataResponse>(&response)) {
     if (!partition_of(call.request)) call.to = topics->controller;
     for (const MetadataResponse::Partition& one : topics->partitions)
       if (one.partition == partition_of(call.request)) call.to = one.leader;
     return true;
   }
-  const auto* coordinator = std::get_if<FindCoordinatorResponse>(&response);
+  const auto* coordinator = get_if<FindCoordinatorResponse>(&response);
   if (coordinator != nullptr) call.to = coordinator->node;
   return coordinator != nullptr;
 }
@@ -171,7 +171,7 @@ void Admin::on_response(ChannelId channel, Correlation correlation, Response&& r
       (error == ErrorCode::NOT_CONTROLLER || api_handler(calls_.front().request) != ApiHandler::forwarded);
   if (elsewhere) calls_.front().to = {};
   // What else a leader says to a marker is the answer (AbortTransactionHandler).
-  const bool told = std::holds_alternative<WriteTxnMarkersRequest>(calls_.front().request);
+  const bool told = holds_alternative<WriteTxnMarkersRequest>(calls_.front().request);
   if (elsewhere ||
       (!told && error != ErrorCode::NONE && retriable(error) && error != ErrorCode::UNKNOWN_TOPIC_OR_PARTITION))
     retry(turn);

@@ -8,7 +8,7 @@
 namespace kafkasim::core {
 namespace {
 template <class T>
-bool contains(const std::vector<T>& values, const T& value) {
+bool has_element(const std::vector<T>& values, const T& value) {
   return std::find(values.begin(), values.end(), value) != values.end();
 }
 
@@ -57,7 +57,7 @@ void ClientMetadata::want_racks() {
 
 bool ClientMetadata::online(TopicPartition tp, BrokerId replica) const {
   const auto replicas = online_.find(tp);
-  return contains(nodes_, replica) && replicas != online_.end() && contains(replicas->second, replica);
+  return has_element(nodes_, replica) && replicas != online_.end() && has_element(replicas->second, replica);
 }
 
 std::vector<std::vector<std::string>> ClientMetadata::racks(TopicId topic) const {
@@ -172,7 +172,7 @@ bool ClientMetadata::keep_shared(const MetadataResponse& response) {
 void ClientMetadata::copy_shared() {
   if (!shared_) return;
   for (const MetadataResponse::Partition& entry : *shared_)
-    if (contains(topics_, entry.partition.topic))
+    if (has_element(topics_, entry.partition.topic))
       leaders_.emplace_hint(leaders_.end(), entry.partition, Leader{entry.leader, entry.leader_epoch});
   shared_.reset();
 }
@@ -187,7 +187,7 @@ void ClientMetadata::forget_topic(TopicId topic, Turn& turn) {
 }
 
 ErrorCode ClientMetadata::take_error(TopicId topic) {
-  const bool denied = unauthorized_ && (!topic.known() || contains(*unauthorized_, topic));
+  const bool denied = unauthorized_ && (!topic.known() || has_element(*unauthorized_, topic));
   unauthorized_.reset();
   if (error_ != ErrorCode::NONE) return std::exchange(error_, ErrorCode::NONE);
   return denied ? ErrorCode::TOPIC_AUTHORIZATION_FAILED : ErrorCode::NONE;
@@ -215,7 +215,7 @@ void ClientMetadata::on_response(const MetadataResponse& response, Turn& turn) {
   if (response.incarnations != incarnations_) forget_deleted_topics(response.incarnations, turn);
   for (const TopicId topic : response.unknown) {
     partition_counts_.erase(topic);
-    if (contains(topics_, topic)) request_update();  // it may be created any moment
+    if (has_element(topics_, topic)) request_update();  // it may be created any moment
   }
   unauthorized_ = response.unauthorized;
   if (unauthorized_)
@@ -230,10 +230,10 @@ void ClientMetadata::on_response(const MetadataResponse& response, Turn& turn) {
         partition_counts_.erase(topic);
   for (const MetadataResponse::Partition& partition : partitions) {
     const TopicPartition tp = partition.partition;
-    if (!contains(topics_, tp.topic)) continue;
+    if (!has_element(topics_, tp.topic)) continue;
     std::int32_t& count = partition_counts_[tp.topic];
     count = std::max(count, tp.partition + 1);
-    const bool reachable = partition.leader.known() && contains(nodes_, partition.leader);
+    const bool reachable = partition.leader.known() && has_element(nodes_, partition.leader);
     const Leader seen{reachable ? partition.leader : BrokerId{},
                       config_.rules.clients_use_leader_epochs ? partition.leader_epoch : LeaderEpoch{}};
     if (learn(tp, seen, turn)) no_progress_ = 0;
@@ -256,7 +256,7 @@ void ClientMetadata::on_failure(Turn& turn) {
 bool ClientMetadata::apply_hint(TopicPartition tp, const CurrentLeader& hint, Turn& turn) {
   if (!config_.rules.leader_hints || !hint.leader_id.known() || !hint.leader_epoch.known()) return false;
   if (!knows(tp.topic) || hint.leader_epoch <= leader(tp).epoch) return false;
-  if (!contains(nodes_, hint.leader_id))
+  if (!has_element(nodes_, hint.leader_id))
     nodes_.insert(std::upper_bound(nodes_.begin(), nodes_.end(), hint.leader_id), hint.leader_id);
   if (learn(tp, Leader{hint.leader_id, hint.leader_epoch}, turn)) no_progress_ = 0;
   ++version_;

@@ -319,8 +319,4 @@ bool Consumer::idle() const {
                      [this](TopicPartition tp) { return fetcher_.pending(subscriptions_.find(tp)->reads_from()); });
 }
 
-bool operator==(const Consumer&, const Consumer&) = default;
-
-DEFINE_SPECIAL_MEMBERS(Consumer)
-
 }  // namespace kafkasim::core

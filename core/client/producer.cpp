@@ -43,7 +43,7 @@ void Producer::on_disconnected(ChannelId channel, bool refused, Turn& turn) {
 
 void Producer::on_response(ChannelId channel, Correlation correlation, Response&& response, Turn& turn) {
   if (librdkafka_) return librdkafka_->on_response(channel, correlation, response, turn);
-  if (const auto* versions = std::get_if<ApiVersionsResponse>(&response)) {
+  if (const auto* versions = get_if<ApiVersionsResponse>(&response)) {
     if (versions->authentication_error != ErrorCode::NONE)
       return on_authentication_failed(network_.node_of(channel), versions->authentication_error, turn);
     transactions_.set_transaction_version(versions->transaction_version);
@@ -73,14 +73,14 @@ void Producer::on_throttle(ChannelId channel, Duration time, Turn& turn) {
 }
 
 bool Producer::handle(const InFlight& answered, Response& response, Turn& turn) {
-  if (const auto* produced = std::get_if<ProduceResponse>(&response))
+  if (const auto* produced = get_if<ProduceResponse>(&response))
     return on_produce_response(answered.tag, *produced, turn);
   if (answered.tag == kCoordinatorTag) {
     on_coordinator_response(response, turn);
-  } else if (const auto* metadata = std::get_if<MetadataResponse>(&response)) {
+  } else if (const auto* metadata = get_if<MetadataResponse>(&response)) {
     metadata_.on_response(*metadata, turn);
   } else {
-    on_init_response(std::get<InitProducerIdResponse>(response), turn);
+    on_init_response(get<InitProducerIdResponse>(response), turn);
   }
   return false;
 }
@@ -170,7 +170,5 @@ void Producer::finish_closing(Turn& turn) {
   turn.out.add(ClientClosed{});
   arm(turn);
 }
-
-DEFINE_SPECIAL_MEMBERS(Producer)
 
 }  // namespace kafkasim::core

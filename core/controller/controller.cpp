@@ -151,14 +151,14 @@ void Controller::append(Write&& write, Turn& turn, Decided decided) {
   if (write.empty()) return;
   if (!voter_ && linger_end_ == kNever) linger_end_ = batch_end(config_, commit_delay_, turn.now);
   for (PendingRecord& next : write) {
-    if (const auto* registered = std::get_if<RegisterBrokerRecord>(&next.record))
+    if (const auto* registered = get_if<RegisterBrokerRecord>(&next.record))
       registry_.registered(registered->broker, registered->registration.fenced, log_.end());
-    else if (const auto* changed = std::get_if<BrokerRegistrationChangeRecord>(&next.record))
+    else if (const auto* changed = get_if<BrokerRegistrationChangeRecord>(&next.record))
       registry_.changed(changed->broker, changed->fenced);
-    if (const auto* partition = std::get_if<PartitionRecord>(&next.record))
+    if (const auto* partition = get_if<PartitionRecord>(&next.record))
       schedule_leader_balance(partition->registration, turn);
     const bool by_partition = decides_by_partition(decided.decision);
-    if (by_partition) decided.partition = std::get<PartitionRecord>(next.record).partition;
+    if (by_partition) decided.partition = get<PartitionRecord>(next.record).partition;
     Decided reported = by_partition ? decided : std::exchange(decided, {});
     if (voter_) voter_->append({0, next.record, next.clean == Clean::no, reported}, turn);
     log_.append(std::move(next.record), next.clean, std::move(reported));
@@ -209,17 +209,17 @@ void Controller::finish_commit(Turn& turn) {
 /// Called while `image()` still shows the state before the record.
 void Controller::note_commit(const MetadataRecord& record, Clean clean, const Decided& decided, Turn& turn) const {
   if (decided.decision != Decision::none) turn.out.note(decided);
-  if (const auto* registered = std::get_if<RegisterBrokerRecord>(&record)) {
+  if (const auto* registered = get_if<RegisterBrokerRecord>(&record)) {
     const BrokerRegistration* before = image().broker(registered->broker);
     if (before != nullptr && before->fenced != registered->registration.fenced)
       turn.out.note(BrokerFencing{registered->broker, registered->registration.fenced});
     turn.out.note(BrokerRegistered{registered->broker, ErrorCode::NONE});
-  } else if (const auto* changed = std::get_if<BrokerRegistrationChangeRecord>(&record)) {
+  } else if (const auto* changed = get_if<BrokerRegistrationChangeRecord>(&record)) {
     if (image().brokers.at(changed->broker).fenced != changed->fenced)
       turn.out.note(BrokerFencing{changed->broker, changed->fenced});
-  } else if (const auto* removed = std::get_if<RemoveTopicRecord>(&record)) {
+  } else if (const auto* removed = get_if<RemoveTopicRecord>(&record)) {
     turn.out.note(TopicDeleted{removed->topic, image().partition_count(removed->topic)});
-  } else if (const auto* partition = std::get_if<PartitionRecord>(&record)) {
+  } else if (const auto* partition = get_if<PartitionRecord>(&record)) {
     const PartitionRegistration* before = image().partition(partition->partition);
     const bool moved =
         decided.decision == Decision::reassignment_started || (before != nullptr && is_reassigning(*before));
@@ -322,7 +322,5 @@ bool Controller::equals(const Controller& other) const {
   };
   return state(*this) == state(other);
 }
-
-DEFINE_SPECIAL_MEMBERS(Controller)
 
 }  // namespace kafkasim::core

@@ -17,31 +17,31 @@ Decision decision_to_enter(BrokerControlState state) {
 void Controller::on_request(RequestToken from, Request&& request, Turn& turn) {
   if (voter_ && answered_as_voter(from, request, turn)) return;
   if (!active_) return turn.out.drop(from);  // the process is about to end
-  if (const auto* registration = std::get_if<BrokerRegistrationRequest>(&request))
+  if (const auto* registration = get_if<BrokerRegistrationRequest>(&request))
     on_registration(from, *registration, turn);
-  else if (const auto* heartbeat = std::get_if<BrokerHeartbeatRequest>(&request))
+  else if (const auto* heartbeat = get_if<BrokerHeartbeatRequest>(&request))
     on_heartbeat(from, *heartbeat, turn);
-  else if (const auto* alter = std::get_if<AlterPartitionRequest>(&request))
+  else if (const auto* alter = get_if<AlterPartitionRequest>(&request))
     on_alter_partition(from, *alter, turn);
-  else if (const auto* ids = std::get_if<AllocateProducerIdsRequest>(&request))
+  else if (const auto* ids = get_if<AllocateProducerIdsRequest>(&request))
     on_allocate_producer_ids(from, *ids, turn);
-  else if (const auto* fetch = std::get_if<MetadataFetchRequest>(&request))
+  else if (const auto* fetch = get_if<MetadataFetchRequest>(&request))
     on_metadata_fetch(from, *fetch, turn);
-  else if (const auto* elect = std::get_if<ElectLeadersRequest>(&request))
+  else if (const auto* elect = get_if<ElectLeadersRequest>(&request))
     on_elect_leaders(from, *elect, turn);
-  else if (const auto* create = std::get_if<CreateTopicsRequest>(&request))
+  else if (const auto* create = get_if<CreateTopicsRequest>(&request))
     on_create_topic(from, *create, turn);
-  else if (const auto* move = std::get_if<AlterPartitionReassignmentsRequest>(&request))
+  else if (const auto* move = get_if<AlterPartitionReassignmentsRequest>(&request))
     on_reassign(from, *move, turn);
-  else if (const auto* grow = std::get_if<CreatePartitionsRequest>(&request))
+  else if (const auto* grow = get_if<CreatePartitionsRequest>(&request))
     on_create_partitions(from, *grow, turn);
-  else if (const auto* configs = std::get_if<IncrementalAlterConfigsRequest>(&request))
+  else if (const auto* configs = get_if<IncrementalAlterConfigsRequest>(&request))
     on_alter_config(from, *configs, turn);
-  else if (const auto* deletion = std::get_if<DeleteTopicsRequest>(&request))
+  else if (const auto* deletion = get_if<DeleteTopicsRequest>(&request))
     on_delete_topic(from, *deletion, turn);
-  else if (const auto* features = std::get_if<UpdateFeaturesRequest>(&request))
+  else if (const auto* features = get_if<UpdateFeaturesRequest>(&request))
     on_update_features(from, *features, turn);
-  else if (const auto* removal = std::get_if<UnregisterBrokerRequest>(&request))
+  else if (const auto* removal = get_if<UnregisterBrokerRequest>(&request))
     on_unregister_broker(from, *removal, turn);
   else
     fail_unhandled(request, "Controller::on_request");

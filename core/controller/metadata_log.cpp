@@ -17,7 +17,7 @@ MetadataLog::MetadataLog(DurableMetadata disk)
 
 void MetadataLog::append(MetadataRecord record, Clean clean, Decided decided) {
   latest_.replay(record);
-  if (const auto* ids = std::get_if<ProducerIdsRecord>(&record)) next_producer_id_ = ids->next_producer_id;
+  if (const auto* ids = get_if<ProducerIdsRecord>(&record)) next_producer_id_ = ids->next_producer_id;
   pending_.push_back({std::move(record), clean, std::move(decided)});
 }
 
@@ -29,7 +29,7 @@ bool MetadataLog::begin_write() {
 
 void MetadataLog::commit(const MetadataRecord& record) {
   disk_.image.replay(record);
-  if (const auto* ids = std::get_if<ProducerIdsRecord>(&record)) disk_.next_producer_id = ids->next_producer_id;
+  if (const auto* ids = get_if<ProducerIdsRecord>(&record)) disk_.next_producer_id = ids->next_producer_id;
   disk_.records.push_back(record);
 }
 
@@ -50,7 +50,7 @@ std::vector<MetadataRecord> MetadataLog::read(std::int64_t offset) const {
 
 std::int64_t MetadataLog::registration_offset(BrokerId broker, std::int64_t otherwise) const {
   for (std::int64_t at = std::ssize(disk_.records) - 1; at >= 0; --at) {
-    const auto* registered = std::get_if<RegisterBrokerRecord>(&disk_.records[static_cast<std::size_t>(at)]);
+    const auto* registered = get_if<RegisterBrokerRecord>(&disk_.records[static_cast<std::size_t>(at)]);
     if (registered != nullptr && registered->broker == broker) return disk_.start + at;
   }
   return otherwise;

@@ -1,4 +1,4 @@
 # The parts that the group and transaction coordinators share: shards, loading and writes to their internal topic.
-kafkasim_module(coordinator WARM PCH base
+kafkasim_module(coordinator
   DEPENDS log
-  SOURCES coordinator_log.cpp pending_write.cpp)
+  HOT coordinator_log.cpp pending_write.cpp)

@@ -8,8 +8,6 @@
 
 namespace kafkasim::core {
 
-DEFINE_SPECIAL_MEMBERS(GroupCoordinator)
-
 GroupCoordinator::GroupCoordinator() = default;
 
 GroupCoordinator::GroupCoordinator(CataloguePtr catalogue, const BrokerConfig& config)
@@ -27,9 +25,9 @@ void GroupCoordinator::load(std::int32_t partition, LeaderEpoch epoch, const std
   if (found == nullptr) return;
   GroupShard& shard = *found;
   for (const RecordContentsPtr& contents : log) {
-    if (const auto* marker = std::get_if<TransactionMarker>(&*contents)) {
+    if (const auto* marker = get_if<TransactionMarker>(&*contents)) {
       shard.replay(*marker);
-    } else if (const auto* records = std::get_if<GroupRecords>(&*contents)) {  // the others belong to share groups
+    } else if (const auto* records = get_if<GroupRecords>(&*contents)) {  // the others belong to share groups
       shard.replay(*records);
       replay_consumer_records(*records);
     }

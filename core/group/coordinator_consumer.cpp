@@ -127,7 +127,7 @@ void GroupCoordinator::start_consumer_timers(GroupId id, const Turn& turn) {
 
 void GroupCoordinator::replay_consumer_records(const GroupRecords& records) {
   for (const GroupRecord& any_record : records) {
-    const auto* record = std::get_if<ConsumerGroupRecord>(&any_record.value);
+    const auto* record = get_if<ConsumerGroupRecord>(&any_record.value);
     if (record == nullptr) continue;
     // Compaction may have removed the records that a tombstone deletes.
     if (record->is_tombstone() && consumer_group(record->group) == nullptr) continue;

@@ -116,7 +116,7 @@ std::size_t size_of(const ConsumerGroupRecord& record, const Catalogue& catalogu
   const auto of_value = [&catalogue](const auto& value) -> std::size_t {
     return value ? 2 + value_size(*value, catalogue) + 1 : 0;
   };
-  return kRecord + key + std::visit(of_value, record.value);
+  return kRecord + key + record.value.visit(of_value);
 }
 
 }  // namespace
@@ -124,7 +124,7 @@ std::size_t size_of(const ConsumerGroupRecord& record, const Catalogue& catalogu
 std::int32_t batch_size(const GroupRecords& records, const Catalogue& catalogue) {
   std::size_t bytes = static_cast<std::size_t>(kBatchHeaderBytes);
   for (const GroupRecord& record : records)
-    bytes += std::visit([&catalogue](const auto& value) { return size_of(value, catalogue); }, record.value);
+    bytes += record.value.visit([&catalogue](const auto& value) { return size_of(value, catalogue); });
   return static_cast<std::int32_t>(bytes);
 }
 

@@ -1,7 +1,6 @@
 #include "core/group/group_shard.hpp"
 
 #include <algorithm>
-#include <variant>
 
 namespace kafkasim::core {
 
@@ -18,9 +17,8 @@ OffsetFetchResponse fetched(const DeferredReply& reply) {
 
 Response prepared_response(const DeferredReply& reply) {
   if (reply.error == ErrorCode::NONE) return *reply.response;
-  if (std::holds_alternative<SyncGroupResponse>(*reply.response)) return SyncGroupResponse{reply.error, {}};
-  if (std::holds_alternative<JoinGroupResponse>(*reply.response))
-    return JoinGroupResponse{reply.error, {}, {}, {}, {}, {}};
+  if (holds_alternative<SyncGroupResponse>(*reply.response)) return SyncGroupResponse{reply.error, {}};
+  if (holds_alternative<JoinGroupResponse>(*reply.response)) return JoinGroupResponse{reply.error, {}, {}, {}, {}, {}};
   return ConsumerGroupHeartbeatResponse{reply.error};
 }
 
@@ -47,17 +45,17 @@ void send(const DeferredReply& reply, Turn& turn) {
 
 void GroupShard::replay(const GroupRecords& records) {
   for (const GroupRecord& record : records) {
-    if (const auto* offset = std::get_if<OffsetCommitRecord>(&record.value)) {
+    if (const auto* offset = get_if<OffsetCommitRecord>(&record.value)) {
       offsets.replay(*offset);
       groups.try_emplace(offset->group, offset->group);
-    } else if (const auto* old = std::get_if<OffsetTombstone>(&record.value)) {
+    } else if (const auto* old = get_if<OffsetTombstone>(&record.value)) {
       offsets.replay(*old);
-    } else if (const auto* gone = std::get_if<GroupTombstone>(&record.value)) {
+    } else if (const auto* gone = get_if<GroupTombstone>(&record.value)) {
       groups.erase(gone->group);
-    } else if (const auto* consumer = std::get_if<ConsumerGroupRecord>(&record.value)) {
+    } else if (const auto* consumer = get_if<ConsumerGroupRecord>(&record.value)) {
       if (consumer->deletes_group()) groups.erase(consumer->group);  // its offsets have created an entry
     } else {
-      const auto& metadata = *std::get<SharedValue<GroupMetadataRecord>>(record.value);
+      const auto& metadata = *get<SharedValue<GroupMetadataRecord>>(record.value);
       groups.insert_or_assign(metadata.group, ClassicGroup{metadata});
     }
   }

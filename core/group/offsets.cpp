@@ -1,7 +1,6 @@
 #include "core/group/offsets.hpp"
 
 #include <algorithm>
-#include <variant>
 
 #include "core/base/invariant.hpp"
 
@@ -11,12 +10,12 @@ void GroupOffsets::add_pending(std::uint64_t write, const GroupRecords& records)
   const auto [added, fresh] = pending_.try_emplace(write);
   INVARIANT(fresh, "a write is handed over once");
   for (const GroupRecord& one : records) {
-    if (const auto* record = std::get_if<OffsetCommitRecord>(&one.value))
+    if (const auto* record = get_if<OffsetCommitRecord>(&one.value))
       added->second.push_back({record->group,
                                record->partition,
                                {record->offset, record->leader_epoch, record->committed_at},
                                record->producer_id});
-    else if (const auto* gone = std::get_if<OffsetTombstone>(&one.value))
+    else if (const auto* gone = get_if<OffsetTombstone>(&one.value))
       added->second.push_back({gone->group, gone->partition, {}, {}});
   }
 }

@@ -1,6 +1,6 @@
 # The log of one replica: segments, leader epochs, producer state, retention and compaction.
-kafkasim_module(log HOT PCH base
+kafkasim_module(log
   DEPENDS protocol
-  SOURCES cleaned_transactions.cpp cleaner.cpp epoch_cache.cpp log.cpp log_dir.cpp log_producers.cpp log_read.cpp
-    log_retention.cpp producer_state.cpp producer_state_manager.cpp record_keys.cpp
-  SOURCES log_damage.cpp)
+  HOT cleaner.cpp epoch_cache.cpp log.cpp log_dir.cpp log_producers.cpp log_read.cpp producer_state.cpp
+    producer_state_manager.cpp
+  SOURCES cleaned_transactions.cpp log_damage.cpp log_retention.cpp record_keys.cpp)

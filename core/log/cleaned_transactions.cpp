@@ -1,7 +1,5 @@
 #include "core/log/cleaned_transactions.hpp"
 
-#include <variant>
-
 namespace kafkasim::core {
 
 void CleanedTransactions::begin_range(const std::vector<CompletedTransaction>& aborted, Offset from, Offset to) {
@@ -32,7 +30,7 @@ bool CleanedTransactions::read_data(const Batch& data) {
 bool CleanedTransactions::read_marker(const Batch& marker) {
   begin_up_to(marker.last_offset());
   if (marker.record_count == 0) return true;  // an empty batch, kept for its producer's epoch
-  const auto* const contents = marker.contents ? std::get_if<TransactionMarker>(&*marker.contents) : nullptr;
+  const auto* const contents = marker.contents ? get_if<TransactionMarker>(&*marker.contents) : nullptr;
   if (contents == nullptr || contents->commit) return committed_.erase(marker.producer_id) == 0;
   const auto found = aborted_.find(marker.producer_id);
   if (found == aborted_.end()) return true;

@@ -3,7 +3,6 @@
 #include <algorithm>
 #include <limits>
 #include <utility>
-#include <variant>
 
 #include "core/base/invariant.hpp"
 #include "core/log/record_keys.hpp"
@@ -85,8 +84,7 @@ Batch rewritten(const Batch& batch, RetainedRecords retained, Instant horizon) {
   result.max_timestamp = newest;
   result.delete_horizon = horizon;
   if (result.record_count <= result.last_offset_delta) result.kept = OffsetRunsPtr{std::move(retained.runs)};
-  if (result.contents)
-    result.contents = RecordContentsPtr{std::visit(SelectRetained{retained.numbers}, *batch.contents)};
+  if (result.contents) result.contents = RecordContentsPtr{batch.contents->visit(SelectRetained{retained.numbers})};
   result.encode(batch.codec, bytes_written(result, retained.keys));
   if (result.keys) result.keys = RecordKeysPtr{std::move(retained.keys)};
   return result;

@@ -74,7 +74,7 @@ ProducerCheck ProducerState::check_marker(const Batch& batch, const AppendTerms&
                      (!entry.transaction_start.known() || batch.producer_epoch == kHighestEpoch);
   if (batch.producer_epoch < entry.epoch || (strict && batch.producer_epoch == entry.epoch && !again))
     return {ErrorCode::INVALID_PRODUCER_EPOCH, {}};
-  const auto* const marker = batch.contents ? std::get_if<TransactionMarker>(&*batch.contents) : nullptr;
+  const auto* const marker = batch.contents ? get_if<TransactionMarker>(&*batch.contents) : nullptr;
   if (marker != nullptr && marker->coordinator_epoch < entry.coordinator_epoch)
     return {ErrorCode::TRANSACTION_COORDINATOR_FENCED, {}};
   return {};
@@ -114,8 +114,8 @@ std::optional<CompletedTransaction> ProducerState::update(const Batch& batch) {
 
 // A marker without a transaction changes nothing for readers.
 std::optional<CompletedTransaction> ProducerState::end(const Batch& batch, ProducerEntry& entry) {
-  const TransactionMarker marker = batch.contents ? std::get<TransactionMarker>(*batch.contents)
-                                                  : TransactionMarker{true, entry.coordinator_epoch, {}};
+  const TransactionMarker marker =
+      batch.contents ? get<TransactionMarker>(*batch.contents) : TransactionMarker{true, entry.coordinator_epoch, {}};
   entry.coordinator_epoch = marker.coordinator_epoch;
   if (!entry.transaction_start.known()) return std::nullopt;
   CompletedTransaction done{batch.producer_id, entry.transaction_start, batch.base_offset, !marker.commit, {}};

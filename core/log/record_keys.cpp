@@ -3,7 +3,6 @@
 #include <algorithm>
 #include <string>
 #include <utility>
-#include <variant>
 
 namespace kafkasim::core {
 namespace {
@@ -50,13 +49,13 @@ struct CoordinatorKey {
 struct CoordinatorKeys {
   RecordKeys& keys;
   void operator()(const GroupRecords& records) const {
-    for (const GroupRecord& record : records) keys.push_back(std::visit(CoordinatorKey{}, record.value));
+    for (const GroupRecord& record : records) keys.push_back(record.value.visit(CoordinatorKey{}));
   }
   void operator()(const TransactionRecords& records) const {
-    for (const auto& record : records) keys.push_back(std::visit(CoordinatorKey{}, record));
+    for (const auto& record : records) keys.push_back(record.visit(CoordinatorKey{}));
   }
   void operator()(const ShareRecords& records) const {
-    for (const ShareRecord& record : records) keys.push_back(std::visit(CoordinatorKey{}, record));
+    for (const ShareRecord& record : records) keys.push_back(record.visit(CoordinatorKey{}));
   }
   void operator()(const TransactionMarker&) const { keys.emplace_back(); }
 };
@@ -67,7 +66,7 @@ RecordKeysPtr keys_of(const Batch& batch) {
   if (batch.keys) return batch.keys;
   RecordKeys keys;
   if (batch.contents)
-    std::visit(CoordinatorKeys{keys}, *batch.contents);
+    batch.contents->visit(CoordinatorKeys{keys});
   else
     keys.resize(static_cast<std::size_t>(batch.record_count));
   // The sizes of single records are not known, so each gets the average.

@@ -1,4 +1,4 @@
 # The client side of connections: requests in flight, timeouts and reconnect backoff (Kafka's NetworkClient).
-kafkasim_module(network HOT PCH effects
+kafkasim_module(network
   DEPENDS protocol
-  SOURCES deadlines.cpp exponential_backoff.cpp least_loaded.cpp network_client.cpp)
+  HOT deadlines.cpp exponential_backoff.cpp least_loaded.cpp network_client.cpp)

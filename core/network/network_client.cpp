@@ -67,7 +67,7 @@ bool NetworkClient::can_send(NodeId node) const {
   return connection != nullptr && takes(*connection);
 }
 
-template <Given Message>
+template <class Message>
 Correlation NetworkClient::write(NodeId node, Message&& request, std::size_t api, Duration timeout, std::int64_t tag,
                                  Turn& turn, bool answered) {
   Connection* const known = find(node);

@@ -189,7 +189,7 @@ class NetworkClient {
   NOT_STATE(not_before_)  // a bound on deadlines
 
  private:
-  template <Given Message>
+  template <class Message>
   Correlation write(NodeId node, Message&& request, std::size_t api, Duration timeout, std::int64_t tag, Turn& turn,
                     bool answered);
   // There are few: looking at each is the fastest.

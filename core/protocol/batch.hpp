@@ -5,7 +5,6 @@
 #include <cstdint>
 #include <initializer_list>
 #include <span>
-#include <variant>
 #include <vector>
 
 #include "core/base/fields.hpp"
@@ -14,6 +13,7 @@
 #include "core/base/invariant.hpp"
 #include "core/base/shared_value.hpp"
 #include "core/base/small_vector.hpp"
+#include "core/base/tagged_union.hpp"
 #include "core/base/time.hpp"
 #include "core/protocol/codecs/compression.hpp"
 #include "core/protocol/group_records.hpp"
@@ -38,7 +38,7 @@ struct PayloadId {
 };
 
 /// What brokers write for themselves and read back: an alternative for each kind of log that they keep.
-using RecordContents = std::variant<GroupRecords, TransactionRecords, TransactionMarker, ShareRecords>;
+using RecordContents = TaggedUnion<GroupRecords, TransactionRecords, TransactionMarker, ShareRecords>;
 using RecordContentsPtr = SharedValue<RecordContents>;
 
 /// Records at `count` offsets in a row, the first one `first` above the base offset of their batch.

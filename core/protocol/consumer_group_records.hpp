@@ -5,12 +5,12 @@
 #include <map>
 #include <optional>
 #include <string>
-#include <variant>
 #include <vector>
 
 #include "core/base/fields.hpp"
 #include "core/base/ids.hpp"
 #include "core/base/shared_value.hpp"
+#include "core/base/tagged_union.hpp"
 #include "core/base/time.hpp"
 
 namespace kafkasim {
@@ -123,20 +123,18 @@ struct ResolvedPattern {
 /// The key is the group, the alternative of `value`, and `name`. A null value is a tombstone. The log and the
 /// coordinator share the values.
 struct ConsumerGroupRecord {
-  using Value = std::variant<SharedValue<ConsumerGroupEpoch>, SharedValue<TargetAssignmentEpoch>,
-                             SharedValue<ConsumerMemberMetadata>, SharedValue<Assignment>,  // the target, sorted
-                             SharedValue<CurrentAssignment>, SharedValue<ResolvedPattern>>;
+  using Value = TaggedUnion<SharedValue<ConsumerGroupEpoch>, SharedValue<TargetAssignmentEpoch>,
+                            SharedValue<ConsumerMemberMetadata>, SharedValue<Assignment>,  // the target, sorted
+                            SharedValue<CurrentAssignment>, SharedValue<ResolvedPattern>>;
   GroupId group;
   std::string name;  // the member id or the text of the pattern; "" for the two epochs
   Value value;
 
   bool is_tombstone() const {
-    return std::visit([](const auto& shared) { return !shared; }, value);
+    return value.visit([](const auto& shared) { return !shared; });
   }
   /// The tombstone of the group epoch is the last record of a group.
-  bool deletes_group() const {
-    return std::holds_alternative<SharedValue<ConsumerGroupEpoch>>(value) && is_tombstone();
-  }
+  bool deletes_group() const { return holds_alternative<SharedValue<ConsumerGroupEpoch>>(value) && is_tombstone(); }
   friend bool operator==(const ConsumerGroupRecord&, const ConsumerGroupRecord&) = default;
   FIELDS(group, name, value)
 };

@@ -4,15 +4,14 @@
 
 #include <cstdint>
 #include <string_view>
-#include <type_traits>
 #include <utility>
-#include <variant>
 #include <vector>
 
 #include "core/base/choices.hpp"
 #include "core/base/fields.hpp"
 #include "core/base/ids.hpp"
 #include "core/base/special_members.hpp"
+#include "core/base/tagged_union.hpp"
 #include "core/base/time.hpp"
 #include "core/protocol/message.hpp"
 #include "core/protocol/notes.hpp"
@@ -172,16 +171,13 @@ struct ListenerCalled {
 };
 struct ClientClosed {};
 
-using Effect = std::variant<OpenChannel, CloseChannel, SendRequest, SendReply, NoReply, DropConnection, SetTimer,
-                            FlushLog, ResizeThreads, Terminate, Halt, SendUnblocked, PollReturned, CallReturned,
-                            ListenerCalled, ClientClosed, Note>;
+struct Effect : UnionStorage<OpenChannel, CloseChannel, SendRequest, SendReply, NoReply, DropConnection, SetTimer,
+                             FlushLog, ResizeThreads, Terminate, Halt, SendUnblocked, PollReturned, CallReturned,
+                             ListenerCalled, ClientClosed, Note> {
+  LARGE_UNION(Effect);
+};
 
-/// Deduced from an argument that its caller gives away.
-template <class T>
-concept Given = !std::is_reference_v<T> && !std::is_const_v<T>;
-
-/// What one step wants done, in order. The variants it holds are large: all that builds, moves or destroys them is
-/// compiled once, in effects.cpp, for every alternative there is.
+/// What one step wants done, in order.
 class Outbox {
  public:
   Outbox();
@@ -189,16 +185,16 @@ class Outbox {
 
   void open(ChannelId channel, NodeId peer);
   void close(ChannelId channel);
-  /// `request`: a Request; or, as they are many, a ProduceRequest or FetchRequest. `bytes`: its wire_size.
-  template <Given Message>
+  /// `request`: an alternative of Request, or one itself. `bytes`: its wire_size.
+  template <class Message>
   void request(ChannelId channel, Correlation correlation, Message&& request, std::int64_t bytes,
-               std::int64_t send_buffer = 0);
+               std::int64_t send_buffer = 0) {
+    append().emplace<SendRequest>(channel, correlation, std::forward<Message>(request), bytes, send_buffer);
+  }
   /// `response`: an alternative of Response, or one itself.
-  template <Given Answer>
-  void reply(RequestToken to, Answer&& response);
   template <class Answer>
-  void reply(RequestToken to, const Answer& response) {
-    reply(to, Answer{response});
+  void reply(RequestToken to, Answer&& response) {
+    append().emplace<SendReply>(to, std::forward<Answer>(response));
   }
   void no_reply(RequestToken to);
   void drop(RequestToken request);
@@ -206,21 +202,22 @@ class Outbox {
   void cancel(TimerKey key) { timer(key, kNever); }
   void flush(TopicPartition tp, Offset end, bool waits = false);
   /// `what`: an alternative of Note, or one itself.
-  template <Given What>
-  void note(What&& note);
   template <class What>
-  void note(const What& what) {
-    note(What{what});
+  void note(What&& note) {
+    append().emplace<Note>(std::forward<What>(note));
   }
-  /// `effect`: an alternative of Effect.
-  template <class What>
-  void add(What effect);
+  template <AlternativeOf<Effect> What>
+  void add(What&& effect) {
+    append() = std::forward<What>(effect);
+  }
 
   std::vector<Effect>& effects() { return effects_; }
   const std::vector<Effect>& effects() const { return effects_; }
   void clear();
 
  private:
+  Effect& append();
+
   std::vector<Effect> effects_;
 };
 

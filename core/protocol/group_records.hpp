@@ -3,11 +3,11 @@
 
 #include <map>
 #include <string>
-#include <variant>
 #include <vector>
 
 #include "core/base/fields.hpp"
 #include "core/base/ids.hpp"
+#include "core/base/tagged_union.hpp"
 #include "core/base/time.hpp"
 #include "core/protocol/consumer_group_records.hpp"
 
@@ -70,8 +70,8 @@ struct GroupTombstone {
 
 /// A log holds mostly commits, so the largest alternative is a pointer.
 struct GroupRecord {
-  std::variant<OffsetCommitRecord, SharedValue<GroupMetadataRecord>, OffsetTombstone, GroupTombstone,
-               ConsumerGroupRecord>
+  TaggedUnion<OffsetCommitRecord, SharedValue<GroupMetadataRecord>, OffsetTombstone, GroupTombstone,
+              ConsumerGroupRecord>
       value;
   friend bool operator==(const GroupRecord&, const GroupRecord&) = default;
   FIELDS(value)

@@ -56,8 +56,8 @@ std::int64_t size_of(const T& message) {
 
 }  // namespace
 
-CLOSED_VARIANT_MEMBERS(Request)
-CLOSED_VARIANT_MEMBERS(Response)
+DEFINE_LARGE_UNION(Request)
+DEFINE_LARGE_UNION(Response)
 
 std::string_view kafka_api_name(std::size_t api) {
   std::size_t first_with_key = 0;
@@ -72,32 +72,30 @@ void fail_unhandled(const Request& request, std::string_view handler) {
 
 Response error_response(std::size_t api, ErrorCode error) {
   return boost::mp11::mp_with_index<std::size(kApiTable)>(api, [error](auto row) {
-    std::variant_alternative_t<decltype(row)::value, ResponseVariant> response{};
+    boost::mp11::mp_at<ResponseTypes, decltype(row)> response{};
     if constexpr (HasError<decltype(response)>) response.error = error;
     return Response{std::move(response)};
   });
 }
 
 ErrorCode error_of(const Response& response) {
-  return std::visit(
-      [](const auto& message) {
-        if constexpr (HasError<decltype(message)>)
-          return message.error;
-        else
-          return ErrorCode::NONE;
-      },
-      response);
+  return response.visit([](const auto& message) {
+    if constexpr (HasError<decltype(message)>)
+      return message.error;
+    else
+      return ErrorCode::NONE;
+  });
 }
 
 std::int64_t wire_size(const Request& request) {
-  return std::visit([](const auto& message) { return size_of(message); }, request);
+  return request.visit([](const auto& message) { return size_of(message); });
 }
 std::int64_t wire_size(const ProduceRequest& request) { return size_of(request); }
 
 std::int64_t wire_size(const FetchRequest& request) { return size_of(request); }
 
 std::int64_t wire_size(const Response& response) {
-  return std::visit([](const auto& message) { return size_of(message); }, response);
+  return response.visit([](const auto& message) { return size_of(message); });
 }
 
 }  // namespace kafkasim

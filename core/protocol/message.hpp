@@ -5,9 +5,8 @@
 #include <boost/mp11/list.hpp>
 #include <cstdint>
 #include <string_view>
-#include <variant>
 
-#include "core/base/closed_variant.hpp"
+#include "core/base/tagged_union.hpp"
 #include "core/protocol/admin_messages.hpp"
 #include "core/protocol/controller_messages.hpp"
 #include "core/protocol/data_messages.hpp"
@@ -44,33 +43,33 @@ inline constexpr ApiInfo kApiTable[] = {
 
 // Each row adds a comma and a type, so both lists start with a placeholder that mp_pop_front removes.
 // clang-format off
-using RequestVariant = boost::mp11::mp_pop_front<std::variant<std::monostate
+using RequestTypes = boost::mp11::mp_pop_front<boost::mp11::mp_list<void
 #define API(name, key, handler) , name##Request
 #include "core/protocol/apis.inc"
 #undef API
 >>;
-using ResponseVariant = boost::mp11::mp_pop_front<std::variant<std::monostate
+using ResponseTypes = boost::mp11::mp_pop_front<boost::mp11::mp_list<void
 #define API(name, key, handler) , name##Response
 #include "core/protocol/apis.inc"
 #undef API
 >>;
 // clang-format on
 
-struct Request : RequestVariant {
-  CLOSED_VARIANT(Request);
+struct Request : boost::mp11::mp_rename<RequestTypes, UnionStorage> {
+  LARGE_UNION(Request);
 };
 
-struct Response : ResponseVariant {
-  CLOSED_VARIANT(Response);
+struct Response : boost::mp11::mp_rename<ResponseTypes, UnionStorage> {
+  LARGE_UNION(Response);
 };
 
 /// The row of a request type in kApiTable, which is Request::index() of a Request that holds it.
 template <class Message>
-inline constexpr std::int32_t kApi = boost::mp11::mp_find<RequestVariant, Message>::value;
+inline constexpr std::int32_t kApi = boost::mp11::mp_find<RequestTypes, Message>::value;
 
 /// The response type of a request type.
 template <class Message>
-using ResponseTo = boost::mp11::mp_at<ResponseVariant, boost::mp11::mp_find<RequestVariant, Message>>;
+using ResponseTo = boost::mp11::mp_at<ResponseTypes, boost::mp11::mp_find<RequestTypes, Message>>;
 
 /// The name in the table: "Produce", "Fetch" and so on. `api` is a row of kApiTable.
 constexpr std::string_view api_name(std::size_t api) { return kApiTable[api].name; }

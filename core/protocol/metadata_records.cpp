@@ -8,20 +8,20 @@
 namespace kafkasim {
 
 void MetadataImage::replay(const MetadataRecord& record) {
-  if (const auto* registered = std::get_if<RegisterBrokerRecord>(&record)) {
+  if (const auto* registered = get_if<RegisterBrokerRecord>(&record)) {
     brokers[registered->broker] = registered->registration;
-  } else if (const auto* change = std::get_if<BrokerRegistrationChangeRecord>(&record)) {
+  } else if (const auto* change = get_if<BrokerRegistrationChangeRecord>(&record)) {
     INVARIANT(brokers.contains(change->broker), "only a registered broker changes");
     BrokerRegistration& registration = brokers[change->broker];
     INVARIANT(registration.epoch == change->epoch, "a change names the current registration");
     registration.fenced = change->fenced;
     registration.in_controlled_shutdown = change->in_controlled_shutdown;
     registration.offline_replicas = change->offline_replicas;
-  } else if (const auto* topic = std::get_if<TopicRecord>(&record)) {
+  } else if (const auto* topic = get_if<TopicRecord>(&record)) {
     const auto on_all = settings.find(BrokerId{});
     topics[topic->topic] =
         on_all == settings.end() ? topic->config : with_cluster_defaults(topic->config, on_all->second);
-  } else if (const auto* part = std::get_if<PartitionRecord>(&record)) {
+  } else if (const auto* part = get_if<PartitionRecord>(&record)) {
     INVARIANT(topics.contains(part->partition.topic), "a partition belongs to a topic");
     const auto [entry, fresh] = partitions.edit().try_emplace(part->partition, part->registration);
     if (!fresh) {
@@ -29,19 +29,19 @@ void MetadataImage::replay(const MetadataRecord& record) {
       INVARIANT(part->registration.partition_epoch > entry->second.partition_epoch, "every change bumps the epoch");
       entry->second = part->registration;
     }
-  } else if (const auto* changed = std::get_if<BrokerSettingsRecord>(&record)) {
+  } else if (const auto* changed = get_if<BrokerSettingsRecord>(&record)) {
     DynamicSettings& known = settings[changed->broker];
     known = merged(known, changed->set);
     if (!changed->broker.known())
       for (auto& [id, config] : topics.edit()) config = with_cluster_defaults(config, changed->set);
-  } else if (const auto* removed = std::get_if<RemoveTopicRecord>(&record)) {
+  } else if (const auto* removed = get_if<RemoveTopicRecord>(&record)) {
     auto& all = partitions.edit();
     all.erase(all.lower_bound({removed->topic, 0}), all.lower_bound({TopicId{removed->topic.value() + 1}, 0}));
     topics.edit().erase(removed->topic);
     incarnations.count_deletion(removed->topic);
-  } else if (const auto* level = std::get_if<FeatureLevelRecord>(&record)) {
+  } else if (const auto* level = get_if<FeatureLevelRecord>(&record)) {
     metadata_version = level->metadata_version;
-  } else if (const auto* unregistered = std::get_if<UnregisterBrokerRecord>(&record)) {
+  } else if (const auto* unregistered = get_if<UnregisterBrokerRecord>(&record)) {
     brokers.edit().erase(unregistered->broker);
   }
   ++end;

@@ -3,12 +3,12 @@
 
 #include <map>
 #include <string>
-#include <variant>
 #include <vector>
 
 #include "core/base/fields.hpp"
 #include "core/base/ids.hpp"
 #include "core/base/shared_map.hpp"
+#include "core/base/tagged_union.hpp"
 #include "core/protocol/broker_settings.hpp"
 #include "core/protocol/config.hpp"
 #include "core/protocol/topic_incarnations.hpp"
@@ -123,10 +123,9 @@ struct LeaderChangeRecord {
   FIELDS(leader)
 };
 
-using MetadataRecord =
-    std::variant<RegisterBrokerRecord, BrokerRegistrationChangeRecord, TopicRecord, PartitionRecord, ProducerIdsRecord,
-                 BrokerSettingsRecord, RemoveTopicRecord, UnregisterBrokerRecord, LeaderChangeRecord,
-                 FeatureLevelRecord>;
+using MetadataRecord = TaggedUnion<RegisterBrokerRecord, BrokerRegistrationChangeRecord, TopicRecord, PartitionRecord,
+                                   ProducerIdsRecord, BrokerSettingsRecord, RemoveTopicRecord, UnregisterBrokerRecord,
+                                   LeaderChangeRecord, FeatureLevelRecord>;
 
 /// What replaying the log up to `end` gives: the controller's truth, or a broker's view of it. Every process has one,
 /// and they hardly ever differ or change.

@@ -5,13 +5,12 @@
 #include <cstdint>
 #include <string>
 #include <string_view>
-#include <variant>
 #include <vector>
 
-#include "core/base/closed_variant.hpp"
 #include "core/base/error_code.hpp"
 #include "core/base/fields.hpp"
 #include "core/base/ids.hpp"
+#include "core/base/tagged_union.hpp"
 #include "core/protocol/batch.hpp"
 #include "core/protocol/consumer_group_records.hpp"
 #include "core/protocol/decision.hpp"
@@ -377,7 +376,7 @@ struct TopicDeleted {
 };
 
 struct Note
-    : std::variant<BatchClosed, BatchSent, BatchAcked, BatchFailed, BatchError, RecordsRejected, ProducerIdentity,
+    : UnionStorage<BatchClosed, BatchSent, BatchAcked, BatchFailed, BatchError, RecordsRejected, ProducerIdentity,
                    ConnectionLost, LeaderLearned, PartitionsAssigned, PartitionsRevoked, PositionSet, OffsetsCommitted,
                    ClientError, ConsumerException, BecameLeader, BecameFollower, LogAppended, LogTruncated,
                    HighWatermarkMoved, BrokerStateChanged, GroupStateChanged, BrokerFencing, BrokerRegistered,
@@ -386,7 +385,7 @@ struct Note
                    ShareGroupChanged, ShareAssignmentChanged, ShareAcknowledgementsCompleted, TargetAssignmentComputed,
                    MemberReconciled, TopicDeleted, ControllerChanged, QuorumRoleChanged, MetadataCommitted,
                    MetadataTruncated, ZooKeeperEvent, DamageFound, PartitionWork> {
-  CLOSED_VARIANT(Note);
+  LARGE_UNION(Note);
 };
 
 }  // namespace kafkasim

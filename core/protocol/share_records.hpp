@@ -7,11 +7,11 @@
 #include <map>
 #include <optional>
 #include <string>
-#include <variant>
 #include <vector>
 
 #include "core/base/fields.hpp"
 #include "core/base/ids.hpp"
+#include "core/base/tagged_union.hpp"
 #include "core/base/time.hpp"
 
 namespace kafkasim {
@@ -92,7 +92,7 @@ struct ShareGroupRecord {
   FIELDS(group, epoch, assignment_epoch, assigned_at, subscribed, initialized, newly_initialized)
 };
 
-using ShareRecord = std::variant<ShareGroupRecord, ShareMemberRecord, ShareStateRecord>;
+using ShareRecord = TaggedUnion<ShareGroupRecord, ShareMemberRecord, ShareStateRecord>;
 using ShareRecords = std::vector<ShareRecord>;
 
 }  // namespace kafkasim

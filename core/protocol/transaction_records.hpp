@@ -3,11 +3,11 @@
 
 #include <cstdint>
 #include <string_view>
-#include <variant>
 #include <vector>
 
 #include "core/base/fields.hpp"
 #include "core/base/ids.hpp"
+#include "core/base/tagged_union.hpp"
 #include "core/base/time.hpp"
 
 namespace kafkasim {
@@ -60,7 +60,7 @@ struct TransactionTombstone {
   FIELDS(transactional_id)
 };
 
-using TransactionRecords = std::vector<std::variant<TransactionRecord, TransactionTombstone>>;
+using TransactionRecords = std::vector<TaggedUnion<TransactionRecord, TransactionTombstone>>;
 
 /// The only record of a control batch. It commits or aborts all that its producer wrote since the previous marker.
 struct TransactionMarker {

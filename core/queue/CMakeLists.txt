@@ -1,4 +1,5 @@
 # The systems that lessons compare Kafka with: RabbitMQ, SQS, Redis streams and direct calls.
-kafkasim_module(queue WARM PCH base
+kafkasim_module(queue
   DEPENDS base
-  SOURCES direct_call.cpp rabbit_queue.cpp redis_server.cpp redis_stream.cpp service.cpp sqs_queue.cpp)
+  HOT service.cpp
+  SOURCES direct_call.cpp rabbit_queue.cpp redis_server.cpp redis_stream.cpp sqs_queue.cpp)

@@ -13,7 +13,7 @@ namespace {
 constexpr Duration kTimerResolution = 1ms;
 constexpr Duration kElectionBackoffBase = 50ms;  // KafkaRaftClient.RETRY_BACKOFF_BASE_MS in 3.9
 
-Duration random_below(Duration bound, Turn& turn) {
+Duration random_election_delay(Duration bound, Turn& turn) {
   const auto drawn = turn.choices.below(Choice::backoff_jitter, static_cast<std::uint64_t>(nanoseconds(bound)));
   return Duration{static_cast<std::int64_t>(drawn)};
 }
@@ -22,7 +22,7 @@ Duration random_below(Duration bound, Turn& turn) {
 Duration election_backoff(std::int32_t elections, Duration limit, Turn& turn) {
   const std::uint64_t steps = std::uint64_t{2} << std::clamp(elections - 1, 0, 10);
   const auto drawn = static_cast<std::int64_t>(turn.choices.below(Choice::backoff_jitter, steps));
-  return std::min(kElectionBackoffBase * (1 + drawn), limit + random_below(kElectionBackoffBase, turn));
+  return std::min(kElectionBackoffBase * (1 + drawn), limit + random_election_delay(kElectionBackoffBase, turn));
 }
 
 /// R3.6: the first successor starts an election at once. The delays of the others double from one to the next.
@@ -38,7 +38,7 @@ void Voter::resume(Turn& turn) {
   if (formed_ && election_.leader == id_) {
     role_ = QuorumRole::leader;
     deadline_ = check_quorum_deadline(turn.now);
-    idle_phase_ = turn.now - random_below(1s, turn);
+    idle_phase_ = turn.now - random_election_delay(1s, turn);
     for (Peer& peer : peers_) {
       peer.answer = Answer::accepted;
       peer.log_end = log_.end();
@@ -233,11 +233,11 @@ std::vector<NodeId> Voter::successors() const {
 }
 
 Instant Voter::election_deadline(Turn& turn) const {
-  return later(turn.now, settings_.election_timeout + random_below(settings_.election_timeout, turn));
+  return later(turn.now, settings_.election_timeout + random_election_delay(settings_.election_timeout, turn));
 }
 
 Instant Voter::fetch_deadline(Turn& turn) const {
-  return later(turn.now, settings_.fetch_timeout + random_below(kTimerResolution, turn));
+  return later(turn.now, settings_.fetch_timeout + random_election_delay(kTimerResolution, turn));
 }
 
 Instant Voter::check_quorum_deadline(Instant now) const {

@@ -25,10 +25,10 @@ ClientConfig voter_network_config(const BrokerConfig& broker) {
 }
 
 LeaderAndEpoch leader_in(const Response& response) {
-  if (const auto* vote = std::get_if<VoteResponse>(&response)) return vote->current_leader;
-  if (const auto* begin = std::get_if<BeginQuorumEpochResponse>(&response)) return begin->current_leader;
-  if (const auto* end = std::get_if<EndQuorumEpochResponse>(&response)) return end->current_leader;
-  return std::get<MetadataFetchResponse>(response).current_leader;
+  if (const auto* vote = get_if<VoteResponse>(&response)) return vote->current_leader;
+  if (const auto* begin = get_if<BeginQuorumEpochResponse>(&response)) return begin->current_leader;
+  if (const auto* end = get_if<EndQuorumEpochResponse>(&response)) return end->current_leader;
+  return get<MetadataFetchResponse>(response).current_leader;
 }
 
 }  // namespace
@@ -75,14 +75,14 @@ void Voter::on_start(Turn& turn) {
 }
 
 bool Voter::on_request(RequestToken from, const Request& request, Turn& turn) {
-  if (const auto* fetch = std::get_if<MetadataFetchRequest>(&request)) {
+  if (const auto* fetch = get_if<MetadataFetchRequest>(&request)) {
     on_fetch(from, *fetch, turn);
-  } else if (const auto* vote = std::get_if<VoteRequest>(&request)) {
+  } else if (const auto* vote = get_if<VoteRequest>(&request)) {
     held_replies_.push_back({from, on_vote(*vote, turn)});
-  } else if (const auto* begin = std::get_if<BeginQuorumEpochRequest>(&request)) {
+  } else if (const auto* begin = get_if<BeginQuorumEpochRequest>(&request)) {
     const ErrorCode error = on_begin_epoch(begin->leader, turn);
     held_replies_.push_back({from, BeginQuorumEpochResponse{error, current_leader()}});
-  } else if (const auto* end = std::get_if<EndQuorumEpochRequest>(&request)) {
+  } else if (const auto* end = get_if<EndQuorumEpochRequest>(&request)) {
     const ErrorCode error = on_end_epoch(*end, turn);
     held_replies_.push_back({from, EndQuorumEpochResponse{error, current_leader()}});
   } else {
@@ -119,10 +119,10 @@ void Voter::on_response(ChannelId channel, Correlation correlation, Response&& r
   const bool same_role = request->tag == round_;
   if (error_of(response) != ErrorCode::NONE || leader.epoch != election_.epoch) {
     if (same_role) back_off(peer, turn);
-  } else if (auto* fetched = std::get_if<MetadataFetchResponse>(&response)) {
+  } else if (auto* fetched = get_if<MetadataFetchResponse>(&response)) {
     on_fetched(std::move(*fetched), turn);
   } else if (same_role) {
-    if (const auto* vote = std::get_if<VoteResponse>(&response)) {
+    if (const auto* vote = get_if<VoteResponse>(&response)) {
       count_vote(peer, *vote, turn);
     } else {
       peer.answer = Answer::accepted;

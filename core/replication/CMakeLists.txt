@@ -1,5 +1,5 @@
 # One partition on one broker, as leader or follower: appends, fetches, the ISR and the high watermark.
-kafkasim_module(replication HOT PCH base
+kafkasim_module(replication
   DEPENDS log
-  SOURCES parked_fetch.cpp partition.cpp partition_delete.cpp partition_fetch.cpp partition_follower.cpp
-    partition_isr.cpp partition_produce.cpp partition_truncation.cpp)
+  HOT parked_fetch.cpp partition.cpp partition_fetch.cpp partition_follower.cpp partition_isr.cpp partition_produce.cpp
+  SOURCES partition_delete.cpp partition_truncation.cpp)

@@ -25,7 +25,7 @@ std::size_t variable_bytes(const ShareMemberRecord& record) {
 std::int32_t share_batch_size(const ShareRecords& records) {
   std::size_t bytes = 0;
   for (const ShareRecord& record : records)
-    bytes += kFixedBytes + std::visit([](const auto& value) { return variable_bytes(value); }, record);
+    bytes += kFixedBytes + record.visit([](const auto& value) { return variable_bytes(value); });
   return kBatchHeaderBytes + static_cast<std::int32_t>(bytes);
 }
 

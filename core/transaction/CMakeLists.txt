@@ -1,4 +1,5 @@
 # The transaction coordinator: the state of each transactional id, its log records and its markers.
-kafkasim_module(transaction WARM PCH effects
+kafkasim_module(transaction
   DEPENDS protocol coordinator
-  SOURCES coordinator.cpp coordinator_requests.cpp coordinator_writes.cpp record_size.cpp transaction_metadata.cpp)
+  HOT coordinator_writes.cpp record_size.cpp
+  SOURCES coordinator.cpp coordinator_requests.cpp transaction_metadata.cpp)

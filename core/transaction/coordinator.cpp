@@ -2,7 +2,6 @@
 
 #include <algorithm>
 #include <utility>
-#include <variant>
 
 #include "core/base/invariant.hpp"
 
@@ -32,12 +31,12 @@ void TransactionCoordinator::load(std::int32_t partition, LeaderEpoch epoch, con
   TransactionShard* const shard = shards_.loading_in(partition, epoch);
   if (shard == nullptr) return;
   for (const RecordContentsPtr& contents : log)
-    for (const auto& entry : std::get<TransactionRecords>(*contents)) {
-      if (const auto* tombstone = std::get_if<TransactionTombstone>(&entry)) {
+    for (const auto& entry : get<TransactionRecords>(*contents)) {
+      if (const auto* tombstone = get_if<TransactionTombstone>(&entry)) {
         shard->transactions.erase(tombstone->transactional_id);
         continue;
       }
-      const auto& record = std::get<TransactionRecord>(entry);
+      const auto& record = get<TransactionRecord>(entry);
       shard->transactions.insert_or_assign(record.transactional_id, TransactionMetadata{record});
     }
   shard->loading = false;

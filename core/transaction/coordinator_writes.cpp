@@ -30,7 +30,7 @@ void TransactionCoordinator::write(const Route& target, TransactionWrite&& trans
     }
     records.emplace_back(record);
     // Kafka's record lacks this field, so a producer that retries a request across a failover is fenced.
-    std::get<TransactionRecord>(records.back()).last_producer_epoch = ProducerEpoch{};
+    get<TransactionRecord>(records.back()).last_producer_epoch = ProducerEpoch{};
   }
   const std::int32_t size = batch_size(records, *catalogue_, config_.transaction_version);
   const Duration limit = expiry ? kExpiryTimeout : transition.records.front().timeout;

@@ -1,7 +1,6 @@
 #include "core/transaction/record_size.hpp"
 
 #include <map>
-#include <variant>
 
 #include "core/protocol/batch.hpp"
 
@@ -16,11 +15,11 @@ std::int32_t batch_size(const TransactionRecords& records, const Catalogue& cata
   std::size_t bytes = static_cast<std::size_t>(kBatchHeaderBytes);
   const auto key = [&](TransactionalId id) { return kRecordOverhead + 2 + 2 + catalogue.transactional_id(id).size(); };
   for (const auto& entry : records) {
-    if (const auto* tombstone = std::get_if<TransactionTombstone>(&entry)) {
+    if (const auto* tombstone = get_if<TransactionTombstone>(&entry)) {
       bytes += key(tombstone->transactional_id);
       continue;
     }
-    const auto& record = std::get<TransactionRecord>(entry);
+    const auto& record = get<TransactionRecord>(entry);
     // Version, producer id, epoch, timeout, state, partitions and two timestamps.
     bytes += key(record.transactional_id) + 2 + 8 + 2 + 4 + 1 + count + 8 + 8;
     std::map<TopicId, std::size_t> partitions;

@@ -29,16 +29,14 @@ const PartitionTimes& partition_times(const Rules& rules) {
 }  // namespace
 
 Response error_response(const Request& request, ErrorCode error) {
-  return std::visit(
-      [error]<class Message>(const Message&) {
-        ResponseTo<Message> response;
-        if constexpr (requires { response.error = error; })
-          response.error = error;
-        else
-          INVARIANT(false, "the response has an error code for the whole request");
-        return Response{std::move(response)};
-      },
-      request);
+  return request.visit([error]<class Message>(const Message&) {
+    ResponseTo<Message> response;
+    if constexpr (requires { response.error = error; })
+      response.error = error;
+    else
+      INVARIANT(false, "the response has an error code for the whole request");
+    return Response{std::move(response)};
+  });
 }
 
 ZooKeeperController::ZooKeeperController(BrokerId id, std::int32_t epoch, const BrokerConfig& config)
@@ -131,12 +129,11 @@ void ZooKeeperController::run(ControllerTurn& in) {
     const Event& event = events_.front();
     if (event.kind == Event::Kind::nodes_changed && in.session.nodes().version <= seen_version_) {
       events_.pop_front();
-    } else if (event.kind == Event::Kind::request &&
-               std::holds_alternative<AllocateProducerIdsRequest>(event.request)) {
+    } else if (event.kind == Event::Kind::request && holds_alternative<AllocateProducerIdsRequest>(event.request)) {
       step_ = Step::writing;
       in.session.submit(ZooKeeperSession::Owner::controller, {ZooKeeperOperationRequest::Kind::allocate_producer_ids},
                         in.turn);
-    } else if (event.kind == Event::Kind::request && std::holds_alternative<AlterPartitionRequest>(event.request)) {
+    } else if (event.kind == Event::Kind::request && holds_alternative<AlterPartitionRequest>(event.request)) {
       work(in);
     } else {
       read(in);
@@ -208,7 +205,7 @@ void ZooKeeperController::work(ControllerTurn& in) {
             .decision = reason.decision,
             .subject = reason.broker};
   for (PendingRecord& pending : write) {
-    if (pending.clean == Clean::no) write_.unclean.push_back(std::get<PartitionRecord>(pending.record).partition);
+    if (pending.clean == Clean::no) write_.unclean.push_back(get<PartitionRecord>(pending.record).partition);
     write_.records.push_back(std::move(pending.record));
   }
   std::sort(write_.unclean.begin(), write_.unclean.end());
@@ -220,14 +217,14 @@ void ZooKeeperController::work(ControllerTurn& in) {
 void ZooKeeperController::on_written(const ZooKeeperOperationRequest& request,
                                      const ZooKeeperOperationResponse& response) {
   for (const MetadataRecord& record : request.records) {
-    if (const auto* removed = std::get_if<RemoveTopicRecord>(&record)) {
+    if (const auto* removed = get_if<RemoveTopicRecord>(&record)) {
       changed_.has_deleted_topic = true;
       for (std::int32_t number = context_.partition_count(removed->topic); number-- > 0;) {
         const PartitionRegistration& partition = context_.partitions.at({removed->topic, number});
         for (const BrokerId replica : partition.replicas) stopped_[replica][{removed->topic, number}] = partition;
         changed_.partitions.edit().erase({removed->topic, number});  // an ISR change that this event has read
       }
-    } else if (const auto* written = std::get_if<PartitionRecord>(&record)) {
+    } else if (const auto* written = get_if<PartitionRecord>(&record)) {
       const TopicPartition tp = written->partition;
       if (std::binary_search(response.conflicts.begin(), response.conflicts.end(), tp) ||
           std::binary_search(response.superseded.begin(), response.superseded.end(), tp))

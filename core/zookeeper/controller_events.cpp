@@ -106,7 +106,7 @@ Decided ZooKeeperController::decide(const Event& event, Write& write, Controller
     case Event::Kind::elect_leaderless: {
       add_leaderless_elections(context_, write);
       if (write.empty() || write.front().clean == Clean::no) return {Decision::unclean_election_enabled};
-      const BrokerId leader = std::get<PartitionRecord>(write.front().record).registration.leader;
+      const BrokerId leader = get<PartitionRecord>(write.front().record).registration.leader;
       return {.decision = Decision::broker_unfenced, .broker = leader};
     }
     case Event::Kind::isr_changed:
@@ -117,9 +117,9 @@ Decided ZooKeeperController::decide(const Event& event, Write& write, Controller
       add_imbalance_elections(context_, config_.leader_imbalance_per_broker_percentage, config_.rules.release, write);
       return {Decision::preferred_election};
     case Event::Kind::request:
-      if (const auto* shutdown = std::get_if<ControlledShutdownRequest>(&event.request))
+      if (const auto* shutdown = get_if<ControlledShutdownRequest>(&event.request))
         return decide_shutdown(*shutdown, write, in.turn);
-      if (const auto* change = std::get_if<AlterPartitionRequest>(&event.request)) return decide_isr(*change, write);
+      if (const auto* change = get_if<AlterPartitionRequest>(&event.request)) return decide_isr(*change, write);
       return decide_admin(event.request, write, in);
     case Event::Kind::load:
     case Event::Kind::nodes_changed:
@@ -184,24 +184,23 @@ Decided ZooKeeperController::decide_reassignment(const AlterPartitionReassignmen
 }
 
 Decided ZooKeeperController::decide_admin(const Request& request, Write& write, ControllerTurn& in) {
-  if (const auto* move = std::get_if<AlterPartitionReassignmentsRequest>(&request))
-    return decide_reassignment(*move, write);
-  if (const auto* election = std::get_if<ElectLeadersRequest>(&request)) {
+  if (const auto* move = get_if<AlterPartitionReassignmentsRequest>(&request)) return decide_reassignment(*move, write);
+  if (const auto* election = get_if<ElectLeadersRequest>(&request)) {
     ElectLeadersResponse response;
     for (const TopicPartition tp : election->partitions)
       response.partitions.push_back({tp, elect_leader(context_, tp, election->unclean, rules_, write)});
     response_ = std::move(response);
     return {Decision::requested_election};
   }
-  if (const auto* creation = std::get_if<CreateTopicsRequest>(&request)) {
+  if (const auto* creation = get_if<CreateTopicsRequest>(&request)) {
     response_ =
         CreateTopicsResponse{create_topic(context_, *creation, live_placer(context_, creation->topic, in), write)};
     return {creation->automatic ? Decision::topic_created_automatically : Decision::none};
   }
-  if (const auto* growth = std::get_if<CreatePartitionsRequest>(&request))
+  if (const auto* growth = get_if<CreatePartitionsRequest>(&request))
     response_ =
         CreatePartitionsResponse{create_partitions(context_, *growth, live_placer(context_, growth->topic, in), write)};
-  else if (const auto* deletion = std::get_if<DeleteTopicsRequest>(&request))
+  else if (const auto* deletion = get_if<DeleteTopicsRequest>(&request))
     response_ = DeleteTopicsResponse{delete_topic(context_, deletion->topic, config_.delete_topic_enable, write)};
   else
     response_ = error_response(request, ErrorCode::UNSUPPORTED_VERSION);  // UnregisterBroker

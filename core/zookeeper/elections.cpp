@@ -120,7 +120,7 @@ void add_reassignment_completions(const MetadataImage& image, const ElectionRule
 
 void raise_leader_epochs(const MetadataImage& image, Write& write) {
   for (PendingRecord& pending : write)
-    if (auto* record = std::get_if<PartitionRecord>(&pending.record))
+    if (auto* record = get_if<PartitionRecord>(&pending.record))
       if (const PartitionRegistration* current = image.partition(record->partition))
         record->registration.leader_epoch = LeaderEpoch{current->leader_epoch.value() + 1};
 }

@@ -42,9 +42,9 @@ bool ZooKeeper::serves(NodeId server) const { return std::binary_search(majority
 void ZooKeeper::on_request(NodeId server, RequestToken from, const Request& request, Turn& turn) {
   if (!serves(server))
     turn.out.drop(from);
-  else if (const auto* ping = std::get_if<ZooKeeperPingRequest>(&request))
+  else if (const auto* ping = get_if<ZooKeeperPingRequest>(&request))
     on_ping(server, from, *ping, turn);
-  else if (const auto* operation = std::get_if<ZooKeeperOperationRequest>(&request))
+  else if (const auto* operation = get_if<ZooKeeperOperationRequest>(&request))
     on_operation(server, from, *operation, turn);
   else
     fail_unhandled(request, "ZooKeeper::on_request");

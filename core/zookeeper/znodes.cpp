@@ -57,7 +57,7 @@ ZooKeeperOperationResponse Znodes::perform(const ZooKeeperOperationRequest& requ
 
 // ZK-3
 Znodes::Outcome Znodes::register_broker(const Operation& request, Turn& turn) {
-  auto record = std::get<RegisterBrokerRecord>(request.records.front());
+  auto record = get<RegisterBrokerRecord>(request.records.front());
   const auto [owner, created] = owners_.try_emplace(record.broker, request.session);
   if (owner->second != request.session) return {.result = Outcome::Result::node_exists};
   const BrokerRegistration* before = image_.broker(record.broker);
@@ -110,7 +110,7 @@ Znodes::Outcome Znodes::write(const Operation& request, BrokerId client, Turn& t
   Outcome outcome;
   std::int64_t written = 0;
   for (const MetadataRecord& record : request.records) {
-    const auto* partition = std::get_if<PartitionRecord>(&record);
+    const auto* partition = get_if<PartitionRecord>(&record);
     if (partition == nullptr) {
       write_other(record, request, turn);
     } else if (const auto accepted = check(*partition, request.controller_epoch, outcome)) {
@@ -187,13 +187,13 @@ void Znodes::write_partition(const PartitionRecord& record, const Operation& req
 }
 
 void Znodes::write_other(const MetadataRecord& record, const Operation& request, Turn& turn) {
-  if (const auto* removed = std::get_if<RemoveTopicRecord>(&record)) {
+  if (const auto* removed = get_if<RemoveTopicRecord>(&record)) {
     if (!image_.topics.contains(removed->topic)) return;
     turn.out.note(Decided{Decision::topic_deleted, {removed->topic, 0}});
     turn.out.note(TopicDeleted{removed->topic, image_.partition_count(removed->topic)});
   }
   // A broker changes the settings of a topic that was deleted after the broker had read them.
-  const auto* topic = std::get_if<TopicRecord>(&record);
+  const auto* topic = get_if<TopicRecord>(&record);
   if (topic != nullptr && request.controller_epoch < 0 && !image_.topics.contains(topic->topic)) return;
   image_.replay(record);
   ++version_;

@@ -13,6 +13,44 @@ if(CMAKE_CXX_FLAGS_RELEASE STREQUAL "-O3 -DNDEBUG")
   set(CMAKE_CXX_FLAGS_RELEASE -O2)
 endif()
 
+# Optimization takes most of the time of a build, so a release build optimizes only the HOT files of the modules.
+set(KAFKASIM_HOT_OPTIONS "")
+set(KAFKASIM_COLD_OPTIONS "")
+if(CMAKE_BUILD_TYPE STREQUAL Release AND CMAKE_CXX_FLAGS_RELEASE MATCHES "-O[123]")
+  if(EMSCRIPTEN)  # unoptimized code would multiply the size of the playground
+    set(KAFKASIM_COLD_OPTIONS -O1)
+  elseif(CMAKE_CXX_COMPILER_ID MATCHES Clang)
+    # Both levels share one precompiled header. clang would refuse it only because of the macro __OPTIMIZE__.
+    # Lifetime markers let variables share stack space, and they add to the cleanup code that the optimizer reads.
+    set(KAFKASIM_HOT_OPTIONS "SHELL:-Xclang -fno-validate-pch")
+    if(NOT KAFKASIM_SANITIZE)
+      list(APPEND KAFKASIM_HOT_OPTIONS "SHELL:-Xclang -disable-lifetime-markers")
+    endif()
+    set(KAFKASIM_COLD_OPTIONS -O0)
+  else()
+    set(KAFKASIM_COLD_OPTIONS -Og)  # g++ compiles no faster at -O0
+  endif()
+  # -O2 compiles much longer than -O1, and runs only a little faster.
+  if(CMAKE_CXX_FLAGS_RELEASE STREQUAL -O2 AND NOT (KAFKASIM_TUNED OR KAFKASIM_INSTRUMENTED OR EMSCRIPTEN))
+    list(APPEND KAFKASIM_HOT_OPTIONS -O1)
+    if(CMAKE_CXX_COMPILER_ID STREQUAL Clang)  # inlining only small functions saves an eighth of the time
+      list(APPEND KAFKASIM_HOT_OPTIONS "SHELL:-mllvm -inline-threshold=60 -mllvm -inlinehint-threshold=100")
+    endif()
+  endif()
+endif()
+
+if(CMAKE_SYSTEM_NAME STREQUAL Linux)
+  add_compile_options(-ffunction-sections)  # tests/tidy/libraries needs them
+  if(CMAKE_CXX_COMPILER_ID STREQUAL Clang)
+    add_compile_options(-fno-unique-section-names)
+    include(CheckLinkerFlag)
+    check_linker_flag(CXX -fuse-ld=lld KAFKASIM_HAS_LLD)
+    if(KAFKASIM_HAS_LLD)
+      add_link_options(-fuse-ld=lld)
+    endif()
+  endif()
+endif()
+
 # Results must not depend on the processor, so the compiler may not fuse or reorder floating-point operations.
 add_compile_options(-ffp-contract=off -fno-fast-math)
 
@@ -34,6 +72,7 @@ if(CMAKE_CXX_COMPILER_ID STREQUAL GNU)
   endif()
 elseif(CMAKE_CXX_COMPILER_ID MATCHES Clang)
   add_compile_options("SHELL:-Xclang -fno-pch-timestamp")  # ccache needs this for precompiled headers
+  add_compile_options(-Wno-deprecated-declarations)  # clang reports them inside std::stable_sort of libstdc++ 12
 endif()
 
 if(APPLE AND DEFINED ENV{CONDA_PREFIX})
@@ -59,19 +98,21 @@ if(EMSCRIPTEN)
   add_link_options(-fwasm-exceptions)
 endif()
 
+# With huge pages for its heap, a compiler needs about a tenth less time. Only glibc reads this variable.
+set(environment GLIBC_TUNABLES=glibc.malloc.hugetlb=1:glibc.malloc.top_pad=67108864)
 find_program(CCACHE ccache)
 if(CCACHE AND NOT CMAKE_CXX_COMPILER_LAUNCHER)
   # Without the sloppiness, ccache skips every source that uses a precompiled header. Without the depend mode, it
   # compares preprocessed text, which has no macro definitions. It then returns an outdated precompiled header after a
   # macro has changed.
-  set(CMAKE_CXX_COMPILER_LAUNCHER ${CMAKE_COMMAND} -E env
-    CCACHE_NAMESPACE=kafkasim CCACHE_SLOPPINESS=pch_defines,time_macros CCACHE_DEPEND=1)
+  list(APPEND environment CCACHE_NAMESPACE=kafkasim CCACHE_SLOPPINESS=pch_defines,time_macros CCACHE_DEPEND=1)
   if(EMSCRIPTEN)  # ccache does not know em++, but it knows the compiler that em++ calls
-    list(APPEND CMAKE_CXX_COMPILER_LAUNCHER EM_COMPILER_WRAPPER=${CCACHE})
+    list(APPEND environment EM_COMPILER_WRAPPER=${CCACHE})
   else()
-    list(APPEND CMAKE_CXX_COMPILER_LAUNCHER ${CCACHE})
+    set(CMAKE_CXX_COMPILER_LAUNCHER ${CCACHE})
   endif()
 endif()
+list(PREPEND CMAKE_CXX_COMPILER_LAUNCHER ${CMAKE_COMMAND} -E env ${environment})
 
 # Sets `out` to the number of compilers that fit into memory, or the number of cores if that is smaller.
 function(kafkasim_default_jobs out)

@@ -1,99 +1,116 @@
-# Defines how a module is compiled. Most of the build time goes into headers and their templates, so the sources of a
-# module are compiled together and start with a precompiled header.
+# Defines modules, and the units in which they are compiled. Most of the build time goes into template instances, and
+# each unit makes its own. A unit therefore holds the sources of many modules. units.cmake lists the units.
 add_library(kafkasim_headers INTERFACE)
 target_include_directories(kafkasim_headers INTERFACE ${PROJECT_SOURCE_DIR})
-target_link_libraries(kafkasim_headers INTERFACE Boost::headers)
+target_link_libraries(kafkasim_headers INTERFACE Boost::headers Threads::Threads)
 
-# Less optimization compiles faster, so a release build fully optimizes only the modules that need it.
-set(KAFKASIM_WARM_OPTIONS "")
-set(KAFKASIM_COLD_OPTIONS "")
-if(CMAKE_CXX_FLAGS_RELEASE MATCHES "-O[23]" AND NOT EMSCRIPTEN)
-  set(KAFKASIM_WARM_OPTIONS $<$<CONFIG:Release>:-O1>)
-  set(KAFKASIM_COLD_OPTIONS $<$<CONFIG:Release>:-Og>)
-endif()
+set(KAFKASIM_EMPTY_SOURCE ${PROJECT_BINARY_DIR}/empty.cpp)
+file(CONFIGURE OUTPUT ${KAFKASIM_EMPTY_SOURCE} CONTENT "")
 
-# Declares a precompiled header. The first target that uses it compiles it, so that target must not define macros.
-# Each precompiled header costs time in every unit that uses it, so a module takes the smallest one that fits.
-function(kafkasim_precompiled_header name)
-  set_property(GLOBAL PROPERTY KAFKASIM_PCH_HEADERS_${name} ${ARGN})
-endfunction()
-
-function(kafkasim_use_precompiled_header target name)
-  get_property(owner GLOBAL PROPERTY KAFKASIM_PCH_OWNER_${name})
-  if(owner)
-    target_precompile_headers(${target} REUSE_FROM ${owner})
-  else()
-    get_property(headers GLOBAL PROPERTY KAFKASIM_PCH_HEADERS_${name})
-    target_precompile_headers(${target} PRIVATE ${headers})
-    set_property(GLOBAL PROPERTY KAFKASIM_PCH_OWNER_${name} ${target})
-  endif()
-endfunction()
-
-# Adds sources to a target.
-#   PCH name          the precompiled header
-#   SOURCES file...   files that are compiled as one unit; repeat the keyword to start another unit
-#   ALONE file...     files that are compiled one by one, without the precompiled header
-function(kafkasim_sources target)
-  cmake_parse_arguments(PARSE_ARGV 1 arg "HOT;WARM" PCH "SOURCES;ALONE;DEPENDS;USES")
-  list(TRANSFORM arg_ALONE PREPEND ${CMAKE_CURRENT_SOURCE_DIR}/ OUTPUT_VARIABLE alone)
-  target_sources(${target} PRIVATE ${arg_SOURCES} ${alone})
-  if(alone)
-    set_source_files_properties(${alone} TARGET_DIRECTORY ${target} PROPERTIES SKIP_PRECOMPILE_HEADERS ON)
-  endif()
-  set_target_properties(${target} PROPERTIES UNITY_BUILD ${KAFKASIM_UNITY} UNITY_BUILD_MODE GROUP)
-  foreach(word IN LISTS ARGN)
-    if(word STREQUAL "SOURCES")
-      set(unit "")
-    elseif(word IN_LIST arg_SOURCES)
-      if(unit STREQUAL "")  # a unit is named after its first file
-        string(MAKE_C_IDENTIFIER ${word} unit)
-      endif()
-      set_source_files_properties(${CMAKE_CURRENT_SOURCE_DIR}/${word} TARGET_DIRECTORY ${target}
-                                  PROPERTIES UNITY_GROUP ${unit})
-    endif()
-  endforeach()
-  if(arg_PCH AND KAFKASIM_PCH)
-    kafkasim_use_precompiled_header(${target} ${arg_PCH})
-  endif()
-endfunction()
-
-# Defines the static library kafkasim_<name>. It takes the arguments of kafkasim_sources, and:
-#   HOT               the module runs at every event
-#   WARM              the module runs during a simulation, but less often; all others read files or present results
-#   DEPENDS name...   the modules that it calls. They must be defined already, so there can be no cycle.
-#   USES target...    third-party libraries
-function(kafkasim_module name)
-  cmake_parse_arguments(PARSE_ARGV 1 arg "HOT;WARM" "" "DEPENDS;USES;PCH;SOURCES;ALONE")
-  set(target kafkasim_${name})
-  add_library(${target} STATIC EXCLUDE_FROM_ALL)
-  list(TRANSFORM arg_DEPENDS PREPEND kafkasim_)
-  foreach(dependency IN LISTS arg_DEPENDS)
-    if(NOT TARGET ${dependency})
-      message(FATAL_ERROR "${target} depends on ${dependency}, which is not one of the modules before it")
-    endif()
-  endforeach()
-  target_link_libraries(${target} PUBLIC kafkasim_headers ${arg_DEPENDS} PRIVATE ${arg_USES})
-  # tests/tidy/libraries reads this list.
-  list(JOIN arg_DEPENDS " " dependencies)
-  set_property(GLOBAL APPEND_STRING PROPERTY KAFKASIM_MODULES "${target}|${dependencies}|$<TARGET_FILE:${target}>\n")
-
-  kafkasim_sources(${target} ${ARGN})
+# Compiles the sources of a target as one unit, or in units of KAFKASIM_UNIT_SIZE files.
+#   HOT        optimize them
+#   PCH name   the precompiled header
+function(kafkasim_compile_as_unit target)
+  cmake_parse_arguments(PARSE_ARGV 1 arg HOT PCH "")
+  set_target_properties(${target} PROPERTIES UNITY_BUILD ${KAFKASIM_UNITY} UNITY_BUILD_BATCH_SIZE ${KAFKASIM_UNIT_SIZE})
   if(arg_HOT)
-    set_property(GLOBAL APPEND PROPERTY KAFKASIM_HOT_OBJECTS $<TARGET_OBJECTS:${target}>)
-    kafkasim_optimize_by_profile(${target})
-  elseif(arg_WARM)
-    set_property(GLOBAL APPEND PROPERTY KAFKASIM_WARM_OBJECTS $<TARGET_OBJECTS:${target}>)
-    target_compile_options(${target} PRIVATE ${KAFKASIM_WARM_OPTIONS})
+    target_compile_options(${target} PRIVATE ${KAFKASIM_HOT_OPTIONS})
   else()
     target_compile_options(${target} PRIVATE ${KAFKASIM_COLD_OPTIONS})
   endif()
+  if(arg_PCH AND KAFKASIM_PCH)
+    target_precompile_headers(${target} REUSE_FROM pch_${arg_PCH})
+  endif()
 endfunction()
 
-# Defines an executable that runs simulations. The linker keeps the first copy of each template instance that it sees,
-# so the best optimized objects come first.
+# Defines an object library. It takes the arguments of kafkasim_compile_as_unit.
+function(kafkasim_objects target)
+  add_library(${target} OBJECT EXCLUDE_FROM_ALL)
+  target_link_libraries(${target} PRIVATE kafkasim_headers)
+  kafkasim_compile_as_unit(${target} ${ARGN})
+endfunction()
+
+# Declares a precompiled header. It is compiled only if a unit uses it.
+function(kafkasim_precompiled_header name)
+  if(KAFKASIM_PCH)
+    kafkasim_objects(pch_${name})
+    target_sources(pch_${name} PRIVATE ${KAFKASIM_EMPTY_SOURCE})
+    target_precompile_headers(pch_${name} PRIVATE ${ARGN})
+  endif()
+endfunction()
+
+# Defines a unit of the program. It takes the arguments of kafkasim_objects, and:
+#   MODULES name...   a HOT unit gets the HOT files of these modules, and any other unit gets their SOURCES
+function(kafkasim_unit name)
+  cmake_parse_arguments(PARSE_ARGV 1 arg HOT PCH MODULES)
+  kafkasim_objects(unit_${name} ${ARGN})
+  set(keyword SOURCES)
+  if(arg_HOT)
+    set(keyword HOT)
+    kafkasim_optimize_by_profile(unit_${name})
+  endif()
+  foreach(module IN LISTS arg_MODULES)
+    set_property(GLOBAL PROPERTY KAFKASIM_${keyword}_UNIT_OF_${module} unit_${name})
+  endforeach()
+endfunction()
+
+# Defines a module.
+#   DEPENDS name...   the modules that it calls. They must be defined already, so there can be no cycle.
+#   USES target...    third-party libraries
+#   HOT file...       files in which a simulation spends its time; a release build optimizes only these
+#   SOURCES file...   the other files
+function(kafkasim_module name)
+  cmake_parse_arguments(PARSE_ARGV 1 arg "" "" "DEPENDS;USES;HOT;SOURCES")
+  get_property(modules GLOBAL PROPERTY KAFKASIM_MODULES)
+  foreach(dependency IN LISTS arg_DEPENDS)
+    if(NOT dependency IN_LIST modules)
+      message(FATAL_ERROR "The module ${name} depends on ${dependency}, which is not one of the modules before it.")
+    endif()
+  endforeach()
+  set_property(GLOBAL APPEND PROPERTY KAFKASIM_MODULES ${name})
+  set_property(GLOBAL APPEND PROPERTY KAFKASIM_LIBRARIES ${arg_USES})
+
+  foreach(keyword HOT SOURCES)
+    get_property(unit GLOBAL PROPERTY KAFKASIM_${keyword}_UNIT_OF_${name})
+    if(NOT arg_${keyword})
+      continue()
+    elseif(NOT unit)
+      message(FATAL_ERROR "No unit takes the ${keyword} files of the module ${name}. Add it to sim/cmake/units.cmake.")
+    endif()
+    target_sources(${unit} PRIVATE ${arg_${keyword}})
+    target_link_libraries(${unit} PRIVATE ${arg_USES})
+    set_property(GLOBAL APPEND PROPERTY KAFKASIM_${keyword}_TARGETS ${unit})
+  endforeach()
+endfunction()
+
+# Adds files of a module that no unit can take: generated files, and files with their own macros. They are compiled one
+# by one, in the target kafkasim_<module>.
+function(kafkasim_files_alone module)
+  set(target kafkasim_${module})
+  kafkasim_objects(${target})
+  target_sources(${target} PRIVATE ${ARGN})
+  set_target_properties(${target} PROPERTIES UNITY_BUILD OFF)
+  set_property(GLOBAL APPEND PROPERTY KAFKASIM_ALONE_TARGETS ${target})
+endfunction()
+
+# Sets `out` to the objects of all modules. The linker keeps the first copy of each template instance that it sees, so
+# the optimized objects come first.
+function(kafkasim_program_objects out)
+  foreach(keyword HOT SOURCES ALONE)
+    get_property(more GLOBAL PROPERTY KAFKASIM_${keyword}_TARGETS)
+    list(APPEND targets ${more})
+  endforeach()
+  list(REMOVE_DUPLICATES targets)
+  list(TRANSFORM targets REPLACE ".+" "$<TARGET_OBJECTS:\\0>")
+  set(${out} ${targets} PARENT_SCOPE)
+endfunction()
+
+# Defines an executable with all modules. Call it after the last module.
 function(kafkasim_executable target)
-  get_property(hot GLOBAL PROPERTY KAFKASIM_HOT_OBJECTS)
-  get_property(warm GLOBAL PROPERTY KAFKASIM_WARM_OBJECTS)
-  add_executable(${target} ${hot} ${warm})
-  target_link_libraries(${target} PRIVATE kafkasim_cli kafkasim_allocator)
+  kafkasim_program_objects(objects)
+  get_property(libraries GLOBAL PROPERTY KAFKASIM_LIBRARIES)
+  list(REMOVE_DUPLICATES libraries)
+  add_executable(${target} ${objects})
+  set_target_properties(${target} PROPERTIES LINKER_LANGUAGE CXX)
+  target_link_libraries(${target} PRIVATE kafkasim_headers ${libraries} kafkasim_allocator)
 endfunction()

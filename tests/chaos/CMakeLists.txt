@@ -1,7 +1,6 @@
 # Drawn scenarios, swarm style. The tests are a sample; `kafkasim_chaos --seeds 1..10000` runs more (see main.cpp).
-kafkasim_executable(kafkasim_chaos)
-kafkasim_sources(kafkasim_chaos PCH world SOURCES explanations.cpp faults.cpp main.cpp
-  SOURCES clients.cpp control_plane.cpp draft.cpp failovers.cpp features.cpp scenario.cpp)
+kafkasim_test_program(kafkasim_chaos
+  clients.cpp control_plane.cpp draft.cpp explanations.cpp failovers.cpp faults.cpp features.cpp main.cpp scenario.cpp)
 
 add_test(NAME chaos COMMAND kafkasim_chaos --seeds 1..100)
 add_test(NAME chaos_long COMMAND kafkasim_chaos --seeds 101..1000)

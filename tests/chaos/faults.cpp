@@ -3,19 +3,19 @@
 namespace kafkasim::chaos {
 namespace {
 
-std::string number(int value) { return std::to_string(value); }
+std::string int_text(int value) { return std::to_string(value); }
 
 // Short ones slip under time-outs, long ones run into them.
 std::string span(Draws& draws) {
   switch (draws.between(0, 3)) {
     case 0:
-      return number(draws.between(20, 900)) + "ms";
+      return int_text(draws.between(20, 900)) + "ms";
     case 1:
-      return number(draws.between(1, 4)) + "s";
+      return int_text(draws.between(1, 4)) + "s";
     case 2:
-      return number(draws.between(4, 12)) + "s";
+      return int_text(draws.between(4, 12)) + "s";
     default:
-      return number(draws.between(12, 40)) + "s";
+      return int_text(draws.between(12, 40)) + "s";
   }
 }
 
@@ -25,8 +25,8 @@ std::string sides(const Cast& cast, Draws& draws) {
   const auto add = [](std::string& side, const std::string& who) { side += (side.empty() ? "" : ", ") + who; };
   for (int broker = 1; broker <= cast.brokers; ++broker) {
     const int where = draws.between(0, 8);
-    if (where <= 4) add(left, "broker " + number(broker));
-    if (where >= 4) add(right, "broker " + number(broker));
+    if (where <= 4) add(left, "broker " + int_text(broker));
+    if (where >= 4) add(right, "broker " + int_text(broker));
   }
   for (const std::string& server : cast.servers)
     if (cast.zookeeper || !cast.controller_is_broker) add(draws.one_in(2) ? left : right, server);
@@ -47,7 +47,7 @@ std::string message(Draws& draws) {
 
 // All of them while it lasts, or the first few.
 std::string counted(Draws& draws, int most) {
-  return draws.one_in(2) ? "" : ", count: " + number(draws.between(1, most));
+  return draws.one_in(2) ? "" : ", count: " + int_text(draws.between(1, most));
 }
 
 std::string client(const std::string& verb, const std::vector<std::string>& all, const std::string& more,
@@ -73,7 +73,7 @@ std::string Cast::broker(Draws& draws) const {
     case 3:
       return draws.one_in(3) ? "replicas of " + tp : "followers of " + tp;
     default:
-      return "broker " + number(draws.between(1, brokers));
+      return "broker " + int_text(draws.between(1, brokers));
   }
 }
 
@@ -94,13 +94,11 @@ const std::vector<FaultKind>& fault_kinds() {
   static const std::vector<FaultKind> kKinds = {
       {"crash", Takes::broker, [](const Cast& c, Draws& d) { return lasting("crash: " + c.broker(d), d); }},
       {"power_loss", Takes::unflushed_data,
-       [](const Cast& c, Draws& d) { return lasting("power_loss: broker " + number(d.between(1, c.brokers)), d); }},
+       [](const Cast& c, Draws& d) { return lasting("power_loss: broker " + int_text(d.between(1, c.brokers)), d); }},
       {"shutdown", Takes::broker, [](const Cast& c, Draws& d) { return lasting("shutdown: " + c.broker(d), d); }},
       {"freeze", Takes::nothing, [](const Cast& c, Draws& d) { return lasting("freeze: " + c.machine(d), d); }},
       {"controller", Takes::controller,
-       [](const Cast&, Draws& d) {
-         return lasting(d.word({"crash", "freeze", "isolate"}) + ": controller", d);
-       }},
+       [](const Cast&, Draws& d) { return lasting(d.word({"crash", "freeze", "isolate"}) + ": controller", d); }},
       {"isolate", Takes::nothing, [](const Cast& c, Draws& d) { return lasting("isolate: " + c.machine(d), d); }},
       {"isolate from brokers", Takes::nothing,
        [](const Cast& c, Draws& d) { return lasting("isolate: " + c.broker(d) + ", except: clients", d); }},
@@ -141,11 +139,9 @@ const std::vector<FaultKind>& fault_kinds() {
          return lasting(text({"clock: ", c.machine(d), d.word({", by: +5s", ", by: -1h", ", drift: 300ppm"})}), d);
        }},
       {"elect", Takes::nothing,
-       [](const Cast& c, Draws& d) {
-         return text({"elect: ", d.of(c.partitions), ", type: preferred"});
-       }},
+       [](const Cast& c, Draws& d) { return text({"elect: ", d.of(c.partitions), ", type: preferred"}); }},
       {"add_partitions", Takes::nothing,
-       [](const Cast&, Draws& d) { return "add_partitions: a, to: " + number(d.between(4, 6)); }},
+       [](const Cast&, Draws& d) { return "add_partitions: a, to: " + int_text(d.between(4, 6)); }},
       {"slow", Takes::nothing,
        [](const Cast& c, Draws& d) { return client("slow", c.groups, ", process: 30ms, for: " + span(d), d); }},
       {"sleep", Takes::nothing,

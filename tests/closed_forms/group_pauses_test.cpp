@@ -3,7 +3,7 @@
 #include "tests/closed_forms/measured_run.hpp"
 #include "tests/support/run.hpp"
 
-namespace kafkasim::sim::closed_forms {
+namespace kafkasim::sim::closed_forms::group_pauses_test {
 namespace {
 
 struct Timeline {
@@ -107,4 +107,4 @@ timeline:
                           seed) == "");
 }
 
-}  // namespace kafkasim::sim::closed_forms
+}  // namespace kafkasim::sim::closed_forms::group_pauses_test

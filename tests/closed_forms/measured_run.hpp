@@ -35,7 +35,7 @@ class Run {
   template <class Told, class Wanted>
   double first(double from, Wanted&& wanted) const {
     for (const StoryEvent& event : view().history().story())
-      if (const auto* told = std::get_if<Told>(&event.what))
+      if (const auto* told = get_if<Told>(&event.what))
         if (const double at = seconds(event.at - kStart); at >= from && wanted(*told)) return at;
     return -1;
   }

@@ -4,7 +4,7 @@
 
 #include "tests/closed_forms/measured_run.hpp"
 
-namespace kafkasim::sim::closed_forms {
+namespace kafkasim::sim::closed_forms::closed_forms_replication_test {
 namespace {
 
 const char* const kLeaderCrash = R"(
@@ -176,4 +176,4 @@ timeline:
   CHECK(lost.greatest() < 20 + 5 * std::sqrt(20.0));
 }
 
-}  // namespace kafkasim::sim::closed_forms
+}  // namespace kafkasim::sim::closed_forms::closed_forms_replication_test

@@ -1,2 +1,1 @@
-kafkasim_executable(kafkasim_tables)
-kafkasim_sources(kafkasim_tables PCH world SOURCES tables.cpp)
+kafkasim_test_program(kafkasim_tables tables.cpp)

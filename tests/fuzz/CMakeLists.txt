@@ -1,15 +1,13 @@
 # Bad input. kafkasim_mutations reads damaged copies of scenarios; without --most it reads all of them, which takes
 # minutes. fuzz_read and fuzz_run are libFuzzer targets (preset `fuzz`, see tests/fuzz/run).
 # With --parsers it reads generated expressions and subscription patterns.
-kafkasim_executable(kafkasim_mutations)
-kafkasim_sources(kafkasim_mutations PCH world SOURCES attempt.cpp mutations.cpp parsers.cpp)
+kafkasim_test_program(kafkasim_mutations attempt.cpp mutations.cpp parsers.cpp)
 add_test(NAME mutations COMMAND kafkasim_mutations --most 6000 ${PROJECT_SOURCE_DIR}/scenarios
                                 ${CMAKE_CURRENT_SOURCE_DIR}/corpus)
 add_test(NAME parser_mutations COMMAND kafkasim_mutations --parsers --most 4000)
 
 # Random requests of real clients, with a whole cluster behind the gateway.
-kafkasim_executable(kafkasim_requests)
-kafkasim_sources(kafkasim_requests PCH world SOURCES requests.cpp ../support/scripted_client.cpp)
+kafkasim_test_program(kafkasim_requests ../support/scripted_client.cpp requests.cpp)
 add_test(NAME requests COMMAND kafkasim_requests 1 24)
 add_test(NAME requests_long COMMAND kafkasim_requests 25 600)
 set_tests_properties(requests_long PROPERTIES LABELS long)

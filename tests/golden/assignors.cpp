@@ -13,7 +13,7 @@ Json in_order(Json assignment) {
   return assignment;
 }
 
-Verdict judge(const Json& golden_case) {
+Verdict check_assignment(const Json& golden_case) {
   const std::string name = golden_case.at("assignor").get<std::string>();
   if (core::find_assignor(name) == nullptr) return judge_server_assignor(name, golden_case);
   const AssignmentCase given{golden_case.at("topics"), golden_case.at("members")};
@@ -25,6 +25,6 @@ Verdict judge(const Json& golden_case) {
 
 }  // namespace
 
-Adapter assignors_adapter() { return {"assignors", judge, {}}; }
+Adapter assignors_adapter() { return {"assignors", check_assignment, {}}; }
 
 }  // namespace kafkasim::golden

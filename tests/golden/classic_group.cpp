@@ -14,7 +14,7 @@ namespace {
 // --- which cases -----------------------------------------------------------------------------------------------
 
 template <class Predicate>
-bool any_step(const Json& golden_case, Predicate predicate) {
+bool any_group_step(const Json& golden_case, Predicate predicate) {
   const Json& steps = golden_case.at("steps");
   return std::any_of(steps.begin(), steps.end(), predicate);
 }
@@ -24,7 +24,7 @@ bool late_timers(const Json& golden_case) { return golden_case.value("late_timer
 // Anything but an Empty group at the start.
 bool state_by_hand(const Json& golden_case) {
   bool requests_seen = false;
-  return any_step(golden_case, [&requests_seen](const Json& step) {
+  return any_group_step(golden_case, [&requests_seen](const Json& step) {
     if (step.at("op") != "set_state") {
       requests_seen = true;
       return false;
@@ -39,7 +39,7 @@ bool state_by_hand(const Json& golden_case) {
 // The recording coordinator is not told to take its step back when the record that creates the group is refused.
 bool creation_refused(const Json& golden_case) {
   std::vector<std::string> pending;
-  return any_step(golden_case, [&pending](const Json& step) {
+  return any_group_step(golden_case, [&pending](const Json& step) {
     const std::string op = step.at("op").get<std::string>();
     if (op == "log_append_result" && !pending.empty()) {
       const std::string asked = pending.front();
@@ -195,13 +195,13 @@ class Judge {
   std::map<std::size_t, Json> seen_later_;
 };
 
-Verdict judge(const Json& golden_case) { return Judge{golden_case}.run(); }
+Verdict check_classic_group(const Json& golden_case) { return Judge{golden_case}.run(); }
 
 }  // namespace
 
 Adapter classic_group_adapter() {
   return {"classic-group",
-          judge,
+          check_classic_group,
           {{no_script, "a table of legal state changes, not a script"},
            {late_timers, "recorded with timers that fire late; here they fire on time"},
            {state_by_hand, "starts from a state set by hand that no request leads to"},

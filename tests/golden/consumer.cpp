@@ -28,7 +28,7 @@ class MidpointChoices : public Choices {
 };
 
 // The recordings number brokers from 0.
-BrokerId node_of(std::int64_t id) { return id < 0 ? BrokerId{} : BrokerId{static_cast<std::int32_t>(id) + 1}; }
+BrokerId consumer_node(std::int64_t id) { return id < 0 ? BrokerId{} : BrokerId{static_cast<std::int32_t>(id) + 1}; }
 
 // Replays a case against the consumer's subscription state and fetcher.
 class FetcherScript {
@@ -118,7 +118,7 @@ class FetcherScript {
       subscriptions_.request_reset(id(event.at("partition")), spec(event.at("offset_reset_strategy")));
     if ((op == "pause" || op == "resume") && partition != nullptr) partition->paused = op == "pause";
     if (op == "update_preferred_read_replica" && partition != nullptr)
-      partition->preferred_replica = node_of(integer(event.at("preferred_read_replica_id")));
+      partition->preferred_replica = consumer_node(integer(event.at("preferred_read_replica_id")));
     if (op == "clear_preferred_read_replica" && partition != nullptr) partition->preferred_replica = BrokerId{};
     if (op == "maybe_validate_position_for_current_leader") {
       subscriptions_.maybe_validate(id(event.at("tp")), leader_of(event.at("leader_and_epoch")));
@@ -155,7 +155,7 @@ class FetcherScript {
 
   void compare_fetch(const Json& event, Comparison& comparison) {
     Json seen = Json::object();
-    const BrokerId node = node_of(std::stoll(event.at("node").get<std::string>()));
+    const BrokerId node = consumer_node(std::stoll(event.at("node").get<std::string>()));
     const auto last = std::find_if(fetches_.rbegin(), fetches_.rend(), [node](const InFlightFetch& in_flight) {
       return in_flight.channel % core::NetworkClient::kChannelSpan == node.value();
     });
@@ -189,7 +189,7 @@ class FetcherScript {
       parse_error_code(part.at("error").get<std::string>(), answer.error);
       answer.high_watermark = offset(part.at("high_watermark"));
       answer.last_stable_offset = offset(part.at("last_stable_offset"));
-      answer.preferred_read_replica = node_of(part.value("preferred_replica", -1));
+      answer.preferred_read_replica = consumer_node(part.value("preferred_replica", -1));
       for (const Json& entry : part.at("batches")) {
         Batch batch;
         batch.base_offset = offset(entry.at("base"));
@@ -245,8 +245,8 @@ class FetcherScript {
     for (bool more = true; more;) {
       more = transport_.pump(metadata_, now);
       transport_.take_outcomes([&](core::consumer::Outcome& outcome) {
-        if (auto* reply = std::get_if<Response>(&outcome.result))
-          if (auto* fetched = std::get_if<FetchResponse>(reply))
+        if (auto* reply = get_if<Response>(&outcome.result))
+          if (auto* fetched = get_if<FetchResponse>(reply))
             fetcher_.on_reply(outcome.request, std::move(*fetched), subscriptions_, metadata_, now);
       });
       for (Effect& effect : std::exchange(out.effects(), {})) more = answer(effect) || more;
@@ -254,14 +254,14 @@ class FetcherScript {
   }
 
   bool answer(Effect& effect) {
-    if (const auto* open = std::get_if<OpenChannel>(&effect)) return transport_.on_connected(open->channel), true;
-    auto* sent = std::get_if<SendRequest>(&effect);
+    if (const auto* open = get_if<OpenChannel>(&effect)) return transport_.on_connected(open->channel), true;
+    auto* sent = get_if<SendRequest>(&effect);
     if (sent == nullptr) return false;
-    if (auto* fetch = std::get_if<FetchRequest>(&sent->request)) {
+    if (auto* fetch = get_if<FetchRequest>(&sent->request)) {
       fetches_.push_back({sent->channel, sent->correlation, std::move(*fetch)});
       return false;
     }
-    const bool metadata = std::holds_alternative<MetadataRequest>(sent->request);
+    const bool metadata = holds_alternative<MetadataRequest>(sent->request);
     const bool waits = std::any_of(fetches_.begin(), fetches_.end(),
                                    [&](const InFlightFetch& in_flight) { return in_flight.channel == sent->channel; });
     if (metadata && waits) {  // The request waits behind a fetch on the same connection.
@@ -282,10 +282,10 @@ class FetcherScript {
   using Leader = core::ClientMetadata::Leader;
   static Leader leader_of(const Json& recorded) {
     if (recorded.is_object())
-      return {node_of(recorded.at("leader").get<std::int64_t>()), LeaderEpoch{recorded.value("epoch", -1)}};
+      return {consumer_node(recorded.at("leader").get<std::int64_t>()), LeaderEpoch{recorded.value("epoch", -1)}};
     const std::string description = recorded.get<std::string>();
     const std::size_t at = description.find('@');
-    return {node_of(std::stoll(description)),
+    return {consumer_node(std::stoll(description)),
             at == std::string::npos ? LeaderEpoch{} : LeaderEpoch{std::stoi(description.substr(at + 1))}};
   }
   static OffsetSpec spec(const Json& strategy) {
@@ -295,7 +295,7 @@ class FetcherScript {
   static FetchPosition position(const Json& given) {
     return {offset(given.at("offset")),
             LeaderEpoch{given.value("offset_epoch", -1)},
-            {node_of(given.value("leader", -1)), LeaderEpoch{given.value("leader_epoch", -1)}}};
+            {consumer_node(given.value("leader", -1)), LeaderEpoch{given.value("leader_epoch", -1)}}};
   }
   /// The state of a partition, limited to the fields that the case records.
   Json state(const std::string& name, const Json& expected) {

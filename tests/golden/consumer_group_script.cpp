@@ -69,9 +69,9 @@ std::string record_kind(const GroupRecord& any_record) {
                                            "TargetAssignmentMember",
                                            "CurrentMemberAssignment",
                                            "RegularExpression"};
-  const auto* record = std::get_if<ConsumerGroupRecord>(&any_record.value);
+  const auto* record = get_if<ConsumerGroupRecord>(&any_record.value);
   if (record == nullptr)
-    return std::holds_alternative<GroupTombstone>(any_record.value) ? "-GroupMetadata" : "GroupMetadata";
+    return holds_alternative<GroupTombstone>(any_record.value) ? "-GroupMetadata" : "GroupMetadata";
   return std::string{record->is_tombstone() ? "-" : ""} + "ConsumerGroup" + kKinds[record->value.index()];
 }
 
@@ -238,16 +238,16 @@ void ConsumerGroupScript::join(const Json& step, Turn& turn) {
 void ConsumerGroupScript::collect(Turn& turn) {
   for (const core::PendingWrite& write : coordinator_.take_writes()) {
     log_.push_back(write.records);
-    for (const GroupRecord& record : std::get<GroupRecords>(*write.records)) {
-      const auto* consumer = std::get_if<ConsumerGroupRecord>(&record.value);
+    for (const GroupRecord& record : get<GroupRecords>(*write.records)) {
+      const auto* consumer = get_if<ConsumerGroupRecord>(&record.value);
       const bool named = consumer != nullptr && !consumer->name.empty();
       writes_.push_back(record_kind(record) + (named ? ":" + case_id(consumer->name) : ""));
     }
     coordinator_.on_write_done(write.token, ErrorCode::NONE, turn);
   }
   for (const Effect& effect : out_.effects()) {
-    if (const auto* timer = std::get_if<SetTimer>(&effect)) timer_ = timer->at;
-    if (const auto* sent = std::get_if<SendReply>(&effect)) reply_ = response_json(sent->response);
+    if (const auto* timer = get_if<SetTimer>(&effect)) timer_ = timer->at;
+    if (const auto* sent = get_if<SendReply>(&effect)) reply_ = response_json(sent->response);
   }
   out_.clear();
 }
@@ -257,7 +257,7 @@ std::string ConsumerGroupScript::case_id(const MemberId& id) const { return id.s
 
 Json ConsumerGroupScript::response_json(const Response& response) const {
   const auto with_error = [](ErrorCode error) { return Json{{"error", std::string{name(error)}}}; };
-  if (const auto* heartbeat = std::get_if<ConsumerGroupHeartbeatResponse>(&response)) {
+  if (const auto* heartbeat = get_if<ConsumerGroupHeartbeatResponse>(&response)) {
     Json seen = with_error(heartbeat->error);
     if (heartbeat->error != ErrorCode::NONE) return seen;
     seen.update({{"member", heartbeat->member_id},
@@ -266,7 +266,7 @@ Json ConsumerGroupScript::response_json(const Response& response) const {
     if (heartbeat->assignment) seen["assignment"] = names_.json(*heartbeat->assignment);
     return seen;
   }
-  if (const auto* joined = std::get_if<JoinGroupResponse>(&response)) {
+  if (const auto* joined = get_if<JoinGroupResponse>(&response)) {
     Json seen = with_error(joined->error);
     if (!joined->member_id.empty()) seen["member"] = case_id(joined->member_id);
     if (joined->error == ErrorCode::NONE)
@@ -274,9 +274,9 @@ Json ConsumerGroupScript::response_json(const Response& response) const {
           {{"generation", joined->generation.value()}, {"leader", joined->leader}, {"protocol", joined->protocol}});
     return seen;
   }
-  if (const auto* synced = std::get_if<SyncGroupResponse>(&response)) return with_error(synced->error);
-  if (const auto* left = std::get_if<LeaveGroupResponse>(&response)) return with_error(left->error);
-  return with_error(std::get<HeartbeatResponse>(response).error);
+  if (const auto* synced = get_if<SyncGroupResponse>(&response)) return with_error(synced->error);
+  if (const auto* left = get_if<LeaveGroupResponse>(&response)) return with_error(left->error);
+  return with_error(get<HeartbeatResponse>(response).error);
 }
 
 Json ConsumerGroupScript::member_json(const core::ConsumerGroup& group, const MemberId& id) const {

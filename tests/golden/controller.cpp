@@ -51,7 +51,7 @@ bool comes_and_goes(const Json& c) {
 }
 
 /// The cases were recorded before 4.0. Those whose outcome has changed since then run with the rules of that time.
-core::ElectionRules rules_of(const Json& c) {
+core::ElectionRules controller_rules(const Json& c) {
   core::ElectionRules rules{c.value("elr_enabled", false), c.value("bump_leader_epoch_on_isr_shrink", false), true};
   if (over_since_4(c) || comes_and_goes(c)) rules.reassignment_end = core::ReassignmentEnd::all;
   return rules;
@@ -95,7 +95,7 @@ Verdict judge_alter_partition(const Json& c) {
 
   const MetadataImage image = image_of(c);
   core::Write write;
-  const AlterPartitionResponse response = core::alter_partition(image, request, rules_of(c), write);
+  const AlterPartitionResponse response = core::alter_partition(image, request, controller_rules(c), write);
   const ErrorCode error = response.error != ErrorCode::NONE ? response.error : response.partitions.at(0).error;
   Comparison comparison;
   const Json& expected = c.at("expected");
@@ -109,7 +109,7 @@ Verdict judge_broker_event(const Json& c) {
   const std::string event = c.at("request").at("event").get<std::string>();
   const BrokerId who = broker(c.at("request").at("broker"));
   const MetadataImage image = image_of(c);
-  const core::ElectionRules rules = rules_of(c);
+  const core::ElectionRules rules = controller_rules(c);
   core::Write write;
   if (event == "fence") {
     core::add_fencing(image, who, rules, write);
@@ -131,7 +131,7 @@ Verdict judge_elect_leaders(const Json& c) {
   const MetadataImage image = image_of(c);
   core::Write write;
   const ErrorCode error =
-      core::elect_leader(image, kPartition, c.at("request").at("type") == "unclean", rules_of(c), write);
+      core::elect_leader(image, kPartition, c.at("request").at("type") == "unclean", controller_rules(c), write);
   Comparison comparison;
   if (!only_forgets_last_known_leader(c)) comparison.same("error", c.at("expected").at("error"), error_text(error));
   if (!c.at("partition").is_null()) compare_after(c, image, write, comparison);
@@ -144,7 +144,7 @@ Verdict judge_reassignment(const Json& c) {
   core::Write write;
   const std::vector<BrokerId> replicas = target.is_null() ? std::vector<BrokerId>{} : brokers(target);
   const ErrorCode error =
-      core::reassign_partition(image, kPartition, target.is_null() ? nullptr : &replicas, rules_of(c), write);
+      core::reassign_partition(image, kPartition, target.is_null() ? nullptr : &replicas, controller_rules(c), write);
   Comparison comparison;
   comparison.same("error", c.at("expected").at("error"), error_text(error));
   if (!c.at("partition").is_null()) compare_after(c, image, write, comparison);

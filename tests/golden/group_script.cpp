@@ -9,7 +9,7 @@ namespace {
 
 constexpr std::size_t kTexts = 200;  // different metadata and assignments in one script
 
-Duration ms(const Json& value) { return std::chrono::milliseconds{value.get<std::int64_t>()}; }
+Duration script_millis(const Json& value) { return std::chrono::milliseconds{value.get<std::int64_t>()}; }
 std::int64_t to_ms(Instant at) { return nanoseconds(at) / 1'000'000; }
 
 std::string text_of(const Json& step, const char* key, const char* otherwise = "") {
@@ -38,7 +38,7 @@ BrokerConfig config_of(const Json& golden_case) {
   const Json& given = golden_case.at("config");
   BrokerConfig config;
   config.offsets_topic_num_partitions = 1;
-  config.group_initial_rebalance_delay = ms(given.at("initial_rebalance_delay_ms"));
+  config.group_initial_rebalance_delay = script_millis(given.at("initial_rebalance_delay_ms"));
   // The recorded classes stand behind the place where session.timeout.ms is checked.
   config.group_min_session_timeout = Duration{};
   config.group_max_session_timeout = Duration::max();
@@ -85,7 +85,7 @@ GroupScript::GroupScript(const Json& golden_case)
 void GroupScript::perform(std::size_t index, const Json& step, Choices& choices) {
   step_ = index;
   const std::string op = step.at("op").get<std::string>();
-  if (op == "advance") return advance(ms(step.at("ms")), choices);
+  if (op == "advance") return advance(script_millis(step.at("ms")), choices);
   Turn turn{now_, now_, choices, out_};
   const RequestToken token{static_cast<std::uint32_t>(index), 0};
   const MemberId member = our_id(step.value("member", std::string{}));
@@ -123,8 +123,8 @@ void GroupScript::join(const Json& step, Turn& turn) {
   request.group = group_id(step);
   request.member_id = our_id(step.at("member").get<std::string>());
   request.client_id = client_of(step_);
-  request.session_timeout = ms(step.at("session_ms"));
-  request.rebalance_timeout = ms(step.at("rebalance_ms"));
+  request.session_timeout = script_millis(step.at("session_ms"));
+  request.rebalance_timeout = script_millis(step.at("rebalance_ms"));
   request.known_member_id_required = step.at("version").get<int>() >= 4;
   request.protocol_type = text_of(step, "protocol_type", "consumer");
   request.group_instance_id = text_of(step, "instance");
@@ -179,23 +179,21 @@ void GroupScript::finish_writes() {
 void GroupScript::collect() {
   for (const core::PendingWrite& write : coordinator_.take_writes()) writes_.push_back(write.token);
   for (const Effect& effect : out_.effects()) {
-    if (const auto* timer = std::get_if<SetTimer>(&effect)) timer_ = timer->at;
-    const auto* reply = std::get_if<SendReply>(&effect);
+    if (const auto* timer = get_if<SetTimer>(&effect)) timer_ = timer->at;
+    const auto* reply = get_if<SendReply>(&effect);
     if (reply == nullptr) continue;
-    Json seen = std::visit(
-        [](const auto& response) -> Json {
-          if constexpr (requires { response.error; })
-            return {{"error", std::string{name(response.error)}}};
-          else
-            return nullptr;
-        },
-        reply->response);
-    if (const auto* join = std::get_if<JoinGroupResponse>(&reply->response)) seen = join_reply(*join);
-    if (const auto* leave = std::get_if<LeaveGroupResponse>(&reply->response); leave && !leave->members.empty()) {
+    Json seen = reply->response.visit([](const auto& response) -> Json {
+      if constexpr (requires { response.error; })
+        return {{"error", std::string{name(response.error)}}};
+      else
+        return nullptr;
+    });
+    if (const auto* join = get_if<JoinGroupResponse>(&reply->response)) seen = join_reply(*join);
+    if (const auto* leave = get_if<LeaveGroupResponse>(&reply->response); leave && !leave->members.empty()) {
       seen = {{"errors", Json::array()}};
       for (const ErrorCode error : leave->members) seen["errors"].push_back(std::string{name(error)});
     }
-    if (const auto* sync = std::get_if<SyncGroupResponse>(&reply->response))
+    if (const auto* sync = get_if<SyncGroupResponse>(&reply->response))
       seen["assignment"] = assignment_text(sync->assignment);
     replies_[reply->to.connection] = std::move(seen);
   }

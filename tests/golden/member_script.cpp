@@ -11,7 +11,7 @@ namespace {
 constexpr std::string_view kGroup = "test-group";
 
 // The recordings number brokers from 0.
-BrokerId node_of(std::int64_t id) { return BrokerId{static_cast<std::int32_t>(id) + 1}; }
+BrokerId member_node(std::int64_t id) { return BrokerId{static_cast<std::int32_t>(id) + 1}; }
 
 bool is_group_api(std::string_view api) {
   static const std::set<std::string_view> kApis = {"JoinGroup",  "SyncGroup",    "Heartbeat",
@@ -49,7 +49,7 @@ void MemberScript::begin() {
   const auto first = [&events](const char* op) {
     return std::find_if(events.begin(), events.end(), [op](const Json& event) { return event.at("op") == op; });
   };
-  const std::vector<NodeId> bootstrap = {node_of(0)};
+  const std::vector<NodeId> bootstrap = {member_node(0)};
   const GroupId group{0};
   const CataloguePtr names{std::shared_ptr<const Catalogue>{catalogue_}};
   if (const auto subscribed = first("subscribe"); subscribed != events.end()) {
@@ -119,7 +119,7 @@ void MemberScript::call(const Json& event) {
     for (const auto& [name, leader] : event.at("partitions").items()) {
       const std::string recorded = leader.get<std::string>();
       const std::int32_t epoch = std::stoi(recorded.substr(recorded.find('@') + 1));
-      leaders_[partition(name)] = {node_of(std::stoll(recorded)), epoch < 0 ? LeaderEpoch{} : LeaderEpoch{epoch}};
+      leaders_[partition(name)] = {member_node(std::stoll(recorded)), epoch < 0 ? LeaderEpoch{} : LeaderEpoch{epoch}};
     }
   }
   if (op == "new_coordinator" && consumer_->closed()) begin();
@@ -225,22 +225,22 @@ void MemberScript::deliver_responses() {
 }
 
 void MemberScript::perform(Effect& effect) {
-  if (const auto* open = std::get_if<OpenChannel>(&effect)) {
+  if (const auto* open = get_if<OpenChannel>(&effect)) {
     turn([channel = open->channel](core::Consumer& consumer, Turn& now) { consumer.on_connected(channel, now); });
-  } else if (const auto* closed = std::get_if<CloseChannel>(&effect)) {
+  } else if (const auto* closed = get_if<CloseChannel>(&effect)) {
     in_flight_.erase(closed->channel);
-  } else if (auto* sent = std::get_if<SendRequest>(&effect)) {
+  } else if (auto* sent = get_if<SendRequest>(&effect)) {
     send(*sent);
-  } else if (const auto* timer = std::get_if<SetTimer>(&effect)) {
+  } else if (const auto* timer = get_if<SetTimer>(&effect)) {
     timers_[timer->key] = timer->at;
-  } else if (const auto* polled = std::get_if<PollReturned>(&effect)) {
+  } else if (const auto* polled = get_if<PollReturned>(&effect)) {
     thrown_ = polled->exception;
-  } else if (const auto* returned = std::get_if<CallReturned>(&effect)) {
+  } else if (const auto* returned = get_if<CallReturned>(&effect)) {
     (returned->call == 1 ? thrown_ : async_exception_) = returned->exception;
-  } else if (const auto* note = std::get_if<Note>(&effect)) {
-    if (const auto* assigned = std::get_if<PartitionsAssigned>(note))
+  } else if (const auto* note = get_if<Note>(&effect)) {
+    if (const auto* assigned = get_if<PartitionsAssigned>(note))
       seen_.push_back("assigned" + names(assigned->partitions));
-    if (const auto* revoked = std::get_if<PartitionsRevoked>(note))
+    if (const auto* revoked = get_if<PartitionsRevoked>(note))
       seen_.push_back((revoked->lost ? "lost" : "revoked") + names(revoked->partitions));
   }
 }
@@ -275,14 +275,14 @@ void MemberScript::respond(InFlightRequest& request, const Json& receive) {
 
 // Fetch returns no records. ListOffsets always fails, which makes the consumer refresh its metadata.
 std::optional<Response> MemberScript::default_response(const Request& request) const {
-  if (std::holds_alternative<MetadataRequest>(request)) return metadata();
-  if (const auto* list = std::get_if<ListOffsetsRequest>(&request)) {
+  if (holds_alternative<MetadataRequest>(request)) return metadata();
+  if (const auto* list = get_if<ListOffsetsRequest>(&request)) {
     ListOffsetsResponse none;
     for (const auto& part : list->partitions)
       none.partitions.push_back({part.partition, ErrorCode::NOT_LEADER_OR_FOLLOWER, {}, {}});
     return none;
   }
-  if (const auto* fetch = std::get_if<FetchRequest>(&request)) {
+  if (const auto* fetch = get_if<FetchRequest>(&request)) {
     FetchResponse empty;
     for (const auto& part : fetch->partitions) {
       FetchResponse::Partition& answer = empty.partitions.emplace_back();
@@ -291,7 +291,7 @@ std::optional<Response> MemberScript::default_response(const Request& request) c
     }
     return empty;
   }
-  if (std::holds_alternative<OffsetForLeaderEpochRequest>(request)) return std::nullopt;
+  if (holds_alternative<OffsetForLeaderEpochRequest>(request)) return std::nullopt;
   return ApiVersionsResponse{};
 }
 

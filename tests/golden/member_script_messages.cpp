@@ -41,7 +41,7 @@ void collect(const Json& recorded, const std::string& key, std::vector<std::pair
 
 std::string MemberScript::describe(const Request& request) const {
   const std::string api{api_name(request)};
-  if (const auto* join = std::get_if<JoinGroupRequest>(&request)) {
+  if (const auto* join = get_if<JoinGroupRequest>(&request)) {
     std::vector<std::string> wanted;
     for (const TopicId id : join->subscription) wanted.push_back(catalogue_->topic(id));
     std::sort(wanted.begin(), wanted.end());
@@ -49,21 +49,21 @@ std::string MemberScript::describe(const Request& request) const {
     return api + " " + join->member_id + instance(join->group_instance_id) + ": " + joined(wanted) +
            (owned.empty() ? "" : " owned:" + owned.substr(1));
   }
-  if (const auto* sync = std::get_if<SyncGroupRequest>(&request))
+  if (const auto* sync = get_if<SyncGroupRequest>(&request))
     return api + " " + sync->member_id + instance(sync->group_instance_id) + " in " +
            std::to_string(sync->generation.value());
-  if (const auto* beat = std::get_if<HeartbeatRequest>(&request))
+  if (const auto* beat = get_if<HeartbeatRequest>(&request))
     return api + " " + beat->member_id + instance(beat->group_instance_id) + " in " +
            std::to_string(beat->generation.value());
-  if (const auto* leave = std::get_if<LeaveGroupRequest>(&request)) return api + " " + leave->members.at(0).member_id;
-  if (const auto* commit = std::get_if<OffsetCommitRequest>(&request)) {
+  if (const auto* leave = get_if<LeaveGroupRequest>(&request)) return api + " " + leave->members.at(0).member_id;
+  if (const auto* commit = get_if<OffsetCommitRequest>(&request)) {
     std::string text = api + " " + commit->member_id + instance(commit->group_instance_id) + " in " +
                        std::to_string(commit->generation.value()) + ":";
     for (const auto& part : commit->partitions)
       text += " " + catalogue_->name(part.partition) + "=" + std::to_string(part.offset.value());
     return text;
   }
-  if (const auto* fetch = std::get_if<OffsetFetchRequest>(&request)) return api + ":" + names(fetch->partitions);
+  if (const auto* fetch = get_if<OffsetFetchRequest>(&request)) return api + ":" + names(fetch->partitions);
   return api;
 }
 

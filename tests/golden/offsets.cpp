@@ -15,7 +15,7 @@ namespace {
 
 constexpr const char* kHelper = "helper";  // a member that keeps a group in PreparingRebalance
 
-Duration ms(const Json& value) { return std::chrono::milliseconds{integer(value)}; }
+Duration offset_millis(const Json& value) { return std::chrono::milliseconds{integer(value)}; }
 
 class NoChoices : public Choices {
  public:
@@ -123,7 +123,7 @@ class OffsetScript {
     OffsetFetchRequest request{group(step), {}, step.value("member", std::string{}), step.value("epoch", -1)};
     for (const auto& [name, unused] : expected.items()) request.partitions.push_back(names_.partition(name));
     run_and_commit([&](Turn& now) { coordinator_.on_offset_fetch({}, request, now); });
-    const auto& response = std::get<OffsetFetchResponse>(reply_.value());
+    const auto& response = get<OffsetFetchResponse>(reply_.value());
     Json seen = Json::object();
     for (const auto& [name, unused] : expected.items()) {
       if (response.error != ErrorCode::NONE) seen[name]["error"] = error_text(response.error);
@@ -175,7 +175,7 @@ class OffsetScript {
   static BrokerConfig config_of(const Json& golden_case) {
     BrokerConfig config;
     config.offsets_topic_num_partitions = 1;
-    config.offsets_retention = ms(golden_case.at("config").at("offsets_retention_ms"));
+    config.offsets_retention = offset_millis(golden_case.at("config").at("offsets_retention_ms"));
     config.offsets_retention_check_interval = Duration{};  // whenever its timer is called
     config.offsets_commit_timeout = Duration::max();
     config.group_min_session_timeout = Duration{};
@@ -219,8 +219,8 @@ class OffsetScript {
   }
 
   GroupMemberRecord member_of(const Json& member) {
-    GroupMemberRecord record{member.at("id").get<std::string>(), "client", ms(member.at("session_ms")),
-                             ms(member.at("rebalance_ms")),      {},       {}};
+    GroupMemberRecord record{member.at("id").get<std::string>(),       "client", offset_millis(member.at("session_ms")),
+                             offset_millis(member.at("rebalance_ms")), {},       {}};
     for (const Json& protocol : member.at("protocols"))
       record.subscription.push_back(
           TopicId{Names::number(names_.topics, Names::subscription(protocol.get<std::string>()))});
@@ -258,13 +258,13 @@ class OffsetScript {
       for (const core::PendingWrite& write : writes)
         turn([&](Turn& now) { coordinator_.on_write_done(write.token, ErrorCode::NONE, now); });
     for (const Effect& effect : out_.effects())
-      if (const auto* reply = std::get_if<SendReply>(&effect)) reply_ = reply->response;
+      if (const auto* reply = get_if<SendReply>(&effect)) reply_ = reply->response;
     out_.clear();
   }
 
   template <class ResponseType>
   Json error_of() const {
-    return reply_ ? error_text(std::get<ResponseType>(*reply_).error) : "no answer";
+    return reply_ ? error_text(get<ResponseType>(*reply_).error) : "no answer";
   }
 
   GroupId group(const Json& step) const {
@@ -356,7 +356,7 @@ Verdict judge_offsets(const Json& golden_case) {
         script.reach_state(group);
         members = members || !group.value("members", group.value("members_changed", Json{})).empty();
       }
-    if (op == "advance") script.advance(ms(step.at("ms")));
+    if (op == "advance") script.advance(offset_millis(step.at("ms")));
     if (op == "commit" || op == "txn_commit") {
       const Json seen = op == "commit" ? script.commit(step) : script.transactional_commit(step);
       const Json wanted = expected_error(step);

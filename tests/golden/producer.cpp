@@ -307,7 +307,7 @@ Verdict judge_backoff(const Json& golden_case) {
   return comparison.verdict();
 }
 
-Verdict judge(const Json& golden_case) {
+Verdict check_producer(const Json& golden_case) {
   if (golden_case.at("kind") == "exponential_backoff") return judge_backoff(golden_case);
   if (golden_case.at("kind") == "sender") return judge_sender(golden_case);
   const std::size_t events = golden_case.at("events").size();
@@ -351,7 +351,7 @@ bool omits_leaders(const Json& golden_case) {
 
 Adapter producer_adapter() {
   return {"producer",
-          judge,
+          check_producer,
           {{is_transactional, "transactions have a file of their own"},
            {calls_sender_internals, "calls single methods of a sender, or its callbacks call it"},
            {uses_acks_zero, "answers to acks=0, which real brokers never send"},

@@ -17,7 +17,7 @@ namespace {
 using core::PartitionChoice;
 using core::Producer;
 
-const TopicId kTopic{0};
+const TopicId kSenderTopic{0};
 constexpr std::int32_t kTooLarge = 1 << 30;
 /// A broker that leads no partition. It gets all requests except Produce, so they never wait behind a Produce request.
 constexpr std::int64_t kSpare = 4;
@@ -109,7 +109,7 @@ class SenderScript {
   void send(std::int32_t bytes, PartitionChoice choice, bool more) {
     RecordRun run{records_++, 1, bytes, now_, Duration{}};
     run.time_offset = Instant{} - now_;
-    step([&](Producer& producer, Turn& turn) { producer.send(run, kTopic, choice, turn, more); });
+    step([&](Producer& producer, Turn& turn) { producer.send(run, kSenderTopic, choice, turn, more); });
   }
 
   // --- the network thread -----------------------------------------------------------------------------------------
@@ -170,7 +170,7 @@ class SenderScript {
       ErrorCode error{};
       if (!parse_error_code(recorded.at("error").get<std::string>(), error)) throw std::logic_error{"no such error"};
       response.partitions.push_back(
-          {{kTopic, place_of(name)}, error, offset(recorded.at("offset")), offset(recorded.at("log_start")), {}});
+          {{kSenderTopic, place_of(name)}, error, offset(recorded.at("offset")), offset(recorded.at("log_start")), {}});
       places.insert(place_of(name));
     }
     std::set<ChannelId> seen;
@@ -213,13 +213,13 @@ class SenderScript {
     for (Effect& effect : out.effects()) perform(effect);
   }
   void perform(Effect& effect) {
-    if (const auto* open = std::get_if<OpenChannel>(&effect))
+    if (const auto* open = get_if<OpenChannel>(&effect))
       step([&](Producer& producer, Turn& turn) { producer.on_connected(open->channel, turn); });
-    if (const auto* note = std::get_if<Note>(&effect)) on_note(*note);
-    const auto* request = std::get_if<SendRequest>(&effect);
+    if (const auto* note = get_if<Note>(&effect)) on_note(*note);
+    const auto* request = get_if<SendRequest>(&effect);
     if (request == nullptr) return;
     const Written written{request->channel, request->correlation};
-    if (const auto* produce = std::get_if<ProduceRequest>(&request->request)) {
+    if (const auto* produce = get_if<ProduceRequest>(&request->request)) {
       if (request->send_buffer > 0) written_.push_back(written);
       InFlightRequest pending{written, {}};
       Json& batches = sent_[std::to_string(request->channel - 1)] = Json::array();
@@ -232,9 +232,9 @@ class SenderScript {
     }
     if (request->send_buffer > 0)
       step([&](Producer& producer, Turn& turn) { producer.on_written(written.channel, written.correlation, turn); });
-    if (std::holds_alternative<ApiVersionsRequest>(request->request)) respond(written, ApiVersionsResponse{});
-    if (std::holds_alternative<MetadataRequest>(request->request)) respond(written, metadata());
-    if (std::holds_alternative<InitProducerIdRequest>(request->request)) init_ = written;
+    if (holds_alternative<ApiVersionsRequest>(request->request)) respond(written, ApiVersionsResponse{});
+    if (holds_alternative<MetadataRequest>(request->request)) respond(written, metadata());
+    if (holds_alternative<InitProducerIdRequest>(request->request)) init_ = written;
   }
 
   MetadataResponse metadata() const {
@@ -244,7 +244,7 @@ class SenderScript {
       const std::string description = epochs_.value(name, leader).get<std::string>();
       const std::size_t epoch = description.find('@');
       reply.partitions.push_back(
-          {{kTopic, place_of(name)},
+          {{kSenderTopic, place_of(name)},
            ErrorCode::NONE,
            node_of(std::stoi(leader.get<std::string>())),
            epoch == std::string::npos ? LeaderEpoch{} : LeaderEpoch{std::stoi(description.substr(epoch + 1))}});
@@ -262,14 +262,14 @@ class SenderScript {
     done_.push_back(std::move(done));
   }
   void on_note(const Note& note) {
-    if (const auto* closed = std::get_if<BatchClosed>(&note)) {
+    if (const auto* closed = get_if<BatchClosed>(&note)) {
       std::int64_t& records = counts_[closed->payload.serial];
       for (const RecordRun& run : closed->runs) records += run.count;
     }
-    if (const auto* sent = std::get_if<BatchSent>(&note)) attempts_[sent->payload.serial] = sent->attempt;
-    if (const auto* acked = std::get_if<BatchAcked>(&note))
+    if (const auto* sent = get_if<BatchSent>(&note)) attempts_[sent->payload.serial] = sent->attempt;
+    if (const auto* acked = get_if<BatchAcked>(&note))
       finish({{"tp", name_of(acked->partition)}, {"offset", acked->base_offset.value()}}, acked->payload);
-    if (const auto* failed = std::get_if<BatchFailed>(&note))
+    if (const auto* failed = get_if<BatchFailed>(&note))
       finish({{"tp", name_of(failed->partition)}, {"error", std::string{exception_name(failed->error)}}},
              failed->payload);
   }

@@ -13,15 +13,15 @@ namespace kafkasim::golden {
 namespace {
 
 constexpr std::int64_t kEverything = 1 << 30;
-constexpr std::int64_t kFirstMs = 1'000'000;
+constexpr std::int64_t kFirstBatchMs = 1'000'000;
 constexpr Duration kExpiryCheck = std::chrono::minutes{10};  // producer.id.expiration.check.interval.ms
 
-Duration ms(std::int64_t count) { return Duration{count * 1'000'000}; }
+Duration state_millis(std::int64_t count) { return Duration{count * 1'000'000}; }
 
 /// A case gives the setting as a number or as text.
 Duration expiration_of(const Json& config) {
   const Json given = config.value("producer.id.expiration.ms", Json(86'400'000));
-  return ms(given.is_string() ? std::int64_t{std::stoll(given.get<std::string>())} : integer(given));
+  return state_millis(given.is_string() ? std::int64_t{std::stoll(given.get<std::string>())} : integer(given));
 }
 
 class ProducerLog {
@@ -60,7 +60,7 @@ class ProducerLog {
     } else if (op == "delete_old_segments") {
       log_.delete_old_segments(now_, high_watermark_);
     } else if (op == "advance") {
-      advance(ms(integer(step.at("ms"))));
+      advance(state_millis(integer(step.at("ms"))));
     } else if (op == "expire_producers") {
       log_.expire_producers(now_, expiration_);
     } else {
@@ -203,7 +203,7 @@ class ProducerLog {
 
   Comparison& compare_;
   Duration expiration_;
-  Instant now_ = kStart + ms(kFirstMs);
+  Instant now_ = kStart + state_millis(kFirstBatchMs);
   Instant next_check_ = now_ + kExpiryCheck;
   core::Log log_;
   Offset high_watermark_{0};

@@ -27,7 +27,7 @@ bool any_event(const Json& events, Predicate predicate) {
                      [&](const Json& event) { return predicate(event) || any_event(nested(event), predicate); });
 }
 
-ErrorCode error_of(const Json& text) {
+ErrorCode transaction_error(const Json& text) {
   ErrorCode code{};
   if (!parse_error_code(text.get<std::string>(), code)) throw std::runtime_error{"unknown error " + text.dump()};
   return code;
@@ -170,7 +170,7 @@ class ProducerScript {
         if (effect.at("op") != "batch_done") continue;
         std::optional<ErrorCode> error;
         if (event.contains("partitions"))
-          error = error_of(event.at("partitions").at(effect.at("batch").at("tp").get<std::string>()).at("error"));
+          error = transaction_error(event.at("partitions").at(effect.at("batch").at("tp").get<std::string>()).at("error"));
         batch_done(effect, error);
       }
       return;
@@ -192,10 +192,10 @@ class ProducerScript {
   static Response answer_of(const std::string& api, const Json& response) {
     if (api == "FindCoordinator") {
       const Json& found = response.at("coordinators").front();
-      return FindCoordinatorResponse{error_of(found.at("error")), BrokerId{found.at("node_id").get<std::int32_t>()}};
+      return FindCoordinatorResponse{transaction_error(found.at("error")), BrokerId{found.at("node_id").get<std::int32_t>()}};
     }
     if (api == "InitProducerId")
-      return InitProducerIdResponse{error_of(response.at("error")), ProducerId{integer(response.at("producer_id"))},
+      return InitProducerIdResponse{transaction_error(response.at("error")), ProducerId{integer(response.at("producer_id"))},
                                     ProducerEpoch{response.at("producer_epoch").get<std::int16_t>()}};
     if (api == "AddPartitionsToTxn") {
       AddPartitionsToTxnResponse answer;
@@ -207,12 +207,12 @@ class ProducerScript {
                ErrorCode{part.at("partition_error_code").get<std::int16_t>()}});
       return answer;
     }
-    if (api == "AddOffsetsToTxn") return AddOffsetsToTxnResponse{error_of(response.at("error"))};
-    if (api == "EndTxn") return EndTxnResponse{error_of(response.at("error")), {}, {}};
+    if (api == "AddOffsetsToTxn") return AddOffsetsToTxnResponse{transaction_error(response.at("error"))};
+    if (api == "EndTxn") return EndTxnResponse{transaction_error(response.at("error")), {}, {}};
     ErrorCode worst = ErrorCode::NONE;  // In the simulator all partitions of a response fail together.
     for (const Json& topic_result : response.at("topics"))
       for (const Json& part : topic_result.at("partitions"))
-        if (const ErrorCode error = error_of(part.at("error")); error != ErrorCode::NONE) worst = error;
+        if (const ErrorCode error = transaction_error(part.at("error")); error != ErrorCode::NONE) worst = error;
     return TxnOffsetCommitResponse{worst};
   }
 
@@ -236,22 +236,22 @@ class ProducerScript {
     const auto identity = [&](const auto& request) {
       fields.insert(fields.end(), {request.producer_id.value(), request.producer_epoch.value()});
     };
-    if (const auto* find = std::get_if<FindCoordinatorRequest>(&next.request))
+    if (const auto* find = get_if<FindCoordinatorRequest>(&next.request))
       fields.push_back(find->transactional_id.known() ? "transaction" : "group");
-    if (const auto* init = std::get_if<InitProducerIdRequest>(&next.request)) identity(*init);
-    if (const auto* add = std::get_if<AddPartitionsToTxnRequest>(&next.request)) {
+    if (const auto* init = get_if<InitProducerIdRequest>(&next.request)) identity(*init);
+    if (const auto* add = get_if<AddPartitionsToTxnRequest>(&next.request)) {
       identity(add->transactions.front());
       std::vector<TopicId> topics;
       for (const TopicPartition tp : add->transactions.front().partitions) topics.push_back(tp.topic);
       topics.erase(std::unique(topics.begin(), topics.end()), topics.end());
       fields.push_back(topics.size());
     }
-    if (const auto* offsets = std::get_if<AddOffsetsToTxnRequest>(&next.request)) identity(*offsets);
-    if (const auto* end = std::get_if<EndTxnRequest>(&next.request)) {
+    if (const auto* offsets = get_if<AddOffsetsToTxnRequest>(&next.request)) identity(*offsets);
+    if (const auto* end = get_if<EndTxnRequest>(&next.request)) {
       identity(*end);
       fields.push_back(end->committed);
     }
-    if (const auto* commit = std::get_if<TxnOffsetCommitRequest>(&next.request)) {
+    if (const auto* commit = get_if<TxnOffsetCommitRequest>(&next.request)) {
       identity(*commit);
       fields.insert(fields.end(), {Json(commit->generation.value()), Json(commit->member_id)});
     }
@@ -298,7 +298,7 @@ bool old_brokers(const Json& golden_case) {
   });
 }
 
-Verdict judge(const Json& golden_case) {
+Verdict check_transactions(const Json& golden_case) {
   ProducerScript script{golden_case};
   Comparison comparison;
   const Json& events = golden_case.at("events");
@@ -311,7 +311,7 @@ Verdict judge(const Json& golden_case) {
 
 Adapter producer_transactions_adapter() {
   return {"producer-transactions",
-          judge,
+          check_transactions,
           {{no_transactions, "no transactional producer in it"},
            {sets_state_directly, "the test puts the state there by hand"},
            {answer_has_changed,

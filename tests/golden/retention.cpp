@@ -6,7 +6,7 @@
 namespace kafkasim::golden {
 namespace {
 
-Instant at_ms(std::int64_t ms) { return kStart + Duration{ms * 1'000'000}; }
+Instant retention_instant(std::int64_t ms) { return kStart + Duration{ms * 1'000'000}; }
 
 bool empty(const Json& segment) { return segment.at("base") == segment.at("next"); }
 
@@ -18,14 +18,14 @@ core::Log log_of(const Json& segments) {
     Batch whole = batch(LeaderEpoch{0}, log.log_end(),
                         static_cast<std::int32_t>(integer(segment.at("next")) - integer(segment.at("base"))));
     whole.size_bytes = segment.at("bytes").get<std::int32_t>();
-    whole.max_timestamp = at_ms(integer(segment.at("largest_timestamp")));
+    whole.max_timestamp = retention_instant(integer(segment.at("largest_timestamp")));
     log.append_as_follower(whole);
     if (&segment != &segments.back()) log.roll();
   }
   return log;
 }
 
-TopicConfig config_of(const Json& settings) {
+TopicConfig retention_config(const Json& settings) {
   TopicConfig config;
   config.deletes = settings.at("cleanup.policy").get<std::string>().find("delete") != std::string::npos;
   config.retention_bytes = integer(settings.at("retention.bytes"));
@@ -37,8 +37,8 @@ TopicConfig config_of(const Json& settings) {
 Verdict judge_retention(const Json& golden_case) {
   core::Log log = log_of(golden_case.at("segments"));
   log.increment_log_start(offset(golden_case.at("log_start")));
-  log.configure(config_of(golden_case.at("config")));
-  log.delete_old_segments(at_ms(integer(golden_case.at("now"))), offset(golden_case.at("hw")));
+  log.configure(retention_config(golden_case.at("config")));
+  log.delete_old_segments(retention_instant(integer(golden_case.at("now"))), offset(golden_case.at("hw")));
 
   const Json& expected = golden_case.at("expected");
   Comparison comparison;

@@ -17,7 +17,7 @@ namespace {
 constexpr TransactionalId kId{0};
 constexpr std::int32_t kPartitions = 3;  // t-0 to t-2
 
-Duration ms(const Json& count) { return Duration{integer(count) * 1'000'000}; }
+Duration txn_millis(const Json& count) { return Duration{integer(count) * 1'000'000}; }
 ProducerId producer_id(const Json& value) { return ProducerId{integer(value)}; }
 ProducerEpoch producer_epoch(const Json& value) { return ProducerEpoch{value.get<std::int16_t>()}; }
 
@@ -27,7 +27,7 @@ TransactionState state_of(const Json& text) {
   throw std::invalid_argument("state " + text.dump());
 }
 
-class NoChoices final : public Choices {
+class NoTransactionChoices final : public Choices {
  public:
   std::uint64_t below(Choice, std::uint64_t) override { throw std::logic_error{"a coordinator chooses nothing here"}; }
 };
@@ -77,7 +77,7 @@ class Script {
   }
 
   void perform(const Json& step, std::size_t number) {
-    now_ = kStart + ms(step.at("t"));
+    now_ = kStart + txn_millis(step.at("t"));
     replies_ = Json::array();
     const std::string op = step.at("op").get<std::string>();
     const RequestToken from{static_cast<std::uint32_t>(number), 0};
@@ -85,7 +85,7 @@ class Script {
     if (op == "set_state") return set_state(step.at("state"));
     turn([&](Turn& t) {
       if (op == "init_producer_id") {
-        InitProducerIdRequest request{kId, ms(step.at("timeout_ms")), {}, {}};
+        InitProducerIdRequest request{kId, txn_millis(step.at("timeout_ms")), {}, {}};
         if (step.contains("expected_pid")) {
           request.producer_id = producer_id(step.at("expected_pid"));
           request.producer_epoch = producer_epoch(step.at("expected_epoch"));
@@ -145,28 +145,28 @@ class Script {
 
   template <class Step>
   void turn(Step step) {
-    NoChoices choices;
+    NoTransactionChoices choices;
     Outbox out;
     Turn t{now_ + Duration{++turns_}, now_, choices, out};  // Time advances so that each check is due.
     step(t);
     for (const core::PendingWrite& write : coordinator_.take_writes()) appends_.push_back(write.token);
     for (core::PendingMarker& order : coordinator_.take_markers()) markers_.push_back(std::move(order));
     for (const Effect& effect : out.effects())
-      if (const auto* reply = std::get_if<SendReply>(&effect)) replies_.push_back(seen(*reply));
+      if (const auto* reply = get_if<SendReply>(&effect)) replies_.push_back(seen(*reply));
   }
 
   static Json seen(const SendReply& reply) {
     Json json{{"to", reply.to.connection}};
-    if (const auto* init = std::get_if<InitProducerIdResponse>(&reply.response)) {
+    if (const auto* init = get_if<InitProducerIdResponse>(&reply.response)) {
       json.update({{"error", error_text(init->error)},
                    {"pid", init->producer_id.value()},
                    {"epoch", init->producer_epoch.value()}});
-    } else if (const auto* end = std::get_if<EndTxnResponse>(&reply.response)) {
+    } else if (const auto* end = get_if<EndTxnResponse>(&reply.response)) {
       json.update({{"error", error_text(end->error)},
                    {"pid", end->producer_id.value()},
                    {"epoch", end->producer_epoch.value()}});
     } else {
-      for (const auto& part : std::get<AddPartitionsToTxnResponse>(reply.response).transactions.front().partitions)
+      for (const auto& part : get<AddPartitionsToTxnResponse>(reply.response).transactions.front().partitions)
         json["partitions"]["t-" + std::to_string(part.partition.partition)] = error_text(part.error);
     }
     return json;
@@ -177,7 +177,7 @@ class Script {
     record.transactional_id = kId;
     record.producer_id = producer_id(state.at("pid"));
     record.producer_epoch = producer_epoch(state.at("epoch"));
-    record.timeout = ms(state.at("timeout_ms"));
+    record.timeout = txn_millis(state.at("timeout_ms"));
     record.state = state_of(state.at("state"));
     record.updated = now_;
     load(record);
@@ -361,7 +361,7 @@ Verdict judge_script(const Json& golden_case) {
   Comparison comparison;
   const Json& config = golden_case.at("config");
   Script script{comparison, config.at("transaction_version").get<std::int32_t>(), integer(config.at("next_pid")),
-                ms(config.at("max_timeout_ms"))};
+                txn_millis(config.at("max_timeout_ms"))};
   const Json& steps = golden_case.at("steps");
   if (steps.front().at("op") != "set_state") script.load();
   for (std::size_t i = 0; i < steps.size() && comparison.passed() && !script.stopped(); ++i)
@@ -369,7 +369,7 @@ Verdict judge_script(const Json& golden_case) {
   return comparison.verdict();
 }
 
-Verdict judge(const Json& golden_case) {
+Verdict check_txn_coordinator(const Json& golden_case) {
   if (golden_case.contains("legal")) return judge_transitions(golden_case);
   return golden_case.contains("steps") ? judge_script(golden_case) : judge_init(golden_case);
 }
@@ -388,7 +388,7 @@ bool has_partial_identity(const Json& golden_case) {
 
 Adapter txn_coordinator_adapter() {
   return {"txn-coordinator",
-          judge,
+          check_txn_coordinator,
           {{is_client_case, "the producer's own states"},
            {has_partial_identity, "a producer id without an epoch is refused before it gets there"}}};
 }

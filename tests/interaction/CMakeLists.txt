@@ -1,2 +1,2 @@
-kafkasim_unit_tests(interaction
-  SOURCES replica_set.cpp replication_scripts.cpp script.cpp)
+kafkasim_unit_tests(core
+  replica_set.cpp replication_scripts.cpp script.cpp)

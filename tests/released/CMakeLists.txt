@@ -1,3 +1,2 @@
-kafkasim_unit_tests(released
-  SOURCES archive.cpp results_test.cpp scenarios_test.cpp
-  SOURCES sweeps_test.cpp)
+kafkasim_unit_tests(sim
+  archive.cpp results_test.cpp scenarios_test.cpp sweeps_test.cpp)

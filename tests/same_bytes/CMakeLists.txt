@@ -1,2 +1,1 @@
-kafkasim_executable(kafkasim_half_way)
-kafkasim_sources(kafkasim_half_way PCH world SOURCES half_way.cpp)
+kafkasim_test_program(kafkasim_half_way half_way.cpp)

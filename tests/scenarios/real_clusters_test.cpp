@@ -2,6 +2,8 @@
 #include "tests/support/catch.hpp"
 #include "tests/support/run.hpp"
 
+namespace real_clusters_test {
+
 using namespace kafkasim::sim;
 
 namespace {
@@ -135,3 +137,5 @@ TEST_CASE("the simulator reproduces experiments on real clusters", "[scenarios][
         CHECK(testing::run_and_judge(scenario).empty());
     }
 }
+
+}  // namespace real_clusters_test

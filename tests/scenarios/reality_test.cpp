@@ -2,6 +2,8 @@
 #include "tests/support/catch.hpp"
 #include "tests/support/run.hpp"
 
+namespace reality_test {
+
 using namespace kafkasim::sim;
 
 // Seed 1 runs with the shipped scenarios, seeds 1 to 20 in tests/reality/compare.py.
@@ -14,3 +16,5 @@ TEST_CASE("recorded experiments hold for other seeds", "[reality]") {
         }
     }
 }
+
+}  // namespace reality_test

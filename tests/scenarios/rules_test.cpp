@@ -11,6 +11,8 @@
 #include "tests/support/catch.hpp"
 #include "tests/support/run.hpp"
 
+namespace rules_test {
+
 using namespace kafkasim::sim;
 
 TEST_CASE("groups, transactions and logs keep Kafka's rules") {
@@ -34,3 +36,5 @@ TEST_CASE("groups, transactions and logs keep Kafka's rules") {
         CHECK(testing::run_and_judge(std::make_shared<const Scenario>(scenario)) == "");
     }
 }
+
+}  // namespace rules_test

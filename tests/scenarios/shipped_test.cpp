@@ -7,6 +7,8 @@
 #include "tests/support/run.hpp"
 #include "tests/support/simulation_state.hpp"
 
+namespace shipped_test {
+
 using namespace kafkasim::sim;
 
 namespace {
@@ -83,3 +85,5 @@ TEST_CASE("a simulation is a value: copied half way, both go on alike", "[determ
   CHECK(copy.fingerprint().hex() == original.fingerprint().hex());
   CHECK(state_text(original).find("hosts") != std::string::npos);
 }
+
+}  // namespace shipped_test

@@ -11,6 +11,8 @@
 #include "tests/support/catch.hpp"
 #include "tests/support/run.hpp"
 
+namespace stream_independence_test {
+
 using namespace kafkasim;
 using namespace kafkasim::sim;
 
@@ -114,3 +116,5 @@ producers:
     CHECK(together["audit"] != together["checkout"]);
   }
 }
+
+}  // namespace stream_independence_test

@@ -1,4 +1,3 @@
-kafkasim_unit_tests(support
-  SOURCES added_expectations.cpp run.cpp simulation_state.cpp
-  ALONE main.cpp scripted_client.cpp)
-set_source_files_properties(main.cpp PROPERTIES COMPILE_OPTIONS -O0)  # Catch2 itself
+kafkasim_unit_tests(sim
+  added_expectations.cpp run.cpp scripted_client.cpp simulation_state.cpp)
+target_sources(kafkasim_tests PRIVATE main.cpp)

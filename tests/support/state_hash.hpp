@@ -6,9 +6,9 @@
 #include <string_view>
 #include <tuple>
 #include <type_traits>
-#include <variant>
 #include <vector>
 
+#include "core/base/tagged_union.hpp"
 #include "sim/run/kernel/fingerprint.hpp"
 #include "tests/support/state_kinds.hpp"
 
@@ -38,9 +38,9 @@ void absorb_state(Fingerprint& into, const T& value) {
   } else if constexpr (state::Pointer<T>) {
     into.absorb(std::uint64_t{value != nullptr});
     if (value != nullptr) absorb_state(into, *value);
-  } else if constexpr (state::Variant<T>) {
+  } else if constexpr (IsTaggedUnion<T>) {
     into.absorb(std::uint64_t{value.index()});
-    std::visit([&into](const auto& held) { absorb_state(into, held); }, value);
+    value.visit([&into](const auto& held) { absorb_state(into, held); });
   } else if constexpr (state::TupleLike<T>) {
     std::apply([&into](const auto&... member) { (absorb_state(into, member), ...); }, value);
   } else if constexpr (state::Range<T>) {
@@ -51,7 +51,7 @@ void absorb_state(Fingerprint& into, const T& value) {
       else
         absorb_state(into, element);
     }
-  } else if constexpr (!std::is_same_v<T, std::monostate>) {
+  } else if constexpr (!std::is_same_v<T, NoValue>) {
     static_assert(state::unknown_kind<T>, "give the struct FIELDS(...)");
   }
 }

@@ -9,7 +9,8 @@
 #include <tuple>
 #include <type_traits>
 #include <utility>
-#include <variant>
+
+#include "core/base/tagged_union.hpp"
 
 namespace kafkasim::sim {
 
@@ -53,12 +54,6 @@ template <class T>
 inline constexpr bool is_optional = false;
 template <class T>
 inline constexpr bool is_optional<std::optional<T>> = true;
-
-/// Also a struct that is one (core/base/closed_variant.hpp).
-template <class T>
-concept Variant = requires(const T& value) {
-  []<class... Held>(const std::variant<Held...>&) {}(value);
-};
 
 /// Offsets, ids: one number under a name.
 template <class T>

@@ -9,9 +9,9 @@
 #include <tuple>
 #include <type_traits>
 #include <utility>
-#include <variant>
 #include <vector>
 
+#include "core/base/tagged_union.hpp"
 #include "tests/support/state_kinds.hpp"
 
 namespace kafkasim::sim {
@@ -104,15 +104,15 @@ void walk_state(Walk& walk, std::string_view name, const T& value) {
       walk_state(walk, name, *value);
     else
       walk.leaf(name, "none");
-  } else if constexpr (Variant<T>) {
+  } else if constexpr (IsTaggedUnion<T>) {
     walk.enter(name, "alternative " + std::to_string(value.index()));
-    std::visit([&walk](const auto& held) { walk_state(walk, "held", held); }, value);
+    value.visit([&walk](const auto& held) { walk_state(walk, "held", held); });
     walk.leave();
   } else if constexpr (TupleLike<T>) {
     walk_tuple(walk, name, value);
   } else if constexpr (Range<T>) {
     walk_range(walk, name, value);
-  } else if constexpr (std::is_same_v<T, std::monostate>) {
+  } else if constexpr (std::is_same_v<T, NoValue>) {
     walk.leaf(name, "nothing");
   } else {
     static_assert(unknown_kind<T>, "give the struct FIELDS(...)");

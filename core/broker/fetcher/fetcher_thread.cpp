@@ -66,12 +66,12 @@ void FetcherThread::on_disconnected(ChannelId channel, bool refused, FetcherTurn
 
 void FetcherThread::on_response(ChannelId channel, Correlation correlation, Response&& response, FetcherTurn& in) {
   client_.on_response(channel, correlation, in.turn);
-  if (auto* fetched = std::get_if<FetchResponse>(&response)) {
+  if (auto* fetched = get_if<FetchResponse>(&response)) {
     on_fetch_response(std::move(*fetched), in);
-  } else if (const auto* epochs = std::get_if<OffsetForLeaderEpochResponse>(&response)) {
+  } else if (const auto* epochs = get_if<OffsetForLeaderEpochResponse>(&response)) {
     on_epochs_response(*epochs, in);
   } else {
-    on_offsets_response(std::get<ListOffsetsResponse>(response), in);
+    on_offsets_response(get<ListOffsetsResponse>(response), in);
   }
 }
 

@@ -10,7 +10,7 @@ namespace {
 
 // A replaced controller reports NOT_CONTROLLER for a partition whose epochs are newer than its own.
 bool has_partition_of_newer_controller(const Response& response) {
-  const auto* altered = std::get_if<AlterPartitionResponse>(&response);
+  const auto* altered = get_if<AlterPartitionResponse>(&response);
   return altered != nullptr &&
          std::any_of(altered->partitions.begin(), altered->partitions.end(),
                      [](const auto& partition) { return partition.error == ErrorCode::NOT_CONTROLLER; });
@@ -41,7 +41,7 @@ LeaderAndEpoch Broker::known_controller() const {
 }
 
 void Broker::on_observer_response(ChannelId channel, Correlation correlation, Response&& response, Turn& turn) {
-  auto& fetched = std::get<MetadataFetchResponse>(response);
+  auto& fetched = get<MetadataFetchResponse>(response);
   if (observer_.on_response(channel, correlation, fetched, turn)) receive_metadata(std::move(fetched), turn);
   follow_quorum(turn);
 }

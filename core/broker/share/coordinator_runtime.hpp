@@ -100,7 +100,7 @@ class CoordinatorRuntime {
  private:
   // __consumer_offsets also holds the records of consumer groups.
   static void replay(Shard& shard, const RecordContents& contents) {
-    if (const auto* records = std::get_if<ShareRecords>(&contents))
+    if (const auto* records = get_if<ShareRecords>(&contents))
       for (const ShareRecord& record : *records) shard.replay(record);
   }
   void finish(const std::vector<std::uint64_t>& tokens, ErrorCode error) {

@@ -7,7 +7,7 @@
 namespace kafkasim::core {
 
 void ShareCoordinator::Shard::replay(const ShareRecord& record) {
-  const auto& state_record = std::get<ShareStateRecord>(record);
+  const auto& state_record = get<ShareStateRecord>(record);
   states.replay(state_record);
   prunable = prunable || !state_record.snapshot;
 }
@@ -56,10 +56,10 @@ void ShareCoordinator::complete(Respond respond, ErrorCode error, Turn& turn) {
 
 void ShareCoordinator::run(const ShareContext& context) {
   for (auto& [operation, error] : runtime_.take_finished()) {
-    if (const auto* respond = std::get_if<Respond>(&operation)) complete(*respond, error, context.turn);
+    if (const auto* respond = get_if<Respond>(&operation)) complete(*respond, error, context.turn);
     if (error != ErrorCode::NONE) continue;
-    if (auto* stored = std::get_if<ShareStateStored>(&operation)) context.turn.out.note(std::move(*stored));
-    if (const auto* prune = std::get_if<Prune>(&operation))
+    if (auto* stored = get_if<ShareStateStored>(&operation)) context.turn.out.note(std::move(*stored));
+    if (const auto* prune = get_if<Prune>(&operation))
       context.replicas.prune(prune->partition, prune->offset, context.turn);
   }
 }

@@ -4,10 +4,10 @@
 #include <cstdint>
 #include <map>
 #include <optional>
-#include <variant>
 #include <vector>
 
 #include "core/base/fields.hpp"
+#include "core/base/tagged_union.hpp"
 #include "core/broker/share/coordinator_runtime.hpp"
 #include "core/share/share_state.hpp"
 
@@ -73,7 +73,7 @@ class ShareCoordinator {
   void complete(Respond respond, ErrorCode error, Turn& turn);
   void write_snapshots(std::int32_t partition, const ShareContext& context);
 
-  CoordinatorRuntime<Shard, std::variant<Respond, Prune, ShareStateStored>> runtime_;
+  CoordinatorRuntime<Shard, TaggedUnion<Respond, Prune, ShareStateStored>> runtime_;
   std::map<std::uint64_t, PendingResponse> responses_;
   std::uint64_t next_response_ = 0;
   Instant prune_at_ = kNever;

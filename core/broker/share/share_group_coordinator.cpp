@@ -6,10 +6,10 @@ void ShareGroupCoordinator::Shard::replay(const ShareRecord& record) {
   const auto replay_in_group = [&](const auto& value) {
     groups.try_emplace(value.group, value.group).first->second.replay(value);
   };
-  if (const auto* member = std::get_if<ShareMemberRecord>(&record))
+  if (const auto* member = get_if<ShareMemberRecord>(&record))
     replay_in_group(*member);
   else
-    replay_in_group(std::get<ShareGroupRecord>(record));
+    replay_in_group(get<ShareGroupRecord>(record));
 }
 
 std::int32_t ShareGroupCoordinator::partition_for(GroupId group, const ReplicaManager& replicas) const {

@@ -16,17 +16,17 @@ ShareContext ShareHost::begin_change(ReplicaManager& replicas, Turn& turn) {
 
 void ShareHost::on_request(RequestToken from, const Request& request, ReplicaManager& replicas, Turn& turn) {
   const ShareContext context = begin_change(replicas, turn);
-  if (const auto* fetch = std::get_if<ShareFetchRequest>(&request))
+  if (const auto* fetch = get_if<ShareFetchRequest>(&request))
     partitions_.on_fetch(from, *fetch, context);
-  else if (const auto* acknowledge = std::get_if<ShareAcknowledgeRequest>(&request))
+  else if (const auto* acknowledge = get_if<ShareAcknowledgeRequest>(&request))
     partitions_.on_acknowledge(from, *acknowledge, context);
-  else if (const auto* heartbeat = std::get_if<ShareGroupHeartbeatRequest>(&request))
+  else if (const auto* heartbeat = get_if<ShareGroupHeartbeatRequest>(&request))
     groups_.on_heartbeat(from, *heartbeat, context);
-  else if (const auto* write = std::get_if<WriteShareGroupStateRequest>(&request))
+  else if (const auto* write = get_if<WriteShareGroupStateRequest>(&request))
     coordinator_.on_request(from, ShareStateOperation::write, write->partitions, context);
-  else if (const auto* read = std::get_if<ReadShareGroupStateRequest>(&request))
+  else if (const auto* read = get_if<ReadShareGroupStateRequest>(&request))
     coordinator_.on_request(from, ShareStateOperation::read, read->partitions, context);
-  else if (const auto* initialize = std::get_if<InitializeShareGroupStateRequest>(&request))
+  else if (const auto* initialize = get_if<InitializeShareGroupStateRequest>(&request))
     coordinator_.on_request(from, ShareStateOperation::initialize, initialize->partitions, context);
   else
     fail_unhandled(request, "ShareHost::on_request");

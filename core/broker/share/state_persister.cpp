@@ -26,9 +26,9 @@ Request state_request(const std::vector<StatePersister::Call>& calls) {
 }
 
 std::vector<ShareStateResult>& state_results(Response& response) {
-  if (auto* initialized = std::get_if<InitializeShareGroupStateResponse>(&response)) return initialized->partitions;
-  if (auto* read = std::get_if<ReadShareGroupStateResponse>(&response)) return read->partitions;
-  return std::get<WriteShareGroupStateResponse>(response).partitions;
+  if (auto* initialized = get_if<InitializeShareGroupStateResponse>(&response)) return initialized->partitions;
+  if (auto* read = get_if<ReadShareGroupStateResponse>(&response)) return read->partitions;
+  return get<WriteShareGroupStateResponse>(response).partitions;
 }
 
 }  // namespace

@@ -18,8 +18,8 @@ constexpr TimerKey kVerifierNetwork{TimerKind::transaction,
                                     static_cast<std::int32_t>(TransactionTimer::verification_network)};
 
 bool adds_partitions(const Request& request) {
-  if (const auto* produce = std::get_if<ProduceRequest>(&request)) return produce->adds_partitions;
-  return std::get<TxnOffsetCommitRequest>(request).adds_partitions;
+  if (const auto* produce = get_if<ProduceRequest>(&request)) return produce->adds_partitions;
+  return get<TxnOffsetCommitRequest>(request).adds_partitions;
 }
 
 }  // namespace

@@ -19,7 +19,7 @@ constexpr Duration kIsrNotificationCheck = 2500ms;
 /// The changes of a LeaderAndIsr request that take time. The time of a start includes those of the stored logs.
 std::vector<MetadataRecord> costly_changes(const Broker& broker, const Request& request) {
   std::vector<MetadataRecord> records;
-  if (const auto* roles = std::get_if<LeaderAndIsrRequest>(&request))
+  if (const auto* roles = get_if<LeaderAndIsrRequest>(&request))
     for (const auto& [tp, partition] : roles->command.metadata.partitions) {
       const Partition* replica = broker.partition(tp);
       if (replica != nullptr ? partition.leader_epoch > replica->leader_epoch() : !broker.disk().replicas.contains(tp))
@@ -50,17 +50,17 @@ void ZooKeeperMode::apply_commands(Broker& broker, bool first_has_waited, Turn& 
 }
 
 Response ZooKeeperMode::apply_command(Broker& broker, const Request& request, Turn& turn) {
-  if (const auto* update = std::get_if<UpdateMetadataRequest>(&request)) {
+  if (const auto* update = get_if<UpdateMetadataRequest>(&request)) {
     const ErrorCode error = check(broker, update->command, turn);
     if (error == ErrorCode::NONE) update_metadata(broker, *update, turn);
     return UpdateMetadataResponse{error};
   }
-  if (const auto* roles = std::get_if<LeaderAndIsrRequest>(&request)) {
+  if (const auto* roles = get_if<LeaderAndIsrRequest>(&request)) {
     const ErrorCode error = check(broker, roles->command, turn);
     if (error == ErrorCode::NONE && broker.published_) update_replicas(broker, roles->command.metadata, turn);
     return LeaderAndIsrResponse{error};
   }
-  const auto& removal = std::get<StopReplicaRequest>(request);
+  const auto& removal = get<StopReplicaRequest>(request);
   const ErrorCode error = check(broker, removal.command, turn);
   if (error == ErrorCode::NONE && broker.published_) stop_replicas(broker, removal, turn);
   return StopReplicaResponse{error};
@@ -170,7 +170,7 @@ void ZooKeeperMode::change_config(RequestToken from, const IncrementalAlterConfi
 
 void ZooKeeperMode::continue_config_change(OperationKind completed, const MetadataImage& stored, Turn& turn) {
   const HeldRequest& change = config_changes_.front();
-  const auto& request = std::get<IncrementalAlterConfigsRequest>(change.request);
+  const auto& request = get<IncrementalAlterConfigsRequest>(change.request);
   Write write;
   const ErrorCode error =
       completed == OperationKind::read ? alter_config(stored, request, false, write) : ErrorCode::NONE;

@@ -22,7 +22,7 @@ Duration connection_timeout(const BrokerConfig& config) {
 
 bool is_for_controller(const Request& request) {
   return api_handler(request) == ApiHandler::controller || api_handler(request) == ApiHandler::forwarded ||
-         std::holds_alternative<ControlledShutdownRequest>(request);
+         holds_alternative<ControlledShutdownRequest>(request);
 }
 
 }  // namespace
@@ -54,7 +54,7 @@ bool ZooKeeperMode::on_request(Broker& broker, RequestToken from, Request& reque
   if (api_handler(request) == ApiHandler::zookeeper_mode && !is_for_controller(request)) {
     commands_.push_back({from, std::move(request)});
     if (commands_.size() == 1) apply_commands(broker, false, turn);
-  } else if (const auto* change = std::get_if<IncrementalAlterConfigsRequest>(&request)) {
+  } else if (const auto* change = get_if<IncrementalAlterConfigsRequest>(&request)) {
     if (!broker.takes(*change)) return false;
     change_config(from, *change, turn);
   } else if (!is_for_controller(request)) {
@@ -97,11 +97,11 @@ void ZooKeeperMode::on_disconnected(Broker& broker, ChannelId channel, bool refu
 
 void ZooKeeperMode::on_response(Broker& broker, ChannelId channel, Correlation correlation, Response&& response,
                                 Turn& turn) {
-  if (auto* ping = std::get_if<ZooKeeperPingResponse>(&response))
+  if (auto* ping = get_if<ZooKeeperPingResponse>(&response))
     on_ping_response(broker, std::move(*ping), turn);
-  else if (auto* result = std::get_if<ZooKeeperOperationResponse>(&response))
+  else if (auto* result = get_if<ZooKeeperOperationResponse>(&response))
     on_operation_response(broker, std::move(*result), turn);
-  else if (const auto* shutdown = std::get_if<ControlledShutdownResponse>(&response))
+  else if (const auto* shutdown = get_if<ControlledShutdownResponse>(&response))
     shutdown_->on_response(channel, correlation, *shutdown, turn);
   else
     controller_->queues().on_response(channel, correlation, turn);

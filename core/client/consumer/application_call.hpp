@@ -5,10 +5,10 @@
 #include <cstdint>
 #include <optional>
 #include <utility>
-#include <variant>
 #include <vector>
 
 #include "core/base/fields.hpp"
+#include "core/base/tagged_union.hpp"
 #include "core/client/consumer/fetcher.hpp"
 #include "core/protocol/effects.hpp"
 #include "core/protocol/group_messages.hpp"
@@ -99,7 +99,7 @@ struct PendingOffsetFetch {
   Generation generation;
   std::vector<TopicPartition> partitions;
   bool in_flight = false;
-  std::optional<std::variant<ErrorCode, OffsetFetchResponse>> result;  // an ErrorCode if the request itself failed
+  std::optional<TaggedUnion<ErrorCode, OffsetFetchResponse>> result;  // an ErrorCode if the request itself failed
   friend bool operator==(const PendingOffsetFetch&, const PendingOffsetFetch&) = default;
   FIELDS(id, generation, partitions, in_flight, result)
 };

@@ -83,7 +83,7 @@ void Consumer::on_commit_reply(const consumer::PendingRequest& request, ErrorCod
   switch (error) {
     case ErrorCode::NONE: {
       OffsetsCommitted committed;
-      for (const auto& partition : std::get<OffsetCommitRequest>(request.request).partitions)
+      for (const auto& partition : get<OffsetCommitRequest>(request.request).partitions)
         committed.offsets.emplace_back(partition.partition, partition.offset);
       turn.out.note(std::move(committed));
       break;

@@ -251,7 +251,7 @@ bool CompletedFetch::is_aborted(const Batch& batch) {
   const auto found = std::find(aborting.begin(), aborting.end(), batch.producer_id);
   if (found == aborting.end()) return false;
   if (batch.kind == Batch::Kind::data) return batch.transactional;
-  const auto* const marker = batch.contents ? std::get_if<TransactionMarker>(&*batch.contents) : nullptr;
+  const auto* const marker = batch.contents ? get_if<TransactionMarker>(&*batch.contents) : nullptr;
   if (marker != nullptr && !marker->commit) aborting.erase(found);
   return false;
 }

@@ -39,13 +39,13 @@ void ClassicMembership::on_reply(const PendingRequest& request, ErrorCode error,
                                  MembershipHost& host) {
   // An empty response replaces one that never arrived.
   const auto reply_or = [reply]<class Message>(Message empty) {
-    return reply == nullptr ? std::move(empty) : std::move(std::get<Message>(*reply));
+    return reply == nullptr ? std::move(empty) : std::move(get<Message>(*reply));
   };
-  if (std::holds_alternative<JoinGroupRequest>(request.request))
+  if (holds_alternative<JoinGroupRequest>(request.request))
     return on_join_reply(request, error, reply_or(JoinGroupResponse{}), host);
-  if (std::holds_alternative<SyncGroupRequest>(request.request))
+  if (holds_alternative<SyncGroupRequest>(request.request))
     return on_sync_reply(request, error, reply_or(SyncGroupResponse{}), host);
-  INVARIANT(std::holds_alternative<HeartbeatRequest>(request.request), "a membership asks nothing else");
+  INVARIANT(holds_alternative<HeartbeatRequest>(request.request), "a membership asks nothing else");
   on_heartbeat_reply(request, error, host);
 }
 

@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <utility>
 
+#include "core/base/tagged_union.hpp"
 #include "core/client/consumer/membership_host.hpp"
 
 namespace kafkasim::core {
@@ -83,8 +84,8 @@ void Consumer::NetworkThread::send_heartbeat(Consumer& self, Turn& turn) {
 void Consumer::NetworkThread::on_heartbeat_response(Consumer& self, const consumer::PendingRequest& request,
                                                     ErrorCode error, const Response* response, Turn& turn) {
   ForMembership host{self, turn};
-  membership_.on_heartbeat_response(request.context.lookup, error,
-                                    std::get_if<ConsumerGroupHeartbeatResponse>(response), host);
+  membership_.on_heartbeat_response(request.context.lookup, error, get_if<ConsumerGroupHeartbeatResponse>(response),
+                                    host);
 }
 
 void Consumer::NetworkThread::reconcile(Consumer& self, bool in_poll, Turn& turn) {
@@ -128,14 +129,14 @@ Thrown Consumer::NetworkThread::fetch_committed_offsets(Consumer& self, Turn& tu
     self.send_to_coordinator(std::move(request), self.config_.client.request_timeout, std::move(context), turn);
   }
   if (!pending->result) return {};
-  const std::variant<ErrorCode, OffsetFetchResponse> result = std::move(*pending->result);
+  const TaggedUnion<ErrorCode, OffsetFetchResponse> result = std::move(*pending->result);
   pending.reset();
-  if (const auto* response = std::get_if<OffsetFetchResponse>(&result)) {
+  if (const auto* response = get_if<OffsetFetchResponse>(&result)) {
     offset_fetch_retry_ = {};
     self.apply_committed(*response, turn);
     return self.reset_initializing(turn);
   }
-  const ErrorCode error = std::get<ErrorCode>(result);
+  const ErrorCode error = get<ErrorCode>(result);
   offset_fetch_retry_.failed(self.config_.client, turn);
   const bool stale = error == ErrorCode::STALE_MEMBER_EPOCH;
   if (retriable(error) || (stale && membership_.identity().generation.known())) return {};

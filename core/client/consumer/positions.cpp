@@ -3,6 +3,7 @@
 #include <map>
 #include <utility>
 
+#include "core/base/tagged_union.hpp"
 #include "core/client/consumer.hpp"
 #include "core/client/consumer/position_updates.hpp"
 
@@ -39,13 +40,13 @@ Consumer::Wait Consumer::fetch_committed(Thrown& thrown, Turn& turn) {
     pump(turn);
   }
   if (!committed_->result) return turn.now < call_.deadline ? Wait::blocked : Wait::timed_out;
-  const std::variant<ErrorCode, OffsetFetchResponse> result = std::move(*committed_->result);
+  const TaggedUnion<ErrorCode, OffsetFetchResponse> result = std::move(*committed_->result);
   committed_.reset();
-  if (const auto* response = std::get_if<OffsetFetchResponse>(&result)) {
+  if (const auto* response = get_if<OffsetFetchResponse>(&result)) {
     apply_committed(*response, turn);
     return Wait::ready;
   }
-  const ErrorCode error = std::get<ErrorCode>(result);
+  const ErrorCode error = get<ErrorCode>(result);
   if (!retriable(error)) {
     thrown = {error, is_authorization_error(error) ? exception_name(error) : "KafkaException"};
     return Wait::ready;
@@ -113,7 +114,7 @@ void Consumer::reset_positions(Turn& turn) {
 
 void Consumer::on_list_offsets(const consumer::PendingRequest& request, ErrorCode error,
                                const ListOffsetsResponse& response, Turn& turn) {
-  const auto& asked = std::get<ListOffsetsRequest>(request.request).partitions;
+  const auto& asked = get<ListOffsetsRequest>(request.request).partitions;
   if (request.context.call >= 0) return on_times(request, error, response);
   std::vector<TopicPartition> again;
   if (error != ErrorCode::NONE)

@@ -103,7 +103,7 @@ void Transport::write_queued(Turn& turn) {
     }
     request.written = true;
     --unwritten_;
-    if (const auto* const fetch = std::get_if<FetchRequest>(&request.request))
+    if (const auto* const fetch = get_if<FetchRequest>(&request.request))
       by.send(request.node, FetchRequest{*fetch}, request.timeout, pending.tag, turn);
     else
       by.send(request.node, request.request, request.timeout, pending.tag, turn);
@@ -133,12 +133,12 @@ void Transport::take(Arrival&& arrival, ClientMetadata& metadata, Turn& turn) {
     const bool refused = arrival.kind == Arrival::Kind::refused;
     return lose(from.on_disconnected(arrival.channel, refused, turn), &metadata, turn);
   }
-  if (const auto* versions = std::get_if<ApiVersionsResponse>(&arrival.response);
+  if (const auto* versions = get_if<ApiVersionsResponse>(&arrival.response);
       versions != nullptr && versions->authentication_error != ErrorCode::NONE)
     return metadata.report(versions->authentication_error);  // the end of the connection follows
   const std::optional<InFlight> answered = from.on_response(arrival.channel, arrival.correlation, turn);
   if (!answered) return;
-  if (answered->tag == kMetadataTag) return metadata.on_response(std::get<MetadataResponse>(arrival.response), turn);
+  if (answered->tag == kMetadataTag) return metadata.on_response(get<MetadataResponse>(arrival.response), turn);
   finish(answered->tag).result.emplace<Response>(std::move(arrival.response));
 }
 
@@ -211,14 +211,14 @@ Instant Transport::next_deadline(const ClientMetadata& metadata, Instant now, In
 
 void Transport::add_unread(std::vector<PayloadId>& all) const {
   const auto add = [&](const Response& response) {
-    const auto* fetched = std::get_if<FetchResponse>(&response);
+    const auto* fetched = get_if<FetchResponse>(&response);
     if (fetched == nullptr) return;
     for (const FetchResponse::Partition& part : fetched->partitions)
       for (const Batch& batch : part.records) all.push_back(batch.payload);
   };
   for (const Arrival& arrival : inbox_) add(arrival.response);
   for (const Outcome& outcome : outcomes_)
-    if (const auto* response = std::get_if<Response>(&outcome.result)) add(*response);
+    if (const auto* response = get_if<Response>(&outcome.result)) add(*response);
 }
 
 }  // namespace kafkasim::core::consumer

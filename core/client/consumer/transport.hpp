@@ -6,12 +6,12 @@
 #include <list>
 #include <optional>
 #include <utility>
-#include <variant>
 #include <vector>
 
 #include "core/base/fields.hpp"
 #include "core/base/ring_buffer.hpp"
 #include "core/base/small_vector.hpp"
+#include "core/base/tagged_union.hpp"
 #include "core/client/client_metadata.hpp"
 #include "core/client/consumer/subscription_state.hpp"
 #include "core/network/network_client.hpp"
@@ -58,7 +58,7 @@ struct PendingRequest {
 struct Outcome {
   std::int64_t tag = 0;
   PendingRequest request;
-  std::variant<ErrorCode, Response> result;  // NETWORK_EXCEPTION: disconnected; REQUEST_TIMED_OUT: never written
+  TaggedUnion<ErrorCode, Response> result;  // NETWORK_EXCEPTION: disconnected; REQUEST_TIMED_OUT: never written
   friend bool operator==(const Outcome&, const Outcome&) = default;
   FIELDS(tag, request, result)
 };

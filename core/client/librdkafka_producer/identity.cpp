@@ -15,14 +15,14 @@ constexpr std::int32_t kEpochs = 1 << 15;
 using ClientState = TransactionManager::State;
 
 ErrorCode coordinator_error(const Response& response) {
-  if (const auto* added = std::get_if<AddPartitionsToTxnResponse>(&response))
+  if (const auto* added = get_if<AddPartitionsToTxnResponse>(&response))
     for (const auto& partition : added->transactions.front().partitions)
       if (partition.error != ErrorCode::NONE && partition.error != ErrorCode::OPERATION_NOT_ATTEMPTED)
         return partition.error;
-  if (const auto* initialized = std::get_if<InitProducerIdResponse>(&response)) return initialized->error;
-  if (const auto* offsets = std::get_if<AddOffsetsToTxnResponse>(&response)) return offsets->error;
-  if (const auto* committed = std::get_if<TxnOffsetCommitResponse>(&response)) return committed->error;
-  if (const auto* ended = std::get_if<EndTxnResponse>(&response)) return ended->error;
+  if (const auto* initialized = get_if<InitProducerIdResponse>(&response)) return initialized->error;
+  if (const auto* offsets = get_if<AddOffsetsToTxnResponse>(&response)) return offsets->error;
+  if (const auto* committed = get_if<TxnOffsetCommitResponse>(&response)) return committed->error;
+  if (const auto* ended = get_if<EndTxnResponse>(&response)) return ended->error;
   return ErrorCode::NONE;
 }
 

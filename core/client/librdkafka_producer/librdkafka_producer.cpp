@@ -42,14 +42,14 @@ void LibrdkafkaProducer::on_response(ChannelId channel, Correlation correlation,
   const std::optional<InFlight> request = network_.on_response(channel, correlation, turn);
   if (!request)
     expire(turn);  // a new connection sends no expired records
-  else if (const auto* produced = std::get_if<ProduceResponse>(&response))
+  else if (const auto* produced = get_if<ProduceResponse>(&response))
     on_result(request->node, produced->partitions.front(), turn);
   else if (request->tag == Producer::kCoordinatorTag)
     on_coordinator_response(response, turn);
-  else if (const auto* metadata = std::get_if<MetadataResponse>(&response))
+  else if (const auto* metadata = get_if<MetadataResponse>(&response))
     on_metadata(request->node, *metadata, turn);
   else
-    on_producer_id(std::get<InitProducerIdResponse>(response), turn);
+    on_producer_id(get<InitProducerIdResponse>(response), turn);
   pass(turn);
 }
 

@@ -48,7 +48,7 @@ Duration retry_backoff(const ClientConfig& config, std::int32_t retries, Turn& t
   return std::clamp<Duration>(10us * (base * percent), Duration{}, config.retry_backoff_max);
 }
 
-ErrorCode error_of(LossReason reason) {
+ErrorCode error_of_loss(LossReason reason) {
   if (reason == LossReason::request_timed_out) return ErrorCode::LOCAL_TIMED_OUT;
   return reason == LossReason::idle ? ErrorCode::LOCAL_DESTROY_BROKER : ErrorCode::LOCAL_TRANSPORT;
 }
@@ -62,7 +62,7 @@ void LibrdkafkaProducer::on_lost(const Disconnection& lost, Turn& turn) {
     if (request.tag == Producer::kCoordinatorTag)
       coordinator_lost = true;
     else if (request.is<InitProducerIdRequest>())
-      on_producer_id({error_of(lost.reason), {}, {}}, turn);
+      on_producer_id({error_of_loss(lost.reason), {}, {}}, turn);
   }
   if (coordinator_lost) {
     to_coordinator_.reset();
@@ -72,7 +72,7 @@ void LibrdkafkaProducer::on_lost(const Disconnection& lost, Turn& turn) {
     Broker& broker = found->second;
     while (!broker.built.empty()) put_back(take_request(broker.built));
     ProduceResponse::Partition result;
-    result.error = error_of(lost.reason);
+    result.error = error_of_loss(lost.reason);
     while (!broker.in_flight.empty()) on_error(take_request(broker.in_flight), result, turn);
   }
   expire(turn);

@@ -237,7 +237,7 @@ void TransactionManager::on_authentication_failed(ErrorCode error) {
 
 void TransactionManager::on_response(const Response& response, Instant now) {
   INVARIANT(in_flight_, "an answer belongs to a request");
-  if (const auto* added = std::get_if<AddPartitionsToTxnResponse>(&response)) return on_partitions(*added, now);
+  if (const auto* added = get_if<AddPartitionsToTxnResponse>(&response)) return on_partitions(*added, now);
   const QueuedRequest item = *in_flight_;
   const auto succeeded = [&](ErrorCode error) {
     if (error != ErrorCode::NONE) {
@@ -247,23 +247,23 @@ void TransactionManager::on_response(const Response& response, Instant now) {
     in_flight_.reset();
     return true;
   };
-  if (const auto* found = std::get_if<FindCoordinatorResponse>(&response)) {
+  if (const auto* found = get_if<FindCoordinatorResponse>(&response)) {
     if (succeeded(found->error))
       (item.kind == Kind::find_coordinator ? coordinator_ : group_coordinator_) = found->node;
-  } else if (const auto* initialized = std::get_if<InitProducerIdResponse>(&response)) {
+  } else if (const auto* initialized = get_if<InitProducerIdResponse>(&response)) {
     if (succeeded(initialized->error)) on_identity(item, initialized->producer_id, initialized->producer_epoch);
-  } else if (const auto* offsets = std::get_if<AddOffsetsToTxnResponse>(&response)) {
+  } else if (const auto* offsets = get_if<AddOffsetsToTxnResponse>(&response)) {
     if (!succeeded(offsets->error)) return;
     started_ = true;
     QueuedRequest commit = item;
     commit.kind = Kind::commit_offsets;
     commit.not_before = {};
     enqueue(std::move(commit));
-  } else if (const auto* committed = std::get_if<TxnOffsetCommitResponse>(&response)) {
+  } else if (const auto* committed = get_if<TxnOffsetCommitResponse>(&response)) {
     if (!succeeded(committed->error)) return;
     if (call_ && call_->operation == Operation::send_offsets) finish_call(ErrorCode::NONE);  // unless it timed out
   } else {
-    const auto& ended = std::get<EndTxnResponse>(response);
+    const auto& ended = get<EndTxnResponse>(response);
     if (!succeeded(ended.error)) return;
     if (ended.producer_id.known()) {
       identity_ = {ended.producer_id, ended.producer_epoch};

@@ -112,12 +112,12 @@ void Client::on_outcome(consumer::Outcome& outcome, Turn& turn) {
   const Network net = network(turn);
   const Request& request = outcome.request.request;
   const NodeId node = outcome.request.node;
-  if (std::holds_alternative<ShareFetchRequest>(request)) {
+  if (holds_alternative<ShareFetchRequest>(request)) {
     const ErrorCode error = sessions_.on_response(node, response_of<ShareFetchResponse>(outcome), records_, net);
     fetch_error_ = fetch_error_ || error != ErrorCode::NONE;
-  } else if (std::holds_alternative<ShareAcknowledgeRequest>(request)) {
+  } else if (holds_alternative<ShareAcknowledgeRequest>(request)) {
     sessions_.on_response(node, response_of<ShareAcknowledgeResponse>(outcome), net);
-  } else if (const auto* heartbeat = std::get_if<ShareGroupHeartbeatRequest>(&request)) {
+  } else if (const auto* heartbeat = get_if<ShareGroupHeartbeatRequest>(&request)) {
     member_.on_response(*heartbeat, response_of<ShareGroupHeartbeatResponse>(outcome), net);
   } else {
     member_.on_response(response_of<FindCoordinatorResponse>(outcome), net);

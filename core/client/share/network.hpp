@@ -26,9 +26,9 @@ struct Network {
 /// The response of a request, or a response with the error that the transport has reported instead.
 template <class Reply>
 Reply response_of(consumer::Outcome& outcome) {
-  if (auto* response = std::get_if<Response>(&outcome.result)) return std::get<Reply>(std::move(*response));
+  if (auto* response = get_if<Response>(&outcome.result)) return get<Reply>(std::move(*response));
   Reply failed;
-  failed.error = std::get<ErrorCode>(outcome.result);
+  failed.error = get<ErrorCode>(outcome.result);
   return failed;
 }
 

@@ -39,7 +39,7 @@ ConsumerGroupConfig effective_config(const BrokerConfig& config, GroupId group) 
 }
 
 ConsumerGroupRecord ConsumerGroup::apply(ConsumerGroupRecord record) {
-  std::visit([&](auto& value) { swap_value(record.name, value); }, record.value);
+  record.value.visit([&](auto& value) { swap_value(record.name, value); });
   if (const auto found = members_.find(record.name); found != members_.end() && found->second == ConsumerMember{})
     members_.erase(found);
   return record;

@@ -7,7 +7,7 @@
 namespace kafkasim::sim {
 namespace {
 
-std::string_view hash_name(const ProducerSpec& producer) {
+std::string_view key_hash_name(const ProducerSpec& producer) {
   constexpr std::string_view kNames[] = {"", "murmur2", "CRC32", "FNV-1a"};
   return kNames[static_cast<std::size_t>(core::key_hash_of(producer.config))];
 }
@@ -33,9 +33,9 @@ void find_split_keys(Analyzer& analyzer) {
     finding.explanation.host = host;
     Analyzer::cite(finding.explanation, {"reason.partitioners-differ",
                                          {{"client", producer.name},
-                                          {"hash", hash_name(producer)},
+                                          {"hash", key_hash_name(producer)},
                                           {"other", other.name},
-                                          {"other_hash", hash_name(other)}}});
+                                          {"other_hash", key_hash_name(other)}}});
     analyzer.add(std::move(finding));
   }
 }

@@ -38,7 +38,7 @@ void each_slow_attempt(const FactIndex& index, HostIndex consumer, Instant from,
 }
 
 // The first point at or after a time, or the last point.
-const ProgressPoint& point_at(const ReadProgress& progress, Instant at) {
+const ProgressPoint& progress_at(const ReadProgress& progress, Instant at) {
   const auto next = std::partition_point(progress.points.begin(), progress.points.end(),
                                          [&](const ProgressPoint& point) { return point.at < at; });
   return next == progress.points.end() ? progress.points.back() : *next;
@@ -158,9 +158,9 @@ const SlowAttempt* explain_blocked_commits(const Analyzer& analyzer, std::int32_
       if (2 * blocked >= lag) return;
       for (const ReadProgress& progress : analyzer.facts.waits.progress) {
         if (progress.group != group || progress.points.empty()) continue;
-        const ProgressPoint& first = point_at(progress, attempt.begin);
+        const ProgressPoint& first = progress_at(progress, attempt.begin);
         if (progress.partition == attempt.record.partition || (shares_thread && first.owner == consumer))
-          blocked += point_at(progress, std::min(end, to)).log_end - first.log_end;
+          blocked += progress_at(progress, std::min(end, to)).log_end - first.log_end;
       }
     });
   const SlowWork work = slow_work(analyzer.index, consumers, from, to);

@@ -1,11 +1,6 @@
 # Selects and orders the key events of a run. It infers nothing.
-kafkasim_module(story PCH effects
+kafkasim_module(story
   DEPENDS causes
-  SOURCES story_mirror.cpp story_outside.cpp
-  SOURCES story.cpp story_applications.cpp story_brokers.cpp story_clients.cpp story_entries.cpp story_groups.cpp
-    story_partitions.cpp story_timeline.cpp story_variants.cpp
-  SOURCES story_restores.cpp
-  SOURCES story_controllers.cpp
-  SOURCES story_security.cpp
-  SOURCES story_operations.cpp story_quotas.cpp
-  SOURCES story_share_groups.cpp)
+  SOURCES story.cpp story_applications.cpp story_brokers.cpp story_clients.cpp story_controllers.cpp story_entries.cpp
+    story_groups.cpp story_mirror.cpp story_operations.cpp story_outside.cpp story_partitions.cpp story_quotas.cpp
+    story_restores.cpp story_security.cpp story_share_groups.cpp story_timeline.cpp story_variants.cpp)

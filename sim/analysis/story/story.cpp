@@ -19,7 +19,7 @@ namespace {
 constexpr int kImportant = 80;  // a weight
 
 // A line without an event comes after the events of its time.
-auto position_of(const StoryLine& line) {
+auto line_position(const StoryLine& line) {
   return std::tuple{line.at, line.event == 0 ? std::numeric_limits<std::uint64_t>::max() : line.event,
                     line.is_reaction};
 }
@@ -156,7 +156,7 @@ std::vector<StoryLine> narrate(const FactIndex& index, std::vector<StoryLine> fi
   for (StoryLine& line : finding_lines) story.lines.push_back(std::move(line));
   name_waits(story);
   std::vector<StoryLine> lines = std::move(story.lines);
-  stable_order(lines, [](const StoryLine& a, const StoryLine& b) { return position_of(a) < position_of(b); });
+  stable_order(lines, [](const StoryLine& a, const StoryLine& b) { return line_position(a) < line_position(b); });
   fold_repeats(lines);
   if (const std::string& variant = index.view.scenario().variant; !variant.empty())
     for (StoryLine& line : lines) line.variants = {variant};

@@ -1,20 +1,18 @@
 # The command line: options, help texts, and one file for each command.
-kafkasim_module(cli PCH world
+kafkasim_module(cli
   DEPENDS import page plot search why state explore shrink sweep sweepplot server
   USES CLI11::CLI11
-  SOURCES assign_command.cpp check_command.cpp command_help.cpp compare_command.cpp cost_meter.cpp drill_command.cpp
-    explore_command.cpp import_command.cpp inspected_runs.cpp installed_files.cpp interrupt.cpp lessons.cpp
-    list_command.cpp page_output.cpp plot_command.cpp report_command.cpp run_command.cpp run_output.cpp saved_run.cpp
-    shrink_command.cpp start_date.cpp state_command.cpp why_command.cpp
-  SOURCES rules_command.cpp
-  SOURCES serve_command.cpp served_run.cpp
-  SOURCES sweep_command.cpp
-  SOURCES arguments/command_arguments.cpp command_line.cpp)
+  SOURCES assign_command.cpp check_command.cpp command_help.cpp command_line.cpp compare_command.cpp cost_meter.cpp
+    drill_command.cpp explore_command.cpp import_command.cpp inspected_runs.cpp installed_files.cpp interrupt.cpp
+    lessons.cpp list_command.cpp page_output.cpp plot_command.cpp report_command.cpp rules_command.cpp run_command.cpp
+    run_output.cpp saved_run.cpp serve_command.cpp served_run.cpp shrink_command.cpp start_date.cpp state_command.cpp
+    sweep_command.cpp why_command.cpp arguments/command_arguments.cpp)
 
 # The program looks for scenarios and plot scripts relative to itself first, and then in these two folders.
 include(GNUInstallDirs)
-target_compile_definitions(kafkasim_cli PRIVATE KAFKASIM_SOURCE_DIR="${PROJECT_SOURCE_DIR}"
+get_property(unit GLOBAL PROPERTY KAFKASIM_SOURCES_UNIT_OF_cli)
+target_compile_definitions(${unit} PRIVATE KAFKASIM_SOURCE_DIR="${PROJECT_SOURCE_DIR}"
                            KAFKASIM_DATA_DIR="${CMAKE_INSTALL_FULL_DATADIR}/kafkasim")
-
 kafkasim_executable(kafkasim)
 target_sources(kafkasim PRIVATE main.cpp)
+kafkasim_compile_as_unit(kafkasim PCH world)

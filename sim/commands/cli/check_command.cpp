@@ -16,7 +16,7 @@ namespace {
 // Nobody minds less.
 constexpr std::int64_t kWorthTelling = 32 << 20;
 
-std::string size_text(std::int64_t bytes) {
+std::string planned_size_text(std::int64_t bytes) {
   const std::int64_t megabytes = bytes >> 20;
   if (megabytes < 1024) return std::to_string(megabytes) + " MB";
   return grouped(megabytes / 1024) + "." + std::to_string(megabytes % 1024 * 10 / 1024) + " GB";
@@ -32,7 +32,7 @@ void tell_memory(const Scenario& scenario, std::ostream& out) {
     if (const KeptRecords kept = estimate_kept_records(keeper, scenario); kept.bytes > most.bytes) most = kept;
   if (most.bytes < kWorthTelling) return;
   out << "  the run keeps up to " << grouped(most.records) << " records in memory"
-      << (to_the_end ? " until it ends" : "") << " (about " << size_text(most.bytes) << "):\n";
+      << (to_the_end ? " until it ends" : "") << " (about " << planned_size_text(most.bytes) << "):\n";
   for (const GcRoot& keeper : all) {
     out << "    ";
     if (keeper.place.line > 0) out << "line " << keeper.place.line << ": ";

@@ -48,10 +48,10 @@ void same_runs(const fs::path& left, const std::vector<fs::path>& of_left, const
 }
 
 // What tells one run from another in its result.json, as key and value.
-using Facts = std::vector<std::pair<std::string, std::string>>;
+using RunProperties = std::vector<std::pair<std::string, std::string>>;
 
 struct Written {
-  Facts facts;                         // empty when there is no result.json: traces alone can be compared too
+  RunProperties facts;                 // empty when there is no result.json: traces alone can be compared too
   std::optional<std::string> version;  // of the program; "" from before results named it
 };
 
@@ -72,7 +72,7 @@ class Comparer {
   // True: the same.
   bool compare(const fs::path& name, const fs::path& left, const fs::path& right) {
     const Written by_left = written(left), by_right = written(right);
-    const Facts &of_left = by_left.facts, &of_right = by_right.facts;
+    const RunProperties &of_left = by_left.facts, &of_right = by_right.facts;
     const TraceComparison found = compare_traces(left / kTrace, right / kTrace);
     if (!name.empty()) out_ << style_(Colour::bold, name.string()) << ": ";
     const std::string events =

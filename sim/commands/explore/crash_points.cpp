@@ -5,7 +5,6 @@
 #include <set>
 #include <string_view>
 #include <utility>
-#include <variant>
 #include <vector>
 
 #include "core/coordinator/pending_write.hpp"
@@ -58,13 +57,13 @@ class RoundObserver : public EventObserver {
   }
 
   void noted(const World& world, HostIndex host_index, const Note& note) override {
-    if (const auto* sent = std::get_if<BatchSent>(&note)) {
+    if (const auto* sent = get_if<BatchSent>(&note)) {
       if (host_index == round_.sender && sent->attempt == 0) sent_ += outputs_in(View{world}, sent->payload);
-    } else if (const auto* appended = std::get_if<LogAppended>(&note)) {
+    } else if (const auto* appended = get_if<LogAppended>(&note)) {
       if (outputs_in(View{world}, appended->payload) > 0) outputs_.insert(appended->partition);
-    } else if (const auto* acked = std::get_if<BatchAcked>(&note)) {
+    } else if (const auto* acked = get_if<BatchAcked>(&note)) {
       if (host_index == round_.sender) acked_ += outputs_in(View{world}, acked->payload);
-    } else if (const auto* changed = std::get_if<TransactionStateChanged>(&note)) {
+    } else if (const auto* changed = get_if<TransactionStateChanged>(&note)) {
       if (changed->transactional_id != id_ || !id_.known()) return;
       decided_ = decided_ || changed->state == TransactionState::prepare_commit;
       complete_ = complete_ || (decided_ && changed->state == TransactionState::complete_commit);

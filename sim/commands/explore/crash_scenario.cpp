@@ -71,7 +71,7 @@ Node time_node(Duration time) {
   return text_node(text + "s");
 }
 
-Node entry_of(const CrashSpec& crash) {
+Node crash_entry(const CrashSpec& crash) {
   Node entry;
   put(entry, "at", time_node(crash.at));
   put(entry, "crash", text_node(crash.target));
@@ -88,9 +88,9 @@ Node list_of(std::vector<Node> items) {
 
 Node add_crash(Node root, const CrashSpec& crash) {
   if (Node* timeline = root.find("timeline"))
-    timeline->items.push_back(entry_of(crash));
+    timeline->items.push_back(crash_entry(crash));
   else
-    put(root, "timeline", list_of({entry_of(crash)}));
+    put(root, "timeline", list_of({crash_entry(crash)}));
   return root;
 }
 

@@ -19,7 +19,7 @@ namespace {
 // share a prefix, because copies of a simulation share data and must stay in one thread.
 constexpr std::size_t kPointsPerTask = 12;
 // The time of the crash in the shared prefix, which no run reaches.
-constexpr Duration kAfterAnyRun = std::chrono::hours{24 * 365 * 100};
+constexpr Duration kAfterTheRun = std::chrono::hours{24 * 365 * 100};
 
 // One scenario for each participant, in which it crashes. The time of the crash is set later for each point.
 std::vector<std::shared_ptr<const Scenario>> crash_scenarios(const CrashScenario& file, const CrashPoints& path,
@@ -65,7 +65,7 @@ CrashResult try_crash(Simulation run, const std::shared_ptr<const Scenario>& cra
 bool try_all(const ExplorePlan& plan, const CrashScenario& file, Exploration& found) {
   const std::vector<CrashPoint>& points = found.path.points;
   const auto scenarios = crash_scenarios(file, found.path, plan.downtime);
-  const std::shared_ptr<const Scenario> prefix = with_crash_at(*scenarios.front(), kAfterAnyRun);
+  const std::shared_ptr<const Scenario> prefix = with_crash_at(*scenarios.front(), kAfterTheRun);
   found.crashes.resize(points.size());
   std::size_t done = 0;
   OrderedWork tasks;

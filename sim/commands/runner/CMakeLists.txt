@@ -1,5 +1,6 @@
 # Loads scenario files, runs one scenario with its observers, and analyses it. The command line and the playground
 # share this module.
-kafkasim_module(runner PCH world
+kafkasim_module(runner
   DEPENDS reader story files openmetrics replay trace terminal
-  SOURCES load.cpp recorded_run.cpp)
+  HOT recorded_run.cpp
+  SOURCES load.cpp)

@@ -1,3 +1,3 @@
 # Ranked search over the lessons, for the command line and the playground.
-kafkasim_module(search PCH base
+kafkasim_module(search
   SOURCES lesson_search.cpp words.cpp)

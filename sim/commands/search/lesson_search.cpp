@@ -42,7 +42,7 @@ std::vector<std::string_view> split_at(std::string_view text, char separator) {
 }
 
 std::vector<Passage> passages_of(const LessonFile& lesson) {
-  constexpr std::string_view kKeywords = "# keywords:", kTitle = "name:";
+  constexpr std::string_view kKeywords = "# keywords:", kNameKey = "name:";
   std::vector<Passage> passages{{lesson.name, kTitleWeight}, {lesson.folder, kAboutWeight}};
   double keyword_weight = kFirstKeywordWeight, section_weight = kQuestionWeight;
   for (const std::string_view line : split_at(lesson.text, '\n')) {
@@ -50,8 +50,8 @@ std::vector<Passage> passages_of(const LessonFile& lesson) {
     if (line.starts_with(kKeywords)) {
       for (const std::string_view keyword : split_at(line.substr(kKeywords.size()), ','))
         passages.push_back({keyword, std::exchange(keyword_weight, keyword_weight * kKeywordDecay)});
-    } else if (line.starts_with(kTitle)) {
-      passages.push_back({line.substr(kTitle.size()), kTitleWeight});
+    } else if (line.starts_with(kNameKey)) {
+      passages.push_back({line.substr(kNameKey.size()), kTitleWeight});
     } else {
       if (!line.starts_with(' ') && !line.starts_with('#'))
         section_weight = line.starts_with("about:") ? kAboutWeight : kOtherWeight;

@@ -18,7 +18,7 @@ namespace {
 constexpr std::size_t kMostRepetitions = 500;  // an entry that repeats more often keeps its `every`
 
 // One application of an entry, with the random values that it got.
-struct Application {
+struct AppliedEntry {
   Duration at{};
   std::vector<std::string> targets{};  // one for each random target; empty if it did not select exactly one broker
   std::optional<Duration> length{};    // of a random `for` or `wait`
@@ -35,9 +35,9 @@ std::vector<Target> random_targets(const Entry& entry) {
 }
 
 // The run does not keep the random values of an entry. This function repeats the entry's draws in a copy of the state.
-Application next_application(const World& world, std::size_t index) {
+AppliedEntry next_application(const World& world, std::size_t index) {
   const Entry& entry = world.scenario().timeline[index];
-  Application application{world.now() - kStart};
+  AppliedEntry application{world.now() - kStart};
   const std::vector<Target> targets = random_targets(entry);
   const DurationRange length = entry.lasts.value_or(verbs::wait_duration(entry));
   if (targets.empty() && length.low == length.high) return application;
@@ -59,7 +59,7 @@ class ApplicationRecorder final : public EventObserver {
   void executing(const World& world, std::uint64_t /*number*/, const Event& event) override {
     if (event.kind != event_kind::entry || event.target != entry_step::apply || world.phase != Phase::traffic) return;
     const std::size_t index = entry_of(world, event);
-    std::vector<Application>& known = applications_[index];
+    std::vector<AppliedEntry>& known = applications_[index];
     if (world.scenario().timeline[index].when.kind != When::Kind::every) {
       if (world.timeline.entries[index].status != EntryStatus::waiting) return;
       known.clear();  // an earlier event had no effect, because the entry's `when` did not last
@@ -67,10 +67,10 @@ class ApplicationRecorder final : public EventObserver {
     if (known.size() <= kMostRepetitions) known.push_back(next_application(world, index));
   }
 
-  const std::vector<Application>& of_entry(std::size_t index) const { return applications_[index]; }
+  const std::vector<AppliedEntry>& of_entry(std::size_t index) const { return applications_[index]; }
 
  private:
-  std::vector<std::vector<Application>> applications_;
+  std::vector<std::vector<AppliedEntry>> applications_;
 };
 
 // Replaces the random targets below `node` with the first elements of `brokers`, which it consumes.
@@ -83,7 +83,7 @@ void pin_targets(Node* node, std::span<const std::string>& brokers) {
   for (Node& item : node->items) pin_targets(&item, brokers);
 }
 
-Node pinned_entry(Node node, const Entry& entry, const Application& application) {
+Node pinned_entry(Node node, const Entry& entry, const AppliedEntry& application) {
   std::span<const std::string> brokers = application.targets;
   for (const std::string_view key : {entry.verb().name, std::string_view{"from"}, std::string_view{"to"}})
     pin_targets(node.find(key), brokers);
@@ -114,7 +114,7 @@ Node pin_timeline(Node root, const std::shared_ptr<const Scenario>& scenario) {
     // This is the failure that is being reduced. Later applications do not matter for it.
   }
   for (std::size_t i = 0; i < entries.size(); ++i) {
-    const std::vector<Application>& applications = recorder.of_entry(i);
+    const std::vector<AppliedEntry>& applications = recorder.of_entry(i);
     const bool is_load = entries[i].when.kind == When::Kind::every && entries[i].verb().harmless;
     if (applications.empty() || applications.size() > kMostRepetitions || is_load) continue;
     Node original = nodes[i];

@@ -25,7 +25,7 @@ using Removal = ShrunkScenario::Removal;
 constexpr std::uint64_t kMaxFileSeed = std::numeric_limits<std::int64_t>::max();
 
 // A tree, and the scenario that its text gives.
-struct Candidate {
+struct ShrinkCandidate {
   Node root;
   std::string text;
   ScenarioPtr scenario{};  // null if the text has an error
@@ -34,9 +34,9 @@ struct Candidate {
   Complexity complexity{};
 };
 
-Candidate read_candidate(const std::string& path, Node root) {
+ShrinkCandidate read_candidate(const std::string& path, Node root) {
   std::string text = scenario_text(root);
-  Candidate candidate{std::move(root), std::move(text)};
+  ShrinkCandidate candidate{std::move(root), std::move(text)};
   Loaded loaded = load_scenario(path, candidate.text);
   for (const Scenario& scenario : loaded.scenarios) check_conditions(scenario, loaded.diagnostics);
   for (const Diagnostic& diagnostic : loaded.diagnostics)
@@ -142,7 +142,7 @@ class Shrinker {
     for (const ExpectLine& line : plan_.scenario->expect)
       if (!original_.invariant.empty() || (expectations.empty() && line.text == original_.expectation))
         expectations.push_back(line);
-    Candidate first = read(tree_of_run(*plan_.scenario, plan_.text, plan_.sets, expectations));
+    ShrinkCandidate first = read(tree_of_run(*plan_.scenario, plan_.text, plan_.sets, expectations));
     if (!first.scenario) throw OutputError{say("shrink.invalid-copy", {{"error", first.error}})};
     shrunk_.before = first.complexity;
     if (!try_candidate(std::move(first))) throw OutputError{say("shrink.not-reproduced")};
@@ -151,7 +151,7 @@ class Shrinker {
   // The pinned tree may have more entries. If it fails in another way, the search starts from the unpinned tree.
   void pin() {
     ++shrunk_.runs;
-    Candidate pinned = read(pin_timeline(best_.root, best_.scenario));
+    ShrinkCandidate pinned = read(pin_timeline(best_.root, best_.scenario));
     if (pinned.text != best_.text) try_candidate(std::move(pinned));
   }
 
@@ -170,13 +170,13 @@ class Shrinker {
   // Accepts the first suitable edit at or after `first`, and returns its index.
   std::optional<std::size_t> accept_first(const std::vector<TreeEdit>& edits, std::size_t first) {
     if (first >= edits.size()) return std::nullopt;
-    std::vector<std::optional<std::pair<Candidate, Assessment>>> tested(edits.size() - first);
+    std::vector<std::optional<std::pair<ShrinkCandidate, Assessment>>> tested(edits.size() - first);
     std::vector<std::string> rejected;  // the threads read rejected_, so it must not change yet
     std::optional<std::size_t> accepted;
     const auto test = [&](std::size_t i) {
       Node root = best_.root;
       edits[first + i](root);
-      Candidate candidate = read(std::move(root));
+      ShrinkCandidate candidate = read(std::move(root));
       if (!candidate.scenario || candidate.complexity >= best_.complexity || candidate.warnings > best_.warnings ||
           rejected_.contains(candidate.text))
         return;
@@ -300,21 +300,21 @@ class Shrinker {
     cancelled_ = false;
   }
 
-  bool try_candidate(Candidate candidate) {
+  bool try_candidate(ShrinkCandidate candidate) {
     const Assessment assessment = assess(candidate.scenario);
     shrunk_.runs += assessment.runs;
     if (assessment.outcome == Removal::fails) accept(std::move(candidate), assessment);
     return assessment.outcome == Removal::fails;
   }
 
-  void accept(Candidate candidate, const Assessment& assessment) {
+  void accept(ShrinkCandidate candidate, const Assessment& assessment) {
     best_ = std::move(candidate);
     best_events_ = assessment.events;
     shrunk_.failure = assessment.failure;
     if (!original_.symptom) shrunk_.failure.symptom.reset();  // the search did not keep this symptom
   }
 
-  Candidate read(Node root) const { return read_candidate(plan_.scenario->file, std::move(root)); }
+  ShrinkCandidate read(Node root) const { return read_candidate(plan_.scenario->file, std::move(root)); }
   bool has_budget() const { return shrunk_.runs < plan_.max_runs; }
 
   // Always returns true, which tells a run to continue.
@@ -326,7 +326,7 @@ class Shrinker {
   const ShrinkPlan& plan_;
   Failure original_;
   bool needs_faults_ = false;  // the original run passes without its faults
-  Candidate best_;
+  ShrinkCandidate best_;
   std::uint64_t best_events_ = 0;
   std::set<std::string> rejected_;  // the texts of the candidates that ran and were not accepted
   std::atomic<bool> cancelled_{false};

@@ -163,7 +163,7 @@ class BeliefObserver : public EventObserver {
     if (event.at > at_ && !beliefs_) capture(View{world, at_});
   }
   void noted(const World&, HostIndex host_index, const Note& note) override {
-    if (const auto* learned = std::get_if<LeaderLearned>(&note))
+    if (const auto* learned = get_if<LeaderLearned>(&note))
       leaders_[{host_index, learned->partition}] = learned->leader;
   }
   const std::optional<Beliefs>& beliefs() const { return beliefs_; }
@@ -198,7 +198,7 @@ class BeliefObserver : public EventObserver {
     PartitionBeliefs state{spec.name, {"state.queue.service"}, {}};
     if (spec.kind != QueueKind::service)
       state.truth = {"state.queue.holds", {{"count", queues::messages_in(systems.servers[server], view.now())}}};
-    if (const auto* sqs = std::get_if<queue::SqsQueue>(&systems.servers[server].store))
+    if (const auto* sqs = get_if<queue::SqsQueue>(&systems.servers[server].store))
       state.truth.set({"hidden", sqs->hidden(view.now())});
     for (const QueueWorker& worker : systems.workers) {
       if (systems.groups[worker.group].server != server) continue;

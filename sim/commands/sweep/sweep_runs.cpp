@@ -18,7 +18,7 @@
 namespace kafkasim::sim {
 namespace {
 
-std::optional<double> number_of(const Value& value) {
+std::optional<double> numeric_value(const Value& value) {
   if (!value.is_number() && value.kind != Value::Kind::boolean) return std::nullopt;
   const double divisor = value.kind == Value::Kind::duration ? 1e6 : static_cast<double>(value.divisor);
   return static_cast<double>(value.number) / divisor;
@@ -104,7 +104,7 @@ std::vector<MetricSource> metric_sources(const Scenario& scenario, Diagnostics& 
 std::optional<double> final_value(const std::string& expression, const View& view, const Verdict& verdict) {
   std::vector<Diagnostic> errors;
   const Condition condition = compile_condition(expression + " >= 0", {}, view.scenario(), errors, false);
-  return condition.line() ? number_of(evaluate_line(*condition.line(), view, &verdict).measured) : std::nullopt;
+  return condition.line() ? numeric_value(evaluate_line(*condition.line(), view, &verdict).measured) : std::nullopt;
 }
 
 // All producers share one period, so the rates of producers that run one after the other do not add up. A producer that
@@ -136,7 +136,7 @@ void record_outcome(const Simulation& simulation, RunRecord& record) {
   Diagnostics ignored;
   const std::vector<Shown> shown = evaluate_shown(view, verdict);
   for (const auto& [metric, line] : metric_sources(view.scenario(), ignored))
-    if (const auto value = line ? number_of(shown[*line].value) : final_value(metric.expression, view, verdict))
+    if (const auto value = line ? numeric_value(shown[*line].value) : final_value(metric.expression, view, verdict))
       record.values[metric.name] = *value;
   if (const auto rate = achieved_throughput(view)) record.values[kThroughputMetric] = *rate;
   if (const auto records = final_value("not_taken()", view, verdict)) record.values[kNotTakenMetric] = *records;

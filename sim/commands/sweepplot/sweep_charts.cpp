@@ -12,7 +12,7 @@
 namespace kafkasim::sim {
 namespace {
 
-constexpr double kNoValue = std::numeric_limits<double>::quiet_NaN();
+constexpr double kNoEstimate = std::numeric_limits<double>::quiet_NaN();
 constexpr std::size_t kLinesPerSlide = 7;  // the number of colours
 constexpr std::size_t kRowsPerSlide = 16, kColumnsPerSlide = 12;
 constexpr std::size_t kMaxMarkedPoints = 40;  // a longer line marks only its isolated and saturated points
@@ -249,7 +249,7 @@ std::vector<double> shades_of(const SweepQuantity& quantity) {
   const bool logarithmic = low > 0 && high > 100 * low;
   std::vector<double> shades;
   for (const std::optional<CellEstimate>& cell : quantity.cells)
-    shades.push_back(!cell         ? kNoValue
+    shades.push_back(!cell         ? kNoEstimate
                      : high <= low ? 0
                      : logarithmic ? std::log(cell->mean / low) / std::log(high / low)
                                    : (cell->mean - low) / (high - low));
@@ -305,7 +305,7 @@ std::vector<SweepChart> curve_charts(const SweepDefinition& sweep, const SweepQu
     chart.panels[0].curves.push_back({SweepStroke::zero, Palette::black, {{chart.x.low, 0}, {chart.x.high, 0}}});
   std::vector<double> positions;
   for (std::size_t cell = 0; cell < sweep.cells(); ++cell)
-    positions.push_back(sweep.axes[axis].values[sweep.coordinates(cell)[axis]].number.value_or(kNoValue));
+    positions.push_back(sweep.axes[axis].values[sweep.coordinates(cell)[axis]].number.value_or(kNoEstimate));
   return line_charts(sweep, quantity, axis, positions, blank, true);
 }
 
@@ -315,7 +315,7 @@ std::vector<SweepChart> load_charts(const SweepDefinition& sweep, const SweepQua
   blank.chart.heading += " versus achieved throughput";
   set_scales(blank.chart, quantity_scale(throughput), quantity_scale(latency, true));
   std::vector<double> positions;
-  for (const std::optional<CellEstimate>& cell : throughput.cells) positions.push_back(cell ? cell->mean : kNoValue);
+  for (const std::optional<CellEstimate>& cell : throughput.cells) positions.push_back(cell ? cell->mean : kNoEstimate);
   return line_charts(sweep, latency, axis, positions, blank, false);
 }
 

@@ -5,16 +5,13 @@ if(NOT D3_JS)
 endif()
 set(live ${CMAKE_BINARY_DIR}/live)
 
-kafkasim_module(web PCH world
+kafkasim_module(web
   DEPENDS page search why
   USES nlohmann_json::nlohmann_json
-  SOURCES engine.cpp stubs.cpp
-  ALONE xxhash.cpp)
+  SOURCES engine.cpp stubs.cpp)
+kafkasim_files_alone(web xxhash.cpp)
 
-# Only JavaScript calls the exported functions, so the linker would not take them from the archive.
-add_executable(kafkasim $<TARGET_OBJECTS:kafkasim_web>)
-set_target_properties(kafkasim PROPERTIES LINKER_LANGUAGE CXX)
-target_link_libraries(kafkasim PRIVATE kafkasim_web)
+kafkasim_executable(kafkasim)
 target_link_options(kafkasim PRIVATE --no-entry -sMODULARIZE=1 -sEXPORT_NAME=Kafkasim -sENVIRONMENT=worker,node
   -sALLOW_MEMORY_GROWTH=1 -sMAXIMUM_MEMORY=2GB -sTOTAL_STACK=4MB -sEXPORTED_FUNCTIONS=_malloc,_free
   -sEXPORTED_RUNTIME_METHODS=UTF8ToString,stringToUTF8,lengthBytesUTF8)

@@ -8,6 +8,7 @@ foreach(target Boost::headers nlohmann_json::nlohmann_json PkgConfig::XXHASH spd
   add_library(${target} INTERFACE IMPORTED)
   target_include_directories(${target} INTERFACE ${headers})
 endforeach()
+add_library(kafkasim_allocator INTERFACE)
 target_compile_definitions(spdlog::spdlog INTERFACE FMT_HEADER_ONLY SPDLOG_FMT_EXTERNAL SPDLOG_NO_TLS)
 
 # Debian has only a native binary of yaml-cpp, so this build compiles its source package.

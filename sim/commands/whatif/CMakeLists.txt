@@ -1,5 +1,6 @@
 # Tests fixes and injection times by running the scenario again with one change.
-kafkasim_module(whatif PCH world
+kafkasim_module(whatif
   DEPENDS story reader
+  HOT what_if_run.cpp
   SOURCES config_change.cpp effective_settings.cpp expectation_symptom.cpp fault_window.cpp fix_table.cpp
-    non_default_settings.cpp prefix_snapshot.cpp remedy.cpp symptom.cpp timeline_entries.cpp what_if_run.cpp)
+    non_default_settings.cpp prefix_snapshot.cpp remedy.cpp symptom.cpp timeline_entries.cpp)

@@ -11,7 +11,7 @@
 namespace kafkasim::sim {
 namespace {
 
-std::string value_of(const SettingValues& values, std::string_view name) {
+std::string setting_value(const SettingValues& values, std::string_view name) {
   const auto found =
       std::find_if(values.begin(), values.end(), [&](const auto& setting) { return setting.first == name; });
   return found == values.end() ? "" : found->second;
@@ -19,21 +19,21 @@ std::string value_of(const SettingValues& values, std::string_view name) {
 
 // A group setting such as consumer.session.timeout.ms defaults to the broker's setting with the prefix "group.".
 std::string group_value(const GroupSpec& group, std::string_view name, const Scenario& scenario) {
-  const std::string own = value_of(member_setting_values(group.prototype, scenario.cluster.config.share), name);
+  const std::string own = setting_value(member_setting_values(group.prototype, scenario.cluster.config.share), name);
   if (!own.empty() || !name.starts_with("consumer.")) return own;
-  return value_of(setting_values(scenario.cluster.config), "group." + std::string{name});
+  return setting_value(setting_values(scenario.cluster.config), "group." + std::string{name});
 }
 
 // The value that a timeline entry gives to a setting. The path is like "timeline.harden.set.min.insync.replicas" or
 // "timeline.deploy.config.acks".
-std::string value_in(const Entry& entry, std::string_view path) {
+std::string entry_value(const Entry& entry, std::string_view path) {
   const auto below = [&](std::string_view word) {
     const std::string prefix = "timeline." + entry.id + "." + std::string{word} + ".";
     return path.starts_with(prefix) ? path.substr(prefix.size()) : std::string_view{};
   };
   const auto* change = entry.get_if<verbs::AlterConfig>();
   if (const std::string_view name = below("set"); change != nullptr && !name.empty())
-    return value_of(setting_values(change->topic.config), name);
+    return setting_value(setting_values(change->topic.config), name);
   for (const SettingText& setting : entry.action().new_settings())
     if (setting.name == below("config")) return setting.text;
   return "";
@@ -44,14 +44,14 @@ std::string value_of_setting(std::string_view path, const Scenario& scenario) {
   const std::size_t config = path.find(".config.");
   if (config == std::string_view::npos) return "";
   const std::string_view name = path.substr(config + 8), owner = path.substr(0, config);
-  if (owner == "cluster") return value_of(setting_values(scenario.cluster.config), name);
+  if (owner == "cluster") return setting_value(setting_values(scenario.cluster.config), name);
   const std::string_view section = owner.substr(0, owner.find('.')), client = owner.substr(owner.find('.') + 1);
   if (section == "topics")
     for (const TopicSpec& topic : scenario.topics)
-      if (topic.name == client) return value_of(setting_values(topic.config), name);
+      if (topic.name == client) return setting_value(setting_values(topic.config), name);
   if (section == "producers")
     for (const ProducerSpec& producer : scenario.producers)
-      if (matches_client(producer.name, client)) return value_of(setting_values(producer.config), name);
+      if (matches_client(producer.name, client)) return setting_value(setting_values(producer.config), name);
   if (section == "consumers")
     for (const GroupSpec& group : scenario.consumers)
       if (group.name == client) return group_value(group, name, scenario);
@@ -135,7 +135,7 @@ std::string effective_value(std::string_view path, const Scenario& scenario) {
   }
   if (std::string value = hardware_value(path, scenario.cluster); !value.empty()) return value;
   for (const Entry& entry : scenario.timeline)
-    if (!entry.id.empty() && path.starts_with("timeline." + entry.id + ".")) return value_in(entry, path);
+    if (!entry.id.empty() && path.starts_with("timeline." + entry.id + ".")) return entry_value(entry, path);
   for (const ProducerSpec& producer : scenario.producers)
     if (path == "producers." + producer.name.substr(0, producer.name.find('/')) + ".on.queue.full")
       return producer.config.librdkafka.waits_for_space ? "wait" : "fail";

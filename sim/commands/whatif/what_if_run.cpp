@@ -84,11 +84,11 @@ class ReassignmentMeter : public EventObserver {
   void executing(const World& /*world*/, std::uint64_t /*number*/, const Event& /*event*/) override {}
   void noted(const World& world, HostIndex /*who*/, const Note& note) override {
     const Instant now = View{world}.now();
-    if (const auto* deletion = std::get_if<TopicDeleted>(&note); deletion != nullptr && deletion->topic == topic_) {
+    if (const auto* deletion = get_if<TopicDeleted>(&note); deletion != nullptr && deletion->topic == topic_) {
       longest_ = longest(now);
       since_.clear();
     }
-    const auto* change = std::get_if<PartitionChanged>(&note);
+    const auto* change = get_if<PartitionChanged>(&note);
     if (change == nullptr || change->partition.topic != topic_) return;
     const auto move = since_.try_emplace(change->partition.partition, now).first;
     if (!change->after.adding.empty() || !change->after.removing.empty()) return;

@@ -23,7 +23,7 @@ void write_cost(JsonWriter& json, const char* key, const ProducerCost& cost) {
   json.end_object();
 }
 
-void write(JsonWriter& json, const Remedy& remedy, SymptomKind kind) {
+void write_remedy(JsonWriter& json, const Remedy& remedy, SymptomKind kind) {
   json.begin_object();
   json.key("set").string(remedy.change.set);
   if (!remedy.change.prerequisite.empty()) json.key("with").string(remedy.change.prerequisite);
@@ -97,7 +97,7 @@ std::string answer_json(const Answer& answer) {
   }
   json.end_array();
   json.key("changes").begin_array();
-  for (const Remedy& remedy : answer.remedies) write(json, remedy, answer.symptom.kind);
+  for (const Remedy& remedy : answer.remedies) write_remedy(json, remedy, answer.symptom.kind);
   json.end_array();
   if (answer.fault_window) {
     json.key("danger").begin_object();

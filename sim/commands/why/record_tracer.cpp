@@ -17,7 +17,7 @@
 namespace kafkasim::sim {
 namespace {
 
-std::string name_of(const World& world, HostIndex host_index) { return world.hosts[host_index].name; }
+std::string host_name(const World& world, HostIndex host_index) { return world.hosts[host_index].name; }
 
 ClientKind library_of(const World& world, HostIndex producer) {
   const ProducerDriver* driver = View{world}.producer_driver(producer);
@@ -53,11 +53,11 @@ void RecordTracer::executing(const World& world, std::uint64_t number, const Eve
 }
 
 void RecordTracer::noted(const World& world, HostIndex host_index, const Note& note) {
-  std::visit([&](const auto& specific) { on(world, host_index, specific); }, static_cast<const Note::variant&>(note));
+  note.visit([&](const auto& specific) { on(world, host_index, specific); });
 }
 
 void RecordTracer::on(const World& world, HostIndex host_index, const BatchClosed& note) {
-  if (name_of(world, host_index) != record_.producer) return;
+  if (host_name(world, host_index) != record_.producer) return;
   const std::optional<std::int64_t> position = position_in_batch(note.runs, record_.index);
   if (!position) return;
   payload_ = note.payload;
@@ -108,7 +108,7 @@ void RecordTracer::on(const World& world, HostIndex host_index, const BatchFaile
 }
 
 void RecordTracer::on(const World& world, HostIndex host_index, const RecordsRejected& note) {
-  if (name_of(world, host_index) == record_.producer && position_in_batch({note.run}, record_.index))
+  if (host_name(world, host_index) == record_.producer && position_in_batch({note.run}, record_.index))
     add({library_of(world, host_index) == ClientKind::java ? "journey.threw" : "journey.failed",
          {{"exception", reported_name(library_of(world, host_index), note.error)}}});
 }
@@ -120,7 +120,7 @@ void RecordTracer::on(const World& world, HostIndex host_index, const LogAppende
     stored_[host_index] = offset;
     place_ = View{world}.names().name(partition_) + "@" + std::to_string(offset);
     add({again ? "journey.appended-again" : "journey.appended",
-         {{"broker", name_of(world, host_index)}, {"place", place_}}});
+         {{"broker", host_name(world, host_index)}, {"place", place_}}});
     return;
   }
   // A follower that appends this offset has replicated the leader's record.
@@ -128,7 +128,7 @@ void RecordTracer::on(const World& world, HostIndex host_index, const LogAppende
   for (const auto& [holder, offset] : stored_)
     if (BrokerId{world.hosts[holder].node} == leader_ && offset >= note.from.value() && offset < note.to.value()) {
       stored_[host_index] = offset;
-      add({"journey.replicated", {{"broker", name_of(world, host_index)}}});
+      add({"journey.replicated", {{"broker", host_name(world, host_index)}}});
       return;
     }
 }
@@ -137,7 +137,7 @@ void RecordTracer::on(const World& world, HostIndex host_index, const LogTruncat
   const auto stored = stored_.find(host_index);
   if (note.partition != partition_ || stored == stored_.end() || stored->second < note.to.value()) return;
   stored_.erase(stored);
-  add({"journey.truncated", {{"broker", name_of(world, host_index)}}});
+  add({"journey.truncated", {{"broker", host_name(world, host_index)}}});
 }
 
 // Whether the broker's log still has the record. A disk can lose writes, and the offset may hold another record by now.
@@ -171,7 +171,7 @@ void RecordTracer::on(const World& world, HostIndex, const TopicDeleted& note) {
 void RecordTracer::on(const World& world, HostIndex host_index, const PositionSet& note) {
   const Host* const leader = leader_.known() ? View{world}.broker_host(leader_) : nullptr;
   if (!payload_ || note.partition != partition_ || leader == nullptr || !stored_.contains(leader->index)) return;
-  const std::string client = name_of(world, host_index), group = client.substr(0, client.find('/'));
+  const std::string client = host_name(world, host_index), group = client.substr(0, client.find('/'));
   const std::int64_t offset = stored_.at(leader->index);
   if (note.position.value() <= offset) {
     if (consumed_.contains(group)) rewound_.insert(group);
@@ -217,13 +217,13 @@ void RecordTracer::check_deliveries(const World& world) {
 }
 
 void OffsetSearch::noted(const World& world, HostIndex host_index, const Note& note) {
-  if (const auto* closed = std::get_if<BatchClosed>(&note)) {
+  if (const auto* closed = get_if<BatchClosed>(&note)) {
     if (View{world}.names().name(closed->partition) == partition_)
       in_flight_[closed->payload] = {host_index, closed->runs};
     return;
   }
-  if (const auto* acked = std::get_if<BatchAcked>(&note)) in_flight_.erase(acked->payload);
-  const auto* stored = std::get_if<LogAppended>(&note);
+  if (const auto* acked = get_if<BatchAcked>(&note)) in_flight_.erase(acked->payload);
+  const auto* stored = get_if<LogAppended>(&note);
   if (stored == nullptr || stored->from.value() > offset_ || stored->to.value() <= offset_) return;
   const auto batch = in_flight_.find(stored->payload);
   if (batch == in_flight_.end()) return;

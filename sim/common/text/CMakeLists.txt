@@ -1,11 +1,8 @@
 # Messages and their catalogue, and the formatting of numbers, durations and columns.
-kafkasim_module(text WARM PCH base
+kafkasim_module(text
   DEPENDS util
-  SOURCES catalogue_mirror.cpp catalogue_outside.cpp
-  SOURCES catalogue_schemas.cpp
-  SOURCES csv.cpp catalogue.cpp catalogue_commands.cpp catalogue_facts.cpp catalogue_findings.cpp catalogue_rules.cpp
-    catalogue_story.cpp catalogue_summary.cpp catalogue_why.cpp catalogue_load.cpp message.cpp number_format.cpp
-  SOURCES catalogue_security.cpp
-  SOURCES catalogue_operations.cpp catalogue_quotas.cpp
-  SOURCES catalogue_shares.cpp
-  SOURCES catalogue_control.cpp)
+  HOT catalogue.cpp message.cpp
+  SOURCES catalogue_commands.cpp catalogue_control.cpp catalogue_facts.cpp catalogue_findings.cpp catalogue_load.cpp
+    catalogue_mirror.cpp catalogue_operations.cpp catalogue_outside.cpp catalogue_quotas.cpp catalogue_rules.cpp
+    catalogue_schemas.cpp catalogue_security.cpp catalogue_shares.cpp catalogue_story.cpp catalogue_summary.cpp
+    catalogue_why.cpp csv.cpp number_format.cpp)

@@ -68,7 +68,7 @@ std::string formatted(const MessageArgument& argument, std::string_view format) 
 }
 
 // Renders `text` up to its end or the bracket that closes it. Returns nothing if an argument is absent.
-std::optional<std::string> render(std::string_view& text, const Message& message) {
+std::optional<std::string> render_template(std::string_view& text, const Message& message) {
   std::string out;
   bool complete = true;
   while (!text.empty()) {
@@ -76,7 +76,7 @@ std::optional<std::string> render(std::string_view& text, const Message& message
     text.remove_prefix(1);
     if (next == ']') break;
     if (next == '[') {
-      out += render(text, message).value_or("");
+      out += render_template(text, message).value_or("");
     } else if (next == '{') {
       const std::size_t format = text.find_first_of(kFormatCharacters), close = text.find('}');
       const MessageArgument* argument = message.find(text.substr(0, format));
@@ -182,7 +182,7 @@ std::string Message::key() const {
 std::string Message::text() const {
   if (id_.empty()) return "";
   std::string_view rest = template_;
-  std::optional<std::string> text = render(rest, *this);
+  std::optional<std::string> text = render_template(rest, *this);
   if (!text) throw InvariantViolation{"the message " + std::string{id_} + " lacks an argument"};
   return std::move(*text);
 }

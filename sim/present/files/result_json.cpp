@@ -26,7 +26,7 @@ void seconds(JsonWriter& json, std::string_view key, Instant value) {
 void seconds(JsonWriter& json, std::string_view key, const std::optional<Instant>& value) {
   seconds(json, key, value.value_or(kNever));
 }
-void millis(JsonWriter& json, std::string_view key, Duration value) { json.key(key).raw(millis_text(value)); }
+void write_millis(JsonWriter& json, std::string_view key, Duration value) { json.key(key).raw(millis_text(value)); }
 void count(JsonWriter& json, std::string_view key, std::int64_t value) { json.key(key).integer(value); }
 void count(JsonWriter& json, std::string_view key, const std::optional<std::int64_t>& value) {
   if (value)
@@ -75,7 +75,7 @@ void bottleneck_json(JsonWriter& json, const BottleneckFigures& bottleneck) {
   json.end_object();
 }
 
-void expectations(JsonWriter& json, const Result& result) {
+void write_expectations(JsonWriter& json, const Result& result) {
   list(json, "expectations", result.expectations, false, [&](const ExpectationResult& one) {
     json.begin_object(true);
     text(json, "text", one.text);
@@ -172,7 +172,7 @@ void count_if_known(JsonWriter& json, const char* key, std::optional<std::int64_
     json.key(key).raw("null");
 }
 
-void outside(JsonWriter& json, const OutsideFigures& figures) {
+void write_outside(JsonWriter& json, const OutsideFigures& figures) {
   json.key("applications").begin_object();
   for (const auto& [name, application] : figures.applications) {
     json.key(name).begin_object();
@@ -244,7 +244,7 @@ void records(JsonWriter& json, const RecordFigures& of) {
   json.end_object();
 }
 
-void delivery(JsonWriter& json, const DeliveryFigures& of) {
+void write_delivery(JsonWriter& json, const DeliveryFigures& of) {
   json.begin_object(true);
   count(json, "delivered", of.delivered);
   count(json, "processed", of.processed);
@@ -301,12 +301,12 @@ void effects(JsonWriter& json, const EffectFigures& of) {
 void latency(JsonWriter& json, const LatencyFigures& of) {
   json.begin_object(true);
   count(json, "count", of.count);
-  millis(json, "mean_ms", of.mean);
-  millis(json, "p50_ms", of.p50);
-  millis(json, "p90_ms", of.p90);
-  millis(json, "p99_ms", of.p99);
-  millis(json, "p999_ms", of.p999);
-  millis(json, "max_ms", of.max);
+  write_millis(json, "mean_ms", of.mean);
+  write_millis(json, "p50_ms", of.p50);
+  write_millis(json, "p90_ms", of.p90);
+  write_millis(json, "p99_ms", of.p99);
+  write_millis(json, "p999_ms", of.p999);
+  write_millis(json, "max_ms", of.max);
   json.end_object();
 }
 
@@ -457,7 +457,7 @@ void write(JsonWriter& json, const Result& result) {
   json.key("seed").raw(std::to_string(result.seed));
   text(json, "fingerprint", result.fingerprint);
   text(json, "verdict", result.holds() ? "holds" : "fails");
-  expectations(json, result);
+  write_expectations(json, result);
   json.key("shown").begin_object();
   for (const ShownValue& one : result.shown) {
     json.key(one.label);
@@ -477,7 +477,7 @@ void write(JsonWriter& json, const Result& result) {
   json.key("total");
   records(json, result.total);
   json.end_object();
-  named(json, "delivery", result.delivery, [&](const DeliveryFigures& one) { delivery(json, one); });
+  named(json, "delivery", result.delivery, [&](const DeliveryFigures& one) { write_delivery(json, one); });
   if (!result.effects.empty())
     named(json, "effects", result.effects, [&](const EffectFigures& one) { effects(json, one); });
   json.key("latency").begin_object();
@@ -508,7 +508,7 @@ void write(JsonWriter& json, const Result& result) {
       seconds(json, "end_s", one.span.end);
       json.end_object();
     });
-  if (result.outside) outside(json, *result.outside);
+  if (result.outside) write_outside(json, *result.outside);
   if (result.monitoring) monitoring(json, *result.monitoring);
   if (!result.queues.empty() || !result.senders.empty() || !result.receivers.empty()) beside_kafka(json, result);
   list(json, "anomalies", result.anomalies, false, [&](const Anomaly& one) {

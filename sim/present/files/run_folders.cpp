@@ -10,7 +10,7 @@ namespace {
 
 namespace fs = std::filesystem;
 
-constexpr int kMaxDepth = 3;  // collection, result, run
+constexpr int kMaxFolderDepth = 3;  // collection, result, run
 
 bool is_run(const fs::path& folder) {
   std::error_code error;
@@ -41,7 +41,7 @@ void find_runs(const fs::path& directory, const fs::path& relative, int depth, s
     if (entry.is_directory(error) && !entry.path().filename().string().starts_with('.'))
       folders.push_back(entry.path().filename());
   std::sort(folders.begin(), folders.end());
-  if (depth < kMaxDepth)
+  if (depth < kMaxFolderDepth)
     for (const fs::path& folder : folders) find_runs(directory, relative / folder, depth + 1, found);
 }
 

@@ -1,5 +1,5 @@
 # Writes the HTML report. app/ has the scripts and styles that the program embeds.
-kafkasim_module(page PCH base
+kafkasim_module(page
   DEPENDS text
   SOURCES page_file.cpp)
 
@@ -15,5 +15,5 @@ endif()
 set(assets ${CMAKE_CURRENT_BINARY_DIR}/page_assets.cpp)
 add_custom_command(OUTPUT ${assets} DEPENDS ${page_files} ${embed} VERBATIM
                    COMMAND ${CMAKE_COMMAND} -D OUT=${assets} -D D3=${D3_JS} -P ${embed})
-target_sources(kafkasim_page PRIVATE ${assets})
-set_source_files_properties(${assets} PROPERTIES SKIP_PRECOMPILE_HEADERS ON COMPILE_OPTIONS -Wno-overlength-strings)
+kafkasim_files_alone(page ${assets})
+set_source_files_properties(${assets} PROPERTIES COMPILE_OPTIONS -Wno-overlength-strings)

@@ -49,6 +49,7 @@ if(TEMPLATE)
   file(WRITE ${TEMPLATE} "${page}")
   return()
 endif()
-file(WRITE ${OUT} "#include \"sim/present/page/assets.hpp\"\n\nnamespace kafkasim::sim::page {\nconst Assets kAssets{\n"
-  "R\"page(${page})page\",\nR\"page(${style})page\",\nR\"page(${library})page\",\nR\"page(${program})page\"};\n"
+file(WRITE ${OUT} "#include \"sim/present/page/assets.hpp\"\n\nnamespace kafkasim::sim::page {\n"
+  "using namespace std::string_view_literals;\nconst Assets kAssets{R\"page(${page})page\"sv,\n"
+  "R\"page(${style})page\"sv,\nR\"page(${library})page\"sv,\nR\"page(${program})page\"sv};\n"
   "}  // namespace kafkasim::sim::page\n")

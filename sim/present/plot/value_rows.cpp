@@ -15,7 +15,8 @@ constexpr std::size_t kMaxRowsOfOneRun = 8, kMaxRowsOfSeveralRuns = 4;
 constexpr double kRowLabelLine = 1.2;  // height of a label above its row
 
 // Returns the items of the line "LABEL: [a, b]", or nothing if there is no such line with a flat list.
-std::optional<std::vector<std::string>> list_items(const std::vector<std::string>& lines, const std::string& label) {
+std::optional<std::vector<std::string>> items_in_lines(const std::vector<std::string>& lines,
+                                                       const std::string& label) {
   const std::string start = label + ": [";
   const auto line =
       std::find_if(lines.begin(), lines.end(), [&](const std::string& text) { return text.starts_with(start); });
@@ -38,7 +39,7 @@ std::vector<ValueRow> list_rows(const std::vector<RunData>& runs) {
         row.label.starts_with("values(") || row.label.starts_with("read(") || row.label.starts_with("offsets(");
     if (!records && !runs.front().result["shown"][row.label]) continue;
     for (std::size_t r = 0; r < runs.size(); ++r) {
-      std::optional<std::vector<std::string>> items = list_items(lines[r], row.label);
+      std::optional<std::vector<std::string>> items = items_in_lines(lines[r], row.label);
       if (!items) break;
       // Only a line of `show` has its items as JSON, in which an item can contain a comma.
       if (const JsonValue list = runs[r].result["shown_values"][row.label]["value"]; !list.elements().empty()) {

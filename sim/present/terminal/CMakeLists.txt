@@ -1,7 +1,6 @@
 # Formats output for the terminal: the summary of a run, suggested commands, drill questions and the progress line.
-kafkasim_module(terminal PCH effects
+kafkasim_module(terminal
   DEPENDS result
-  SOURCES command_text.cpp metric_rows.cpp 
-    outside_rows.cpp row_builder.cpp shell_text.cpp shown_rows.cpp summary_assignment.cpp
-    schema_rows.cpp summary_alerts.cpp
-    summary_story.cpp summary_table.cpp summary_text.cpp drill_setup.cpp drill_text.cpp progress.cpp)
+  SOURCES command_text.cpp drill_setup.cpp drill_text.cpp metric_rows.cpp outside_rows.cpp progress.cpp row_builder.cpp
+    schema_rows.cpp shell_text.cpp shown_rows.cpp summary_alerts.cpp summary_assignment.cpp summary_story.cpp
+    summary_table.cpp summary_text.cpp)

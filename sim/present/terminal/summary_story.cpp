@@ -51,7 +51,7 @@ int digits_of(const std::vector<Chapter>& chapters) {
   return digits;
 }
 
-std::string time_of(const StoryLine& line, int digits) {
+std::string time_column(const StoryLine& line, int digits) {
   const std::string exact = clock_text(line.at);
   if (digits == 3 || exact.find('.') == std::string::npos) return exact;
   const std::int64_t unit = digits == 2 ? 10'000'000 : 100'000'000;
@@ -60,7 +60,7 @@ std::string time_of(const StoryLine& line, int digits) {
   return text.erase(text.find('.') + static_cast<std::size_t>(digits) + 1, static_cast<std::size_t>(3 - digits));
 }
 
-std::string heading_of(const Chapter& chapter, bool all_variants) {
+std::string chapter_heading(const Chapter& chapter, bool all_variants) {
   if (all_variants) return say("story.heading.all-then");
   return say(chapter.after ? "story.heading.then" : "story.heading", {{"variants", chapter.variants}});
 }
@@ -76,7 +76,7 @@ class Printer {
         room_{options.columns - indent_} {}
 
   std::string line(const StoryLine& line) const {
-    std::string text = "  " + style_(Colour::dim, pad_left(time_of(line, digits_), clock_)) + "  ";
+    std::string text = "  " + style_(Colour::dim, pad_left(time_column(line, digits_), clock_)) + "  ";
     const bool act = line.kind == StoryKind::fault || line.kind == StoryKind::action;
     const Colour colour = line.kind == StoryKind::bad ? Colour::red : act ? Colour::bold : Colour::plain;
     std::size_t used = 0;
@@ -125,13 +125,13 @@ std::string story_text(const std::vector<Result>& variants, const TextOptions& o
   const int digits = digits_of(all);
   auto clock = static_cast<std::size_t>(5 + digits);
   for (const Chapter& chapter : all)
-    for (const StoryLine* line : chapter.lines) clock = std::max(clock, width(time_of(*line, digits)));
+    for (const StoryLine* line : chapter.lines) clock = std::max(clock, width(time_column(*line, digits)));
   const Printer printer{options, clock, digits};
   std::string text;
   for (const Chapter& chapter : all) {
     const bool all_of_them = chapter.variants.size() == variants.size();
     if (variants.size() > 1 && (chapter.after || !all_of_them))
-      text += "  " + style(Colour::cyan, heading_of(chapter, all_of_them)) + "\n";
+      text += "  " + style(Colour::cyan, chapter_heading(chapter, all_of_them)) + "\n";
     for (const StoryLine* line : chapter.lines) text += printer.line(*line);
   }
   if (left_out > 0) text += printer.note(say("story.more-events", {{"events", left_out}}));

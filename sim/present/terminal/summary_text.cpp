@@ -62,13 +62,13 @@ std::string traits_text(const std::vector<Result>& variants, const TextOptions& 
 }
 
 // The same line in several variants stands once, with the values side by side.
-struct Line {
+struct TextLine {
   int number = 0;  // in the file
   std::vector<const ExpectationResult*> by_variant;
 };
 
-std::vector<std::pair<std::string, Line>> lines_of(const std::vector<Result>& variants) {
-  std::vector<std::pair<std::string, Line>> lines;
+std::vector<std::pair<std::string, TextLine>> lines_of(const std::vector<Result>& variants) {
+  std::vector<std::pair<std::string, TextLine>> lines;
   for (std::size_t v = 0; v < variants.size(); ++v) {
     std::map<std::string, int> seen;
     for (const ExpectationResult& one : variants[v].expectations) {
@@ -84,14 +84,14 @@ std::vector<std::pair<std::string, Line>> lines_of(const std::vector<Result>& va
   return lines;
 }
 
-constexpr std::size_t kMargin = 8;  // "  FAIL  "
+constexpr std::size_t kStatusWidth = 8;  // "  FAIL  "
 
-std::string expectations(const std::vector<Result>& variants, const TextOptions& options) {
+std::string expectations_text(const std::vector<Result>& variants, const TextOptions& options) {
   const Style style{options.coloured};
   const auto lines = lines_of(variants);
   std::size_t left = 0;
   const std::size_t most = options.columns > 60 ? options.columns - 36 : 24;
-  const auto shown = [&](const Line& line) {
+  const auto shown = [&](const TextLine& line) {
     const ExpectationResult* first = nullptr;
     std::string which;
     std::size_t present = 0;
@@ -126,13 +126,13 @@ std::string expectations(const std::vector<Result>& variants, const TextOptions&
     for (const std::string& value : values) wanted += width(value);
     const std::string label = shown(line);
     // Values that have no room beside the line stand below it.
-    const bool beside = width(label) <= left && kMargin + left + 4 + wanted + behind <= options.columns;
-    const std::size_t indent = beside ? kMargin + left + 4 : kMargin + 2;
+    const bool beside = width(label) <= left && kStatusWidth + left + 4 + wanted + behind <= options.columns;
+    const std::size_t indent = beside ? kStatusWidth + left + 4 : kStatusWidth + 2;
     if (beside) {
       text += pad_right(label, left) + "    ";
     } else {
-      for (const std::string& part : wrap(label, options.columns - kMargin))
-        text += part + "\n" + std::string(kMargin, ' ');
+      for (const std::string& part : wrap(label, options.columns - kStatusWidth))
+        text += part + "\n" + std::string(kStatusWidth, ' ');
       text += "  ";
     }
     const std::size_t room =
@@ -321,16 +321,16 @@ std::string spread(const std::vector<Result>& results, const TextOptions& option
   return text;
 }
 
-void one_line(std::string& text) {
+void join_lines(std::string& text) {
   std::replace(text.begin(), text.end(), '\n', ' ');
   text = printable(text);
 }
 
-void one_line(Message& message) {
+void join_lines(Message& message) {
   std::vector<MessageArgument> arguments = message.arguments();
   for (MessageArgument& argument : arguments) {
-    for (std::string& name : argument.names) one_line(name);
-    for (Message& part : argument.messages) one_line(part);
+    for (std::string& name : argument.names) join_lines(name);
+    for (Message& part : argument.messages) join_lines(part);
     message.set(std::move(argument));
   }
 }
@@ -344,27 +344,27 @@ Result shown_safely(Result result) {
   result.file = printable_line(result.file);
   for (ExpectationResult& one : result.expectations) {
     if (one.measured.is_number()) one.value += unit_suffix(one.dimension);
-    one_line(one.text);
-    one_line(one.value);
+    join_lines(one.text);
+    join_lines(one.value);
     safe({&one.place});
   }
   for (ShownValue& one : result.shown) {
-    one_line(one.label);
-    one_line(one.value);
+    join_lines(one.label);
+    join_lines(one.value);
   }
   for (StoryLine& one : result.story) {
-    one_line(one.message);
-    one_line(one.reason);
+    join_lines(one.message);
+    join_lines(one.reason);
   }
   for (Trait& one : result.traits) {
-    one_line(one.of);
-    one_line(one.text);
+    join_lines(one.of);
+    join_lines(one.text);
   }
-  for (std::string& one : result.pending) one_line(one);
+  for (std::string& one : result.pending) join_lines(one);
   return result;
 }
 
-std::string paragraph(std::string text) { return text.empty() ? text : "\n" + std::move(text); }
+std::string after_empty_line(std::string text) { return text.empty() ? text : "\n" + std::move(text); }
 
 }  // namespace
 
@@ -394,11 +394,12 @@ std::string finding_paragraph(const Finding& finding, std::size_t indent, std::s
 std::string summary_text(const std::vector<Result>& results, const TextOptions& options) {
   std::vector<Result> variants;
   for (const Result& result : results) variants.push_back(shown_safely(result));
-  return heading(variants, options) + paragraph(traits_text(variants, options)) +
-         paragraph(story_text(variants, options)) + paragraph(alerts_text(variants, options)) +
-         paragraph(table_text(variants, options)) + paragraph(load_text(variants, options)) +
-         paragraph(assignment_table_text(variants, options)) + paragraph(expectations(variants, options)) +
-         pending(variants, options) + closing(variants, options);
+  return heading(variants, options) + after_empty_line(traits_text(variants, options)) +
+         after_empty_line(story_text(variants, options)) + after_empty_line(alerts_text(variants, options)) +
+         after_empty_line(table_text(variants, options)) + after_empty_line(load_text(variants, options)) +
+         after_empty_line(assignment_table_text(variants, options)) +
+         after_empty_line(expectations_text(variants, options)) + pending(variants, options) +
+         closing(variants, options);
 }
 
 std::string quiet_text(const Result& raw, const TextOptions& options) {
@@ -432,7 +433,7 @@ std::string failures_text(const std::vector<Result>& results, const TextOptions&
     if (result.expectations.empty()) continue;
     const Message seed{text.empty() ? "summary.seeds.first-failure" : "summary.seed",
                        {{"seed", std::to_string(result.seed)}}};
-    text += "  " + seed.text() + "\n" + expectations({shown_safely(std::move(result))}, options);
+    text += "  " + seed.text() + "\n" + expectations_text({shown_safely(std::move(result))}, options);
   }
   return text;
 }

@@ -1,4 +1,4 @@
 # Reads and records the state of the control plane: the controllers of a KRaft quorum, or ZooKeeper and its controller.
-kafkasim_module(control PCH world
+kafkasim_module(control
   DEPENDS facts host
-  SOURCES control_plane.cpp control_recorder.cpp)
+  HOT control_plane.cpp control_recorder.cpp)

@@ -34,10 +34,10 @@ void ControlRecorder::executing(const World& world, std::uint64_t number, const 
 void ControlRecorder::noted(const World& world, HostIndex origin, const Note& note) {
   if (!watches(note.index())) return;
   changed_ = true;
-  if (const auto* change = std::get_if<ControllerChanged>(&note)) add_controller(world, *change);
-  if (const auto* role = std::get_if<QuorumRoleChanged>(&note)) follow_voter(origin, *role);
-  if (const auto* fencing = std::get_if<BrokerFencing>(&note)) follow_fencing(world, *fencing);
-  if (const auto* event = std::get_if<ZooKeeperEvent>(&note)) follow_zookeeper(world, origin, *event);
+  if (const auto* change = get_if<ControllerChanged>(&note)) add_controller(world, *change);
+  if (const auto* role = get_if<QuorumRoleChanged>(&note)) follow_voter(origin, *role);
+  if (const auto* fencing = get_if<BrokerFencing>(&note)) follow_fencing(world, *fencing);
+  if (const auto* event = get_if<ZooKeeperEvent>(&note)) follow_zookeeper(world, origin, *event);
 }
 
 ControlFacts ControlRecorder::finish(const World& world) {

@@ -1,4 +1,4 @@
 # The facts of a run as plain data: decisions, impairments and waits.
-kafkasim_module(facts PCH effects
+kafkasim_module(facts
   DEPENDS net
-  SOURCES waits.cpp)
+  HOT waits.cpp)

@@ -1,4 +1,4 @@
 # Records the Prometheus metrics of a run, and formats them as an OpenMetrics file.
-kafkasim_module(openmetrics PCH world
+kafkasim_module(openmetrics
   DEPENDS monitoring
-  SOURCES metrics_recorder.cpp)
+  HOT metrics_recorder.cpp)

@@ -90,18 +90,16 @@ void each_error(const Response& response, Visit visit) {
     parts += count;
     if (count > 0) visit(error, static_cast<std::int64_t>(count));
   };
-  std::visit(
-      [&report](const auto& body) {
-        if constexpr (requires { ErrorCode{body.partitions.begin()->error}; })
-          for (const auto& part : body.partitions) report(part.error, 1);
-      },
-      response);
-  if (const auto* metadata = std::get_if<MetadataResponse>(&response)) {
+  response.visit([&report](const auto& body) {
+    if constexpr (requires { ErrorCode{body.partitions.begin()->error}; })
+      for (const auto& part : body.partitions) report(part.error, 1);
+  });
+  if (const auto* metadata = get_if<MetadataResponse>(&response)) {
     report(ErrorCode::UNKNOWN_TOPIC_OR_PARTITION, metadata->unknown.size());
     if (metadata->unauthorized) report(ErrorCode::TOPIC_AUTHORIZATION_FAILED, metadata->unauthorized->size());
   }
   const ErrorCode whole = error_of(response);
-  if (parts == 0 || whole != ErrorCode::NONE || std::holds_alternative<FetchResponse>(response)) report(whole, 1);
+  if (parts == 0 || whole != ErrorCode::NONE || holds_alternative<FetchResponse>(response)) report(whole, 1);
 }
 
 }  // namespace
@@ -160,8 +158,8 @@ void MetricsRecorder::executing(const World& world, std::uint64_t /*number*/, co
   const Connection& on = world.network.connection(envelope.connection);
   const Host& host = world.hosts[on.server];
   if (!responds_to_scrape(host) || host.generation != on.server_generation) return;
-  const auto& request = std::get<Request>(envelope.body);
-  const auto* fetch = std::get_if<FetchRequest>(&request);
+  const auto& request = get<Request>(envelope.body);
+  const auto* fetch = get_if<FetchRequest>(&request);
   requests_[envelope.connection] = {request.index(), std::max(envelope.arrived, on.readable_from),
                                     fetch != nullptr && fetch->replica_id.known()};
   process_of(world, on.server);  // the idle fractions start no later than the first request
@@ -178,7 +176,7 @@ void MetricsRecorder::responded(const World& world, ConnectionId connection, con
   ++process.times[api].fresh[millis];
   if (response == nullptr) return;
   each_error(*response, [&](ErrorCode error, std::int64_t count) { process.errors[{api, error}] += count; });
-  if (const auto* produce = std::get_if<ProduceResponse>(response))
+  if (const auto* produce = get_if<ProduceResponse>(response))
     for (const ProduceResponse::Partition& part : produce->partitions) {
       if (!is_producer_state_error(part.error)) continue;
       TopicCounters& topic = process.topics[part.partition.topic];
@@ -187,10 +185,10 @@ void MetricsRecorder::responded(const World& world, ConnectionId connection, con
       else
         ++topic.failed_produces;
     }
-  if (const auto* shared = std::get_if<ShareFetchResponse>(response))
+  if (const auto* shared = get_if<ShareFetchResponse>(response))
     for (const auto& part : shared->partitions)
       process.topics[part.partition.topic].bytes_out += part.records.size_bytes();
-  const auto* fetch = std::get_if<FetchResponse>(response);
+  const auto* fetch = get_if<FetchResponse>(response);
   if (fetch == nullptr) return;
   ++process.times[request.from_follower ? "FetchFollower" : "FetchConsumer"].fresh[millis];
   for (const FetchResponse::Partition& part : fetch->partitions) {
@@ -203,15 +201,15 @@ void MetricsRecorder::responded(const World& world, ConnectionId connection, con
 }
 
 void MetricsRecorder::noted(const World& world, HostIndex who, const Note& note) {
-  if (const auto* change = std::get_if<PartitionChanged>(&note)) {
+  if (const auto* change = get_if<PartitionChanged>(&note)) {
     if (change->unclean) count_unclean_election(world, who);
     return count_isr_change(world, *change);
   }
-  if (const auto* decided = std::get_if<Decided>(&note)) return count_rejection(world, who, *decided);
+  if (const auto* decided = get_if<Decided>(&note)) return count_rejection(world, who, *decided);
   // Kafka also counts a batch that it recognizes as a duplicate.
-  const auto* appended = std::get_if<LogAppended>(&note);
-  const TopicPartition tp = appended != nullptr ? appended->partition : std::get<BatchKnown>(note).partition;
-  const Offset from = appended != nullptr ? appended->from : std::get<BatchKnown>(note).from;
+  const auto* appended = get_if<LogAppended>(&note);
+  const TopicPartition tp = appended != nullptr ? appended->partition : get<BatchKnown>(note).partition;
+  const Offset from = appended != nullptr ? appended->from : get<BatchKnown>(note).from;
   const core::Broker* broker = world.hosts[who].broker();
   const core::Partition* replica = broker == nullptr ? nullptr : broker->partition(tp);
   if (replica == nullptr || !replica->is_leader() || from < replica->log().first_held()) return;

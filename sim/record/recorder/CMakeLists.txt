@@ -1,13 +1,10 @@
 # Observers that record the facts, consumer lag and time series while a simulation runs.
-kafkasim_module(recorder WARM PCH world
+kafkasim_module(recorder
   DEPENDS control timeline
-  SOURCES activity.cpp fact_recorder.cpp impairment_hosts.cpp impairment_links.cpp impairment_tracker.cpp labels.cpp
-    lag_meter.cpp partition_availability.cpp record_cleanup.cpp record_decisions.cpp record_end_state.cpp
-    record_failures.cpp record_groups.cpp record_partitions.cpp record_positions.cpp record_producers.cpp
-    record_timeline.cpp record_transactions.cpp series.cpp waits/wait_cluster.cpp waits/wait_consumers.cpp
-          waits/wait_coordinators.cpp
-    waits/wait_disks.cpp waits/wait_groups.cpp waits/wait_producers.cpp waits/wait_reader.cpp waits/wait_requests.cpp
-          waits/wait_sampler.cpp
-  SOURCES waits/wait_restores.cpp
-  SOURCES count_series.cpp fault_series.cpp waits/wait_reconciliation.cpp
-  SOURCES waits/wait_share_groups.cpp)
+  HOT activity.cpp fact_recorder.cpp impairment_hosts.cpp impairment_tracker.cpp lag_meter.cpp record_cleanup.cpp
+    record_decisions.cpp record_failures.cpp record_groups.cpp record_partitions.cpp record_positions.cpp
+    record_producers.cpp record_timeline.cpp record_transactions.cpp series.cpp waits/wait_cluster.cpp
+    waits/wait_consumers.cpp waits/wait_coordinators.cpp waits/wait_groups.cpp waits/wait_producers.cpp
+    waits/wait_reader.cpp waits/wait_requests.cpp waits/wait_restores.cpp waits/wait_sampler.cpp
+  SOURCES count_series.cpp fault_series.cpp impairment_links.cpp labels.cpp partition_availability.cpp
+    record_end_state.cpp waits/wait_disks.cpp waits/wait_reconciliation.cpp waits/wait_share_groups.cpp)

@@ -234,7 +234,7 @@ void CountRecorder::executing(const World& world, std::uint64_t, const Event& ev
 
 // The conditions are those of the metrics `elections`, `isr_shrinks` and `isr_expands`.
 void CountRecorder::noted(const World& world, HostIndex, const Note& note) {
-  const auto& changed = std::get<PartitionChanged>(note);
+  const auto& changed = get<PartitionChanged>(note);
   const PartitionRegistration &before = changed.before, &after = changed.after;
   const std::string partition = View{world}.names().name(changed.partition);
   if (before.replicas.empty() || partition.starts_with("__")) return;

@@ -27,8 +27,8 @@ Recording::Recording(const World& world)
       waits_{world, impairments_, control_.facts(), facts_.waits},
       hosts_(world.hosts.size()),
       entries_(world.scenario().timeline.size()) {
-  static_assert(std::variant_size_v<Note::variant> <= 64);
-  for (std::size_t kind = 0; kind < std::variant_size_v<Note::variant>; ++kind)
+  static_assert(kAlternativeCount<Note> <= 64);
+  for (std::size_t kind = 0; kind < kAlternativeCount<Note>; ++kind)
     if (waits_.watches(kind)) sampled_notes_ |= std::uint64_t{1} << kind;
   add_hosts();
   const std::int32_t offsets_partitions = world.scenario().cluster.config.offsets_topic_num_partitions;
@@ -89,18 +89,16 @@ constexpr bool Recording::handles() {
 }
 
 bool Recording::watches(std::size_t note_kind) const {
-  const auto handled = [](auto kind) { return handles<boost::mp11::mp_at<Note::variant, decltype(kind)>>(); };
+  const auto handled = [](auto kind) { return handles<boost::mp11::mp_at<Note::Alternatives, decltype(kind)>>(); };
   return (sampled_notes_ >> note_kind & 1) != 0 || control_.watches(note_kind) ||
-         boost::mp11::mp_with_index<std::variant_size_v<Note::variant>>(note_kind, handled);
+         boost::mp11::mp_with_index<kAlternativeCount<Note>>(note_kind, handled);
 }
 
 void Recording::noted(HostIndex origin, const Note& note) {
   now_.at = world().now();  // observers do not see events that only evaluate the timeline
-  std::visit(
-      [&]<class NoteType>(const NoteType& typed_note) {
-        if constexpr (handles<NoteType>()) on(origin, typed_note);
-      },
-      note);
+  note.visit([&]<class NoteType>(const NoteType& typed_note) {
+    if constexpr (handles<NoteType>()) on(origin, typed_note);
+  });
   if (!control_.facts().single) control_.noted(world(), origin, note);
   if ((sampled_notes_ >> note.index() & 1) != 0) waits_.noted(world(), origin, note);
 }
@@ -118,7 +116,7 @@ void Recording::before(std::uint64_t number, const Event& event) {
   if (event.kind == event_kind::packet || event.kind == event_kind::served || event.kind == event_kind::handled) {
     const Envelope& envelope = world().network.envelopes().at(event.payload);
     connection_ = envelope.connection;
-    if (admin_ && requester() == admin_) admin_request_ = std::get<Request>(envelope.body);
+    if (admin_ && requester() == admin_) admin_request_ = get<Request>(envelope.body);
   } else if (event.kind == event_kind::entry) {
     entry_ = entry_of(world(), event);
     if (world().scenario().timeline[*entry_].verb().can_lose_data) snapshot_logs();
@@ -148,7 +146,7 @@ void Recording::call_returned(HostIndex origin, const CallReturned& returned) {
   const bool failed = returned.error != ErrorCode::NONE || !returned.exception.empty();
   if (origin == admin_) {
     const std::optional<Request> request = std::exchange(admin_request_, std::nullopt);
-    const auto* commit = request ? std::get_if<OffsetCommitRequest>(&*request) : nullptr;
+    const auto* commit = request ? get_if<OffsetCommitRequest>(&*request) : nullptr;
     if (commit != nullptr && !failed) record_offset_reset(*commit);
   } else if (failed) {
     record_failed_call(origin, {.error = returned.error, .exception = std::string{returned.exception}, .since = began});

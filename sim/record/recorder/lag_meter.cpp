@@ -54,16 +54,16 @@ bool LagMeter::watches(std::size_t note_kind) const {
 }
 
 void LagMeter::noted(const World& world, HostIndex, const Note& note) {
-  if (const auto* changed = std::get_if<ShareRecordsChanged>(&note)) return count_completed(world, changed->key);
-  if (const auto* loaded = std::get_if<ShareStateLoaded>(&note)) return count_completed(world, loaded->state.key);
-  if (const auto* deletion = std::get_if<TopicDeleted>(&note)) {
+  if (const auto* changed = get_if<ShareRecordsChanged>(&note)) return count_completed(world, changed->key);
+  if (const auto* loaded = get_if<ShareStateLoaded>(&note)) return count_completed(world, loaded->state.key);
+  if (const auto* deletion = get_if<TopicDeleted>(&note)) {
     for (auto& [name, group] : groups_) {
       forget_offsets(group, *deletion);
       look(world, group);
     }
     return;
   }
-  const auto& moved = std::get<HighWatermarkMoved>(note);
+  const auto& moved = get<HighWatermarkMoved>(note);
   if (moved.partition.topic == world.plan->names->offsets_topic) return hear_commits(world, moved.partition);
   const auto readers = readers_.find(moved.partition.topic);
   if (readers == readers_.end()) return;
@@ -117,10 +117,10 @@ bool LagMeter::read_new_commits(Group& group, GroupId id, const core::GroupCoord
     return candidate.next_offset() <= group.commits_until;
   });
   for (; batch != batches.end() && batch->base_offset < end; ++batch) {
-    const auto* records = batch->contents ? std::get_if<GroupRecords>(&*batch->contents) : nullptr;
+    const auto* records = batch->contents ? get_if<GroupRecords>(&*batch->contents) : nullptr;
     if (records == nullptr) return false;  // a transaction marker
     for (const GroupRecord& record : *records) {
-      const auto* commit = std::get_if<OffsetCommitRecord>(&record.value);
+      const auto* commit = get_if<OffsetCommitRecord>(&record.value);
       const auto found = commit != nullptr && commit->group == id ? committed.find(commit->partition) : committed.end();
       if (found != committed.end()) set_committed(group, found->first, found->second.offset);
     }

@@ -10,7 +10,7 @@
 namespace kafkasim::sim {
 namespace {
 
-bool is_client(const Host& host) { return host.role == Role::producer || host.role == Role::consumer; }
+bool is_producer_or_consumer(const Host& host) { return host.role == Role::producer || host.role == Role::consumer; }
 
 // Whether the broker's process runs and some client can reach it. A scenario may have no clients.
 bool is_available(const View& view, BrokerId id) {
@@ -21,9 +21,9 @@ bool is_available(const View& view, BrokerId id) {
   if (broker->broker() == nullptr || !broker->broker()->accepts_clients()) return false;
   const auto& hosts = view.hosts();
   const Topology& topology = view.topology();
-  return std::none_of(hosts.begin(), hosts.end(), is_client) ||
+  return std::none_of(hosts.begin(), hosts.end(), is_producer_or_consumer) ||
          std::any_of(hosts.begin(), hosts.end(), [&](const Host& host) {
-           return is_client(host) && topology.reachable(host.index, broker->index) &&
+           return is_producer_or_consumer(host) && topology.reachable(host.index, broker->index) &&
                   topology.reachable(broker->index, host.index);
          });
 }

@@ -75,8 +75,8 @@ void Recording::add_abort(HostIndex producer, const AbortFact& abort) {
 // A broker appended a batch while it served the admin client.
 void Recording::record_admin_marker(HostIndex broker, const LogAppended& note) {
   const core::Log* log = view().log(note.partition, host(broker).node);
-  if (!std::holds_alternative<WriteTxnMarkersRequest>(*admin_request_) || log == nullptr ||
-      log->aborted_index().empty() || log->aborted_index().back().marker != note.from)
+  if (!holds_alternative<WriteTxnMarkersRequest>(*admin_request_) || log == nullptr || log->aborted_index().empty() ||
+      log->aborted_index().back().marker != note.from)
     return;
   const core::CompletedTransaction& transaction = log->aborted_index().back();
   AbortFact abort{.by = AbortFact::By::admin_marker,

@@ -33,7 +33,7 @@ class Recording {
     world_ = &world;
     return *this;
   }
-  /// Whether noted() needs the notes with this index in Note::variant.
+  /// Whether noted() needs the notes with this index in Note::Alternatives.
   bool watches(std::size_t note_kind) const;
   /// Call it before each event. It records the changes of the previous event that no note reported, samples the waits
   /// if a sample is due, and makes `event` the current event.

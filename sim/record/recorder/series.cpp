@@ -119,11 +119,11 @@ void SeriesRecorder::noted(const World& world, HostIndex who, const Note& note) 
   const auto producer = std::partition_point(producers_.begin(), producers_.end(),
                                              [who](const Producer& earlier) { return earlier.host < who; });
   if (producer == producers_.end() || producer->host != who) return;
-  if (const auto* closed = std::get_if<BatchClosed>(&note)) {
+  if (const auto* closed = get_if<BatchClosed>(&note)) {
     for (const RecordRun& run : closed->runs) sent(*producer, run);
-  } else if (const auto* rejected = std::get_if<RecordsRejected>(&note)) {
+  } else if (const auto* rejected = get_if<RecordsRejected>(&note)) {
     sent(*producer, rejected->run);
-  } else if (const auto* acked = std::get_if<BatchAcked>(&note)) {
+  } else if (const auto* acked = get_if<BatchAcked>(&note)) {
     const Payload* payload = world.history.payload(acked->payload);
     if (payload == nullptr) return;
     for (const RecordRun& run : payload->runs)

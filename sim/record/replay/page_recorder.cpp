@@ -30,10 +30,10 @@ Duration min_plateau_of(const World& world) {
 }
 // A standby controller keeps no sessions. The pings of a starting broker do not renew the session of its registration.
 bool renews_broker_session(const World& world, const Connection& connection, const Request& request) {
-  if (std::holds_alternative<BrokerHeartbeatRequest>(request))
+  if (holds_alternative<BrokerHeartbeatRequest>(request))
     return has_single_controller(world.scenario().cluster) ||
            world.hosts[connection.server].node == View{world}.active_controller();
-  if (!std::holds_alternative<ZooKeeperPingRequest>(request)) return false;
+  if (!holds_alternative<ZooKeeperPingRequest>(request)) return false;
   const core::Broker* broker = world.hosts[connection.client].broker();
   return broker != nullptr && broker->accepts_clients();
 }
@@ -111,16 +111,16 @@ void PageRecorder::executing(const World& world, std::uint64_t number, const Eve
   }
   if (event.kind != event_kind::served) return;
   const Envelope& envelope = world.network.envelopes().at(event.payload);
-  const auto* request = std::get_if<Request>(&envelope.body);
+  const auto* request = get_if<Request>(&envelope.body);
   if (request == nullptr) return;
   const HostIndex sender = world.network.connection(envelope.connection).client;
-  const bool joins = std::holds_alternative<JoinGroupRequest>(*request);
+  const bool joins = holds_alternative<JoinGroupRequest>(*request);
   if (joins) trackers.groups.joined(sender, event.at);
   if (joins || renews_broker_session(world, world.network.connection(envelope.connection), *request) ||
-      std::holds_alternative<HeartbeatRequest>(*request) || std::holds_alternative<SyncGroupRequest>(*request) ||
-      std::holds_alternative<ShareGroupHeartbeatRequest>(*request) ||
-      std::holds_alternative<ConsumerGroupHeartbeatRequest>(*request) ||
-      (std::holds_alternative<OffsetCommitRequest>(*request) && !trackers.hosts.uses_consumer_protocol(sender)))
+      holds_alternative<HeartbeatRequest>(*request) || holds_alternative<SyncGroupRequest>(*request) ||
+      holds_alternative<ShareGroupHeartbeatRequest>(*request) ||
+      holds_alternative<ConsumerGroupHeartbeatRequest>(*request) ||
+      (holds_alternative<OffsetCommitRequest>(*request) && !trackers.hosts.uses_consumer_protocol(sender)))
     trackers.hosts.on_heartbeat(sender, event.at);
 }
 
@@ -128,55 +128,55 @@ void PageRecorder::skipped(const World& world, Instant from) { trackers_->hosts.
 
 void PageRecorder::noted(const World& world, HostIndex host, const Note& note) {
   Trackers& trackers = *trackers_;
-  if (const auto* appended = std::get_if<LogAppended>(&note)) {
+  if (const auto* appended = get_if<LogAppended>(&note)) {
     trackers.logs.on(world, host, *appended);
     trackers.acks.on(world, host, *appended, trackers.logs);
-  } else if (const auto* moved = std::get_if<HighWatermarkMoved>(&note)) {
+  } else if (const auto* moved = get_if<HighWatermarkMoved>(&note)) {
     if (trackers.logs.on(world, host, *moved)) trackers.transactions.on(*moved);
-  } else if (const auto* closed = std::get_if<BatchClosed>(&note)) {
+  } else if (const auto* closed = get_if<BatchClosed>(&note)) {
     return trackers.acks.on(world, host, *closed);
-  } else if (const auto* acked = std::get_if<BatchAcked>(&note)) {
+  } else if (const auto* acked = get_if<BatchAcked>(&note)) {
     trackers.acks.on(world, host, *acked, trackers.logs);
-  } else if (const auto* rejected = std::get_if<RecordsRejected>(&note)) {
+  } else if (const auto* rejected = get_if<RecordsRejected>(&note)) {
     return trackers.acks.on(world, host, *rejected);
-  } else if (const auto* truncated = std::get_if<LogTruncated>(&note)) {
+  } else if (const auto* truncated = get_if<LogTruncated>(&note)) {
     trackers.logs.on(world, host, *truncated);
     trackers.acks.on(host, *truncated);
-  } else if (const auto* deleted = std::get_if<SegmentsDeleted>(&note)) {
+  } else if (const auto* deleted = get_if<SegmentsDeleted>(&note)) {
     return trackers.logs.on(world, host, *deleted);
-  } else if (const auto* compacted = std::get_if<LogCompacted>(&note)) {
+  } else if (const auto* compacted = get_if<LogCompacted>(&note)) {
     return trackers.logs.on(world, host, *compacted);
-  } else if (const auto* change = std::get_if<PartitionChanged>(&note)) {
+  } else if (const auto* change = get_if<PartitionChanged>(&note)) {
     trackers.logs.on(world, host, *change);
-  } else if (const auto* deletion = std::get_if<TopicDeleted>(&note)) {
+  } else if (const auto* deletion = get_if<TopicDeleted>(&note)) {
     trackers.logs.on(world, *deletion);
     trackers.acks.on(world, *deletion);
     trackers.groups.on(world, *deletion);
-  } else if (const auto* leads = std::get_if<BecameLeader>(&note)) {
+  } else if (const auto* leads = get_if<BecameLeader>(&note)) {
     trackers.logs.on(world, host, *leads);
-  } else if (const auto* follows = std::get_if<BecameFollower>(&note)) {
+  } else if (const auto* follows = get_if<BecameFollower>(&note)) {
     trackers.logs.on(world, host, *follows);
-  } else if (const auto* learned = std::get_if<LeaderLearned>(&note)) {
+  } else if (const auto* learned = get_if<LeaderLearned>(&note)) {
     trackers.logs.on(world, host, *learned);
-  } else if (const auto* fencing = std::get_if<BrokerFencing>(&note)) {
+  } else if (const auto* fencing = get_if<BrokerFencing>(&note)) {
     trackers.hosts.on_fencing(fencing->broker, fencing->fenced, world.now());
     trackers.host_changed = true;
-  } else if (const auto* state = std::get_if<GroupStateChanged>(&note)) {
+  } else if (const auto* state = get_if<GroupStateChanged>(&note)) {
     trackers.groups.on(world, *state);
-  } else if (const auto* assigned = std::get_if<PartitionsAssigned>(&note)) {
+  } else if (const auto* assigned = get_if<PartitionsAssigned>(&note)) {
     trackers.groups.on(world, host, *assigned);
-  } else if (const auto* revoked = std::get_if<PartitionsRevoked>(&note)) {
+  } else if (const auto* revoked = get_if<PartitionsRevoked>(&note)) {
     trackers.groups.on(world, host, *revoked);
-  } else if (const auto* share_group = std::get_if<ShareGroupChanged>(&note)) {
+  } else if (const auto* share_group = get_if<ShareGroupChanged>(&note)) {
     return trackers.groups.on(world, *share_group);
-  } else if (const auto* assignment = std::get_if<ShareAssignmentChanged>(&note)) {
+  } else if (const auto* assignment = get_if<ShareAssignmentChanged>(&note)) {
     return trackers.groups.on(world, host, *assignment);
-  } else if (const auto* position = std::get_if<PositionSet>(&note)) {
+  } else if (const auto* position = get_if<PositionSet>(&note)) {
     return trackers.groups.on(world, host, *position);
-  } else if (const auto* committed = std::get_if<OffsetsCommitted>(&note)) {
+  } else if (const auto* committed = get_if<OffsetsCommitted>(&note)) {
     return trackers.groups.on(world, host, *committed);
-  } else if (std::holds_alternative<BrokerStateChanged>(note) || std::holds_alternative<LogDirFailed>(note) ||
-             std::holds_alternative<ControllerChanged>(note) || std::holds_alternative<QuorumRoleChanged>(note)) {
+  } else if (holds_alternative<BrokerStateChanged>(note) || holds_alternative<LogDirFailed>(note) ||
+             holds_alternative<ControllerChanged>(note) || holds_alternative<QuorumRoleChanged>(note)) {
     trackers.host_changed = true;
   }
   trackers.diagrams.noted(world, host, note);

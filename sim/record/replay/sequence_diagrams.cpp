@@ -30,8 +30,8 @@ std::string_view kind_of(const Envelope& envelope) {
 }
 
 std::string_view api_of(const Envelope& envelope) {
-  if (const auto* request = std::get_if<Request>(&envelope.body)) return api_name(*request);
-  if (const auto* response = std::get_if<Response>(&envelope.body)) return api_name(*response);
+  if (const auto* request = get_if<Request>(&envelope.body)) return api_name(*request);
+  if (const auto* response = get_if<Response>(&envelope.body)) return api_name(*response);
   return {};
 }
 
@@ -83,12 +83,12 @@ void SequenceDiagrams::mark(const World& world, HostIndex host, TopicPartition t
 }
 
 void SequenceDiagrams::noted(const World& world, HostIndex host, const Note& note) {
-  if (const auto* appended = std::get_if<LogAppended>(&note)) {
+  if (const auto* appended = get_if<LogAppended>(&note)) {
     mark(world, host, appended->partition, appended->payload.client >= 0 ? kStores : kCopies, "", appended->payload,
          appended->to.value());
-  } else if (const auto* moved = std::get_if<HighWatermarkMoved>(&note)) {
+  } else if (const auto* moved = get_if<HighWatermarkMoved>(&note)) {
     mark(world, host, moved->partition, kWatermark, "", {}, moved->to.value());
-  } else if (const auto* sent = std::get_if<BatchSent>(&note)) {
+  } else if (const auto* sent = get_if<BatchSent>(&note)) {
     mark(world, host, sent->partition, kSent, "", sent->payload);
     const auto watched = watched_.find(host);
     if (watched == watched_.end() || !fault_free_ || sent->attempt > 0 || watched->second.at != kNever ||
@@ -100,36 +100,36 @@ void SequenceDiagrams::noted(const World& world, HostIndex host, const Note& not
         (previous != batch_diagrams_.end() && world.now() - previous->second.watched.at < kBatchInterval))
       return;
     watched->second = {sent->payload, sent->partition, steps_.back().number, world.now(), payload->records};
-  } else if (const auto* acked = std::get_if<BatchAcked>(&note)) {
+  } else if (const auto* acked = get_if<BatchAcked>(&note)) {
     mark(world, host, acked->partition, kAcknowledged, "", acked->payload);
   } else {
     key_event_ = !steps_.empty();
-    if (const auto* truncated = std::get_if<LogTruncated>(&note)) {
+    if (const auto* truncated = get_if<LogTruncated>(&note)) {
       mark(world, host, truncated->partition, "truncates offsets ",
            grouped(truncated->to.value()) + " to " + grouped(truncated->from.value() - 1));
-    } else if (const auto* change = std::get_if<PartitionChanged>(&note)) {
+    } else if (const auto* change = get_if<PartitionChanged>(&note)) {
       const BrokerId leader = change->after.leader;
       mark(world, host, change->partition, leader.known() ? "leader " : "no leader",
            leader.known() ? std::to_string(leader.value()) + ", ISR " + ids(change->after.isr) : "");
-    } else if (const auto* leads = std::get_if<BecameLeader>(&note)) {
+    } else if (const auto* leads = get_if<BecameLeader>(&note)) {
       mark(world, host, leads->partition, "becomes leader");
-    } else if (const auto* follows = std::get_if<BecameFollower>(&note)) {
+    } else if (const auto* follows = get_if<BecameFollower>(&note)) {
       mark(world, host, follows->partition, "follows broker ", std::to_string(follows->leader.value()));
-    } else if (const auto* learned = std::get_if<LeaderLearned>(&note)) {
+    } else if (const auto* learned = get_if<LeaderLearned>(&note)) {
       mark(world, host, learned->partition, "learns of leader ", std::to_string(learned->leader.value()));
-    } else if (const auto* fencing = std::get_if<BrokerFencing>(&note)) {
+    } else if (const auto* fencing = get_if<BrokerFencing>(&note)) {
       const bool zookeeper = world.scenario().cluster.zookeeper > 0;
       const char* removal = zookeeper ? "removes broker " : "fences broker ";
       const char* addition = zookeeper ? "registers broker " : "unfences broker ";
       mark(world, host, {}, fencing->fenced ? removal : addition, std::to_string(fencing->broker.value()));
-    } else if (const auto* controller = std::get_if<ControllerChanged>(&note)) {
+    } else if (const auto* controller = get_if<ControllerChanged>(&note)) {
       mark(world, host, {}, "active controller in epoch ", std::to_string(controller->epoch));
-    } else if (const auto* lost = std::get_if<ConnectionLost>(&note)) {
+    } else if (const auto* lost = get_if<ConnectionLost>(&note)) {
       mark(world, host, {}, "disconnected from broker ", std::to_string(lost->peer.value()));
-    } else if (const auto* assigned = std::get_if<PartitionsAssigned>(&note)) {
+    } else if (const auto* assigned = get_if<PartitionsAssigned>(&note)) {
       mark(world, host, {},
            "partitions assigned: ", grouped(std::ssize(assigned->partitions) + std::ssize(assigned->kept)));
-    } else if (const auto* revoked = std::get_if<PartitionsRevoked>(&note)) {
+    } else if (const auto* revoked = get_if<PartitionsRevoked>(&note)) {
       if (has_partitions(world, host))
         mark(world, host, {}, "partitions revoked: ", grouped(std::ssize(revoked->partitions)));
       else

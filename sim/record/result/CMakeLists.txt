@@ -1,5 +1,5 @@
 # The result of a run as plain data: metrics, findings and key events.
-kafkasim_module(result PCH world
+kafkasim_module(result
   DEPENDS recorder simulation
-  SOURCES alert_figures.cpp bottleneck.cpp cause.cpp finding.cpp result.cpp symptom_kind.cpp
-  SOURCES share_figures.cpp outside_figures.cpp)
+  HOT cause.cpp finding.cpp
+  SOURCES alert_figures.cpp bottleneck.cpp outside_figures.cpp result.cpp share_figures.cpp symptom_kind.cpp)

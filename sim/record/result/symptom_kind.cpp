@@ -122,7 +122,7 @@ bool is_measured_by_output(const Result& result, std::string_view client, Sympto
 }
 
 // A divergence belongs to a partition. Its finding names the producer of the first affected record.
-std::int64_t diverged_offsets(const Result& result, std::string_view filter) {
+std::int64_t count_diverged_offsets(const Result& result, std::string_view filter) {
   std::int64_t total = 0;
   for (const auto& [name, figures] : result.partitions) total += figures.diverged;
   for (const Finding& finding : result.findings)
@@ -178,7 +178,7 @@ bool matches_client(std::string_view client, std::string_view filter) {
 
 std::int64_t amount(const Result& result, SymptomKind kind, std::string_view filter) {
   if (kind == SymptomKind::controller) return result.longest_controller_outage.count();
-  if (kind == SymptomKind::diverged) return diverged_offsets(result, filter);
+  if (kind == SymptomKind::diverged) return count_diverged_offsets(result, filter);
   std::int64_t total = 0;
   each_amount(result, kind, !filter.empty(), [&](std::string_view name, std::int64_t value) {
     if (matches_client(name, filter)) add_amount(total, kind, value);

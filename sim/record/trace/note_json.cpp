@@ -277,7 +277,7 @@ void write_note(JsonWriter& json, const World& world, HostIndex who, const Note&
   json.begin_object(true);
   const core::Consumer* consumer = world.hosts.at(who).consumer();
   NoteWriter writer{json, *world.plan->names, consumer != nullptr && consumer->protocol() == GroupProtocol::consumer};
-  std::visit(writer, note);
+  note.visit(writer);
   json.key("who").string(world.hosts.at(who).name);
   json.end_object();
 }

@@ -23,9 +23,9 @@ LogLevel level_of(std::size_t kind) {
 // The verdict tells what a run did: a warning is only what an operator chose and may regret.
 LogLevel level_of(const Note& note) {
   // Decisions about single batches and segments are as frequent as those.
-  const auto* decided = std::get_if<Decided>(&note);
+  const auto* decided = get_if<Decided>(&note);
   if (decided != nullptr && is_frequent(decided->decision)) return LogLevel::debug;
-  const auto* change = std::get_if<PartitionChanged>(&note);
+  const auto* change = get_if<PartitionChanged>(&note);
   return change != nullptr && change->unclean ? LogLevel::warn : level_of(note.index());
 }
 

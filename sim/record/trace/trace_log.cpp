@@ -29,8 +29,8 @@ void append_message_text(std::string& text, const World& world, const Event& eve
   if (!has_message(event.kind)) return;
   static constexpr std::string_view kKinds[] = {"SYN", "SYN ACK", "refused", "request", "response", "FIN", "RST"};
   const Envelope& of = envelope(world, event);
-  if (const auto* request = std::get_if<Request>(&of.body)) text.append(api_name(*request)).push_back(' ');
-  if (const auto* response = std::get_if<Response>(&of.body)) text.append(api_name(*response)).push_back(' ');
+  if (const auto* request = get_if<Request>(&of.body)) text.append(api_name(*request)).push_back(' ');
+  if (const auto* response = get_if<Response>(&of.body)) text.append(api_name(*response)).push_back(' ');
   text.append(kKinds[static_cast<std::size_t>(of.kind)]);
 }
 

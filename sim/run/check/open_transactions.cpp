@@ -3,7 +3,6 @@
 #include <deque>
 #include <map>
 #include <set>
-#include <variant>
 
 #include "core/log/log.hpp"
 #include "core/replication/partition.hpp"
@@ -52,7 +51,7 @@ class StableOffsetReplay {
     const auto open = open_.find(marker.producer_id);
     if (open == open_.end()) return;
     // Compaction may leave only the header of a marker whose records are gone.
-    if (marker.contents && !std::get<TransactionMarker>(*marker.contents).commit) aborted_.insert(open->second);
+    if (marker.contents && !get<TransactionMarker>(*marker.contents).commit) aborted_.insert(open->second);
     open_offsets_.erase(open->second);
     open_.erase(open);
   }

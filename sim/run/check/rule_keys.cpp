@@ -88,7 +88,7 @@ void merge_firsts(std::map<std::int32_t, Instant>& into, const std::map<std::int
   }
 }
 
-core::KeyHash hash_of(const ProducerSpec& producer) {
+core::KeyHash partitioner_hash(const ProducerSpec& producer) {
   return producer.partition.kind == PartitionChoice::Kind::partitioner ? core::key_hash_of(producer.config)
                                                                        : core::KeyHash::none;
 }
@@ -96,10 +96,10 @@ core::KeyHash hash_of(const ProducerSpec& producer) {
 }  // namespace
 
 const ProducerSpec* other_partitioner(const Scenario& scenario, const ProducerSpec& producer) {
-  const core::KeyHash own_hash = hash_of(producer);
+  const core::KeyHash own_hash = partitioner_hash(producer);
   if (own_hash == core::KeyHash::none) return nullptr;
   for (const ProducerSpec& other : scenario.producers)
-    if (hash_of(other) != core::KeyHash::none && hash_of(other) != own_hash &&
+    if (partitioner_hash(other) != core::KeyHash::none && partitioner_hash(other) != own_hash &&
         std::find_first_of(other.topics.begin(), other.topics.end(), producer.topics.begin(), producer.topics.end()) !=
             other.topics.end())
       return &other;
@@ -132,12 +132,13 @@ void judge_keys(const View& view, Verdict& verdict) {
     for (const auto& [tp, part] : producer.by_partition)
       if (const core::Log* log = authoritative_log(view, tp)) keys.read(tp, *log);
     if (other_partitioner(view.scenario(), spec_of(host)) != nullptr)
-      for (const auto& [key, firsts] : keys.partitions) merge_firsts(by_hash[hash_of(spec_of(host))][key], firsts);
+      for (const auto& [key, firsts] : keys.partitions)
+        merge_firsts(by_hash[partitioner_hash(spec_of(host))][key], firsts);
     by_producer[host] = std::move(keys.partitions);
   }
   for (auto& [host, partitions] : by_producer) {
     ProducerVerdict& producer = verdict.producers.at(host);
-    const core::KeyHash own_hash = hash_of(spec_of(host));
+    const core::KeyHash own_hash = partitioner_hash(spec_of(host));
     for (auto& [key, firsts] : partitions) {
       const bool split_alone = firsts.size() > 1;
       for (const auto& [hash, others] : by_hash)

@@ -16,8 +16,8 @@ const IntervalSet& compacted_of(const ProducerHistory& producer, TopicPartition 
 
 // `removed`: retention took it from the leader's log, so that it is neither there nor lost; nor are records in
 // `compacted`. `runs`: the process that sends it does.
-void judge(const Payload& payload, bool removed, bool runs, const IntervalSet& there, const IntervalSet& compacted,
-           ProducerVerdict& result) {
+void check_payload(const Payload& payload, bool removed, bool runs, const IntervalSet& there,
+                   const IntervalSet& compacted, ProducerVerdict& result) {
   RecordVerdict& at = result.by_partition[payload.partition];
   for (const RecordRun& run : payload.runs) {
     const std::int64_t begin = run.first, end = run.first + run.count;
@@ -101,8 +101,8 @@ void judge_lost(const View& view, Verdict& verdict, const StoredRecords& stored)
       if (payload.state != Payload::State::pending && complete.contains(payload.partition)) return;
       const Host& at = view.host(who);
       const bool runs = at.producer() != nullptr && id.client == at.node.value();
-      judge(payload, of.removed.contains(id), runs, stored.records(who, payload.partition),
-            compacted_of(of, payload.partition), result);
+      check_payload(payload, of.removed.contains(id), runs, stored.records(who, payload.partition),
+                    compacted_of(of, payload.partition), result);
     });
     judge_unsent(producer.unsent, host, stored, result);
     result.under_way += judge_unsent(still_queued(view, host), host, stored, result);

@@ -1,4 +1,4 @@
 # Disks: the page cache, flushes and request queues.
-kafkasim_module(disk HOT PCH base
+kafkasim_module(disk
   DEPENDS kernel
-  SOURCES disk.cpp page_cache.cpp)
+  HOT disk.cpp page_cache.cpp)

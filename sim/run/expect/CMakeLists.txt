@@ -1,4 +1,5 @@
 # Compiles and evaluates the expressions of `expect`, `when` and `show`.
-kafkasim_module(expect WARM PCH world
+kafkasim_module(expect
   DEPENDS metrics yaml
-  SOURCES compile.cpp type_check.cpp evaluate.cpp expectations.cpp time_scopes.cpp metric_uses.cpp recorder.cpp)
+  HOT recorder.cpp
+  SOURCES compile.cpp evaluate.cpp expectations.cpp metric_uses.cpp time_scopes.cpp type_check.cpp)

@@ -21,12 +21,12 @@ struct Mistake {
   ParseError error;
 };
 
-std::string key_of(const Expression& call) {
+std::string call_key(const Expression& call) {
   std::string key = call.text + "(";
   for (std::size_t i = 0; i < call.arguments.size(); ++i) {
     if (i > 0) key += ", ";
     const Argument& argument = call.arguments[i];
-    if (!argument.call.empty()) key += key_of(argument.call.front());
+    if (!argument.call.empty()) key += call_key(argument.call.front());
     for (std::size_t w = 0; w < argument.words.size(); ++w) key += (w > 0 ? " " : "") + argument.words[w];
   }
   return key + ")";
@@ -216,7 +216,7 @@ class Compiler {
       auto bound = bind_name(from, scenario_, error);
       if (!bound) throw Mistake{error};
       made.name = std::move(*bound);
-      made.key = key_of(from);
+      made.key = call_key(from);
       if (from.text == "anomalies") check_anomaly(made.name.subject.word, from.column);
     }
     const bool counts = from.kind != Expression::Kind::list;  // differences, products and functions want measures

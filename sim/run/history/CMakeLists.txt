@@ -1,10 +1,8 @@
 # The history of what the clients did and saw. It is part of the state. A run reads only the records of
 # a batch from it.
-kafkasim_module(history HOT PCH effects
+kafkasim_module(history
   DEPENDS net client
-  SOURCES append_times.cpp burrow_window.cpp controller_history.cpp dated_count.cpp histogram.cpp history.cpp
-    history_groups.cpp history_partitions.cpp history_producers.cpp interval_set.cpp latency_split.cpp pause_parts.cpp
-    log_summary.cpp 
-    outside_history.cpp paged_counts.cpp pipeline_inputs.cpp takeovers.cpp
-  SOURCES history_deletions.cpp
-  SOURCES share_history.cpp)
+  HOT append_times.cpp burrow_window.cpp controller_history.cpp dated_count.cpp histogram.cpp history.cpp
+    history_deletions.cpp history_groups.cpp history_partitions.cpp history_producers.cpp interval_set.cpp
+    latency_split.cpp log_summary.cpp paged_counts.cpp takeovers.cpp
+  SOURCES outside_history.cpp pause_parts.cpp pipeline_inputs.cpp share_history.cpp special_members.cpp)

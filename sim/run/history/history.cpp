@@ -12,8 +12,8 @@ namespace {
 
 // Hundreds of equal errors in a row tell nothing: the story keeps what is rare or marks a turn.
 bool worth_telling(const StoryEvent& event) {
-  if (const auto* set = std::get_if<PositionSet>(&event.what)) return set->why == PositionSet::Why::truncated;
-  return !std::holds_alternative<BatchError>(event.what);
+  if (const auto* set = get_if<PositionSet>(&event.what)) return set->why == PositionSet::Why::truncated;
+  return !holds_alternative<BatchError>(event.what);
 }
 
 }  // namespace
@@ -170,8 +170,6 @@ std::pair<std::int64_t, Instant> History::record(const Payload& payload, std::in
   INVARIANT(false, "the record lies in its batch");
   return {};
 }
-
-DEFINE_SPECIAL_MEMBERS(History)
 
 void History::call_threw(HostIndex producer, ErrorCode error) { ++producers_.at(producer).exceptions[error]; }
 

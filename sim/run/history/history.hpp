@@ -14,6 +14,7 @@
 
 #include "core/base/dense_map.hpp"
 #include "core/base/special_members.hpp"
+#include "core/base/tagged_union.hpp"
 #include "core/protocol/batch.hpp"
 #include "core/protocol/catalogue.hpp"
 #include "core/protocol/effects.hpp"
@@ -302,8 +303,8 @@ struct StoryEvent {
   Instant at{};
   HostIndex who = 0;
   std::uint64_t event = 0;  // number of the executed event
-  std::variant<ConnectionLost, BrokerFencing, BrokerRegistered, PartitionChanged, LogTruncated, BecameLeader,
-               BrokerStateChanged, GroupStateChanged, BatchFailed, BatchError, ConsumerException, PositionSet>
+  TaggedUnion<ConnectionLost, BrokerFencing, BrokerRegistered, PartitionChanged, LogTruncated, BecameLeader,
+              BrokerStateChanged, GroupStateChanged, BatchFailed, BatchError, ConsumerException, PositionSet>
       what;
   friend bool operator==(const StoryEvent&, const StoryEvent&) = default;
   FIELDS(at, who, event, what)

@@ -10,7 +10,7 @@
 namespace kafkasim::sim {
 namespace {
 
-using State = GroupStateChanged::State;
+using GroupState = GroupStateChanged::State;
 
 void renew(GapMeter& gap, std::int64_t change, Instant now) {
   if (change > 0) gap.due(change, now);
@@ -426,8 +426,8 @@ void History::on(HostIndex, const GroupStateChanged& note, Instant now) {
     last.members = note.members;
     if (!is_rebalancing(note.state)) last.end = now;
   }
-  if (note.state == State::assigning && group.state != State::assigning) group.assigning.push_back({now});
-  if (note.state != State::assigning && group.state == State::assigning) group.assigning.back().end = now;
+  if (note.state == GroupState::assigning && group.state != GroupState::assigning) group.assigning.push_back({now});
+  if (note.state != GroupState::assigning && group.state == GroupState::assigning) group.assigning.back().end = now;
   group.state = note.state;
   group.epoch = note.generation;
   group.size = note.members;

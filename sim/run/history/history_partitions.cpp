@@ -1,7 +1,6 @@
 // The part of History that tracks partitions: leaders, the ISR, availability, appends and transaction markers.
 #include <algorithm>
 #include <cstdint>
-#include <variant>
 
 #include "sim/run/history/history.hpp"
 
@@ -152,7 +151,7 @@ void History::leader_appended(TopicPartition tp, const Batch& batch, Instant now
                                                                               batch.next_offset().value());
     return;
   }
-  const TransactionMarker* marker = batch.contents ? std::get_if<TransactionMarker>(&*batch.contents) : nullptr;
+  const TransactionMarker* marker = batch.contents ? get_if<TransactionMarker>(&*batch.contents) : nullptr;
   PartitionHistory& partition = partitions_[tp];
   const auto open = partition.undecided.find(batch.producer_id);
   if (marker == nullptr || open == partition.undecided.end()) return;

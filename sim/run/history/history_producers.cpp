@@ -7,7 +7,7 @@
 namespace kafkasim::sim {
 namespace {
 
-std::int32_t records_in(const RecordRuns& runs) {
+std::int32_t records_in_runs(const RecordRuns& runs) {
   std::int32_t count = 0;
   for (const RecordRun& run : runs) count += run.count;
   return count;
@@ -99,7 +99,7 @@ void History::on(HostIndex who, BatchClosed& note, Instant now) {
   Payload& payload = at.payloads.append(note.payload);
   payload.partition = note.partition;
   payload.size_bytes = note.size_bytes;
-  payload.records = records_in(note.runs);
+  payload.records = records_in_runs(note.runs);
   payload.runs = std::move(note.runs);
   payload.closed = now;
   ++at.open_batches;

@@ -40,7 +40,7 @@ void LatencySplits::compressed(PayloadId batch, Instant until, const History& hi
 }
 
 void LatencySplits::note_served(const Envelope& request, Instant now, const History& history) {
-  const auto* produce = std::get_if<ProduceRequest>(&std::get<Request>(request.body));
+  const auto* produce = get_if<ProduceRequest>(&get<Request>(request.body));
   if (produce == nullptr) return;
   for (const ProduceRequest::Partition& one : produce->partitions) {
     Way* const way = way_of(one.batch.payload, history);

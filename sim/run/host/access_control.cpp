@@ -138,10 +138,10 @@ bool admit_request(World& world, RequestToken token, Request& request, Turn& tur
   }
   const core::Authorizer& authorizer = world.security->authorizer;
   if (authorizer.empty()) return true;
-  const auto* produce = std::get_if<ProduceRequest>(&request);
+  const auto* produce = get_if<ProduceRequest>(&request);
   const bool without_response = produce != nullptr && produce->acks == Acks::none;
   const bool creates_topics =
-      std::holds_alternative<MetadataRequest>(request) && broker_settings(world, server).auto_create_topics_enable;
+      holds_alternative<MetadataRequest>(request) && broker_settings(world, server).auto_create_topics_enable;
   core::Authorization result =
       authorizer.authorize(client.principal, request, server.broker()->image(), creates_topics);
   for (const core::AclDenial& denial : result.denials)

@@ -46,7 +46,7 @@ void charge_compression(World& world, Host& producer, const BatchClosed& batch) 
 }
 
 Instant compressed_at(World& world, const Host& producer, const Request& request) {
-  const auto* produce = std::get_if<ProduceRequest>(&request);
+  const auto* produce = get_if<ProduceRequest>(&request);
   if (produce != nullptr && producer.codec_busy_until > world.now())
     for (const ProduceRequest::Partition& part : produce->partitions)
       world.splits.compressed(part.batch.payload, producer.codec_busy_until, world.history);
@@ -54,7 +54,7 @@ Instant compressed_at(World& world, const Host& producer, const Request& request
 }
 
 Duration charge_validation(World& world, const Host& broker, HostIndex client, const Request& request) {
-  const auto* produce = std::get_if<ProduceRequest>(&request);
+  const auto* produce = get_if<ProduceRequest>(&request);
   if (produce == nullptr || broker.broker() == nullptr) return {};
   CompressionWork& sent = world.history.compression_of(client);
   ++sent.requests;
@@ -80,8 +80,8 @@ Duration charge_validation(World& world, const Host& broker, HostIndex client, c
 }
 
 Duration charge_decompression(World& world, Host& consumer, const Response& response) {
-  const Duration time = time_to_decompress_all(std::get_if<FetchResponse>(&response)) +
-                        time_to_decompress_all(std::get_if<ShareFetchResponse>(&response));
+  const Duration time = time_to_decompress_all(get_if<FetchResponse>(&response)) +
+                        time_to_decompress_all(get_if<ShareFetchResponse>(&response));
   return time == Duration{} ? time : occupy_codec(world, consumer, time).busy.back().to - world.now();
 }
 

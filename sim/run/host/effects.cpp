@@ -90,11 +90,11 @@ struct Performer {
     if (world.outside && world.hosts[on.client].role == Role::outside) [[unlikely]]
       world.outside->on_reply(world, host, on.channel, reply.to.correlation, reply.response);
     std::int64_t record_bytes = 0;
-    if (const auto* const fetched = std::get_if<FetchResponse>(&reply.response)) {
+    if (const auto* const fetched = get_if<FetchResponse>(&reply.response)) {
       count_traffic(reply.to, bytes);
       record_bytes = read_records(on, *fetched, true, ready);
     }
-    if (const auto* const fetched = std::get_if<ShareFetchResponse>(&reply.response)) {
+    if (const auto* const fetched = get_if<ShareFetchResponse>(&reply.response)) {
       count_traffic(reply.to, bytes);
       record_bytes = read_records(on, *fetched, host.page_cache.is_off(), ready);
     }
@@ -161,7 +161,7 @@ struct Performer {
 
   void operator()(Note& note) {
     if (host.role == Role::restorer) return;  // it is in no group, and StateStores records what it does
-    std::visit([&](auto& what) { tell(what, note); }, note);
+    note.visit([&](auto& what) { tell(what, note); });
   }
 
   void report_response(RequestToken to, const Response* response, Instant sent) {
@@ -311,7 +311,7 @@ void perform(World& world, Host& host, Outbox& outbox) {
   const std::uint16_t generation = host.generation;
   Performer performer{.world = world, .host = host};
   for (Effect& effect : outbox.effects()) {
-    std::visit(performer, effect);
+    effect.visit(performer);
     if (host.generation != generation) break;  // the process ended itself: nothing more is done for it
   }
   outbox.clear();

@@ -14,7 +14,7 @@
 namespace kafkasim::sim {
 namespace {
 
-Duration draw(World& world, const Host& host, const DurationRange& range, Choice what) {
+Duration draw_in_range(World& world, const Host& host, const DurationRange& range, Choice what) {
   const std::int64_t span = nanoseconds(range.high - range.low);
   if (span == 0) return range.low;
   Choices& choices = world.rng.choices(host.rng_stream);
@@ -37,7 +37,7 @@ void keep_disk(World& world, Host& host) {
     host.quorum_state = broker->quorum_state();
     host.log_dir = std::move(*broker).take_disk();
   }
-  host.program = std::monostate{};
+  host.program = NoValue{};
 }
 
 void end_process(World& world, Host& host) {
@@ -61,7 +61,7 @@ void end_process(World& world, Host& host) {
 }
 
 bool gets_answer(const Request& request) {
-  const auto* produce = std::get_if<ProduceRequest>(&request);
+  const auto* produce = get_if<ProduceRequest>(&request);
   return produce == nullptr || produce->acks != Acks::none;
 }
 
@@ -76,7 +76,7 @@ void overtake_by_reset(World& world, Connection& on) {
   if (on.muted) --served;  // one is being worked on
   RingBuffer<std::uint32_t> left;
   for (auto at = on.unread.begin(); at != given_up; ++at) {
-    const bool answered = gets_answer(std::get<Request>(world.network.envelopes().at(*at).body));
+    const bool answered = gets_answer(get<Request>(world.network.envelopes().at(*at).body));
     if (answered && served == 0)
       world.network.envelopes().take(*at);
     else
@@ -107,7 +107,7 @@ void start_process(World& world, Host& host) {
   world.touched |= domain::hosts;
   const HostSpec& spec = world.scenario().cluster.host;
   const bool server = is_server_role(host.role);
-  const Duration start = server ? draw(world, host, spec.start, Choice::start_time) : Duration{};
+  const Duration start = server ? draw_in_range(world, host, spec.start, Choice::start_time) : Duration{};
   world.scheduler.schedule(world.now() + start, host.index, event_kind::started, host.generation);
 }
 
@@ -131,7 +131,7 @@ void crash(World& world, Host& host) {
     host.orphans.emplace_back(died, id);
   }
   end_process(world, host);
-  const Duration teardown = draw(world, host, world.scenario().cluster.host.teardown, Choice::service_time);
+  const Duration teardown = draw_in_range(world, host, world.scenario().cluster.host.teardown, Choice::service_time);
   world.scheduler.schedule(world.now() + teardown, host.index, event_kind::teardown, died);
 }
 
@@ -199,7 +199,7 @@ void shut_down(World& world, Host& host) {
 void begin_exit(World& world, Host& host) {
   host.state = ProcessState::stopping;
   world.touched |= domain::hosts;
-  const Duration stop = draw(world, host, world.scenario().cluster.host.stop, Choice::service_time);
+  const Duration stop = draw_in_range(world, host, world.scenario().cluster.host.stop, Choice::service_time);
   const Duration closing = host.broker() == nullptr ? Duration{} : host.broker()->closing_time();
   world.scheduler.schedule(world.now() + stop + closing, host.index, event_kind::stopped, host.generation);
 }

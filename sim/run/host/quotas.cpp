@@ -66,8 +66,8 @@ std::int64_t metered_fetch_bytes(const FetchResponse& response, std::int64_t wir
 
 // The records of a share fetch stay acquired, and the results of its acknowledgements are still sent.
 void remove_fetched_records(Response& response) {
-  if (auto* fetched = std::get_if<FetchResponse>(&response)) fetched->partitions.clear();
-  if (auto* shared = std::get_if<ShareFetchResponse>(&response))
+  if (auto* fetched = get_if<FetchResponse>(&response)) fetched->partitions.clear();
+  if (auto* shared = get_if<ShareFetchResponse>(&response))
     for (ShareFetchResponse::Partition& part : shared->partitions) {
       part.records = {};
       part.acquired.clear();
@@ -90,12 +90,12 @@ void meter_request(World& world, const Host& broker, Envelope& request) {
   const Host& client = world.hosts[world.network.connection(request.connection).client];
   if (client.role != Role::producer && client.role != Role::consumer && client.role != Role::restorer) return;
   MeteredConnection& metered = world.quotas->connections[request.connection];
-  auto& message = std::get<Request>(request.body);
+  auto& message = get<Request>(request.body);
   metered.serving = request.correlation;
   metered.thread_time = world.now() - request.began + 2 * world.plan->costs.network_thread.draw_duration(0);
-  metered.produced_bytes = std::holds_alternative<ProduceRequest>(message) ? request.bytes : 0;
-  if (auto* share = std::get_if<ShareFetchRequest>(&message)) limit_fetch_size(world, broker, client, *share);
-  if (auto* fetch = std::get_if<FetchRequest>(&message)) {
+  metered.produced_bytes = holds_alternative<ProduceRequest>(message) ? request.bytes : 0;
+  if (auto* share = get_if<ShareFetchRequest>(&message)) limit_fetch_size(world, broker, client, *share);
+  if (auto* fetch = get_if<FetchRequest>(&message)) {
     limit_fetch_size(world, broker, client, *fetch);
     metered.fetch_max_bytes = std::min(fetch->max_bytes, quota_config(broker).fetch_max_bytes);
     metered.partition_max_bytes = fetch->partitions.empty() ? 0 : fetch->partitions[0].partition_max_bytes;
@@ -113,9 +113,9 @@ bool meter_response(World& world, Host& broker, RequestToken token, Response* re
   if (response != nullptr) meter.record(QuotaType::request, nanoseconds(metered.thread_time));
   if (metered.produced_bytes > 0) meter.record(QuotaType::produce, metered.produced_bytes);
   std::int64_t fetched = 0;
-  if (response != nullptr && std::holds_alternative<ShareFetchResponse>(*response)) fetched = wire_size(*response);
-  if (response != nullptr && std::holds_alternative<FetchResponse>(*response))
-    fetched = metered_fetch_bytes(std::get<FetchResponse>(*response), wire_size(*response), metered);
+  if (response != nullptr && holds_alternative<ShareFetchResponse>(*response)) fetched = wire_size(*response);
+  if (response != nullptr && holds_alternative<FetchResponse>(*response))
+    fetched = metered_fetch_bytes(get<FetchResponse>(*response), wire_size(*response), metered);
   if (fetched > 0) meter.record(QuotaType::fetch, fetched);
 
   Throttle throttle = meter.longest;

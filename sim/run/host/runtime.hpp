@@ -56,25 +56,23 @@ void call_process(World& world, Host& host, Step&& step) {
   Turn turn{
       .now = world.now(), .wall = host.wall(world.now()), .choices = world.rng.choices(host.rng_stream), .out = outbox};
   if (host.voter) before_voter_step(world, host);
-  std::visit(
-      [&](auto& program) {
-        using Process = std::decay_t<decltype(program)>;
-        if constexpr (std::is_same_v<Process, core::Broker>) {
-          const std::uint64_t before = program.coordinated();
-          step(program, turn);
-          if (program.coordinated() != before) world.touched |= domain::groups;
-        } else if constexpr (std::is_same_v<Process, core::Consumer>) {
-          const core::consumer::JoinStep before = program.join_step();
-          step(program, turn);
-          if (program.join_step() != before) world.history.joins(host.index, program.join_step(), world.now());
-        } else if constexpr (!std::is_same_v<Process, std::monostate>) {
-          step(program, turn);
-        } else if (host.role == Role::zookeeper) {
-          ZooKeeperServer server{world, host};
-          step(server, turn);
-        }
-      },
-      host.program);
+  host.program.visit([&](auto& program) {
+    using Process = std::decay_t<decltype(program)>;
+    if constexpr (std::is_same_v<Process, core::Broker>) {
+      const std::uint64_t before = program.coordinated();
+      step(program, turn);
+      if (program.coordinated() != before) world.touched |= domain::groups;
+    } else if constexpr (std::is_same_v<Process, core::Consumer>) {
+      const core::consumer::JoinStep before = program.join_step();
+      step(program, turn);
+      if (program.join_step() != before) world.history.joins(host.index, program.join_step(), world.now());
+    } else if constexpr (!std::is_same_v<Process, NoValue>) {
+      step(program, turn);
+    } else if (host.role == Role::zookeeper) {
+      ZooKeeperServer server{world, host};
+      step(server, turn);
+    }
+  });
   if (host.voter) after_voter_step(world, host);
   world.touched |= domains_of(host.role);
   if (!outbox.effects().empty()) perform(world, host, outbox);

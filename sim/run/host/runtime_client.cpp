@@ -19,7 +19,7 @@ bool client_end_alive(const World& world, const Connection& on) {
 
 Duration cost_of(World& world, Host& host, const Connection& on, const Envelope& envelope) {
   if (envelope.kind != Envelope::Kind::response) return {};
-  const auto& response = std::get<Response>(envelope.body);
+  const auto& response = get<Response>(envelope.body);
   Choices& choices = world.rng.choices(on.to_client.rng_stream);
   Duration cost = world.plan->costs.handle(response, envelope.bytes, choices);
   if (appends_use_disk(world, host)) [[unlikely]]
@@ -115,7 +115,7 @@ namespace {
 
 // All records of a produce request are stored, and nothing else is said.
 bool acknowledges(const Response& response) {
-  const auto* const produced = std::get_if<ProduceResponse>(&response);
+  const auto* const produced = get_if<ProduceResponse>(&response);
   if (produced == nullptr) return false;
   for (const ProduceResponse::Partition& one : produced->partitions)
     if (one.error != ErrorCode::NONE) return false;
@@ -127,7 +127,7 @@ void answer_producer(World& world, Host& host, std::uint32_t handle, Envelope& e
   const ConnectionId id = envelope.connection;
   const Correlation correlation = envelope.correlation;
   // What the process sends while it catches up may take the envelope's place.
-  Response response = std::get<Response>(std::move(envelope.body));
+  Response response = get<Response>(std::move(envelope.body));
   world.network.envelopes().drop(handle);
   bool undisturbed = false;
   if (acknowledges(response))
@@ -180,7 +180,7 @@ void receive(World& world, Host& host, std::uint32_t handle, const Envelope& env
   if (on.transport == Transport::tls && host.role != Role::broker) [[unlikely]]
     at = std::max(at, world.now() + decrypt_response(world, host, envelope.bytes));
   if (world.plan->compresses && host.role == Role::consumer && envelope.kind == Envelope::Kind::response)
-    at = std::max(at, world.now() + charge_decompression(world, host, std::get<Response>(envelope.body)));
+    at = std::max(at, world.now() + charge_decompression(world, host, get<Response>(envelope.body)));
   if (at > world.now()) {
     on.handled_until = at;
     world.scheduler.schedule(at, host.index, event_kind::handled, handle);
@@ -204,7 +204,7 @@ void on_handled(World& world, Host& host, std::uint32_t handle) {
   if (host.role == Role::outside) [[unlikely]]
     return world.outside->on_response(world, on.channel, envelopes.take(handle).correlation);
   call_process(world, host, [&](auto& program, Turn& turn) {
-    program.on_response(on.channel, envelope.correlation, std::get<Response>(std::move(envelope.body)), turn);
+    program.on_response(on.channel, envelope.correlation, get<Response>(std::move(envelope.body)), turn);
     envelopes.drop(handle);  // before a request takes its place
   });
 }

@@ -15,7 +15,7 @@
 namespace kafkasim::sim {
 namespace {
 
-bool listens(const World& world, const Host& server, HostIndex from) {
+bool accepts_connections(const World& world, const Host& server, HostIndex from) {
   if (!server.up()) return false;
   if (const core::Broker* broker = server.broker())
     return world.hosts[from].role == Role::broker ? broker->accepts_brokers() : broker->accepts_clients();
@@ -30,8 +30,8 @@ bool server_end_alive(const World& world, const Connection& on) {
 [[gnu::noinline]] void on_syn(World& world, ConnectionId id) {
   Connection& on = world.network.connection(id);
   Host& server = world.hosts[on.server];
-  const bool listening =
-      uses_controller_listener(server, on) ? server.state == ProcessState::running : listens(world, server, on.client);
+  const bool listening = uses_controller_listener(server, on) ? server.state == ProcessState::running
+                                                              : accepts_connections(world, server, on.client);
   const bool accepted = listening && (!world.security || authenticate(world, id));
   if (accepted) {
     on.server_open = true;
@@ -75,12 +75,12 @@ void serve(World& world, Host& server, const Connection& on, std::uint32_t handl
   server.load.add_network(number, reading);
   if (on.transport == Transport::tls) [[unlikely]]
     thread += decrypt_request(server, number, envelope.bytes);
-  const auto& request = std::get<Request>(envelope.body);
+  const auto& request = get<Request>(envelope.body);
   Choices& choices = world.rng.choices(on.to_server.rng_stream);
   Duration work = costs.serve(request, envelope.bytes, choices);
   if (world.plan->compresses) work += charge_validation(world, server, on.client, request);
   server.load.io += work;
-  if (std::holds_alternative<ProduceRequest>(request)) {
+  if (holds_alternative<ProduceRequest>(request)) {
     server.load.produced.add(envelope.bytes, world.now());
     if (!appends_at_full_speed(world, server) || appends_use_disk(world, server)) [[unlikely]]
       work += wait_for_disk(world, server, request, choices, thread, work);
@@ -188,15 +188,14 @@ void on_served(World& world, Host& host, std::uint32_t handle) {
   call_process(world, host, [&](auto& program, Turn& turn) {
     if (host.voter && uses_controller_listener(host, on)) [[unlikely]] {
       host.broker()->on_controller_request({envelope.connection, envelope.correlation},
-                                           std::get<Request>(std::move(envelope.body)), turn);
+                                           get<Request>(std::move(envelope.body)), turn);
       return envelopes.drop(handle);
     }
     if (world.security && !admit_request(world, {envelope.connection, envelope.correlation},
-                                         std::get<Request>(envelope.body), turn)) [[unlikely]]
+                                         get<Request>(envelope.body), turn)) [[unlikely]]
       return envelopes.drop(handle);
-    if constexpr (requires { program.on_request(RequestToken{}, std::get<Request>(std::move(envelope.body)), turn); })
-      program.on_request({envelope.connection, envelope.correlation}, std::get<Request>(std::move(envelope.body)),
-                         turn);
+    if constexpr (requires { program.on_request(RequestToken{}, get<Request>(std::move(envelope.body)), turn); })
+      program.on_request({envelope.connection, envelope.correlation}, get<Request>(std::move(envelope.body)), turn);
     envelopes.drop(handle);  // before an answer takes its place
   });
   while (!host.waiting.empty() &&

@@ -135,7 +135,7 @@ Instant bytes_read(World& world, Host& host, TopicPartition tp, const Batches& b
 
 Duration append_to_disk(World& world, Host& host, const Request& request, Instant from) {
   Instant done = from;
-  if (const auto* produce = std::get_if<ProduceRequest>(&request))
+  if (const auto* produce = get_if<ProduceRequest>(&request))
     for (const ProduceRequest::Partition& part : produce->partitions)
       done = append_batch(world, host, part.partition, part.batch.size_bytes, done);
   return done - from;
@@ -143,7 +143,7 @@ Duration append_to_disk(World& world, Host& host, const Request& request, Instan
 
 Duration append_to_disk(World& world, Host& host, const Response& response, Instant from) {
   Instant done = from;
-  if (const auto* fetched = std::get_if<FetchResponse>(&response))
+  if (const auto* fetched = get_if<FetchResponse>(&response))
     for (const FetchResponse::Partition& part : fetched->partitions)
       for (const Batch& batch : part.records) done = append_batch(world, host, part.partition, batch.size_bytes, done);
   return done - from;
@@ -175,7 +175,7 @@ Instant synced(World& world, Host& host, TopicPartition tp, Offset end, bool wai
 
 Duration append_delay(const World& world, const Host& host, const Request& request, Choices& choices) {
   Duration delay{};
-  if (const auto* produce = std::get_if<ProduceRequest>(&request))
+  if (const auto* produce = get_if<ProduceRequest>(&request))
     for (const ProduceRequest::Partition& part : produce->partitions)
       delay += delay_of(world, host, part.partition, part.batch.size_bytes, choices);
   return delay;
@@ -183,7 +183,7 @@ Duration append_delay(const World& world, const Host& host, const Request& reque
 
 Duration append_delay(const World& world, const Host& host, const Response& response, Choices& choices) {
   Duration delay{};
-  if (const auto* fetched = std::get_if<FetchResponse>(&response))
+  if (const auto* fetched = get_if<FetchResponse>(&response))
     for (const FetchResponse::Partition& part : fetched->partitions)
       for (const Batch& batch : part.records) delay += delay_of(world, host, part.partition, batch.size_bytes, choices);
   return delay;

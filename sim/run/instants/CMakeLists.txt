@@ -1,4 +1,4 @@
 # Finds the instants in the state of the processes, so that a run can move them when it skips idle time.
-kafkasim_module(instants HOT PCH world
+kafkasim_module(instants
   DEPENDS world
-  SOURCES state_instants.cpp)
+  HOT state_instants.cpp)

@@ -4,6 +4,7 @@
 #include <string_view>
 #include <type_traits>
 
+#include "core/base/tagged_union.hpp"
 #include "core/broker/quorum/quorum_observer.hpp"
 #include "core/broker/zookeeper/zookeeper_mode.hpp"
 #include "core/client/consumer/network_thread.hpp"
@@ -30,12 +31,8 @@ concept LeftOut = boost::mp11::mp_contains<
     T>::value;
 
 template <class T>
-concept HasFields = requires(const T& value) {
-  value.each_field([](const char*, const auto&) {});
-};
-template <class T>
-concept IsVariant = requires(const T& value) {
-  []<class... Held>(const std::variant<Held...>&) {}(value);
+concept HasFields = requires(const T& value, int visitor) {
+  value.each_field(visitor);  // the body is not instantiated
 };
 template <class T>
 concept IsRange = requires(const T& value) {
@@ -100,8 +97,8 @@ class InstantFinder {
       fields(value, path);
     } else if constexpr (kIsA<T, std::optional> || kIsA<T, Boxed>) {
       if (value) walk(*value, path, name);
-    } else if constexpr (IsVariant<T>) {
-      std::visit([&](const auto& held) { this->walk(held, path_to(path, value.index()), name); }, value);
+    } else if constexpr (IsTaggedUnion<T>) {
+      value.visit([&](const auto& held) { this->walk(held, path_to(path, value.index()), name); });
     } else if constexpr (IsPair<T>) {
       walk(value.first, path_to(path, 0), name);
       walk(value.second, path_to(path, 1), name);
@@ -116,10 +113,22 @@ class InstantFinder {
   }
 
  private:
+  // A generic lambda would be instantiated for each pair of a class and a member type.
+  struct FieldWalker {
+    InstantFinder& finder;
+    std::uint64_t path;
+    std::uint64_t number = 0;
+
+    template <class T>
+    void operator()(const char* name, const T& member) {
+      if constexpr (std::is_same_v<T, Instant> || kMayHoldInstant<T>) finder.walk(member, path_to(path, number), name);
+      ++number;
+    }
+  };
+
   template <class T>
   void fields(const T& value, std::uint64_t path) {
-    std::uint64_t number = 0;
-    value.each_field([&](const char* name, const auto& member) { this->walk(member, path_to(path, number++), name); });
+    value.each_field(FieldWalker{*this, path});
   }
 
   template <class T>

@@ -23,7 +23,8 @@ bool catches(std::string_view wanted, std::string_view thrown) {
           wanted == exception_name(ErrorCode::REQUEST_TIMED_OUT));
 }
 
-std::int64_t counted(const std::map<ErrorCode, std::int64_t>& errors, const std::string& wanted, bool as_exception) {
+std::int64_t count_errors(const std::map<ErrorCode, std::int64_t>& errors, const std::string& wanted,
+                          bool as_exception) {
   std::int64_t total = 0;
   for (const auto& [code, count] : errors)
     if (librdkafka_name(code) == wanted ||
@@ -35,16 +36,17 @@ std::int64_t counted(const std::map<ErrorCode, std::int64_t>& errors, const std:
 Value producer_errors(const Asked& asked) {
   std::int64_t total = 0;
   for (const HostIndex host : producers_of(asked))
-    total += counted(asked.view.history().producer(host)->errors, asked.subject.word, false);
+    total += count_errors(asked.view.history().producer(host)->errors, asked.subject.word, false);
   return Value::integer(total);
 }
 Value group_errors(const Asked& asked) {
-  return Value::integer(counted(asked.view.history().group(asked.subject.group)->errors, asked.subject.word, false));
+  return Value::integer(
+      count_errors(asked.view.history().group(asked.subject.group)->errors, asked.subject.word, false));
 }
 Value producer_exceptions(const Asked& asked) {
   std::int64_t total = 0;
   for (const HostIndex host : producers_of(asked))
-    total += counted(asked.view.history().producer(host)->exceptions, asked.subject.word, true);
+    total += count_errors(asked.view.history().producer(host)->exceptions, asked.subject.word, true);
   return Value::integer(total);
 }
 Value group_exceptions(const Asked& asked) {
@@ -57,7 +59,7 @@ Value broker_errors(const Asked& asked) {
   // Refusals of the controller are what a broker's errors are asked for: they are told as notes of the registration.
   std::int64_t total = 0;
   for (const StoryEvent& event : asked.view.history().story())
-    if (const auto* refused = std::get_if<BrokerRegistered>(&event.what))
+    if (const auto* refused = get_if<BrokerRegistered>(&event.what))
       if (refused->broker.value() == asked.subject.broker && refused->error != ErrorCode::NONE &&
           (asked.subject.word.empty() || name(refused->error) == asked.subject.word))
         ++total;

@@ -37,7 +37,7 @@ Value epoch_of(const PartitionRegistration& of) { return Value::integer(of.leade
 Value partition_epoch_of(const PartitionRegistration& of) { return Value::integer(of.partition_epoch.value()); }
 Value isr_of(const PartitionRegistration& of) { return brokers(of.isr, false); }
 Value elr_of(const PartitionRegistration& of) { return brokers(of.elr, false); }
-Value replicas_of(const PartitionRegistration& of) { return brokers(of.replicas, true); }
+Value replica_list(const PartitionRegistration& of) { return brokers(of.replicas, true); }
 Value adding_of(const PartitionRegistration& of) { return brokers(of.adding, false); }
 Value removing_of(const PartitionRegistration& of) { return brokers(of.removing, false); }
 Value last_known_of(const PartitionRegistration& of) {
@@ -105,7 +105,7 @@ Value offsets(const Asked&, const core::Log& log) {
   return Value::list(std::move(list));
 }
 
-Value segments(const Asked&, const core::Log& log) {
+Value segment_count(const Asked&, const core::Log& log) {
   std::vector<Value> list;
   const auto& all = log.segments();
   for (std::size_t i = 0; i < all.size(); ++i) {
@@ -257,15 +257,15 @@ Value flag(const Asked& asked) {
   return Value::integer(asked.view.partition_counts().*total);
 }
 
-template <std::int64_t PartitionHistory::*member>
-Value counted(const Asked& asked) {
+template <std::int64_t PartitionHistory::* member>
+Value cluster_count(const Asked& asked) {
   std::int64_t total = 0;
   for (const TopicPartition tp : partitions_of(asked)) total += asked.view.history().partition(tp).*member;
   return Value::integer(total);
 }
 Value elections(const Asked& asked) {
-  return Value::integer(counted<&PartitionHistory::elections_clean>(asked).number +
-                        counted<&PartitionHistory::elections_unclean>(asked).number);
+  return Value::integer(cluster_count<&PartitionHistory::elections_clean>(asked).number +
+                        cluster_count<&PartitionHistory::elections_unclean>(asked).number);
 }
 
 // Times of a whole topic are a maximum. `end`: where the part that is asked for ends.
@@ -357,7 +357,7 @@ constexpr Name kClusterNames[] = {
      "`none` if no such leader is recorded.",
      registered<last_known_of>},
     {"replicas", "tp", Measure::state, Dimension::list, kTruth,
-     "The list of assigned replicas, with the preferred leader first.", registered<replicas_of>},
+     "The list of assigned replicas, with the preferred leader first.", registered<replica_list>},
     {"adding", "tp", Measure::state, Dimension::list, kTruth,
      "The replicas that a reassignment in progress adds. The list is empty if there is none.", registered<adding_of>},
     {"removing", "tp", Measure::state, Dimension::list, kTruth,
@@ -397,7 +397,8 @@ constexpr Name kClusterNames[] = {
      "is `none` if there is no such record or no running leader.",
      offset_at, nullptr, Past::records},
     {"segments", "tp | replica", Measure::state, Dimension::list, kLogs,
-     "The log segments of the leader, or of the named replica, as a list of `[base offset, bytes]`.", of_log<segments>},
+     "The log segments of the leader, or of the named replica, as a list of `[base offset, bytes]`.",
+     of_log<segment_count>},
     {"size", "tp | replica", Measure::state, each_partition(Dimension::size), kLogs,
      "The total size of the log segments of the leader, or of the named replica, without indexes.", of_log<size>},
     {"dir", "replica", Measure::state, each_partition(Dimension::count), kLogs,
@@ -453,11 +454,11 @@ constexpr Name kClusterNames[] = {
      elections},
     {"unclean_elections", "tp?", Measure::counter, Dimension::count, kTruth,
      "The number of elections in which the new leader was in neither the ISR nor the ELR.",
-     counted<&PartitionHistory::elections_unclean>},
+     cluster_count<&PartitionHistory::elections_unclean>},
     {"isr_shrinks", "tp?", Measure::counter, Dimension::count, kTruth,
-     "The number of ISR changes that removed at least one replica.", counted<&PartitionHistory::isr_shrinks>},
+     "The number of ISR changes that removed at least one replica.", cluster_count<&PartitionHistory::isr_shrinks>},
     {"isr_expands", "tp?", Measure::counter, Dimension::count, kTruth,
-     "The number of ISR changes that added at least one replica.", counted<&PartitionHistory::isr_expands>},
+     "The number of ISR changes that added at least one replica.", cluster_count<&PartitionHistory::isr_expands>},
     {"fenced", "broker", Measure::state, Dimension::flag, kTruth,
      "True if the controller has fenced the broker or the broker is not registered.", fenced},
     {"registered", "broker", Measure::state, Dimension::flag, kTruth,

@@ -18,8 +18,8 @@ bool is_about(const Asked& asked, TopicPartition tp) {
   return std::find(wanted.begin(), wanted.end(), tp) != wanted.end();
 }
 
-template <WorkAct wanted, std::int64_t WorkIncident::*member = &WorkIncident::records>
-Value counted(const Asked& asked) {
+template <WorkAct wanted, std::int64_t WorkIncident::* member = &WorkIncident::records>
+Value processing_count(const Asked& asked) {
   std::int64_t total = 0;
   for (const auto& [key, incident] : worker_group(asked).work)
     if (key.first == wanted && is_about(asked, key.second)) total += incident.*member;
@@ -52,37 +52,37 @@ constexpr Domains kWork = domain::consumers;
 
 constexpr Name kProcessingMetrics[] = {
     {"failures", "G, tp?", Measure::counter, Dimension::count, kWork,
-     "The number of failed attempts to process a record (see `on.failure`).", counted<WorkAct::failed>},
+     "The number of failed attempts to process a record (see `on.failure`).", processing_count<WorkAct::failed>},
     {"retried", "G, tp?", Measure::counter, Dimension::count, kWork,
      "The number of attempts to process a record that had failed before, in place or from a retry topic.",
-     counted<WorkAct::retried>},
+     processing_count<WorkAct::retried>},
     {"sent_on", "G, tp?", Measure::counter, Dimension::count, kWork,
      "The number of records that the application sent to a retry topic. A record counts once for each retry topic.",
-     counted<WorkAct::sent_on, &WorkIncident::distinct>},
+     processing_count<WorkAct::sent_on, &WorkIncident::distinct>},
     {"dead_lettered", "G, tp?", Measure::counter, Dimension::count, kWork,
      "The number of records that the application sent to a dead letter topic, including records that it sent there "
      "again.",
-     counted<WorkAct::dead_lettered>},
+     processing_count<WorkAct::dead_lettered>},
     {"dead_lettered_again", "G, tp?", Measure::counter, Dimension::count, kWork,
      "The part of `dead_lettered` that the group had already sent to the dead letter topic.",
-     counted<WorkAct::dead_lettered_again>},
+     processing_count<WorkAct::dead_lettered_again>},
     {"given_up", "G, tp?", Measure::counter, Dimension::count, kWork,
      "The number of distinct records that the application skipped because processing failed. A record that is "
      "redelivered and skipped again counts once.",
-     counted<WorkAct::given_up, &WorkIncident::distinct>},
+     processing_count<WorkAct::given_up, &WorkIncident::distinct>},
     {"processed_again", "G, tp?", Measure::counter, Dimension::count, kWork,
      "The number of times that the group processed a record that it had already processed. With `on.failure`, "
      "`workers` or `deduplicate`, and in pipelines, processing a duplicate in the log counts too.",
-     counted<WorkAct::again>},
+     processing_count<WorkAct::again>},
     {"processed_out_of_order", "G, tp?", Measure::counter, Dimension::count, kWork,
      "The number of records that were first processed after a higher offset with the same key and partition; "
      "records without a key count as one key. It is measured only with `on.failure`, `workers` or `deduplicate`, "
      "and in pipelines. Otherwise it is 0.",
-     counted<WorkAct::overtaken>},
+     processing_count<WorkAct::overtaken>},
     {"deduplicated", "G, tp?", Measure::counter, Dimension::count, kWork,
      "The number of records that the application recognized as already processed and skipped (see `deduplicate`). "
      "Each offset counts once, however often it is redelivered.",
-     counted<WorkAct::known, &WorkIncident::distinct>},
+     processing_count<WorkAct::known, &WorkIncident::distinct>},
     {"never_processed", "G, tp?", Measure::state, Dimension::count, domain::consumers | domain::groups,
      "The number of records below the committed offset that were polled but not processed, because the member's "
      "process ended first. A record stops counting if it is redelivered.",

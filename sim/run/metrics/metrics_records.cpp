@@ -36,8 +36,8 @@ std::int64_t sum(const Asked& asked, OfProducer&& of_producer, OfPartition&& of_
   return total;
 }
 
-template <std::int64_t RecordCounts::*member>
-Value counted(const Asked& asked) {
+template <std::int64_t RecordCounts::* member>
+Value record_count(const Asked& asked) {
   return Value::integer(sum(
       asked, [](const ProducerHistory& at) { return at.counts.*member; },
       [](const RecordCounts& at) { return at.*member; }));
@@ -67,7 +67,7 @@ void sends(const Asked& asked, Instant from, Instant to, std::vector<Instant>& o
   });
 }
 
-Value sent(const Asked& asked) { return Value::integer(counted<&RecordCounts::sent>(asked).number + due(asked)); }
+Value sent(const Asked& asked) { return Value::integer(record_count<&RecordCounts::sent>(asked).number + due(asked)); }
 
 // Records in the buffers of producers that wait for these partitions. Of a whole producer they count as sent.
 std::int64_t buffered(const Asked& asked) {
@@ -96,7 +96,7 @@ std::int64_t preloaded_gone(const PartitionHistory& of) {
 
 // Those that lay in the logs at time 0 are nobody's, but their partition's.
 Value removed(const Asked& asked) {
-  std::int64_t total = counted<&RecordCounts::removed>(asked).number;
+  std::int64_t total = record_count<&RecordCounts::removed>(asked).number;
   if (asked.subject.producers.empty())
     for (const TopicPartition tp : partitions_of(asked)) total += preloaded_gone(asked.view.history().partition(tp));
   return Value::integer(total);
@@ -117,16 +117,16 @@ void each_record_verdict(const Asked& asked, Visit&& visit) {
   }
 }
 
-template <DatedCount RecordVerdict::*member>
-Value judged(const Asked& asked) {
+template <DatedCount RecordVerdict::* member>
+Value checked_records(const Asked& asked) {
   if (asked.verdict == nullptr) return Value::none();
   std::int64_t total = 0;
   each_record_verdict(asked, [&](const RecordVerdict& at) { total += (at.*member).total(); });
   return Value::integer(total);
 }
 
-template <DatedCount RecordVerdict::*member>
-void dates(const Asked& asked, std::map<Instant, std::int64_t>& out) {
+template <DatedCount RecordVerdict::* member>
+void record_dates(const Asked& asked, std::map<Instant, std::int64_t>& out) {
   each_record_verdict(asked, [&](const RecordVerdict& at) {
     for (const auto& [when, count] : (at.*member).dates()) out[when] += count;
   });
@@ -142,12 +142,12 @@ std::int64_t preloaded(const Asked& asked) {
 
 Value in_log(const Asked& asked) {
   if (asked.verdict == nullptr) return Value::none();
-  return Value::integer(judged<&RecordVerdict::in_log>(asked).number + preloaded(asked));
+  return Value::integer(checked_records<&RecordVerdict::in_log>(asked).number + preloaded(asked));
 }
 
 void in_log_dates(const Asked& asked, std::map<Instant, std::int64_t>& out) {
   if (const std::int64_t there = preloaded(asked); there > 0) out[kStart] += there;
-  dates<&RecordVerdict::in_log>(asked, out);
+  record_dates<&RecordVerdict::in_log>(asked, out);
 }
 
 template <class Visit>
@@ -193,11 +193,11 @@ constexpr Name kRecordsNames[] = {
     {"acked", kWhose, Measure::counter, Dimension::count, domain::producers,
      "The number of records that the producer reported to the application as acknowledged. With acks=0, a record "
      "counts once it is written to the socket.",
-     counted<&RecordCounts::acked>},
+     record_count<&RecordCounts::acked>},
     {"failed", kWhose, Measure::counter, Dimension::count, domain::producers,
      "The number of records that the producer reported to the application as failed, including records that send() "
      "rejected.",
-     counted<&RecordCounts::failed>},
+     record_count<&RecordCounts::failed>},
     {"removed", kWhose, Measure::counter, Dimension::count, domain::producers | domain::logs,
      "The number of records that retention or compaction removed from the leader's log. Preloaded records count "
      "unless a producer is named.",
@@ -211,23 +211,23 @@ constexpr Name kRecordsNames[] = {
      in_log, in_log_dates, Past::dates},
     {"failed_in_log", kWhose, Measure::final, Dimension::count, domain::producers,
      "The number of records that were reported as failed but are in the log at the end of the run.",
-     judged<&RecordVerdict::failed_in_log>, dates<&RecordVerdict::failed_in_log>},
+     checked_records<&RecordVerdict::failed_in_log>, record_dates<&RecordVerdict::failed_in_log>},
     {"lost", kWhose, Measure::final, Dimension::count, domain::producers,
      "The number of acknowledged records that are missing from the log at the end of the run. Records removed by "
      "retention or compaction do not count.",
-     judged<&RecordVerdict::lost>, dates<&RecordVerdict::lost>},
+     checked_records<&RecordVerdict::lost>, record_dates<&RecordVerdict::lost>},
     {"lost_unacked", kWhose, Measure::final, Dimension::count, domain::producers,
      "The number of records that were sent, were never acknowledged, and are missing from the log at the end of the "
      "run. It includes records left in a producer's buffer when the process or the run ended.",
-     judged<&RecordVerdict::lost_unacked>, dates<&RecordVerdict::lost_unacked>},
+     checked_records<&RecordVerdict::lost_unacked>, record_dates<&RecordVerdict::lost_unacked>},
     {"duplicated", kWhose, Measure::final, Dimension::count, domain::producers,
      "The number of extra copies of records in the log at the end of the run. A record that is stored three times "
      "counts twice.",
-     judged<&RecordVerdict::duplicated>, dates<&RecordVerdict::duplicated>},
+     checked_records<&RecordVerdict::duplicated>, record_dates<&RecordVerdict::duplicated>},
     {"reordered", kWhose, Measure::final, Dimension::count, domain::producers,
      "The number of records written out of order: the partition's log has them after a record that the same "
      "producer sent later.",
-     judged<&RecordVerdict::reordered>, dates<&RecordVerdict::reordered>},
+     checked_records<&RecordVerdict::reordered>, record_dates<&RecordVerdict::reordered>},
     {"reordered", "P, key", Measure::final, Dimension::count, domain::producers,
      "The number of records written out of order within a key: the partition's log has them after a record with the "
      "same key that the producer sent later.",

@@ -66,8 +66,8 @@ std::vector<Instant> decisions_of(const View& view, TransactionalId id) {
   if (leader == nullptr) return decided;
   for (const Batch& batch : leader->log().batches()) {
     if (!batch.contents) continue;  // compaction has left only the header
-    for (const auto& entry : std::get<TransactionRecords>(*batch.contents)) {
-      const auto* record = std::get_if<TransactionRecord>(&entry);
+    for (const auto& entry : get<TransactionRecords>(*batch.contents)) {
+      const auto* record = get_if<TransactionRecord>(&entry);
       if (record == nullptr || record->transactional_id != id) continue;
       if (record->state == TransactionState::prepare_commit || record->state == TransactionState::prepare_abort)
         decided.push_back(record->updated);

@@ -1,4 +1,4 @@
 # The network: topology, connections, bandwidth, packet loss and retransmission.
-kafkasim_module(net HOT PCH effects
+kafkasim_module(net
   DEPENDS kernel model
-  SOURCES network.cpp topology.cpp)
+  HOT network.cpp topology.cpp)

@@ -2,11 +2,11 @@
 #pragma once
 
 #include <cstdint>
-#include <variant>
 #include <vector>
 
 #include "core/base/fields.hpp"
 #include "core/base/ring_buffer.hpp"
+#include "core/base/tagged_union.hpp"
 #include "core/protocol/effects.hpp"
 #include "sim/run/kernel/random_streams.hpp"
 #include "sim/run/net/topology.hpp"
@@ -30,11 +30,7 @@ struct Envelope {
 
   // Of a request, for the judge: when it came to the server's machine, and when an io thread took it.
   Instant arrived = kNever, began = kNever;
-  struct Body : std::variant<std::monostate, Request, Response> {
-    using variant::variant;
-    Body() noexcept {}  // NOLINT(modernize-use-equals-default): else each envelope is filled with zeros first
-  };
-  Body body{};
+  TaggedUnion<NoValue, Request, Response> body{};
 
   friend bool operator==(const Envelope&, const Envelope&) = default;
   FIELDS(kind, to_server, connection, correlation, bytes, sequence, missing, admitted, released, body, arrived, began)

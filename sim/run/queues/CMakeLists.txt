@@ -1,4 +1,4 @@
 # Runs RabbitMQ, SQS, Redis Streams and direct calls with their clients, for comparison with Kafka.
-kafkasim_module(queues WARM PCH world
+kafkasim_module(queues
   DEPENDS host
-  SOURCES queue_runtime.cpp queue_sender.cpp queue_server.cpp queue_worker.cpp)
+  HOT queue_runtime.cpp queue_sender.cpp queue_server.cpp queue_worker.cpp)

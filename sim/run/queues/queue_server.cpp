@@ -4,7 +4,6 @@
 #include <deque>
 #include <optional>
 #include <utility>
-#include <variant>
 #include <vector>
 
 #include "core/base/invariant.hpp"
@@ -93,10 +92,10 @@ std::optional<Duration> claim_idle_time(const World& world, const QueueConnectio
 Deliveries fetch_for(World& world, QueueServer& server, QueueConnection& connection) {
   const QueueGroupSpec& group = group_of(world, connection);
   const std::int32_t number = group_number(world, connection);
-  if (auto* sqs = std::get_if<queue::SqsQueue>(&server.store))
+  if (auto* sqs = get_if<queue::SqsQueue>(&server.store))
     return is_polling(connection, world.now()) ? sqs->receive(connection.id, group.prefetch.value_or(1), world.now())
                                                : Deliveries{};
-  auto& redis = std::get<queue::RedisServer>(server.store);
+  auto& redis = get<queue::RedisServer>(server.store);
   const std::optional<Duration> claim = claim_idle_time(world, connection);
   const bool has_new = redis.stream().unread(number) > 0;
   // A consumer alternates between claiming and reading, so that an entry that always fails cannot starve new ones.
@@ -111,8 +110,8 @@ Deliveries fetch_for(World& world, QueueServer& server, QueueConnection& connect
 
 // The next time at which a waiting worker may get a message although no new one is published.
 Instant next_fetch_time(const World& world, QueueServer& server) {
-  const auto* sqs = std::get_if<queue::SqsQueue>(&server.store);
-  const auto* redis = std::get_if<queue::RedisServer>(&server.store);
+  const auto* sqs = get_if<queue::SqsQueue>(&server.store);
+  const auto* redis = get_if<queue::RedisServer>(&server.store);
   Instant next = kNever;
   for (const auto& [group, waiting] : server.receiving)
     for (const WaitingReceive& receive : waiting) {
@@ -127,7 +126,7 @@ Instant next_fetch_time(const World& world, QueueServer& server) {
 
 void schedule_timer(World& world, QueueServer& server) {
   Instant next = next_fetch_time(world, server);
-  if (const auto* rabbit = std::get_if<queue::RabbitQueue>(&server.store)) next = rabbit->next_timeout();
+  if (const auto* rabbit = get_if<queue::RabbitQueue>(&server.store)) next = rabbit->next_timeout();
   for (const queue::WorkerId id : server.silent)
     next = std::min(next, heartbeat_deadline(world, server, connection_of(server, id)));
   if (next >= server.timer_at) return;
@@ -136,8 +135,8 @@ void schedule_timer(World& world, QueueServer& server) {
 }
 
 std::size_t dead_letters(const QueueServer& server) {
-  if (const auto* rabbit = std::get_if<queue::RabbitQueue>(&server.store)) return rabbit->dead_letters().size();
-  if (const auto* sqs = std::get_if<queue::SqsQueue>(&server.store)) return sqs->dead_letters().size();
+  if (const auto* rabbit = get_if<queue::RabbitQueue>(&server.store)) return rabbit->dead_letters().size();
+  if (const auto* sqs = get_if<queue::SqsQueue>(&server.store)) return sqs->dead_letters().size();
   return 0;
 }
 
@@ -174,25 +173,24 @@ void answer_receives(World& world, QueueServer& server) {
 }
 
 void dispatch(World& world, QueueServer& server) {
-  if (auto* rabbit = std::get_if<queue::RabbitQueue>(&server.store))
-    deliver(world, server, rabbit->deliver(world.now()));
+  if (auto* rabbit = get_if<queue::RabbitQueue>(&server.store)) deliver(world, server, rabbit->deliver(world.now()));
   answer_receives(world, server);
   record_dead_letters(world, server);
   schedule_timer(world, server);
 }
 
 void on_publish(World& world, QueueServer& server, const queue::Message& message) {
-  if (auto* service = std::get_if<queue::Service>(&server.store)) {
+  if (auto* service = get_if<queue::Service>(&server.store)) {
     const std::optional<queue::Delivery> call = service->call(message);
     if (!call) return respond_to_sender(world, server, message, Kind::refused);
     return deliver(world, server, {*call});
   }
-  if (auto* sqs = std::get_if<queue::SqsQueue>(&server.store); sqs != nullptr && !sqs->send(message, world.now())) {
+  if (auto* sqs = get_if<queue::SqsQueue>(&server.store); sqs != nullptr && !sqs->send(message, world.now())) {
     ++world.queues.senders[static_cast<std::size_t>(message.sender)].throttled;
     return respond_to_sender(world, server, message, Kind::refused);
   }
-  if (auto* rabbit = std::get_if<queue::RabbitQueue>(&server.store)) rabbit->publish(message, world.now());
-  if (auto* redis = std::get_if<queue::RedisServer>(&server.store)) redis->change(world.now()).add(message);
+  if (auto* rabbit = get_if<queue::RabbitQueue>(&server.store)) rabbit->publish(message, world.now());
+  if (auto* redis = get_if<queue::RedisServer>(&server.store)) redis->change(world.now()).add(message);
   respond_to_sender(world, server, message, Kind::accepted);
 }
 
@@ -213,12 +211,12 @@ void note_late_delete(World& world, const QueueServer& server, HostIndex host) {
 // Handles ack, reject, nack and discard. RabbitMQ ignores them if their connection has been closed meanwhile.
 void on_delivery_outcome(World& world, QueueServer& server, const QueueMessage& request) {
   const auto& [worker, tag, message, times] = request.delivery;
-  if (auto* rabbit = std::get_if<queue::RabbitQueue>(&server.store)) {
+  if (auto* rabbit = get_if<queue::RabbitQueue>(&server.store)) {
     if (request.kind == Kind::ack) rabbit->ack(worker, tag);
     if (request.kind == Kind::reject) rabbit->reject(worker, tag);
     if (request.kind == Kind::nack) rabbit->nack(worker, tag);
     if (request.kind == Kind::discard) rabbit->discard(worker, tag);
-  } else if (auto* sqs = std::get_if<queue::SqsQueue>(&server.store)) {
+  } else if (auto* sqs = get_if<queue::SqsQueue>(&server.store)) {
     // `confirm: together` makes one DeleteMessageBatch call for each receive, so the receive quota covers it (SQ-11).
     const QueueWorker* caller = worker_on(world, request.from);
     if (request.kind != Kind::nack && caller != nullptr && !world.scenario().receivers[caller->group].confirms_together)
@@ -227,12 +225,12 @@ void on_delivery_outcome(World& world, QueueServer& server, const QueueMessage& 
       sqs->change_visibility(tag, Duration{}, world.now());
     else if (!sqs->remove(tag, world.now()))
       note_late_delete(world, server, request.from);
-  } else if (auto* service = std::get_if<queue::Service>(&server.store)) {
+  } else if (auto* service = get_if<queue::Service>(&server.store)) {
     if (const std::optional<queue::Message> call = service->answer(tag))
       respond_to_sender(world, server, *call, request.kind == Kind::ack ? Kind::accepted : Kind::refused);
   } else {
     // Redis knows a consumer by its name, regardless of its connection. The entry may no longer exist.
-    auto& redis = std::get<queue::RedisServer>(server.store);
+    auto& redis = get<queue::RedisServer>(server.store);
     const QueueWorker* from = worker_on(world, request.from);
     if (from != nullptr && redis.stream().holds(tag, message))
       redis.change(world.now()).ack(static_cast<std::int32_t>(from->group), tag);
@@ -245,8 +243,8 @@ void close(World& world, QueueServer& server, queue::WorkerId id) {
   std::erase_if(server.connections, [id](const QueueConnection& connection) { return connection.id == id; });
   server.silent.erase(id);
   drop_receives(server, id);
-  if (auto* rabbit = std::get_if<queue::RabbitQueue>(&server.store)) rabbit->close(id);
-  if (auto* service = std::get_if<queue::Service>(&server.store))
+  if (auto* rabbit = get_if<queue::RabbitQueue>(&server.store)) rabbit->close(id);
+  if (auto* service = get_if<queue::Service>(&server.store))
     for (const queue::Message& message : service->leave(id)) respond_to_sender(world, server, message, Kind::unknown);
 }
 
@@ -265,7 +263,7 @@ void on_request(World& world, QueueServer& server, const QueueMessage& request) 
 void on_server_timer(World& world, QueueServer& server) {
   if (world.now() >= server.timer_at) server.timer_at = kNever;
   std::vector<queue::WorkerId> closed;
-  auto* service = std::get_if<queue::Service>(&server.store);
+  auto* service = get_if<queue::Service>(&server.store);
   for (const queue::WorkerId id : server.silent) {
     QueueConnection& connection = connection_of(server, id);
     const Host& host = world.hosts[world.queues.workers[connection.worker].host];
@@ -280,7 +278,7 @@ void on_server_timer(World& world, QueueServer& server) {
     }
   }
   for (const queue::WorkerId id : closed) close(world, server, id);
-  if (auto* rabbit = std::get_if<queue::RabbitQueue>(&server.store)) rabbit->time_out(world.now());
+  if (auto* rabbit = get_if<queue::RabbitQueue>(&server.store)) rabbit->time_out(world.now());
   dispatch(world, server);
 }
 
@@ -292,7 +290,7 @@ void connect(World& world, QueueServer& server, std::size_t worker) {
       client.stop_begun)
     return;
   // After a power loss, the host resets its old connection at the first packet. RabbitMQ waits for missed heartbeats.
-  if (!std::holds_alternative<queue::RabbitQueue>(server.store)) {
+  if (!holds_alternative<queue::RabbitQueue>(server.store)) {
     const auto old = std::find_if(server.connections.begin(), server.connections.end(),
                                   [worker](const QueueConnection& connection) { return connection.worker == worker; });
     if (old != server.connections.end()) close(world, server, old->id);
@@ -300,10 +298,10 @@ void connect(World& world, QueueServer& server, std::size_t worker) {
   consumer.connection = queue::WorkerId{server.next_connection_id++};
   server.connections.push_back({.id = consumer.connection, .worker = worker});
   const QueueGroupSpec& group = world.scenario().receivers[consumer.group];
-  if (auto* rabbit = std::get_if<queue::RabbitQueue>(&server.store))
+  if (auto* rabbit = get_if<queue::RabbitQueue>(&server.store))
     rabbit->consume(consumer.connection, group.prefetch.value_or(0));
-  if (auto* service = std::get_if<queue::Service>(&server.store)) service->join(consumer.connection);
-  if (auto* redis = std::get_if<queue::RedisServer>(&server.store))
+  if (auto* service = get_if<queue::Service>(&server.store)) service->join(consumer.connection);
+  if (auto* redis = get_if<queue::RedisServer>(&server.store))
     if (const auto number = static_cast<std::int32_t>(consumer.group); !redis->stream().has_group(number))
       redis->change(world.now()).create_group(number, group.from_start);
   // A worker that still has messages asks when it has processed them.
@@ -325,7 +323,7 @@ bool resume(World& world, QueueServer& server, std::size_t worker) {
   if (connection == nullptr) return false;
   connection->silent_since = kNever;
   server.silent.erase(connection->id);
-  auto* service = std::get_if<queue::Service>(&server.store);
+  auto* service = get_if<queue::Service>(&server.store);
   if (service != nullptr && connection->suspended && !connection->stopping) service->join(connection->id);
   connection->suspended = false;
   schedule(world, server.host, world.now() + world.queues.latency, Step::timer);
@@ -337,8 +335,8 @@ void stop_deliveries(World& world, QueueServer& server, std::size_t worker) {
   if (connection == nullptr) return;
   connection->stopping = true;
   drop_receives(server, connection->id);
-  if (auto* rabbit = std::get_if<queue::RabbitQueue>(&server.store)) rabbit->cancel(connection->id);
-  if (auto* service = std::get_if<queue::Service>(&server.store)) service->suspend(connection->id);
+  if (auto* rabbit = get_if<queue::RabbitQueue>(&server.store)) rabbit->cancel(connection->id);
+  if (auto* service = get_if<queue::Service>(&server.store)) service->suspend(connection->id);
   schedule(world, server.host, world.now() + world.queues.latency, Step::timer);
 }
 
@@ -348,15 +346,15 @@ void on_server_down(World& world, QueueServer& server) {
   Host& host = world.hosts[server.host];
   const bool power_lost = !host.powered;
   std::vector<queue::Message> lost;
-  if (auto* rabbit = std::get_if<queue::RabbitQueue>(&server.store))
+  if (auto* rabbit = get_if<queue::RabbitQueue>(&server.store))
     lost = rabbit->crash(power_lost ? world.now() - world.scenario().cluster.disk.writeback : kNever);
-  if (auto* stream = std::get_if<queue::RedisServer>(&server.store)) lost = stream->crash(world.now(), power_lost);
+  if (auto* stream = get_if<queue::RedisServer>(&server.store)) lost = stream->crash(world.now(), power_lost);
   const auto number = static_cast<std::size_t>(&server - world.queues.servers.data());
   for (const queue::Message& message : lost) {
     QueueSender& sender = world.queues.senders[static_cast<std::size_t>(message.sender)];
     if (!sender.open.contains(message.number)) ++sender.lost;
   }
-  const auto* redis = std::get_if<queue::RedisServer>(&server.store);
+  const auto* redis = get_if<queue::RedisServer>(&server.store);
   if (!lost.empty())
     world.queues.events.push_back({QueueEvent::Kind::lost, world.now(), world.scheduler.executing(), number,
                                    server.host, static_cast<std::int64_t>(lost.size()),
@@ -374,15 +372,14 @@ void on_server_down(World& world, QueueServer& server) {
 }
 
 std::int64_t messages_in(const QueueServer& server, Instant now) {
-  if (const auto* rabbit = std::get_if<queue::RabbitQueue>(&server.store))
-    return rabbit->ready() + rabbit->unacknowledged();
-  if (const auto* sqs = std::get_if<queue::SqsQueue>(&server.store)) return sqs->stored(now);
-  if (const auto* redis = std::get_if<queue::RedisServer>(&server.store)) return redis->stream().length();
+  if (const auto* rabbit = get_if<queue::RabbitQueue>(&server.store)) return rabbit->ready() + rabbit->unacknowledged();
+  if (const auto* sqs = get_if<queue::SqsQueue>(&server.store)) return sqs->stored(now);
+  if (const auto* redis = get_if<queue::RedisServer>(&server.store)) return redis->stream().length();
   return 0;
 }
 
 std::int64_t waiting_in(const QueueServer& server, std::size_t group, Instant now) {
-  const auto* redis = std::get_if<queue::RedisServer>(&server.store);
+  const auto* redis = get_if<queue::RedisServer>(&server.store);
   if (redis == nullptr) return messages_in(server, now);
   const auto number = static_cast<std::int32_t>(group);
   return redis->stream().has_group(number) ? redis->stream().unread(number) : 0;
@@ -391,7 +388,7 @@ std::int64_t waiting_in(const QueueServer& server, std::size_t group, Instant no
 bool has_work_for(const World& world, std::size_t group) {
   const QueueServer& server = world.queues.servers[world.queues.groups[group].server];
   if (waiting_in(server, group, world.now()) > 0) return true;
-  const auto* redis = std::get_if<queue::RedisServer>(&server.store);
+  const auto* redis = get_if<queue::RedisServer>(&server.store);
   const auto number = static_cast<std::int32_t>(group);
   if (redis == nullptr) return false;
   const QueueGroupSpec& spec = world.scenario().receivers[group];

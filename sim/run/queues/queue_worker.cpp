@@ -2,7 +2,6 @@
 #include <algorithm>
 #include <string>
 #include <utility>
-#include <variant>
 #include <vector>
 
 #include "core/base/invariant.hpp"
@@ -88,7 +87,7 @@ void on_processed(World& world, QueueWorker& worker) {
       send_to_server(world, worker, Kind::ack, finished);
   const QueueServer& server = world.queues.servers[world.queues.groups[worker.group].server];
   const bool pulls =
-      std::holds_alternative<queue::SqsQueue>(server.store) || std::holds_alternative<queue::RedisServer>(server.store);
+      holds_alternative<queue::SqsQueue>(server.store) || holds_alternative<queue::RedisServer>(server.store);
   if (pulls && worker.unprocessed.empty() && worker.connection.known())
     send_to_server(world, worker, Kind::receive, {.worker = worker.connection});
   begin_next(world, worker);
@@ -97,7 +96,7 @@ void on_processed(World& world, QueueWorker& worker) {
 void lose_connection(World& world, QueueWorker& worker) {
   worker.connection = {};
   const QueueServer& server = world.queues.servers[world.queues.groups[worker.group].server];
-  if (!std::holds_alternative<queue::RabbitQueue>(server.store)) return;
+  if (!holds_alternative<queue::RabbitQueue>(server.store)) return;
   // Delivery tags belong to the channel (RQ-7). The worker finishes its current message, and the queue ignores the ack.
   if (worker.unprocessed.size() > 1) worker.unprocessed.resize(1);
   worker.finished.clear();

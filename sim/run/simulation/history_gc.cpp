@@ -9,7 +9,6 @@
 #include <set>
 #include <string>
 #include <utility>
-#include <variant>
 #include <vector>
 
 #include "core/log/log.hpp"
@@ -47,12 +46,12 @@ LeastOffsets named_in_messages(const World& world) {
     for (const auto& part : partitions) lower(named, part.partition, part.offset);
   };
   world.network.envelopes().each([&](const Envelope& envelope) {
-    if (const auto* request = std::get_if<Request>(&envelope.body)) {
-      if (const auto* fetch = std::get_if<FetchRequest>(request)) fetched(fetch->partitions);
-      if (const auto* commit = std::get_if<OffsetCommitRequest>(request)) told(commit->partitions);
-    } else if (const auto* response = std::get_if<Response>(&envelope.body)) {
-      if (const auto* committed = std::get_if<OffsetFetchResponse>(response)) told(committed->partitions);
-      if (const auto* offsets = std::get_if<ListOffsetsResponse>(response)) told(offsets->partitions);
+    if (const auto* request = get_if<Request>(&envelope.body)) {
+      if (const auto* fetch = get_if<FetchRequest>(request)) fetched(fetch->partitions);
+      if (const auto* commit = get_if<OffsetCommitRequest>(request)) told(commit->partitions);
+    } else if (const auto* response = get_if<Response>(&envelope.body)) {
+      if (const auto* committed = get_if<OffsetFetchResponse>(response)) told(committed->partitions);
+      if (const auto* offsets = get_if<ListOffsetsResponse>(response)) told(offsets->partitions);
     }
   });
   for (const Host& host : world.hosts)
@@ -113,8 +112,8 @@ Reach may_begin(const Scenario& scenario, const GroupSpec& group) {
 std::set<PayloadId> under_way(const World& world) {
   std::set<PayloadId> batches;
   world.network.envelopes().each([&](const Envelope& envelope) {
-    const auto* response = std::get_if<Response>(&envelope.body);
-    const auto* fetched = response == nullptr ? nullptr : std::get_if<FetchResponse>(response);
+    const auto* response = get_if<Response>(&envelope.body);
+    const auto* fetched = response == nullptr ? nullptr : get_if<FetchResponse>(response);
     if (fetched == nullptr) return;
     for (const FetchResponse::Partition& part : fetched->partitions)
       for (const Batch& batch : part.records) batches.insert(batch.payload);
@@ -196,7 +195,7 @@ std::set<PayloadId> overtakers(Cursor begin, Cursor end) {
 }
 
 core::Broker& running(World& world, BrokerId id) {
-  return std::get<core::Broker>(world.hosts.at(View{world}.broker_host(id)->index).program);
+  return get<core::Broker>(world.hosts.at(View{world}.broker_host(id)->index).program);
 }
 
 // What the partitions share during one collection.

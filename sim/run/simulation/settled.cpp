@@ -122,7 +122,7 @@ struct Pending {
   void requests_without_acks() {
     std::set<HostIndex> senders;
     world.network.envelopes().each([&](const Envelope& envelope) {
-      const auto* produce = std::get_if<ProduceRequest>(std::get_if<Request>(&envelope.body));
+      const auto* produce = get_if<ProduceRequest>(get_if<Request>(&envelope.body));
       if (produce == nullptr || produce->acks != Acks::none) return;
       const Connection& connection = world.network.connection(envelope.connection);
       if (connection.server_open && connection.client_open && !connection.severed &&

@@ -19,7 +19,7 @@ constexpr std::uint64_t kStepsPerCheck = 1024;
 constexpr std::uint64_t kMaxIdleChecks = 1000;
 constexpr Duration kProgress = 1ms;
 
-std::string position(const World& world) {
+std::string run_position(const World& world) {
   const std::string& variant = world.scenario().variant;
   return "the run" + (variant.empty() ? "" : " of variant " + variant) + " with seed " +
          std::to_string(world.scenario().seed) + " stopped at " + duration_text(world.now() - kStart) +
@@ -51,10 +51,10 @@ void Watchdog::check(const World& world, const Event& event) {
   const std::uint64_t events = world.scheduler.executing(), max_events = run_limits.max_events;
   countdown_ = events > max_events ? 1 : std::min(kStepsPerCheck - 1, max_events - events) + 1;
   if (const StopReason reason = run_limits.requested; reason != StopReason::none)
-    throw RunStopped{reason, position(world) + (reason == StopReason::timeout ? pending_work(world) : "")};
+    throw RunStopped{reason, run_position(world) + (reason == StopReason::timeout ? pending_work(world) : "")};
   if (events > max_events)
     throw RunStopped{StopReason::event_limit, "--max-events " + std::to_string(max_events) +
-                                                  " was reached: " + position(world) + pending_work(world)};
+                                                  " was reached: " + run_position(world) + pending_work(world)};
 
   if (world.now() - progress_at_ >= kProgress) {
     progress_at_ = world.now();
@@ -71,7 +71,7 @@ void Watchdog::check(const World& world, const Event& event) {
   if (++idle_checks_ < kMaxIdleChecks) return;
   const Host& host = world.hosts[suspect_];
   throw RunStopped{StopReason::no_progress,
-                   position(world) + ", because a million events did not advance it by 1 ms. " +
+                   run_position(world) + ", because a million events did not advance it by 1 ms. " +
                        (votes_ == 0 ? "A timeline entry or a link repeats its work without a pause"
                                     : host.name + " repeats its work without a pause" + advice_for(host.role))};
 }

@@ -88,8 +88,7 @@ void each_way(verbs::Direction direction, const Machines& machines, const Machin
 bool wants(const verbs::MessageFault& fault, const EntryState& state, const Envelope& envelope, const Connection& on) {
   const bool response = envelope.kind == Envelope::Kind::response;
   if (response != fault.responses) return false;
-  const std::size_t kind =
-      response ? std::get<Response>(envelope.body).index() : std::get<Request>(envelope.body).index();
+  const std::size_t kind = response ? get<Response>(envelope.body).index() : get<Request>(envelope.body).index();
   const auto& kinds = fault.kinds;
   if (std::find(kinds.begin(), kinds.end(), kind) == kinds.end()) return false;
   const HostIndex from = envelope.to_server ? on.client : on.server;
@@ -99,7 +98,7 @@ bool wants(const verbs::MessageFault& fault, const EntryState& state, const Enve
 
 bool has_answer(const Envelope& envelope) {
   if (envelope.kind == Envelope::Kind::response) return true;
-  const auto* produce = std::get_if<ProduceRequest>(&std::get<Request>(envelope.body));
+  const auto* produce = get_if<ProduceRequest>(&get<Request>(envelope.body));
   return produce == nullptr || produce->acks != Acks::none;
 }
 

@@ -41,7 +41,7 @@ void poll_or_call(World& world, ConsumerDriver& driver) {
     poll(world, driver, driver.member.one_by_one() ? before_poll(world, driver, kPollTimeout) : kPollTimeout);
 }
 
-std::int64_t records_in(const RingBuffer<PolledRecords>& ranges) {
+std::int64_t records_in_ranges(const RingBuffer<PolledRecords>& ranges) {
   std::int64_t count = 0;
   for (const PolledRecords& range : ranges) count += range.count;
   return count;
@@ -115,7 +115,7 @@ void begin_processing(World& world, ConsumerDriver& driver) {
   driver.step = Step::processing;
   driver.processing_began = world.now();
   const std::int64_t count =
-      driver.member.commit == CommitMode::sync_record ? 1 : records_in(driver.to_process) - driver.done_of_front;
+      driver.member.commit == CommitMode::sync_record ? 1 : records_in_ranges(driver.to_process) - driver.done_of_front;
   Instant at = world.now();
   if (std::exchange(driver.first_of_poll, false)) at += drawn_time(driver, driver.process_poll);
   driver.finish.clear();
@@ -162,7 +162,7 @@ bool stores_offsets(const World& world, const ConsumerDriver& driver) {
 }
 
 void store_offset(World& world, const ConsumerDriver& driver, const OffsetCommitRequest::Partition& next) {
-  if (stores_offsets(world, driver)) std::get<core::Consumer>(world.hosts[driver.host].program).store_offset(next);
+  if (stores_offsets(world, driver)) get<core::Consumer>(world.hosts[driver.host].program).store_offset(next);
 }
 
 void ask_commit(World& world, ConsumerDriver& driver, std::optional<Offsets> offsets, bool wait) {
@@ -224,7 +224,7 @@ void poll(World& world, ConsumerDriver& driver, Duration timeout) {
 }
 
 void count_processed(World& world, ConsumerDriver& driver) {
-  count_processed(world, driver, records_in(driver.to_process) - driver.done_of_front);
+  count_processed(world, driver, records_in_ranges(driver.to_process) - driver.done_of_front);
 }
 
 void on_poll_returned(World& world, Host& host, PollReturned&& polled) {

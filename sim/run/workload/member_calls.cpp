@@ -18,7 +18,7 @@ using Step = ConsumerDriver::Step;
 constexpr std::string_view kIllegalState = "IllegalStateException";
 
 core::Consumer& consumer_of(World& world, const ConsumerDriver& driver) {
-  return std::get<core::Consumer>(world.hosts[driver.host].program);
+  return get<core::Consumer>(world.hosts[driver.host].program);
 }
 
 // What a call for a partition that is not assigned throws.
@@ -34,7 +34,7 @@ void on_member(World& world, const ConsumerDriver& driver, Call&& call) {
   });
 }
 
-TopicPartition id_of(const World& world, const AssignedPartition& named) {
+TopicPartition partition_id(const World& world, const AssignedPartition& named) {
   return {View{world}.topic(named.topic), named.partition};
 }
 
@@ -43,7 +43,7 @@ std::optional<std::vector<OffsetCommitRequest::Partition>> given_offsets(const W
   if (call.offsets.empty()) return std::nullopt;
   std::vector<OffsetCommitRequest::Partition> offsets;
   for (const auto& [named, offset] : call.offsets)
-    offsets.push_back({id_of(world, named), Offset{offset}, LeaderEpoch{}});
+    offsets.push_back({partition_id(world, named), Offset{offset}, LeaderEpoch{}});
   return offsets;
 }
 
@@ -76,7 +76,7 @@ std::vector<TopicPartition> seeked(World& world, const ConsumerDriver& driver,
                                    const std::vector<AssignedPartition>& names) {
   if (names.empty()) return consumer_of(world, driver).assignment();
   std::vector<TopicPartition> partitions;
-  for (const AssignedPartition& named : names) partitions.push_back(id_of(world, named));
+  for (const AssignedPartition& named : names) partitions.push_back(partition_id(world, named));
   return partitions;
 }
 
@@ -94,7 +94,7 @@ void seek_call(World& world, ConsumerDriver& driver, const SeekTarget& call) {
   bool assigned = !call.offsets.empty() || !partitions.empty() || call.to != SeekTarget::To::offset;
   on_member(world, driver, [&](core::Consumer& consumer, Turn& turn) {
     for (const auto& [named, offset] : call.offsets)
-      assigned = assigned && consumer.seek(id_of(world, named), Offset{offset}, turn);
+      assigned = assigned && consumer.seek(partition_id(world, named), Offset{offset}, turn);
     if (!call.offsets.empty()) return;
     for (const TopicPartition tp : partitions) {
       if (call.to == SeekTarget::To::offset) assigned = assigned && consumer.seek(tp, Offset{call.offset}, turn);

@@ -75,7 +75,7 @@ void advance(HandOver& records, std::int32_t taken) {
 }
 
 // The records through send(), one call for many where they are alike. What is left when it blocks waits first in line.
-void hand_over(World& world, ProducerDriver& driver, HandOver&& records) {
+void pass_to_producer(World& world, ProducerDriver& driver, HandOver&& records) {
   const ProducerSpec& spec = spec_of(world, driver);
   const bool bulk = !records.manual && !world.registry && uniform_records(spec, driver);
   while (records.count > 0) {
@@ -126,7 +126,7 @@ void hand_over_new(World& world, ProducerDriver& driver, std::int64_t count, Ins
   driver.next_index += count;
   if (driver.transaction.open) driver.transaction.records += count;
   if (spec.count && driver.next_index >= *spec.count) driver.stopped = true;
-  hand_over(world, driver, std::move(records));
+  pass_to_producer(world, driver, std::move(records));
   flush_at_the_end(world, driver);
 }
 
@@ -173,7 +173,7 @@ void hand_over_due(World& world, ProducerDriver& driver, Instant until) {
   while (!driver.queue.empty() && can_send(world, driver)) {
     HandOver records = driver.queue.front();
     driver.queue.pop_front();
-    hand_over(world, driver, std::move(records));
+    pass_to_producer(world, driver, std::move(records));
     flush_at_the_end(world, driver);
   }
   while (!driver.manual.empty() && can_send(world, driver) && (!driver.batch_open || driver.manual.front().entry) &&
@@ -185,7 +185,8 @@ void hand_over_due(World& world, ProducerDriver& driver, Instant until) {
       continue;
     }
     driver.batch_open = record.own_batch;
-    hand_over(world, driver, {.first = record.index, .due = world.now(), .again = record.again, .manual = record});
+    pass_to_producer(world, driver,
+                     {.first = record.index, .due = world.now(), .again = record.again, .manual = record});
   }
   const ProducerSpec& spec = spec_of(world, driver);
   while (driver.traffic.next_at() <= until && !driver.stopped && can_send(world, driver)) {

@@ -80,7 +80,7 @@ void answered_failure(World& world, ProducerDriver& driver, const RecordRuns& ru
 void on_producer_note(World& world, Host& host, const Note& note) {
   ProducerDriver* driver = host.role == Role::producer ? producer_driver(world, host.index) : nullptr;
   if (driver == nullptr) return;
-  if (const auto* closed = std::get_if<BatchClosed>(&note)) {
+  if (const auto* closed = get_if<BatchClosed>(&note)) {
     if (answers_matter(world, *driver)) driver->under_way[closed->payload.serial] = closed->runs;
     if (driver->batch_open) {
       driver->batch_open = false;
@@ -96,13 +96,13 @@ void on_producer_note(World& world, Host& host, const Note& note) {
       driver->under_way.erase(found);
     }
   };
-  const auto* failed = std::get_if<BatchFailed>(&note);
-  if (const auto* acked = std::get_if<BatchAcked>(&note)) {
+  const auto* failed = get_if<BatchFailed>(&note);
+  if (const auto* acked = get_if<BatchAcked>(&note)) {
     if (world.state_stores) on_changelog_acked(world, *driver, *acked);
     take(acked->payload.serial);
   } else if (failed != nullptr) {
     take(failed->payload.serial);
-  } else if (const auto* rejected = std::get_if<RecordsRejected>(&note)) {
+  } else if (const auto* rejected = get_if<RecordsRejected>(&note)) {
     error = rejected->error;
     driver->batch_open = false;  // it never came to one
     pause_after_rejection(world, *driver, error);

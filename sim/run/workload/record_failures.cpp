@@ -9,7 +9,7 @@ namespace kafkasim::sim {
 namespace {
 
 // A pipeline's output has the id of its input, so a repeated output has the same id.
-std::pair<RecordSource, std::int64_t> id_of(const World& world, const RecordOrigin& record) {
+std::pair<RecordSource, std::int64_t> record_id(const World& world, const RecordOrigin& record) {
   std::pair<RecordSource, std::int64_t> id{record.source, record.number};
   while (!id.first.preloaded.topic.known() && world.hosts[id.first.producer].role != Role::outside) {
     const ProducerDriver& producer = *View{world}.producer_driver(id.first.producer);
@@ -23,7 +23,7 @@ std::pair<RecordSource, std::int64_t> id_of(const World& world, const RecordOrig
 // The key under which a processed record is stored: its id, or its partition and offset.
 std::pair<RecordSource, std::int64_t> deduplication_key(const World& world, const ConsumerDriver& driver,
                                                         const UnprocessedRecord& record) {
-  if (driver.member.deduplicate == Deduplicate::id) return id_of(world, record.origin);
+  if (driver.member.deduplicate == Deduplicate::id) return record_id(world, record.origin);
   return {{0, record.partition}, record.offset.value()};
 }
 

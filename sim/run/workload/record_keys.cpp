@@ -16,7 +16,7 @@ KeyModel preloaded_keys(const Scenario& scenario, const TopicSpec& topic) {
 
 void on_request_written(World& world, Host& host, Request& request) {
   if (world.plan->compacted.empty() || host.role != Role::producer) return;
-  auto* const produce = std::get_if<ProduceRequest>(&request);
+  auto* const produce = get_if<ProduceRequest>(&request);
   if (produce == nullptr) return;
   const ProducerDriver* const driver = producer_driver(world, host.index);
   INVARIANT(driver != nullptr, "an application hands records over");

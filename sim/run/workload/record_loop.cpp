@@ -18,7 +18,7 @@ namespace {
 using Step = ConsumerDriver::Step;
 
 core::Consumer& client_of(World& world, const ConsumerDriver& driver) {
-  return std::get<core::Consumer>(world.hosts[driver.host].program);
+  return get<core::Consumer>(world.hosts[driver.host].program);
 }
 
 // The key is hashed again, because all keys of a partition may have the same partitioner hash modulo the thread count.

@@ -16,7 +16,7 @@ using Step = ConsumerDriver::Step;
 constexpr std::string_view kIllegalShareState = "IllegalStateException";
 
 core::ShareConsumer& share_consumer_of(World& world, const ConsumerDriver& driver) {
-  return std::get<core::ShareConsumer>(world.hosts[driver.host].program);
+  return get<core::ShareConsumer>(world.hosts[driver.host].program);
 }
 
 template <class Call>

@@ -1,7 +1,6 @@
 # The complete state of a run as plain data, its invariants, and read-only access to it.
-kafkasim_module(world HOT PCH world
+kafkasim_module(world
   DEPENDS history disk expression broker client controller queue
-  SOURCES security.cpp
-  SOURCES load.cpp offset_syncs.cpp
-  SOURCES queue_state.cpp compacted_logs.cpp costs.cpp group_view.cpp host.cpp invariants.cpp slow_records.cpp
-    traffic.cpp view.cpp world.cpp quorum_invariants.cpp)
+  HOT compacted_logs.cpp costs.cpp host.cpp invariants.cpp load.cpp queue_state.cpp slow_records.cpp traffic.cpp
+    view.cpp
+  SOURCES group_view.cpp offset_syncs.cpp quorum_invariants.cpp security.cpp world.cpp)

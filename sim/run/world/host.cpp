@@ -38,6 +38,5 @@ TimerSlot& Host::timer(TimerKey key, std::uint16_t& slot) {
 }
 
 Host::Host() = default;
-DEFINE_SPECIAL_MEMBERS(Host)
 
 }  // namespace kafkasim::sim

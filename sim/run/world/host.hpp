@@ -7,10 +7,10 @@
 #include <optional>
 #include <string>
 #include <utility>
-#include <variant>
 #include <vector>
 
 #include "core/base/special_members.hpp"
+#include "core/base/tagged_union.hpp"
 #include "core/broker/broker.hpp"
 #include "core/client/admin.hpp"
 #include "core/client/consumer.hpp"
@@ -53,8 +53,8 @@ constexpr bool is_server_role(Role role) {
 /// stopping: a clean stop was granted; the process is about to end.
 enum class ProcessState : std::uint8_t { down, starting, running, stopping };
 
-using Program = std::variant<std::monostate, core::Broker, core::Controller, core::Producer, core::Consumer,
-                             core::Admin, core::ShareConsumer>;
+using Program = TaggedUnion<NoValue, core::Broker, core::Controller, core::Producer, core::Consumer, core::Admin,
+                            core::ShareConsumer>;
 
 /// A pending timer of the process. Moving it later costs nothing: the event that fires early looks again.
 struct TimerSlot {
@@ -136,19 +136,19 @@ struct Host {
   std::vector<ClockFault> clock;  // what is wrong with its wall clock now
 
   bool up() const { return state == ProcessState::running || state == ProcessState::stopping; }
-  const core::Broker* broker() const { return std::get_if<core::Broker>(&program); }
-  core::Broker* broker() { return std::get_if<core::Broker>(&program); }
+  const core::Broker* broker() const { return get_if<core::Broker>(&program); }
+  core::Broker* broker() { return get_if<core::Broker>(&program); }
   /// The KRaft controller of a dedicated controller or of a combined node.
   const core::Controller* controller() const {
-    return broker() != nullptr ? broker()->controller() : std::get_if<core::Controller>(&program);
+    return broker() != nullptr ? broker()->controller() : get_if<core::Controller>(&program);
   }
   core::Controller* controller() { return const_cast<core::Controller*>(std::as_const(*this).controller()); }
-  const core::Producer* producer() const { return std::get_if<core::Producer>(&program); }
-  core::Producer* producer() { return std::get_if<core::Producer>(&program); }
-  const core::Consumer* consumer() const { return std::get_if<core::Consumer>(&program); }
-  core::Consumer* consumer() { return std::get_if<core::Consumer>(&program); }
-  const core::ShareConsumer* share_consumer() const { return std::get_if<core::ShareConsumer>(&program); }
-  core::ShareConsumer* share_consumer() { return std::get_if<core::ShareConsumer>(&program); }
+  const core::Producer* producer() const { return get_if<core::Producer>(&program); }
+  core::Producer* producer() { return get_if<core::Producer>(&program); }
+  const core::Consumer* consumer() const { return get_if<core::Consumer>(&program); }
+  core::Consumer* consumer() { return get_if<core::Consumer>(&program); }
+  const core::ShareConsumer* share_consumer() const { return get_if<core::ShareConsumer>(&program); }
+  core::ShareConsumer* share_consumer() { return get_if<core::ShareConsumer>(&program); }
 
   TimerSlot& timer(TimerKey key, std::uint16_t& slot);
 

@@ -21,7 +21,7 @@ struct World;
 
 /// Note::index() of a note that holds a `What`.
 template <class What>
-inline constexpr std::size_t kNoteKind = boost::mp11::mp_find<Note::variant, What>::value;
+inline constexpr std::size_t kNoteKind = kIndexOf<What, Note>;
 
 class EventObserver {
  public:

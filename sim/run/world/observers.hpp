@@ -41,7 +41,7 @@ class ObserverList : public EventObserver {
 
  private:
   std::vector<EventObserver*> of_events_;
-  std::array<std::vector<EventObserver*>, std::variant_size_v<Note::variant>> of_notes_;
+  std::array<std::vector<EventObserver*>, kAlternativeCount<Note>> of_notes_;
 };
 
 }  // namespace kafkasim::sim

@@ -8,10 +8,10 @@
 #include <map>
 #include <set>
 #include <utility>
-#include <variant>
 #include <vector>
 
 #include "core/base/fields.hpp"
+#include "core/base/tagged_union.hpp"
 #include "core/base/time.hpp"
 #include "core/queue/direct_call.hpp"
 #include "core/queue/message.hpp"
@@ -62,7 +62,7 @@ struct WaitingReceive {
 /// One queue, stream or service.
 struct QueueServer {
   HostIndex host = 0;
-  std::variant<queue::RabbitQueue, queue::SqsQueue, queue::RedisServer, queue::Service> store;
+  TaggedUnion<queue::RabbitQueue, queue::SqsQueue, queue::RedisServer, queue::Service> store;
   std::vector<QueueConnection> connections;  // sorted by id
   std::set<queue::WorkerId> silent;          // the connections that have a QueueConnection::silent_since
   std::map<std::size_t, std::deque<WaitingReceive>> receiving;  // by QueueWorker::group, in order of arrival

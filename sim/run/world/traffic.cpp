@@ -29,7 +29,7 @@ std::int64_t quotient(Wide dividend, Wide divisor) {
 }
 
 // How long `records` take at that rate, rounded down to a nanosecond.
-std::int64_t time_of(const Ratio& per_second, std::int64_t records) {
+std::int64_t time_for_records(const Ratio& per_second, std::int64_t records) {
   INVARIANT(records >= 0, "time goes on");
   INVARIANT(per_second.numerator > 0, "the reader refuses a rate of 0");
   const Wide span = static_cast<Wide>(records) * kSecond * static_cast<Wide>(per_second.denominator);
@@ -43,20 +43,20 @@ Traffic::Traffic(const RateSpec& rate, std::int64_t burst, Instant start, Stream
   INVARIANT(burst_ > 0, "a tick hands over something");
   if (rate_.kind == RateSpec::Kind::poisson) {
     INVARIANT(rate_.per_second.numerator > 0, "the reader refuses a rate of 0");
-    gap_ = Distribution::exponential(time_of(rate_.per_second, burst_));
+    gap_ = Distribution::exponential(time_for_records(rate_.per_second, burst_));
   }
-  if (rate_.kind == RateSpec::Kind::even) spacing_ = Duration{time_of(rate_.per_second, burst_)};
+  if (rate_.kind == RateSpec::Kind::even) spacing_ = Duration{time_for_records(rate_.per_second, burst_)};
   plan();
   // The first tick of an even shape is at its start; a Poisson stream begins with a gap.
 }
 
 Instant Traffic::even_tick(std::int64_t tick) const {
-  return origin_ + Duration{time_of(rate_.per_second, tick * burst_)};
+  return origin_ + Duration{time_for_records(rate_.per_second, tick * burst_)};
 }
 
 // Ticks happen only in the "on" part of each period.
 Instant Traffic::on_off_tick(std::int64_t tick) const {
-  const std::int64_t active = time_of(rate_.per_second, tick * burst_);
+  const std::int64_t active = time_for_records(rate_.per_second, tick * burst_);
   const std::int64_t on = nanoseconds(rate_.on);
   return origin_ + Duration{active / on * (on + nanoseconds(rate_.off)) + active % on};
 }

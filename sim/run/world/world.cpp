@@ -14,6 +14,7 @@
 namespace kafkasim::sim {
 
 World::World() = default;
+DEFINE_SPECIAL_MEMBERS(Host)
 DEFINE_SPECIAL_MEMBERS(World)
 
 }  // namespace kafkasim::sim

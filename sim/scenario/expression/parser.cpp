@@ -19,7 +19,7 @@ bool is_one_of(const std::array<std::string_view, N>& list, std::string_view wor
   return std::find(list.begin(), list.end(), word) != list.end();
 }
 
-struct Failure {
+struct ParseFailure {
   ParseError error;
 };
 
@@ -56,12 +56,13 @@ class Parser {
       fail(peek().kind == Token::Kind::end ? "'" + std::string{symbol} + "' is missing at the end of the line"
                                            : "expected '" + std::string{symbol} + "' before '" + peek().text + "'");
   }
-  [[noreturn]] void fail(std::string message) const { throw Failure{{peek().column, std::move(message)}}; }
+  [[noreturn]] void fail(std::string message) const { throw ParseFailure{{peek().column, std::move(message)}}; }
   [[noreturn]] void fail_unexpected(const std::string& where) const {
-    throw Failure{{.column = peek().column, .message = "unexpected '" + peek().text + "'" + where, .unexpected = true}};
+    throw ParseFailure{
+        {.column = peek().column, .message = "unexpected '" + peek().text + "'" + where, .unexpected = true}};
   }
   [[noreturn]] void fail_at(std::size_t column, std::string message) const {
-    throw Failure{{column, std::move(message)}};
+    throw ParseFailure{{column, std::move(message)}};
   }
 
   Comparison comparison() {
@@ -301,7 +302,7 @@ std::optional<Line> parse_line(const std::string& text, ParseError& error) {
   }
   try {
     return Parser{std::move(tokens), text}.line();
-  } catch (const Failure& failure) {
+  } catch (const ParseFailure& failure) {
     error = with_hint(text, failure.error);
     return std::nullopt;
   }

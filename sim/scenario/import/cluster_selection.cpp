@@ -36,7 +36,7 @@ struct ClusterIdentity {
   std::string label;  // the value of --cluster
 };
 
-ClusterIdentity identity_of(const ImportedNode& node) {
+ClusterIdentity cluster_identity(const ImportedNode& node) {
   ClusterIdentity identity;
   identity.name = node.cluster;
   identity.id = raw_value(node, "cluster.id");
@@ -97,7 +97,7 @@ class ClusterSelection {
 
   void select() {
     std::vector<std::size_t> cluster_of;
-    for (const ImportedNode& node : imported_.nodes) cluster_of.push_back(add(identity_of(node)));
+    for (const ImportedNode& node : imported_.nodes) cluster_of.push_back(add(cluster_identity(node)));
     if (imported_.nodes.empty()) {
       for (const ImportedTopic& topic : imported_.topics) add_named(topic.cluster.name);
       for (const ImportedUser& user : imported_.users) add_named(user.cluster.name);

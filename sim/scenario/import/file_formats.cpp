@@ -56,7 +56,7 @@ InputFile load_input(const std::string& path) {
   return file;
 }
 
-void read_files(const std::vector<InputFile>& files, ImportedConfig& imported) {
+void read_input_files(const std::vector<InputFile>& files, ImportedConfig& imported) {
   InputFiles compose, kubernetes, applications, properties, shell;
   for (const InputFile& file : files) {
     InputFiles* group = is_compose_file(file)       ? &compose
@@ -92,9 +92,9 @@ ImportedConfig import_files(const std::vector<std::string>& paths, const ImportO
       files.push_back(load_input(path));
   ImportedConfig survey, imported;
   survey.options = imported.options = options;
-  read_files(files, survey);
+  read_input_files(files, survey);
   imported.release = choose_release(survey.nodes, imported.remarks);
-  read_files(files, imported);
+  read_input_files(files, imported);
   return imported;
 }
 

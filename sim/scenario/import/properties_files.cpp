@@ -50,7 +50,7 @@ bool configures_broker(const Properties& properties) {
   return broker > client;
 }
 
-void read_client(const Properties& properties, Section section, Section other, ImportedConfig& imported) {
+void read_client_properties(const Properties& properties, Section section, Section other, ImportedConfig& imported) {
   const bool consumes = role_of(section) == Section::consumer;
   ImportedClient client;
   client.librdkafka = is_librdkafka(section);
@@ -100,8 +100,8 @@ void read_clients(const InputFile& file, const Properties& properties, ImportedC
     consumes = named_consumer || !named_producer;
     if (produces && consumes) imported.remark(file.name + " is assumed to configure both a producer and a consumer.");
   }
-  if (produces) read_client(properties, producer, consumes ? consumer : producer, imported);
-  if (consumes) read_client(properties, consumer, produces ? producer : consumer, imported);
+  if (produces) read_client_properties(properties, producer, consumes ? consumer : producer, imported);
+  if (consumes) read_client_properties(properties, consumer, produces ? producer : consumer, imported);
 }
 
 }  // namespace

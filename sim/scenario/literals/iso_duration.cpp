@@ -15,13 +15,13 @@ struct IsoUnit {
 };
 constexpr IsoUnit kIsoUnits[] = {{'D', 86'400, false}, {'H', 3'600, true}, {'M', 60, true}, {'S', 1, true}};
 
-bool is_digit(char c) { return c >= '0' && c <= '9'; }
+bool is_ascii_digit(char c) { return c >= '0' && c <= '9'; }
 
 // Consumes the leading digits. Returns -1 if there are none or the number is too large.
 std::int64_t take_number(std::string_view& text) {
   std::size_t digits = 0;
   std::int64_t number = 0;
-  for (; digits < text.size() && is_digit(text[digits]); ++digits) {
+  for (; digits < text.size() && is_ascii_digit(text[digits]); ++digits) {
     number = number * 10 + (text[digits] - '0');
     if (number > kLongestSeconds) return -1;
   }
@@ -34,7 +34,7 @@ std::int64_t take_fraction(std::string_view& text) {
   if (text.empty() || (text.front() != '.' && text.front() != ',')) return 0;
   text.remove_prefix(1);
   std::int64_t fraction = 0;
-  for (std::int64_t unit = 100'000'000; unit > 0 && !text.empty() && is_digit(text.front()); unit /= 10) {
+  for (std::int64_t unit = 100'000'000; unit > 0 && !text.empty() && is_ascii_digit(text.front()); unit /= 10) {
     fraction += unit * (text.front() - '0');
     text.remove_prefix(1);
   }

@@ -1,5 +1,4 @@
 # The scenario as checked, typed data. Every later stage reads these types.
-kafkasim_module(model PCH base
+kafkasim_module(model
   DEPENDS group queue
-  SOURCES registry_spec.cpp
-  SOURCES call_outcomes.cpp limits.cpp scenario.cpp)
+  SOURCES call_outcomes.cpp limits.cpp registry_spec.cpp scenario.cpp)

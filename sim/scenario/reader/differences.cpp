@@ -19,7 +19,7 @@ constexpr std::size_t kMaxDifferences = 5;
 constexpr std::size_t kMaxValueLength = 40;  // a longer value is too long for a label
 
 // Returns a text such as "1" or "[orders, invoices]", or nullopt for a map or a value that is too long.
-std::optional<std::string> value_text(const Node& node) {
+std::optional<std::string> node_text(const Node& node) {
   std::string text = node.text;
   if (node.is_list()) {
     for (const Node& item : node.items) {
@@ -65,7 +65,7 @@ ClientKind library_of(const Node* client) {
 }
 
 // The map of the client or topic that a path such as "producers.p.config.acks" belongs to.
-const Node* owner_of(const Node& tree, std::string_view path) {
+const Node* owning_node(const Node& tree, std::string_view path) {
   return at_path(tree, path.substr(0, path.find('.', path.find('.') + 1)));
 }
 
@@ -126,14 +126,14 @@ std::string group_level_path(std::string path) {
 }
 
 // Shortens "producers.p.config.acks" to "acks", and "timeline.kill.for" to "kill.for".
-std::string short_name(const std::string& path) {
+std::string short_path(const std::string& path) {
   // A key of a single member becomes "g/2 process".
   const std::size_t members = path.find(".members.");
   if (path.starts_with("consumers.") && members != std::string::npos) {
     const std::string rest = path.substr(members + 9);
     const std::size_t dot = rest.find('.');
     if (dot != std::string::npos)
-      return path.substr(10, members - 10) + "/" + rest.substr(0, dot) + " " + short_name("." + rest.substr(dot + 1));
+      return path.substr(10, members - 10) + "/" + rest.substr(0, dot) + " " + short_path("." + rest.substr(dot + 1));
   }
   if (const std::size_t at = path.find("config."); at != std::string::npos) return path.substr(at + 7);
   if (path.starts_with("timeline.")) return path.substr(9);
@@ -176,7 +176,7 @@ class DifferenceTable {
     const bool equal =
         std::all_of(values.begin(), values.end(), [&](const auto& value) { return value == values.front(); });
     if (equal || is_unmodelled_key(path) || rows_.size() == kMaxDifferences) return;
-    std::string name = short_name(path);
+    std::string name = short_path(path);
     // Two clients may differ in the same setting.
     if (std::any_of(rows_.begin(), rows_.end(), [&](const Row& other) { return other.name == name; })) name = path;
     rows_.push_back({name, values});
@@ -239,16 +239,17 @@ void describe_variants(std::vector<Scenario>& scenarios, const std::vector<Node>
       const Node& tree = trees[i];
       const Node* node = at_path(tree, path);
       if (node == nullptr) node = at_path(tree, group_level_path(path));
-      if (node == nullptr) node = under_alias(owner_of(tree, path), path);
+      if (node == nullptr) node = under_alias(owning_node(tree, path), path);
       if (node != nullptr)
-        values.push_back(value_text(*node));
-      else if (is_excluded_by_protocol(tree, path) || is_foreign_setting(owner_of(tree, path), path) ||
+        values.push_back(node_text(*node));
+      else if (is_excluded_by_protocol(tree, path) || is_foreign_setting(owning_node(tree, path), path) ||
                (scenarios[i].cluster.zookeeper > 0 && (path == "cluster.controllers" || path == "cluster.combined")))
         values.emplace_back();
       else if (path == "cluster.zookeeper" && scenarios[i].cluster.zookeeper == 0)
         values.emplace_back("none");
       else
-        values.push_back(default_value(group_level_path(path), library_of(owner_of(tree, path)), scenarios[i].release));
+        values.push_back(
+            default_value(group_level_path(path), library_of(owning_node(tree, path)), scenarios[i].release));
     }
     table.row(path, values);
   }
@@ -278,7 +279,7 @@ void describe_clients(Scenario& scenario, const Node& tree, const std::string& s
       const Node* node = at_path(client.value, path);
       if (node == nullptr) node = under_alias(&client.value, path);
       if (node != nullptr)
-        values.push_back(value_text(*node));
+        values.push_back(node_text(*node));
       else
         values.push_back(goes_with(client.value, path) && !is_foreign_setting(&client.value, path)
                              ? default_value(section + ".*." + path, library_of(&client.value), scenario.release)

@@ -1,12 +1,7 @@
 # The tables of scenario keys and of Kafka's settings, and the JSON Schema that is made from them.
-kafkasim_module(schema PCH base
+kafkasim_module(schema
   DEPENDS literals broker
-  SOURCES option_rows_mirror.cpp 
-    option_rows_outside.cpp
-  SOURCES kafka_bindings.cpp kafka_settings.cpp option_rows_clients.cpp option_rows_cluster.cpp option_rows_queues.cpp
-    option_rows_timeline.cpp option_rows_unmodelled.cpp option_table.cpp schema.cpp target_forms.cpp
-    unmodelled_settings.cpp
-  SOURCES releases.cpp
-  SOURCES option_rows_monitoring.cpp
-  SOURCES share_settings.cpp
-  SOURCES librdkafka_settings.cpp)
+  SOURCES kafka_bindings.cpp kafka_settings.cpp librdkafka_settings.cpp option_rows_clients.cpp option_rows_cluster.cpp
+    option_rows_mirror.cpp option_rows_monitoring.cpp option_rows_outside.cpp option_rows_queues.cpp
+    option_rows_timeline.cpp option_rows_unmodelled.cpp option_table.cpp releases.cpp schema.cpp share_settings.cpp
+    target_forms.cpp unmodelled_settings.cpp)

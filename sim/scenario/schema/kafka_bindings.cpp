@@ -149,7 +149,7 @@ bool store_if_bound(Config& config, const Binding<Config> (&table)[N], Section s
 }
 
 template <class Config>
-std::string value_text(const Config& config, const Binding<Config>& binding) {
+std::string setting_text(const Config& config, const Binding<Config>& binding) {
   if (const auto* flag = std::get_if<bool Config::*>(&binding.member)) return config.*(*flag) ? "true" : "false";
   if (const auto* small = std::get_if<std::int32_t Config::*>(&binding.member)) return std::to_string(config.*(*small));
   if (const auto* large = std::get_if<std::int64_t Config::*>(&binding.member))
@@ -162,7 +162,7 @@ std::string value_text(const Config& config, const Binding<Config>& binding) {
 template <class Config, std::size_t N>
 void add_values(SettingValues& values, const Config& config, const Binding<Config> (&table)[N]) {
   for (const Binding<Config>& binding : table)
-    if (!binding.name.starts_with("internal.")) values.emplace_back(binding.name, value_text(config, binding));
+    if (!binding.name.starts_with("internal.")) values.emplace_back(binding.name, setting_text(config, binding));
 }
 
 std::vector<std::string> split(std::string_view text) {
@@ -276,7 +276,7 @@ void use_consumer_protocol_values(SettingValues& values, const ConsumerConfig& c
   if (!config.group_remote_assignor.empty()) values.emplace_back("group.remote.assignor", config.group_remote_assignor);
   for (const Binding<ConsumerGroupConfig>& binding : kConsumerGroup)
     if (config.group.*std::get<Duration ConsumerGroupConfig::*>(binding.member) >= Duration{})
-      values.emplace_back(binding.name, value_text(config.group, binding));
+      values.emplace_back(binding.name, setting_text(config.group, binding));
 }
 
 }  // namespace

@@ -29,7 +29,7 @@ constexpr LibrdkafkaProperty kProperties[] = {
 };
 
 // Each alias with the name that kafkasim uses.
-constexpr std::pair<std::string_view, std::string_view> kAliases[] = {
+constexpr std::pair<std::string_view, std::string_view> kSettingAliases[] = {
     {"max.in.flight", "max.in.flight.requests.per.connection"},
     {"queue.buffering.max.ms", "linger.ms"},
     {"message.send.max.retries", "retries"},
@@ -83,7 +83,7 @@ const ModelledProperty* find_modelled(Section role, std::string_view name) {
   return nullptr;
 }
 
-std::string in_lower_case(std::string_view text) {
+std::string lower_case_copy(std::string_view text) {
   std::string result{text};
   for (char& letter : result)
     if (letter >= 'A' && letter <= 'Z') letter = static_cast<char>(letter - 'A' + 'a');
@@ -100,7 +100,7 @@ class SettingValue {
 
   std::optional<std::int64_t> number() const { return number_; }
   void store(std::string_view name, bool& member) const {
-    if (name == name_) member = in_lower_case(text_) == "true";
+    if (name == name_) member = lower_case_copy(text_) == "true";
   }
   void store(std::string_view name, std::int32_t& member) const {
     if (name == name_) member = static_cast<std::int32_t>(number_.value_or(0));
@@ -251,7 +251,7 @@ Section role_of(Section section) {
 }
 
 std::string_view canonical_name(std::string_view librdkafka_setting) {
-  for (const auto& [alias, name] : kAliases)
+  for (const auto& [alias, name] : kSettingAliases)
     if (alias == librdkafka_setting) return name;
   return librdkafka_setting;
 }
@@ -313,7 +313,7 @@ std::string apply_librdkafka_setting(ConsumerConfig& config, std::string_view na
     if (std::string problem = check_assignors(text); !problem.empty()) return problem;
   const SettingValue value{Section::consumer, name, text};
   each_consumer_member(config.librdkafka, [&](std::string_view own, auto& member) { value.store(own, member); });
-  const std::string word = in_lower_case(text);
+  const std::string word = lower_case_copy(text);
   if (name == "auto.offset.reset") text = java_offset_reset(word);
   if (name == "isolation.level") text = word;
   return apply_shared(config, *property, value, text);

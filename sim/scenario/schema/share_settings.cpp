@@ -113,13 +113,13 @@ std::int32_t share_number(Section section, std::string_view name, std::string_vi
 }
 
 std::string apply_share_offset_reset(ShareGroupConfig& config, std::string_view text) {
-  constexpr std::string_view kByDuration = "by_duration:";
+  constexpr std::string_view kDurationPrefix = "by_duration:";
   if (text == "earliest" || text == "latest") {
     config.auto_offset_reset = text == "earliest" ? ShareOffsetReset::earliest : ShareOffsetReset::latest;
     return {};
   }
   const std::optional<Duration> age =
-      text.starts_with(kByDuration) ? read_iso_duration(text.substr(kByDuration.size())) : std::nullopt;
+      text.starts_with(kDurationPrefix) ? read_iso_duration(text.substr(kDurationPrefix.size())) : std::nullopt;
   if (!age)
     return "'" + std::string(text) + "' is not valid; write earliest, latest or a value such as by_duration:PT1H";
   config.auto_offset_reset = ShareOffsetReset::by_duration;

@@ -26,7 +26,7 @@ constexpr std::array<KindKey, 8> kKindKeys{{{"single.active.consumer", "classic 
                                             {"saves", "redis"},
                                             {"last.save", "redis"}}};
 
-QueueKind kind_of(std::string_view word) {
+QueueKind queue_kind_of(std::string_view word) {
   if (word == "quorum") return QueueKind::quorum;
   if (word == "sqs") return QueueKind::sqs;
   return word == "redis" ? QueueKind::redis : QueueKind::classic;
@@ -35,7 +35,7 @@ QueueKind kind_of(std::string_view word) {
 void read_queue(Context& context, const SectionReader& section, QueueSpec& queue) {
   std::string kind = "classic";
   section.read("kind", kind);
-  queue.kind = kind_of(kind);
+  queue.kind = queue_kind_of(kind);
   for (const KindKey& rule : kKindKeys)
     if (section.has(rule.key) && rule.kinds.find(kind) == std::string_view::npos)
       section.error(rule.key, in_quotes(rule.key) + " is allowed with 'kind: " +

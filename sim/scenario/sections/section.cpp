@@ -36,7 +36,7 @@ std::string in_map(std::string_view key, const Node& value) {
   return "{ " + std::string(key) + ": " + (value.is_text() ? value.text : "...") + " }";
 }
 
-std::optional<Section> section_of(const Option& config) {
+std::optional<Section> config_section(const Option& config) {
   for (const Section section : {Section::broker, Section::topic, Section::producer, Section::consumer, Section::group})
     if (config.words == section_name(section)) return section;
   return config.words == "altered" ? std::optional{Section::topic} : std::nullopt;
@@ -53,7 +53,7 @@ std::string right_place(const Field& field, const std::vector<const Option*>& al
     for (const auto& [other, own] : kOfPipelines)
       if (other == field.key && own == key && option->path.starts_with("pipelines/"))
         return "; in a pipeline, write " + in_quotes(key);
-    const auto section = option->kind == ValueKind::config ? section_of(*option) : std::nullopt;
+    const auto section = option->kind == ValueKind::config ? config_section(*option) : std::nullopt;
     if (section && find_setting(*section, field.key) != nullptr)  // of others the value is nobody's business
       return "; it is a Kafka setting: write " + key + ": " +
              (is_modelled(*section, field.key) ? in_map(field.key, field.value) : "{ " + field.key + ": ... }");

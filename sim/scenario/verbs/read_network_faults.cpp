@@ -20,7 +20,7 @@ void read_direction(const SectionReader& section, verbs::Direction& direction) {
 
 std::vector<std::string> message_kinds() {
   std::vector<std::string> kinds;
-  for (std::size_t i = 0; i < std::variant_size_v<Request::variant>; ++i)
+  for (std::size_t i = 0; i < kAlternativeCount<Request>; ++i)
     for (const char* side : {" request", " response"}) {
       std::string kind = std::string(kafka_api_name(i)) + side;
       if (std::find(kinds.begin(), kinds.end(), kind) == kinds.end()) kinds.push_back(std::move(kind));
@@ -36,7 +36,7 @@ void read_message_kind(Context& context, const SectionReader& section, const Fie
   const std::string name = fault.type.substr(0, blank);
   const std::string side = blank == std::string::npos ? "" : fault.type.substr(blank + 1);
   fault.responses = side == "response";
-  for (std::size_t i = 0; i < std::variant_size_v<Request::variant>; ++i)
+  for (std::size_t i = 0; i < kAlternativeCount<Request>; ++i)
     if (kafka_api_name(i) == name) fault.kinds.push_back(i);
   if (side.empty() && !fault.kinds.empty())
     context.error(node->place,

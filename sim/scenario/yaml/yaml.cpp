@@ -202,7 +202,7 @@ class Builder : public YAML::EventHandler {
 };
 
 /// The parser's complaint in words that help.
-std::string explain(const std::string& message, const std::string& line) {
+std::string explain_syntax_error(const std::string& message, const std::string& line) {
   std::string text = "not valid YAML: " + message;
   const bool flow = line.find_first_of("{[") != std::string::npos;
   if (line.find('\t') != std::string::npos)
@@ -361,7 +361,7 @@ Node parse_yaml(const std::string& file, std::string_view text, Diagnostics& dia
       diagnostics.error({file, static_cast<int>(hint->at.line) + 1, static_cast<int>(hint->at.column) + 1},
                         hint->message);
     else
-      diagnostics.error(at, explain(problem.msg, diagnostics.line(file, at.line)));
+      diagnostics.error(at, explain_syntax_error(problem.msg, diagnostics.line(file, at.line)));
   } catch (const std::exception&) {
     diagnostics.error(start, "not valid YAML");
   }

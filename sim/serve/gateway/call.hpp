@@ -89,7 +89,7 @@ class Call {
   void ask(Asked request, Fill fill) {
     steps.push_back({Request{std::move(request)},
                      [fill = std::move(fill)](const Response& response, const core::Broker& asked) mutable {
-                       fill(std::get<ResponseTo<Asked>>(response), asked);
+                       fill(get<ResponseTo<Asked>>(response), asked);
                      }});
   }
   /// For an answer that the broker has no request for. An ApiVersions request carries the question.

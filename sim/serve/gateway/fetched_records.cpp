@@ -80,7 +80,7 @@ void append_fetched_batch(const Shared& shared, TopicPartition tp, const Batch& 
         continue;
       }
       if (header.control)
-        contents.push_back(marker_content(std::get<TransactionMarker>(*batch.contents)));
+        contents.push_back(marker_content(get<TransactionMarker>(*batch.contents)));
       else if (world.history.runs_of(batch.payload) != nullptr)
         contents.push_back(simulated_content(world, batch, delta));
       else

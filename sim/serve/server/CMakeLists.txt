@@ -1,5 +1,4 @@
 # The live part of `kafkasim serve`: sockets, the wall clock, the child process, and the channel of `kafkasim tell`.
-kafkasim_module(server PCH world
+kafkasim_module(server
   DEPENDS gateway
-  SOURCES child_process.cpp control_socket.cpp growing_files.cpp live_log.cpp session.cpp
-  ALONE sockets.cpp)
+  SOURCES child_process.cpp control_socket.cpp growing_files.cpp live_log.cpp session.cpp sockets.cpp)

@@ -51,9 +51,9 @@ void LiveLog::executing(const World& world, std::uint64_t, const Event&) {
 void LiveLog::noted(const World& world, HostIndex, const Note& note) {
   if (world.outside_history->ended) return;
   const Catalogue& names = *world.plan->names;
-  if (const auto* fencing = std::get_if<BrokerFencing>(&note)) {
+  if (const auto* fencing = get_if<BrokerFencing>(&note)) {
     print(world.now(), {fencing->fenced ? "serve.fenced" : "serve.unfenced", {{"broker", fencing->broker.value()}}});
-  } else if (const auto* change = std::get_if<PartitionChanged>(&note)) {
+  } else if (const auto* change = get_if<PartitionChanged>(&note)) {
     constexpr std::int32_t kShownPartitions = 8;  // of each topic
     const TopicPartition tp = change->partition;
     if (names.is_internal(tp.topic) || tp.partition >= kShownPartitions ||
@@ -63,7 +63,7 @@ void LiveLog::noted(const World& world, HostIndex, const Note& note) {
                      : change->after.leader.known()  ? "serve.leader"
                                                      : "serve.no-leader";
     print(world.now(), {id, {{"partition", names.name(tp)}, {"broker", change->after.leader.value()}}});
-  } else if (const auto* group = std::get_if<GroupStateChanged>(&note)) {
+  } else if (const auto* group = get_if<GroupStateChanged>(&note)) {
     if (group->state == GroupStateChanged::State::stable || group->state == GroupStateChanged::State::empty)
       print(world.now(), {"serve.group", {{"group", names.group(group->group)}, {"members", group->members}}});
   }

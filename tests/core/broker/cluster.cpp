@@ -96,17 +96,17 @@ void Cluster::call(BrokerId id, const std::function<void(Broker&, Turn&)>& step)
 
 void Cluster::perform(BrokerId id, std::vector<Effect>&& effects) {
   for (Effect& effect : effects) {
-    if (auto* note = std::get_if<Note>(&effect)) notes[id].push_back({now_, std::move(*note)});
-    if (const auto* opened = std::get_if<OpenChannel>(&effect)) open(id, *opened);
-    if (auto* sent = std::get_if<SendRequest>(&effect)) request(id, std::move(*sent));
-    if (auto* reply = std::get_if<SendReply>(&effect)) respond(reply->to, std::move(reply->response));
-    if (const auto* none = std::get_if<NoReply>(&effect))
+    if (auto* note = get_if<Note>(&effect)) notes[id].push_back({now_, std::move(*note)});
+    if (const auto* opened = get_if<OpenChannel>(&effect)) open(id, *opened);
+    if (auto* sent = get_if<SendRequest>(&effect)) request(id, std::move(*sent));
+    if (auto* reply = get_if<SendReply>(&effect)) respond(reply->to, std::move(reply->response));
+    if (const auto* none = get_if<NoReply>(&effect))
       replies_[clients_.at(none->to.connection)] = Reply{now_, {}, false};
-    if (const auto* drop = std::get_if<DropConnection>(&effect)) close(drop->of.connection, id);
-    if (const auto* threads = std::get_if<ResizeThreads>(&effect))
+    if (const auto* drop = get_if<DropConnection>(&effect)) close(drop->of.connection, id);
+    if (const auto* threads = get_if<ResizeThreads>(&effect))
       pools[id] = "io " + std::to_string(threads->io) + ", network " + std::to_string(threads->network);
-    if (const auto* gone = std::get_if<CloseChannel>(&effect)) close(channels_.at({id, gone->channel}), id);
-    if (const auto* timer = std::get_if<SetTimer>(&effect)) {
+    if (const auto* gone = get_if<CloseChannel>(&effect)) close(channels_.at({id, gone->channel}), id);
+    if (const auto* timer = get_if<SetTimer>(&effect)) {
       const auto key = std::pair{id, timer->key};
       timers_[key] = timer->at;
       if (timer->at == kNever) continue;
@@ -116,7 +116,7 @@ void Cluster::perform(BrokerId id, std::vector<Effect>&& effects) {
         call(key.first, [&](Broker& b, Turn& turn) { b.on_timer(key.second, turn); });
       });
     }
-    if (std::holds_alternative<Terminate>(effect) || std::holds_alternative<Halt>(effect)) crash(id.value());
+    if (holds_alternative<Terminate>(effect) || holds_alternative<Halt>(effect)) crash(id.value());
   }
 }
 
@@ -140,11 +140,11 @@ void Cluster::request(BrokerId id, SendRequest&& effect) {
   const std::uint32_t connection = channels_.at({id, effect.channel});
   const NodeId peer = links_.at(connection).peer;
   if (peer == kController) {
-    if (!std::holds_alternative<MetadataFetchRequest>(effect.request)) {
+    if (!holds_alternative<MetadataFetchRequest>(effect.request)) {
       to_controller.push_back(seconds(now_) + " " + std::to_string(id.value()) + " " +
                               std::string{api_name(effect.request)});
     }
-  } else if (std::holds_alternative<FetchRequest>(effect.request)) {
+  } else if (holds_alternative<FetchRequest>(effect.request)) {
     fetches.push_back(seconds(now_) + " " + std::to_string(id.value()) + "->" + std::to_string(peer.value()));
     fetch_bytes.push_back(wire_size(effect.request));
   }

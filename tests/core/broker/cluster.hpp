@@ -91,7 +91,7 @@ class Cluster {
   std::optional<Reply> reply(int number) const;
   template <class T>
   T answer(int number) const {
-    return std::get<T>(reply(number).value().response.value());
+    return get<T>(reply(number).value().response.value());
   }
 
   int replies_to_nobody = 0;  // to clients that had closed their connection

@@ -43,7 +43,7 @@ std::vector<std::int64_t> passes(const Cluster& cluster, std::int32_t broker) {
   std::vector<std::int64_t> seconds;
   if (const auto notes = cluster.notes.find(BrokerId{broker}); notes != cluster.notes.end())
     for (const auto& [when, note] : notes->second)
-      if (std::holds_alternative<LogCompacted>(note)) seconds.push_back(nanoseconds(when) / 1'000'000'000);
+      if (holds_alternative<LogCompacted>(note)) seconds.push_back(nanoseconds(when) / 1'000'000'000);
   return seconds;
 }
 

@@ -102,7 +102,7 @@ TEST_CASE("what brought data is asked for last in the next fetch, so that a full
   cluster.run_for(1s);
   std::string copied;
   for (const auto& [at, note] : cluster.notes[BrokerId{2}])
-    if (const auto* grown = std::get_if<LogAppended>(&note)) copied += std::to_string(grown->partition.partition);
+    if (const auto* grown = get_if<LogAppended>(&note)) copied += std::to_string(grown->partition.partition);
   CHECK((copied == "010101" || copied == "101010"));
 }
 

@@ -13,8 +13,7 @@ std::int64_t log_end_at(Cluster& cluster, std::int32_t broker, TopicPartition tp
 /// The time at which the broker truncated its replica of orders-0.
 Instant truncated_at(const Cluster& cluster, BrokerId broker) {
   for (const auto& [when, note] : cluster.notes.at(broker))
-    if (const auto* truncation = std::get_if<LogTruncated>(&note);
-        truncation != nullptr && truncation->partition == kOrders)
+    if (const auto* truncation = get_if<LogTruncated>(&note); truncation != nullptr && truncation->partition == kOrders)
       return when;
   return kNever;
 }

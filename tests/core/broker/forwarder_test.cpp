@@ -12,10 +12,10 @@ const Request kForwarded[] = {ElectLeadersRequest{false, {{TopicId{0}, 0}}},
                               IncrementalAlterConfigsRequest{}};
 
 ErrorCode forwarded_error(const Response& response) {
-  if (const auto* elected = std::get_if<ElectLeadersResponse>(&response)) return elected->error;
-  if (const auto* created = std::get_if<CreateTopicsResponse>(&response)) return created->error;
-  if (const auto* grown = std::get_if<CreatePartitionsResponse>(&response)) return grown->error;
-  return std::get<IncrementalAlterConfigsResponse>(response).error;
+  if (const auto* elected = get_if<ElectLeadersResponse>(&response)) return elected->error;
+  if (const auto* created = get_if<CreateTopicsResponse>(&response)) return created->error;
+  if (const auto* grown = get_if<CreatePartitionsResponse>(&response)) return grown->error;
+  return get<IncrementalAlterConfigsResponse>(response).error;
 }
 
 /// Requests to create a topic that the broker has sent on.

@@ -30,7 +30,7 @@ template <class Message>
 std::vector<Message> sent(const Steps& steps) {
   std::vector<Message> requests;
   for (const SendRequest& effect : steps.all<SendRequest>())
-    if (const auto* message = std::get_if<Message>(&effect.request)) requests.push_back(*message);
+    if (const auto* message = get_if<Message>(&effect.request)) requests.push_back(*message);
   return requests;
 }
 

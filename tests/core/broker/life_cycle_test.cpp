@@ -6,7 +6,7 @@
 #include "tests/core/broker/requests.hpp"
 #include "tests/support/catch.hpp"
 
-namespace kafkasim::core::test {
+namespace kafkasim::core::test::life_cycle_test {
 
 namespace {
 
@@ -23,7 +23,7 @@ Lines of_broker(const Cluster& cluster, const std::string& id) {
 std::vector<BrokerLifecycle::State> states(const Cluster& cluster, std::int32_t id) {
   std::vector<BrokerLifecycle::State> seen;
   for (const auto& [at, note] : cluster.notes.at(BrokerId{id})) {
-    if (const auto* changed = std::get_if<BrokerStateChanged>(&note)) seen.push_back(changed->state);
+    if (const auto* changed = get_if<BrokerStateChanged>(&note)) seen.push_back(changed->state);
   }
   return seen;
 }
@@ -240,9 +240,9 @@ TEST_CASE("nothing that it had planned wakes a broker that has ended", "[broker]
     Turn turn{ms(1), ms(1), choices, out};
     call(turn);
     for (const Effect& effect : out.effects()) {
-      if (const auto* timer = std::get_if<SetTimer>(&effect)) timers[timer->key] = timer->at;
-      if (const auto* opened = std::get_if<OpenChannel>(&effect)) channel = opened->channel;
-      if (const auto* sent = std::get_if<SendRequest>(&effect)) correlation = sent->correlation;
+      if (const auto* timer = get_if<SetTimer>(&effect)) timers[timer->key] = timer->at;
+      if (const auto* opened = get_if<OpenChannel>(&effect)) channel = opened->channel;
+      if (const auto* sent = get_if<SendRequest>(&effect)) correlation = sent->correlation;
     }
   };
   step([&](Turn& turn) { broker.start(BrokerEpoch{}, 500ms, turn); });
@@ -284,4 +284,4 @@ TEST_CASE("without controlled shutdown a broker asks nobody", "[broker][life]") 
   CHECK(cluster.disks.at(BrokerId{1}).clean_shutdown.has_value());
 }
 
-}  // namespace kafkasim::core::test
+}  // namespace kafkasim::core::test::life_cycle_test

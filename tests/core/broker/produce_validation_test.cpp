@@ -28,8 +28,8 @@ TEST_CASE("a leader detects a duplicate batch by its sequence number and reports
   int appended = 0;
   std::vector<BatchKnown> known;
   for (const auto& [at, note] : cluster.notes[BrokerId{1}]) {
-    if (std::holds_alternative<LogAppended>(note)) ++appended;
-    if (const auto* duplicate = std::get_if<BatchKnown>(&note)) known.push_back(*duplicate);
+    if (holds_alternative<LogAppended>(note)) ++appended;
+    if (const auto* duplicate = get_if<BatchKnown>(&note)) known.push_back(*duplicate);
   }
   CHECK(appended == 1);
   CHECK(known == std::vector<BatchKnown>{{kOrders, Offset{0}, PayloadId{1001, 7}}});

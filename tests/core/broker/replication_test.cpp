@@ -3,7 +3,7 @@
 #include "tests/core/broker/requests.hpp"
 #include "tests/support/catch.hpp"
 
-namespace kafkasim::core::test {
+namespace kafkasim::core::test::broker_replication_test {
 
 namespace {
 
@@ -15,7 +15,7 @@ std::vector<std::pair<Instant, T>> noted(const Cluster& cluster, std::int32_t id
   const auto all = cluster.notes.find(BrokerId{id});
   if (all == cluster.notes.end()) return found;
   for (const auto& [at, note] : all->second) {
-    if (const T* one = std::get_if<T>(&note)) found.push_back({at, *one});
+    if (const T* one = get_if<T>(&note)) found.push_back({at, *one});
   }
   return found;
 }
@@ -214,4 +214,4 @@ TEST_CASE("two partitions join the ISR: one change in flight, the next with its 
   CHECK(cluster.broker(1).partition(kOffsets)->isr().size() == 2);
 }
 
-}  // namespace kafkasim::core::test
+}  // namespace kafkasim::core::test::broker_replication_test

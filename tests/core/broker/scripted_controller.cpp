@@ -50,24 +50,24 @@ void Cluster::wake_observers() {
 }
 
 void Cluster::controller_request(RequestToken from, const Request& request) {
-  if (const auto* fetch = std::get_if<MetadataFetchRequest>(&request)) {
+  if (const auto* fetch = get_if<MetadataFetchRequest>(&request)) {
     observers_.push_back({from, fetch->fetch_offset, fetch->broker_id, now_ + fetch->max_wait});
     at(now_ + fetch->max_wait, kController, [this] { wake_observers(); });
     wake_observers();
-  } else if (const auto* registration = std::get_if<BrokerRegistrationRequest>(&request)) {
+  } else if (const auto* registration = get_if<BrokerRegistrationRequest>(&request)) {
     const ErrorCode error = next(controller_.registration_errors);
     if (error != ErrorCode::NONE) return respond(from, BrokerRegistrationResponse{error, BrokerEpoch{}});
     const BrokerEpoch epoch{controller_.image.end};
     respond(from, BrokerRegistrationResponse{ErrorCode::NONE, epoch});
     commit(RegisterBrokerRecord{registration->broker_id, {epoch, registration->incarnation_id, "", true, false}});
-  } else if (const auto* beat = std::get_if<BrokerHeartbeatRequest>(&request)) {
+  } else if (const auto* beat = get_if<BrokerHeartbeatRequest>(&request)) {
     heartbeat(from, *beat);
-  } else if (const auto* change = std::get_if<AlterPartitionRequest>(&request)) {
+  } else if (const auto* change = get_if<AlterPartitionRequest>(&request)) {
     respond(from, alter(*change));
     wake_observers();
-  } else if (std::holds_alternative<CreateTopicsRequest>(request)) {
+  } else if (holds_alternative<CreateTopicsRequest>(request)) {
     respond(from, CreateTopicsResponse{});
-  } else if (const auto* settings = std::get_if<IncrementalAlterConfigsRequest>(&request)) {
+  } else if (const auto* settings = get_if<IncrementalAlterConfigsRequest>(&request)) {
     if (settings->broker) commit(BrokerSettingsRecord{*settings->broker, settings->set_on_brokers});
     respond(from, IncrementalAlterConfigsResponse{});
   } else if (const ErrorCode error = next(controller_.id_errors); error != ErrorCode::NONE) {

@@ -142,20 +142,20 @@ TEST_CASE("a producer is fenced at its coordinator, which is looked up, again wh
     it.admin.call(7, InitProducerIdRequest{TransactionalId{4}, 30s, {}, {}}, turn);
   });
   REQUIRE(asked);
-  CHECK(std::get<FindCoordinatorRequest>(asked->request).transactional_id == TransactionalId{4});
+  CHECK(get<FindCoordinatorRequest>(asked->request).transactional_id == TransactionalId{4});
   const auto fence = it.answer(1, FindCoordinatorResponse{ErrorCode::NONE, BrokerId{3}});
   REQUIRE(fence);
-  CHECK(std::holds_alternative<InitProducerIdRequest>(fence->request));
+  CHECK(holds_alternative<InitProducerIdRequest>(fence->request));
   CHECK_FALSE(it.answer(2, InitProducerIdResponse{ErrorCode::NOT_COORDINATOR, {}, {}}));
   CHECK(it.steps.all<SetTimer>().back().at == at_ms(102));
   const auto again = it.wait(102);
   REQUIRE(again);
-  CHECK(std::holds_alternative<FindCoordinatorRequest>(again->request));
+  CHECK(holds_alternative<FindCoordinatorRequest>(again->request));
   CHECK(it.answer(103, FindCoordinatorResponse{ErrorCode::NONE, BrokerId{3}}));
   CHECK_FALSE(it.answer(104, InitProducerIdResponse{ErrorCode::CONCURRENT_TRANSACTIONS, {}, {}}));
   const auto retried = it.wait(304);
   REQUIRE(retried);
-  CHECK(std::holds_alternative<InitProducerIdRequest>(retried->request));
+  CHECK(holds_alternative<InitProducerIdRequest>(retried->request));
   it.answer(305, InitProducerIdResponse{ErrorCode::NONE, ProducerId{1}, ProducerEpoch{2}});
   CHECK(returned(it.steps) == "7 NONE");
 }
@@ -168,12 +168,12 @@ TEST_CASE("a marker goes to the partition's leader; what that refuses is reporte
         turn);
   });
   REQUIRE(asked);
-  CHECK(std::get<MetadataRequest>(asked->request).topics == std::vector{kPartition.topic});
+  CHECK(get<MetadataRequest>(asked->request).topics == std::vector{kPartition.topic});
   MetadataResponse known;
   known.partitions = {{kPartition, ErrorCode::NONE, BrokerId{2}, LeaderEpoch{0}}};
   const auto marker = it.answer(1, known);
   REQUIRE(marker);
-  CHECK(std::holds_alternative<WriteTxnMarkersRequest>(marker->request));
+  CHECK(holds_alternative<WriteTxnMarkersRequest>(marker->request));
   it.answer(2, WriteTxnMarkersResponse{{{ProducerId{1}, {{kPartition, ErrorCode::NOT_ENOUGH_REPLICAS}}}}});
   CHECK(returned(it.steps) == "8 NOT_ENOUGH_REPLICAS");
 }

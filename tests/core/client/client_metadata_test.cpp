@@ -3,6 +3,8 @@
 #include "tests/core/network/steady.hpp"
 #include "tests/support/catch.hpp"
 
+namespace client_metadata_test {
+
 using namespace kafkasim;
 using namespace kafkasim::core;
 
@@ -336,3 +338,5 @@ TEST_CASE("an epoch above the known one, heard of elsewhere, makes the client as
   CHECK_FALSE(s.metadata.leader(tp).id.known());
   CHECK(s.due(1'000));
 }
+
+}  // namespace client_metadata_test

@@ -5,7 +5,7 @@
 #include "tests/support/boxed_state.hpp"
 #include "tests/support/catch.hpp"
 
-namespace kafkasim::core::test {
+namespace kafkasim::core::test::consumer_test {
 namespace {
 
 ConsumerConfig earliest() {
@@ -182,4 +182,4 @@ TEST_CASE("a copy of a consumer goes on by itself and compares equal until then"
 }
 
 }  // namespace
-}  // namespace kafkasim::core::test
+}  // namespace kafkasim::core::test::consumer_test

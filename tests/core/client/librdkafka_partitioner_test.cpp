@@ -4,6 +4,8 @@
 #include "core/client/librdkafka_producer/partitioner.hpp"
 #include "tests/support/catch.hpp"
 
+namespace librdkafka_partitioner_test {
+
 using namespace kafkasim;
 using namespace kafkasim::core;
 
@@ -55,3 +57,5 @@ TEST_CASE("fnv1a takes the absolute value of the signed hash", "[librdkafka]") {
   CHECK(choice_for_key(config, "kafka").value == 0x0d33c4e1);
   CHECK(choice_for_key(config, "").value == 0x7ee3623b);
 }
+
+}  // namespace librdkafka_partitioner_test

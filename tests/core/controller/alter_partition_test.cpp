@@ -4,7 +4,7 @@
 #include "tests/core/controller/host.hpp"
 #include "tests/support/catch.hpp"
 
-namespace kafkasim::core::testing {
+namespace kafkasim::core::testing::alter_partition_test {
 namespace {
 
 using Member = AlterPartitionRequest::Member;
@@ -117,4 +117,4 @@ TEST_CASE("AlterPartition: the reply comes with the commit") {
 }
 
 }  // namespace
-}  // namespace kafkasim::core::testing
+}  // namespace kafkasim::core::testing::alter_partition_test

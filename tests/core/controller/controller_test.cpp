@@ -30,7 +30,7 @@ TEST_CASE("records written during a write form the next one; replies wait for al
   const Duration want[] = {1ms, 2ms, 2ms, 2ms};
   for (std::size_t i = 0; i < 4; ++i) CHECK(host.replies[i].first == at(want[i]));
   for (std::size_t i = 0; i < 3; ++i) {
-    const auto block = std::get<AllocateProducerIdsResponse>(host.replies[i].second);
+    const auto block = get<AllocateProducerIdsResponse>(host.replies[i].second);
     CHECK(block.producer_id_start == 1000 * (1 + std::int64_t(i)));
     CHECK(block.producer_id_len == 1000);
   }
@@ -92,7 +92,7 @@ TEST_CASE("a metadata fetch gets committed records, is parked at the end, and en
   host.run_until(at(101ms));
   REQUIRE(host.replies.size() == 3);
   for (const std::size_t i : {1u, 2u}) {
-    const auto fetched = std::get<MetadataFetchResponse>(host.replies[i].second);
+    const auto fetched = get<MetadataFetchResponse>(host.replies[i].second);
     CHECK(fetched.base_offset == 50);
     CHECK(fetched.records == std::vector<MetadataRecord>{ProducerIdsRecord{2000}});
     CHECK(fetched.high_watermark == 51);
@@ -103,7 +103,7 @@ TEST_CASE("a metadata fetch gets committed records, is parked at the end, and en
   host.run_until(at(2s));
   REQUIRE(host.replies.size() == 4);
   CHECK(host.replies[3].first == at(301ms));
-  CHECK(std::get<MetadataFetchResponse>(host.replies[3].second).records.empty());
+  CHECK(get<MetadataFetchResponse>(host.replies[3].second).records.empty());
 }
 
 TEST_CASE("replaying fetched records gives the controller's image") {
@@ -275,7 +275,7 @@ TEST_CASE("SIGTERM ends a controller at once") {
   host.controller.on_shutdown(turn);
   CHECK(!host.controller.active());
   REQUIRE(out.effects().size() == 1);
-  CHECK(std::holds_alternative<Terminate>(out.effects()[0]));
+  CHECK(holds_alternative<Terminate>(out.effects()[0]));
 }
 
 }  // namespace

@@ -146,14 +146,14 @@ class Host {
   std::vector<std::pair<Instant, T>> of() const {
     std::vector<std::pair<Instant, T>> found;
     for (const auto& [when, note] : notes)
-      if (const T* wanted = std::get_if<T>(&note)) found.emplace_back(when, *wanted);
+      if (const T* wanted = get_if<T>(&note)) found.emplace_back(when, *wanted);
     return found;
   }
   /// The newest reply of that kind.
   template <class T>
   T last_reply() const {
     for (auto reply = replies.rbegin(); reply != replies.rend(); ++reply)
-      if (const T* wanted = std::get_if<T>(&reply->second)) return *wanted;
+      if (const T* wanted = get_if<T>(&reply->second)) return *wanted;
     throw std::out_of_range{"no such reply"};
   }
   std::string partition(std::int32_t index) const {
@@ -176,10 +176,10 @@ class Host {
   }
 
   void perform(Effect& effect) {
-    if (auto* reply = std::get_if<SendReply>(&effect)) replies.emplace_back(now, std::move(reply->response));
-    if (auto* note = std::get_if<Note>(&effect); note != nullptr && !std::holds_alternative<Decided>(*note))
+    if (auto* reply = get_if<SendReply>(&effect)) replies.emplace_back(now, std::move(reply->response));
+    if (auto* note = get_if<Note>(&effect); note != nullptr && !holds_alternative<Decided>(*note))
       notes.emplace_back(now, std::move(*note));
-    if (const auto* timer = std::get_if<SetTimer>(&effect)) {
+    if (const auto* timer = get_if<SetTimer>(&effect)) {
       timers.erase(timer->key);
       if (timer->at != kNever) timers[timer->key] = timer->at;
     }

@@ -2,7 +2,7 @@
 #include "tests/core/controller/host.hpp"
 #include "tests/support/catch.hpp"
 
-namespace kafkasim::core::testing {
+namespace kafkasim::core::testing::sessions_test {
 namespace {
 
 /// Fenced at (the note comes with the commit), for a broker heard last at `contact` and a check phase.
@@ -91,7 +91,7 @@ TEST_CASE("one write holds the partition changes and then the registration chang
   host.run_until(at(11s));
   REQUIRE(host.notes.size() == 4);
   for (const auto& [when, note] : host.notes) CHECK(when == at(10126ms));
-  CHECK(std::holds_alternative<BrokerFencing>(host.notes.back().second));
+  CHECK(holds_alternative<BrokerFencing>(host.notes.back().second));
   CHECK(host.partition(0) == "leader 2 epoch 1 isr 2,3");
   CHECK(host.partition(1) == "leader 2 epoch 0 isr 2,3");  // no new leader, no new leader epoch
   CHECK(host.partition(2) == "leader 2 epoch 0 isr 2,3,4");
@@ -198,4 +198,4 @@ TEST_CASE("after a controller restart unfenced brokers have a fresh session, fen
 }
 
 }  // namespace
-}  // namespace kafkasim::core::testing
+}  // namespace kafkasim::core::testing::sessions_test

@@ -6,6 +6,8 @@
 
 #include "tests/support/catch.hpp"
 
+namespace assignor_test {
+
 using namespace kafkasim;
 using namespace kafkasim::core;
 
@@ -237,3 +239,5 @@ TEST_CASE("an assignor that is not modelled is not there") {
   CHECK(find_assignor("uniform") == nullptr);
   CHECK(find_assignor("Range") == nullptr);
 }
+
+}  // namespace assignor_test

@@ -116,7 +116,7 @@ class GroupBench {
   template <class R>
   const R* reply(std::uint32_t ticket) const {
     const auto found = replies_.find(ticket);
-    return found == replies_.end() ? nullptr : &std::get<R>(found->second.second);
+    return found == replies_.end() ? nullptr : &get<R>(found->second.second);
   }
   /// "" = no reply yet; otherwise the error's name.
   template <class R>
@@ -177,10 +177,10 @@ class GroupBench {
       }
     }
     for (const Effect& effect : out_.effects()) {
-      if (const auto* timer = std::get_if<SetTimer>(&effect)) timer_ = timer->at;
-      if (const auto* sent = std::get_if<SendReply>(&effect)) replies_[sent->to.connection] = {now_, sent->response};
-      if (const auto* note = std::get_if<Note>(&effect))
-        if (const auto* change = std::get_if<GroupStateChanged>(note)) changes_.push_back(*change);
+      if (const auto* timer = get_if<SetTimer>(&effect)) timer_ = timer->at;
+      if (const auto* sent = get_if<SendReply>(&effect)) replies_[sent->to.connection] = {now_, sent->response};
+      if (const auto* note = get_if<Note>(&effect))
+        if (const auto* change = get_if<GroupStateChanged>(note)) changes_.push_back(*change);
     }
     out_.clear();
   }

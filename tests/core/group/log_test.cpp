@@ -4,6 +4,8 @@
 #include "tests/support/catch.hpp"
 #include "tests/support/state_hash.hpp"
 
+namespace group_log_test {
+
 using namespace kafkasim;
 using namespace kafkasim::core;
 
@@ -172,3 +174,5 @@ TEST_CASE("a group's offsets partition is abs(javaHash) mod partitions (R5.1)") 
   CHECK(GroupCoordinator::partition_for("checkout-service", 50) == 38);
   CHECK(GroupCoordinator::partition_for("polygenelubricants", 50) == 0);  // hash INT_MIN
 }
+
+}  // namespace group_log_test

@@ -2,6 +2,8 @@
 #include "tests/core/group/group_bench.hpp"
 #include "tests/support/catch.hpp"
 
+namespace rebalance_test {
+
 using namespace kafkasim;
 using namespace kafkasim::core;
 
@@ -268,3 +270,5 @@ TEST_CASE("an answered SyncGroup starts the session anew: it was held back with 
   bench.until(24s);
   CHECK(bench.group().reason() == RebalanceReason::expired);
 }
+
+}  // namespace rebalance_test

@@ -3,6 +3,8 @@
 #include "tests/core/group/group_bench.hpp"
 #include "tests/support/catch.hpp"
 
+namespace refusals_test {
+
 using namespace kafkasim;
 using namespace kafkasim::core;
 
@@ -113,8 +115,7 @@ TEST_CASE("whom a group lets in by protocols, and by their type (R5.6)") {
       request.protocol_type = type;
       it.on_join({900, 0}, std::move(request), t);
       for (const Effect& effect : t.out.effects())
-        if (const auto* reply = std::get_if<SendReply>(&effect))
-          error = name(std::get<JoinGroupResponse>(reply->response).error);
+        if (const auto* reply = get_if<SendReply>(&effect)) error = name(get<JoinGroupResponse>(reply->response).error);
     });
     return error;
   };
@@ -140,8 +141,7 @@ TEST_CASE("a SyncGroup that names another protocol than the group's is refused (
       it.on_sync({900, 0}, {GroupBench::kGroup, Generation{1}, bench.id("a"), {}, std::move(type), std::move(protocol)},
                  t);
       for (const Effect& effect : t.out.effects())
-        if (const auto* reply = std::get_if<SendReply>(&effect))
-          error = name(std::get<SyncGroupResponse>(reply->response).error);
+        if (const auto* reply = get_if<SendReply>(&effect)) error = name(get<SyncGroupResponse>(reply->response).error);
     });
     return error;
   };
@@ -150,3 +150,5 @@ TEST_CASE("a SyncGroup that names another protocol than the group's is refused (
   CHECK(sync("consumer", "roundrobin") == "INCONSISTENT_GROUP_PROTOCOL");
   CHECK(sync("connect", "range") == "INCONSISTENT_GROUP_PROTOCOL");
 }
+
+}  // namespace refusals_test

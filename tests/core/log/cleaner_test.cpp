@@ -48,7 +48,7 @@ Log log_of(const std::string& text, const TopicConfig& config = {}) {
   return log;
 }
 
-char letter_of(KeyHash key) {
+char letter_of(kafkasim::KeyHash key) {
   for (char letter = 'a'; letter <= 'z'; ++letter)
     if (key_hash(std::string(1, letter)) == key) return letter;
   return '?';
@@ -347,7 +347,7 @@ TEST_CASE("coordinator records are compacted by their logical key", "[cleaner]")
   clean(log, cleaned, kStart + kDay);
   const Batch& shortened = log.batches().front();
   CHECK(shortened.record_count == 2);
-  CHECK(std::get<GroupRecords>(*shortened.contents) == GroupRecords{commit(3, 1), commit(4, 2)});
+  CHECK(get<GroupRecords>(*shortened.contents) == GroupRecords{commit(3, 1), commit(4, 2)});
 }
 
 TEST_CASE("each group of segments is replaced as soon as the cleaner has written it", "[cleaner]") {

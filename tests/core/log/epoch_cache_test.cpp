@@ -3,6 +3,8 @@
 #include "tests/core/log/batches.hpp"
 #include "tests/support/catch.hpp"
 
+namespace epoch_cache_test {
+
 using namespace kafkasim;
 using core::EpochCache;
 using kafkasim::test::epochs;
@@ -93,3 +95,5 @@ TEST_CASE("epoch cache: neighbours", "[log]") {
   CHECK(cache.epoch_at(Offset{9}) == LeaderEpoch{2});
   CHECK(cache.epoch_at(Offset{10}) == LeaderEpoch{4});
 }
+
+}  // namespace epoch_cache_test

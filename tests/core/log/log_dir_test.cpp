@@ -3,6 +3,8 @@
 #include "tests/core/log/batches.hpp"
 #include "tests/support/catch.hpp"
 
+namespace log_dir_test {
+
 using namespace kafkasim;
 using core::LogDir;
 using kafkasim::test::log_of;
@@ -76,3 +78,5 @@ TEST_CASE("a replica that was never here starts empty", "[log]") {
   CHECK(loaded.log.log_end() == Offset{0});
   CHECK(loaded.high_watermark == Offset{0});
 }
+
+}  // namespace log_dir_test

@@ -4,6 +4,8 @@
 #include "tests/core/log/batches.hpp"
 #include "tests/support/catch.hpp"
 
+namespace log_log_test {
+
 using namespace kafkasim;
 using core::Log;
 using kafkasim::test::batch;
@@ -365,3 +367,5 @@ TEST_CASE("a log is a value", "[log]") {
   one.each_field([&](const char*, const auto&) { ++members; });
   CHECK(members == 14);
 }
+
+}  // namespace log_log_test

@@ -3,6 +3,8 @@
 #include "tests/core/log/batches.hpp"
 #include "tests/support/catch.hpp"
 
+namespace producer_state_test {
+
 using namespace kafkasim;
 using core::ProducerState;
 using kafkasim::test::idempotent;
@@ -152,3 +154,5 @@ TEST_CASE("after a start a log knows only the newest batch of a producer again (
     CHECK(retry(recovery_point, 3) == "NONE");
   }
 }
+
+}  // namespace producer_state_test

@@ -3,6 +3,8 @@
 #include "tests/core/network/steady.hpp"
 #include "tests/support/catch.hpp"
 
+namespace network_client_test {
+
 using namespace kafkasim;
 using namespace kafkasim::core;
 
@@ -188,7 +190,7 @@ TEST_CASE("nothing is sent on a new connection before its API versions are known
   network.on_connected(101, turn);
   const auto asked = steps.all<SendRequest>();
   REQUIRE(asked.size() == 1);
-  CHECK(std::holds_alternative<ApiVersionsRequest>(asked[0].request));
+  CHECK(holds_alternative<ApiVersionsRequest>(asked[0].request));
   CHECK_FALSE(network.ready(one, turn));
   CHECK_FALSE(network.connected(one));
   CHECK(network.next_deadline() == at_ms(30'000));  // request.timeout.ms
@@ -279,3 +281,5 @@ TEST_CASE("a connection that carries only requests without answers is idle from 
   Turn idle = steps.at(640'000);
   CHECK(network.on_tick(idle).at(0).reason == LossReason::idle);
 }
+
+}  // namespace network_client_test

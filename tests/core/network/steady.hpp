@@ -34,14 +34,14 @@ struct Steps {
   std::vector<What> all() const {
     std::vector<What> found;
     for (const Effect& effect : out.effects())
-      if (const auto* value = std::get_if<What>(&effect)) found.push_back(*value);
+      if (const auto* value = get_if<What>(&effect)) found.push_back(*value);
     return found;
   }
   template <class What>
   std::vector<What> notes() const {
     std::vector<What> found;
     for (const Note& note : all<Note>())
-      if (const auto* value = std::get_if<What>(&note)) found.push_back(*value);
+      if (const auto* value = get_if<What>(&note)) found.push_back(*value);
     return found;
   }
 };

@@ -5,12 +5,14 @@
 #include "core/protocol/message.hpp"
 #include "tests/support/catch.hpp"
 
+namespace apis_test {
+
 using namespace kafkasim;
 
 static_assert(std::is_same_v<ResponseTo<ProduceRequest>, ProduceResponse>);
 static_assert(std::is_same_v<ResponseTo<MetadataFetchRequest>, MetadataFetchResponse>);
-static_assert(std::variant_size_v<Request::variant> == std::size(kApiTable));
-static_assert(std::variant_size_v<Response::variant> == std::size(kApiTable));
+static_assert(kAlternativeCount<Request> == std::size(kApiTable));
+static_assert(kAlternativeCount<Response> == std::size(kApiTable));
 
 TEST_CASE("the APIs have Kafka's names and keys, and keep their order", "[protocol][apis]") {
   // The keys are the "apiKey" fields of clients/src/main/resources/common/message/*Request.json in Kafka 4.3.
@@ -42,3 +44,5 @@ TEST_CASE("a request and its response find their row in the table of APIs", "[pr
   CHECK(api_handler(BrokerHeartbeatRequest{}) == ApiHandler::controller);
   CHECK(api_handler(CreateTopicsRequest{}) == ApiHandler::forwarded);
 }
+
+}  // namespace apis_test

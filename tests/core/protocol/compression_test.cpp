@@ -7,6 +7,8 @@
 #include "core/protocol/codecs/compression.hpp"
 #include "tests/support/catch.hpp"
 
+namespace compression_test {
+
 using namespace kafkasim;
 
 TEST_CASE("P-22: compressed batches are within 20 % of the recorded sizes") {
@@ -28,3 +30,5 @@ TEST_CASE("P-22: compressed batches are within 20 % of the recorded sizes") {
   }
   CHECK(compared == 120);
 }
+
+}  // namespace compression_test

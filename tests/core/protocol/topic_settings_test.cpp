@@ -2,6 +2,8 @@
 #include "core/protocol/topic_settings.hpp"
 #include "tests/support/catch.hpp"
 
+namespace topic_settings_test {
+
 using namespace kafkasim;
 
 TEST_CASE("a setting that a topic does not override comes from the broker") {
@@ -34,3 +36,5 @@ TEST_CASE("altering a topic overrides only the named settings") {
   CHECK(changed.own == overrides.own);
   CHECK(own_bit("no.such.setting") == 0);
 }
+
+}  // namespace topic_settings_test

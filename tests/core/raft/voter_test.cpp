@@ -12,6 +12,8 @@
 #include "tests/chaos/draws.hpp"
 #include "tests/support/catch.hpp"
 
+namespace voter_test {
+
 using namespace kafkasim;
 using namespace kafkasim::core;
 
@@ -120,15 +122,15 @@ class QuorumFixture : public Choices {
 
   void perform(NodeId id, const Effect& effect) {
     Node& node = nodes_.at(id);
-    if (const auto* timer = std::get_if<SetTimer>(&effect)) {
+    if (const auto* timer = get_if<SetTimer>(&effect)) {
       node.timer = timer->at;
-    } else if (const auto* open = std::get_if<OpenChannel>(&effect)) {
+    } else if (const auto* open = get_if<OpenChannel>(&effect)) {
       const auto connection = node.channels[open->channel] = static_cast<std::uint32_t>(links_.size());
       links_.push_back({id, open->peer, open->channel});
       to_client(connection, [channel = open->channel](Voter& voter, Turn& turn) { voter.on_connected(channel, turn); });
-    } else if (const auto* close = std::get_if<CloseChannel>(&effect)) {
+    } else if (const auto* close = get_if<CloseChannel>(&effect)) {
       node.channels.erase(close->channel);
-    } else if (const auto* request = std::get_if<SendRequest>(&effect)) {
+    } else if (const auto* request = get_if<SendRequest>(&effect)) {
       const RequestToken token{node.channels.at(request->channel), request->correlation};
       const NodeId server = links_[token.connection].server;
       transmit(id, server, [this, server, token, body = request->request] {
@@ -136,14 +138,14 @@ class QuorumFixture : public Choices {
           if (!voter.terminated()) voter.on_request(token, body, turn);
         });
       });
-    } else if (const auto* reply = std::get_if<SendReply>(&effect)) {
+    } else if (const auto* reply = get_if<SendReply>(&effect)) {
       to_client(reply->to.connection,
                 [channel = links_[reply->to.connection].channel, sent = *reply](Voter& voter, Turn& turn) {
                   voter.on_response(channel, sent.to.correlation, Response{sent.response}, turn);
                 });
-    } else if (const auto* note = std::get_if<Note>(&effect)) {
-      truncations += std::holds_alternative<MetadataTruncated>(*note) ? 1 : 0;
-    } else if (std::holds_alternative<Terminate>(effect)) {
+    } else if (const auto* note = get_if<Note>(&effect)) {
+      truncations += holds_alternative<MetadataTruncated>(*note) ? 1 : 0;
+    } else if (holds_alternative<Terminate>(effect)) {
       crash(id);
     }
   }
@@ -240,3 +242,5 @@ TEST_CASE("an isolated leader commits nothing, and resigns only with check-quoru
     CHECK(quorum.leaders.size() == 2);
   }
 }
+
+}  // namespace voter_test

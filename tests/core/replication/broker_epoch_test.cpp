@@ -2,6 +2,8 @@
 #include "tests/core/replication/replicas.hpp"
 #include "tests/support/catch.hpp"
 
+namespace broker_epoch_test {
+
 using namespace kafkasim;
 using namespace kafkasim::test;
 
@@ -15,3 +17,5 @@ TEST_CASE("fetches with an old broker epoch are accepted until the new process i
     CHECK(bench.fetch(b2, 0).answer.error == (fenced ? ErrorCode::NONE : ErrorCode::NOT_LEADER_OR_FOLLOWER));
   }
 }
+
+}  // namespace broker_epoch_test

@@ -5,6 +5,8 @@
 #include "tests/core/replication/replicas.hpp"
 #include "tests/support/catch.hpp"
 
+namespace fetch_test {
+
 using namespace kafkasim;
 using namespace kafkasim::test;
 using core::judge_parked;
@@ -246,3 +248,5 @@ TEST_CASE("facts of a parked fetch follow the partition", "[replication]") {
   bench.elect(b1, 2, {b1, b2});
   CHECK(bench.partition.parked_facts(request, b2).error == ErrorCode::FENCED_LEADER_EPOCH);
 }
+
+}  // namespace fetch_test

@@ -2,6 +2,8 @@
 #include "tests/core/replication/replicas.hpp"
 #include "tests/support/catch.hpp"
 
+namespace follower_test {
+
 using namespace kafkasim;
 using namespace kafkasim::test;
 using core::FollowerStep;
@@ -174,3 +176,5 @@ TEST_CASE("a follower adopts the leader's log start (R2.5)", "[replication]") {
   CHECK(bench.partition.log().log_start() == Offset{3});
   CHECK(epochs(bench.partition.log().epochs()) == "0@3");
 }
+
+}  // namespace follower_test

@@ -2,6 +2,8 @@
 #include "tests/core/replication/replicas.hpp"
 #include "tests/support/catch.hpp"
 
+namespace isr_proposal_test {
+
 using namespace kafkasim;
 using namespace kafkasim::test;
 
@@ -60,3 +62,5 @@ TEST_CASE("a follower that is proposed for the ISR counts towards min.insync.rep
   REQUIRE(bench.fetch(b2, 1).isr_proposed);
   CHECK(bench.partition.check_produce(done.required_offset) == ErrorCode::NONE);
 }
+
+}  // namespace isr_proposal_test

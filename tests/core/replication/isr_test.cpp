@@ -2,6 +2,8 @@
 #include "tests/core/replication/replicas.hpp"
 #include "tests/support/catch.hpp"
 
+namespace isr_test {
+
 using namespace kafkasim;
 using namespace kafkasim::test;
 using core::PendingIsr;
@@ -178,3 +180,5 @@ TEST_CASE("metadata overtakes a pending change; the late answer is ignored (R2.2
   bench.partition.on_alter_refused();  // an earlier change is still in flight (R2.22)
   CHECK_FALSE(bench.partition.pending());
 }
+
+}  // namespace isr_test

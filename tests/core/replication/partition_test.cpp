@@ -4,6 +4,8 @@
 #include "tests/core/replication/replicas.hpp"
 #include "tests/support/catch.hpp"
 
+namespace partition_test {
+
 using namespace kafkasim;
 using namespace kafkasim::test;
 using core::Partition;
@@ -215,3 +217,5 @@ TEST_CASE("a partition is a value", "[replication]") {
   const core::Log log = std::move(bench.partition).take_log();
   CHECK(log.log_end() == Offset{1});
 }
+
+}  // namespace partition_test

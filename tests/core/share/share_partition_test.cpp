@@ -6,6 +6,8 @@
 #include "core/share/share_state.hpp"
 #include "tests/support/catch.hpp"
 
+namespace share_partition_test {
+
 using namespace kafkasim;
 using namespace kafkasim::core;
 
@@ -246,3 +248,5 @@ TEST_CASE("the share coordinator keeps the most advanced state, and fences earli
   for (const ShareStateRecord& snapshot : states.snapshots()) restored.replay(snapshot);
   CHECK(restored.find(kShareKey) == states.find(kShareKey));
 }
+
+}  // namespace share_partition_test

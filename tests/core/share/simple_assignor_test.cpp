@@ -5,6 +5,8 @@
 
 #include "tests/support/catch.hpp"
 
+namespace simple_assignor_test {
+
 using namespace kafkasim;
 using namespace kafkasim::core;
 
@@ -84,3 +86,5 @@ TEST_CASE("the simple assignor leaves no partition and no member out while membe
     }
   }
 }
+
+}  // namespace simple_assignor_test

@@ -49,8 +49,8 @@ class Bench {
     step(t);
     process_writes(t);
     for (const Effect& effect : out.effects()) {
-      if (const auto* timer = std::get_if<SetTimer>(&effect)) timer_ = timer->at;
-      if (const auto* reply = std::get_if<SendReply>(&effect)) replies_[reply->to.connection] = reply->response;
+      if (const auto* timer = get_if<SetTimer>(&effect)) timer_ = timer->at;
+      if (const auto* reply = get_if<SendReply>(&effect)) replies_[reply->to.connection] = reply->response;
     }
   }
   /// Fires every timer up to `at`.
@@ -102,7 +102,7 @@ class Bench {
     if (const auto* response = reply<InitProducerIdResponse>(ticket)) return std::string{name(response->error)};
     if (const auto* added = reply<AddPartitionsToTxnResponse>(ticket))
       return std::string{name(added->transactions.at(0).partitions.at(0).error)};
-    return std::string{name(std::get<EndTxnResponse>(replies_.at(ticket)).error)};
+    return std::string{name(get<EndTxnResponse>(replies_.at(ticket)).error)};
   }
 
   // --- The transaction log, the partitions and leadership ------------------------------------------------------------
@@ -162,7 +162,7 @@ class Bench {
   template <class ResponseType>
   const ResponseType* reply(std::uint32_t ticket) const {
     const auto found = replies_.find(ticket);
-    return found == replies_.end() ? nullptr : std::get_if<ResponseType>(&found->second);
+    return found == replies_.end() ? nullptr : get_if<ResponseType>(&found->second);
   }
   template <class Call>
   std::uint32_t send_request(Call&& call) {

@@ -7,7 +7,9 @@ add_compile_options(-stdlib=libc++)
 add_link_options(-stdlib=libc++)
 add_subdirectory(../../.. kafkasim)
 
-set_target_properties(kafkasim PROPERTIES RUNTIME_OUTPUT_DIRECTORY ${CMAKE_BINARY_DIR}/bin CXX_STANDARD 20)
+set_target_properties(kafkasim PROPERTIES UNITY_BUILD OFF RUNTIME_OUTPUT_DIRECTORY ${CMAKE_BINARY_DIR}/bin CXX_STANDARD 20)
 target_sources(kafkasim PRIVATE tree_of_json.cpp)
-set_source_files_properties(../../../sim/common/util/log_sink.cpp TARGET_DIRECTORY kafkasim_util PROPERTIES COMPILE_OPTIONS
-                            "-USPDLOG_COMPILED_LIB;-USPDLOG_SHARED_LIB;-UFMT_SHARED;-DFMT_HEADER_ONLY")
+set_source_files_properties(../../../sim/common/util/log_sink.cpp TARGET_DIRECTORY unit_scenario PROPERTIES
+                            COMPILE_OPTIONS "-USPDLOG_COMPILED_LIB;-USPDLOG_SHARED_LIB;-UFMT_SHARED;-DFMT_HEADER_ONLY")
+set_source_files_properties(../../../sim/scenario/yaml/yaml.cpp TARGET_DIRECTORY unit_scenario PROPERTIES
+                            HEADER_FILE_ONLY ON)

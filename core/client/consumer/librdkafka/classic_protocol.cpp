@@ -81,7 +81,7 @@ void Consumer::Librdkafka::join(Consumer& self, Turn& turn) {
 void Consumer::Librdkafka::on_classic_response(Consumer& self, const consumer::PendingRequest& request, ErrorCode error,
                                                Response* response, Turn& turn) {
   const Instant session_end = later(turn.now, self.config_.session_timeout);
-  if (std::holds_alternative<HeartbeatRequest>(request.request)) {
+  if (holds_alternative<HeartbeatRequest>(request.request)) {
     heartbeat_in_flight_ = false;
     doubt_coordinator(error);
     if (self.member_.changed_since(request) || self.member_.state() != MemberState::stable) return;
@@ -94,7 +94,7 @@ void Consumer::Librdkafka::on_classic_response(Consumer& self, const consumer::P
   self.member_.on_reply(request, error, response, host);
   if (error == ErrorCode::NONE) session_deadline_ = session_end;
   const bool failed = error != ErrorCode::NONE && error != ErrorCode::MEMBER_ID_REQUIRED;
-  if (failed && std::holds_alternative<JoinGroupRequest>(request.request))
+  if (failed && holds_alternative<JoinGroupRequest>(request.request))
     next_join_ = request.created + (response == nullptr ? kJoinInterval : kJoinIntervalAfterError);
 }
 

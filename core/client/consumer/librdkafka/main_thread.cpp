@@ -12,25 +12,23 @@ using consumer::Link;
 
 namespace {
 
-constexpr Duration kLookupInterval = 500ms;              // while the coordinator is unknown
+constexpr Duration kCoordinatorLookupInterval = 500ms;   // while the coordinator is unknown
 constexpr Duration kLookupIntervalWhileConnecting = 1s;  // while it is known but not connected
 
-ErrorCode error_of(const consumer::Outcome& outcome) {
-  const Response* response = std::get_if<Response>(&outcome.result);
-  if (response == nullptr) return std::get<ErrorCode>(outcome.result);
-  return std::visit(
-      [](const auto& message) {
-        if constexpr (requires { ErrorCode{message.error}; })
-          return message.error;
-        else
-          return ErrorCode::NONE;
-      },
-      *response);
+ErrorCode error_of_outcome(const consumer::Outcome& outcome) {
+  const Response* response = get_if<Response>(&outcome.result);
+  if (response == nullptr) return get<ErrorCode>(outcome.result);
+  return response->visit([](const auto& message) {
+    if constexpr (requires { ErrorCode{message.error}; })
+      return message.error;
+    else
+      return ErrorCode::NONE;
+  });
 }
 
 template <class... Requests>
 bool is_one_of(const Request& request) {
-  return (std::holds_alternative<Requests>(request) || ...);
+  return (holds_alternative<Requests>(request) || ...);
 }
 
 void set_timer(TimerKind kind, Instant time, Instant& armed, Turn& turn) {
@@ -101,12 +99,12 @@ void Consumer::Librdkafka::run_background(Consumer& self, Turn& turn) {
 void Consumer::Librdkafka::on_outcome(Consumer& self, consumer::Outcome& outcome, Turn& turn) {
   const consumer::PendingRequest& sent = outcome.request;
   const Request& request = sent.request;
-  Response* response = std::get_if<Response>(&outcome.result);
+  Response* response = get_if<Response>(&outcome.result);
   if (is_one_of<FetchRequest>(request)) return prefetcher_.on_outcome(sent, response, prefetch_context(self, turn));
   if (is_one_of<ListOffsetsRequest>(request) && sent.context.call >= 0)  // offsets_for_times()
     return self.on_other_outcome(std::move(outcome), turn);
   if (response != nullptr) self.note_errors(*response, turn);
-  const ErrorCode error = error_of(outcome);
+  const ErrorCode error = error_of_outcome(outcome);
   if (is_one_of<ListOffsetsRequest, OffsetForLeaderEpochRequest>(request)) {
     prefetcher_.on_outcome(sent, response, prefetch_context(self, turn));
   } else if (is_one_of<FindCoordinatorRequest>(request)) {
@@ -119,8 +117,8 @@ void Consumer::Librdkafka::on_outcome(Consumer& self, consumer::Outcome& outcome
     on_classic_response(self, sent, error, response, turn);
   } else if (is_one_of<ConsumerGroupHeartbeatRequest>(request)) {
     Host host{self, turn};
-    self.network_thread_->membership().on_heartbeat_response(
-        sent.context.lookup, error, std::get_if<ConsumerGroupHeartbeatResponse>(response), host);
+    self.network_thread_->membership().on_heartbeat_response(sent.context.lookup, error,
+                                                             get_if<ConsumerGroupHeartbeatResponse>(response), host);
     if (error != ErrorCode::NONE) next_heartbeat_ = later(turn.now, self.config_.client.retry_backoff);
   }
 }
@@ -148,7 +146,7 @@ void Consumer::Librdkafka::find_coordinator(Consumer& self, Turn& turn) {
   }
   if (!is_due(next_lookup_, turn)) return;
   const std::optional<NodeId> node = transport.least_loaded(self.metadata_.nodes(), turn);
-  const Instant next = turn.now + (coordinator.known() ? kLookupIntervalWhileConnecting : kLookupInterval);
+  const Instant next = turn.now + (coordinator.known() ? kLookupIntervalWhileConnecting : kCoordinatorLookupInterval);
   is_due(next, turn);
   if (!node) return;
   if (!transport.connected(Link::data, *node)) return transport.try_connect(Link::data, *node, turn);
@@ -161,13 +159,13 @@ void Consumer::Librdkafka::find_coordinator(Consumer& self, Turn& turn) {
 void Consumer::Librdkafka::on_coordinator_found(Consumer& self, ErrorCode error, const Response* response, Turn& turn) {
   --lookups_in_flight_;
   if (response == nullptr) return;
-  const BrokerId named = error == ErrorCode::NONE ? std::get<FindCoordinatorResponse>(*response).node : BrokerId{};
+  const BrokerId named = error == ErrorCode::NONE ? get<FindCoordinatorResponse>(*response).node : BrokerId{};
   if (named == self.lookup_.coordinator) return;
   self.mark_coordinator_unknown(false, turn);
   self.lookup_.coordinator = named;
   if (!named.known()) return;
   last_coordinator_ = named;
-  next_lookup_ = turn.now + kLookupInterval;
+  next_lookup_ = turn.now + kCoordinatorLookupInterval;
 }
 
 /// New partitions wait for the commits in progress, which may concern them.
@@ -197,7 +195,7 @@ void Consumer::Librdkafka::on_committed(Consumer& self, ErrorCode error, const R
     next_offset_fetch_ = later(turn.now, std::max<Duration>(self.config_.client.retry_backoff, 1ms));
     return;
   }
-  for (const OffsetFetchResponse::Partition& found : std::get<OffsetFetchResponse>(*response).partitions) {
+  for (const OffsetFetchResponse::Partition& found : get<OffsetFetchResponse>(*response).partitions) {
     offsets_.on_committed({found.partition, found.offset, found.leader_epoch});
     prefetcher_.start_at(found.partition, found.offset, found.leader_epoch, prefetch_context(self, turn));
   }

@@ -149,18 +149,18 @@ void Prefetcher::send_fetch(NodeId node, std::vector<TopicPartition> partitions,
 }
 
 void Prefetcher::on_outcome(const PendingRequest& request, Response* response, const PrefetchContext& context) {
-  if (const auto* list = std::get_if<ListOffsetsRequest>(&request.request))
-    return on_offsets(*list, std::get_if<ListOffsetsResponse>(response), context);
-  if (std::holds_alternative<FetchRequest>(request.request))
-    return on_fetched(request, std::get_if<FetchResponse>(response), context);
-  on_validation(request, std::get_if<OffsetForLeaderEpochResponse>(response), context);
+  if (const auto* list = get_if<ListOffsetsRequest>(&request.request))
+    return on_offsets(*list, get_if<ListOffsetsResponse>(response), context);
+  if (holds_alternative<FetchRequest>(request.request))
+    return on_fetched(request, get_if<FetchResponse>(response), context);
+  on_validation(request, get_if<OffsetForLeaderEpochResponse>(response), context);
 }
 
 void Prefetcher::on_fetched(const PendingRequest& request, FetchResponse* response, const PrefetchContext& context) {
   fetching_from_.erase(request.node);
   // The response for a partition counts only if its fetch position has not changed meanwhile.
   std::vector<TopicPartition> current;
-  for (const FetchRequest::Partition& asked : std::get<FetchRequest>(request.request).partitions) {
+  for (const FetchRequest::Partition& asked : get<FetchRequest>(request.request).partitions) {
     const PartitionState* partition = fetch_positions_.find(asked.partition);
     if (partition != nullptr && partition->fetchable() && partition->position.offset == asked.fetch_offset)
       current.push_back(asked.partition);

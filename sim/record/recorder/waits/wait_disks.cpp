@@ -10,8 +10,8 @@ namespace {
 
 template <class Message, class Kind>
 const Message* message_in(const Envelope& envelope) {
-  const Kind* body = std::get_if<Kind>(&envelope.body);
-  return body == nullptr ? nullptr : std::get_if<Message>(body);
+  const Kind* body = get_if<Kind>(&envelope.body);
+  return body == nullptr ? nullptr : get_if<Message>(body);
 }
 
 bool reads_from_disk(const Host& broker, const Envelope& envelope) {

@@ -34,21 +34,21 @@ bool WaitReader::watches(std::size_t note_kind) {
 
 void WaitReader::noted(const World& world, HostIndex origin, const Note& note) {
   Client& client = clients_[origin];
-  if (const auto* failure = std::get_if<BatchError>(&note)) {
+  if (const auto* failure = get_if<BatchError>(&note)) {
     const core::Producer* producer = world.hosts[origin].producer();
     const core::ProducerBatch* head = producer == nullptr ? nullptr : producer->head(failure->partition);
     if (head != nullptr && head->serial == failure->payload.serial)
       client.retried[failure->partition] = {head->serial, failure->error};
-  } else if (const auto* error = std::get_if<ClientError>(&note)) {
+  } else if (const auto* error = get_if<ClientError>(&note)) {
     constexpr std::string_view kOthers[] = {"Fetch", "ListOffsets", "OffsetForLeaderEpoch", "Metadata"};
     if (std::find(std::begin(kOthers), std::end(kOthers), error->api) != std::end(kOthers)) return;
     client.error = error->error;
     client.error_at = world.now();
-  } else if (const auto* change = std::get_if<GroupStateChanged>(&note)) {
+  } else if (const auto* change = get_if<GroupStateChanged>(&note)) {
     if (change->group.value() >= std::ssize(groups_)) return;  // a group of real clients
     Instant& since = groups_.at(static_cast<std::size_t>(change->group.value())).rebalancing_since;
     since = is_rebalancing(change->state) ? std::min(since, world.now()) : kNever;
-  } else if (const auto* identity = std::get_if<ProducerIdentity>(&note)) {
+  } else if (const auto* identity = get_if<ProducerIdentity>(&note)) {
     producer_ids_[identity->producer_id] = origin;
     client.error = ErrorCode::NONE;
   } else if (watches(note.index())) {

@@ -66,7 +66,7 @@ void WaitSampler::before(const World& world, Stamp stamp, const Event& event) {
 
 void WaitSampler::noted(const World& world, HostIndex origin, const Note& note) {
   reader_->noted(world, origin, note);
-  const auto* change = std::get_if<GroupStateChanged>(&note);
+  const auto* change = get_if<GroupStateChanged>(&note);
   if (change != nullptr && (change->state == GroupStateChanged::State::preparing_rebalance ||
                             change->state == GroupStateChanged::State::assigning))
     sample_densely({world.now(), world.scheduler.executing()});

@@ -178,14 +178,14 @@ void WaitReader::add_share_holder(const Wait& wait, HostIndex holder) {
 
 // Returns false if the member is inside poll() or closing.
 bool WaitReader::add_share_activity(const Wait& wait, const ConsumerDriver& driver) {
-  using Step = ConsumerDriver::Step;
-  if (driver.step == Step::processing || driver.step == Step::idle) {
+  using DriverStep = ConsumerDriver::Step;
+  if (driver.step == DriverStep::processing || driver.step == DriverStep::idle) {
     const bool retries = !driver.work.threads.empty() && !driver.work.threads.front().queue.empty() &&
                          driver.work.threads.front().queue.front().failures > 0;
     add(retries ? Wait{.kind = WaitKind::retrying_record, .host = driver.host} : processing(driver));
-  } else if (driver.step == Step::committing || driver.step == Step::calling) {
+  } else if (driver.step == DriverStep::committing || driver.step == DriverStep::calling) {
     add(share_wait(WaitKind::share_commit, wait, driver.host, 0));
-  } else if (driver.step == Step::waiting) {
+  } else if (driver.step == DriverStep::waiting) {
     add(Wait{.kind = WaitKind::between_polls,
              .host = driver.host,
              .limit = driver.member.manual ? 0 : driver.member.poll_every.count()});

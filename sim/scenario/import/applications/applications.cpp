@@ -29,7 +29,7 @@ struct FilePosition {
   int rank = 0;
 };
 
-FilePosition position_of(const InputFile& file) {
+FilePosition file_position(const InputFile& file) {
   const std::filesystem::path path = std::filesystem::path{file.path}.lexically_normal();
   FilePosition position{path.parent_path().string(), path.stem().string(), "", 0};
   for (const std::string name : {"bootstrap", "application"}) {
@@ -49,14 +49,14 @@ FilePosition position_of(const InputFile& file) {
 // Files with standard names come first, so that the files which they import are known when their turn comes.
 std::vector<Application> group_files(InputFiles files) {
   const auto order = [](const InputFile* file) {
-    const FilePosition position = position_of(*file);
+    const FilePosition position = file_position(*file);
     return std::tuple{position.stem, position.folder, position.rank};
   };
   std::stable_sort(files.begin(), files.end(), [&](auto* a, auto* b) { return order(a) < order(b); });
   std::vector<Application> applications;
   FilePosition last;
   for (const InputFile* file : files) {
-    const FilePosition position = position_of(*file);
+    const FilePosition position = file_position(*file);
     if (applications.empty() || position.folder != last.folder || position.stem != last.stem)
       applications.push_back({position.folder, false, {}, nullptr});
     last = position;
@@ -141,7 +141,8 @@ void assign_containers(std::vector<Application>& applications, ImportedConfig& i
 }
 
 // Returns the changes that a profile makes. A setting or key that the profile lacks returns to its default.
-ImportedProfile difference(const ImportedClient& base, const ImportedClient& other, Section section, Release release) {
+ImportedProfile profile_difference(const ImportedClient& base, const ImportedClient& other, Section section,
+                                   Release release) {
   ImportedProfile profile;
   for (const auto& [name, value] : other.config)
     if (const auto before = base.config.find(name); before == base.config.end() || before->second != value)
@@ -241,7 +242,7 @@ class ApplicationReader {
         omit("it turns a producer's transactions on or off; import it with --profile");
         continue;
       }
-      ImportedProfile changes = difference(client, other, section, imported_.release.number);
+      ImportedProfile changes = profile_difference(client, other, section, imported_.release.number);
       if (changes.config.empty() && changes.keys.empty() && changes.instances == 0) continue;
       client.profiles[profile] = std::move(changes);
       if (std::count(imported_.profiles.begin(), imported_.profiles.end(), profile) == 0)
@@ -288,7 +289,7 @@ bool is_application_file(const InputFile& file) {
         return true;
       has_kafka_setting = has_kafka_setting || name == "bootstrap.servers" || name.starts_with("services.");
     }
-  return !has_kafka_setting && position_of(file).stem.empty();
+  return !has_kafka_setting && file_position(file).stem.empty();
 }
 
 void read_application_files(const InputFiles& files, ImportedConfig& imported) {

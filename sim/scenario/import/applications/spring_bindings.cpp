@@ -6,7 +6,7 @@ namespace {
 
 constexpr const char* kBinder = "spring.cloud.stream.kafka.binder.";
 
-struct Binding {
+struct StreamBinding {
   std::string name;  // normalized
   AppProperties& properties;
   ImportedConfig& imported;
@@ -102,7 +102,7 @@ void read_bindings(const ClientDraft& producer, const ClientDraft& consumer, App
     for (const auto& [key, property] : properties.below(prefix))
       if (names.size() < kMaxBindings) names.insert(key.substr(0, key.find('.')));
   for (const std::string& name : names) {
-    const Binding binding{name, properties, imported};
+    const StreamBinding binding{name, properties, imported};
     if (!binding.uses_kafka()) continue;
     if (binding.is_named("out") || (binding.has("producer.") && !binding.is_named("in")))
       clients.producers[name] = binding.producer(producer);

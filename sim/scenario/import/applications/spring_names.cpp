@@ -9,7 +9,7 @@
 namespace kafkasim::sim {
 namespace {
 
-char lower_case(char c) { return c >= 'A' && c <= 'Z' ? static_cast<char>(c + ('a' - 'A')) : c; }
+char lower_case_letter(char c) { return c >= 'A' && c <= 'Z' ? static_cast<char>(c + ('a' - 'A')) : c; }
 
 bool is_number(std::string_view text) {
   return !text.empty() && text.find_first_not_of("0123456789") == std::string_view::npos;
@@ -19,7 +19,7 @@ struct SpringName {
   std::string_view property, setting;
 };
 
-constexpr SpringName kProducer[] = {
+constexpr SpringName kProducerNames[] = {
     {"acks", "acks"},
     {"batchsize", "batch.size"},
     {"buffermemory", "buffer.memory"},
@@ -29,7 +29,7 @@ constexpr SpringName kProducer[] = {
     {"transactionidprefix", "transactional.id"},
 };
 
-constexpr SpringName kConsumer[] = {
+constexpr SpringName kConsumerNames[] = {
     {"autocommitinterval", "auto.commit.interval.ms"},
     {"autooffsetreset", "auto.offset.reset"},
     {"clientid", "client.id"},
@@ -94,7 +94,7 @@ std::string spring_path(std::string_view written) {
       if (!is_number(inside)) path.append(path.ends_with('.') ? "" : ".").append(inside);
       i = end;
     } else if (in_properties || (written[i] != '-' && written[i] != '_')) {
-      path += in_properties ? written[i] : lower_case(written[i]);
+      path += in_properties ? written[i] : lower_case_letter(written[i]);
     }
     in_properties = in_properties || (path.starts_with("spring.") &&
                                       (path.ends_with("properties.") || path.ends_with(".configuration.")));
@@ -122,12 +122,12 @@ std::string_view kafka_name(Section section, std::string_view property) {
                                            [&](const SpringName& entry) { return entry.property == property; });
     return found == std::end(names) ? std::string_view{} : found->setting;
   };
-  return section == Section::producer ? find(kProducer) : find(kConsumer);
+  return section == Section::producer ? find(kProducerNames) : find(kConsumerNames);
 }
 
 std::string kafka_value(std::string_view setting, const std::string& value) {
   std::string text;
-  for (const char c : trimmed(value)) text += lower_case(c);
+  for (const char c : trimmed(value)) text += lower_case_letter(c);
   if (setting == "enable.auto.commit") {
     if (text == "on" || text == "yes" || text == "1") return "true";
     return text == "off" || text == "no" || text == "0" ? "false" : text;

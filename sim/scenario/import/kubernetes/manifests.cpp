@@ -105,7 +105,7 @@ void read_kubernetes_files(const InputFiles& files, ImportedConfig& imported) {
       for (const Node& document : file->documents) collector.add_document(document);
   }
   Resources strimzi, confluent, workloads, others;
-  for (const Resource& resource : collector.resources()) {
+  for (const kubernetes::Resource& resource : collector.resources()) {
     Resources& family = is_strimzi_resource(resource)     ? strimzi
                         : is_confluent_resource(resource) ? confluent
                         : is_workload_resource(resource)  ? workloads
@@ -116,7 +116,7 @@ void read_kubernetes_files(const InputFiles& files, ImportedConfig& imported) {
   read_strimzi(strimzi, imported);
   read_confluent(confluent, imported);
   read_workloads(workloads, imported);
-  for (const Resource& resource : others) {
+  for (const kubernetes::Resource& resource : others) {
     imported.place = resource.place();
     if (!read_helm_release(resource, imported)) list_resource(resource, !imported.nodes.empty(), imported);
   }

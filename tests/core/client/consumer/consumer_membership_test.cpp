@@ -18,7 +18,7 @@ struct ConsumerParts {
   ConsumerConfig settings;
   Catalogue names;
   std::string name = "billing/1";
-  std::vector<TopicId> subscribed{kOrders};
+  std::vector<TopicId> subscribed{kOrdersTopic};
   std::optional<std::vector<TopicId>> no_pattern;
   ClientMetadata cluster{ClientConfig{}, {NodeId{1}}};
   consumer::SubscriptionState owned;

@@ -27,34 +27,32 @@ std::string text(Offset offset) { return std::to_string(offset.value()); }
 /// What of a request a table wants to see.
 std::string detail(const Request& request) {
   std::string out;
-  if (const auto* fetch = std::get_if<FetchRequest>(&request))
+  if (const auto* fetch = get_if<FetchRequest>(&request))
     for (const auto& part : fetch->partitions)
       out += " " + text(part.partition) + "@" + text(part.fetch_offset) + "/e" +
              std::to_string(part.current_leader_epoch.value());
-  if (const auto* join = std::get_if<JoinGroupRequest>(&request)) {
+  if (const auto* join = get_if<JoinGroupRequest>(&request)) {
     out += " member=" + join->member_id;
     for (const auto& name : join->protocols) out += " " + name;
   }
-  if (const auto* sync = std::get_if<SyncGroupRequest>(&request)) {
+  if (const auto* sync = get_if<SyncGroupRequest>(&request)) {
     out += " gen=" + std::to_string(sync->generation.value());
     for (const auto& [member, assigned] : sync->assignments) out += " " + member + ":" + text(assigned);
   }
-  if (const auto* beat = std::get_if<HeartbeatRequest>(&request))
-    out += " gen=" + std::to_string(beat->generation.value());
-  if (const auto* leave = std::get_if<LeaveGroupRequest>(&request))
-    out += " member=" + leave->members.front().member_id;
-  if (const auto* commit = std::get_if<OffsetCommitRequest>(&request)) {
+  if (const auto* beat = get_if<HeartbeatRequest>(&request)) out += " gen=" + std::to_string(beat->generation.value());
+  if (const auto* leave = get_if<LeaveGroupRequest>(&request)) out += " member=" + leave->members.front().member_id;
+  if (const auto* commit = get_if<OffsetCommitRequest>(&request)) {
     out += " gen=" + std::to_string(commit->generation.value());
     for (const auto& part : commit->partitions) out += " " + text(part.partition) + "=" + text(part.offset);
   }
-  if (const auto* offsets = std::get_if<OffsetFetchRequest>(&request)) out += text(offsets->partitions);
-  if (const auto* list = std::get_if<ListOffsetsRequest>(&request))
+  if (const auto* offsets = get_if<OffsetFetchRequest>(&request)) out += text(offsets->partitions);
+  if (const auto* list = get_if<ListOffsetsRequest>(&request))
     for (const auto& part : list->partitions)
       out += " " + text(part.partition) +
              (part.spec == OffsetSpec::earliest ? "=earliest"
               : part.spec == OffsetSpec::latest ? "=latest"
                                                 : "=time");
-  if (const auto* epochs = std::get_if<OffsetForLeaderEpochRequest>(&request))
+  if (const auto* epochs = get_if<OffsetForLeaderEpochRequest>(&request))
     for (const auto& part : epochs->partitions)
       out += " " + text(part.partition) + "/e" + std::to_string(part.leader_epoch.value());
   return out;
@@ -68,8 +66,8 @@ FakeCluster::FakeCluster(ConsumerConfig config, Reads what)
                                                    GroupId{0},
                                                    std::move(config),
                                                    catalogue(),
-                                                   what == Reads::pattern ? std::vector<TopicId>{kOrders, kOther}
-                                                                          : std::vector<TopicId>{kOrders},
+                                                   what == Reads::pattern ? std::vector<TopicId>{kOrdersTopic, kOther}
+                                                                          : std::vector<TopicId>{kOrdersTopic},
                                                    {NodeId{1}, NodeId{2}, NodeId{3}},
                                                    what == Reads::pattern}
                                         : Consumer{NodeId{1001},
@@ -102,23 +100,23 @@ void FakeCluster::schedule(Duration after, Event event) {
 }
 
 void FakeCluster::perform(Effect&& effect) {
-  if (auto* open = std::get_if<OpenChannel>(&effect)) {
+  if (auto* open = get_if<OpenChannel>(&effect)) {
     open_[open->channel] = ++incarnations_;
     if (silent.contains(open->peer)) return;
     const bool refused = down.contains(open->peer);
     schedule(kDelay,
              {refused ? Event::Kind::refused : Event::Kind::connected, open->channel, 0, incarnations_, {}, {}, {}});
-  } else if (auto* closed = std::get_if<CloseChannel>(&effect)) {
+  } else if (auto* closed = get_if<CloseChannel>(&effect)) {
     const ChannelId channel = closed->channel;
     open_.erase(channel);
     std::erase_if(parked_, [channel](const Parked& asked) { return asked.channel == channel; });
-  } else if (auto* sent = std::get_if<SendRequest>(&effect);
-             sent != nullptr && std::holds_alternative<ApiVersionsRequest>(sent->request)) {
+  } else if (auto* sent = get_if<SendRequest>(&effect);
+             sent != nullptr && holds_alternative<ApiVersionsRequest>(sent->request)) {
     schedule(
         {},
         {Event::Kind::reply, sent->channel, sent->correlation, open_.at(sent->channel), {}, ApiVersionsResponse{}, {}});
   } else if (sent != nullptr) {
-    if (!std::holds_alternative<MetadataRequest>(sent->request))
+    if (!holds_alternative<MetadataRequest>(sent->request))
       line(std::string{api_name(sent->request)} + "->" + std::to_string(node(sent->channel).value()) +
            detail(sent->request));
     schedule(kDelay, {Event::Kind::deliver,
@@ -128,40 +126,40 @@ void FakeCluster::perform(Effect&& effect) {
                       std::move(sent->request),
                       {},
                       {}});
-  } else if (auto* timer = std::get_if<SetTimer>(&effect)) {
+  } else if (auto* timer = get_if<SetTimer>(&effect)) {
     timers_[timer->key] = timer->at;
-  } else if (auto* returned = std::get_if<PollReturned>(&effect)) {
+  } else if (auto* returned = get_if<PollReturned>(&effect)) {
     in_poll = false;
     polled_.clear();
     for (const PolledRecords& run : returned->records)
       polled_ += (polled_.empty() ? "" : " ") + text(run.partition) + " " + text(run.first) + ".." +
                  text(run.first + (run.count - 1));
     if (!returned->exception.empty()) polled_ = "throws " + std::string{returned->exception};
-  } else if (auto* call = std::get_if<CallReturned>(&effect)) {
+  } else if (auto* call = get_if<CallReturned>(&effect)) {
     line("call " + std::to_string(call->call) +
          (call->exception.empty() ? " ok" : " throws " + std::string{call->exception}));
-  } else if (const auto* listener = std::get_if<ListenerCalled>(&effect)) {
+  } else if (const auto* listener = get_if<ListenerCalled>(&effect)) {
     static constexpr const char* kEvents[] = {"revoked", "lost", "assigned"};
     line(std::string{"listener "} + kEvents[static_cast<int>(listener->event)]);
-  } else if (std::holds_alternative<ClientClosed>(effect)) {
+  } else if (holds_alternative<ClientClosed>(effect)) {
     line("closed");
-  } else if (auto* written = std::get_if<Note>(&effect)) {
+  } else if (auto* written = get_if<Note>(&effect)) {
     note(*written);
   }
 }
 
 void FakeCluster::note(const Note& note) {
-  if (const auto* assigned = std::get_if<PartitionsAssigned>(&note))
+  if (const auto* assigned = get_if<PartitionsAssigned>(&note))
     line("assigned gen=" + std::to_string(assigned->generation.value()) + text(assigned->partitions) +
          (assigned->kept.empty() ? "" : " beside" + text(assigned->kept)));
-  if (const auto* revoked = std::get_if<PartitionsRevoked>(&note))
+  if (const auto* revoked = get_if<PartitionsRevoked>(&note))
     line((revoked->lost ? "lost" : "revoked") + text(revoked->partitions));
-  if (const auto* position = std::get_if<PositionSet>(&note)) {
+  if (const auto* position = get_if<PositionSet>(&note)) {
     static constexpr const char* kWhy[] = {"committed", "earliest", "latest", "truncated", "seek"};
     line("position " + text(position->partition) + "=" + text(position->position) + " " +
          kWhy[static_cast<int>(position->why)]);
   }
-  if (const auto* error = std::get_if<ClientError>(&note))
+  if (const auto* error = get_if<ClientError>(&note))
     line("error " + std::string{error->api} + " " + std::string{name(error->error)});
 }
 
@@ -200,7 +198,7 @@ void FakeCluster::serve(Parked&& asked) {
   if (down.contains(node(asked.channel))) return;
   const std::string api{api_name(asked.request)};
   if (held.contains(api)) return parked_.push_back(std::move(asked));
-  if (const auto* request = std::get_if<FetchRequest>(&asked.request)) {
+  if (const auto* request = get_if<FetchRequest>(&asked.request)) {
     bool data = false;
     Response response = fetch(*request, node(asked.channel), data);
     if (data || request->partitions.empty()) return reply(asked, std::move(response));
@@ -212,7 +210,7 @@ void FakeCluster::serve(Parked&& asked) {
 
 void FakeCluster::try_parked() {
   for (std::size_t i = 0; i < parked_.size();) {
-    const auto* request = std::get_if<FetchRequest>(&parked_[i].request);
+    const auto* request = get_if<FetchRequest>(&parked_[i].request);
     if (request == nullptr || held.contains("Fetch")) {
       ++i;
       continue;
@@ -290,7 +288,7 @@ Response FakeCluster::answer(const Request& request, BrokerId broker) {
     error = queue.front();
     queue.pop_front();
   }
-  if (const auto* topics = std::get_if<MetadataRequest>(&request)) {
+  if (const auto* topics = get_if<MetadataRequest>(&request)) {
     MetadataResponse response;
     for (const std::int32_t id : {1, 2, 3})
       if (!down.contains(BrokerId{id})) response.brokers.push_back(BrokerId{id});
@@ -300,8 +298,8 @@ Response FakeCluster::answer(const Request& request, BrokerId broker) {
     }
     return response;
   }
-  if (std::holds_alternative<FindCoordinatorRequest>(request)) return FindCoordinatorResponse{error, coordinator};
-  if (const auto* join = std::get_if<JoinGroupRequest>(&request)) {
+  if (holds_alternative<FindCoordinatorRequest>(request)) return FindCoordinatorResponse{error, coordinator};
+  if (const auto* join = get_if<JoinGroupRequest>(&request)) {
     if (error == ErrorCode::NONE && join->member_id.empty()) error = ErrorCode::MEMBER_ID_REQUIRED;
     JoinGroupResponse response{
         error, Generation{}, join->protocols.front(), "", join->member_id.empty() ? "m1" : join->member_id, {}};
@@ -313,26 +311,26 @@ Response FakeCluster::answer(const Request& request, BrokerId broker) {
     if (assignment) response.members.clear();
     return response;
   }
-  if (const auto* sync = std::get_if<SyncGroupRequest>(&request)) {
+  if (const auto* sync = get_if<SyncGroupRequest>(&request)) {
     SyncGroupResponse response{error, assignment.value_or(Assignment{})};
     for (const auto& [member, assigned] : sync->assignments)
       if (member == sync->member_id) response.assignment = assigned;
     return response;
   }
-  if (std::holds_alternative<HeartbeatRequest>(request)) return HeartbeatResponse{error};
-  if (std::holds_alternative<LeaveGroupRequest>(request)) return LeaveGroupResponse{error, {error}};
-  if (const auto* commit = std::get_if<OffsetCommitRequest>(&request)) {
+  if (holds_alternative<HeartbeatRequest>(request)) return HeartbeatResponse{error};
+  if (holds_alternative<LeaveGroupRequest>(request)) return LeaveGroupResponse{error, {error}};
+  if (const auto* commit = get_if<OffsetCommitRequest>(&request)) {
     if (error == ErrorCode::NONE)
       for (const auto& part : commit->partitions) committed[part.partition] = part.offset;
     return OffsetCommitResponse{error};
   }
-  if (const auto* offsets = std::get_if<OffsetFetchRequest>(&request)) {
+  if (const auto* offsets = get_if<OffsetFetchRequest>(&request)) {
     OffsetFetchResponse response{error, {}};
     for (const TopicPartition tp : offsets->partitions)
       response.partitions.push_back({tp, committed.contains(tp) ? committed[tp] : Offset{}, committed_epoch});
     return response;
   }
-  if (const auto* list = std::get_if<ListOffsetsRequest>(&request)) {
+  if (const auto* list = get_if<ListOffsetsRequest>(&request)) {
     ListOffsetsResponse response;
     for (const auto& part : list->partitions) {
       const FakeLog& log = logs[part.partition];
@@ -344,7 +342,7 @@ Response FakeCluster::answer(const Request& request, BrokerId broker) {
     }
     return response;
   }
-  const auto& epochs = std::get<OffsetForLeaderEpochRequest>(request);
+  const auto& epochs = get<OffsetForLeaderEpochRequest>(request);
   OffsetForLeaderEpochResponse response;
   for (const auto& part : epochs.partitions) {
     const FakeLog& log = logs[part.partition];
@@ -361,7 +359,7 @@ bool FakeCluster::step(Instant limit) {
   for (const auto& [key, at] : timers_)
     if (at < next) next = at, due = key;
   for (const Parked& asked : parked_)
-    if (std::holds_alternative<FetchRequest>(asked.request) && !held.contains("Fetch") && asked.until < next)
+    if (holds_alternative<FetchRequest>(asked.request) && !held.contains("Fetch") && asked.until < next)
       next = asked.until, due.reset();
   if (next > limit) return false;
   now = next;

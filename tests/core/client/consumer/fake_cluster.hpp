@@ -19,9 +19,9 @@ struct FirstChoice : Choices {
   }
 };
 
-inline constexpr TopicId kOrders{0};
+inline constexpr TopicId kOrdersTopic{0};
 inline constexpr TopicId kOther{1};
-inline TopicPartition orders(std::int32_t partition) { return {kOrders, partition}; }
+inline TopicPartition orders(std::int32_t partition) { return {kOrdersTopic, partition}; }
 
 struct FakeLog {
   BrokerId leader{1};

@@ -2,7 +2,7 @@
 #include "tests/core/client/consumer/fake_cluster.hpp"
 #include "tests/support/catch.hpp"
 
-namespace kafkasim::core::test {
+namespace kafkasim::core::test::group_test {
 namespace {
 
 FakeCluster reading(ConsumerConfig config = {}) {
@@ -30,7 +30,7 @@ TEST_CASE("a rebalance is heard by heartbeat and acted on at the next poll: comm
   cluster.errors["Heartbeat"] = {ErrorCode::REBALANCE_IN_PROGRESS};
   cluster.pass(4s);  // processing
   CHECK(cluster.take() == "3008 Heartbeat->2 gen=1\n3108 error Heartbeat REBALANCE_IN_PROGRESS\n");
-  cluster.other_members = {{"a9", {kOrders}}};
+  cluster.other_members = {{"a9", {kOrdersTopic}}};
   cluster.append(orders(0), 1, 1);
   cluster.append(orders(1), 1, 2);
   CHECK(cluster.poll(1s) == "orders-1 0..1");
@@ -269,4 +269,4 @@ TEST_CASE("a member that led and leads no more leaves new partitions to the lead
 }
 
 }  // namespace
-}  // namespace kafkasim::core::test
+}  // namespace kafkasim::core::test::group_test

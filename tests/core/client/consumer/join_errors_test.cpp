@@ -2,7 +2,7 @@
 #include "tests/core/client/consumer/member.hpp"
 #include "tests/support/catch.hpp"
 
-namespace kafkasim::core::test {
+namespace kafkasim::core::test::join_errors_test {
 namespace {
 
 /// As member(); its group rebalances at the next poll.
@@ -160,4 +160,4 @@ TEST_CASE("an assignment of what was not subscribed to is given back: the member
 }
 
 }  // namespace
-}  // namespace kafkasim::core::test
+}  // namespace kafkasim::core::test::join_errors_test

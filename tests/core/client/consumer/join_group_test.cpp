@@ -44,7 +44,7 @@ TEST_CASE("a JoinGroup response is ignored if the member was removed from the gr
 TEST_CASE("a group leader assigns partitions once it has metadata for all members (ensureFreshMetadata)",
           "[consumer]") {
   const bool in_a_rack = GENERATE(false, true);
-  JoinGroupResponse::Member other{"m0", {in_a_rack ? kOrders : kOther}};
+  JoinGroupResponse::Member other{"m0", {in_a_rack ? kOrdersTopic : kOther}};
   if (in_a_rack) other.details.rack = "a";
   FakeCluster cluster = leader_awaiting_metadata(other);
   CHECK(cluster.take("SyncGroup->").empty());

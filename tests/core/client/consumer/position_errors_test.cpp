@@ -4,7 +4,7 @@
 #include "tests/core/client/consumer/member.hpp"
 #include "tests/support/catch.hpp"
 
-namespace kafkasim::core::test {
+namespace kafkasim::core::test::position_errors_test {
 namespace {
 
 TEST_CASE("a truncated log: by policy, or thrown (C-25)") {
@@ -131,4 +131,4 @@ TEST_CASE("a committed position without a leader waits for metadata (C-25)") {
 }
 
 }  // namespace
-}  // namespace kafkasim::core::test
+}  // namespace kafkasim::core::test::position_errors_test

@@ -2,7 +2,7 @@
 #include "tests/core/client/consumer/fake_cluster.hpp"
 #include "tests/support/catch.hpp"
 
-namespace kafkasim::core::test {
+namespace kafkasim::core::test::positions_test {
 namespace {
 
 FakeCluster reading(OffsetReset reset, std::int32_t records) {
@@ -203,4 +203,4 @@ TEST_CASE("a position asked of a broker that leads no more: metadata, then the n
 }
 
 }  // namespace
-}  // namespace kafkasim::core::test
+}  // namespace kafkasim::core::test::positions_test

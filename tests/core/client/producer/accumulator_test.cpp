@@ -4,6 +4,8 @@
 #include "tests/core/network/steady.hpp"
 #include "tests/support/catch.hpp"
 
+namespace accumulator_test {
+
 using namespace kafkasim;
 using namespace kafkasim::core;
 
@@ -304,3 +306,5 @@ TEST_CASE("the oldest head is found though queues come and go (P-30)") {
   CHECK(accumulator.empty());
   CHECK(accumulator.next_expiry() == kNever);
 }
+
+}  // namespace accumulator_test

@@ -28,7 +28,7 @@ void Bench::at(std::int64_t after_ms, Event event) {
 }
 
 void Bench::perform(Effect& effect) {
-  if (const auto* open = std::get_if<OpenChannel>(&effect)) {
+  if (const auto* open = get_if<OpenChannel>(&effect)) {
     ++generations_[open->channel];
     open_.insert(open->channel);
     const Mode mode = modes_[open->peer.value()];
@@ -41,24 +41,24 @@ void Bench::perform(Effect& effect) {
                 {},
                 {}};
     at(1, std::move(event));
-  } else if (const auto* closed = std::get_if<CloseChannel>(&effect)) {
+  } else if (const auto* closed = get_if<CloseChannel>(&effect)) {
     ++generations_[closed->channel];
     open_.erase(closed->channel);
     std::erase_if(held_, [&](const Held& held) { return held.channel == closed->channel; });
-  } else if (auto* request = std::get_if<SendRequest>(&effect)) {
+  } else if (auto* request = get_if<SendRequest>(&effect)) {
     if (request->send_buffer > 0)
       at(0, {Event::Kind::written, request->channel, request->correlation, false, 0, {}, {}});
     serve(request->channel, request->correlation, request->request);
-  } else if (const auto* timer = std::get_if<SetTimer>(&effect)) {
+  } else if (const auto* timer = get_if<SetTimer>(&effect)) {
     timers_.erase(timer->key);
     if (timer->at != kNever) timers_[timer->key] = std::max(timer->at, now_);
-  } else if (std::get_if<SendUnblocked>(&effect) != nullptr) {
+  } else if (get_if<SendUnblocked>(&effect) != nullptr) {
     line("unblocked");
-  } else if (const auto* returned = std::get_if<CallReturned>(&effect)) {
+  } else if (const auto* returned = get_if<CallReturned>(&effect)) {
     line("flush " + std::to_string(returned->call) + " returned");
-  } else if (std::get_if<ClientClosed>(&effect) != nullptr) {
+  } else if (get_if<ClientClosed>(&effect) != nullptr) {
     line("client closed");
-  } else if (const auto* note = std::get_if<Note>(&effect)) {
+  } else if (const auto* note = get_if<Note>(&effect)) {
     tell(*note);
   }
 }
@@ -67,11 +67,11 @@ void Bench::serve(ChannelId channel, Correlation correlation, Request& request) 
   const Mode mode = modes_[channel];
   if (mode == Mode::silent || mode == Mode::down) return;
   Event reply{Event::Kind::response, channel, correlation, false, 0, {}, {}};
-  if (std::holds_alternative<ApiVersionsRequest>(request)) {
+  if (holds_alternative<ApiVersionsRequest>(request)) {
     reply.response = ApiVersionsResponse{};
     return at(0, std::move(reply));
   }
-  if (const auto* metadata = std::get_if<MetadataRequest>(&request)) {
+  if (const auto* metadata = get_if<MetadataRequest>(&request)) {
     metadata_requests.push_back(now_ms());
     MetadataResponse response;
     response.brokers = all_brokers();
@@ -82,11 +82,11 @@ void Bench::serve(ChannelId channel, Correlation correlation, Request& request) 
           response.partitions.push_back({{topic, partition}, ErrorCode::NONE, leader.leader_id, leader.leader_epoch});
     }
     reply.response = response;
-  } else if (std::holds_alternative<InitProducerIdRequest>(request)) {
+  } else if (holds_alternative<InitProducerIdRequest>(request)) {
     reply.response = producer_ids ? InitProducerIdResponse{ErrorCode::NONE, ProducerId{7}, ProducerEpoch{0}}
                                   : InitProducerIdResponse{ErrorCode::COORDINATOR_LOAD_IN_PROGRESS, {}, {}};
   } else {
-    auto& produced = std::get<ProduceRequest>(request);
+    auto& produced = get<ProduceRequest>(request);
     if (mode == Mode::hold) {
       held_.push_back({channel, correlation, std::move(produced)});
       return;
@@ -258,28 +258,28 @@ void Bench::say(const Words&... words) {
 }
 
 void Bench::tell(const Note& note) {
-  if (const auto* closed = std::get_if<BatchClosed>(&note)) {
+  if (const auto* closed = get_if<BatchClosed>(&note)) {
     first_record_[closed->payload.serial] = closed->runs.front().first;
     std::int32_t& records = counts_[closed->payload.serial];
     for (const RecordRun& run : closed->runs) records += run.count;
     say("closed #", closed->payload.serial, " records ", records, " bytes ", closed->size_bytes);
-  } else if (const auto* sent = std::get_if<BatchSent>(&note)) {
+  } else if (const auto* sent = get_if<BatchSent>(&note)) {
     say("sent #", sent->payload.serial, " t-", sent->partition.partition, " to ", sent->broker.value(), " try ",
         sent->attempt);
-  } else if (const auto* acked = std::get_if<BatchAcked>(&note)) {
+  } else if (const auto* acked = get_if<BatchAcked>(&note)) {
     say("acked #", acked->payload.serial, " at ", acked->base_offset.value());
-  } else if (const auto* failed = std::get_if<BatchFailed>(&note)) {
+  } else if (const auto* failed = get_if<BatchFailed>(&note)) {
     say("failed #", failed->payload.serial, ' ', name(failed->error));
-  } else if (const auto* error = std::get_if<BatchError>(&note)) {
+  } else if (const auto* error = get_if<BatchError>(&note)) {
     say("error #", error->payload.serial, ' ', name(error->error), error->retried ? " retried" : "");
-  } else if (const auto* rejected = std::get_if<RecordsRejected>(&note)) {
+  } else if (const auto* rejected = get_if<RecordsRejected>(&note)) {
     say("rejected ", rejected->run.first, " x", rejected->run.count, ' ', name(rejected->error));
-  } else if (const auto* identity = std::get_if<ProducerIdentity>(&note)) {
+  } else if (const auto* identity = get_if<ProducerIdentity>(&note)) {
     say("identity ", identity->producer_id.value(), " epoch ", identity->epoch.value());
-  } else if (const auto* lost = std::get_if<ConnectionLost>(&note)) {
+  } else if (const auto* lost = get_if<ConnectionLost>(&note)) {
     say("lost ", lost->peer.value(), " in flight ", lost->in_flight, lost->timed_out ? " timed out" : "",
         lost->refused ? " refused" : "");
-  } else if (const auto* leader = std::get_if<LeaderLearned>(&note)) {
+  } else if (const auto* leader = get_if<LeaderLearned>(&note)) {
     say("leader t-", leader->partition.partition, " is ", leader->leader.value(), " epoch ", leader->epoch.value());
   }
 }

@@ -3,6 +3,8 @@
 #include "tests/core/client/producer/bench.hpp"
 #include "tests/support/catch.hpp"
 
+namespace endings_test {
+
 using namespace kafkasim;
 using namespace kafkasim::core;
 using namespace kafkasim::core::bench;
@@ -361,3 +363,5 @@ TEST_CASE("what send() throws when the memory is short (P-11)") {
     CHECK(bench.count("ILLEGAL_ARGUMENT") == 1);
   }
 }
+
+}  // namespace endings_test

@@ -2,6 +2,8 @@
 #include "tests/core/client/producer/bench.hpp"
 #include "tests/support/catch.hpp"
 
+namespace producer_flush_test {
+
 using namespace kafkasim;
 using namespace kafkasim::core;
 using namespace kafkasim::core::bench;
@@ -92,3 +94,5 @@ TEST_CASE("a blocked send() that is not the last of its batch waits for the othe
   bench.run_to(200);
   CHECK(bench.log() == std::vector<std::int64_t>{0});
 }
+
+}  // namespace producer_flush_test

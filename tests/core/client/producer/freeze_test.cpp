@@ -3,6 +3,8 @@
 #include "tests/core/client/producer/bench.hpp"
 #include "tests/support/catch.hpp"
 
+namespace freeze_test {
+
 using namespace kafkasim;
 using namespace kafkasim::core;
 using namespace kafkasim::core::bench;
@@ -60,3 +62,5 @@ TEST_CASE("a freeze shorter than the request timeout causes no retry") {
   CHECK(bench.count("acked") == 2);
   CHECK(bench.count("lost") == 0);
 }
+
+}  // namespace freeze_test

@@ -4,6 +4,8 @@
 
 #include "tests/support/catch.hpp"
 
+namespace murmur2_test {
+
 using namespace kafkasim;
 using namespace kafkasim::core;
 
@@ -55,3 +57,5 @@ TEST_CASE("murmur2 and the partition of a key (P-51, P-52)") {
     CHECK(partition_for_hash(hash, 12) == row.of_12);
   }
 }
+
+}  // namespace murmur2_test

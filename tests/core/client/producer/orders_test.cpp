@@ -2,6 +2,8 @@
 #include "tests/core/client/producer/bench.hpp"
 #include "tests/support/catch.hpp"
 
+namespace orders_test {
+
 using namespace kafkasim;
 using namespace kafkasim::core;
 using namespace kafkasim::core::bench;
@@ -206,3 +208,5 @@ TEST_CASE("partitioner.ignore.keys hands records with a key to the sticky partit
     CHECK((used == 1) == ignored);
   }
 }
+
+}  // namespace orders_test

@@ -5,7 +5,6 @@
 #include <string>
 #include <tuple>
 #include <utility>
-#include <variant>
 #include <vector>
 
 #include "tests/support/catch.hpp"
@@ -101,7 +100,7 @@ TEST_CASE("a failed commit removes its queued EndTxn, so that only the abort is 
   REQUIRE(bench.call(Operation::abort) == "NONE");
   const auto end = bench.producer.next(false, kStart);
   REQUIRE(end);
-  CHECK_FALSE(std::get<EndTxnRequest>(end->request).committed);
+  CHECK_FALSE(get<EndTxnRequest>(end->request).committed);
 }
 
 TEST_CASE("a transaction in which nothing was sent ends without a request (P-61)") {

@@ -14,7 +14,7 @@
 #include "tests/support/catch.hpp"
 #include "tests/support/run_cli.hpp"
 
-namespace kafkasim::sim {
+namespace kafkasim::sim::command_line_test {
 namespace {
 
 namespace fs = std::filesystem;
@@ -201,7 +201,7 @@ TEST_CASE("Ctrl-C ends a run of many seeds with 130", "[cli]") {
   const pid_t child = fork();
   if (child == 0) {
     watch_interrupts();
-    const bool told = write(ready[1], "x", 1) == 1;
+    const bool told = ::write(ready[1], "x", 1) == 1;
     const Ran ran = run({"run", folder.file("one.yaml"), "--seeds", "1..900000", "--jobs", "2"});
     _exit(told ? ran.code : 1);
   }
@@ -390,4 +390,4 @@ TEST_CASE("a page is written from a run, and again from its directory", "[cli]")
   CHECK(old.err.find("was written by an earlier release") != std::string::npos);
 }
 
-}  // namespace kafkasim::sim
+}  // namespace kafkasim::sim::command_line_test

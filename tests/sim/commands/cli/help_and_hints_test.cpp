@@ -7,7 +7,7 @@
 #include "tests/support/run_cli.hpp"
 #include "tests/support/scratch.hpp"
 
-namespace kafkasim::sim {
+namespace kafkasim::sim::help_and_hints_test {
 namespace {
 
 using testing::Scratch;
@@ -114,4 +114,4 @@ TEST_CASE("drill shows a default that decides the answer", "[cli]") {
   CHECK(occurrences(testing::run_cli({"drill", "power-loss-of-one-broker"}).out, "acks=all") > 0);
 }
 
-}  // namespace kafkasim::sim
+}  // namespace kafkasim::sim::help_and_hints_test

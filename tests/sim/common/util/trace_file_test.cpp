@@ -9,6 +9,8 @@
 #include "core/base/invariant.hpp"
 #include "tests/support/catch.hpp"
 
+namespace trace_file_test {
+
 using namespace kafkasim;
 using namespace kafkasim::sim;
 
@@ -131,3 +133,5 @@ TEST_CASE("damage is noticed", "[kernel][trace]") {
   SECTION("not a trace") { std::ofstream{scratch / "trace.zst"} << "hello"; }
   CHECK_THROWS_AS(read_trace(scratch / "trace.zst"), OutputError);
 }
+
+}  // namespace trace_file_test

@@ -5,7 +5,7 @@
 #include "sim/common/util/output_error.hpp"
 #include "tests/support/catch.hpp"
 
-namespace kafkasim::sim {
+namespace kafkasim::sim::artefacts_test {
 namespace {
 
 namespace fs = std::filesystem;
@@ -28,4 +28,4 @@ TEST_CASE("what cannot be written or read is told with its path", "[report]") {
   CHECK(failure([] { write_file("/dev/full", "text"); }).find("/dev/full: cannot write it: ") == 0);
 }
 
-}  // namespace kafkasim::sim
+}  // namespace kafkasim::sim::artefacts_test

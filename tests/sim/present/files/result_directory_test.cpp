@@ -9,7 +9,7 @@
 #include "sim/common/util/output_error.hpp"
 #include "tests/support/catch.hpp"
 
-namespace kafkasim::sim {
+namespace kafkasim::sim::result_directory_test {
 namespace {
 
 namespace fs = std::filesystem;
@@ -302,4 +302,4 @@ TEST_CASE("the file list cannot name files outside the directory", "[report][dis
   CHECK(folder.state() == "outside=1 r/b=1 real/a=1");
 }
 
-}  // namespace kafkasim::sim
+}  // namespace kafkasim::sim::result_directory_test

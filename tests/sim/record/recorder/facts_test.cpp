@@ -7,7 +7,7 @@
 #include "tests/support/catch.hpp"
 #include "tests/support/run.hpp"
 
-namespace kafkasim::sim {
+namespace kafkasim::sim::facts_test {
 namespace {
 
 struct FactCase {
@@ -468,4 +468,4 @@ TEST_CASE("the cases cover each decision and each source of a position", "[recor
 }
 
 }  // namespace
-}  // namespace kafkasim::sim
+}  // namespace kafkasim::sim::facts_test

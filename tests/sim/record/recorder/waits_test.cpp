@@ -67,7 +67,7 @@ class Sampled : EventObserver {
     sampler_.before(world, {event.at, number}, event);
   }
   void noted(const World& world, HostIndex host_index, const Note& note) override {
-    if (const auto* failed = std::get_if<LogDirFailed>(&note)) tracker.log_dir_failed(world, host_index, failed->dir);
+    if (const auto* failed = get_if<LogDirFailed>(&note)) tracker.log_dir_failed(world, host_index, failed->dir);
     if (sampler_.watches(note.index())) sampler_.noted(world, host_index, note);
   }
   void walk(WaitId id, std::uint32_t sample, std::string chain, double time,

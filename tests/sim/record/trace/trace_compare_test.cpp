@@ -7,7 +7,7 @@
 #include "sim/common/util/trace_file.hpp"
 #include "tests/support/catch.hpp"
 
-namespace kafkasim::sim {
+namespace kafkasim::sim::trace_compare_test {
 namespace {
 
 namespace fs = std::filesystem;
@@ -145,4 +145,4 @@ TEST_CASE("what two versions of an event do not share", "[report][compare]") {
         std::vector<std::string>{R"(note 1: {"note":"A","n":1} | -)"});
 }
 
-}  // namespace kafkasim::sim
+}  // namespace kafkasim::sim::trace_compare_test

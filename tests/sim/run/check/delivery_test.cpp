@@ -96,7 +96,7 @@ expect: ["in_log(p) > 0"]
     for (const Batch& batch : log.batches()) {
       OffsetRuns runs;
       for (std::int32_t delta = 0; delta <= batch.last_offset_delta; delta += 2) runs.push_back({delta, 1});
-      cleaned.append_as_follower(test::compacted(batch, runs));
+      cleaned.append_as_follower(kafkasim::test::compacted(batch, runs));
       if (broker == 1) kept += static_cast<std::int64_t>(runs.size());
     }
     log = cleaned;

@@ -2,6 +2,8 @@
 #include "sim/run/disk/disk.hpp"
 #include "tests/support/catch.hpp"
 
+namespace disk_queue_test {
+
 using namespace kafkasim;
 using namespace kafkasim::sim;
 
@@ -21,3 +23,5 @@ TEST_CASE("background writes are served in sequence") {
   disk.write_behind(kStart + 200ms, 30ms);
   CHECK(disk.writes_until == kStart + 230ms);
 }
+
+}  // namespace disk_queue_test

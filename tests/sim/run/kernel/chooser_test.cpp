@@ -9,6 +9,8 @@
 #include "tests/support/catch.hpp"
 #include "tests/support/state_hash.hpp"
 
+namespace chooser_test {
+
 using namespace kafkasim;
 using namespace kafkasim::sim;
 
@@ -104,3 +106,5 @@ TEST_CASE("other questions after the same answers are noticed", "[kernel][choose
   SECTION("another kind") { CHECK_THROWS_AS(chooser.below(Choice::fault_target, 2), InvariantViolation); }
   SECTION("another bound") { CHECK_THROWS_AS(chooser.below(Choice::placement, 3), InvariantViolation); }
 }
+
+}  // namespace chooser_test

@@ -10,6 +10,8 @@
 #include "sim/run/world/costs.hpp"
 #include "tests/support/catch.hpp"
 
+namespace default_tables_test {
+
 using namespace kafkasim::sim;
 
 namespace {
@@ -82,3 +84,5 @@ TEST_CASE("the default service times use the stored tables", "[kernel][distribut
           Distribution::lognormal(parameters[0], HostCosts::Share{parameters[1], parameters[2]}, parameters[3]));
   }
 }
+
+}  // namespace default_tables_test

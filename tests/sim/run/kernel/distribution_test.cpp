@@ -11,6 +11,8 @@
 #include "tests/support/catch.hpp"
 #include "tests/support/state_hash.hpp"
 
+namespace distribution_test {
+
 using namespace kafkasim;
 using namespace kafkasim::sim;
 using High = boost::multiprecision::cpp_bin_float_50;
@@ -184,3 +186,5 @@ TEST_CASE("extreme parameters saturate instead of overflowing", "[kernel][distri
   CHECK(Distribution::exponential(0).draw(~std::uint64_t{0}) == 0);
   CHECK(Distribution::lognormal(kMs, Share{99, 100}, kMs).draw(12345) == kMs);
 }
+
+}  // namespace distribution_test

@@ -8,6 +8,8 @@
 #include "tests/support/catch.hpp"
 #include "tests/support/state_hash.hpp"
 
+namespace event_queue_test {
+
 using namespace kafkasim;
 using namespace kafkasim::sim;
 
@@ -193,3 +195,5 @@ TEST_CASE("erase_if keeps the order of the rest", "[kernel][event_queue]") {
   CHECK(queue.size() == kept.size());
   CHECK(drained(queue) == kept);
 }
+
+}  // namespace event_queue_test

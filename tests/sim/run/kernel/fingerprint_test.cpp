@@ -7,6 +7,8 @@
 
 #include "tests/support/catch.hpp"
 
+namespace fingerprint_test {
+
 using namespace kafkasim::sim;
 
 TEST_CASE("fingerprints are the same on every compiler and platform", "[kernel][fingerprint]") {
@@ -65,3 +67,5 @@ TEST_CASE("order and grouping count", "[kernel][fingerprint]") {
   add(Text{});
   CHECK(seen.size() == 9);
 }
+
+}  // namespace fingerprint_test

@@ -6,6 +6,8 @@
 #include "tests/support/catch.hpp"
 #include "tests/support/state_hash.hpp"
 
+namespace random_streams_test {
+
 using namespace kafkasim;
 using namespace kafkasim::sim;
 
@@ -44,3 +46,5 @@ TEST_CASE("a stream keeps its state when it is looked up again or copied", "[ker
   CHECK_FALSE(copy == rng);
   CHECK_FALSE(hash_state(copy) == hash_state(rng));
 }
+
+}  // namespace random_streams_test

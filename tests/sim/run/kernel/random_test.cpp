@@ -8,6 +8,8 @@
 #include "tests/support/catch.hpp"
 #include "tests/support/state_hash.hpp"
 
+namespace random_test {
+
 using namespace kafkasim;
 using namespace kafkasim::sim;
 
@@ -134,3 +136,5 @@ TEST_CASE("chance() takes exact shares", "[kernel][random]") {
     CHECK(hits <= c.most);
   }
 }
+
+}  // namespace random_test

@@ -8,6 +8,8 @@
 #include "tests/support/state_hash.hpp"
 #include "tests/support/state_print.hpp"
 
+namespace scheduler_test {
+
 using namespace kafkasim;
 using namespace kafkasim::sim;
 
@@ -145,3 +147,5 @@ TEST_CASE("the fingerprint sees every part of an event", "[kernel][scheduler]") 
   CHECK(fingerprint(at_nanoseconds(1), 2, 4, 4) != base);
   CHECK(fingerprint(at_nanoseconds(1), 2, 3, 5) != base);
 }
+
+}  // namespace scheduler_test

@@ -5,6 +5,8 @@
 #include "tests/support/catch.hpp"
 #include "tests/support/state_hash.hpp"
 
+namespace slab_test {
+
 using namespace kafkasim;
 using namespace kafkasim::sim;
 
@@ -59,3 +61,5 @@ TEST_CASE("a copy hands out the same handles as the original", "[kernel][slab]")
   copy.put(50);
   CHECK_FALSE(copy == slab);
 }
+
+}  // namespace slab_test

@@ -8,15 +8,17 @@
 #include <set>
 #include <string>
 #include <utility>
-#include <variant>
 #include <vector>
 
 #include "core/base/fields.hpp"
 #include "core/base/ids.hpp"
+#include "core/base/tagged_union.hpp"
 #include "core/base/time.hpp"
 #include "tests/support/catch.hpp"
 #include "tests/support/state_hash.hpp"
 #include "tests/support/state_print.hpp"
+
+namespace state_test {
 
 using namespace kafkasim;
 using namespace kafkasim::sim;
@@ -45,7 +47,7 @@ struct Everything {
   std::map<TopicPartition, Offset> positions{{{TopicId{1}, 0}, Offset{4}}};
   std::set<std::string> names{"a", "b"};
   std::optional<std::int64_t> maybe{};
-  std::variant<std::monostate, std::int32_t, Replica> either{};
+  TaggedUnion<NoValue, std::int32_t, Replica> either{};
   std::pair<std::int32_t, std::string> pair{1, "x"};
   std::array<std::uint8_t, 2> array{1, 2};
   std::shared_ptr<const Replica> shared = std::make_shared<const Replica>();
@@ -60,7 +62,7 @@ struct Partition {
   std::vector<Replica> replicas{{BrokerId{1}, Offset{10}, Role::leader}};
   std::map<TopicPartition, Offset> positions{{{TopicId{1}, 0}, Offset{4}}};
   std::optional<BrokerId> next{};
-  std::variant<std::monostate, Replica> pending{};
+  TaggedUnion<NoValue, Replica> pending{};
   FIELDS(epoch, replicas, positions, next, pending)
 };
 
@@ -143,3 +145,5 @@ TEST_CASE("a difference shows both values", "[kernel][state]") {
   CHECK(first_difference(left, right) == Difference{"[1]", "2", "5"});
   CHECK(first_difference(left, {1, 2}) == Difference{"", "(3)", "(2)"});
 }
+
+}  // namespace state_test

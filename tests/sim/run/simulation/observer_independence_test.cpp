@@ -13,7 +13,7 @@
 #include "tests/support/catch.hpp"
 #include "tests/support/run.hpp"
 
-namespace kafkasim::sim {
+namespace kafkasim::sim::observer_independence_test {
 namespace {
 
 using testing::all_metric_calls;
@@ -129,4 +129,4 @@ TEST_CASE("neither logging nor result files change a run", "[asking]") {
   std::filesystem::remove_all(folder);
 }
 
-}  // namespace kafkasim::sim
+}  // namespace kafkasim::sim::observer_independence_test

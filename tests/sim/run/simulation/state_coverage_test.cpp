@@ -4,6 +4,7 @@
 #include <set>
 #include <typeinfo>
 
+#include "core/base/tagged_union.hpp"
 #include "tests/support/boxed_state.hpp"
 #include "tests/support/catch.hpp"
 #include "tests/support/run.hpp"
@@ -70,8 +71,8 @@ class Probe {
       change(value, T{"another"}, name);
     } else if constexpr (state::is_optional<T>) {
       if (value && twin) walk(*value, *twin, name);
-    } else if constexpr (state::Variant<T>) {
-      std::visit([&]<class Held>(const Held& held) { walk(held, std::get<Held>(twin), name); }, value);
+    } else if constexpr (IsTaggedUnion<T>) {
+      value.visit([&]<class Held>(const Held& held) { walk(held, get<Held>(twin), name); });
     } else if constexpr (state::Range<T>) {
       walk_elements(value, twin, name);
     } else if constexpr (requires { value.first; }) {

@@ -5,7 +5,7 @@
 #include "sim/run/world/observers.hpp"
 #include "tests/support/catch.hpp"
 
-namespace kafkasim::sim {
+namespace kafkasim::sim::observers_test {
 namespace {
 
 /// "events, 27 of 27 kinds of notes"
@@ -13,12 +13,12 @@ std::string watched(const char* level) {
   std::ostringstream stream;
   const RunLog log{stream, level};
   std::size_t kinds = 0;
-  for (std::size_t kind = 0; kind < std::variant_size_v<Note::variant>; ++kind) kinds += log.watches(kind) ? 1 : 0;
+  for (std::size_t kind = 0; kind < kAlternativeCount<Note>; ++kind) kinds += log.watches(kind) ? 1 : 0;
   return std::string{log.watches_events() ? "events, " : ""} + std::to_string(kinds);
 }
 
 TEST_CASE("a log watches what its level writes, and costs nothing else", "[report]") {
-  const std::string all = std::to_string(std::variant_size_v<Note::variant>);
+  const std::string all = std::to_string(kAlternativeCount<Note>);
   CHECK(watched("trace") == "events, " + all);
   CHECK(watched("debug") == all);
   CHECK(watched("info") == "19");
@@ -30,4 +30,4 @@ TEST_CASE("a log watches what its level writes, and costs nothing else", "[repor
 }
 
 }  // namespace
-}  // namespace kafkasim::sim
+}  // namespace kafkasim::sim::observers_test

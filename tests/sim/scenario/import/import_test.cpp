@@ -16,7 +16,7 @@
 #include "tests/support/catch.hpp"
 #include "tests/support/run_cli.hpp"
 
-namespace kafkasim::sim {
+namespace kafkasim::sim::import_test {
 namespace {
 
 namespace fs = std::filesystem;
@@ -256,4 +256,4 @@ TEST_CASE("Spring's property names, units and profiles are understood", "[import
   CHECK(profiles_in("prod & !eu,test") == std::vector<std::string>{"prod", "eu", "test"});
 }
 
-}  // namespace kafkasim::sim
+}  // namespace kafkasim::sim::import_test

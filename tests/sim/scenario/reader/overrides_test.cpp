@@ -3,7 +3,7 @@
 
 #include "tests/support/catch.hpp"
 
-namespace kafkasim::sim {
+namespace kafkasim::sim::overrides_test {
 
 namespace {
 
@@ -125,4 +125,4 @@ TEST_CASE("an error in a variant stands at the variant's line", "[scenario]") {
   CHECK(loaded.diagnostics[0].place.line == 12);
 }
 
-}  // namespace kafkasim::sim
+}  // namespace kafkasim::sim::overrides_test

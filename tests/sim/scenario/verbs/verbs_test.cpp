@@ -8,6 +8,8 @@
 #include "sim/scenario/schema/option_table.hpp"
 #include "tests/support/catch.hpp"
 
+namespace verbs_test {
+
 using namespace kafkasim::sim;
 
 namespace {
@@ -86,3 +88,5 @@ TEST_CASE("an entry gives access only to the parameters of its verb", "[scenario
   CHECK(entry.is<verbs::Crash>());
   CHECK(copy.get<verbs::Hold>().count.value() == 3);
 }
+
+}  // namespace verbs_test

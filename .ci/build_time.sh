@@ -1,0 +1,83 @@
+# shellcheck shell=sh
+# Estimates the time of a build, and shows its progress. .ci/prepare reads this file and sets $build.
+# The seconds are from the machine that docs/performance.md describes.
+
+# The time of the precompiled header there. It is the first long step, so it tells how fast this machine is.
+header_seconds=17
+
+cores() { nproc 2>/dev/null || getconf _NPROCESSORS_ONLN; }
+
+cores_text() {
+  if [ "$(cores)" -eq 1 ]; then echo "one core"; else echo "$(cores) cores"; fi
+}
+
+# Succeeds if the build uses clang, or will use it after the installation.
+uses_clang() {
+  case ${CXX:-} in
+    *clang*) return 0 ;;
+    ?*) return 1 ;;
+  esac
+  command -v clang++-22 >/dev/null || command -v clang++-19 >/dev/null || command -v clang++ >/dev/null ||
+    { uses_apt && [ "${KAFKASIM_NO_INSTALL:-0}" = 0 ]; }
+}
+
+# Usage: expected_seconds program|tests|test_run
+expected_seconds() {
+  # `serial` is the longest chain of steps, which more cores do not shorten.
+  case $1 in
+    program) cpu=450 serial=130 ;;
+    tests) cpu=300 serial=120 ;;
+    test_run) cpu=400 serial=90 ;;
+  esac
+  if [ "$1" != test_run ] && ! uses_clang; then cpu=$((cpu * 17 / 10)) serial=$((serial * 17 / 10)); fi
+  shared=$((cpu * 21 / 20 / $(cores)))
+  echo $((shared > serial ? shared : serial))
+}
+
+minutes() {
+  if [ "$1" -lt 90 ]; then echo "a minute"; else echo "$((($1 + 30) / 60)) minutes"; fi
+}
+
+clock() { printf '%d:%02d' $(($1 / 60)) $(($1 % 60)); }
+
+# Usage: scaled SECONDS   Converts a time to the speed of this machine, as soon as Ninja has logged the header.
+scaled() {
+  # shellcheck disable=SC2154  # .ci/prepare sets $build
+  taken=$(awk '$4 ~ /pch_world.*\.pch$/ { ms = $2 - $1 } END { print ms + 0 }' "$build/.ninja_log" 2>/dev/null) || taken=0
+  # A shorter time is a hit in ccache, or no entry.
+  if [ "$taken" -gt 2000 ]; then echo $(($1 * taken / 1000 / header_seconds)); else echo "$1"; fi
+}
+
+# Usage: progress_line LOG ELAPSED EXPECTED   EXPECTED is 0 if it is not known.
+progress_line() {
+  steps=$(sed -n 's/^\[step\] \([0-9]*\) \([0-9]*\) .*/, \1 of \2 steps done/p' "$1" | tail -n 1)
+  total=$(scaled "$3")
+  if [ "$total" -eq 0 ]; then
+    echo "Building: $(clock "$2")$steps"
+  elif [ "$2" -lt "$total" ]; then
+    echo "Building: $(clock "$2") of about $(clock $(((total + 9) / 10 * 10))) ($((100 * $2 / total)) %)$steps"
+  else
+    echo "Building: $(clock "$2"), longer than expected$steps"
+  fi
+}
+
+# Usage: show_progress LOG EXPECTED &
+# One step can take minutes, so the line shows the time. A terminal gets one line that changes each second, and other
+# output gets a line every 15 seconds. The function ends on SIGTERM, and when its script has ended.
+show_progress() {
+  start=$(date +%s) interval=15 shown=false pause=""
+  [ ! -t 1 ] || interval=1
+  trap '[ -z "$pause" ] || kill "$pause" 2>/dev/null || :; ! $shown || echo; exit 0' TERM
+  while kill -0 $$ 2>/dev/null; do
+    sleep "$interval" >/dev/null 2>&1 &
+    pause=$!
+    wait "$pause"
+    line=$(progress_line "$1" $(($(date +%s) - start)) "$2")
+    if [ -t 1 ]; then
+      printf '\r%-72s' "$line"
+      shown=true
+    else
+      echo "$line"
+    fi
+  done
+}
