@@ -3,7 +3,7 @@
 # The seconds are from the machine that docs/performance.md describes.
 
 # The time of the precompiled header there. It is the first long step, so it tells how fast this machine is.
-header_seconds=17
+header_seconds=21
 
 cores() { nproc 2>/dev/null || getconf _NPROCESSORS_ONLN; }
 
@@ -25,8 +25,8 @@ uses_clang() {
 expected_seconds() {
   # `serial` is the longest chain of steps, which more cores do not shorten.
   case $1 in
-    program) cpu=450 serial=130 ;;
-    tests) cpu=300 serial=120 ;;
+    program) cpu=470 serial=110 ;;
+    tests) cpu=280 serial=90 ;;
     test_run) cpu=400 serial=90 ;;
   esac
   if [ "$1" != test_run ] && ! uses_clang; then cpu=$((cpu * 17 / 10)) serial=$((serial * 17 / 10)); fi

@@ -34,11 +34,12 @@ target_link_libraries(kafkasim_tests PRIVATE Catch2::Catch2)
 
 # Tests spend their time in the code that they test, so they are not optimized. Those of tests/tidy spend it in
 # std::regex.
-kafkasim_objects(core_tests PCH world)
 kafkasim_objects(sim_tests PCH world)
+kafkasim_objects(run_tests PCH world)
+kafkasim_objects(core_tests PCH world)
 kafkasim_objects(tidy_tests HOT)
 
-# Adds test files to kafkasim_tests, in the unit core, sim or tidy.
+# Adds test files to kafkasim_tests, in the unit sim, run, core or tidy.
 function(kafkasim_unit_tests unit)
   foreach(file IN LISTS ARGN)
     kafkasim_is_selected(selected ${CMAKE_CURRENT_SOURCE_DIR}/${file})
@@ -78,7 +79,7 @@ add_subdirectory(closed_forms)
 add_subdirectory(scenarios)
 add_subdirectory(released)
 add_subdirectory(tidy)
-foreach(unit core_tests sim_tests tidy_tests)
+foreach(unit sim_tests run_tests core_tests tidy_tests)
   target_link_libraries(${unit} PRIVATE Catch2::Catch2 nlohmann_json::nlohmann_json)
   # An exception then ends the test case instead of the assertion.
   target_compile_definitions(${unit} PRIVATE CATCH_CONFIG_FAST_COMPILE)
@@ -90,9 +91,10 @@ foreach(unit core_tests sim_tests tidy_tests)
   endif()
 endforeach()
 
-# Two processes share the unit tests: one runs whole scenarios, the other runs the rest.
+# Three processes share the unit tests: the shipped scenarios, the other whole runs, and the rest.
+add_test(NAME shipped_scenarios COMMAND kafkasim_tests "[scenarios][determinism]")
 add_test(NAME whole_runs COMMAND kafkasim_tests
-         "[scenarios]~[.],[released]~[.],[reality]~[.],[asking]~[.],[why]~[.],[closed-forms]~[.]")
+         "[scenarios]~[determinism]~[.],[released]~[.],[reality]~[.],[asking]~[.],[why]~[.],[closed-forms]~[.]")
 add_test(NAME kafkasim_tests COMMAND kafkasim_tests
          "~[scenarios]~[released]~[reality]~[asking]~[why]~[closed-forms]~[.]")
 if(KAFKASIM_PARTS)
@@ -112,9 +114,9 @@ set(program $<TARGET_FILE:kafkasim>)
 set(scenarios ${PROJECT_SOURCE_DIR}/scenarios)
 add_test(NAME schema COMMAND ${KAFKASIM_PYTHON} ${here}/schema_check.py ${program} ${scenarios})
 add_test(NAME docs COMMAND ${KAFKASIM_PYTHON} ${here}/docs/refresh --check --program ${program})
-add_test(NAME chaos_commands COMMAND ${KAFKASIM_PYTHON} ${here}/chaos/commands ${program} --jobs 1 --seeds 1..40)
+add_test(NAME chaos_commands COMMAND ${KAFKASIM_PYTHON} ${here}/chaos/commands ${program} --jobs 1 --seeds 1..5)
 add_test(NAME monitoring COMMAND ${KAFKASIM_PYTHON} ${here}/monitoring/check.py ${program})
-add_test(NAME reality COMMAND ${KAFKASIM_PYTHON} ${here}/reality/compare.py --check --program ${program})
+add_test(NAME reality COMMAND ${KAFKASIM_PYTHON} ${here}/reality/compare.py --check --sample 8 --program ${program})
 add_test(NAME pages COMMAND ${KAFKASIM_PYTHON} ${here}/page/pages.py ${program} ${scenarios} --some)
 add_test(NAME live_pages COMMAND ${KAFKASIM_PYTHON} ${here}/page/live.py ${program})
 add_test(NAME determinism COMMAND ${KAFKASIM_PYTHON} ${here}/determinism release)
@@ -134,6 +136,8 @@ add_test(NAME vocabulary COMMAND ${KAFKASIM_PYTHON} ${here}/tidy/vocabulary)
 # Only `tests/run --long` runs these.
 add_test(NAME page_sources COMMAND ${here}/page/check)  # .ci/run calls it with the other linters
 add_test(NAME answers COMMAND kafkasim_tests "[answers-of-further-seeds]")
+add_test(NAME many_seeds COMMAND kafkasim_tests "[many-seeds]")
+add_test(NAME chaos_commands_long COMMAND ${KAFKASIM_PYTHON} ${here}/chaos/commands ${program} --jobs 1 --seeds 6..40)
 add_test(NAME mutants COMMAND ${KAFKASIM_PYTHON} ${here}/determinism mutants)
 add_test(NAME install_from_git COMMAND ${here}/packages/from_git)
 add_test(NAME lesson_commands COMMAND ${KAFKASIM_PYTHON} ${here}/chaos/lessons ${program})
@@ -145,8 +149,9 @@ set_tests_properties(registry_clients PROPERTIES LABELS long TIMEOUT 3600)
 set_tests_properties(real_clients pytest_example registry_clients PROPERTIES
                      ENVIRONMENT_MODIFICATION "PATH=path_list_prepend:$<TARGET_FILE_DIR:kafkasim>")
 set_tests_properties(sweep_over_ssh sweep_on_slurm PROPERTIES LABELS long SKIP_RETURN_CODE 77)
-set_tests_properties(page_sources lesson_commands answers mutants install_from_git studies PROPERTIES LABELS long)
+set_tests_properties(page_sources lesson_commands answers many_seeds chaos_commands_long mutants install_from_git studies
+                     PROPERTIES LABELS long)
 
 set_tests_properties(page_sources pages live_pages monitoring install_from_git libraries PROPERTIES SKIP_RETURN_CODE 77)
-set_tests_properties(whole_runs pages kafkasim_tests PROPERTIES COST 100)  # the longest tests start first
+set_tests_properties(shipped_scenarios whole_runs pages kafkasim_tests docs PROPERTIES COST 100)  # they start first
 set_tests_properties(determinism mutants PROPERTIES RESOURCE_LOCK release)  # both bring build/release up to date

@@ -77,7 +77,7 @@ timeline:
 
 TEST_CASE("the pause of a group follows from the event and the default timeouts", "[closed-forms][timelines]") {
   for (const Timeline& row : kTimelines)
-    for (std::uint64_t seed = 1; seed <= (testing::long_run() ? 5U : 1U); ++seed) {
+    for (std::uint64_t seed = 1; seed <= testing::seed_count(1, 5); ++seed) {
       INFO(row.name << ", seed " << seed);
       const std::string text =
           with(with(with(kGroupOfFour, "DURATION", row.duration), "ASSIGNOR", row.assignor), "ENTRY", row.entry);

@@ -66,7 +66,7 @@ def scenario_files(root: pathlib.Path, words: list[str]) -> list[pathlib.Path]:
 def sample_of(files: list[pathlib.Path], root: pathlib.Path) -> list[pathlib.Path]:
     head = subprocess.run(["git", "-C", str(root), "rev-parse", "HEAD"], capture_output=True, text=True)
     offset = int(head.stdout[:8] or "0", 16)
-    stride = 3 if "KAFKASIM_LONG" in os.environ else 24
+    stride = 3 if "KAFKASIM_LONG" in os.environ else 96
     return [file for i, file in enumerate(files) if (i + offset) % stride == 0 or file.stem in EXPECTED_TEXTS]
 
 

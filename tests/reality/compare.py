@@ -4,6 +4,7 @@
   compare.py            Runs every scenario with seeds 1 to 20 and rewrites the table in scenarios/reality/README.md.
                         Fails if an expectation fails for any seed.
   compare.py --check    Runs seeds 1 and 2. Also fails if a metric is outside its simulated range in that table.
+                        With --sample N, it runs every N-th experiment, and others for each commit.
   compare.py NAME...    Runs only these experiments and prints their rows.
 
 To measure a metric, the script adds it to the expectations of a temporary copy of the scenario.
@@ -18,6 +19,7 @@ import statistics
 import subprocess
 import sys
 import tempfile
+import zlib
 
 ROOT = pathlib.Path(__file__).resolve().parents[2]
 FILES = ROOT / "scenarios" / "reality"
@@ -118,6 +120,7 @@ def main():
     parser = argparse.ArgumentParser(description=__doc__, formatter_class=argparse.RawDescriptionHelpFormatter)
     parser.add_argument("names", nargs="*", metavar="NAME")
     parser.add_argument("--check", action="store_true", help="check seeds 1 and 2 against the table")
+    parser.add_argument("--sample", type=int, default=1, metavar="N", help="ignored under tests/run --long")
     parser.add_argument("--program", default=str(ROOT / "build" / "release" / "bin" / "kafkasim"))
     parser.add_argument("--jobs", type=int, default=os.cpu_count())
     options = parser.parse_args()
@@ -125,6 +128,9 @@ def main():
     with open(pathlib.Path(__file__).with_name("recorded.csv"), newline="") as file:
         figures = [Figure(line) for line in csv.DictReader(file, delimiter=";")]
     experiments = options.names or sorted(path.stem for path in FILES.glob("*.yaml"))
+    if options.check and "KAFKASIM_LONG" not in os.environ:
+        first = zlib.crc32(os.environ.get("KAFKASIM_COMMIT", "").encode()) % options.sample
+        experiments = experiments[first::options.sample]
     figures = [figure for figure in figures if figure.experiment in experiments]
     seeds = "1..2" if options.check else "1..20"
     wrong = []

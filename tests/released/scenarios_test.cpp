@@ -89,7 +89,7 @@ TEST_CASE("released: every metric can be evaluated in each of its forms", "[rele
 TEST_CASE("released: the expectations in the scenarios of 0.1.0 hold", "[released]") {
   std::string failures;
   for (const std::string& file : files_in("scenarios")) {
-    if (!testing::in_sample(file, 8)) continue;
+    if (!testing::in_sample(file, 16)) continue;
     if (text_of(archive() / file) != text_of(fs::path{KAFKASIM_SOURCE_DIR} / file))
       failures += failed_expectations(file, 0);
     Stream draw = stream(1, "released/" + file);

@@ -23,7 +23,8 @@ def compiler(root, name, command, flags):
     """A build of its own in build/determinism, as the release preset but for compiler and flags, and not tuned."""
     folder = f"build/determinism/{name}"
     return made(root, folder, ["-S", ".", "-B", folder, "-G", "Ninja", "-DCMAKE_BUILD_TYPE=Release", "-DKAFKASIM_TESTS=OFF",
-                               "-DKAFKASIM_TUNED=OFF", f"-DCMAKE_CXX_COMPILER={command}", f"-DCMAKE_CXX_FLAGS_RELEASE={flags}"])
+                               "-DKAFKASIM_TUNED=OFF", "-DKAFKASIM_UNIT_SIZE=40",
+                               f"-DCMAKE_CXX_COMPILER={command}", f"-DCMAKE_CXX_FLAGS_RELEASE={flags}"])
 
 
 def tree_of(node):
@@ -76,7 +77,7 @@ def rows_of_clang(root):
         row.missing = "the package clang-14 is not installed"
         yield row
         return
-    yield rows.Row("clang++ 14 -O2", preset(root, "clang"))
+    yield rows.Row("clang++, each file on its own", preset(root, "clang"))
     yield rows.Row("clang++ 14 -O0", compiler(root, "clang-O0", "clang++-14", "-O0"))
     yield rows.Row("clang++ 14 -O3", compiler(root, "clang-O3", "clang++-14", "-O3"))
 

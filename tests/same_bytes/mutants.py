@@ -1,7 +1,7 @@
 """Five mistakes that make a run depend on what it must not depend on, each as a change of a source file.
 
-The changed files are compiled with the batch they belong to and linked into programs of their own, in front of the library
-with the right ones; the environment variable KAFKASIM_MUTANT chooses the mistake. Nothing of it is in the released program.
+The changed files are compiled with the batch they belong to and linked into programs of their own;
+the environment variable KAFKASIM_MUTANT chooses the mistake. Nothing of it is in the released program.
 """
 import dataclasses
 import json
@@ -114,31 +114,28 @@ def batches(root, build, copies):
 
 
 def compile_changed(root, build):
-    """The objects. Hardly optimised: a compiler need not keep what is undefined."""
-    running, objects = [], []
+    """{object of the release build: its replacement}. Hardly optimised: a compiler need not keep what is undefined."""
+    running, objects = [], {}
     for entry, source, unit in batches(root, build, changed_sources(root, build)):
         made = unit.with_suffix(".o")
         words = [word for word in shlex.split(entry["command"]) if word != "-Werror"]
+        objects[words[words.index("-o") + 1]] = made
         words[words.index("-o") + 1] = str(made)
         words = [str(unit) if word == str(source) else word for word in words] + ["-O1", "-w", f"-I{root}"]
         running.append(subprocess.Popen(words, cwd=entry["directory"]))
-        objects.append(str(made))
     if any([one.wait() != 0 for one in running]):
         raise SystemExit("a mutant does not compile")
     return objects
 
 
 def linked(build, program, objects):
-    """The program with these objects in front of the libraries, whose own batches are then not asked for."""
+    """The program with these objects in the place of the right ones."""
     commands = subprocess.run(["ninja", "-C", build, "-t", "commands", f"bin/{program}"], check=True, capture_output=True, text=True)
     command = re.sub(r"^: && | && :$", "", commands.stdout.strip().splitlines()[-1])
     words = shlex.split(command)
     made = build / "mutants" / program
     words[words.index("-o") + 1] = str(made)
-    # The engine's objects are on the command line themselves, so the changed ones must replace them.
-    replaced = {os.path.basename(changed).split(".dir.")[-1].removesuffix(".o") + ".cxx.o" for changed in objects}
-    words = [word for word in words if os.path.basename(word) not in replaced]
-    words[words.index("-o"):words.index("-o")] = objects
+    words = [str(objects.get(word, word)) for word in words]
     subprocess.run(words, check=True, cwd=build)
     return made
 
@@ -174,5 +171,5 @@ def check(table, programs):
         else:
             table.status = 1
             table.say("NOT CAUGHT", f"by the row meant for it ({mutant.meant})")
-        print("    caught by: " + ", ".join(outcome.row.name.removeprefix("g++ -O2, ") for outcome in caught))
+        print("    caught by: " + ", ".join(outcome.row.name.removeprefix("release, ") for outcome in caught))
     del os.environ["KAFKASIM_MUTANT"]

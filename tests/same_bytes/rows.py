@@ -150,7 +150,7 @@ def other_locale():
 
 
 def fixed_addresses(program, stride):
-    row = Row("g++ -O2, addresses not randomised", program, prefix=["setarch", "-R"], stride=stride)
+    row = Row("release, addresses not randomised", program, prefix=["setarch", "-R"], stride=stride)
     allowed = subprocess.run(["setarch", "-R", "true"], stdout=subprocess.DEVNULL, stderr=subprocess.DEVNULL)
     if allowed.returncode != 0:
         row.missing = "this machine forbids setarch -R"
@@ -163,17 +163,17 @@ def of_release(programs):
     locale = other_locale()
     heap = "glibc.malloc.tcache_count=0:glibc.malloc.mmap_threshold=32768:glibc.malloc.top_pad=65536"
     return [
-        Row("g++ -O2", program, stride=24),
-        Row("g++ -O2, again", program, stride=24),
-        Row(f"g++ -O2, locale {locale}, time zone of Nepal", program, {"LC_ALL": locale, "LANG": locale, "TZ": "Asia/Kathmandu"}, stride=24),
-        Row("g++ -O2, memory filled with garbage", program, {"MALLOC_PERTURB_": "165"}, stride=24),
-        Row("g++ -O2, another layout of the heap", program, {"GLIBC_TUNABLES": heap}, stride=24),
-        Row("g++ -O2, no FMA, no AVX2", program, {"GLIBC_TUNABLES": "glibc.cpu.hwcaps=-FMA,-AVX2"}, stride=24),
+        Row("release", program, stride=24),
+        Row("release, again", program, stride=24),
+        Row(f"release, locale {locale}, time zone of Nepal", program, {"LC_ALL": locale, "LANG": locale, "TZ": "Asia/Kathmandu"}, stride=24),
+        Row("release, memory filled with garbage", program, {"MALLOC_PERTURB_": "165"}, stride=24),
+        Row("release, another layout of the heap", program, {"GLIBC_TUNABLES": heap}, stride=24),
+        Row("release, no FMA, no AVX2", program, {"GLIBC_TUNABLES": "glibc.cpu.hwcaps=-FMA,-AVX2"}, stride=24),
         fixed_addresses(program, stride=24),
-        *(Row(f"g++ -O2, --log {level}", program, args=["--log", level], stride=36)
+        *(Row(f"release, --log {level}", program, args=["--log", level], stride=36)
           for level in ("trace", "debug", "info", "warn", "off")),
-        Written("g++ -O2, --out", program, stride=36),
-        Together("g++ -O2, after other scenarios in one process", program, stride=12),
-        HalfWay("g++ -O2, on from a copy made half way", programs.half_way, stride=36),
-        Threads("g++ -O2, three seeds on 1 and on 3 threads", program, stride=60),
+        Written("release, --out", program, stride=36),
+        Together("release, after other scenarios in one process", program, stride=12),
+        HalfWay("release, on from a copy made half way", programs.half_way, stride=36),
+        Threads("release, three seeds on 1 and on 3 threads", program, stride=60),
     ]

@@ -81,7 +81,7 @@ class Table:
         for number, row in enumerate(all_rows):
             files = sorted(expected)
             if sample:  # each row another part, so that together they see most of it
-                stride = row.stride * (1 if "KAFKASIM_LONG" in os.environ else 3)
+                stride = row.stride * (1 if "KAFKASIM_LONG" in os.environ else 6)
                 files = [file for file in files if pathlib.Path(file).stem not in LONG][number % stride::stride]
             pieces = [] if row.missing else row.jobs(files, self.workers)
             begun.append((row, [(piece, self.pool.submit(row.run, piece, expected, self.folder())) for piece in pieces]))

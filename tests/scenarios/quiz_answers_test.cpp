@@ -89,7 +89,7 @@ TEST_CASE("every lesson has a question, and each question has an explanation and
 }
 
 TEST_CASE("exactly one answer to a lesson's question is right", "[scenarios]") {
-  CHECK(wrong_answers({.one_in = 4}) == "");
+  CHECK(wrong_answers({.one_in = 12}) == "");
 }
 
 // Short lessons get all 20 seeds and long lessons get fewer, so the test takes seconds instead of minutes.

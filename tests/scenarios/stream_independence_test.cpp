@@ -70,7 +70,7 @@ TEST_CASE("an unrelated producer, group and topic do not change the acknowledgem
           "[random_streams]") {
   for (const std::string file : {"durability/acks-and-a-leader-crash.yaml", "latency/acks-1-is-not-read-sooner.yaml",
                                  "availability/frozen-follower.yaml", "latency/one-slow-follower.yaml"})
-    for (const std::uint64_t seed : {1, 2}) {
+    for (std::uint64_t seed = 1; seed <= testing::seed_count(1, 2); ++seed) {
       std::vector<std::string> sets{"cluster.brokers=4", offsets_topic()};
       for (const std::string& client : clients_of(lesson(file, seed, {}).at(0)))
         sets.push_back(client + ".bootstrap=[broker 1, broker 2, broker 3]");

@@ -13,6 +13,15 @@ kafkasim_unit_tests(sim
   present/terminal/progress_test.cpp present/terminal/summary_text_test.cpp record/recorder/fact_lines.cpp
   record/recorder/facts_test.cpp record/recorder/lag_test.cpp record/recorder/series_test.cpp
   record/recorder/waits_test.cpp record/result/result_test.cpp record/trace/trace_compare_test.cpp
+  scenario/expression/parser_test.cpp scenario/expression/value_test.cpp scenario/import/import_test.cpp
+  scenario/literals/iso_duration_test.cpp scenario/literals/properties_test.cpp scenario/literals/values_test.cpp
+  scenario/reader/bad_input_test.cpp scenario/reader/damaged_files_test.cpp scenario/reader/differences_test.cpp
+  scenario/reader/load.cpp scenario/reader/overrides_test.cpp scenario/reader/reader_test.cpp
+  scenario/reader/rejected_files_test.cpp scenario/schema/releases_test.cpp scenario/schema/schema_test.cpp
+  scenario/schema/settings_test.cpp scenario/verbs/verbs_test.cpp scenario/yaml/private_values_test.cpp
+  serve/gateway/readers_test.cpp serve/gateway/responses_test.cpp serve/gateway/verdict_test.cpp
+  serve/wire/wire_test.cpp)
+kafkasim_unit_tests(run
   run/check/burrow_test.cpp run/check/compaction_test.cpp run/check/delivery_test.cpp run/disk/disk_queue_test.cpp
   run/expect/compile_test.cpp run/expect/entry_scopes_test.cpp run/expect/time_scopes_test.cpp
   run/history/histogram_test.cpp run/history/interval_set_test.cpp run/history/latency_split_test.cpp
@@ -28,11 +37,4 @@ kafkasim_unit_tests(sim
   run/timeline/timeline_test.cpp run/workload/client_calls_test.cpp run/workload/consumers_test.cpp
   run/workload/keys_and_partitions_test.cpp run/workload/pipelines_test.cpp run/workload/record_processing_test.cpp
   run/world/invariants_test.cpp run/world/observers_test.cpp run/world/quorum_invariants_test.cpp
-  run/world/traffic_test.cpp scenario/expression/parser_test.cpp scenario/expression/value_test.cpp
-  scenario/import/import_test.cpp scenario/literals/iso_duration_test.cpp scenario/literals/properties_test.cpp
-  scenario/literals/values_test.cpp scenario/reader/bad_input_test.cpp scenario/reader/damaged_files_test.cpp
-  scenario/reader/differences_test.cpp scenario/reader/load.cpp scenario/reader/overrides_test.cpp
-  scenario/reader/reader_test.cpp scenario/reader/rejected_files_test.cpp scenario/schema/releases_test.cpp
-  scenario/schema/schema_test.cpp scenario/schema/settings_test.cpp scenario/verbs/verbs_test.cpp
-  scenario/yaml/private_values_test.cpp serve/gateway/readers_test.cpp serve/gateway/responses_test.cpp
-  serve/gateway/verdict_test.cpp serve/wire/wire_test.cpp)
+  run/world/traffic_test.cpp)

@@ -15,6 +15,8 @@ std::vector<std::string> shipped_scenarios(const std::string& below = "");
 
 /// True under `tests/run --long`.
 bool long_run();
+/// The number of seeds that a test repeats with: `all` under `tests/run --long`, and else `few`.
+inline std::uint64_t seed_count(std::uint64_t few, std::uint64_t all) { return long_run() ? all : few; }
 /// Selects about one name in `one_in`, and other names for each commit. `tests/run --long` selects all names.
 bool in_sample(const std::string& name, std::uint64_t one_in);
 

@@ -1,5 +1,6 @@
 # Parses single values from text: numbers with units, distributions, rates, patterns and properties files.
 kafkasim_module(literals
   DEPENDS model util
-  SOURCES distribution_parser.cpp hints.cpp iso_duration.cpp java_double.cpp number_parser.cpp properties.cpp
-    samples.cpp spec_parser.cpp text_file.cpp topic_pattern.cpp)
+  HOT hints.cpp
+  SOURCES distribution_parser.cpp iso_duration.cpp java_double.cpp number_parser.cpp properties.cpp samples.cpp
+    spec_parser.cpp text_file.cpp topic_pattern.cpp)

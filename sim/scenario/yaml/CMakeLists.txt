@@ -2,4 +2,5 @@
 kafkasim_module(yaml
   DEPENDS schema
   USES yaml-cpp::yaml-cpp
-  SOURCES diagnostics.cpp invalid_definitions.cpp private_values.cpp tree.cpp yaml.cpp yaml_hints.cpp)
+  HOT tree.cpp
+  SOURCES diagnostics.cpp invalid_definitions.cpp private_values.cpp yaml.cpp yaml_hints.cpp)

@@ -252,7 +252,7 @@ TEST_CASE("the text explains differences only if a table has them", "[sweep]") {
 
 // The number of records of a Poisson producer has a known distribution. With five seeds, the normal distribution in
 // place of Student's would cover the mean in only 88 % of the sweeps.
-TEST_CASE("95 % of the confidence intervals contain the true value", "[sweep]") {
+TEST_CASE("95 % of the confidence intervals contain the true value", "[.][many-seeds]") {
   const Study study{R"(name: poisson
 duration: 250ms
 settle: 250ms

@@ -11,6 +11,7 @@
 #include "tests/sim/analysis/causes/json_patterns.hpp"
 #include "tests/sim/scenario/reader/load.hpp"
 #include "tests/support/catch.hpp"
+#include "tests/support/run.hpp"
 #include "tests/support/run_cli.hpp"
 
 namespace kafkasim::sim::answer_test {
@@ -39,6 +40,7 @@ TEST_CASE("an answer has the right cause, facts and fixes", "[why]") {
   const std::vector<test::Case> rows = test::read_cases(test::source_path("tests/sim/commands/why/questions.txt"));
   REQUIRE(rows.size() > 20);
   for (const test::Case& row : rows) {
+    if (!testing::in_sample(row.title + row.input, 3)) continue;
     const testing::CliResult answer = ask(row.title + " --json", row.input);
     INFO(row.title << "\n" << row.input);
     REQUIRE(answer.err == "");

@@ -47,8 +47,9 @@ Duration skipped_in(const std::string& more) {
 }  // namespace
 
 TEST_CASE("skipping idle time changes no outcome", "[idle]") {
-  for (std::uint64_t seed = 1; seed <= (testing::long_run() ? 10 : 1); ++seed)
+  for (std::uint64_t seed = 1; seed <= testing::seed_count(1, 10); ++seed)
     for (const auto& scenario : testing::load_text(idle_periods(), seed)) {
+      if (scenario->variant != "faults-after-idle-periods" && !testing::in_sample(scenario->variant, 6)) continue;
       INFO(scenario->variant << ", seed " << seed);
       auto in_full = std::make_shared<Scenario>(*scenario);
       in_full->skip_idle = false;

@@ -30,7 +30,7 @@ std::string fingerprint_of(std::shared_ptr<const Scenario> scenario) {
 
 std::vector<std::string> some_lessons() {
   std::vector<std::string> files = testing::shipped_scenarios();
-  std::erase_if(files, [&](const std::string& file) { return !testing::in_sample(file, 8); });
+  std::erase_if(files, [&](const std::string& file) { return !testing::in_sample(file, 48); });
   files.insert(files.end(), {"reality/share.leader-kill.active-members.yaml", "reality/k848.slow-member.yaml"});
   return files;
 }

@@ -141,7 +141,8 @@ class Probe {
 
   [[gnu::noinline]] void expect_noticed(const std::string& name) {
     if (state_hash(changed_) == hash_) unnoticed_ += name + ": not in the hash\n";
-    if (state_text(changed_) == text_) unnoticed_ += name + ": not in the print\n";
+    // Printing the whole state takes most of the time.
+    if (testing::in_sample(name, 16) && state_text(changed_) == text_) unnoticed_ += name + ": not in the print\n";
     for (const Compared& outer : enclosing_)
       if (outer.equal != nullptr && outer.equal(outer.value, outer.twin)) unnoticed_ += name + ": not compared\n";
   }

@@ -29,7 +29,7 @@ TEST_CASE("every truncation of an example", "[scenario]") {
   for (const std::string& text : examples()) {
     REQUIRE(text.size() > 500);
     for (std::size_t length = 0; length < text.size(); ++length)
-      if (testing::in_sample(std::to_string(length), 4)) check_sane(text.substr(0, length));
+      if (testing::in_sample(std::to_string(length), 16)) check_sane(text.substr(0, length));
   }
 }
 
@@ -42,6 +42,7 @@ TEST_CASE("every swap of two neighbouring lines, every line left out", "[scenari
       at = end + 1;
     }
     for (std::size_t i = 0; i + 1 < lines.size(); ++i) {
+      if (!testing::in_sample(lines[i], 4)) continue;
       std::string swapped;
       std::string without;
       for (std::size_t j = 0; j < lines.size(); ++j) {
@@ -58,6 +59,7 @@ TEST_CASE("every byte turned into one that YAML or the language cares about", "[
   for (const std::string& text : examples())
     for (std::size_t i = 0; i < text.size(); i += 11)
       for (const char byte : {'\0', '{', '"', ':', '\xff'}) {
+        if (!testing::in_sample(std::to_string(i) + byte, 8)) continue;
         std::string damaged = text;
         damaged[i] = byte;
         check_sane(damaged);
