@@ -3,9 +3,18 @@
 # The seconds are from the machine that docs/performance.md describes.
 
 # The time of the precompiled header there. It is the first long step, so it tells how fast this machine is.
-header_seconds=21
+header_seconds=22
 
-cores() { nproc 2>/dev/null || getconf _NPROCESSORS_ONLN; }
+# The number of cores that the build can use. Like sim/cmake/compiler.cmake, it allows one compiler for each 1,800 MB.
+cores() {
+  awk -v cores="$(nproc 2>/dev/null || getconf _NPROCESSORS_ONLN)" '
+    function limit(megabytes) { if (megabytes < 1800 * cores) cores = int(megabytes / 1800) }
+    BEGIN {
+      if ((getline <"/proc/meminfo") > 0) limit($2 / 1024)
+      if ((getline <"/sys/fs/cgroup/memory.max") > 0 && $1 != "max") limit($1 / 1048576)
+      print (cores < 1 ? 1 : cores)
+    }'
+}
 
 cores_text() {
   if [ "$(cores)" -eq 1 ]; then echo "one core"; else echo "$(cores) cores"; fi
@@ -25,9 +34,9 @@ uses_clang() {
 expected_seconds() {
   # `serial` is the longest chain of steps, which more cores do not shorten.
   case $1 in
-    program) cpu=470 serial=110 ;;
-    tests) cpu=280 serial=90 ;;
-    test_run) cpu=400 serial=90 ;;
+    program) cpu=500 serial=115 ;;
+    tests) cpu=250 serial=90 ;;
+    test_run) cpu=600 serial=120 ;;
   esac
   if [ "$1" != test_run ] && ! uses_clang; then cpu=$((cpu * 17 / 10)) serial=$((serial * 17 / 10)); fi
   shared=$((cpu * 21 / 20 / $(cores)))

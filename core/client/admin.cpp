@@ -14,7 +14,7 @@ namespace {
 constexpr Duration kApiTimeout = 60s;  // default.api.timeout.ms
 constexpr TimerKey kAdminTimer{TimerKind::network, 0};
 
-ErrorCode error_of(const ElectLeadersResponse& response) {
+ErrorCode admin_error_of(const ElectLeadersResponse& response) {
   ErrorCode first = response.error;
   bool done = false, needless = false;
   for (const auto& part : response.partitions) {
@@ -28,27 +28,27 @@ ErrorCode error_of(const ElectLeadersResponse& response) {
   return first == ErrorCode::NONE && needless && !done ? ErrorCode::ELECTION_NOT_NEEDED : first;
 }
 
-ErrorCode error_of(const AlterPartitionReassignmentsResponse& response) {
+ErrorCode admin_error_of(const AlterPartitionReassignmentsResponse& response) {
   if (response.error != ErrorCode::NONE) return response.error;
   const auto failed = std::find_if(response.partitions.begin(), response.partitions.end(),
                                    [](ErrorCode error) { return error != ErrorCode::NONE; });
   return failed == response.partitions.end() ? ErrorCode::NONE : *failed;
 }
 
-ErrorCode error_of(const WriteTxnMarkersResponse& response) {
+ErrorCode admin_error_of(const WriteTxnMarkersResponse& response) {
   return response.markers.front().partitions.front().error;
 }
 
 /// A response without an overload above must have one error code for the whole request.
 template <class Message>
-ErrorCode error_of(const Message& response) {
+ErrorCode admin_error_of(const Message& response) {
   if constexpr (requires { response.error; }) return response.error;
   INVARIANT(false, "the response to an admin request has an error code or an overload of error_of");
   return ErrorCode::UNKNOWN_SERVER_ERROR;
 }
 
 ErrorCode outcome_of(const Response& response) {
-  return response.visit([](const auto& message) { return error_of(message); });
+  return response.visit([](const auto& message) { return admin_error_of(message); });
 }
 
 /// The partition whose leader a request is for.

@@ -33,10 +33,8 @@ if(CMAKE_BUILD_TYPE STREQUAL Release AND CMAKE_CXX_FLAGS_RELEASE MATCHES "-O[123
   # -O2 compiles much longer than -O1, and runs only a little faster.
   if(CMAKE_CXX_FLAGS_RELEASE STREQUAL -O2 AND NOT (KAFKASIM_TUNED OR KAFKASIM_INSTRUMENTED OR EMSCRIPTEN))
     list(APPEND KAFKASIM_HOT_OPTIONS -O1)
-    # These options save another fifth: less inlining, no type-based alias analysis, and a simpler code generator.
-    if(CMAKE_CXX_COMPILER_ID STREQUAL Clang)
-      list(APPEND KAFKASIM_HOT_OPTIONS "SHELL:-mllvm -inline-threshold=60 -mllvm -inlinehint-threshold=100"
-           -fno-strict-aliasing "SHELL:-mllvm -fast-isel -mllvm -enable-misched=false")
+    if(CMAKE_CXX_COMPILER_ID STREQUAL Clang)  # inlining only small functions saves an eighth of the time
+      list(APPEND KAFKASIM_HOT_OPTIONS "SHELL:-mllvm -inline-threshold=60 -mllvm -inlinehint-threshold=100")
     endif()
   endif()
 endif()
@@ -58,7 +56,7 @@ add_compile_options(-ffp-contract=off -fno-fast-math)
 
 if(KAFKASIM_WERROR)
   add_compile_options(-Wall -Wextra -Wpedantic -Wshadow -Wconversion -Wno-sign-conversion -Werror)
-else()
+elseif(NOT CMAKE_CXX_FLAGS MATCHES "-W")
   add_compile_options(-w)  # the compiler then skips the analyses for its default warnings
 endif()
 if(CMAKE_CXX_COMPILER_ID STREQUAL GNU)
@@ -121,6 +119,9 @@ list(PREPEND CMAKE_CXX_COMPILER_LAUNCHER ${CMAKE_COMMAND} -E env ${environment})
 # Sets `out` to the number of compilers that fit into memory, or the number of cores if that is smaller.
 function(kafkasim_default_jobs out)
   set(megabytes_per_compiler 1800)
+  if(CMAKE_CXX_COMPILER_ID STREQUAL GNU AND KAFKASIM_UNITY AND KAFKASIM_UNIT_SIZE EQUAL 0)
+    set(megabytes_per_compiler 3600)
+  endif()
   cmake_host_system_information(RESULT megabytes QUERY TOTAL_PHYSICAL_MEMORY)
   cmake_host_system_information(RESULT cores QUERY NUMBER_OF_LOGICAL_CORES)
   if(EXISTS /sys/fs/cgroup/memory.max)  # the limit of a container

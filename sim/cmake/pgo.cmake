@@ -17,6 +17,7 @@ elseif(KAFKASIM_TUNED AND CMAKE_CXX_COMPILER_ID STREQUAL GNU AND CMAKE_BUILD_TYP
                -DCMAKE_CXX_FLAGS=${CMAKE_CXX_FLAGS} -DCMAKE_CXX_FLAGS_RELEASE=${CMAKE_CXX_FLAGS_RELEASE}
                -DCMAKE_PREFIX_PATH=${prefix_path} -DCCACHE=${CCACHE} -DKAFKASIM_JOBS=${KAFKASIM_JOBS}
                -DKAFKASIM_PCH=${KAFKASIM_PCH} -DKAFKASIM_UNITY=${KAFKASIM_UNITY}
+               -DKAFKASIM_UNIT_SIZE=${KAFKASIM_UNIT_SIZE}
     INSTALL_COMMAND ${CMAKE_COMMAND} -D BUILD=${training} -P ${CMAKE_CURRENT_LIST_DIR}/train.cmake)
   # Code that no training scenario executes is optimized as it would be without a profile.
   set(KAFKASIM_PGO_OPTIONS -fprofile-use=${training}/profile -fprofile-partial-training -fprofile-correction

@@ -124,6 +124,8 @@ def main():
     parser.add_argument("--program", default=str(ROOT / "build" / "release" / "bin" / "kafkasim"))
     parser.add_argument("--jobs", type=int, default=os.cpu_count())
     options = parser.parse_args()
+    if options.sample < 1:
+        parser.error("--sample must be at least 1")
 
     with open(pathlib.Path(__file__).with_name("recorded.csv"), newline="") as file:
         figures = [Figure(line) for line in csv.DictReader(file, delimiter=";")]

@@ -121,7 +121,7 @@ def compile_changed(root, build):
         words = [word for word in shlex.split(entry["command"]) if word != "-Werror"]
         objects[words[words.index("-o") + 1]] = made
         words[words.index("-o") + 1] = str(made)
-        words = [str(unit) if word == str(source) else word for word in words] + ["-O1", "-w", f"-I{root}"]
+        words = [str(unit) if word == str(source) else word for word in words] + ["-w", f"-I{root}"]
         running.append(subprocess.Popen(words, cwd=entry["directory"]))
     if any([one.wait() != 0 for one in running]):
         raise SystemExit("a mutant does not compile")

@@ -9,7 +9,7 @@ using namespace kafkasim::sim;
 // Seed 1 runs with the shipped scenarios, seeds 1 to 20 in tests/reality/compare.py.
 TEST_CASE("recorded experiments hold for other seeds", "[reality]") {
   for (const std::string& file : testing::shipped_scenarios("reality")) {
-    if (!testing::in_sample(file, 24)) continue;  // the test of the fingerprints runs all files with their own seed
+    if (!testing::in_sample(file, 24)) continue;
     for (const std::uint64_t seed : {2, 3})
       for (const auto& scenario : testing::load(file, seed)) {
         INFO(file << ", seed " << seed);

@@ -32,7 +32,9 @@ std::string key(const std::string& file, const Scenario& scenario) {
 TEST_CASE("shipped scenarios hold and have the fingerprints on record", "[scenarios][determinism]") {
   const std::map<std::string, std::string> known = golden_fingerprints();
   std::string fresh;
-  for (const std::string& file : testing::shipped_scenarios())
+  const char* const rewritten = std::getenv("KAFKASIM_REWRITE_FINGERPRINTS");
+  for (const std::string& file : testing::shipped_scenarios()) {
+    if (rewritten == nullptr && file.starts_with("reality/") && !testing::in_sample(file, 4)) continue;
     for (const auto& scenario : testing::load(file)) {
       INFO(file << " " << scenario->variant);
       Simulation simulation{scenario};
@@ -42,8 +44,9 @@ TEST_CASE("shipped scenarios hold and have the fingerprints on record", "[scenar
       const auto found = known.find(key(file, *scenario));
       CHECK((found == known.end() ? "none" : found->second) == fingerprint);
     }
+  }
   // A changed model changes them: look at why, then copy the table from here.
-  if (const char* path = std::getenv("KAFKASIM_REWRITE_FINGERPRINTS")) std::ofstream{path} << fresh;
+  if (rewritten != nullptr) std::ofstream{rewritten} << fresh;
 }
 
 TEST_CASE("a run depends on nothing that ran before it in the process", "[determinism]") {

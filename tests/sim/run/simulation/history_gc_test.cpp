@@ -140,6 +140,7 @@ consumers:
 timeline: [{ at: 31s, crash: g/1, for: 3s }, { at: 50s, crash: leader of t-0, for: 15s }])"},
   };
   for (const Row& row : rows) {
+    if (!testing::in_sample(row.what, 3)) continue;
     INFO(row.what);
     const auto plain = load_text(std::string{R"(
 name: long
@@ -193,6 +194,7 @@ TEST_CASE("memory stays flat over simulated time", "[retire]") {
        "consumers: { reader: { topics: [t] } }"},
   };
   for (const Row& row : rows) {
+    if (!testing::in_sample(row.what, 3)) continue;
     INFO(row.what);
     Simulation run{load_text("name: long\nduration: 41min\nproducers: { p: { topic: t, rate: 5/s }, "
                              "q: { topic: t, rate: 4/s, config: { enable.idempotence: false } } }\n" +

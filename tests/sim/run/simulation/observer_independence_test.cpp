@@ -41,9 +41,12 @@ TEST_CASE("no metric changes a lesson, whatever its arguments are and whenever i
   for (const std::string& file : some_lessons()) {
     const auto scenario = load(file).front();
     INFO(file);
+    Simulation plain{scenario};
+    plain.run();
+    if (plain.events() > 300'000 && !testing::long_run()) continue;  // all metrics make each event expensive
     Simulation observed{with_expectations(*with_timeline_expectations(*scenario), all_metric_calls(*scenario))};
     observed.run();
-    CHECK(observed.fingerprint().hex() == fingerprint_of(scenario));
+    CHECK(observed.fingerprint().hex() == plain.fingerprint().hex());
     // Each metric can also be evaluated.
     const View view = observed.view();
     CHECK(evaluate_expectations(view, judge(view)).size() > 100);
