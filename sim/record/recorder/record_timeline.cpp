@@ -74,7 +74,7 @@ void Recording::record_end_of_traffic() {
 
 // If an entry repeats, only its first poll() counts.
 void Recording::record_scripted_poll(HostIndex origin, const PollReturned& returned) {
-  constexpr std::int64_t kMaxValues = 6;
+  constexpr std::int64_t kMaxRecordedValues = 6;
   const std::optional<std::size_t> entry = consumer_driver(origin).calling;
   if (!entry || !world().scenario().timeline[*entry].is<verbs::Poll>() || entries_[*entry].done) return;
   PollFact& fact = facts_.polls[*entry];
@@ -85,7 +85,7 @@ void Recording::record_scripted_poll(HostIndex origin, const PollReturned& retur
     fact.ranges.back().end += range.count;
     fact.records += range.count;
     const Payload* payload = world().history.payload(range.batch->payload);
-    for (std::int32_t i = 0; payload != nullptr && fact.records <= kMaxValues && i < range.count; ++i)
+    for (std::int32_t i = 0; payload != nullptr && fact.records <= kMaxRecordedValues && i < range.count; ++i)
       fact.values.push_back(to_text(value_of(view(), *world().history.producer_of(range.batch->payload),
                                              History::record(*payload, range.skip + i).first)));
   }
