@@ -4,6 +4,9 @@ add_subdirectory(bench EXCLUDE_FROM_ALL)
 if(KAFKASIM_WERROR AND KAFKASIM_UNITY)  # in one unit, a local name may shadow a constant of another test file
   add_compile_options(-Wno-shadow)
 endif()
+if(KAFKASIM_WERROR AND CMAKE_CXX_COMPILER_ID MATCHES Clang)  # clang 22 reports __COUNTER__ in the macros of Catch2
+  add_compile_options(-Wno-c2y-extensions -Wno-unknown-warning-option)
+endif()
 
 # KAFKASIM_PARTS also accepts these names from earlier releases. Each one stands for the folders after the colon.
 set(renamed_parts
