@@ -24,8 +24,8 @@ constexpr const char* kClusters[] = {
     "",
     "  controllers: 3\n",
     "  zookeeper: 3\nkafka: '3.9'\n",
-    "producers: { p: { topic: a, rate: 20/s, key: uniform(3) } }\n"
-    "consumers: { sim: { topics: [a, b], deduplicate: id, config: { auto.offset.reset: earliest } } }\n",
+    ("producers: { p: { topic: a, rate: 20/s, key: uniform(3) } }\n"
+     "consumers: { sim: { topics: [a, b], deduplicate: id, config: { auto.offset.reset: earliest } } }\n"),
 };
 
 std::string scenario_text(std::uint64_t seed) {
