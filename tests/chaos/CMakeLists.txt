@@ -19,7 +19,7 @@ foreach(control quorum zookeeper)
   kafkasim_chaos_test(chaos_${control}_releases 8 300 --control ${control} --old-releases --operations)
   kafkasim_chaos_test(chaos_explanations_${control} 2 8 --explanations --control ${control})
 endforeach()
-kafkasim_chaos_test(chaos_truncation 20 100 --truncation)
+add_test(NAME chaos_truncation COMMAND kafkasim_chaos --truncation --seeds 1..100)  # fewer seeds miss the old bugs
 # With more seeds, read each "blame" report: it also appears if a second fault would have caused the same harm.
 kafkasim_chaos_test(chaos_explanations 4 20 --explanations)
 kafkasim_chaos_test(chaos_explanations_clients 4 20 --explanations --clients all)
