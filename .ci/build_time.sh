@@ -36,7 +36,7 @@ expected_seconds() {
   case $1 in
     program) cpu=500 serial=115 ;;
     tests) cpu=250 serial=90 ;;
-    test_run) cpu=600 serial=120 ;;
+    test_run) cpu=830 serial=260 ;;
   esac
   if [ "$1" != test_run ] && ! uses_clang; then cpu=$((cpu * 17 / 10)) serial=$((serial * 17 / 10)); fi
   shared=$((cpu * 21 / 20 / $(cores)))
