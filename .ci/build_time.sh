@@ -38,7 +38,7 @@ expected_seconds() {
     tests) cpu=250 serial=90 ;;
     test_run) cpu=830 serial=260 ;;
   esac
-  if [ "$1" != test_run ] && ! uses_clang; then cpu=$((cpu * 17 / 10)) serial=$((serial * 17 / 10)); fi
+  if [ "$1" != test_run ] && ! uses_clang; then cpu=$((cpu * 3 / 2)) serial=$((serial * 3 / 2)); fi
   shared=$((cpu * 21 / 20 / $(cores)))
   echo $((shared > serial ? shared : serial))
 }

@@ -64,6 +64,7 @@ if(CMAKE_CXX_COMPILER_ID STREQUAL GNU)
   # buffers of small_vector and std::string (105329).
   add_compile_options(-Wno-maybe-uninitialized -Wno-restrict -Wno-stringop-overread -Wno-stringop-overflow
                       -Wno-array-bounds)
+  add_compile_options(-Wno-subobject-linkage)  # it takes the source files that a unit includes for headers
   # g++ spends a tenth of its time on garbage collection by default. With this value it starts at 1.4 GB.
   add_compile_options(--param=ggc-min-heapsize=700000)
   # From g++ 13 on, -O2 sets these options on x86 and -O1 does not. A precompiled header is ignored if they differ.

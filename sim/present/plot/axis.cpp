@@ -65,14 +65,14 @@ double byte_width(char c) {
 }  // namespace
 
 std::string time_label(double seconds, double step) {
-  struct Unit {
+  struct TimeUnit {
     double seconds;
     const char* name;
   };
-  constexpr std::array units = {Unit{86400, "d"}, Unit{3600, "h"},  Unit{60, "min"},
-                                Unit{1, "s"},     Unit{1e-3, "ms"}, Unit{1e-6, "us"}};
+  constexpr std::array units = {TimeUnit{86400, "d"}, TimeUnit{3600, "h"},  TimeUnit{60, "min"},
+                                TimeUnit{1, "s"},     TimeUnit{1e-3, "ms"}, TimeUnit{1e-6, "us"}};
   if (seconds == 0) return "0";
-  const auto fits = [&](const Unit& unit) {
+  const auto fits = [&](const TimeUnit& unit) {
     const double count = step / unit.seconds;
     return count >= 0.999999 && std::abs(count - std::round(count)) < 1e-6 * count;
   };
