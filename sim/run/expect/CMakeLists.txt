@@ -1,5 +1,5 @@
 # Compiles and evaluates the expressions of `expect`, `when` and `show`.
 kafkasim_module(expect
   DEPENDS metrics yaml
-  HOT recorder.cpp
-  SOURCES compile.cpp evaluate.cpp expectations.cpp metric_uses.cpp time_scopes.cpp type_check.cpp)
+  HOT evaluate.cpp recorder.cpp
+  SOURCES compile.cpp expectations.cpp metric_uses.cpp time_scopes.cpp type_check.cpp)
