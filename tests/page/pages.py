@@ -167,7 +167,8 @@ def main() -> int:
     load_times: dict[str, float] = {}
     with tempfile.TemporaryDirectory() as folder, Browser() as browser, ThreadPoolExecutor(2) as pool:
         hour = pathlib.Path(folder) / "hour.yaml"
-        hour.write_text(HOUR_SCENARIO)
+        busy = not sample or "KAFKASIM_LONG" in os.environ
+        hour.write_text(HOUR_SCENARIO if busy else HOUR_SCENARIO.replace("00/s", "/s"))
         lessons = scenario_files(root, words)
         files = sample_of(lessons, root) if sample else lessons
         files += [hour] if not words or "hour" in words else []

@@ -34,7 +34,7 @@ TEST_CASE("shipped scenarios hold and have the fingerprints on record", "[scenar
   std::string fresh;
   const char* const rewritten = std::getenv("KAFKASIM_REWRITE_FINGERPRINTS");
   for (const std::string& file : testing::shipped_scenarios()) {
-    if (rewritten == nullptr && file.starts_with("reality/") && !testing::in_sample(file, 4)) continue;
+    if (rewritten == nullptr && file.starts_with("reality/") && !testing::in_sample(file, 16)) continue;
     for (const auto& scenario : testing::load(file)) {
       INFO(file << " " << scenario->variant);
       Simulation simulation{scenario};

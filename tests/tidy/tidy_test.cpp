@@ -1,5 +1,6 @@
 // The house rules that a reader of the tree can check: who includes whom, what state is made of, sizes, scenario files.
 #include <algorithm>
+#include <cctype>
 #include <filesystem>
 #include <fstream>
 #include <regex>
@@ -40,6 +41,13 @@ std::vector<SourceFile> files_below(const std::vector<std::string>& folders, con
         files.push_back({fs::relative(entry.path(), root()).string(), lines_of(entry.path())});
   std::sort(files.begin(), files.end(), [](const auto& a, const auto& b) { return a.path < b.path; });
   return files;
+}
+
+// Whether a capital letter is followed by a character that `second` accepts. It is much faster than a std::regex.
+bool has_pair(const std::string& line, int (*second)(int)) {
+  return std::adjacent_find(line.begin(), line.end(), [second](unsigned char a, unsigned char b) {
+           return a >= 'A' && a <= 'Z' && second(b) != 0;
+         }) != line.end();
 }
 
 const std::vector<std::string> kStateFolders = {"core", "sim/run"};
@@ -140,7 +148,7 @@ TEST_CASE("nothing is left half done", "[tidy]") {
   for (const SourceFile& file : files_below({"core", "sim", "tests", "scenarios", "plots"},
                                             {".cpp", ".hpp", ".inc", ".txt", ".md", ".yaml", ".gp"}))
     for (std::size_t i = 0; i < file.lines.size(); ++i)
-      if (std::regex_search(file.lines[i], mark))
+      if (has_pair(file.lines[i], ::isupper) && std::regex_search(file.lines[i], mark))
         found += file.path + ":" + std::to_string(i + 1) + ": " + file.lines[i] + "\n";
   CHECK(found == "");
 }
@@ -182,6 +190,7 @@ TEST_CASE("the system cites the rules it follows", "[tidy]") {
     for (std::size_t i = 0; i < file.lines.size(); ++i) {
       if (file.path.ends_with("queries.jsonl")) break;  // names of lessons look like the ids of rules
       const std::string& line = file.lines[i];
+      if (!has_pair(line, [](int next) { return next == '-' || std::isdigit(next) != 0 ? 1 : 0; })) continue;
       const std::string place = file.path + ":" + std::to_string(i + 1);
       std::smatch last;
       for (auto at = std::sregex_iterator(line.begin(), line.end(), rule); at != std::sregex_iterator(); ++at) {

@@ -11,6 +11,7 @@
 
 #include "tests/chaos/draws.hpp"
 #include "tests/support/catch.hpp"
+#include "tests/support/run.hpp"
 
 namespace voter_test {
 
@@ -196,7 +197,8 @@ class QuorumFixture : public Choices {
 
 TEST_CASE("a quorum has one leader per epoch and keeps every committed record", "[raft]") {
   int truncations = 0;
-  for (int seed = 1; seed <= 100; ++seed) {
+  const auto seeds = static_cast<int>(sim::testing::seed_count(20, 100));
+  for (int seed = 1; seed <= seeds; ++seed) {
     INFO("seed " << seed);
     BrokerConfig config;
     config.rules.quorum_pre_vote = seed % 3 != 0;
@@ -214,7 +216,7 @@ TEST_CASE("a quorum has one leader per epoch and keeps every committed record", 
     for (const NodeId id : quorum.ids()) CHECK(quorum.voter(id).high_watermark() > before);
     truncations += quorum.truncations;
   }
-  CHECK(truncations > 20);
+  CHECK(truncations > seeds / 5);
 }
 
 TEST_CASE("an isolated voter forces an election only without pre-vote", "[raft]") {

@@ -6,6 +6,7 @@
 
 #include "sim/commands/runner/recorded_run.hpp"
 #include "sim/commands/why/answer.hpp"
+#include "sim/common/util/parallel.hpp"
 #include "sim/present/files/result_json.hpp"
 #include "tests/sim/analysis/causes/json_patterns.hpp"
 #include "tests/sim/scenario/reader/load.hpp"
@@ -27,9 +28,8 @@ std::optional<Symptom> symptom_about(const Result& result, const std::string& su
 }
 
 // The head of causes.txt describes the format.
-void check_case(const test::Case& row) {
+void check_case(const test::Case& row, const Result& result) {
   INFO(row.title << "\n" << row.input);
-  const Result result = analyzed(row.input);
   std::string subject, client, cause;
   std::istringstream{row.title} >> subject >> client >> cause;
   std::string json = result_document({result}), text;
@@ -50,7 +50,16 @@ void check_case(const test::Case& row) {
 TEST_CASE("a problem has the right cause and cites the right facts", "[why][analysis]") {
   const std::vector<test::Case> rows = test::read_cases(test::source_path("tests/sim/analysis/causes/causes.txt"));
   REQUIRE(rows.size() > 100);
-  for (const test::Case& row : rows) check_case(row);
+  std::vector<std::shared_ptr<const Scenario>> scenarios;
+  for (const test::Case& row : rows) scenarios.push_back(testing::load_text(row.input).at(0));
+  std::vector<std::optional<Result>> results(rows.size());
+  OrderedWork pieces;
+  pieces.work = [&](std::size_t i) { results[i] = run_recorded(scenarios[i], {}); };
+  pieces.done = [&](std::size_t i) {
+    check_case(rows[i], *std::exchange(results[i], std::nullopt));
+    return true;
+  };
+  run_ordered(rows.size(), all_cores(), pieces);
 }
 
 TEST_CASE("a failed expectation that wants a larger problem than occurred is recognized", "[why][analysis]") {

@@ -8,6 +8,7 @@
 #include "sim/commands/shrink/shrinker.hpp"
 #include "sim/scenario/reader/reader.hpp"
 #include "tests/support/catch.hpp"
+#include "tests/support/run.hpp"
 #include "tests/support/run_cli.hpp"
 #include "tests/support/scratch.hpp"
 
@@ -65,8 +66,8 @@ TEST_CASE("a failure among 50 harmless faults shrinks to the two entries that it
   for (std::size_t i = 0; i < 50; ++i) text += "  - { at: 1s..7s, " + harmless[i % 5] + ", for: 10ms..50ms }\n";
   const Scratch scratch;
   const std::string file = scratch.write(text);
-  for (const char* seed : {"1", "2", "3"}) {
-    const CliResult shrunk = run_cli({"shrink", file, "--seed", seed, "--jobs", "1"});
+  for (std::uint64_t seed = 1; seed <= testing::seed_count(1, 3); ++seed) {
+    const CliResult shrunk = run_cli({"shrink", file, "--seed", std::to_string(seed), "--jobs", "1"});
     INFO(shrunk.out);
     const Scenario small = checked_output(shrunk);
     REQUIRE(small.timeline.size() == 2);
