@@ -194,10 +194,6 @@ bool is_authorization_error(ErrorCode code) {
          code == ErrorCode::TRANSACTIONAL_ID_AUTHORIZATION_FAILED;
 }
 
-bool is_authentication_error(ErrorCode code) {
-  return code == ErrorCode::SASL_AUTHENTICATION_FAILED || code == ErrorCode::SSL_AUTHENTICATION_FAILED;
-}
-
 bool retriable(ErrorCode code) { return row(code).retry != Retry::no; }
 bool invalidates_metadata(ErrorCode code) { return row(code).retry == Retry::refresh; }
 

@@ -133,8 +133,6 @@ bool is_schema_error(ErrorCode code);
 bool is_unanswered(ErrorCode code);
 /// Whether an ACL has denied the request.
 bool is_authorization_error(ErrorCode code);
-/// Whether the SASL exchange or the TLS handshake of a connection has failed.
-bool is_authentication_error(ErrorCode code);
 /// Retriable for a generic client (P-34).
 bool retriable(ErrorCode code);
 /// Retriable and the client refreshes its metadata (P-34, "M").

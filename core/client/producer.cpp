@@ -7,16 +7,14 @@
 
 namespace kafkasim::core {
 
-Producer::Producer(NodeId self, const ProducerConfig& config, std::vector<NodeId> bootstrap, std::uint32_t first_serial)
+Producer::Producer(NodeId self, const ProducerConfig& config, std::vector<NodeId> bootstrap)
     : self_{self},
       config_{config},
       network_{0, config.client, config.max_in_flight},
       metadata_{config.client, bootstrap},
-      accumulator_{config},
-      next_serial_{first_serial} {
+      accumulator_{config} {
   INVARIANT(self.known(), "a producer has a node id");
-  INVARIANT(first_serial > 0, "serial 0 means not closed yet");
-  if (config.client.is_librdkafka()) librdkafka_.emplace(self, config, std::move(bootstrap), first_serial);
+  if (config.client.is_librdkafka()) librdkafka_.emplace(self, config, std::move(bootstrap));
   if (!config.transactional_id.known()) return;
   transactions_ = TransactionManager{config.transactional_id, config.transaction_timeout, config.client.retry_backoff};
   sequences_.set_transactional();

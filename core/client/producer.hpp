@@ -34,9 +34,8 @@ class Producer {
 
   /// Tag of the requests of its transactions; those of produce requests count from 1.
   static constexpr std::int64_t kCoordinatorTag = -3;
-  /// `self` is the node id: PayloadId.client of its batches. `bootstrap` is not empty. A process started again under
-  /// the same node id goes on with its predecessor's `next_serial`.
-  Producer(NodeId self, const ProducerConfig& config, std::vector<NodeId> bootstrap, std::uint32_t first_serial = 1);
+  /// `self` is the node id: PayloadId.client of its batches. `bootstrap` is not empty.
+  Producer(NodeId self, const ProducerConfig& config, std::vector<NodeId> bootstrap);
 
   // --- the application's thread ------------------------------------------------------------------------------------
   /// send() for the records of a run, in order; all were handed over at or before now. Returns how many the producer
@@ -117,7 +116,6 @@ class Producer {
   /// Nothing is in flight, no send() is blocked, and nothing is queued except records for which send() threw (P-67).
   bool quiescent() const;
   bool closed() const;
-  std::uint32_t next_serial() const { return next_serial_; }
   const Sequences& sequences() const { return sequences_; }
   const TransactionManager& transactions() const;
   const NetworkClient& network() const;

@@ -219,8 +219,9 @@ struct SegmentsDeleted {
   Offset log_start;
   bool leader = false;
   std::vector<PayloadId> batches;
+  std::vector<CompactedRecords> partial{};  // DeleteRecords: the deleted records of the batch that spans `log_start`
   friend bool operator==(const SegmentsDeleted&, const SegmentsDeleted&) = default;
-  FIELDS(partition, log_start, leader, batches)
+  FIELDS(partition, log_start, leader, batches, partial)
 };
 /// A cleaner has written segments anew, the last of which ends at `upto` (R1.26). `records`: what this log has no more.
 struct LogCompacted {

@@ -4,7 +4,8 @@ kafkasim_precompiled_header(world <algorithm> <filesystem> <functional> <sstream
 
 set(core base protocol network log replication raft controller zookeeper coordinator consumer_group group transaction
   share client broker queue)
-set(run kernel net disk history world host queues workload check metrics expect timeline monitoring instants simulation)
+set(run kernel net disk history world host queues workload progress check metrics expect timeline monitoring instants
+  simulation)
 set(record facts control recorder result trace openmetrics replay)
 
 set(core_header PCH world)
@@ -17,8 +18,8 @@ kafkasim_unit(hot_run HOT PCH world MODULES ${run})
 kafkasim_unit(hot_record HOT PCH world MODULES util text literals yaml ${record} causes runner whatif)
 kafkasim_unit(run PCH world MODULES ${run} ${record} wire gateway server)
 kafkasim_unit(commands PCH world
-  MODULES causes story terminal files page plot runner whatif why search state explore shrink sweep sweepplot cli
-    web)
+  MODULES causes story terminal files page page_data plot runner whatif why search state explore shrink sweep sweepplot
+    cli web)
 kafkasim_unit(core ${core_header} MODULES ${core})
 kafkasim_unit(scenario PCH world MODULES util text model literals schema yaml sections verbs reader expression import)
 

@@ -7,6 +7,7 @@
 #include "sim/run/simulation/simulation.hpp"
 #include "sim/scenario/reader/reader.hpp"
 #include "tests/bench/benchmark.hpp"
+#include "tests/support/scratch.hpp"
 
 namespace kafkasim::bench {
 namespace {
@@ -77,14 +78,12 @@ class Traced final : public Program {
   explicit Traced(std::string file) : file_{std::move(file)} {}
 
   Round round() override {
-    std::string folder = (fs::temp_directory_path() / "kafkasim-bench-XXXXXX").string();
-    if (mkdtemp(folder.data()) == nullptr) throw std::runtime_error{"no temporary folder"};
+    const sim::testing::Scratch folder;
     sim::RunWatch watch;
-    watch.folder = folder;
+    watch.folder = folder.path();
     const double begin = cpu_nanoseconds();
     const auto result = sim::run_recorded(load(file_, 1), watch);
     const double cpu = cpu_nanoseconds() - begin;
-    fs::remove_all(folder);
     digest_ = result->fingerprint;
     return {cpu / static_cast<double>(result->events), result->events};
   }

@@ -33,6 +33,7 @@
 #include "sim/scenario/reader/reader.hpp"
 #include "tests/chaos/explanations.hpp"
 #include "tests/chaos/failovers.hpp"
+#include "tests/chaos/plain_lag.hpp"
 #include "tests/chaos/scenario.hpp"
 
 namespace kafkasim::chaos {
@@ -112,9 +113,13 @@ Outcome run(const std::string& written) {
     return outcome;
   }
   sim::Simulation simulation{std::make_shared<const sim::Scenario>(loaded.scenarios.front())};
+  std::optional<PlainLag> lag;  // it takes as long as the run
+  if (std::getenv("KAFKASIM_LONG") != nullptr) simulation.observe(&lag.emplace(simulation.world()));
   try {
     advance(simulation, outcome);
     if (simulation.over()) judge_run(simulation, outcome);
+    if (const std::string wrong = lag ? lag->differences(simulation.world()) : ""; !wrong.empty())
+      outcome.problems.push_back(wrong);
   } catch (const std::exception& error) {
     outcome.problems.push_back(std::to_string(nanoseconds(simulation.now() - kStart) / 1'000'000) +
                                " ms: " + error.what());

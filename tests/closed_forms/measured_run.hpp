@@ -17,10 +17,11 @@ namespace kafkasim::sim::closed_forms {
 inline double seconds(Duration span) { return static_cast<double>(span.count()) / 1e9; }
 
 /// Runs a text to its end and asks it for numbers (durations in seconds, the rest as it is).
-class Run {
+class Run : EventObserver {
  public:
   Run(const std::string& yaml, const std::vector<std::string>& lines, std::uint64_t seed)
       : simulation_{testing::load_text(testing::with_lines(yaml, lines), seed).at(0)} {
+    simulation_.observe(this);
     simulation_.run();
     const Verdict verdict = judge(simulation_.view());
     outcomes_ = evaluate_expectations(simulation_.view(), verdict);
@@ -31,12 +32,11 @@ class Run {
   const std::vector<Outcome>& outcomes() const { return outcomes_; }
   View view() const { return simulation_.view(); }
 
-  /// When the first note of that kind that `wanted` likes was told; -1 without one.
-  template <class Told, class Wanted>
-  double first(double from, Wanted&& wanted) const {
-    for (const StoryEvent& event : view().history().story())
-      if (const auto* told = get_if<Told>(&event.what))
-        if (const double at = seconds(event.at - kStart); at >= from && wanted(*told)) return at;
+  /// The time of the first fencing or partition change at or after `from`; -1 if there is none.
+  template <class Told>
+  double first(double from) const {
+    for (const auto& [kind, at] : notes_)
+      if (kind == kNoteKind<Told> && at >= from) return at;
     return -1;
   }
   const ProducerHistory& producer(const std::string& name) const {
@@ -49,6 +49,16 @@ class Run {
   }
 
  private:
+  bool watches_events() const override { return false; }
+  bool watches(std::size_t kind) const override {
+    return kind == kNoteKind<BrokerFencing> || kind == kNoteKind<PartitionChanged>;
+  }
+  void executing(const World&, std::uint64_t, const Event&) override {}
+  void noted(const World& world, HostIndex, const Note& note) override {
+    notes_.emplace_back(note.index(), seconds(world.now() - kStart));
+  }
+
+  std::vector<std::pair<std::size_t, double>> notes_;
   Simulation simulation_;
   std::vector<Outcome> outcomes_;
   bool holds_ = true;

@@ -26,7 +26,7 @@ TEST_CASE("Q1, Q2: fencing after a crash, and how much longer a producer waits",
     INFO("seed " << seed);
     CHECK(run.holds());
     const double killed = run.applied_at(0);
-    const double fenced = run.first<BrokerFencing>(killed, [](const auto&) { return true; });
+    const double fenced = run.first<BrokerFencing>(killed);
     REQUIRE(fenced > 0);
     fencing.add(fenced - killed);
     CHECK(fenced - killed > 7.0);
@@ -64,7 +64,7 @@ timeline:
     INFO("seed " << seed);
     CHECK(run.holds());
     const double apart = run.applied_at(0);
-    const double shrunk = run.first<PartitionChanged>(apart, [](const auto&) { return true; });
+    const double shrunk = run.first<PartitionChanged>(apart);
     delay.add(shrunk - apart);
     // Caught up at its last fetch, at most a fetch or two (50 ms apart here) before the cut.
     CHECK(shrunk - apart > 10.0 - 0.11);

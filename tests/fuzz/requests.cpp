@@ -213,7 +213,7 @@ std::string try_seed(std::uint64_t seed, const std::filesystem::path& folder) {
     for (const Finding& finding : result.findings)
       if (finding.kind == SymptomKind::lost && finding.explanation.cause == Cause::unknown)
         return "a loss has no cause: " + finding.symptom.text();
-    return result.fingerprint == client.simulation().fingerprint().hex() ? "" : "the replay differs";
+    return result.events_fingerprint == client.simulation().fingerprint().hex() ? "" : "the replay differs";
   } catch (const std::exception& error) {
     return error.what();
   }

@@ -14,6 +14,7 @@
 #include "core/client/consumer/transport.hpp"
 #include "tests/golden/compare.hpp"
 #include "tests/golden/member_script.hpp"
+#include "tests/support/choices.hpp"
 
 namespace kafkasim::golden {
 namespace {
@@ -21,11 +22,6 @@ namespace {
 using core::consumer::FetchPosition;
 using core::consumer::FetchState;
 using core::consumer::PartitionState;
-
-class MidpointChoices : public Choices {
- public:
-  std::uint64_t below(Choice, std::uint64_t bound) override { return bound / 2; }
-};
 
 // The recordings number brokers from 0.
 BrokerId consumer_node(std::int64_t id) { return id < 0 ? BrokerId{} : BrokerId{static_cast<std::int32_t>(id) + 1}; }

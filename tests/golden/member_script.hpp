@@ -13,6 +13,7 @@
 
 #include "core/client/consumer.hpp"
 #include "tests/golden/compare.hpp"
+#include "tests/support/choices.hpp"
 
 namespace kafkasim::golden {
 
@@ -34,11 +35,6 @@ class MemberScript {
     bool lost = false;      // The connection breaks instead.
     bool rejected = false;  // It breaks because the authentication fails.
   };
-  class MidpointChoices : public Choices {
-   public:
-    std::uint64_t below(Choice, std::uint64_t bound) override { return bound / 2; }
-  };
-
   // Replaying an event.
   void begin();
   void read(const Json& event);

@@ -9,6 +9,7 @@
 
 #include "core/group/coordinator.hpp"
 #include "tests/golden/compare.hpp"
+#include "tests/support/choices.hpp"
 
 namespace kafkasim::golden {
 namespace {
@@ -16,11 +17,6 @@ namespace {
 constexpr const char* kHelper = "helper";  // a member that keeps a group in PreparingRebalance
 
 Duration offset_millis(const Json& value) { return std::chrono::milliseconds{integer(value)}; }
-
-class NoChoices : public Choices {
- public:
-  std::uint64_t below(Choice, std::uint64_t) override { return 0; }
-};
 
 // "bar-0-1" is partition 1 of bar-0.
 std::pair<std::string, std::int32_t> parts_of(const std::string& partition) {
@@ -289,7 +285,7 @@ class OffsetScript {
 
   Names names_;
   core::GroupCoordinator coordinator_;
-  NoChoices choices_;
+  LowestChoices choices_;
   Outbox out_;
   Instant now_{};
   std::optional<Response> reply_;

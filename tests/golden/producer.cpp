@@ -26,7 +26,7 @@ std::int64_t in_ms(Duration time) { return std::chrono::duration_cast<std::chron
 Instant at(const Json& event) { return Instant{ms(event.at("t"))}; }
 
 /// Returns the random values that a case recorded.
-class RecordedChoices : public core::SteadyChoices {
+class RecordedChoices : public SteadyChoices {
  public:
   std::deque<std::uint64_t> draws;
   std::vector<std::size_t> places;  // for each available partition in Java's order, its index in numeric order

@@ -306,7 +306,7 @@ class SenderScript {
   std::vector<std::int32_t> order_;  // Java's hash order. A partition's index in it is its simulated number.
   Producer producer_;
   Comparison comparison_;
-  core::SteadyChoices choices_;
+  SteadyChoices choices_;
   Instant now_{};
   std::int64_t records_ = 0, appended_ = 0, finished_ = 0;
   std::optional<Written> init_;

@@ -12,6 +12,8 @@
 #include <vector>
 
 #include "sim/record/trace/trace_log.hpp"
+#include "sim/run/check/verdict.hpp"
+#include "sim/run/metrics/outcome_fingerprint.hpp"
 #include "sim/run/simulation/simulation.hpp"
 #include "sim/run/world/observers.hpp"
 #include "sim/scenario/reader/reader.hpp"
@@ -63,7 +65,10 @@ std::string copied_half_way(const std::shared_ptr<const Scenario>& scenario, con
   }
   if (traces) traces->close();
 
-  const std::string a = whole.fingerprint().hex(), b = original.fingerprint().hex(), c = copy.fingerprint().hex();
+  const auto outcome = [](const Simulation& run) {
+    return outcome_fingerprint(run.fingerprint(), run.view(), judge(run.view()));
+  };
+  const std::string a = outcome(whole), b = outcome(original), c = outcome(copy);
   return a == b && b == c ? c : "whole " + a + " original " + b + " copy " + c;
 }
 

@@ -13,7 +13,7 @@ def read_golden(root):
     """{file: [(variant, seed, fingerprint)...]} of the fingerprints on record; paths from the root of the tree."""
     golden = {}
     for line in (root / "tests" / "golden" / "fingerprints.csv").read_text().splitlines():
-        file, variant, seed, fingerprint = line.rsplit(",", 3)
+        file, variant, seed, fingerprint, _ = line.rsplit(",", 4)
         golden.setdefault(f"scenarios/{file}", []).append((variant, int(seed), fingerprint))
     shipped = {str(file.relative_to(root)) for file in (root / "scenarios").rglob("*.yaml")
                if file.parent.name != "studies"}

@@ -3,6 +3,8 @@
 #include <map>
 #include <sstream>
 
+#include "sim/commands/runner/recorded_run.hpp"
+#include "sim/present/files/result_json.hpp"
 #include "tests/support/catch.hpp"
 #include "tests/support/run.hpp"
 #include "tests/support/simulation_state.hpp"
@@ -13,18 +15,26 @@ using namespace kafkasim::sim;
 
 namespace {
 
-// tests/golden/fingerprints.csv: file,variant,seed,fingerprint.
+// tests/golden/fingerprints.csv has the columns file, variant, seed, fingerprint and the hash of result.json.
 std::map<std::string, std::string> golden_fingerprints() {
   std::map<std::string, std::string> known;
   std::ifstream file{std::string{KAFKASIM_SOURCE_DIR} + "/tests/golden/fingerprints.csv"};
   for (std::string line; std::getline(file, line);)
-    if (const std::size_t comma = line.rfind(','); comma != std::string::npos)
+    if (const std::size_t comma = line.rfind(',', line.rfind(',') - 1); comma != std::string::npos)
       known[line.substr(0, comma)] = line.substr(comma + 1);
   return known;
 }
 
 std::string key(const std::string& file, const Scenario& scenario) {
   return file + "," + scenario.variant + "," + std::to_string(scenario.seed);
+}
+
+// It covers every figure of the result, also the peaks and percentiles, but no explanation and no program version.
+std::string document_hash(const Result& result) {
+  const std::string document = result_document({result});
+  Fingerprint hash;
+  hash.absorb(std::string_view{document}.substr(document.find("\"fingerprint\"")));
+  return hash.hex().substr(0, 8);
 }
 
 }  // namespace
@@ -37,9 +47,12 @@ TEST_CASE("shipped scenarios hold and have the fingerprints on record", "[scenar
     if (rewritten == nullptr && file.starts_with("reality/") && !testing::in_sample(file, 16)) continue;
     for (const auto& scenario : testing::load(file)) {
       INFO(file << " " << scenario->variant);
-      Simulation simulation{scenario};
-      CHECK(testing::failures(*scenario, simulation) == "");
-      const std::string fingerprint = simulation.fingerprint().hex();
+      RunWatch watch;
+      watch.story = false;
+      const Result result = *run_recorded(scenario, watch);
+      for (const ExpectationResult& check : result.expectations)
+        CHECK((check.holds ? "" : check.text + ": " + check.value) == "");
+      const std::string fingerprint = result.fingerprint + "," + document_hash(result);
       fresh += key(file, *scenario) + "," + fingerprint + "\n";
       const auto found = known.find(key(file, *scenario));
       CHECK((found == known.end() ? "none" : found->second) == fingerprint);

@@ -75,6 +75,16 @@ def test_the_count_of_lost_records_is_that_of_the_application(tmp_path, acks, st
     assert (missing > 0) == (acks == "1")
 
 
+def test_the_lag_of_a_real_group_is_scraped_and_raises_the_alert(tmp_path):
+    alerts = "monitoring: { every: 1s, alerts: { TooLargeConsumerGroupLag: { for: 0s } } }\n"
+    group = "kcat -b $B -q -G billing -X auto.offset.reset=earliest -c 1 orders"
+    write = "kcat -b $B -P -t orders"
+    run = Served(tmp_path, f"{PLAIN}topics: {{ orders: {{}} }}\n{alerts}expect: [alerts_fired() >= 1]\n",
+                 f"seq 1 | {write}; {group}; seq 2999 | {write}; sleep 2.5")
+    scraped = re.findall(r'kafka_consumergroup_lag.*"billing".*\} (\d+)', (run.out / "metrics.om").read_text())
+    assert scraped[-1] == "2999"
+
+
 def test_the_witness_file_shows_a_commit_before_the_work(tmp_path):
     consume = f"{KCAT_GROUP} -f '%t-%p@%o\\n' orders > read; head -7 read >> $KAFKASIM_WITNESS"
     run = Served(tmp_path, PLAIN, f"seq 10 | kcat -b $B -P -t orders; {consume}", "--witness", tmp_path / "witness")

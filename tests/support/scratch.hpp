@@ -21,6 +21,8 @@ class Scratch {
     std::filesystem::remove_all(path_, ignored);
   }
 
+  const std::string& path() const { return path_; }
+  std::filesystem::path operator/(const std::string& name) const { return path(name); }
   std::string path(const std::string& name) const { return path_ + "/" + name; }
   /// Returns the path of the file.
   std::string write(const std::string& text, const std::string& name = "s.yaml") const {

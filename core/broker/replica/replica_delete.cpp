@@ -18,11 +18,18 @@ void ReplicaManager::on_delete_records(RequestToken from, const DeleteRecordsReq
   const Partition::RecordsDeleted result = partition->delete_records(request.before);
   if (result.error != ErrorCode::NONE) return reject(result.error);
   if (const Offset start = partition->log().log_start(); start > before) {
-    // A batch that spans the new log start offset stays until its segment is deleted.
     SegmentsDeleted deleted{tp, start, true, {}};
-    for (const Batch& batch : partition->log().batches())
-      if (batch.payload.client >= 0 && batch.last_offset() < start && batch.last_offset() >= before)
+    for (const Batch& batch : partition->log().batches()) {
+      if (batch.payload.client < 0 || batch.last_offset() < before || batch.base_offset >= start) continue;
+      if (batch.last_offset() < start) {
         deleted.batches.push_back(batch.payload);
+        continue;
+      }
+      OffsetRuns& runs = deleted.partial.emplace_back(CompactedRecords{batch.payload, batch.base_offset, {}}).records;
+      const auto below = static_cast<std::int32_t>(start - batch.base_offset);
+      for (const OffsetRun& run : batch.runs())
+        if (run.first < below) runs.push_back({run.first, std::min(run.end(), below) - run.first});
+    }
     turn.out.note(Decided{Decision::deleted_by_request, tp});
     turn.out.note(std::move(deleted));
     arm_retention(true, turn);  // the retention task deletes the files

@@ -10,7 +10,6 @@ ShareHost::ShareHost(const Catalogue& names, const ShareBrokerConfig& config)
     : settings_{config}, groups_{names.offsets_topic}, coordinator_{names.share_state_topic} {}
 
 ShareContext ShareHost::begin_change(ReplicaManager& replicas, Turn& turn) {
-  ++version_;
   return {settings_, replicas, persister_, turn};
 }
 
@@ -62,7 +61,6 @@ void ShareHost::apply(const std::vector<ReplicaManager::Transition>& transitions
 }
 
 void ShareHost::resign(TopicPartition tp, const Catalogue& names) {
-  ++version_;
   if (tp.topic == names.offsets_topic) groups_.resign(tp.partition);
   if (tp.topic == names.share_state_topic) coordinator_.resign(tp.partition);
   partitions_.resign(tp);

@@ -38,11 +38,9 @@ class ShareHost {
   const ShareGroupCoordinator& groups() const { return groups_; }
   const ShareCoordinator& coordinator() const { return coordinator_; }
   const SharePartitionManager& partitions() const { return partitions_; }
-  /// Increases with every event that may change one of the three.
-  std::uint64_t version() const { return version_; }
 
   friend bool operator==(const ShareHost&, const ShareHost&) = default;
-  FIELDS(settings_, groups_, coordinator_, partitions_, persister_, armed_, version_)
+  FIELDS(settings_, groups_, coordinator_, partitions_, persister_, armed_)
 
  private:
   ShareContext begin_change(ReplicaManager& replicas, Turn& turn);
@@ -55,7 +53,6 @@ class ShareHost {
   SharePartitionManager partitions_;
   StatePersister persister_;
   Instant armed_ = kNever;  // no deadline is earlier
-  std::uint64_t version_ = 0;
 };
 
 }  // namespace kafkasim::core

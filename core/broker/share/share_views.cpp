@@ -27,18 +27,6 @@ std::optional<SharePartitionView> share_partition(const Broker& broker, SharePar
   return {{partition->start_offset(), partition->end_offset(), partition->acquired(), partition->completed()}};
 }
 
-std::optional<SharePartitionView> stored_share_partition(const Broker& broker, SharePartitionKey key) {
-  if (broker.shares() == nullptr) return std::nullopt;
-  const std::optional<ShareState> state = broker.shares()->coordinator().find(key, broker.replicas());
-  if (!state || !state->start_offset.known()) return std::nullopt;
-  SharePartitionView view{state->start_offset, state->start_offset};
-  for (const ShareStateBatch& batch : state->batches) {
-    view.end_offset = batch.last + 1;
-    if (is_complete(batch.state)) view.completed += view.end_offset - batch.first;
-  }
-  return view;
-}
-
 std::vector<ShareRecordsView> share_records(const Broker& broker, SharePartitionKey key) {
   std::vector<ShareRecordsView> views;
   if (const SharePartition* const partition = loaded_share_partition(broker, key))
@@ -51,10 +39,6 @@ std::vector<ShareRecordsView> share_records(const Broker& broker, SharePartition
 std::int32_t share_state_partition(const std::string& group, const std::string& topic, std::int32_t partition,
                                    std::int32_t partitions) {
   return coordinator_partition(group + ':' + topic + ':' + std::to_string(partition), partitions);
-}
-
-std::uint64_t share_version(const Broker& broker) {
-  return broker.shares() == nullptr ? 0 : broker.shares()->version();
 }
 
 }  // namespace kafkasim::core

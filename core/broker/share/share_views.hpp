@@ -32,9 +32,6 @@ struct SharePartitionView {
 };
 /// The state in the memory of the partition's leader. No value until a ShareFetch has made this leader load it.
 std::optional<SharePartitionView> share_partition(const Broker& broker, SharePartitionKey key);
-/// The durable state, which the admin client shows. No value unless the broker is the share coordinator of `key` and
-/// has a start offset for it.
-std::optional<SharePartitionView> stored_share_partition(const Broker& broker, SharePartitionKey key);
 
 struct ShareRecordsView {
   ShareStateBatch records;
@@ -47,8 +44,5 @@ std::vector<ShareRecordsView> share_records(const Broker& broker, SharePartition
 /// The partition of __share_group_state, which has `partitions` partitions, that stores the state of a share-partition.
 std::int32_t share_state_partition(const std::string& group, const std::string& topic, std::int32_t partition,
                                    std::int32_t partitions);
-
-/// Increases whenever one of these views may have changed.
-std::uint64_t share_version(const Broker& broker);
 
 }  // namespace kafkasim::core

@@ -11,13 +11,11 @@ namespace {
 constexpr Duration kScanInterval = 1s;
 }  // namespace
 
-LibrdkafkaProducer::LibrdkafkaProducer(NodeId self, const ProducerConfig& config, std::vector<NodeId> bootstrap,
-                                       std::uint32_t first_serial)
+LibrdkafkaProducer::LibrdkafkaProducer(NodeId self, const ProducerConfig& config, std::vector<NodeId> bootstrap)
     : self_{self},
       config_{config},
       network_{0, config.client, config.max_in_flight},
-      metadata_{config, std::move(bootstrap)},
-      next_serial_{first_serial} {
+      metadata_{config, std::move(bootstrap)} {
   if (config.transactional_id.known())
     transactions_ = {config.transactional_id, config.transaction_timeout, config.client.retry_backoff};
 }

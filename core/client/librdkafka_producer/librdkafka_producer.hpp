@@ -27,8 +27,7 @@ class LibrdkafkaProducer {
  public:
   using Operation = TransactionManager::Operation;
 
-  LibrdkafkaProducer(NodeId self, const ProducerConfig& config, std::vector<NodeId> bootstrap,
-                     std::uint32_t first_serial);
+  LibrdkafkaProducer(NodeId self, const ProducerConfig& config, std::vector<NodeId> bootstrap);
 
   // --- the application's thread -------------------------------------------------------------------------------------
   /// produce() never blocks. The application is blocked() while it waits to repeat a call that returned _QUEUE_FULL.

@@ -67,7 +67,7 @@ class DuplicateAnalysis {
     const bool only_duplicates = verdict_.all.reordered.total() <= verdict_.all.duplicated.total();
     collect(SymptomKind::duplicated, &RecordVerdict::duplicated, "finding.duplicated", 88);
     collect(SymptomKind::reordered, &RecordVerdict::reordered, "finding.reordered", only_duplicates ? 0 : 88);
-    collect(SymptomKind::uncertain, &RecordVerdict::failed_in_log, "finding.failed-in-log", 89);
+    collect(SymptomKind::uncertain, &RecordVerdict::uncertain, "finding.failed-in-log", 89);
   }
 
  private:
@@ -231,7 +231,7 @@ class DuplicateAnalysis {
 
 void find_duplicates(Analyzer& analyzer) {
   for (const auto& [producer, verdict] : analyzer.index.verdict.producers)
-    if (verdict.all.duplicated.total() + verdict.all.reordered.total() + verdict.all.failed_in_log.total() > 0)
+    if (verdict.all.duplicated.total() + verdict.all.reordered.total() + verdict.all.uncertain.total() > 0)
       DuplicateAnalysis{analyzer, producer, verdict}.find();
 }
 

@@ -70,13 +70,16 @@ BacklogTotals backlog_totals(const WaitFacts& waits, std::int32_t group) {
   return totals;
 }
 
-BacklogTotals::const_iterator largest_backlog(const BacklogTotals& totals) {
-  return std::max_element(totals.begin(), totals.end(),
-                          [](const auto& a, const auto& b) { return a.second.first < b.second.first; });
+// The larger one of the two samples around a time. `totals` is not empty.
+BacklogTotals::const_iterator sample_near(const WaitFacts& waits, const BacklogTotals& totals, Instant at) {
+  const auto next = std::partition_point(totals.begin(), totals.end(),
+                                         [&](const auto& total) { return waits.samples[total.first].at <= at; });
+  if (next == totals.begin()) return next;
+  return next != totals.end() && next->second.first > std::prev(next)->second.first ? next : std::prev(next);
 }
 
 // Whether the maximum consumer lag includes the peak of the backlog. It misses a peak before the first commit.
-bool lag_covers(const LagFigures& lag, std::int64_t backlog) { return lag.max * 2 >= backlog && lag.max > 0; }
+bool lag_covers(const LagFigures& lag) { return lag.max * 2 >= lag.max_backlog && lag.max > 0; }
 
 const std::vector<OffsetsFact>& final_offsets(const GroupFacts& group, Finding::Scope scope) {
   return scope == Finding::Scope::end_of_run || group.at_end_of_traffic.empty() ? group.at_end
@@ -84,15 +87,16 @@ const std::vector<OffsetsFact>& final_offsets(const GroupFacts& group, Finding::
 }
 
 std::int64_t final_consumer_lag(const LagFigures& lag, Finding::Scope scope) {
-  return scope == Finding::Scope::end_of_run ? lag.at_end.value_or(0) : lag.with_traffic;
+  return (scope == Finding::Scope::end_of_run ? lag.at_end : lag.with_traffic).value_or(0);
 }
 
 void find_peak_lag(Analyzer& analyzer, std::int32_t group, const LagFigures& lag) {
   constexpr Duration kNotable = 5s;
   const BacklogTotals totals = backlog_totals(analyzer.facts.waits, group);
-  const auto peak = largest_backlog(totals);
-  if (peak == totals.end()) return;
-  const auto [records, age] = peak->second;
+  if (totals.empty() || lag.max_backlog == 0) return;
+  const auto peak = sample_near(analyzer.facts.waits, totals, lag.max_backlog_at);
+  const std::int64_t records = lag.max_backlog;
+  const Duration age = peak->second.second;
   const Instant at = analyzer.facts.waits.samples[peak->first].at;
   const std::string& name = analyzer.index.group_spec(group).name;
   Finding finding = finding_over_windows(analyzer, SymptomKind::lag, name, windows_of_backlog(analyzer, group, at));
@@ -113,17 +117,17 @@ void find_peak_lag(Analyzer& analyzer, std::int32_t group, const LagFigures& lag
       blame_preload(preloaded, lasted, finding.explanation);
   }
   finding.scope = Finding::Scope::maximum;
-  finding.stamp = {at, 0};
-  const bool measured = lag_covers(lag, records);
-  finding.amount = measured ? lag.max : records;
-  finding.part = std::max<std::int64_t>(1, records);
+  finding.stamp = {lag.max_backlog_at, 0};
+  const bool measured = lag_covers(lag);
+  finding.amount = peak_lag_amount(lag);
+  finding.part = records;
   finding.symptom = {measured ? "finding.max-lag" : "finding.max-backlog", {{"group", name}}};
   if (lag.max > 4 * records && !analyzer.index.group_spec(group).share())
     finding.explanation = {.cause = Cause::not_yet_committed, .reasons = {{"reason.between-commits"}}};
   const Instant end = analyzer.facts.end.at;
-  if (const SlowAttempt* slowest =
-          lag.max > 2 * records ? explain_blocked_commits(analyzer, group, lag.max, kStart, end, finding.explanation)
-                                : nullptr) {
+  if (const SlowAttempt* slowest = 2 * lag.max > 3 * records ? explain_blocked_commits(analyzer, group, lag.max, kStart,
+                                                                                       end, finding.explanation)
+                                                             : nullptr) {
     finding.symptom = {"finding.peak-lag", {{"group", name}}};
     finding.from = slowest->begin;
     finding.to = std::min(slowest->end(), end);
@@ -227,16 +231,9 @@ void find_final_lag(Analyzer& analyzer, std::int32_t group, Finding::Scope scope
 
 }  // namespace
 
-std::int64_t peak_backlog(const Facts& facts, std::int32_t group) {
-  const BacklogTotals totals = backlog_totals(facts.waits, group);
-  return totals.empty() ? 0 : largest_backlog(totals)->second.first;
-}
+std::int64_t peak_lag_amount(const LagFigures& lag) { return lag_covers(lag) ? lag.max : lag.max_backlog; }
 
 std::int64_t lag_amount(const Facts& facts, std::int32_t group, const LagFigures& lag, Finding::Scope scope) {
-  if (scope == Finding::Scope::maximum) {
-    const std::int64_t backlog = peak_backlog(facts, group);
-    return lag_covers(lag, backlog) ? lag.max : backlog;
-  }
   std::int64_t unread = 0;
   for (const OffsetsFact& offsets : final_offsets(facts.groups[static_cast<std::size_t>(group)], scope))
     unread += offsets.unread;

@@ -8,11 +8,11 @@
 
 namespace kafkasim::sim {
 
-/// The most records that waited for a group at one time. `group` is an index into Scenario::consumers.
-std::int64_t peak_backlog(const Facts& facts, std::int32_t group);
+/// The amount of the finding on a group's peak: the maximum lag, or the backlog if it peaked before the first commit.
+std::int64_t peak_lag_amount(const LagFigures& lag);
 
-/// The amount of a group's lag finding with this scope. Consumer lag counts from the committed offset, so a group has
-/// none before its first commit. The amount is then the number of records that wait.
+/// The amount of a group's finding on the lag at the end of the traffic or of the run. Without a commit, it is the
+/// number of records that wait. `group` is an index into Scenario::consumers.
 std::int64_t lag_amount(const Facts& facts, std::int32_t group, const LagFigures& lag, Finding::Scope scope);
 
 }  // namespace kafkasim::sim

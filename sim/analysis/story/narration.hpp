@@ -16,6 +16,7 @@ namespace kafkasim::sim {
 /// A story that is being written.
 struct Narration {
   const FactIndex& index;
+  const Result& result;  // its metrics
   std::vector<StoryLine> lines;
 
   /// Appends a line. See StoryLine for `weight`. The reference is valid until the next call.

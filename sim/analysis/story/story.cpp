@@ -132,8 +132,8 @@ std::vector<Message> merged_clauses(const std::vector<Message>& messages) {
   return merged;
 }
 
-std::vector<StoryLine> narrate(const FactIndex& index, std::vector<StoryLine> finding_lines) {
-  Narration story{index, {}};
+std::vector<StoryLine> narrate(const FactIndex& index, const Result& result, std::vector<StoryLine> finding_lines) {
+  Narration story{index, result, {}};
   narrate_timeline(story);
   narrate_brokers(story);
   narrate_controllers(story);

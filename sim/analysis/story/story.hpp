@@ -12,6 +12,7 @@
 namespace kafkasim::sim {
 
 class FactIndex;
+struct Result;
 
 /// A line of this weight is never left out.
 inline constexpr int kAlwaysShownWeight = 96;
@@ -19,7 +20,7 @@ inline constexpr int kAlwaysShownWeight = 96;
 inline constexpr std::size_t kDefaultStoryRows = 15;
 
 /// The lines of the recorded facts together with `finding_lines`, in the order of time.
-std::vector<StoryLine> narrate(const FactIndex& index, std::vector<StoryLine> finding_lines);
+std::vector<StoryLine> narrate(const FactIndex& index, const Result& result, std::vector<StoryLine> finding_lines);
 
 /// Whether the line covers that event.
 bool covers_event(const StoryLine& line, std::uint64_t event);

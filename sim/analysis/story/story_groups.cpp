@@ -4,6 +4,7 @@
 #include <utility>
 
 #include "sim/analysis/story/narration.hpp"
+#include "sim/record/result/result.hpp"
 #include "sim/run/history/history.hpp"
 #include "sim/run/history/pause_parts.hpp"
 #include "sim/run/world/consumer_driver.hpp"
@@ -18,13 +19,6 @@ bool evicts_member(Decision decision) {
   return decision == Decision::member_session_expired || decision == Decision::member_rejoin_timed_out ||
          decision == Decision::member_join_timed_out || decision == Decision::member_sync_timed_out ||
          decision == Decision::member_revocation_timed_out || decision == Decision::poll_interval_exceeded;
-}
-
-// 1,140 becomes 1,100.
-std::int64_t two_significant_digits(std::int64_t count) {
-  std::int64_t unit = 1;
-  while (count / unit >= 100) unit *= 10;
-  return (count + unit / 2) / unit * unit;
 }
 
 // Describes the parts of a recovery that take at least a twentieth of its time.
@@ -334,8 +328,8 @@ class GroupNarrator {
   }
 
   struct Totals {
-    std::int64_t log_end = 0, backlog = 0;  // the backlog includes the records that are polled and not processed
-    bool unowned = false;                   // a partition has no owner, so its unprocessed records are unknown
+    std::int64_t log_end = 0, backlog = 0;
+    bool unowned = false;  // a partition has no owner
   };
 
   std::map<Instant, Totals> totals_over_time() const {
@@ -346,7 +340,7 @@ class GroupNarrator {
         const ProgressPoint& point = progress.points[i];
         totals[point.at].log_end += point.log_end;
         if (has_owners && !point.owner) totals[point.at].unowned = true;
-        if (point.position >= 0) totals[point.at].backlog += std::max<std::int64_t>(0, point.log_end - point.position);
+        totals[point.at].backlog += point.backlog;
       }
     return totals;
   }
@@ -355,27 +349,27 @@ class GroupNarrator {
   // to 0 after the traffic.
   void narrate_catch_up_after_backlog() {
     const std::map<Instant, Totals> totals = totals_over_time();
-    if (totals.empty()) return;
-    const auto peak = std::max_element(
-        totals.begin(), totals.end(), [](const auto& a, const auto& b) { return a.second.backlog < b.second.backlog; });
+    const LagFigures& lag = *find_figures(story_.result.lag, name_);
+    const auto peak = totals.lower_bound(lag.max_backlog_at);
+    if (peak == totals.end() || history_->failed_over) return;
     const auto rate_until = [&](const auto& point) {
       return (point.second.log_end - totals.begin()->second.log_end) /
              std::max<std::int64_t>(1, (point.first - totals.begin()->first) / 1s);
     };
     const std::int64_t rate = std::max(rate_until(*totals.rbegin()), rate_until(*peak));
-    if (rate == 0 || peak->second.backlog < 5 * rate) return;
+    if (rate == 0 || lag.max_backlog < 5 * rate) return;
     const Instant traffic_end = index_.facts.traffic_end.at;
     const auto done = std::find_if(peak, totals.end(), [&](const auto& point) {
       return !point.second.unowned && point.second.backlog <= (point.first <= traffic_end ? rate : 0);
     });
-    if (done == totals.end() || done->first - peak->first < kLongPause) return;
+    if (done == totals.end() || done->first - lag.max_backlog_at < kLongPause) return;
     for (const PositionFact& position : facts_.positions)
-      if (position.skipped + position.deleted > 0 && peak->first <= position.stamp.at &&
+      if (position.skipped + position.deleted > 0 && lag.max_backlog_at <= position.stamp.at &&
           position.stamp.at <= done->first)
         return;
     const Duration idle = traffic_end < done->first ? done->first - traffic_end : Duration{};
     add({done->first, 0}, StoryKind::good, 83, {"story.caught-up", {present_if(idle > Duration{}, {"span", idle})}},
-        {"story.backlog-peak", {{"records", two_significant_digits(peak->second.backlog)}, {"at", peak->first}}});
+        {"story.backlog-peak", {{"records", lag.max_backlog}, {"at", lag.max_backlog_at}}});
   }
 
   Narration& story_;

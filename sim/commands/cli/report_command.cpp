@@ -18,8 +18,8 @@
 #include "sim/present/files/result_directory.hpp"
 #include "sim/present/files/run_folders.hpp"
 #include "sim/present/page/page_file.hpp"
+#include "sim/present/page_data/page_data.hpp"
 #include "sim/present/terminal/shell_text.hpp"
-#include "sim/record/replay/page_recorder.hpp"
 #include "sim/scenario/reader/saved_scenario.hpp"
 
 namespace kafkasim::sim {

@@ -49,7 +49,7 @@ std::vector<std::vector<ScenarioPtr>> load_run(RunOptions& options, std::optiona
 
 void check_replay(const RunOptions& options, const Result& result, const Terminal& terminal) {
   if (options.replay && options.replay->journal->summary &&
-      options.replay->journal->summary->fingerprint != result.fingerprint)
+      options.replay->journal->summary->fingerprint != result.events_fingerprint)
     terminal.err << "kafkasim: warning: " << say("serve.replay-differs") << "\n";
 }
 

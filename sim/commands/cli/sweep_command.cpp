@@ -18,6 +18,7 @@
 #include "sim/common/util/parallel.hpp"
 #include "sim/common/util/run_limits.hpp"
 #include "sim/present/terminal/shell_text.hpp"
+#include "sim/run/metrics/outcome_fingerprint.hpp"
 
 namespace kafkasim::sim {
 namespace {
@@ -53,7 +54,7 @@ int report_sweep(const RunStore& store, SweepDirectory* directory, const SweepOu
 void require_same_build(const SweepGrid& grid, const std::string& directory) {
   SweepDirectory::visit_runs(directory, grid.definition, [&](const RunRecord& stored) {
     if (stored.fingerprint.empty()) return true;
-    if (simulate_run(*grid.scenarios[stored.cell], stored.seed).fingerprint != stored.fingerprint)
+    if (!same_events(simulate_run(*grid.scenarios[stored.cell], stored.seed).fingerprint, stored.fingerprint))
       refuse_other_build(directory);
     return false;
   });
@@ -178,7 +179,7 @@ int merge_command(const std::vector<std::string>& files, const SweepOutput& outp
   SweepDirectory directory{output.directory, sweep, shards.inputs()};
   SweepDirectory::visit_runs(output.directory, sweep, [&](const RunRecord& stored) {
     const std::size_t run = sweep.run_number(stored.cell, stored.seed);
-    if (shards.store().has(run) && shards.store().get(run).fingerprint != stored.fingerprint)
+    if (shards.store().has(run) && !same_events(shards.store().get(run).fingerprint, stored.fingerprint))
       refuse_other_build(output.directory);
     return true;
   });

@@ -12,8 +12,8 @@
 #include "sim/common/util/run_limits.hpp"
 #include "sim/present/files/hgrm.hpp"
 #include "sim/present/files/result_json.hpp"
+#include "sim/present/page_data/page_data.hpp"
 #include "sim/record/openmetrics/metrics_recorder.hpp"
-#include "sim/record/recorder/count_series.hpp"
 #include "sim/record/recorder/fact_recorder.hpp"
 #include "sim/record/recorder/series.hpp"
 #include "sim/record/replay/page_recorder.hpp"
@@ -89,11 +89,6 @@ void write_latencies(const View& view, const std::filesystem::path& folder) {
   write_file(folder / "latency" / "pauses.csv", pauses_csv(view));
 }
 
-void write_series(const SeriesRecorder& series, const std::filesystem::path& folder) {
-  std::filesystem::create_directory(folder / "series");
-  for (const auto& [name, text] : series.files()) write_file(folder / "series" / name, text);
-}
-
 }  // namespace
 
 std::vector<std::string> recorded_files(const Scenario& scenario) {
@@ -119,16 +114,12 @@ std::optional<Result> run_recorded(std::shared_ptr<const Scenario> scenario, con
   if (watch.log != nullptr && watch.log_level != "off") observers.add(log.emplace(*watch.log, watch.log_level));
   std::optional<TraceLog> trace;
   std::optional<SeriesRecorder> series;
-  std::optional<CountRecorder> counts;
-  if (watch.folder) {
-    observers.add(trace.emplace(*watch.folder / "events.ndjson.zst"));
-    observers.add(counts.emplace(simulation.world()));
-  }
+  if (watch.folder) observers.add(trace.emplace(*watch.folder / "events.ndjson.zst"));
   std::optional<MetricsRecorder> metrics;
   if (watch.folder && !scenario->topics.empty()) observers.add(metrics.emplace(simulation.world()));
   std::optional<PageRecorder> page;
   if (watch.folder || watch.page != nullptr) {
-    observers.add(series.emplace(simulation.world()));
+    observers.add(series.emplace(simulation.world(), watch.folder.has_value()));
     observers.add(page.emplace(simulation.world()));
   }
   std::optional<FactRecorder> recorder;
@@ -153,21 +144,20 @@ std::optional<Result> run_recorded(std::shared_ptr<const Scenario> scenario, con
     const Facts facts = recorder->finish(simulation.world());
     const FactIndex index{view, facts, verdict};
     analyze(index, result);
-    result.story = narrate(index, finding_lines(index, result.findings));
+    result.story = narrate(index, result, finding_lines(index, result.findings));
   }
   if (page) {
-    series->finish(simulation.world());
+    series->finish(simulation.world(), verdict);
     const std::pair<std::string, std::string> causes =
         recorder && watch.causes ? watch.causes(*scenario, result) : std::pair<std::string, std::string>{"[]", "[]"};
-    std::string data = page->finish(simulation.world(), verdict, result, series->files(), causes, result.findings);
+    std::string data = page_data(simulation.world(), verdict, result, *page, *series, causes);
     if (watch.folder) write_file(*watch.folder / kPageData, data);
     if (watch.page != nullptr) *watch.page = std::move(data);
   }
   if (watch.folder) {
     trace->close();
-    write_series(*series, *watch.folder);
-    for (const auto& [name, text] : counts->finish(simulation.world(), verdict))
-      write_file(*watch.folder / "series" / name, text);
+    std::filesystem::create_directory(*watch.folder / "series");
+    for (const auto& [name, text] : series->files(view)) write_file(*watch.folder / "series" / name, text);
     if (metrics) write_file(*watch.folder / kMetricsFile, metrics->finish(simulation.world(), watch.start_date));
     write_latencies(view, *watch.folder);
     write_file(*watch.folder / "result.json", result_document({result}));

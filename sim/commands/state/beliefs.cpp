@@ -16,8 +16,8 @@
 #include "sim/common/util/json_writer.hpp"
 #include "sim/present/files/message_json.hpp"
 #include "sim/present/terminal/summary_text.hpp"
-#include "sim/run/check/positions.hpp"
 #include "sim/run/history/history.hpp"
+#include "sim/run/progress/progress.hpp"
 #include "sim/run/queues/queue_runtime.hpp"
 #include "sim/run/simulation/simulation.hpp"
 #include "sim/run/world/consumer_driver.hpp"
@@ -151,7 +151,7 @@ bool owns(const View& view, const Host& host, const core::Consumer& consumer, To
   if (coordinator != nullptr && coordinator->summary(consumer.group()) &&
       !coordinator->describe(consumer.group(), consumer.member_id()))
     return false;
-  return owner_of(view, host.name.substr(0, host.name.find('/')), tp) == &consumer;
+  return GroupProgress{view, host.name.substr(0, host.name.find('/'))}.owner(tp) == &consumer;
 }
 
 // Tracks which leader each client knows, and captures the state just before the first event after the given time.
@@ -177,7 +177,7 @@ class BeliefObserver : public EventObserver {
         state.impaired.push_back(std::move(condition));
     for (const TopicId topic : view.topics_of_interest()) {
       for (const TopicPartition tp : view.partitions(topic)) state.partitions.push_back(partition(view, tp));
-      if (view.history().incarnations().of(topic) > 0 && view.metadata().partition_count(topic) == 0)
+      if (view.incarnations().of(topic) > 0 && view.metadata().partition_count(topic) == 0)
         state.partitions.push_back(deleted_topic(view, topic));
     }
     for (std::size_t i = 0; i < view.queues().servers.size(); ++i) state.partitions.push_back(queue(view, i));

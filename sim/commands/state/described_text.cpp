@@ -147,23 +147,19 @@ std::string described_text(const DescribedGroup& group) {
 std::string described_json(const DescribedGroup& group) {
   JsonWriter json;
   json.begin_object();
-  json.key("at_s").raw(seconds_text(group.at - kStart));
-  json.key("group").string(group.name);
+  json.fields({{"at_s", JsonText{seconds_text(group.at - kStart)}}, {"group", group.name}});
   write_word(json, "state", group.state);
   write_word(json, "assignor", group.assignor);
   write_word(json, "coordinator", group.coordinator);
   write_word(json, "remark", group.remark);
   write_word(json, "burrow", group.burrow);
   if (group.consumer_protocol) {
-    json.key("type").string("consumer");
-    json.key("group_epoch").integer(group.epoch);
-    json.key("assignment_epoch").integer(group.assignment_epoch);
+    json.fields({{"type", "consumer"}, {"group_epoch", group.epoch}, {"assignment_epoch", group.assignment_epoch}});
   }
   json.key("partitions").begin_array();
   for (const DescribedPartition& partition : group.partitions) {
     json.begin_object(true);
-    json.key("topic").string(partition.topic);
-    json.key("partition").integer(partition.partition);
+    json.fields({{"topic", partition.topic}, {"partition", partition.partition}});
     write_number(json, "committed", partition.committed);
     write_number(json, "log_end", partition.log_end);
     write_number(json, "lag", partition.lag());
@@ -177,16 +173,14 @@ std::string described_json(const DescribedGroup& group) {
   json.key("members").begin_array();
   for (const DescribedMember& member : group.members) {
     json.begin_object(true);
-    json.key("member").string(member.id);
+    json.field("member", member.id);
     write_word(json, "instance", member.instance);
-    json.key("host").string(member.host);
-    json.key("client").string(member.client);
+    json.fields({{"host", member.host}, {"client", member.client}});
     json.key("partitions").begin_array(true);
     for (const std::string& partition : member.partitions) json.string(partition);
     json.end_array();
     if (group.consumer_protocol) {
-      json.key("protocol").string(member.upgraded ? "consumer" : "classic");
-      json.key("epoch").integer(member.epoch);
+      json.fields({{"protocol", member.upgraded ? "consumer" : "classic"}, {"epoch", member.epoch}});
       json.key("target").begin_array(true);
       for (const std::string& partition : member.target) json.string(partition);
       json.end_array();

@@ -6,7 +6,7 @@
 #include "core/base/stable_order.hpp"
 #include "core/group/coordinator.hpp"
 #include "sim/run/history/group_terms.hpp"
-#include "sim/run/world/group_view.hpp"
+#include "sim/run/progress/group_view.hpp"
 #include "sim/run/world/host.hpp"
 #include "sim/run/world/view.hpp"
 

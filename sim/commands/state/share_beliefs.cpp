@@ -2,9 +2,9 @@
 
 #include <algorithm>
 
-#include "sim/run/check/positions.hpp"
 #include "sim/run/check/share_groups.hpp"
 #include "sim/run/history/share_history.hpp"
+#include "sim/run/progress/progress.hpp"
 #include "sim/run/world/host.hpp"
 
 namespace kafkasim::sim {
@@ -64,7 +64,7 @@ PartitionBeliefs share_window(const View& view, const GroupSpec& group, TopicPar
                   {{"start", state->start_offset.value()},
                    {"end", state->end_offset.value()},
                    {"acquired", state->acquired},
-                   {"lag", share_lag(view, group.name, tp).value_or(0)}}};
+                   {"lag", GroupProgress{view, group.name}.lag(LagKind::committed, tp).value_or(0)}}};
   const std::vector<core::ShareRecordsView> ranges = joined_ranges(share_records_of(view, group.name, tp));
   for (const core::ShareRecordsView& range : ranges) {
     const bool last_row = window.beliefs.size() == kMaxRanges;
@@ -86,7 +86,8 @@ PartitionBeliefs share_window(const View& view, const GroupSpec& group, TopicPar
 
 void add_share_beliefs(const View& view, const GroupSpec& group, std::vector<PartitionBeliefs>& beliefs) {
   beliefs.push_back(share_membership(view, group));
-  for (const TopicPartition tp : partitions_read(view, group)) beliefs.push_back(share_window(view, group, tp));
+  for (const TopicPartition tp : GroupProgress{view, group.name}.partitions())
+    beliefs.push_back(share_window(view, group, tp));
 }
 
 }  // namespace kafkasim::sim

@@ -139,7 +139,7 @@ class CellLoader {
       if (finding.severity == Diagnostic::Severity::error) {
         if (sweep_.invalid_cells.emplace(cell, finding.message).second && cell == 0) first_error_ = place;
       } else if (!has_errors(loaded.diagnostics)) {
-        if (axis && finding.message.find("no effect") != std::string::npos && ineffective_axes.insert(*axis).second)
+        if (axis && finding.no_effect && ineffective_axes.insert(*axis).second)
           ineffective_[*axis] = {ineffective_[*axis].cells + 1, finding.message};
         if (warnings_.size() < kMaxCellWarnings && reported_.insert(finding.message).second)
           warnings_.emplace_back(place, "with " + sweep_.cell_text(cell) + ": " + finding.message);

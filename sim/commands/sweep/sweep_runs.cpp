@@ -13,6 +13,7 @@
 #include "sim/run/expect/compiled.hpp"
 #include "sim/run/expect/evaluate.hpp"
 #include "sim/run/expect/type_check.hpp"
+#include "sim/run/metrics/outcome_fingerprint.hpp"
 #include "sim/run/simulation/simulation.hpp"
 
 namespace kafkasim::sim {
@@ -127,7 +128,7 @@ std::optional<double> achieved_throughput(const View& view) {
 void record_outcome(const Simulation& simulation, RunRecord& record) {
   const View view = simulation.view();
   const Verdict verdict = judge(view);
-  record.fingerprint = simulation.fingerprint().hex();
+  record.fingerprint = outcome_fingerprint(simulation.fingerprint(), view, verdict);
   for (const Outcome& outcome : evaluate_expectations(view, verdict)) {
     record.expectations.emplace_back(outcome.text, outcome.holds);
     if (!outcome.holds) record.status = RunStatus::failed;

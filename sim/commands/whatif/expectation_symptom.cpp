@@ -127,7 +127,7 @@ std::optional<Finding::Scope> nearest_scope(const Result& result, const Symptom&
 
 // Whether the expectation is the `gets` of an admin call that timed out in the longest time without a controller.
 bool timed_out_without_controller(const Result& result, const ExpectationResult& expected) {
-  if (!expected.text.starts_with(kResultCheck) || expected.value != "REQUEST_TIMED_OUT") return false;
+  if (!expected.of_call || expected.value != "REQUEST_TIMED_OUT") return false;
   const Finding* outage = select(result, {SymptomKind::controller}).finding;
   return outage != nullptr && std::any_of(result.story.begin(), result.story.end(), [&](const StoryLine& line) {
            const MessageArgument* parts = line.reason.find("parts");
@@ -147,7 +147,7 @@ const Message* error_clause(const StoryLine& line) {
 }  // namespace
 
 const StoryLine* rejected_request(const Result& result, const ExpectationResult& expected) {
-  if (!expected.text.starts_with(kResultCheck) || expected.value == "REQUEST_TIMED_OUT") return nullptr;
+  if (!expected.of_call || expected.value == "REQUEST_TIMED_OUT") return nullptr;
   for (const StoryLine& line : result.story) {
     const Message* error =
         line.at == expected.at && line.message.id().starts_with("story.admin.") ? error_clause(line) : nullptr;
@@ -169,8 +169,9 @@ std::vector<Message> rejection_reasons(const Result& result, const StoryLine& re
 Symptom expectation_symptom(const Result& result, std::size_t expectation) {
   const ExpectationResult& expected = result.expectations[expectation];
   if (timed_out_without_controller(result, expected))
-    return {.kind = SymptomKind::controller, .expectation = expectation, .expected = expected.text};
-  Symptom symptom{.expectation = expectation, .expected = expected.text, .unrelated = true};
+    return {.kind = SymptomKind::controller, .expectation = expectation, .expected = expected.text, .of_call = true};
+  Symptom symptom{
+      .expectation = expectation, .expected = expected.text, .of_call = expected.of_call, .unrelated = true};
   const std::optional<Line> line = parse_expectation(expected.text);
   const MeasuredSymptom measured = line ? find_metric(line->comparison.left) : MeasuredSymptom{};
   // A time without a controller does not explain which voter won an election.

@@ -19,8 +19,8 @@ std::shared_ptr<const Scenario> rescheduled(const Scenario& scenario, std::size_
 
 // A snapshot lacks the observers that measure these symptoms, so they must see the whole run.
 Instant last_usable_time(Instant change, const Symptom& symptom) {
-  const bool observed = symptom.kind == SymptomKind::reassignment || symptom.kind == SymptomKind::controller ||
-                        symptom.quantity != Symptom::Quantity::metric;
+  const bool observed =
+      symptom.kind == SymptomKind::reassignment || symptom.kind == SymptomKind::controller || needs_facts(symptom);
   return observed ? kStart : change;
 }
 

@@ -227,10 +227,7 @@ class RemedyEvaluator {
     if (const ExpectationResult* const expected = expectation_of(after->result, symptom_))
       remedy.expectation_value = is_count(expected->value) ? grouped(std::stoll(expected->value)) : expected->value;
     remedy.mostly_reduced = remedy.remaining * 2 < baseline_;
-    // The fingerprint covers the times and sizes of messages. Another release can change only their content.
-    const bool same = after->result.fingerprint == before_.fingerprint &&
-                      amount(after->result, symptom_.kind, "") == amount(before_, symptom_.kind, "");
-    if (same || !is_gone(baseline_, *after)) return remedy;
+    if (after->result.fingerprint == before_.fingerprint || !is_gone(baseline_, *after)) return remedy;
     remedy.outcome = Remedy::Outcome::prevents;
     const std::int64_t sent_before = records_sent(before_, symptom_.client);
     if (records_sent(after->result, symptom_.client) < sent_before - sent_before / 10 ||
@@ -412,7 +409,7 @@ bool is_prevented(const Symptom& symptom, std::int64_t amount_before, const What
            reordered_in_log(after.result, symptom) == 0;
   }
   const ExpectationResult* const expected = expectation_of(after.result, symptom);
-  return expected == nullptr ? symptom.expected.starts_with(kResultCheck) : expected->holds;
+  return expected == nullptr ? symptom.of_call : expected->holds;
 }
 
 std::vector<std::string> required_entries(const WhatIfPlan& plan, const Result& before, const Symptom& symptom,
@@ -422,8 +419,7 @@ std::vector<std::string> required_entries(const WhatIfPlan& plan, const Result& 
   std::vector<std::string> names;
   std::vector<std::size_t> suspects = suspect_entries(*scenario, before, finding);
   // A `gets` check disappears with its own entry, which proves nothing.
-  if (const ExpectationResult* expected = expectation_of(before, symptom);
-      expected != nullptr && expected->text.starts_with(kResultCheck))
+  if (const ExpectationResult* expected = expectation_of(before, symptom); expected != nullptr && expected->of_call)
     std::erase_if(suspects, [&](std::size_t entry) {
       return scenario->timeline[entry].place.line == expected->line && before.timeline[entry].at == expected->at;
     });

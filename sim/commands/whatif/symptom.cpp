@@ -64,7 +64,8 @@ const Finding* select_lag(const Result& result, const std::vector<const Finding*
                           peak != nullptr && peak->weight > 0 && at_end->amount * 100 < peak->amount;
   if (negligible) return peak;
   if (at_end != nullptr) return at_end;
-  return peak != nullptr && (peak->weight > 0 || with_traffic == nullptr) ? peak : with_traffic;
+  const bool explained = with_traffic != nullptr && with_traffic->explanation.cause != Cause::unknown;
+  return peak != nullptr && (peak->weight > 0 || !explained) ? peak : with_traffic;
 }
 
 // The order by key and the order by producer count the same records. An expectation tells which one is meant.
@@ -210,7 +211,7 @@ std::int64_t amount(const Result& result, const Symptom& symptom) {
   if (is_wrong_count(symptom) || symptom.quantity != Symptom::Quantity::metric) {
     const Finding* finding = select(result, symptom).finding;
     if (finding == nullptr) return 0;
-    return symptom.quantity == Symptom::Quantity::peak_backlog && finding->part > 0 ? finding->part : finding->amount;
+    return symptom.quantity == Symptom::Quantity::peak_backlog ? finding->part : finding->amount;
   }
   for (const auto& [group, lag] : result.lag) {
     if (symptom.kind != SymptomKind::lag || group != symptom.client) continue;

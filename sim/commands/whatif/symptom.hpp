@@ -31,17 +31,23 @@ struct Symptom {
   std::size_t number = 0;                    // as in WhySubject
   std::optional<std::size_t> expectation{};  // an index into Result::expectations; a remedy must make it pass
   std::string expected{};                    // the text of the expectation
+  bool of_call = false;                      // it is a `gets` check, which a result lists only if it fails
   /// The expectation failed because too little of the problem occurred. There is then nothing to prevent.
   bool expects_more = false;
   bool unrelated = false;                 // the expectation's metric measures no known kind of symptom
   std::optional<Finding::Scope> scope{};  // set for lag, latency and wrong counts
-  /// What reruns measure. A finding on lag has an amount that no metric has, so its reruns record facts (lag.hpp).
+  /// What reruns measure. A finding on lag has an amount that no metric has, so its reruns use lag.hpp.
   enum class Quantity : std::uint8_t { metric, lag_amount, peak_backlog } quantity = Quantity::metric;
   // If `from` is set, what-if runs measure only the outage or pause of this partition in this interval.
   std::string partition{};
   Instant from = kNever, to = kNever;
 };
 
+/// Whether a rerun must record facts to measure the symptom.
+inline bool needs_facts(const Symptom& symptom) {
+  return symptom.quantity == Symptom::Quantity::lag_amount &&
+         symptom.scope.value_or(Finding::Scope::maximum) != Finding::Scope::maximum;
+}
 /// Whether the symptom is that the counts in a state store are too high (`duplicated`) or too low (`skipped`).
 bool is_wrong_count(const Symptom& symptom);
 /// The subject of `why` for the symptom, such as "lost" or "overcounted".
@@ -54,9 +60,6 @@ struct Selection {
   std::int64_t share = 0, total_affected = 0;
 };
 Selection select(const Result& result, const Symptom& symptom);
-
-/// The start of the text of a `gets` check. A result lists such a check only if it failed.
-inline constexpr std::string_view kResultCheck = "gets: ";
 
 /// The key event of the admin request whose rejection failed this `gets` check. Null for other checks and for timeouts.
 const StoryLine* rejected_request(const Result& result, const ExpectationResult& expected);

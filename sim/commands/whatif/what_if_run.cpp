@@ -49,16 +49,15 @@ std::int64_t amount_in(const View& view, const Result& result, const Symptom& sy
 }
 
 // The amount that the finding on the group's lag would have in this run.
-std::int64_t lag_in(const View& view, const Facts& facts, const Result& result, const Symptom& symptom) {
+std::int64_t lag_in(const View& view, const Facts* facts, const Result& result, const Symptom& symptom) {
   const std::vector<GroupSpec>& groups = view.scenario().consumers;
   const auto spec = std::find_if(groups.begin(), groups.end(),
                                  [&](const GroupSpec& candidate) { return candidate.name == symptom.client; });
   const LagFigures* lag = find_figures(result.lag, symptom.client);
   if (spec == groups.end() || lag == nullptr) return 0;
-  const auto group = static_cast<std::int32_t>(spec - groups.begin());
-  return symptom.quantity == Symptom::Quantity::peak_backlog
-             ? peak_backlog(facts, group)
-             : lag_amount(facts, group, *lag, symptom.scope.value_or(Finding::Scope::maximum));
+  if (facts != nullptr)
+    return lag_amount(*facts, static_cast<std::int32_t>(spec - groups.begin()), *lag, *symptom.scope);
+  return symptom.quantity == Symptom::Quantity::peak_backlog ? lag->max_backlog : peak_lag_amount(*lag);
 }
 
 // Adds the pipeline's findings on wrong counts, without explanations. Returns false if the counts cannot be measured.
@@ -125,7 +124,7 @@ WhatIfRun finish_what_if(Simulation& simulation, LagMeter& lag, const Symptom& s
   std::optional<ReassignmentMeter> moves;
   if (symptom.kind == SymptomKind::reassignment) observers.add(moves.emplace(simulation.view().topic(symptom.client)));
   std::optional<FactRecorder> recorder;
-  if (symptom.quantity != Symptom::Quantity::metric) observers.add(recorder.emplace(simulation.world()));
+  if (needs_facts(symptom)) observers.add(recorder.emplace(simulation.world()));
   simulation.observe(&observers);
   simulation.end_timeline_by(budget.timeline_ends_by);
   try {
@@ -146,9 +145,11 @@ WhatIfRun finish_what_if(Simulation& simulation, LagMeter& lag, const Symptom& s
   }
   if (is_wrong_count(symptom) && !add_wrong_counts(view, symptom.client, run.result))
     return {.result = {}, .unfinished = true};
-  run.remaining = recorder ? lag_in(view, recorder->finish(simulation.world()), run.result, symptom)
-                  : moves  ? moves->longest(view.now()).count()
-                           : amount_in(view, run.result, symptom);
+  const std::optional<Facts> facts = recorder ? std::optional{recorder->finish(simulation.world())} : std::nullopt;
+  run.remaining = symptom.quantity != Symptom::Quantity::metric
+                      ? lag_in(view, facts ? &*facts : nullptr, run.result, symptom)
+                  : moves ? moves->longest(view.now()).count()
+                          : amount_in(view, run.result, symptom);
   return run;
 }
 

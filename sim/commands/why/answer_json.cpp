@@ -17,29 +17,27 @@ void write_amount(JsonWriter& json, const char* key, SymptomKind kind, std::int6
 }
 
 void write_cost(JsonWriter& json, const char* key, const ProducerCost& cost) {
-  json.key(key).begin_object(true);
-  json.key("produce_p99_s").raw(seconds_text(cost.latency));
-  json.key("longest_silence_s").raw(seconds_text(cost.longest_outage));
-  json.end_object();
+  json.key(key).record({{"produce_p99_s", JsonText{seconds_text(cost.latency)}},
+                        {"longest_silence_s", JsonText{seconds_text(cost.longest_outage)}}});
 }
 
 void write_remedy(JsonWriter& json, const Remedy& remedy, SymptomKind kind) {
   json.begin_object();
-  json.key("set").string(remedy.change.set);
-  if (!remedy.change.prerequisite.empty()) json.key("with").string(remedy.change.prerequisite);
-  json.key("outcome").string(kOutcomes[static_cast<std::size_t>(remedy.outcome)]);
+  json.field("set", remedy.change.set);
+  if (!remedy.change.prerequisite.empty()) json.field("with", remedy.change.prerequisite);
+  json.field("outcome", kOutcomes[static_cast<std::size_t>(remedy.outcome)]);
   if (remedy.outcome < Remedy::Outcome::rejected) write_amount(json, "left", kind, remedy.remaining);
   write_message(json, "message", outcome_message(remedy, kind));
-  if (!remedy.expectation_value.empty()) json.key("found").string(remedy.expectation_value);
+  if (!remedy.expectation_value.empty()) json.field("found", remedy.expectation_value);
   if (remedy.outcome == Remedy::Outcome::other_symptom) {
-    json.key("instead").string(name(remedy.other_kind));
+    json.field("instead", name(remedy.other_kind));
     write_amount(json, "more", remedy.other_kind, remedy.other_amount);
   }
   if (remedy.outcome <= Remedy::Outcome::sometimes) {
-    json.key("further_seeds").integer(static_cast<std::int64_t>(remedy.seeds_tested));
-    json.key("saved").integer(static_cast<std::int64_t>(remedy.seeds_prevented));
-    if (remedy.change.restores_default) json.key("kafkas_default").boolean(true);
-    if (!remedy.change.tradeoff.empty()) json.key("gives_up").string(say(remedy.change.tradeoff));
+    json.fields({{"further_seeds", static_cast<std::int64_t>(remedy.seeds_tested)},
+                 {"saved", static_cast<std::int64_t>(remedy.seeds_prevented)}});
+    if (remedy.change.restores_default) json.field("kafkas_default", true);
+    if (!remedy.change.tradeoff.empty()) json.field("gives_up", say(remedy.change.tradeoff));
     write_cost(json, "before", remedy.before);
     write_cost(json, "after", remedy.after);
   }
@@ -51,13 +49,11 @@ void write_remedy(JsonWriter& json, const Remedy& remedy, SymptomKind kind) {
 std::string answer_json(const Answer& answer) {
   JsonWriter json;
   json.begin_object();
-  json.key("scenario").string(answer.scenario);
-  json.key("variant").string(answer.variant);
+  json.fields({{"scenario", answer.scenario}, {"variant", answer.variant}});
   json.key("seed").raw(std::to_string(answer.seed));
-  json.key("harm").string(subject_name(answer.symptom));
-  json.key("of").string(answer.symptom.client);
+  json.fields({{"harm", subject_name(answer.symptom)}, {"of", answer.symptom.client}});
   write_amount(json, "amount", answer.symptom.kind, answer.amount);
-  json.key("cause").string(id_of(answer.finding.explanation.cause));
+  json.field("cause", id_of(answer.finding.explanation.cause));
   json.key("says").begin_array();
   for (const std::string& paragraph : answer.cause_paragraphs()) json.string(paragraph);
   json.end_array();
@@ -68,29 +64,27 @@ std::string answer_json(const Answer& answer) {
     write_finding(json, answer.finding);
   else
     json.null();
-  json.key("confirmed").boolean(answer.finding.explanation.cause != Cause::unknown);
+  json.field("confirmed", answer.finding.explanation.cause != Cause::unknown);
   json.key("needs").begin_array(true);
   for (const std::string& entry : answer.needed) json.string(entry);
   json.end_array();
-  json.key("explains").integer(answer.share);
+  json.field("explains", answer.share);
   json.key("story").begin_array();
   for (const StoryLine& line : answer.story) {
     json.begin_object(true);
-    json.key("at_s").raw(seconds_text(line.at - kStart));
-    json.key("text").string(line.text());
-    json.key("why").string(line.reason.text());
+    json.fields(
+        {{"at_s", JsonText{seconds_text(line.at - kStart)}}, {"text", line.text()}, {"why", line.reason.text()}});
     write_message(json, "message", line.message);
     write_message(json, "reason", line.reason);
     json.key("event").raw(std::to_string(line.event));
     json.end_object();
   }
   json.end_array();
-  json.key("record").string(answer.record);
+  json.field("record", answer.record);
   json.key("journey").begin_array();
   for (const RecordEvent& step : answer.record_events) {
     json.begin_object(true);
-    json.key("at_s").raw(seconds_text(step.at - kStart));
-    json.key("text").string(step.message.text());
+    json.fields({{"at_s", JsonText{seconds_text(step.at - kStart)}}, {"text", step.message.text()}});
     write_message(json, "message", step.message);
     json.key("event").raw(std::to_string(step.event));
     json.end_object();
@@ -100,23 +94,17 @@ std::string answer_json(const Answer& answer) {
   for (const Remedy& remedy : answer.remedies) write_remedy(json, remedy, answer.symptom.kind);
   json.end_array();
   if (answer.fault_window) {
-    json.key("danger").begin_object();
-    json.key("fault").string(answer.fault_window->fault);
-    json.key("struck_s").raw(seconds_text(answer.fault_window->original_time - kStart));
-    json.key("from_s").raw(seconds_text(answer.fault_window->from - kStart));
-    json.key("to_s").raw(seconds_text(answer.fault_window->to - kStart));
-    json.end_object();
+    json.key("danger").record({{"fault", answer.fault_window->fault},
+                               {"struck_s", JsonText{seconds_text(answer.fault_window->original_time - kStart)}},
+                               {"from_s", JsonText{seconds_text(answer.fault_window->from - kStart)}},
+                               {"to_s", JsonText{seconds_text(answer.fault_window->to - kStart)}}},
+                              false);
   }
   json.key("spared_variants").begin_array(true);
   for (const std::string& variant : answer.unaffected_variants) json.string(variant);
   json.end_array();
   json.key("besides").begin_array();
-  for (const auto& [kind, text] : answer.other_symptoms) {
-    json.begin_object(true);
-    json.key("harm").string(name(kind));
-    json.key("says").string(text.text());
-    json.end_object();
-  }
+  for (const auto& [kind, text] : answer.other_symptoms) json.record({{"harm", name(kind)}, {"says", text.text()}});
   json.end_array();
   json.end_object();
   return json.take();

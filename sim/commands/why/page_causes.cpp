@@ -6,8 +6,8 @@
 #include "sim/commands/why/answer.hpp"
 #include "sim/common/util/json_writer.hpp"
 #include "sim/present/files/message_json.hpp"
+#include "sim/present/page_data/page_data.hpp"
 #include "sim/record/replay/json_helpers.hpp"
-#include "sim/record/replay/result_sections.hpp"
 
 namespace kafkasim::sim {
 namespace {
@@ -38,22 +38,22 @@ void write_cause(JsonWriter& json, const Scenario& scenario, const Result& resul
   const Answer answer = explain(result, symptom);
   const Finding& finding = *select(result, symptom).finding;
   json.begin_object();
-  page::write_text(json, "harm", name(symptom.kind));
-  page::write_text(json, "of", symptom.client);
-  page::write_text(json, "cause", id_of(finding.explanation.cause));
+  json.field("harm", name(symptom.kind));
+  json.field("of", symptom.client);
+  json.field("cause", id_of(finding.explanation.cause));
   const std::string subject{name(symptom.kind == SymptomKind::passed ? SymptomKind::skipped : symptom.kind)};
-  page::write_text(json, "subject", symptom.number > 0 ? subject + ":" + std::to_string(symptom.number) : subject);
-  page::write_text(json, "headline", answer.headline.text());
+  json.field("subject", symptom.number > 0 ? subject + ":" + std::to_string(symptom.number) : subject);
+  json.field("headline", answer.headline.text());
   json.key("amount").raw(is_time(symptom.kind) ? page::seconds(answer.amount) : std::to_string(answer.amount));
-  json.key("timed").boolean(is_time(symptom.kind));
+  json.field("timed", is_time(symptom.kind));
   json.key("says").begin_array();
   for (const std::string& paragraph : answer.cause_paragraphs())
     if (!paragraph.empty()) json.string(paragraph);
   json.end_array();
-  page::write_count(json, "explains", answer.share);
-  page::write_count(json, "of_all", answer.total_affected);
-  page::write_time(json, "from", finding.from);
-  page::write_time(json, "to", finding.to);
+  json.field("explains", answer.share);
+  json.field("of_all", answer.total_affected);
+  json.field("from", page::time_json(finding.from));
+  json.field("to", page::time_json(finding.to));
   places("way", evidence_lines(result, finding));
   places("lines", lines_like(result, finding));
   json.key("tries").begin_array();

@@ -21,21 +21,21 @@ std::string page_remedies(const std::shared_ptr<const Scenario>& scenario, const
     const SymptomKind kind = symptom.kind;
     const auto& [remedies, needed] = find_remedies(plan, result, symptom, *scenario, answer.finding);
     json.begin_object();
-    json.key("harm").string(
-        name(kind == SymptomKind::passed ? SymptomKind::skipped : kind));  // the same name as in page_causes()
-    json.key("of").string(symptom.client);
+    json.field("harm",
+               name(kind == SymptomKind::passed ? SymptomKind::skipped : kind));  // the same name as in page_causes()
+    json.field("of", symptom.client);
     json.key("changes").begin_array();
     for (const Remedy& remedy : remedies) {
       if (remedy.outcome == Remedy::Outcome::rejected) continue;
       json.begin_object();
-      json.key("set").string(remedy.change.set);
-      if (!remedy.change.prerequisite.empty()) json.key("with").string(remedy.change.prerequisite);
-      json.key("helps").boolean(remedy.outcome == Remedy::Outcome::prevents);
-      json.key("says").string(outcome_message(remedy, kind).text());
+      json.field("set", remedy.change.set);
+      if (!remedy.change.prerequisite.empty()) json.field("with", remedy.change.prerequisite);
+      json.fields(
+          {{"helps", remedy.outcome == Remedy::Outcome::prevents}, {"says", outcome_message(remedy, kind).text()}});
       json.end_object();
     }
     json.end_array();
-    json.key("confirmed").boolean(true);  // a cause is recorded, and needs no rerun
+    json.field("confirmed", true);  // a cause is recorded, and needs no rerun
     json.key("needs").begin_array();
     for (const std::string& entry : needed) json.string(entry);
     json.end_array();
@@ -43,7 +43,7 @@ std::string page_remedies(const std::shared_ptr<const Scenario>& scenario, const
     const std::optional<FaultWindow> fault_window =
         has_time && !needed.empty() ? find_fault_window(plan, result, symptom, needed, answer.finding.to)
                                     : std::nullopt;
-    json.key("danger").string(fault_window ? fault_window_message(*fault_window).text() : "");
+    json.field("danger", fault_window ? fault_window_message(*fault_window).text() : "");
     json.end_object();
   }
   json.end_array();

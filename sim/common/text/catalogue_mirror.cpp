@@ -9,6 +9,8 @@ std::span<const Template> mirror_templates() {
       {"finding.failover.lost",
        "{count} acknowledged {count?record|records} from {client} {count?is|are} lost in the failover[ of "
        "{partitions#partition}]"},
+      {"finding.not-mirrored", "the mirror never replicates {count:record}[ of {partitions#partition}]"},
+      {"failover.compacted", "compaction removed them before the mirror fetched them"},
       {"finding.failover.duplicated",
        "the second cluster gets {count:duplicate} of records from {client}[ in {partitions#partition}]"},
       {"finding.failover.redelivered",

@@ -113,6 +113,27 @@ void JsonWriter::raw(std::string_view text) {
   put(text);
 }
 
+void JsonWriter::value(const JsonScalar& scalar) {
+  if (scalar.kind_ == JsonScalar::Kind::integer) return integer(scalar.number_);
+  if (scalar.kind_ == JsonScalar::Kind::string) return string(scalar.text_);
+  if (scalar.kind_ == JsonScalar::Kind::raw) return raw(scalar.text_);
+  list(*scalar.texts_, [this](const std::string& text) { string(text); }, true);
+}
+
+void JsonWriter::fields(std::initializer_list<JsonField> all) {
+  for (const JsonField& one : all) field(one.key, one.value);
+}
+
+void JsonWriter::record(std::initializer_list<JsonField> all, bool flat) {
+  begin_object(flat);
+  fields(all);
+  end_object();
+}
+
+void JsonWriter::row(std::initializer_list<JsonScalar> all) {
+  list(all, [this](const JsonScalar& scalar) { value(scalar); }, true);
+}
+
 std::string JsonWriter::take() {
   if (style_ == Style::indented) put('\n');
   buffer_.resize(size_);

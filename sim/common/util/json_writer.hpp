@@ -1,7 +1,10 @@
 // Writes a JSON document front to back: keys in the order given, numbers digit by digit as given.
 #pragma once
 
+#include <concepts>
 #include <cstdint>
+#include <initializer_list>
+#include <optional>
 #include <string>
 #include <string_view>
 #include <vector>
@@ -12,6 +15,45 @@ namespace kafkasim::sim {
 
 /// `"text"` with everything escaped that JSON wants escaped.
 std::string json_string(std::string_view text);
+
+/// A number as its digits, or other text that is JSON already.
+struct JsonText {
+  std::string text;
+};
+
+/// A value for JsonWriter. It only refers to a string, so it must not outlive the expression in which it is made.
+class JsonScalar {
+ public:
+  // NOLINTBEGIN(google-explicit-constructor): the elements of a list convert implicitly
+  JsonScalar(std::nullptr_t) {}
+  JsonScalar(bool value) : text_{value ? "true" : "false"} {}
+  template <std::integral Integer>
+  JsonScalar(Integer value) : kind_{Kind::integer}, number_{static_cast<std::int64_t>(value)} {}
+  JsonScalar(const std::optional<std::int64_t>& value)
+      : kind_{value ? Kind::integer : Kind::raw}, number_{value.value_or(0)} {}
+  JsonScalar(const char* text) : kind_{Kind::string}, text_{text} {}
+  JsonScalar(std::string_view text) : kind_{Kind::string}, text_{text} {}
+  JsonScalar(const std::string& text) : kind_{Kind::string}, text_{text} {}
+  JsonScalar(const JsonText& json) : text_{json.text} {}
+  /// An array of strings, on one line.
+  JsonScalar(const std::vector<std::string>& texts) : kind_{Kind::strings}, texts_{&texts} {}
+  // NOLINTEND(google-explicit-constructor)
+  /// An empty text is null.
+  static JsonScalar or_null(std::string_view text) { return text.empty() ? JsonScalar{nullptr} : JsonScalar{text}; }
+
+ private:
+  friend class JsonWriter;
+  enum class Kind : std::uint8_t { raw, integer, string, strings };
+  Kind kind_ = Kind::raw;
+  std::int64_t number_ = 0;
+  std::string_view text_ = "null";
+  const std::vector<std::string>* texts_ = nullptr;
+};
+
+struct JsonField {
+  std::string_view key;
+  JsonScalar value;
+};
 
 class JsonWriter {
  public:
@@ -32,6 +74,31 @@ class JsonWriter {
   void null() { raw("null"); }
   /// A number as its digits.
   void raw(std::string_view text);
+
+  void value(const JsonScalar& scalar);
+  void field(std::string_view name, const JsonScalar& scalar) { key(name).value(scalar); }
+  /// Adds fields to the open object.
+  void fields(std::initializer_list<JsonField> all);
+  /// A whole object, and a whole array on one line.
+  void record(std::initializer_list<JsonField> all, bool flat = true);
+  void row(std::initializer_list<JsonScalar> all);
+  /// An array. write(item) writes each element.
+  template <class Items, class Write>
+  void list(const Items& items, Write&& write, bool flat = false) {
+    begin_array(flat);
+    for (const auto& item : items) write(item);
+    end_array();
+  }
+  /// An object with a key for each pair of a name and an item. write(item) writes each value.
+  template <class Items, class Write>
+  void named(const Items& items, Write&& write, bool flat = false) {
+    begin_object(flat);
+    for (const auto& [name, item] : items) {
+      key(name);
+      write(item);
+    }
+    end_object();
+  }
 
   std::string text() const { return std::string{view()}; }
   /// The text so far. It is valid until the next change.

@@ -24,7 +24,7 @@ void write_argument(JsonWriter& json, const MessageArgument& argument) {
 
 void write_message_value(JsonWriter& json, const Message& message) {
   json.begin_object(true);
-  json.key("id").string(message.id());
+  json.field("id", message.id());
   json.key("args").begin_object(true);
   for (const MessageArgument& argument : message.arguments()) write_argument(json.key(argument.name), argument);
   json.end_object();
@@ -43,18 +43,15 @@ void write_message(JsonWriter& json, std::string_view key, const Message& messag
 
 void write_finding(JsonWriter& json, const Finding& finding) {
   json.begin_object(true);
-  json.key("harm").string(name(finding.kind));
-  json.key("cause").string(id_of(finding.explanation.cause));
-  json.key("of").string(finding.client);
+  json.fields({{"harm", name(finding.kind)}, {"cause", id_of(finding.explanation.cause)}, {"of", finding.client}});
   json.key("partitions").begin_array(true);
   for (const std::string& partition : finding.partition_names) json.string(partition);
   json.end_array();
-  json.key("from").raw(seconds_text(finding.from - kStart));
-  json.key("to").raw(seconds_text(finding.to - kStart));
+  json.fields(
+      {{"from", JsonText{seconds_text(finding.from - kStart)}}, {"to", JsonText{seconds_text(finding.to - kStart)}}});
   json.key("amount").raw(is_time(finding.kind) ? seconds_text(Duration{finding.amount})
                                                : std::to_string(finding.amount));
-  json.key("text").string(finding.symptom.text());
-  json.key("why").string(finding.explanation.reason().text());
+  json.fields({{"text", finding.symptom.text()}, {"why", finding.explanation.reason().text()}});
   write_message(json, "message", finding.symptom);
   write_message(json, "reason", finding.explanation.reason());
   json.key("evidence").begin_array(true);

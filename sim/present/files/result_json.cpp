@@ -1,7 +1,6 @@
 // The result document: the order of everything in it is fixed here.
 #include "sim/present/files/result_json.hpp"
 
-#include <initializer_list>
 #include <utility>
 
 #include "sim/common/text/number_format.hpp"
@@ -15,402 +14,21 @@
 namespace kafkasim::sim {
 namespace {
 
-void seconds(JsonWriter& json, std::string_view key, Duration value) { json.key(key).raw(seconds_text(value)); }
+JsonText in_seconds(Duration value) { return {seconds_text(value)}; }
 // kNever: it did not happen.
-void seconds(JsonWriter& json, std::string_view key, Instant value) {
-  if (value == kNever)
-    json.key(key).null();
-  else
-    seconds(json, key, value - kStart);
-}
-void seconds(JsonWriter& json, std::string_view key, const std::optional<Instant>& value) {
-  seconds(json, key, value.value_or(kNever));
-}
-void write_millis(JsonWriter& json, std::string_view key, Duration value) { json.key(key).raw(millis_text(value)); }
-void count(JsonWriter& json, std::string_view key, std::int64_t value) { json.key(key).integer(value); }
-void count(JsonWriter& json, std::string_view key, const std::optional<std::int64_t>& value) {
-  if (value)
-    json.key(key).integer(*value);
-  else
-    json.key(key).null();
-}
-void text(JsonWriter& json, std::string_view key, const std::string& value) { json.key(key).string(value); }
-void text_or_null(JsonWriter& json, std::string_view key, const std::string& value) {
-  if (value.empty())
-    json.key(key).null();
-  else
-    json.key(key).string(value);
+JsonText in_seconds(Instant value) { return value == kNever ? JsonText{"null"} : in_seconds(value - kStart); }
+JsonText in_seconds(const std::optional<Instant>& value) { return in_seconds(value.value_or(kNever)); }
+JsonText in_millis(Duration value) { return {millis_text(value)}; }
+JsonText event_or_null(std::uint64_t event) { return {event == 0 ? "null" : std::to_string(event)}; }
+constexpr auto text_or_null = &JsonScalar::or_null;
+
+void write_ids(JsonWriter& json, const std::vector<std::int64_t>& ids) {
+  json.list(ids, [&](std::int64_t id) { json.integer(id); }, true);
 }
 
-template <class Items, class Write>
-void list(JsonWriter& json, std::string_view key, const Items& items, bool flat, Write&& write) {
-  json.key(key).begin_array(flat);
-  for (const auto& item : items) write(item);
-  json.end_array();
+void write_assignment(JsonWriter& json, const Named<std::vector<std::string>>& members) {
+  json.key("assignment").named(members, [&](const std::vector<std::string>& partitions) { json.value(partitions); });
 }
-
-template <class Figures, class Write>
-void named(JsonWriter& json, std::string_view key, const Named<Figures>& all, Write&& write) {
-  json.key(key).begin_object();
-  for (const auto& [name, figures] : all) {
-    json.key(name);
-    write(figures);
-  }
-  json.end_object();
-}
-
-void names(JsonWriter& json, std::string_view key, const std::vector<std::string>& all) {
-  list(json, key, all, true, [&](const std::string& one) { json.string(one); });
-}
-void ids(JsonWriter& json, std::string_view key, const std::vector<std::int64_t>& all) {
-  list(json, key, all, true, [&](std::int64_t one) { json.integer(one); });
-}
-
-void bottleneck_json(JsonWriter& json, const BottleneckFigures& bottleneck) {
-  json.key("bottleneck").begin_object(true);
-  text(json, "resource", bottleneck.resource);
-  names(json, "hosts", bottleneck.hosts);
-  seconds(json, "saturated_s", bottleneck.time);
-  count(json, "busy_percent", bottleneck.busy_percent);
-  json.end_object();
-}
-
-void write_expectations(JsonWriter& json, const Result& result) {
-  list(json, "expectations", result.expectations, false, [&](const ExpectationResult& one) {
-    json.begin_object(true);
-    text(json, "text", one.text);
-    json.key("holds").boolean(one.holds);
-    text(json, "value", one.value);
-    seconds(json, "at_s", one.at);
-    json.end_object();
-  });
-  list(json, "timeline", result.timeline, false, [&](const EntryResult& one) {
-    json.begin_object(true);
-    text_or_null(json, "id", one.id);
-    seconds(json, "at_s", one.at);
-    text(json, "verb", one.verb);
-    names(json, "struck", one.hosts);
-    text_or_null(json, "got", one.got);
-    json.end_object();
-  });
-}
-
-// Only where a scenario has queues or services.
-void monitoring(JsonWriter& json, const MonitoringFigures& figures) {
-  seconds(json, "clients_affected_s", figures.affected);
-  list(json, "alerts", figures.alerts, false, [&](const AlertFigures& one) {
-    json.begin_object(true);
-    text(json, "name", one.name);
-    text(json, "subject", one.subject);
-    seconds(json, "pending_s", one.pending);
-    seconds(json, "firing_s", one.firing);
-    seconds(json, "end_s", one.end);
-    if (one.firing != kNever) seconds(json, "clients_affected_s", one.affected);
-    json.end_object();
-  });
-}
-
-void beside_kafka(JsonWriter& json, const Result& result) {
-  const auto write_all = [&](std::initializer_list<std::pair<const char*, std::int64_t>> counts) {
-    json.begin_object();
-    for (const auto& [key, value] : counts) count(json, key, value);
-    json.end_object();
-  };
-  json.key("queues").begin_object();
-  named(json, "queues", result.queues, [&](const QueueFigures& of) {
-    write_all({{"messages", of.messages}, {"dead_lettered", of.dead_lettered}});
-  });
-  named(json, "producers", result.senders, [&](const SenderFigures& of) {
-    write_all({{"sent", of.sent},
-               {"acked", of.acked},
-               {"failed", of.failed},
-               {"indeterminate", of.indeterminate},
-               {"lost", of.lost}});
-  });
-  named(json, "consumers", result.receivers, [&](const ReceiverFigures& of) {
-    write_all({{"delivered", of.delivered},
-               {"redelivered", of.redelivered},
-               {"processed", of.processed},
-               {"processed_again", of.processed_again},
-               {"processed_out_of_order", of.overtaken},
-               {"failures", of.failures},
-               {"unread", of.unread}});
-  });
-  json.end_object();
-}
-
-void event_or_null(JsonWriter& json, std::string_view key, std::uint64_t event) {
-  json.key(key).raw(event == 0 ? "null" : std::to_string(event));
-}
-
-void story(JsonWriter& json, const Result& result) {
-  list(json, "story", result.story, false, [&](const StoryLine& one) {
-    json.begin_object(true);
-    seconds(json, "at_s", one.at);
-    text(json, "kind", std::string{name(one.kind)});
-    text(json, "text", one.text());
-    text_or_null(json, "why", one.reason.text());
-    text_or_null(json, "id", one.entry);
-    event_or_null(json, "event", one.event);
-    event_or_null(json, "cause", one.cause);
-    json.key("lesser").boolean(one.minor);
-    names(json, "variants", one.variants);
-    write_message(json, "message", one.message);
-    write_message(json, "reason", one.reason);
-    json.end_object();
-  });
-  json.key("findings").begin_array();
-  for (const Finding& finding : result.findings)
-    if (finding.weight > 0) write_finding(json, finding);
-  json.end_array();
-}
-
-void count_if_known(JsonWriter& json, const char* key, std::optional<std::int64_t> value) {
-  if (value)
-    count(json, key, *value);
-  else
-    json.key(key).raw("null");
-}
-
-void write_outside(JsonWriter& json, const OutsideFigures& figures) {
-  json.key("applications").begin_object();
-  for (const auto& [name, application] : figures.applications) {
-    json.key(name).begin_object();
-    count(json, "connections", application.connections);
-    count(json, "rejected_connections", application.rejected);
-    count(json, "requests", application.requests);
-    count(json, "probable_retries", application.probable_retries);
-    count(json, "committed_transactions", application.commits);
-    count(json, "aborted_transactions", application.aborts);
-    seconds(json, "longest_between_acks_s", application.longest_silence);
-    json.key("error_responses").begin_array();
-    for (const auto& [key, responses] : application.errors) {
-      json.begin_object(true);
-      text(json, "request", key.first);
-      text(json, "error", key.second);
-      count(json, "count", responses);
-      json.end_object();
-    }
-    json.end_array();
-    json.end_object();
-  }
-  json.end_object();
-  json.key("real_groups").begin_object();
-  for (const auto& [name, group] : figures.groups) {
-    json.key(name).begin_object();
-    count_if_known(json, "fetched", group.fetched);
-    count_if_known(json, "refetched", group.refetched);
-    count_if_known(json, "skipped", group.skipped);
-    count_if_known(json, "fetched_and_lost", group.fetched_and_lost);
-    count_if_known(json, "processed", group.processed);
-    count_if_known(json, "processed_again", group.processed_again);
-    count_if_known(json, "unprocessed", group.unprocessed);
-    count_if_known(json, "lag", group.lag);
-    count(json, "rebalances", std::max<std::int64_t>(0, std::ssize(group.rebalances) - 1));
-    json.end_object();
-  }
-  json.end_object();
-  seconds(json, "behind_wall_clock_s", figures.behind);
-}
-
-void records(JsonWriter& json, const RecordFigures& of) {
-  const auto simulated = [&](const char* key, std::int64_t value) {
-    count_if_known(json, key, of.outside ? std::nullopt : std::optional{value});
-  };
-  json.begin_object();
-  count(json, "sent", of.sent);
-  count(json, "acked", of.acked);
-  simulated("failed", of.failed);
-  simulated("failed_in_log", of.failed_in_log);
-  count(json, "indeterminate", of.indeterminate);
-  count(json, "in_log", of.in_log);
-  count(json, "lost", of.lost);
-  simulated("lost_unacked", of.lost_unacked);
-  count(json, "removed", of.removed);
-  count(json, "duplicated", of.duplicated);
-  count(json, "reordered", of.reordered);
-  simulated("reordered_by_key", of.reordered_by_key);
-  simulated("split_keys", of.split_keys);
-  simulated("not_taken", of.not_taken);
-  for (const auto& [key, counts] : {std::pair{"errors", &of.errors}, std::pair{"exceptions", &of.exceptions}}) {
-    if (of.outside && counts == &of.exceptions) {
-      json.key(key).raw("null");
-      continue;
-    }
-    json.key(key).begin_object(true);
-    for (const auto& [name, times] : *counts) count(json, name, times);
-    json.end_object();
-  }
-  json.end_object();
-}
-
-void write_delivery(JsonWriter& json, const DeliveryFigures& of) {
-  json.begin_object(true);
-  count(json, "delivered", of.delivered);
-  count(json, "processed", of.processed);
-  count(json, "redelivered", of.redelivered);
-  count(json, "skipped", of.skipped);
-  count(json, "out_of_order", of.out_of_order);
-  count(json, "unread", of.unread);
-  if (of.share) {
-    count(json, "acquired", of.acquired);
-    count(json, "archived", of.archived);
-    count(json, "never_processed", of.unworked + of.archived_unprocessed);
-  }
-  json.end_object();
-}
-
-void share_group(JsonWriter& json, const ShareGroupFigures& figures) {
-  json.begin_object();
-  count(json, "epoch", figures.epoch);
-  count(json, "members", figures.members);
-  json.key("assignment").begin_object();
-  for (const auto& [member, partitions] : figures.assignment) names(json, member, partitions);
-  json.end_object();
-  named(json, "partitions", figures.partitions, [&](const SharePartitionFigures& partition) {
-    json.begin_object(true);
-    count(json, "start_offset", partition.start_offset);
-    count(json, "lag", partition.lag);
-    count(json, "acquired", partition.acquired);
-    count(json, "archived", partition.archived);
-    json.end_object();
-  });
-  json.end_object();
-}
-
-void effects(JsonWriter& json, const EffectFigures& of) {
-  json.begin_object(true);
-  count(json, "once", of.once);
-  count(json, "twice", of.twice);
-  count(json, "missing", of.missing);
-  count(json, "waiting", of.waiting);
-  count(json, "unfounded", of.unfounded);
-  if (!of.affected.empty())
-    list(json, "harmed", of.affected, true, [&](const AffectedInputFigures& one) {
-      json.begin_object(true);
-      count(json, "records", one.records);
-      count(json, "outputs", one.outputs);
-      names(json, "places", one.places);
-      text_or_null(json, "blow", one.fault);
-      seconds(json, "at_s", one.at);
-      json.end_object();
-    });
-  json.end_object();
-}
-
-void latency(JsonWriter& json, const LatencyFigures& of) {
-  json.begin_object(true);
-  count(json, "count", of.count);
-  write_millis(json, "mean_ms", of.mean);
-  write_millis(json, "p50_ms", of.p50);
-  write_millis(json, "p90_ms", of.p90);
-  write_millis(json, "p99_ms", of.p99);
-  write_millis(json, "p999_ms", of.p999);
-  write_millis(json, "max_ms", of.max);
-  json.end_object();
-}
-
-void lag(JsonWriter& json, const LagFigures& of) {
-  json.begin_object(true);
-  // Without a commit there is nothing to count from.
-  count(json, "max", of.at_end || of.max > 0 ? std::optional{of.max} : std::nullopt);
-  count(json, "at_end", of.at_end);
-  count(json, "max_partition", of.max_partition);
-  seconds(json, "drained_s", of.drained);
-  json.end_object();
-}
-
-void span(JsonWriter& json, const Span& of) {
-  seconds(json, "start_s", of.begin);
-  seconds(json, "end_s", of.end);
-}
-
-void group(JsonWriter& json, const GroupFigures& of) {
-  json.begin_object();
-  text(json, "state", of.state);
-  if (of.consumer_protocol) text(json, "type", "consumer");
-  count(json, "generation", of.generation);
-  json.key("assignment").begin_object();
-  for (const auto& [member, partitions] : of.assignment) names(json, member, partitions);
-  json.end_object();
-  list(json, "rebalances", of.rebalances, false, [&](const RebalanceFigures& one) {
-    json.begin_object();
-    span(json, one.span);
-    text(json, "reason", one.reason);
-    count(json, "generation", one.generation);
-    count(json, "members", one.members);
-    list(json, "pauses", one.pauses, false, [&](const auto& pause) {
-      json.begin_object(true);
-      text(json, "partition", pause.first);
-      span(json, pause.second);
-      json.end_object();
-    });
-    list(json, "anatomy", one.anatomy, false, [&](const PauseFigures& pause) {
-      json.begin_object(true);
-      text(json, "partition", pause.partition);
-      text_or_null(json, "member", pause.member);
-      span(json, pause.span);
-      json.key("caught_up").boolean(pause.level);
-      for (std::size_t i = 0; i < pause_part_count(pause.consumer_protocol); ++i)
-        seconds(json, std::string{name(static_cast<PausePart>(i))} + "_s", pause.parts[i]);
-      json.end_object();
-    });
-    json.end_object();
-  });
-  json.end_object();
-}
-
-void replica(JsonWriter& json, const ReplicaFigures& of) {
-  json.begin_object(true);
-  count(json, "log_start", of.log_start);
-  count(json, "high_watermark", of.high_watermark);
-  count(json, "log_end", of.log_end);
-  list(json, "epochs", of.epochs, true, [&](const auto& epoch) {
-    json.begin_array(true);
-    json.integer(epoch.first);
-    json.integer(epoch.second);
-    json.end_array();
-  });
-  json.end_object();
-}
-
-void partition(JsonWriter& json, const PartitionFigures& of) {
-  json.begin_object();
-  count(json, "leader", of.leader);
-  count(json, "leader_epoch", of.leader_epoch);
-  ids(json, "isr", of.isr);
-  ids(json, "elr", of.elr);
-  count(json, "log_start", of.log_start);
-  count(json, "high_watermark", of.high_watermark);
-  count(json, "log_end", of.log_end);
-  json.key("replicas").begin_object();
-  for (const auto& [id, figures] : of.replicas) {
-    json.key(std::to_string(id));
-    replica(json, figures);
-  }
-  json.end_object();
-  json.key("elections").begin_object(true);
-  count(json, "clean", of.elections_clean);
-  count(json, "unclean", of.elections_unclean);
-  json.end_object();
-  count(json, "isr_shrinks", of.isr_shrinks);
-  count(json, "isr_expands", of.isr_expands);
-  if (of.diverged > 0) count(json, "diverged", of.diverged);
-  seconds(json, "unavailable_s", of.unavailable);
-  list(json, "windows", of.windows, false, [&](const Span& window) {
-    json.begin_object(true);
-    span(json, window);
-    json.end_object();
-  });
-  seconds(json, "under_replicated_s", of.under_replicated);
-  seconds(json, "under_min_isr_s", of.under_min_isr);
-  seconds(json, "offline_s", of.offline);
-  seconds(json, "dead_s", of.dead);
-  seconds(json, "unnoticed_s", of.unnoticed);
-  json.end_object();
-}
-
-}  // namespace
 
 void typed_value(JsonWriter& json, const Value& value) {
   if (value.kind == Value::Kind::duration) {
@@ -422,9 +40,7 @@ void typed_value(JsonWriter& json, const Value& value) {
   } else if (value.kind == Value::Kind::word) {
     json.string(value.text);
   } else if (value.kind == Value::Kind::list || value.kind == Value::Kind::set) {
-    json.begin_array(true);
-    for (const Value& item : value.items) typed_value(json, item);
-    json.end_array();
+    json.list(value.items, [&](const Value& item) { typed_value(json, item); }, true);
   } else {
     json.null();
   }
@@ -435,93 +51,356 @@ void shown_values(JsonWriter& json, const Result& result) {
   for (const ShownValue& shown : result.shown) {
     json.key(shown.label).begin_object(true);
     typed_value(json.key("value"), shown.measured);
-    text_or_null(json, "unit",
-                 shown.dimension == Dimension::duration ? "s"
-                 : shown.dimension == Dimension::size   ? "B"
-                 : shown.dimension == Dimension::share  ? "%"
-                 : shown.dimension == Dimension::rate   ? "records/s"
-                                                        : "");
-    text(json, "expression", shown.expression);
+    const char* const unit = shown.dimension == Dimension::duration ? "s"
+                             : shown.dimension == Dimension::size   ? "B"
+                             : shown.dimension == Dimension::share  ? "%"
+                             : shown.dimension == Dimension::rate   ? "records/s"
+                                                                    : "";
+    json.fields({{"unit", text_or_null(unit)}, {"expression", shown.expression}});
     json.end_object();
   }
   json.end_object();
 }
 
-void write(JsonWriter& json, const Result& result) {
-  json.begin_object();
-  count(json, "schema_version", 1);
-  json.key("version").string(program_version());
-  text(json, "scenario", result.scenario);
-  text_or_null(json, "variant", result.variant);
-  text(json, "kafka", result.kafka);
-  json.key("seed").raw(std::to_string(result.seed));
-  text(json, "fingerprint", result.fingerprint);
-  text(json, "verdict", result.holds() ? "holds" : "fails");
-  write_expectations(json, result);
+void write_expectations(JsonWriter& json, const Result& result) {
+  json.key("expectations").list(result.expectations, [&](const ExpectationResult& one) {
+    json.record({{"text", one.text}, {"holds", one.holds}, {"value", one.value}, {"at_s", in_seconds(one.at)}});
+  });
+  json.key("timeline").list(result.timeline, [&](const EntryResult& one) {
+    json.record({{"id", text_or_null(one.id)},
+                 {"at_s", in_seconds(one.at)},
+                 {"verb", one.verb},
+                 {"struck", one.hosts},
+                 {"got", text_or_null(one.got)}});
+  });
   json.key("shown").begin_object();
-  for (const ShownValue& one : result.shown) {
-    json.key(one.label);
-    if (is_count(one.value))
-      json.raw(one.value);
-    else
-      json.string(one.value);
-  }
+  for (const ShownValue& one : result.shown)
+    json.field(one.label, is_count(one.value) ? JsonScalar{JsonText{one.value}} : JsonScalar{one.value});
   json.end_object();
   if (!result.shown.empty()) shown_values(json, result);
-  story(json, result);
-  json.key("records").begin_object();
-  for (const auto& [name, figures] : result.records) {
-    json.key(name);
-    records(json, figures);
-  }
-  json.key("total");
-  records(json, result.total);
+}
+
+void write_monitoring(JsonWriter& json, const MonitoringFigures& figures) {
+  json.field("clients_affected_s", in_seconds(figures.affected));
+  json.key("alerts").list(figures.alerts, [&](const AlertFigures& one) {
+    json.begin_object(true);
+    json.fields({{"name", one.name},
+                 {"subject", one.subject},
+                 {"pending_s", in_seconds(one.pending)},
+                 {"firing_s", in_seconds(one.firing)},
+                 {"end_s", in_seconds(one.end)}});
+    if (one.firing != kNever) json.field("clients_affected_s", in_seconds(one.affected));
+    json.end_object();
+  });
+}
+
+void write_queues(JsonWriter& json, const Result& result) {
+  json.key("queues").begin_object();
+  json.key("queues").named(result.queues, [&](const QueueFigures& of) {
+    json.record({{"messages", of.messages}, {"dead_lettered", of.dead_lettered}}, false);
+  });
+  json.key("producers").named(result.senders, [&](const SenderFigures& of) {
+    json.record({{"sent", of.sent},
+                 {"acked", of.acked},
+                 {"failed", of.failed},
+                 {"indeterminate", of.indeterminate},
+                 {"lost", of.lost}},
+                false);
+  });
+  json.key("consumers").named(result.receivers, [&](const ReceiverFigures& of) {
+    json.record({{"delivered", of.delivered},
+                 {"redelivered", of.redelivered},
+                 {"processed", of.processed},
+                 {"processed_again", of.processed_again},
+                 {"processed_out_of_order", of.overtaken},
+                 {"failures", of.failures},
+                 {"unread", of.unread}},
+                false);
+  });
   json.end_object();
-  named(json, "delivery", result.delivery, [&](const DeliveryFigures& one) { write_delivery(json, one); });
-  if (!result.effects.empty())
-    named(json, "effects", result.effects, [&](const EffectFigures& one) { effects(json, one); });
+}
+
+void write_key_events(JsonWriter& json, const Result& result) {
+  json.key("story").list(result.story, [&](const StoryLine& one) {
+    json.begin_object(true);
+    json.fields({{"at_s", in_seconds(one.at)},
+                 {"kind", name(one.kind)},
+                 {"text", one.text()},
+                 {"why", text_or_null(one.reason.text())},
+                 {"id", text_or_null(one.entry)},
+                 {"event", event_or_null(one.event)},
+                 {"cause", event_or_null(one.cause)},
+                 {"lesser", one.minor},
+                 {"variants", one.variants}});
+    write_message(json, "message", one.message);
+    write_message(json, "reason", one.reason);
+    json.end_object();
+  });
+  json.key("findings").list(result.findings, [&](const Finding& finding) {
+    if (finding.weight > 0) write_finding(json, finding);
+  });
+}
+
+void write_outside(JsonWriter& json, const OutsideFigures& figures) {
+  json.key("applications").named(figures.applications, [&](const OutsideApplication& of) {
+    json.begin_object();
+    json.fields({{"connections", of.connections},
+                 {"rejected_connections", of.rejected},
+                 {"requests", of.requests},
+                 {"probable_retries", of.probable_retries},
+                 {"committed_transactions", of.commits},
+                 {"aborted_transactions", of.aborts},
+                 {"longest_between_acks_s", in_seconds(of.longest_silence)}});
+    json.key("error_responses").list(of.errors, [&](const auto& error) {
+      json.record({{"request", error.first.first}, {"error", error.first.second}, {"count", error.second}});
+    });
+    json.end_object();
+  });
+  json.key("real_groups").named(figures.groups, [&](const OutsideGroupFigures& of) {
+    json.record({{"fetched", of.fetched},
+                 {"refetched", of.refetched},
+                 {"skipped", of.skipped},
+                 {"fetched_and_lost", of.fetched_and_lost},
+                 {"processed", of.processed},
+                 {"processed_again", of.processed_again},
+                 {"unprocessed", of.unprocessed},
+                 {"lag", of.lag},
+                 {"rebalances", std::max<std::int64_t>(0, std::ssize(of.rebalances) - 1)}},
+                false);
+  });
+  json.field("behind_wall_clock_s", in_seconds(figures.behind));
+}
+
+void write_records(JsonWriter& json, const RecordFigures& of) {
+  const auto simulated = [&](std::int64_t value) { return of.outside ? JsonScalar{nullptr} : JsonScalar{value}; };
+  const auto write_count = [&](std::int64_t count) { json.integer(count); };
+  json.begin_object();
+  json.fields({{"sent", of.sent},
+               {"acked", of.acked},
+               {"failed", simulated(of.failed)},
+               {"failed_in_log", simulated(of.failed_in_log)},
+               {"indeterminate", of.indeterminate},
+               {"in_log", of.in_log},
+               {"lost", of.lost}});
+  json.fields({{"lost_unacked", simulated(of.lost_unacked)},
+               {"removed", of.removed},
+               {"duplicated", of.duplicated},
+               {"reordered", of.reordered},
+               {"reordered_by_key", simulated(of.reordered_by_key)},
+               {"split_keys", simulated(of.split_keys)},
+               {"not_taken", simulated(of.not_taken)}});
+  json.key("errors").named(of.errors, write_count, true);
+  if (of.outside)
+    json.field("exceptions", nullptr);
+  else
+    json.key("exceptions").named(of.exceptions, write_count, true);
+  json.end_object();
+}
+
+void write_delivery(JsonWriter& json, const DeliveryFigures& of) {
+  json.begin_object(true);
+  json.fields({{"delivered", of.delivered},
+               {"processed", of.processed},
+               {"redelivered", of.redelivered},
+               {"skipped", of.skipped},
+               {"out_of_order", of.out_of_order},
+               {"unread", of.unread}});
+  if (of.share)
+    json.fields({{"acquired", of.acquired},
+                 {"archived", of.archived},
+                 {"never_processed", of.unworked + of.archived_unprocessed}});
+  json.end_object();
+}
+
+void write_share_group(JsonWriter& json, const ShareGroupFigures& group) {
+  json.begin_object();
+  json.fields({{"epoch", group.epoch}, {"members", group.members}});
+  write_assignment(json, group.assignment);
+  json.key("partitions").named(group.partitions, [&](const SharePartitionFigures& of) {
+    json.record(
+        {{"start_offset", of.start_offset}, {"lag", of.lag}, {"acquired", of.acquired}, {"archived", of.archived}});
+  });
+  json.end_object();
+}
+
+void write_pipeline(JsonWriter& json, const EffectFigures& of) {
+  json.begin_object(true);
+  json.fields({{"once", of.once},
+               {"twice", of.twice},
+               {"missing", of.missing},
+               {"waiting", of.waiting},
+               {"unfounded", of.unfounded}});
+  if (!of.affected.empty())
+    json.key("harmed").list(of.affected, [&](const AffectedInputFigures& one) {
+      json.record({{"records", one.records},
+                   {"outputs", one.outputs},
+                   {"places", one.places},
+                   {"blow", text_or_null(one.fault)},
+                   {"at_s", in_seconds(one.at)}});
+    });
+  json.end_object();
+}
+
+void write_latencies(JsonWriter& json, const Result& result) {
+  const auto latency = [&](const LatencyFigures& of) {
+    json.record({{"count", of.count},
+                 {"mean_ms", in_millis(of.mean)},
+                 {"p50_ms", in_millis(of.p50)},
+                 {"p90_ms", in_millis(of.p90)},
+                 {"p99_ms", in_millis(of.p99)},
+                 {"p999_ms", in_millis(of.p999)},
+                 {"max_ms", in_millis(of.max)}});
+  };
   json.key("latency").begin_object();
-  named(json, "produce", result.produce_latency, [&](const LatencyFigures& one) { latency(json, one); });
-  named(json, "end_to_end", result.end_to_end_latency, [&](const LatencyFigures& one) { latency(json, one); });
-  named(json, "split", result.latency_split, [&](const SplitFigures& parts) {
+  json.key("produce").named(result.produce_latency, latency);
+  json.key("end_to_end").named(result.end_to_end_latency, latency);
+  json.key("split").named(result.latency_split, [&](const SplitFigures& parts) {
     json.begin_object();
     for (std::size_t i = 0; i < kLatencyParts; ++i) {
       if (i >= kBasicLatencyParts && parts[i].mean == Duration{}) continue;
       json.key(name(static_cast<LatencyPart>(i)));
-      latency(json, parts[i]);
+      latency(parts[i]);
     }
     json.end_object();
   });
   json.end_object();
-  named(json, "lag", result.lag, [&](const LagFigures& one) { lag(json, one); });
-  named(json, "groups", result.groups, [&](const GroupFigures& one) { group(json, one); });
-  if (!result.share_groups.empty())
-    named(json, "share_groups", result.share_groups, [&](const ShareGroupFigures& one) { share_group(json, one); });
-  named(json, "partitions", result.partitions, [&](const PartitionFigures& one) { partition(json, one); });
-  if (result.bottleneck) bottleneck_json(json, *result.bottleneck);
-  if (!result.controllers.empty())
-    list(json, "controllers", result.controllers, false, [&](const ControllerFigures& one) {
-      json.begin_object(true);
-      text(json, "host", one.host);
-      count(json, "epoch", one.epoch);
-      seconds(json, "start_s", one.span.begin);
-      seconds(json, "end_s", one.span.end);
-      json.end_object();
-    });
-  if (result.outside) write_outside(json, *result.outside);
-  if (result.monitoring) monitoring(json, *result.monitoring);
-  if (!result.queues.empty() || !result.senders.empty() || !result.receivers.empty()) beside_kafka(json, result);
-  list(json, "anomalies", result.anomalies, false, [&](const Anomaly& one) {
+}
+
+void write_rebalance(JsonWriter& json, const RebalanceFigures& of) {
+  json.begin_object();
+  json.fields({{"start_s", in_seconds(of.span.begin)},
+               {"end_s", in_seconds(of.span.end)},
+               {"reason", of.reason},
+               {"generation", of.generation},
+               {"members", of.members}});
+  json.key("pauses").list(of.pauses, [&](const auto& pause) {
+    json.record({{"partition", pause.first},
+                 {"start_s", in_seconds(pause.second.begin)},
+                 {"end_s", in_seconds(pause.second.end)}});
+  });
+  json.key("anatomy").list(of.anatomy, [&](const PauseFigures& pause) {
     json.begin_object(true);
-    text(json, "id", one.id);
-    count(json, "count", one.count);
-    text(json, "first", one.first);
+    json.fields({{"partition", pause.partition},
+                 {"member", text_or_null(pause.member)},
+                 {"start_s", in_seconds(pause.span.begin)},
+                 {"end_s", in_seconds(pause.span.end)},
+                 {"caught_up", pause.level}});
+    for (std::size_t i = 0; i < pause_part_count(pause.consumer_protocol); ++i)
+      json.field(std::string{name(static_cast<PausePart>(i))} + "_s", in_seconds(pause.parts[i]));
     json.end_object();
   });
-  list(json, "pending", result.pending, false, [&](const std::string& one) { json.string(one); });
-  json.key("events").raw(std::to_string(result.events));
-  seconds(json, "simulated_s", result.simulated);
-  if (result.skipped > Duration{}) seconds(json, "skipped_idle_s", result.skipped);
+  json.end_object();
+}
+
+void write_groups(JsonWriter& json, const Result& result) {
+  json.key("lag").named(result.lag, [&](const LagFigures& of) {
+    json.record({{"max", of.measured ? JsonScalar{of.max} : nullptr},
+                 {"at_end", of.at_end},
+                 {"max_partition", of.max_partition},
+                 {"drained_s", in_seconds(of.drained)},
+                 {"max_backlog", of.max_backlog},
+                 {"max_backlog_s", in_seconds(of.max_backlog_at)}});
+  });
+  json.key("groups").named(result.groups, [&](const GroupFigures& of) {
+    json.begin_object();
+    json.field("state", of.state);
+    if (of.consumer_protocol) json.field("type", "consumer");
+    json.field("generation", of.generation);
+    write_assignment(json, of.assignment);
+    json.key("rebalances").list(of.rebalances, [&](const RebalanceFigures& one) { write_rebalance(json, one); });
+    json.end_object();
+  });
+  if (!result.share_groups.empty())
+    json.key("share_groups").named(result.share_groups, [&](const auto& group) { write_share_group(json, group); });
+}
+
+void write_partition(JsonWriter& json, const PartitionFigures& of) {
+  json.begin_object();
+  json.fields({{"leader", of.leader}, {"leader_epoch", of.leader_epoch}});
+  write_ids(json.key("isr"), of.isr);
+  write_ids(json.key("elr"), of.elr);
+  json.fields({{"log_start", of.log_start}, {"high_watermark", of.high_watermark}, {"log_end", of.log_end}});
+  json.key("replicas").begin_object();
+  for (const auto& [id, replica] : of.replicas) {
+    json.key(std::to_string(id)).begin_object(true);
+    json.fields(
+        {{"log_start", replica.log_start}, {"high_watermark", replica.high_watermark}, {"log_end", replica.log_end}});
+    json.key("epochs").list(replica.epochs, [&](const auto& epoch) { json.row({epoch.first, epoch.second}); });
+    json.end_object();
+  }
+  json.end_object();
+  json.key("elections").record({{"clean", of.elections_clean}, {"unclean", of.elections_unclean}});
+  json.fields({{"isr_shrinks", of.isr_shrinks}, {"isr_expands", of.isr_expands}});
+  if (of.diverged > 0) json.field("diverged", of.diverged);
+  json.field("unavailable_s", in_seconds(of.unavailable));
+  json.key("windows").list(of.windows, [&](const Span& window) {
+    json.record({{"start_s", in_seconds(window.begin)}, {"end_s", in_seconds(window.end)}});
+  });
+  json.fields({{"under_replicated_s", in_seconds(of.under_replicated)},
+               {"under_min_isr_s", in_seconds(of.under_min_isr)},
+               {"offline_s", in_seconds(of.offline)},
+               {"dead_s", in_seconds(of.dead)},
+               {"unnoticed_s", in_seconds(of.unnoticed)}});
+  json.end_object();
+}
+
+// A result has these sections only if its scenario uses their feature.
+void write_features(JsonWriter& json, const Result& result) {
+  if (const auto& of = result.bottleneck)
+    json.key("bottleneck")
+        .record({{"resource", of->resource},
+                 {"hosts", of->hosts},
+                 {"saturated_s", in_seconds(of->time)},
+                 {"busy_percent", of->busy_percent}});
+  if (!result.controllers.empty())
+    json.key("controllers").list(result.controllers, [&](const ControllerFigures& one) {
+      json.record({{"host", one.host},
+                   {"epoch", one.epoch},
+                   {"start_s", in_seconds(one.span.begin)},
+                   {"end_s", in_seconds(one.span.end)}});
+    });
+  if (const auto& of = result.mirror)
+    json.key("mirror").record({{"mirrored", of->mirrored},
+                               {"duplicates", of->duplicates},
+                               {"not_mirrored", of->not_mirrored},
+                               {"lag", of->lag}});
+  if (result.outside) write_outside(json, *result.outside);
+  if (result.monitoring) write_monitoring(json, *result.monitoring);
+  if (!result.queues.empty() || !result.senders.empty() || !result.receivers.empty()) write_queues(json, result);
+}
+
+}  // namespace
+
+void write(JsonWriter& json, const Result& result) {
+  json.begin_object();
+  json.fields({{"schema_version", 1},
+               {"version", program_version()},
+               {"scenario", result.scenario},
+               {"variant", text_or_null(result.variant)},
+               {"kafka", result.kafka},
+               {"seed", JsonText{std::to_string(result.seed)}},
+               {"fingerprint", result.fingerprint},
+               {"events_fingerprint", result.events_fingerprint},
+               {"verdict", result.holds() ? "holds" : "fails"}});
+  write_expectations(json, result);
+  write_key_events(json, result);
+  json.key("records").begin_object();
+  for (const auto& [name, figures] : result.records) write_records(json.key(name), figures);
+  write_records(json.key("total"), result.total);
+  json.end_object();
+  json.key("delivery").named(result.delivery, [&](const DeliveryFigures& one) { write_delivery(json, one); });
+  if (!result.effects.empty())
+    json.key("effects").named(result.effects, [&](const EffectFigures& one) { write_pipeline(json, one); });
+  write_latencies(json, result);
+  write_groups(json, result);
+  json.key("partitions").named(result.partitions, [&](const PartitionFigures& one) { write_partition(json, one); });
+  write_features(json, result);
+  json.key("anomalies").list(result.anomalies, [&](const Anomaly& one) {
+    json.record({{"id", one.id}, {"count", one.count}, {"first", one.first}});
+  });
+  json.key("pending").list(result.pending, [&](const std::string& one) { json.string(one); });
+  json.fields({{"events", result.events}, {"simulated_s", in_seconds(result.simulated)}});
+  if (result.skipped > Duration{}) json.field("skipped_idle_s", in_seconds(result.skipped));
   json.end_object();
 }
 

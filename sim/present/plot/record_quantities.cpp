@@ -150,7 +150,9 @@ void add_group_lag(const RunData& run, const std::string& group, bool single, Co
   add_curve(panel, backlog, single ? "backlog (still to process)" : prefix + "backlog");
   if (backlog.points.empty() || panel.notes.size() == kMaxNotes) return;
   const double committed = number_of(run.result["lag"][group]["max"]);
-  panel.notes.push_back((single ? "" : group + ": ") + "peak backlog " + approximate_count(highest(backlog)) +
+  const double peak = number_of(run.result["lag"][group]["max_backlog"]);  // queues and earlier releases have none
+  panel.notes.push_back((single ? "" : group + ": ") + "peak backlog " +
+                        (std::isnan(peak) ? approximate_count(highest(backlog)) : count_text(peak)) +
                         (committed > 0 ? ", peak " + lag + " " + count_text(committed) : ""));
 }
 

@@ -318,7 +318,7 @@ class SummaryRows : public RowBuilder {
                              : below_unread         ? "summary.note.lag-below-unread"
                                                     : nullptr;
     const auto maximum = [](const LagFigures& measured) { return known_lag(measured, measured.max); };
-    const auto last = [](const LagFigures& measured) { return known_lag(measured, measured.with_traffic); };
+    const auto last = [](const LagFigures& measured) { return measured.with_traffic.value_or(kUnmeasured); };
     const auto row = [&](const char* label, const std::vector<std::function<std::int64_t(const LagFigures&)>>& figures,
                          int weight, const char* remark) {
       add<LagFigures>({label}, &Result::lag, client, figures,
@@ -414,7 +414,7 @@ class SummaryRows : public RowBuilder {
 
 }  // namespace
 
-bool has_lag(const LagFigures& lag) { return lag.max > 0 || lag.at_end.has_value(); }
+bool has_lag(const LagFigures& lag) { return lag.measured; }
 
 std::vector<MetricRow> metric_rows(const std::vector<Result>& variants) {
   SummaryRows rows{variants};

@@ -8,24 +8,16 @@ namespace kafkasim::sim {
 namespace {
 
 // A topic, and the version of the consumers. The version is 0 for producers.
-using SchemaUse = std::pair<std::string, std::int64_t>;
+using SchemaRow = std::pair<std::string, std::int64_t>;
 // The versions of the records, for each variant.
 using VersionsByVariant = std::vector<std::set<std::int64_t>>;
 
-std::map<SchemaUse, VersionsByVariant> schema_uses(const std::vector<Result>& variants, const std::string& client) {
-  std::map<SchemaUse, VersionsByVariant> uses;
+std::map<SchemaRow, VersionsByVariant> schema_uses(const std::vector<Result>& variants, const std::string& client) {
+  std::map<SchemaRow, VersionsByVariant> uses;
   for (std::size_t i = 0; i < variants.size(); ++i)
-    for (const StoryLine& line : variants[i].story) {
-      const Message& event = line.message;
-      const bool reads = event.id() == "story.schema-reads";
-      if (!reads && event.id() != "story.schema-writes") continue;
-      const std::string& host = event.find("host")->names.front();
-      if (host.substr(0, host.find('/')) != say(reads ? "name.consumer" : "name.producer", {{"name", client}}))
-        continue;
-      const std::string& place = event.find(reads ? "partition" : "topic")->names.front();
-      const SchemaUse use{reads ? place.substr(0, place.rfind('-')) : place, reads ? event.find("other")->number : 0};
-      uses.try_emplace(use, variants.size()).first->second[i].insert(event.find("version")->number);
-    }
+    for (const SchemaUse& use : variants[i].schemas)
+      if (matches_client(use.client, client))
+        uses.try_emplace({use.topic, use.reader}, variants.size()).first->second[i].insert(use.version);
   return uses;
 }
 
@@ -34,7 +26,7 @@ std::map<SchemaUse, VersionsByVariant> schema_uses(const std::vector<Result>& va
 void add_schema_rows(const std::vector<Result>& variants, const std::string& client, const Message& subject,
                      std::vector<MetricRow>& rows) {
   constexpr int kOnlyFirstVersion = 30;  // a weight
-  const std::map<SchemaUse, VersionsByVariant> uses = schema_uses(variants, client);
+  const std::map<SchemaRow, VersionsByVariant> uses = schema_uses(variants, client);
   bool evolves = false;
   const std::size_t first = rows.size();
   for (const auto& [use, by_variant] : uses) {

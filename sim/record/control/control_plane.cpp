@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "core/zookeeper/channels.hpp"
+#include "sim/run/history/controller_history.hpp"
 #include "sim/run/history/history.hpp"
 #include "sim/run/world/host.hpp"
 #include "sim/scenario/model/scenario.hpp"
@@ -33,7 +34,7 @@ ControlPlane::ControlPlane(const View& view)
 }
 
 const ControllerTerm* ControlPlane::last_term() const {
-  const std::vector<ControllerTerm>& terms = view_.history().controllers().terms();
+  const std::vector<ControllerTerm>& terms = view_.controllers().terms();
   return terms.empty() ? nullptr : &terms.back();
 }
 

@@ -217,8 +217,7 @@ struct Backlog {
   std::uint32_t sample = 0;
   Duration age{};  // of the oldest waiting record since send(), at most the time of the run; else of the call,
                    // of the rebalance, or of the time without an owner
-  std::int64_t records = 0;  // consume: offsets from the group's position to the log end offset; 0 if no record
-  // in the log waits
+  std::int64_t records = 0;  // consume: the metric `backlog`; 0 if poll() has returned all records of the log
 };
 
 /// A vertex at which chains begin: a wait that an application notices.
@@ -230,8 +229,8 @@ struct WaitRoot {
 /// The progress of a group in one partition, about once a second and more rarely in a long run.
 struct ProgressPoint {
   Instant at{};
-  std::int64_t log_end = 0;
-  std::int64_t position = -1;        // without the records that the owner has not processed; -1: none yet
+  std::int64_t log_end = 0, backlog = 0;
+  std::int64_t position = -1;        // `log_end` minus `backlog`; -1: the group has no position yet
   std::optional<HostIndex> owner{};  // a member that runs and has the partition
 };
 

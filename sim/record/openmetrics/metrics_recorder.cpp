@@ -3,6 +3,8 @@
 #include <algorithm>
 
 #include "core/replication/partition.hpp"
+#include "sim/common/text/number_format.hpp"
+#include "sim/common/util/json_writer.hpp"
 #include "sim/run/kernel/event_kind.hpp"
 #include "sim/run/kernel/wide.hpp"
 #include "sim/run/world/alert_state.hpp"
@@ -30,9 +32,9 @@ constexpr FamilyRow kFamilyRows[] = {
 #undef FAMILY
 };
 
-// The scenario reader allows no character in a name that a label value would have to escape.
+// The value has no control characters, so OpenMetrics escapes it as JSON does.
 std::string metric_label(std::string_view key, std::string_view value) {
-  return "," + std::string{key} + "=\"" + std::string{value} + "\"";
+  return "," + std::string{key} + "=" + json_string(value);
 }
 
 std::string instance_name(const Host& host) {
@@ -48,7 +50,7 @@ std::string instance_labels(const Host* host) {
 
 std::string sample_labels(const Catalogue& names, const ScrapedSample& sample) {
   std::string text = instance_labels(sample.host);
-  if (sample.group.known()) text += metric_label("consumergroup", names.group(sample.group));
+  if (sample.group.known()) text += metric_label("consumergroup", printable_line(names.group(sample.group)));
   if (sample.partition.topic.known())
     text += metric_label("topic", names.topics[sample.partition.topic.value()]) +
             metric_label("partition", std::to_string(sample.partition.partition));

@@ -6,5 +6,6 @@ kafkasim_module(recorder
     record_producers.cpp record_timeline.cpp record_transactions.cpp series.cpp waits/wait_cluster.cpp
     waits/wait_consumers.cpp waits/wait_coordinators.cpp waits/wait_groups.cpp waits/wait_producers.cpp
     waits/wait_reader.cpp waits/wait_requests.cpp waits/wait_restores.cpp waits/wait_sampler.cpp
-  SOURCES count_series.cpp fault_series.cpp impairment_links.cpp labels.cpp partition_availability.cpp
-    record_end_state.cpp waits/wait_disks.cpp waits/wait_reconciliation.cpp waits/wait_share_groups.cpp)
+  SOURCES fault_series.cpp impairment_links.cpp labels.cpp partition_availability.cpp
+    record_end_state.cpp series_columns.cpp waits/wait_disks.cpp waits/wait_reconciliation.cpp
+    waits/wait_share_groups.cpp)

@@ -46,14 +46,14 @@ void FaultSeries::observe(const World& world, Instant next_event) {
   for (auto& [index, repetitions] : repeated_) {
     const EntryState& state = world.timeline.entries[index];
     if (state.applied_at == kNever) continue;
-    auto& [next, applications, first_open] = repetitions;
+    auto& [next, applied, first_open] = repetitions;
     // Each application schedules the next one.
-    if (applications.empty() || (state.again != next && next <= last_event_))
-      applications.push_back(
-          {applications.empty() ? state.applied_at : next, kNever, state.hosts, affects_any(state, state.hosts)});
+    if (applied.empty() || (state.again != next && next <= last_event_))
+      applied.push_back(
+          {applied.empty() ? state.applied_at : next, kNever, state.hosts, affects_any(state, state.hosts)});
     next = state.again;
-    for (; first_open < applications.size(); ++first_open) {
-      Application& oldest = applications[first_open];
+    for (; first_open < applied.size(); ++first_open) {
+      Application& oldest = applied[first_open];
       const bool ended = state.active ? oldest.per_host && !affects_any(state, oldest.hosts) : state.ended != kNever;
       if (!ended) break;
       oldest.end = state.ended == kNever ? last_event_ : std::max(last_event_, state.ended);
@@ -62,18 +62,20 @@ void FaultSeries::observe(const World& world, Instant next_event) {
   last_event_ = next_event;
 }
 
+std::vector<FaultSeries::Application> FaultSeries::applications(const View& view, std::size_t entry) const {
+  const EntryState& state = view.timeline().entries[entry];
+  if (state.applied_at == kNever) return {};
+  if (repeated_.contains(entry)) return repeated_.at(entry).applications;
+  return {{state.applied_at, state.ended, state.hosts}};
+}
+
 std::string FaultSeries::csv(const View& view) const {
   std::string text = "id,verb,struck,start_s,end_s,fault,label\n";
   const std::vector<Entry>& entries = view.scenario().timeline;
-  for (std::size_t i = 0; i < entries.size(); ++i) {
-    const EntryState& state = view.timeline().entries[i];
-    if (state.applied_at == kNever || entries[i].is<verbs::Wait, verbs::Expect>()) continue;
-    if (!repeated_.contains(i))
-      text += fault_row(view, entries[i], state.hosts, state.applied_at, state.ended);
-    else
-      for (const Application& application : repeated_.at(i).applications)
+  for (std::size_t i = 0; i < entries.size(); ++i)
+    for (const Application& application : applications(view, i))
+      if (!entries[i].is<verbs::Wait, verbs::Expect>())
         text += fault_row(view, entries[i], application.hosts, application.start, application.end);
-  }
   return text;
 }
 

@@ -1,4 +1,4 @@
-// Records series/faults.csv: each application of a timeline entry, which the plots mark.
+// Records each application of a timeline entry, for series/faults.csv and the report.
 #pragma once
 
 #include <cstddef>
@@ -23,12 +23,15 @@ class FaultSeries {
   void observe(const World& world, Instant next_event);
   std::string csv(const View& view) const;
 
- private:
   struct Application {
     Instant start = kNever, end = kNever;
     std::vector<HostIndex> hosts;
     bool per_host = false;  // it ends when its machines recover, even if a later application is still active
   };
+  /// Empty if the entry was never applied.
+  std::vector<Application> applications(const View& view, std::size_t entry) const;
+
+ private:
   struct Repetitions {
     Instant next = kNever;
     std::vector<Application> applications;

@@ -1,58 +1,55 @@
-// Lag of each group, event by event: its maximum and when it was gone. Lag as kafka-consumer-groups shows it: high
-// watermark minus committed offset, over the partitions that have one (C-74).
+// The exact peaks of each group's consumer lag and backlog. They equal max(lag(GROUP)) and max(backlog(GROUP)).
 #pragma once
 
 #include <cstdint>
-#include <map>
-#include <string>
+#include <optional>
 #include <vector>
 
-#include "core/base/dense_map.hpp"
 #include "core/base/time.hpp"
 #include "sim/run/world/observer.hpp"
 
-namespace kafkasim::core {
-class GroupCoordinator;
-class Partition;
-}  // namespace kafkasim::core
-
 namespace kafkasim::sim {
 
+class View;
+
+struct LagFigures {
+  std::int64_t max = 0;
+  std::int64_t max_partition = 0;  // the most that one partition ever had
+  std::int64_t max_backlog = 0;
+  Instant max_at = kNever, max_backlog_at = kNever;  // when they were first reached
+  std::optional<Instant> drained;                    // the first time without lag after the maximum
+  std::optional<std::int64_t> at_end;
+  // Not in the document:
+  std::optional<std::int64_t> with_traffic;  // when the traffic ended
+  bool measured = false;                     // the lag had a value at some time
+  bool at_first_commit = false;              // the maximum was there when the group first committed
+};
+
+/// It reads the values at the end of each instant in which they may have changed.
 class LagMeter : public EventObserver {
  public:
-  struct Group {
-    PartitionMap<std::int64_t> committed, visible, lag;
-    std::int64_t total = 0;
-    std::int64_t max = 0;
-    std::int64_t max_partition = 0;
-    std::int64_t with_traffic = 0;  // when the traffic ended
-    Instant drained = kNever;       // since the maximum
-    bool at_first_commit = false;   // ... which was there already when lag began to count
-    // `committed` covers the log of the coordinator up to this offset, in this leader epoch.
-    Offset commits_until;
-    LeaderEpoch commits_epoch;
-  };
-
   explicit LagMeter(const World& world);
 
-  bool watches_events() const override { return false; }
-  bool watches(std::size_t note_kind) const override;
-  void executing(const World&, std::uint64_t, const Event&) override {}
-  void noted(const World& world, HostIndex who, const Note& note) override;
-  const std::map<std::string, Group>& groups() const { return groups_; }
+  bool watches(std::size_t) const override { return false; }
+  void executing(const World& world, std::uint64_t number, const Event& event) override;
+  void noted(const World&, HostIndex, const Note&) override {}
+  /// The figures of a group of the scenario, after the last event.
+  const LagFigures& finish(const World& world, std::size_t group);
 
  private:
-  void hear_commits(const World& world, TopicPartition kept);
-  static bool read_new_commits(Group& group, GroupId id, const core::GroupCoordinator& coordinator,
-                               const core::Partition& leader);
-  static void set_committed(Group& group, TopicPartition tp, Offset offset);
-  void count_completed(const World& world, SharePartitionKey key);
-  static void update(Group& group, TopicPartition tp);
-  static void look(const World& world, Group& group);
+  struct Group {
+    LagFigures figures;
+    std::int64_t partitions = 0;  // that had a lag at the maximum
+    std::int64_t bound = 0;       // the backlog cannot be larger now
+  };
+  void look(const World& world);
+  void measure(const View& view, std::size_t number);
 
-  std::map<std::string, Group> groups_;
-  std::map<TopicId, std::vector<std::string>> readers_;  // groups that may read a topic
-  std::vector<std::vector<GroupId>> by_offsets_partition_;
+  std::vector<Group> groups_;
+  std::vector<std::size_t> changed_;
+  Instant now_ = kStart;
+  std::uint64_t version_ = 0;  // of the LagCache
+  bool traffic_ = true;        // it ran when the instant began
 };
 
 }  // namespace kafkasim::sim

@@ -36,7 +36,6 @@ void Recording::on(HostIndex origin, const SegmentsDeleted& note) {
   PartitionState* state = partition(note.partition);
   if (state == nullptr || !note.leader) return;
   if (note.log_start > state->log_start) add_deletion(origin, note, *state);
-  // After DeleteRecords, the metric counts a batch that contains the log start offset only when its segment is deleted.
   if (!state->facts->deletions.empty()) count_removed(note.partition, state->facts->deletions.back().records);
 }
 

@@ -4,8 +4,8 @@
 #include "core/log/cleaner.hpp"
 #include "core/log/record_keys.hpp"
 #include "sim/record/recorder/recording.hpp"
-#include "sim/run/check/positions.hpp"
 #include "sim/run/host/settings.hpp"
+#include "sim/run/progress/progress.hpp"
 
 namespace kafkasim::sim {
 namespace {
@@ -143,25 +143,19 @@ std::vector<OffsetsFact> Recording::offsets_of(std::size_t group) const {
   const GroupSpec& spec = world().scenario().consumers[group];
   if (spec.share()) return {};
   const GroupHistory& history = *groups_[group].history(world());
-  const core::GroupCoordinator* coordinator = view().coordinator(groups_[group].id);
+  const GroupProgress progress{view(), groups_[group].id};
   const bool read_committed = spec.prototype.config.read_committed;
   std::vector<OffsetsFact> offsets;
-  for (const TopicPartition tp : partitions_read(view(), spec)) {
+  for (const TopicPartition tp : progress.partitions()) {
     const core::Log* log = authoritative_log(view(), tp);
     if (log == nullptr) continue;
     const core::Partition* leader = view().leader_replica(tp);
     const Offset readable = leader == nullptr ? log->log_end() : leader->high_watermark();
     OffsetsFact fact{.partition = tp,
                      .high_watermark = readable.value(),
-                     .position = position_of(view(), spec.name, tp).value(),
+                     .position = progress.position(tp).value(),
                      .last_commit = last_commit(group, tp)};
-    if (coordinator != nullptr && coordinator->group(groups_[group].id) != nullptr) {
-      const core::CommittedOffsets& committed = coordinator->committed(groups_[group].id);
-      if (const auto found = committed.find(tp); found != committed.end())
-        fact.committed = found->second.offset.value();
-    } else if (const auto found = history.committed.find(tp); found != history.committed.end()) {
-      fact.committed = found->second.value();
-    }
+    fact.committed = progress.committed(tp).value();
     // The history has a next offset for a group without a position only if the group will begin at the log start
     // offset.
     const std::int64_t next = std::max(fact.position, log->log_start().value());

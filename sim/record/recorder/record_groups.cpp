@@ -4,7 +4,7 @@
 #include "core/group/assignor/assignor.hpp"
 #include "sim/record/recorder/recording.hpp"
 #include "sim/run/history/group_terms.hpp"
-#include "sim/run/world/group_view.hpp"
+#include "sim/run/progress/group_view.hpp"
 
 namespace kafkasim::sim {
 namespace {

@@ -2,9 +2,9 @@
 #include <algorithm>
 
 #include "sim/record/recorder/recording.hpp"
-#include "sim/run/check/positions.hpp"
 #include "sim/run/host/settings.hpp"
 #include "sim/run/kernel/event_kind.hpp"
+#include "sim/run/progress/log_records.hpp"
 #include "sim/scenario/model/client_verbs.hpp"
 
 namespace kafkasim::sim {

@@ -1,72 +1,95 @@
-// Curves of a run, sampled at equal simulated distances: what plots are drawn from (series/*.csv).
+// The time series of a run (series/*.csv), from which the plots and the report are drawn.
 #pragma once
 
 #include <cstdint>
-#include <map>
+#include <functional>
+#include <optional>
 #include <string>
 #include <utility>
 #include <vector>
 
 #include "core/base/time.hpp"
-#include "sim/run/metrics/metric_table.hpp"
+#include "sim/record/recorder/fault_series.hpp"
 #include "sim/run/world/observer.hpp"
 
 namespace kafkasim::sim {
 
 class View;
+struct Verdict;
 
-/// The distance for a run of that length: about 400 samples, a round number (1, 2 or 5 times a power of ten), 10 ms at
-/// least.
+/// The interval for a run of that length: about 400 samples, 1, 2 or 5 times a power of ten, and at least 10 ms.
 Duration sampling_interval(Duration length);
 
-/// Samples just before the first event behind each instant. A row at t speaks of (t - interval, t].
+/// Named columns with a row for each sample.
+class SeriesTable {
+ public:
+  using Count = std::optional<std::int64_t>;
+  using Probe = std::function<Count(const View&)>;
+  /// `count` and `millis` write NaN for an unknown value, and `blank` writes nothing. `millis` takes nanoseconds.
+  enum class Format : std::uint8_t { count, millis, blank };
+
+  void add(const std::string& name, Probe probe, Format format = Format::count);
+  void sample(const View& view);
+  /// Adds a column whose values are known only after the last sample.
+  void add_afterwards(const std::string& name, const std::function<std::int64_t(std::size_t row)>& value);
+  const std::vector<Instant>& times() const { return times_; }
+  std::string csv() const;
+
+ private:
+  std::string header_ = "time_s";
+  std::vector<std::pair<Probe, Format>> columns_;
+  std::vector<Instant> times_;
+  std::vector<std::string> rows_;
+};
+
+/// A sample shows the state after all events up to its time. A rate or a latency covers the time since the sample
+/// before. The probes refer to the recorder, so it cannot be copied.
 class SeriesRecorder : public EventObserver {
  public:
-  explicit SeriesRecorder(const World& world);
+  /// Without `files`, it records only what the report needs.
+  SeriesRecorder(const World& world, bool files);
+  SeriesRecorder(const SeriesRecorder&) = delete;
+  SeriesRecorder& operator=(const SeriesRecorder&) = delete;
 
   bool watches(std::size_t note_kind) const override;
   void executing(const World& world, std::uint64_t number, const Event& event) override;
   void noted(const World& world, HostIndex who, const Note& note) override;
-  /// The last, shorter interval.
-  void finish(const World& world);
+  /// Takes the last sample.
+  void finish(const World& world, const Verdict& verdict);
 
-  /// File name and contents: lag, throughput, latency, availability.
-  std::vector<std::pair<std::string, std::string>> files() const;
+  /// The name and the content of each file.
+  std::vector<std::pair<std::string, std::string>> files(const View& view) const;
+  const FaultSeries& faults() const { return faults_; }
+
+  // The first sample of these is one interval after time 0. `report_backlog` is in no file.
+  SeriesTable lag, throughput, latency, availability, report_backlog;
+  // These start at time 0. Without a duration, their interval grows with the time.
+  SeriesTable backlog, records, offsets;
 
  private:
   struct Producer {
     HostIndex host = 0;
-    std::int64_t acked = 0;               // at the last sample
-    std::vector<std::int64_t> sent;       // by row: counted when the batch is closed, dated by the hand-over
-    std::vector<std::int64_t> latencies;  // ns, of records acknowledged since
-  };
-  struct Group {
-    std::string name;
-    std::int64_t delivered = 0;
-    std::vector<Subject> lags;  // the group's, then of its partitions
+    std::vector<std::int64_t> sent{};       // by row: counted when the batch is closed, dated by send()
+    std::vector<std::int64_t> acked{};      // by row, since time 0
+    std::vector<std::int64_t> latencies{};  // of the records that were acknowledged since the last sample
   };
 
-  struct Traffic {
-    Instant at{};
-    std::vector<std::int64_t> acked, delivered;  // per producer and per group, since the row before
-  };
-
-  void sample(const World& world, Instant at);
-  void sample_lag(const View& view);
-  void sample_traffic(const View& view, Instant at);
-  void sample_latency();
-  void sent(Producer& producer, const RecordRun& run) const;
-  std::string throughput() const;
-  void sample_availability(const View& view);
+  void add_report_columns(const View& view);
+  void count_sent(Producer& producer, const RecordRun& run) const;
+  void sample_report(const View& view);
+  // series_columns.cpp
+  void add_count_columns(const View& view);
+  void add_final_columns(const View& view, const Verdict& verdict);
+  void add_change(const View& view, const PartitionChanged& changed);
 
   Duration interval_;
-  Instant next_;
-  Instant last_ = kStart;
-  std::vector<Producer> producers_;  // by ascending host
-  std::vector<Group> groups_;
+  Instant next_, next_count_;
+  std::vector<Producer> producers_;                   // by ascending host
+  std::vector<std::vector<std::int64_t>> delivered_;  // by group and row, since time 0
   std::vector<TopicPartition> partitions_;
-  std::string lag_, throughput_head_, latency_, availability_;
-  std::vector<Traffic> traffic_;
+  std::vector<int> serving_;  // of `partitions_` at the current sample
+  FaultSeries faults_;
+  std::string changes_ = "time_s,partition,change,leader,isr\n";
 };
 
 }  // namespace kafkasim::sim

@@ -6,7 +6,6 @@
 #include "core/base/stable_order.hpp"
 #include "sim/record/replay/json_helpers.hpp"
 #include "sim/record/replay/log_tracker.hpp"
-#include "sim/record/result/finding.hpp"
 #include "sim/run/check/verdict.hpp"
 #include "sim/run/world/view.hpp"
 #include "sim/run/world/world.hpp"
@@ -14,27 +13,13 @@
 namespace kafkasim::sim::page {
 namespace {
 
-// A batch that is replicated this soon after its ack does not count as unreplicated.
-constexpr Duration kReplicationGrace = 50ms;
 constexpr std::size_t kMaxRanges = 3000;       // for each producer
 constexpr std::size_t kPruneThreshold = 4096;  // batches
 
-void accumulate_changes(Curve& curve, const std::map<std::int64_t, std::int64_t>& changes, Duration step) {
+void accumulate_changes(Curve& curve, const std::map<std::int64_t, std::int64_t>& changes, Duration step, Instant end) {
   std::int64_t total = 0;
   curve.add(kStart, 0);
-  for (const auto& [at, change] : changes) curve.add(kStart + step * at, total += change);
-}
-
-// The time at which the analysis dates the loss of an acknowledged batch.
-Instant loss_time(const std::vector<Finding>& findings, const std::string& producer, const Payload& batch) {
-  for (const Finding& finding : findings) {
-    if (finding.kind != SymptomKind::lost || !matches_client(producer, finding.client)) continue;
-    const auto& partitions = finding.partitions;
-    if (finding.from <= batch.done && batch.done <= finding.to &&
-        std::find(partitions.begin(), partitions.end(), batch.partition) != partitions.end())
-      return std::max(batch.done, finding.stamp.at);
-  }
-  return batch.done;
+  for (const auto& [at, change] : changes) curve.add(std::min(end, kStart + step * at), total += change);
 }
 
 }  // namespace
@@ -119,7 +104,7 @@ void AckTracker::on(const World& world, HostIndex host, const LogAppended& note,
     Placement* placement = producer == nullptr ? nullptr : producer->placements.find(note.payload);
     if (placement == nullptr || payload == nullptr) return;
     const bool has_followers = log->registrations.back().replicas.size() > 1;
-    *placement = {host, note.from.value(), world.now(), has_followers ? kNever : world.now()};
+    *placement = {host, note.from.value(), has_followers ? kNever : world.now()};
     std::int64_t offset = note.from.value();
     for (const RecordRun& run : payload->runs) {
       add_range(*producer, note.partition, run, offset);
@@ -145,9 +130,8 @@ void AckTracker::end_unreplicated(const World& world, PayloadId id) {
   if (placement == nullptr || placement->replicated != kNever) return;
   placement->replicated = world.now();
   const Payload* payload = world.history.payload(id);
-  if (payload == nullptr || payload->state != Payload::State::acked ||
-      placement->replicated - payload->done < kReplicationGrace)
-    return;
+  if (payload == nullptr || payload->state != Payload::State::acked) return;
+  if (step_at(payload->done) == step_at(placement->replicated)) return;
   add_change(producer->unreplicated_changes, payload->done, payload->records);
   add_change(producer->unreplicated_changes, placement->replicated, -payload->records);
 }
@@ -180,23 +164,20 @@ void AckTracker::add_range(Producer& producer, TopicPartition tp, const RecordRu
 }
 
 void AckTracker::add_change(std::map<std::int64_t, std::int64_t>& changes, Instant at, std::int64_t count) const {
-  changes[nanoseconds(at) / step_.count()] += count;
+  changes[step_at(at)] += count;
 }
 
 // --- after the run ---
 
-void AckTracker::finish(const View& view, const Verdict& verdict, const LogTracker& logs,
-                        const std::vector<Finding>& findings) {
+void AckTracker::finish(const View& view, const Verdict& verdict, const LossTime& loss_time) {
   for (auto& [host, producer] : producers_) {
-    find_lost(view, host, verdict, findings);
-    accumulate_changes(producer.unreplicated, producer.unreplicated_changes, step_);
-    accumulate_changes(producer.lost, producer.lost_changes, step_);
+    find_lost(view, host, verdict, loss_time);
+    accumulate_changes(producer.unreplicated, producer.unreplicated_changes, step_, view.now());
+    accumulate_changes(producer.lost, producer.lost_changes, step_, view.now());
   }
-  find_misplaced(view, logs);
 }
 
-void AckTracker::find_lost(const View& view, HostIndex host, const Verdict& verdict,
-                           const std::vector<Finding>& findings) {
+void AckTracker::find_lost(const View& view, HostIndex host, const Verdict& verdict, const LossTime& loss_time) {
   const ProducerHistory* history = view.history().producer(host);
   const auto checked = verdict.producers.find(host);
   if (history == nullptr || checked == verdict.producers.end()) return;
@@ -208,13 +189,15 @@ void AckTracker::find_lost(const View& view, HostIndex host, const Verdict& verd
     std::int64_t lost = 0;
     for (const RecordRun& run : payload.runs)
       lost += checked->second.lost_records.count(run.first, run.first + run.count);
-    const Instant lost_at = lost > 0 ? loss_time(findings, view.host(host).name, payload) : kNever;
-    if (placement->leader && placement->replicated == kNever) {  // the batch was never replicated
+    const Instant lost_at = lost > 0 ? loss_time(view.host(host).name, payload.partition, payload.done) : kNever;
+    // The loss is rounded down to a step, so that the report shows it at the time of its finding.
+    const Instant shown_at = lost > 0 ? lost_at - (lost_at - kStart) % step_ : kNever;
+    if (placement->leader && placement->replicated == kNever && payload.done <= shown_at) {  // it was never replicated
       add_change(producer.unreplicated_changes, payload.done, payload.records);
-      if (lost_at != kNever) add_change(producer.unreplicated_changes, lost_at, -payload.records);
+      if (lost > 0) add_change(producer.unreplicated_changes, shown_at, -payload.records);
     }
     if (lost == 0) return;
-    add_change(producer.lost_changes, lost_at, lost);
+    add_change(producer.lost_changes, shown_at, lost);
     pieces.push_back({host, payload.partition, placement->leader, placement->offset, lost, payload.runs.front().first,
                       payload.done, payload.done, lost_at});
   });
@@ -236,41 +219,6 @@ void AckTracker::find_lost(const View& view, HostIndex host, const Verdict& verd
   }
 }
 
-// Searches the leaders' final logs for duplicates, and for records that follow a later record of the same producer.
-void AckTracker::find_misplaced(const View& view, const LogTracker& logs) {
-  for (const auto& [tp, registration] : view.metadata().partitions) {
-    if (logs.find(tp) == nullptr) continue;
-    const core::Partition* leader = view.leader_replica(tp);
-    if (leader == nullptr) continue;
-    std::map<HostIndex, std::pair<std::int64_t, IntervalSet>> seen;
-    for (const Batch& batch : leader->log().batches()) {
-      const Payload* payload = view.history().payload(batch.payload);
-      Producer* producer = payload == nullptr ? nullptr : find(batch.payload);
-      if (producer == nullptr) continue;
-      const HostIndex host = client_hosts_.at(batch.payload.client);
-      auto& [latest, records] = seen[host];
-      for (const RecordRun& run : payload->runs) {
-        const std::int64_t end = run.first + run.count;
-        const std::int64_t duplicates = records.insert(run.first, end);
-        const std::int64_t reordered = std::max<std::int64_t>(0, std::min(latest, end) - run.first);
-        latest = std::max(latest, end);
-        if (duplicates == 0 && reordered == 0) continue;
-        const Placement* placement = producer->placements.find(batch.payload);
-        const Instant at = placement == nullptr || placement->stored == kNever ? payload->closed : placement->stored;
-        const MisplacedRecords misplaced{
-            host,      tp, duplicates > 0, batch.base_offset.value(), duplicates > 0 ? duplicates : reordered,
-            run.first, at};
-        MisplacedRecords* last = misplaced_.empty() ? nullptr : &misplaced_.back();
-        if (last != nullptr && last->host == host && last->tp == tp && last->duplicated == misplaced.duplicated &&
-            misplaced.at - last->at < 1s)
-          last->records += misplaced.records;
-        else
-          misplaced_.push_back(misplaced);
-      }
-    }
-  }
-}
-
 void AckTracker::write(JsonWriter& json, HostIndex host, const Resolution& resolution) const {
   const Producer& producer = producers_.at(host);
   Curve sent{min_plateau_};
@@ -288,55 +236,36 @@ void AckTracker::write(JsonWriter& json, HostIndex host, const Resolution& resol
   write_curve(json.key("lost"), producer.lost, 0, resolution.end);
 }
 
-void AckTracker::write_record_outcomes(JsonWriter& json, const World& world) const {
+void AckTracker::write_record_outcomes(JsonWriter& json, const World& world, const Verdict& verdict) const {
   const Catalogue& names = *world.plan->names;
-  const auto broker = [&](const std::optional<HostIndex>& leader) {
-    json.key("broker");
-    if (leader)
-      json.integer(world.hosts[*leader].node.value());
-    else
-      json.null();
-  };
   json.key("lost").begin_array();
-  for (const LostRecords& lost : lost_) {
-    json.begin_object();
-    write_text(json, "who", world.hosts[lost.host].name);
-    write_text(json, "partition", names.name(lost.tp));
-    broker(lost.leader);
-    write_count(json, "from", lost.from);
-    write_count(json, "records", lost.records);
-    write_count(json, "first", lost.first);
-    write_time(json, "since", lost.since);
-    write_time(json, "until", lost.until);
-    write_time(json, "gone", lost.lost_at);
-    json.end_object();
-  }
+  for (const LostRecords& lost : lost_)
+    json.record({{"who", world.hosts[lost.host].name},
+                 {"partition", names.name(lost.tp)},
+                 {"broker", lost.leader ? JsonScalar{world.hosts[*lost.leader].node.value()} : nullptr},
+                 {"from", lost.from},
+                 {"records", lost.records},
+                 {"first", lost.first},
+                 {"since", time_json(lost.since)},
+                 {"until", time_json(lost.until)},
+                 {"gone", time_json(lost.lost_at)}});
   json.end_array();
   json.key("strays").begin_array();
-  for (const MisplacedRecords& misplaced : misplaced_) {
-    json.begin_object();
-    write_text(json, "who", world.hosts[misplaced.host].name);
-    write_text(json, "partition", names.name(misplaced.tp));
-    write_text(json, "kind", misplaced.duplicated ? "stored twice" : "out of order");
-    write_count(json, "from", misplaced.from);
-    write_count(json, "records", misplaced.records);
-    write_count(json, "first", misplaced.first);
-    write_time(json, "t", misplaced.at);
-    json.end_object();
-  }
+  for (const MisplacedRecords& misplaced : verdict.misplaced)
+    json.record({{"who", world.hosts[misplaced.producer].name},
+                 {"partition", names.name(misplaced.partition)},
+                 {"kind", misplaced.duplicated ? "stored twice" : "out of order"},
+                 {"from", misplaced.offset.value()},
+                 {"records", misplaced.records},
+                 {"first", misplaced.first},
+                 {"t", time_json(misplaced.at)}});
   json.end_array();
   json.key("places").begin_object();
   for (const auto& [host, producer] : producers_) {
     if (producer.ranges.empty()) continue;
     json.key(world.hosts[host].name).begin_array();
-    for (const RecordRange& range : producer.ranges) {
-      json.begin_array();
-      json.integer(range.first);
-      json.integer(range.end);
-      json.string(names.name(range.tp));
-      json.integer(range.offset);
-      json.end_array();
-    }
+    for (const RecordRange& range : producer.ranges)
+      json.row({range.first, range.end, names.name(range.tp), range.offset});
     json.end_array();
   }
   json.end_object();

@@ -11,11 +11,11 @@
 
 #include "core/protocol/notes.hpp"
 #include "sim/record/replay/curve.hpp"
+#include "sim/record/replay/page_recorder.hpp"
 #include "sim/run/history/payload_table.hpp"
 #include "sim/run/net/topology.hpp"
 
 namespace kafkasim::sim {
-struct Finding;
 struct World;
 struct Verdict;
 struct Payload;
@@ -42,20 +42,20 @@ class AckTracker {
   void on(HostIndex host, const LogTruncated& note);
   void on(const World& world, const TopicDeleted& note);
 
-  /// Finds the lost, duplicated and reordered records after the run. The checker's verdict decides which are lost.
-  void finish(const View& view, const Verdict& verdict, const LogTracker& logs, const std::vector<Finding>& findings);
+  /// Places the records that the verdict names as lost.
+  void finish(const View& view, const Verdict& verdict, const LossTime& loss_time);
   /// Writes the curves of one producer as keys of the open JSON object.
   void write(JsonWriter& json, HostIndex host, const Resolution& resolution) const;
   /// Writes the keys `lost`, `strays` (duplicated and reordered records) and `places` (the offsets of the records).
   /// Call it after finish().
-  void write_record_outcomes(JsonWriter& json, const World& world) const;
+  void write_record_outcomes(JsonWriter& json, const World& world, const Verdict& verdict) const;
 
  private:
-  /// The leader that last appended a batch, the offset, and the times of that append and of the first replication.
+  /// The leader that last appended a batch, the offset, and the time of the first replication.
   struct Placement {
     std::optional<HostIndex> leader{};
     std::int64_t offset = 0;
-    Instant stored = kNever, replicated = kNever;
+    Instant replicated = kNever;
   };
   /// Records with consecutive numbers that were written at consecutive offsets.
   struct RecordRange {
@@ -85,14 +85,6 @@ class AckTracker {
     /// The records were acknowledged from `since` to `until`, and lost at `lost_at`.
     Instant since{}, until{}, lost_at{};
   };
-  /// Duplicated or reordered records in the final log. `from` and `first` are as in LostRecords.
-  struct MisplacedRecords {
-    HostIndex host = 0;
-    TopicPartition tp;
-    bool duplicated = false;  // false: reordered
-    std::int64_t from = 0, records = 0, first = 0;
-    Instant at{};
-  };
 
   Producer* find(PayloadId batch);
   /// The batch has reached a follower, or its topic was deleted.
@@ -101,8 +93,9 @@ class AckTracker {
   void count_sent(Producer& producer, const RecordRun& run) const;
   void add_range(Producer& producer, TopicPartition tp, const RecordRun& run, std::int64_t offset) const;
   void add_change(std::map<std::int64_t, std::int64_t>& changes, Instant at, std::int64_t count) const;
-  void find_lost(const View& view, HostIndex host, const Verdict& verdict, const std::vector<Finding>& findings);
-  void find_misplaced(const View& view, const LogTracker& logs);
+  void find_lost(const View& view, HostIndex host, const Verdict& verdict, const LossTime& loss_time);
+  /// The first step that shows a change at this time.
+  std::int64_t step_at(Instant at) const { return (nanoseconds(at) + step_.count() - 1) / step_.count(); }
 
   Duration min_plateau_, step_;
   std::map<HostIndex, Producer> producers_;
@@ -110,7 +103,6 @@ class AckTracker {
   /// The batches that no follower has fetched yet, with their end offsets, by leader and partition.
   std::map<std::pair<HostIndex, TopicPartition>, std::deque<std::pair<std::int64_t, PayloadId>>> unreplicated_;
   std::vector<LostRecords> lost_;
-  std::vector<MisplacedRecords> misplaced_;
 };
 
 }  // namespace kafkasim::sim::page

@@ -41,32 +41,19 @@ void ControlTracker::sample(const World& world, Instant at) {
 
 void ControlTracker::write(JsonWriter& json, const World& world) const {
   if (!enabled_) return;
-  const auto write_host = [&](std::optional<HostIndex> host) { json.string(host ? world.hosts[*host].name : ""); };
+  const auto host_name = [&](std::optional<HostIndex> host) { return host ? world.hosts[*host].name : ""; };
   json.key("control").begin_object();
-  json.key("zookeeper").boolean(world.scenario().cluster.zookeeper > 0);
+  json.field("zookeeper", world.scenario().cluster.zookeeper > 0);
   json.key("states").begin_array();
-  for (const auto& [at, state] : states_) {
-    json.begin_array();
-    write_time(json, at);
-    write_host(state.active);
-    json.integer(state.epoch);
-    json.string(state.block ? name(*state.block) : "");
-    json.end_array();
-  }
+  for (const auto& [at, state] : states_)
+    json.row({time_json(at), host_name(state.active), state.epoch, state.block ? name(*state.block) : ""});
   json.end_array();
   json.key("nodes").begin_object();
   for (const Host& host : world.hosts) {
     if (nodes_[host.index].empty()) continue;
     json.key(host.name).begin_array();
-    for (const NodeStep& step : nodes_[host.index]) {
-      json.begin_array();
-      write_time(json, step.at);
-      json.string(step.state.role);
-      json.integer(step.state.epoch);
-      json.integer(step.log_end);
-      write_host(step.state.believed);
-      json.end_array();
-    }
+    for (const NodeStep& step : nodes_[host.index])
+      json.row({time_json(step.at), step.state.role, step.state.epoch, step.log_end, host_name(step.state.believed)});
     json.end_array();
   }
   json.end_object();

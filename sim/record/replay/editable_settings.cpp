@@ -19,16 +19,13 @@ struct EditableSetting {
 
 void write_editable(JsonWriter& json, const EditableSetting& setting) {
   json.begin_object();
-  write_text(json, "path", setting.path);
-  write_text(json, "who", setting.owner);
-  write_text(json, "name", setting.name);
-  write_text(json, "value", setting.value);
+  json.fields({{"path", setting.path}, {"who", setting.owner}, {"name", setting.name}, {"value", setting.value}});
   if (!setting.choices.empty()) {
     json.key("among").begin_array();
     for (const std::string& value : setting.choices) json.string(value);
     json.end_array();
   }
-  if (!setting.unit.empty()) write_text(json, "unit", setting.unit);
+  if (!setting.unit.empty()) json.field("unit", setting.unit);
   json.end_object();
 }
 

@@ -26,16 +26,13 @@ void write_pauses(JsonWriter& json, const World& world, const std::string& group
   json.key("pauses").begin_array();
   for (const PauseSplit& split : splits) {
     json.begin_array();
-    write_time(json, split.begin);
-    write_time(json, split.end);
+    json.value(time_json(split.begin));
+    json.value(time_json(split.end));
     json.string(world.plan->names->name(split.partition));
-    if (split.member)
-      json.string(world.hosts[*split.member].name);
-    else
-      json.null();
+    json.value(split.member ? JsonScalar{world.hosts[*split.member].name} : nullptr);
     json.begin_array();
     for (std::size_t i = 0; i < pause_part_count(split.consumer_protocol); ++i)
-      write_time(json, kStart + split.parts[i]);
+      json.value(time_json(kStart + split.parts[i]));
     json.end_array();
     json.end_array();
   }
@@ -170,7 +167,7 @@ void GroupTracker::write(JsonWriter& json, const World& world, const Group& grou
   json.key("states").begin_array();
   for (const State& state : group.states) {
     json.begin_array();
-    write_time(json, state.at);
+    json.value(time_json(state.at));
     json.string(kStates[static_cast<std::size_t>(state.state)]);
     json.integer(state.generation);
     json.integer(state.members);
@@ -181,7 +178,7 @@ void GroupTracker::write(JsonWriter& json, const World& world, const Group& grou
   json.key("owners").begin_array();
   for (const Assignment& assignment : group.owners) {
     json.begin_array();
-    write_time(json, assignment.at);
+    json.value(time_json(assignment.at));
     json.string(world.hosts[assignment.member].name);
     json.begin_array();
     for (const TopicPartition tp : assignment.partitions) json.string(world.plan->names->name(tp));
@@ -190,12 +187,7 @@ void GroupTracker::write(JsonWriter& json, const World& world, const Group& grou
   }
   json.end_array();
   json.key("joins").begin_array();
-  for (const auto& [at, member] : group.joins) {
-    json.begin_array();
-    write_time(json, at);
-    json.string(world.hosts[member].name);
-    json.end_array();
-  }
+  for (const auto& [at, member] : group.joins) json.row({time_json(at), world.hosts[member].name});
   json.end_array();
 }
 
@@ -204,7 +196,7 @@ void GroupTracker::write(JsonWriter& json, const World& world, const LogTracker&
   json.key("groups").begin_object();
   for (const Group& group : groups_) {
     json.key(group.name).begin_object();
-    if (group.share) json.key("share").boolean(true);
+    if (group.share) json.field("share", true);
     write(json, world, group);
     write_pauses(json, world, group.name);
     write_curves(json, "position", group.positions, *world.plan->names, logs, resolution);

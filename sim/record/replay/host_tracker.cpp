@@ -51,8 +51,7 @@ bool is_isolated(const World& world, const Host& host) {
 
 }  // namespace
 
-HostTracker::HostTracker(const World& world)
-    : hosts_(world.hosts.size()), activations_(world.scenario().timeline.size()) {
+HostTracker::HostTracker(const World& world) : hosts_(world.hosts.size()) {
   const BrokerConfig& broker = world.scenario().cluster.config;
   const ControlPlane plane{View{world}};
   for (const Host& host : world.hosts)
@@ -107,9 +106,6 @@ void HostTracker::update(const World& world, Instant at) {
   for (std::size_t i = 0; i < world.timeline.entries.size(); ++i) {
     const EntryState& state = world.timeline.entries[i];
     any_cut = any_cut || !state.cuts.empty();
-    const bool open = !activations_[i].empty() && activations_[i].back().to == kNever;
-    if (state.active && !open) activations_[i].push_back({at, kNever, state.hosts});
-    if (!state.active && open) activations_[i].back().to = at;
     if (state.applied_at != kNever && world.scenario().timeline[i].verb().fault) fault_free_ = false;
   }
   for (const Host& host : world.hosts) {
@@ -134,12 +130,7 @@ void HostTracker::write(JsonWriter& json, const World& world, Instant end) const
   for (const Host& host : world.hosts) {
     if (host.role == Role::admin || host.role == Role::restorer) continue;
     json.key(host.name).begin_array();
-    for (const auto& [at, state] : hosts_[host.index].states) {
-      json.begin_array();
-      write_time(json, at);
-      json.string(state);
-      json.end_array();
-    }
+    for (const auto& [at, state] : hosts_[host.index].states) json.row({time_json(at), state});
     json.end_array();
   }
   json.end_object();
@@ -151,14 +142,8 @@ void HostTracker::write(JsonWriter& json, const World& world, Instant end) const
                              end - record.last_heartbeat > record.max_interval;
     if (record.heartbeat_gaps.empty() && !ends_in_gap) continue;
     json.key(host.name).begin_array();
-    const auto write_gap = [&](Instant from, Instant to) {
-      json.begin_array();
-      write_time(json, from);
-      write_time(json, to);
-      json.end_array();
-    };
-    for (const auto& [from, to] : record.heartbeat_gaps) write_gap(from, to);
-    if (ends_in_gap) write_gap(record.last_heartbeat, kNever);
+    for (const auto& [from, to] : record.heartbeat_gaps) json.row({time_json(from), time_json(to)});
+    if (ends_in_gap) json.row({time_json(record.last_heartbeat), nullptr});
     json.end_array();
   }
   json.end_object();
@@ -177,26 +162,15 @@ void HostTracker::write(JsonWriter& json, const World& world, Instant end) const
   }
 
   json.key("fenced").begin_array();
-  for (const Fencing& fencing : fencings_) {
-    json.begin_array();
-    write_time(json, fencing.at);
-    json.integer(fencing.broker.value());
-    json.boolean(fencing.fenced);
-    json.end_array();
-  }
+  for (const Fencing& fencing : fencings_) json.row({time_json(fencing.at), fencing.broker.value(), fencing.fenced});
   json.end_array();
 
   json.key("cuts").begin_array();
   for (const auto& [at, links] : blocked_links_) {
     json.begin_array();
-    write_time(json, at);
+    json.value(time_json(at));
     json.begin_array();
-    for (const auto& [from, to] : links) {
-      json.begin_array();
-      json.string(world.hosts[from].name);
-      json.string(world.hosts[to].name);
-      json.end_array();
-    }
+    for (const auto& [from, to] : links) json.row({world.hosts[from].name, world.hosts[to].name});
     json.end_array();
     json.end_array();
   }

@@ -34,13 +34,6 @@ class HostTracker {
   /// True until the timeline injects the first fault.
   bool fault_free() const { return fault_free_; }
 
-  /// A period in which a timeline entry was active, and the hosts that it affected. A repeated entry has several.
-  struct Activation {
-    Instant from{}, to = kNever;
-    std::vector<HostIndex> hosts;
-  };
-  const std::vector<Activation>& activations(std::size_t entry) const { return activations_[entry]; }
-
   /// Writes the keys `machines`, `silences`, `patience`, `fenced` and `cuts`.
   void write(JsonWriter& json, const World& world, Instant end) const;
 
@@ -62,7 +55,6 @@ class HostTracker {
   using BlockedLinks = std::vector<std::pair<HostIndex, HostIndex>>;  // sender and receiver
 
   std::vector<HostRecord> hosts_;                     // by host
-  std::vector<std::vector<Activation>> activations_;  // by entry
   std::vector<Fencing> fencings_;
   std::vector<std::pair<Instant, BlockedLinks>> blocked_links_;
   bool fault_free_ = true;

@@ -23,17 +23,6 @@ std::vector<BrokerId> sorted_by_id(std::vector<BrokerId> brokers) {
   return brokers;
 }
 
-template <class Steps, class Write>
-void write_steps(JsonWriter& json, const Steps& steps, Write&& write) {
-  json.begin_array();
-  for (const auto& step : steps) {
-    json.begin_array();
-    write(step);
-    json.end_array();
-  }
-  json.end_array();
-}
-
 }  // namespace
 
 LogTracker::Replica* LogTracker::Partition::replica(HostIndex host) {
@@ -226,7 +215,7 @@ std::set<TopicPartition> LogTracker::most_eventful() const {
 
 void LogTracker::write(JsonWriter& json, const World& world, const Resolution& resolution) const {
   const std::set<TopicPartition> chosen = most_eventful();
-  write_count(json, "left_out", std::ssize(partitions_) - std::ssize(chosen));
+  json.field("left_out", std::ssize(partitions_) - std::ssize(chosen));
   json.key("partitions").begin_object();
   for (const TopicPartition tp : chosen) {
     json.key(world.plan->names->name(tp)).begin_object();
@@ -239,18 +228,16 @@ void LogTracker::write(JsonWriter& json, const World& world, const Resolution& r
 namespace {
 
 void write_registrations(JsonWriter& json, const auto& registrations, std::size_t all_replicas) {
-  json.key("registration");
-  write_steps(json, registrations, [&](const auto& registration) {
-    write_time(json, registration.at);
+  const auto write_id = [&](BrokerId broker) { json.integer(broker.value()); };
+  json.key("registration").list(registrations, [&](const auto& registration) {
+    json.begin_array();
+    json.value(time_json(registration.at));
     json.integer(registration.leader.value());
     json.integer(registration.epoch.value());
-    json.begin_array();
-    for (const BrokerId broker : registration.isr) json.integer(broker.value());
-    json.end_array();
+    json.list(registration.isr, write_id);
     // The replicas are listed only if a reassignment makes them differ from the list of all replicas.
-    if (registration.replicas.empty() || registration.replicas.size() == all_replicas) return;
-    json.begin_array();
-    for (const BrokerId broker : registration.replicas) json.integer(broker.value());
+    if (!registration.replicas.empty() && registration.replicas.size() != all_replicas)
+      json.list(registration.replicas, write_id);
     json.end_array();
   });
 }
@@ -261,75 +248,45 @@ void LogTracker::write(JsonWriter& json, const World& world, const Resolution& r
                        const Partition& partition) const {
   const auto id = [&](HostIndex host) { return world.hosts[host].node.value(); };
   const std::int64_t tolerance = resolution.tolerance(partition.max_offset());
-  write_count(json, "most", partition.max_offset());
-  json.key("replicas").begin_array();
-  for (const Replica& replica : partition.replicas) json.integer(id(replica.host));
-  json.end_array();
+  const auto write_step = [&](const auto& step) { json.row({time_json(step.first), step.second}); };
+  const auto by_broker = [&](const char* key, const auto& write_replica) {
+    json.key(key).begin_object();
+    for (const Replica& replica : partition.replicas) write_replica(replica, std::to_string(id(replica.host)));
+    json.end_object();
+  };
+  json.field("most", partition.max_offset());
+  json.key("replicas").list(partition.replicas, [&](const Replica& replica) { json.integer(id(replica.host)); });
   write_registrations(json, partition.registrations, partition.replicas.size());
   json.key("beliefs").begin_object();
-  for (const auto& [host, beliefs] : partition.beliefs) {
-    json.key(world.hosts[host].name);
-    write_steps(json, beliefs, [&](const auto& belief) {
-      write_time(json, belief.first);
-      json.integer(belief.second.value());
+  for (const auto& [host, beliefs] : partition.beliefs)
+    json.key(world.hosts[host].name).list(beliefs, [&](const auto& belief) {
+      json.row({time_json(belief.first), belief.second.value()});
     });
-  }
   json.end_object();
-  for (const auto& [key, curve] :
-       {std::pair{"end", &Replica::end}, std::pair{"acknowledged", &Replica::acknowledged}}) {
-    json.key(key).begin_object();
-    for (const Replica& replica : partition.replicas) {
-      json.key(std::to_string(id(replica.host)));
-      write_curve(json, replica.*curve, tolerance, resolution.end);
-    }
-    json.end_object();
-  }
-  write_curve(json.key("visible"), partition.high_watermark, tolerance, resolution.end);
-  json.key("cuts").begin_array();
-  for (const Truncation& truncation : partition.truncations) {
-    json.begin_object();
-    write_time(json, "t", truncation.at);
-    write_count(json, "broker", id(truncation.host));
-    write_count(json, "from", truncation.from);
-    write_count(json, "to", truncation.to);
-    json.key("lost").boolean(truncation.lost);
-    json.end_object();
-  }
-  json.end_array();
-  json.key("starts");
-  write_steps(json, partition.log_starts, [&](const auto& start) {
-    write_time(json, start.first);
-    json.integer(start.second);
+  by_broker("end", [&](const Replica& replica, const std::string& broker) {
+    write_curve(json.key(broker), replica.end, tolerance, resolution.end);
   });
+  by_broker("acknowledged", [&](const Replica& replica, const std::string& broker) {
+    write_curve(json.key(broker), replica.acknowledged, tolerance, resolution.end);
+  });
+  write_curve(json.key("visible"), partition.high_watermark, tolerance, resolution.end);
+  json.key("cuts").list(partition.truncations, [&](const Truncation& cut) {
+    json.record(
+        {{"t", time_json(cut.at)}, {"broker", id(cut.host)}, {"from", cut.from}, {"to", cut.to}, {"lost", cut.lost}});
+  });
+  json.key("starts").list(partition.log_starts, write_step);
   if (std::any_of(partition.replicas.begin(), partition.replicas.end(),
-                  [](const Replica& replica) { return !replica.compacted.empty(); })) {
-    json.key("compacted").begin_object();
-    for (const Replica& replica : partition.replicas) {
-      if (replica.compacted.empty()) continue;
-      json.key(std::to_string(id(replica.host)));
-      write_steps(json, replica.compacted, [&](const CompactionProgress& progress) {
-        write_time(json, progress.at);
-        json.integer(progress.upto);
-        json.integer(progress.records);
+                  [](const Replica& replica) { return !replica.compacted.empty(); }))
+    by_broker("compacted", [&](const Replica& replica, const std::string& broker) {
+      if (replica.compacted.empty()) return;
+      json.key(broker).list(replica.compacted, [&](const CompactionProgress& progress) {
+        json.row({time_json(progress.at), progress.upto, progress.records});
       });
-    }
-    json.end_object();
-  }
-  if (!partition.recreations.empty())
-    write_steps(json.key("recreated"), partition.recreations, [&](const auto& creation) {
-      write_time(json, creation.first);
-      json.integer(creation.second);
     });
-  json.key("offline").begin_object();
-  for (const Replica& replica : partition.replicas) {
-    if (replica.offline_changes.empty()) continue;
-    json.key(std::to_string(id(replica.host)));
-    write_steps(json, replica.offline_changes, [&](const auto& change) {
-      write_time(json, change.first);
-      json.boolean(change.second);
-    });
-  }
-  json.end_object();
+  if (!partition.recreations.empty()) json.key("recreated").list(partition.recreations, write_step);
+  by_broker("offline", [&](const Replica& replica, const std::string& broker) {
+    if (!replica.offline_changes.empty()) json.key(broker).list(replica.offline_changes, write_step);
+  });
 }
 
 }  // namespace kafkasim::sim::page

@@ -45,17 +45,9 @@ void OpenTransactionTracker::write(JsonWriter& json, const World& world, const L
     if (partition.current && end - partition.current->from >= kMinWait) waits.push_back(*partition.current);
     if (waits.empty() || logs.find(tp) == nullptr) continue;
     json.key(world.plan->names->name(tp)).begin_array();
-    for (const Wait& wait : waits) {
-      json.begin_array();
-      write_time(json, wait.from);
-      write_time(json, wait.to);
-      if (wait.producer)
-        json.string(world.hosts[*wait.producer].name);
-      else
-        json.raw("null");
-      json.integer(wait.offset);
-      json.end_array();
-    }
+    for (const Wait& wait : waits)
+      json.row({time_json(wait.from), time_json(wait.to),
+                wait.producer ? JsonScalar{world.hosts[*wait.producer].name} : nullptr, wait.offset});
     json.end_array();
   }
   json.end_object();

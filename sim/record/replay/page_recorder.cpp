@@ -12,7 +12,6 @@
 #include "sim/record/replay/log_tracker.hpp"
 #include "sim/record/replay/open_transaction_tracker.hpp"
 #include "sim/record/replay/queue_tracker.hpp"
-#include "sim/record/replay/result_sections.hpp"
 #include "sim/record/replay/sequence_diagrams.hpp"
 #include "sim/record/replay/settings.hpp"
 #include "sim/run/kernel/event_kind.hpp"
@@ -21,8 +20,6 @@
 
 namespace kafkasim::sim {
 namespace {
-
-constexpr std::size_t kMaxBytes = 400'000;  // for one run, so that a report with six runs is small enough to share
 
 // The limit of 2 s makes a broker outage of a few seconds a plateau of the curves, even in a run of an hour.
 Duration min_plateau_of(const World& world) {
@@ -101,8 +98,7 @@ void PageRecorder::executing(const World& world, std::uint64_t number, const Eve
   Trackers& trackers = *trackers_;
   trackers.update(world);
   trackers.acks.sample(world, event.at);
-  trackers.diagrams.executing(world, number, event,
-                              trackers.hosts.fault_free() && world.history.incarnations().empty());
+  trackers.diagrams.executing(world, number, event, trackers.hosts.fault_free() && world.incarnations.empty());
   trackers.at = event.at;
   trackers.target = event.target;
   if (event.kind == event_kind::packet) {
@@ -182,48 +178,32 @@ void PageRecorder::noted(const World& world, HostIndex host, const Note& note) {
   trackers.diagrams.noted(world, host, note);
 }
 
-std::string PageRecorder::finish(const World& world, const Verdict& verdict, const Result& result,
-                                 const std::vector<std::pair<std::string, std::string>>& series,
-                                 const std::pair<std::string, std::string>& explanations,
-                                 const std::vector<Finding>& findings) {
-  Trackers& trackers = *trackers_;
-  trackers.update(world);
-  trackers.acks.sample(world, world.now() + step_of(world));
-  trackers.acks.finish(View{world}, verdict, trackers.logs, findings);
-  std::string text;
-  // Halves the resolution of the curves until the data is small enough.
-  for (page::Resolution resolution{.end = world.now()}; resolution.divisor >= 50; resolution.divisor /= 2) {
-    JsonWriter json{JsonWriter::Style::one_line};
-    json.begin_object();
-    page::write_run(json, result, world.scenario());
-    page::write_story(json, result, trackers.diagrams, world);
-    json.key("causes").raw(explanations.first);
-    json.key("findings").raw(explanations.second);
-    page::write_faults(json, View{world}, trackers.hosts);
-    page::write_settings(json, world);
-    trackers.hosts.write(json, world, world.now());
-    trackers.control.write(json, world);
-    trackers.logs.write(json, world, resolution);
-    json.key("producers").begin_object();
-    for (const Host& host : world.hosts) {
-      if (world.history.producer(host.index) == nullptr) continue;
-      json.key(host.name).begin_object();
-      page::write_producer_metrics(json, result, host.name);
-      trackers.acks.write(json, host.index, resolution);
-      json.end_object();
-    }
-    json.end_object();
-    trackers.acks.write_record_outcomes(json, world);
-    trackers.groups.write(json, world, trackers.logs, resolution);
-    trackers.transactions.write(json, world, trackers.logs, resolution.end);
-    trackers.queues.write(json, resolution);
-    page::write_series(json, world.scenario(), series);
-    trackers.diagrams.write(json, world);
-    json.end_object();
-    text = json.take();
-    if (text.size() <= kMaxBytes) break;
-  }
-  return text + "\n";
+void PageRecorder::finish(const World& world, const Verdict& verdict, const LossTime& loss_time) {
+  trackers_->update(world);
+  trackers_->acks.sample(world, world.now() + step_of(world));
+  trackers_->acks.finish(View{world}, verdict, loss_time);
+}
+
+void PageRecorder::write(JsonWriter& json, const World& world, const Verdict& verdict,
+                         const page::Resolution& resolution) const {
+  const Trackers& trackers = *trackers_;
+  page::write_settings(json, world);
+  trackers.hosts.write(json, world, world.now());
+  trackers.control.write(json, world);
+  trackers.logs.write(json, world, resolution);
+  trackers.acks.write_record_outcomes(json, world, verdict);
+  trackers.groups.write(json, world, trackers.logs, resolution);
+  trackers.transactions.write(json, world, trackers.logs, resolution.end);
+  trackers.queues.write(json, resolution);
+  trackers.diagrams.write(json, world);
+}
+
+void PageRecorder::write_producer(JsonWriter& json, HostIndex producer, const page::Resolution& resolution) const {
+  trackers_->acks.write(json, producer, resolution);
+}
+
+void PageRecorder::write_cause_diagram(JsonWriter& json, const World& world, std::uint64_t event) const {
+  trackers_->diagrams.write_cause_diagram(json, "led", world, event);
 }
 
 }  // namespace kafkasim::sim

@@ -1,23 +1,23 @@
-// Observes a run and produces page.json, the data from which the HTML report replays the run.
-// sim/present/page/README.md describes the format.
+// Observes a run and keeps the curves and steps from which the HTML report replays it. sim/present/page_data joins them
+// with the result of the analysis.
 #pragma once
 
+#include <functional>
 #include <memory>
 #include <string>
-#include <string_view>
-#include <utility>
-#include <vector>
 
 #include "sim/run/world/observer.hpp"
 
 namespace kafkasim::sim {
 
-struct Finding;
-struct Result;
+class JsonWriter;
 struct Verdict;
+namespace page {
+struct Resolution;
+}
 
-/// The name of the data file in the directory of a run.
-inline constexpr std::string_view kPageData = "page.json";
+/// When the records were lost that this producer got acknowledged at that time.
+using LossTime = std::function<Instant(const std::string& producer, TopicPartition, Instant acknowledged)>;
 
 class PageRecorder : public EventObserver {
  public:
@@ -28,11 +28,13 @@ class PageRecorder : public EventObserver {
   void skipped(const World& world, Instant from) override;
   void noted(const World& world, HostIndex host, const Note& note) override;
 
-  /// Returns the data of the finished run. `series` has the tables of series/ by name. `explanations` has the keys
-  /// `causes` and `findings` as JSON. `findings` provides the times of the losses.
-  std::string finish(const World& world, const Verdict& verdict, const Result& result,
-                     const std::vector<std::pair<std::string, std::string>>& series,
-                     const std::pair<std::string, std::string>& explanations, const std::vector<Finding>& findings);
+  /// Call it once, after the last event. The next functions then add keys to the open JSON object.
+  void finish(const World& world, const Verdict& verdict, const LossTime& loss_time);
+  /// The settings, machines, partitions, records and groups.
+  void write(JsonWriter& json, const World& world, const Verdict& verdict, const page::Resolution& resolution) const;
+  void write_producer(JsonWriter& json, HostIndex producer, const page::Resolution& resolution) const;
+  /// The messages that led to an event, if they were kept.
+  void write_cause_diagram(JsonWriter& json, const World& world, std::uint64_t event) const;
 
  private:
   struct Trackers;

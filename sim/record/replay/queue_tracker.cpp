@@ -30,9 +30,7 @@ void QueueTracker::write(JsonWriter& json, const Resolution& resolution) const {
     for (const Series& series : *list) {
       if (series.curve.max() == 0) continue;  // a service stores no messages
       json.begin_object();
-      write_text(json, "who", series.name);
-      write_text(json, "what", series.metric);
-      write_count(json, "most", series.curve.max());
+      json.fields({{"who", series.name}, {"what", series.metric}, {"most", series.curve.max()}});
       write_curve(json.key("curve"), series.curve, resolution.tolerance(series.curve.max()), resolution.end);
       json.end_object();
     }

@@ -234,29 +234,18 @@ void SequenceDiagrams::write(JsonWriter& json, const World& world, const Diagram
   for (const Diagram::Message& message : diagram.messages)
     start = std::min(start, message.sent), lane(message.from), lane(message.to);
   for (const Mark& entry : diagram.marks) start = std::min(start, entry.at), lane(entry.host);
-  const auto millis = [&](Instant at) { json.raw(seconds((at - start) * 1000)); };
+  const auto millis = [&](Instant at) { return JsonText{seconds((at - start) * 1000)}; };
   json.key("lanes").begin_array();
   for (const auto& [rank, host] : lanes) json.string(world.hosts[host].name);
   json.end_array();
   json.key("messages").begin_array();
-  for (const Diagram::Message& message : diagram.messages) {
-    json.begin_array();
-    millis(message.sent);
-    json.string(world.hosts[message.from].name);
-    millis(message.arrived);
-    json.string(world.hosts[message.to].name);
-    json.string(message.label);
-    json.end_array();
-  }
+  for (const Diagram::Message& message : diagram.messages)
+    json.row({millis(message.sent), world.hosts[message.from].name, millis(message.arrived),
+              world.hosts[message.to].name, message.label});
   json.end_array();
   json.key("marks").begin_array();
-  for (const Mark& entry : diagram.marks) {
-    json.begin_array();
-    millis(entry.at);
-    json.string(world.hosts[entry.host].name);
-    json.string(std::string{entry.label} + entry.suffix);
-    json.end_array();
-  }
+  for (const Mark& entry : diagram.marks)
+    json.row({millis(entry.at), world.hosts[entry.host].name, std::string{entry.label} + entry.suffix});
   json.end_array();
 }
 
@@ -273,10 +262,10 @@ void SequenceDiagrams::write(JsonWriter& json, const World& world) const {
   json.key("closeups").begin_array();
   for (const auto& [host, entry] : batch_diagrams_) {
     json.begin_object();
-    write_text(json, "who", world.hosts[host].name);
-    write_time(json, "t", entry.watched.at);
-    write_count(json, "records", entry.watched.records);
-    write_text(json, "partition", world.plan->names->name(entry.watched.tp));
+    json.fields({{"who", world.hosts[host].name},
+                 {"t", time_json(entry.watched.at)},
+                 {"records", entry.watched.records},
+                 {"partition", world.plan->names->name(entry.watched.tp)}});
     write(json, world, entry.diagram);
     json.end_object();
   }

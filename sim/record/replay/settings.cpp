@@ -16,7 +16,7 @@ namespace kafkasim::sim::page {
 namespace {
 
 void write_values(JsonWriter& json, const SettingValues& values) {
-  for (const auto& [name, value] : values) write_text(json, name, value);
+  for (const auto& [name, value] : values) json.field(name, value);
 }
 
 std::string rate_label(const RateSpec& rate) {
@@ -67,18 +67,17 @@ std::string timeline_entry_text(const Entry& entry) {
 void write_clients(JsonWriter& json, const Scenario& scenario) {
   for (const ProducerSpec& producer : scenario.producers) {
     json.key(producer.name).begin_object();
-    write_text(json, "rate", rate_label(producer.rate));
-    write_text(json, "key", key_text(producer.key));
+    json.fields({{"rate", rate_label(producer.rate)}, {"key", key_text(producer.key)}});
     write_values(json, setting_values(producer.config));
     json.end_object();
   }
   for (const GroupSpec& group : scenario.consumers) {
     json.key(group.name).begin_object();
     const MemberSpec& member = group.members.empty() ? group.prototype : group.members.front();
-    write_count(json, "members", std::ssize(group.members));
-    write_text(json, "commit", kCommits[static_cast<std::size_t>(member.commit)]);
+    json.fields(
+        {{"members", std::ssize(group.members)}, {"commit", kCommits[static_cast<std::size_t>(member.commit)]}});
     if (member.process.kind == DistributionSpec::Kind::constant)
-      write_text(json, "time per record", short_duration(Duration{member.process.first}));
+      json.field("time per record", short_duration(Duration{member.process.first}));
     write_values(json, member_setting_values(member, scenario.cluster.config.share));
     json.end_object();
   }
@@ -94,7 +93,7 @@ void write_settings(JsonWriter& json, const World& world) {
     if (host.role == Role::broker) json.integer(host.node.value());
   json.end_array();
   json.key("racks").begin_object();
-  for (const auto& [broker, rack] : scenario.cluster.racks) write_text(json, std::to_string(broker), rack);
+  for (const auto& [broker, rack] : scenario.cluster.racks) json.field(std::to_string(broker), rack);
   json.end_object();
   json.key("producers").begin_object();
   for (const ProducerSpec& producer : scenario.producers) {
@@ -109,21 +108,20 @@ void write_settings(JsonWriter& json, const World& world) {
   for (const ProducerSpec& producer : scenario.producers) taken.insert(producer.name);
   for (const GroupSpec& group : scenario.consumers) taken.insert(group.name);
   json.key("cluster").begin_object();
-  write_count(json, "brokers", scenario.cluster.brokers);
+  json.field("brokers", scenario.cluster.brokers);
   write_values(json, setting_values(scenario.cluster.config));
   json.end_object();
   write_clients(json, scenario);
   for (const TopicSpec& topic : scenario.topics) {
     if (!taken.insert(topic.name).second) continue;
     json.key(topic.name).begin_object();
-    write_count(json, "partitions", topic.partitions);
-    write_count(json, "replication factor", topic.replication_factor);
+    json.fields({{"partitions", topic.partitions}, {"replication factor", topic.replication_factor}});
     write_values(json, without_newer_settings(setting_values(topic.config), scenario.release, Section::topic));
     json.end_object();
   }
   json.end_object();
   json.key("min_isr").begin_object();
-  for (const TopicSpec& topic : scenario.topics) write_count(json, topic.name, topic.config.min_insync_replicas);
+  for (const TopicSpec& topic : scenario.topics) json.field(topic.name, topic.config.min_insync_replicas);
   json.end_object();
   json.key("timeline").begin_array();
   for (const Entry& entry : scenario.timeline)

@@ -2,6 +2,7 @@
 
 #include "sim/common/text/number_format.hpp"
 #include "sim/run/history/history.hpp"
+#include "sim/run/progress/lag_sum.hpp"
 
 namespace kafkasim::sim {
 
@@ -14,7 +15,7 @@ void add_outside_figures(const View& view, Result& result) {
   for (const auto& [id, group] : history->groups)
     figures->groups.emplace_back(
         printable_line(view.names().group(id)),
-        OutsideGroupFigures{judge_outside_group(view, id), outside_group_lag(view, id), group.rebalances});
+        OutsideGroupFigures{judge_outside_group(view, id), lag_sum(view, id, LagKind::committed), group.rebalances});
   figures->has_witness = history->has_witness;
   figures->behind = history->behind;
   result.outside = std::move(figures);

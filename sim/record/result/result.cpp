@@ -12,15 +12,18 @@
 #include "sim/run/check/failover.hpp"
 #include "sim/run/check/outages.hpp"
 #include "sim/run/check/pauses.hpp"
-#include "sim/run/check/positions.hpp"
+#include "sim/run/history/controller_history.hpp"
 #include "sim/run/history/group_terms.hpp"
 #include "sim/run/metrics/metric_table.hpp"
+#include "sim/run/metrics/outcome_fingerprint.hpp"
+#include "sim/run/progress/group_view.hpp"
+#include "sim/run/progress/progress.hpp"
 #include "sim/run/queues/queue_runtime.hpp"
 #include "sim/run/simulation/settled.hpp"
 #include "sim/run/simulation/simulation.hpp"
-#include "sim/run/world/group_view.hpp"
 #include "sim/run/world/mirror_state.hpp"
 #include "sim/run/world/producer_driver.hpp"
+#include "sim/run/world/registry_state.hpp"
 #include "sim/run/world/timeline.hpp"
 
 namespace kafkasim::sim {
@@ -55,14 +58,11 @@ class Filler {
       if (i < checks.size()) at = checks[i].at;
       if (i >= final_from) at = view_.now();
       const Place& place = outcomes[i].place;
-      if (!at && outcomes[i].text.starts_with("gets: "))
-        for (std::size_t entry = 0; entry < view_.scenario().timeline.size(); ++entry)
-          if (view_.scenario().timeline[entry].place == place && view_.timeline().entries[entry].applied_at != kNever)
-            at = view_.timeline().entries[entry].applied_at;
+      if (const std::optional<std::size_t> entry = outcomes[i].gets)
+        if (const Instant applied = view_.timeline().entries[*entry].applied_at; applied != kNever) at = applied;
       result_.expectations.push_back({outcomes[i].text, outcomes[i].holds, outcomes[i].value, at,
-                                      place.line > 0 ? place.file + ":" + std::to_string(place.line) : "", place.line});
-      result_.expectations.back().measured = outcomes[i].measured;
-      result_.expectations.back().dimension = outcomes[i].dimension;
+                                      place.line > 0 ? place.file + ":" + std::to_string(place.line) : "", place.line,
+                                      outcomes[i].measured, outcomes[i].dimension, outcomes[i].gets.has_value()});
     }
   }
 
@@ -165,7 +165,7 @@ class Filler {
     }
   }
 
-  void groups(const LagMeter& lag) {
+  void groups() {
     for (const GroupSpec& spec : view_.scenario().consumers) {
       const GroupHistory* history = view_.history().group(spec.name);
       if (history == nullptr) continue;
@@ -197,28 +197,26 @@ class Filler {
       if (spec.share()) result_.share_groups.emplace_back(spec.name, share_figures(view_, spec, delivery));
       result_.delivery.emplace_back(spec.name, delivery);
       result_.end_to_end_latency.emplace_back(spec.name, latency_of(history->end_to_end));
-      LagFigures figures;
-      if (const Value now = metric_of_group("lag", spec.share()).evaluate({view_, subject, &verdict_}); !now.is_none())
-        figures.at_end = now.number;
-      if (const auto found = lag.groups().find(spec.name); found != lag.groups().end()) {
-        figures.max = std::max(found->second.max, figures.at_end.value_or(0));
-        figures.max_partition = found->second.max_partition;
-        figures.with_traffic = found->second.with_traffic;
-        figures.at_first_commit = found->second.at_first_commit;
-        if (found->second.drained != kNever) figures.drained = found->second.drained;
-      }
-      if (const MovedClient* moved = moved_client(view_, spec.name)) {
-        if (moved->max_lag >= figures.max) {
-          figures.max = moved->max_lag;
-          figures.at_first_commit = false;
-          figures.drained = moved->drained == kNever ? std::nullopt : std::optional{moved->drained};
-        }
-        figures.max_partition = std::max(figures.max_partition, moved->max_partition_lag);
-        figures.with_traffic = moved->lag_with_traffic;
-      }
-      result_.lag.emplace_back(spec.name, figures);
       if (spec.assign.empty() && !spec.share()) result_.groups.emplace_back(spec.name, group(spec.name, *history));
     }
+  }
+
+  void mirror() {
+    if (view_.mirror() == nullptr) return;
+    MirrorFigures& all = result_.mirror.emplace();
+    for (const auto& [tp, partition] : view_.mirror()->partitions) {
+      const MirrorCounts counts = mirror_counts(view_, tp);
+      all = {all.mirrored + counts.mirrored, all.duplicates + counts.duplicates, all.lag + counts.lag,
+             all.not_mirrored + counts.not_mirrored(), all.deleted + counts.deleted.size()};
+    }
+  }
+
+  void schemas() {
+    if (view_.registry() == nullptr) return;
+    for (const SchemaEvent& event : view_.registry()->events)
+      if (const bool reads = event.kind == SchemaEvent::Kind::reads; reads || event.kind == SchemaEvent::Kind::writes)
+        result_.schemas.push_back({view_.host(event.host).name, view_.names().topic(event.partition.topic),
+                                   event.version, reads ? event.other : 0});
   }
 
   void effects() {
@@ -269,6 +267,7 @@ class Filler {
     figures.lost = all.lost.total();
     figures.lost_unacked = all.lost_unacked.total();
     figures.failed_in_log = all.failed_in_log.total();
+    figures.uncertain = all.uncertain.total();
     figures.duplicated = all.duplicated.total();
     figures.copied = found->second.duplicated_records.size();
     figures.reordered = all.reordered.total();
@@ -337,7 +336,7 @@ class Filler {
       std::vector<std::string> owned;
       for (const TopicPartition tp : host.consumer()->assignment()) owned.push_back(view_.names().name(tp));
       for (const TopicPartition tp : host.consumer()->assignment())
-        if (owner_of(view_, name, tp) == host.consumer()) result.owners[view_.names().name(tp)] = host.name;
+        if (GroupProgress{view_, name}.owner(tp) == host.consumer()) result.owners[view_.names().name(tp)] = host.name;
       result.assignment.emplace_back(host.name, std::move(owned));
     }
     for (const Rebalance& one : history.rebalances)
@@ -479,7 +478,7 @@ Message describe_control_plane(const ClusterSpec& cluster) {
 }
 
 Result make_result(const Simulation& simulation, const Verdict& verdict, const std::vector<Outcome>& outcomes,
-                   const LagMeter& lag) {
+                   LagMeter& lag) {
   const View view = simulation.view();
   const Scenario& scenario = view.scenario();
   Result result;
@@ -492,10 +491,11 @@ Result make_result(const Simulation& simulation, const Verdict& verdict, const s
   result.kafka = scenario.kafka;
   result.control_plane = describe_control_plane(scenario.cluster);
   if (result.control_plane)
-    for (const ControllerTerm& term : view.history().controllers().terms())
+    for (const ControllerTerm& term : view.controllers().terms())
       result.controllers.push_back({view.host(term.host).name, term.epoch, {term.begin, term.end}});
   result.seed = scenario.seed;
-  result.fingerprint = simulation.fingerprint().hex();
+  result.fingerprint = outcome_fingerprint(simulation.fingerprint(), view, verdict);
+  result.events_fingerprint = simulation.fingerprint().hex();
   Filler filler{simulation, verdict, result};
   filler.expectations(outcomes);
   filler.shown();
@@ -503,7 +503,11 @@ Result make_result(const Simulation& simulation, const Verdict& verdict, const s
   filler.timeline();
   filler.records();
   filler.applications();
-  filler.groups(lag);
+  filler.groups();
+  for (std::size_t group = 0; group < scenario.consumers.size(); ++group)
+    result.lag.emplace_back(scenario.consumers[group].name, lag.finish(simulation.world(), group));
+  filler.mirror();
+  filler.schemas();
   add_outside_figures(view, result);
   filler.effects();
   filler.partitions();

@@ -49,6 +49,7 @@ struct ExpectationResult {
   int line = 0;
   Value measured{};  // the value, to be compared with other runs'; not in the document
   Dimension dimension = Dimension::any;
+  bool of_call = false;  // a failed `gets` check; not in the document
 };
 
 /// A line of `show`.
@@ -89,6 +90,7 @@ struct RecordFigures {
   std::int64_t removed = 0, duplicated = 0, reordered = 0, reordered_by_key = 0, split_keys = 0, not_taken = 0;
   std::map<std::string, std::int64_t> errors, exceptions;
   // Not in the document:
+  std::int64_t uncertain = 0;  // see RecordVerdict
   std::int64_t copied = 0;     // records that have further copies
   std::int64_t resent = 0;     // sent again by the application, as they had failed
   Duration gap{};              // longest time without an acknowledgement, be it in one partition
@@ -167,13 +169,17 @@ struct LatencyFigures {
 /// latency's.
 using SplitFigures = std::array<LatencyFigures, kLatencyParts>;
 
-struct LagFigures {
-  std::int64_t max = 0;
-  std::optional<std::int64_t> at_end;  // none: the group has no commit that could be compared
-  std::int64_t with_traffic = 0;       // when the traffic ended; not in the document
-  bool at_first_commit = false;        // the maximum was there when the group first committed; not in the document
-  std::int64_t max_partition = 0;      // the most that one partition ever had
-  std::optional<Instant> drained;      // first instant without lag after the maximum
+/// Of all mirrored partitions.
+struct MirrorFigures {
+  std::int64_t mirrored = 0, duplicates = 0, lag = 0, not_mirrored = 0;
+  std::int64_t deleted = 0;  // of not_mirrored: not by compaction; not in the document
+};
+
+/// A client has written or read a version of a topic's schema.
+struct SchemaUse {
+  std::string client, topic;
+  int version = 0;
+  int reader = 0;  // the consumer's own version; 0 for a producer
 };
 
 struct Span {
@@ -267,7 +273,8 @@ struct Result {
   std::string scenario, question, about, file, variant, kafka;  // question, about and file: not in the document
   std::vector<Trait> traits;                                    // the same
   std::uint64_t seed = 1;
-  std::string fingerprint;
+  std::string fingerprint;         // of the events and the outcome
+  std::string events_fingerprint;  // of the events alone
   std::vector<ExpectationResult> expectations;
   std::vector<ShownValue> shown;
   std::vector<AskedResult> asked;  // not in the document
@@ -279,6 +286,8 @@ struct Result {
   Named<LatencyFigures> produce_latency, end_to_end_latency;
   Named<SplitFigures> latency_split;  // by producer
   Named<LagFigures> lag;
+  std::optional<MirrorFigures> mirror;
+  std::vector<SchemaUse> schemas;  // not in the document
   Named<GroupFigures> groups;
   Named<ShareGroupFigures> share_groups;
   Named<PartitionFigures> partitions;
@@ -312,7 +321,7 @@ Message describe_control_plane(const ClusterSpec& cluster);
 
 /// Of a run that is over.
 Result make_result(const Simulation& simulation, const Verdict& verdict, const std::vector<Outcome>& outcomes,
-                   const LagMeter& lag);
+                   LagMeter& lag);
 
 /// Places of the answers to a question that all variants bear out which have a say in it: of a good question one.
 std::vector<std::size_t> right_answers(const std::vector<Result>& variants, std::size_t question);

@@ -4,6 +4,7 @@
 
 #include "sim/run/check/share_groups.hpp"
 #include "sim/run/history/share_history.hpp"
+#include "sim/run/progress/progress.hpp"
 #include "sim/run/world/host.hpp"
 
 namespace kafkasim::sim {
@@ -31,7 +32,7 @@ ShareGroupFigures share_figures(const View& view, const GroupSpec& group, Delive
         share_partition_of(view, group.name, tp).value_or(core::SharePartitionView{}).acquired;
     figures.partitions.emplace_back(view.names().name(tp),
                                     SharePartitionFigures{partition.start_offset(), acquired, partition.archived.size(),
-                                                          share_lag(view, group.name, tp)});
+                                                          GroupProgress{view, group.name}.lag(LagKind::committed, tp)});
     (from_start ? delivery.came_late : delivery.passed_over) += partition.began;
     delivery.acquired += acquired;
     delivery.archived += partition.archived.size();

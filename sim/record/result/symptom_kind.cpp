@@ -7,6 +7,7 @@
 
 #include "sim/common/text/number_format.hpp"
 #include "sim/record/result/result.hpp"
+#include "sim/scenario/model/mirror_spec.hpp"
 
 namespace kafkasim::sim {
 namespace {
@@ -52,7 +53,7 @@ std::int64_t producer_amount(const RecordFigures& figures, SymptomKind kind) {
     case SymptomKind::reordered:
       return figures.reordered > figures.duplicated ? figures.reordered : 0;  // duplicates alone do not count
     case SymptomKind::uncertain:
-      return figures.failed_in_log;
+      return figures.uncertain;
     case SymptomKind::duplicated:
       return figures.duplicated;
     case SymptomKind::outage:
@@ -148,13 +149,15 @@ void each_amount(const Result& result, SymptomKind kind, bool for_one_client, Vi
   for (const auto& [name, figures] : result.delivery)
     if (!is_measured_by_output(result, name, kind)) visit(name, group_amount(figures, kind));
   for (const auto& [name, figures] : result.effects) visit(name, pipeline_amount(figures, kind));
+  if (result.mirror && kind == SymptomKind::skipped) visit(kMirrorName, result.mirror->deleted);
   for (const auto& [name, figures] : result.senders) visit(name, sender_amount(figures, kind));
   for (const auto& [name, figures] : result.receivers) visit(name, receiver_amount(figures, kind));
   if (kind == SymptomKind::lag) {
     // A group that never commits has no lag, but it can still leave records unread.
     std::map<std::string_view, std::int64_t> unread;
     for (const auto& [name, figures] : result.delivery) unread.try_emplace(name, figures.unread);
-    for (const auto& [name, figures] : result.lag) visit(name, std::max(figures.with_traffic, unread[name]));
+    for (const auto& [name, figures] : result.lag)
+      visit(name, std::max(figures.with_traffic.value_or(0), unread[name]));
   }
   if (kind == SymptomKind::pause)
     for (const auto& [name, figures] : result.groups) visit(name, figures.longest_pause().count());
@@ -203,6 +206,7 @@ std::vector<std::string> clients_of(const Result& result) {
   };
   for (const auto& [name, figures] : result.records) add(name);
   for (const auto& [name, figures] : result.delivery) add(name);
+  if (result.mirror && result.mirror->deleted > 0) clients.emplace_back(kMirrorName);
   for (const auto& [name, figures] : result.senders) add(name);
   for (const auto& [name, figures] : result.receivers) add(name);
   return clients;

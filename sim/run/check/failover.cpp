@@ -4,9 +4,10 @@
 
 #include "core/log/log.hpp"
 #include "core/replication/partition.hpp"
-#include "sim/run/check/positions.hpp"
 #include "sim/run/check/verdict.hpp"
 #include "sim/run/history/history.hpp"
+#include "sim/run/progress/log_records.hpp"
+#include "sim/run/world/host.hpp"
 #include "sim/run/world/mirror_state.hpp"
 
 namespace kafkasim::sim {
@@ -62,9 +63,25 @@ Duration mirror_lag_time(const View& view, TopicPartition tp) {
   return std::max(Duration{}, view.now() - oldest);
 }
 
-std::optional<std::int64_t> unread_after_failover(const View& view, std::string_view group, TopicPartition tp) {
-  const MovedClient* client = moved_client(view, group);
-  return client == nullptr ? std::nullopt : std::optional{view.mirror()->unread(*client, tp)};
+MirrorCounts mirror_counts(const View& view, TopicPartition tp) {
+  const MirroredPartition* partition = mirrored_partition(view, tp);
+  if (partition == nullptr) return {};
+  MirrorCounts counts{partition->remote.end(), partition->duplicates, mirror_lag(view, tp)};
+  const PartitionHistory& history = view.history().partition(tp);
+  const auto add = [&](std::int64_t first, std::int64_t end) {
+    each_gap(history.markers, first, end, [&](std::int64_t from, std::int64_t to) {
+      counts.compacted += history.compacted.count(from, to);
+      each_gap(history.compacted, from, to, [&](std::int64_t a, std::int64_t b) { counts.deleted.insert(a, b); });
+    });
+  };
+  for (const auto& [first, end] : partition->skipped.intervals()) add(first, end);
+  // The mirror will never get the offsets below the log start offset, unless they are in flight.
+  const core::Log* log = authoritative_log(view, tp);
+  std::int64_t gone = log == nullptr ? 0 : log->log_start().value();
+  if (const auto& fetch = partition->in_flight; fetch && !fetch->runs.empty() && view.host(view.mirror()->host).up())
+    gone = std::min(gone, fetch->runs.front().source());
+  add(partition->replicated, gone);
+  return counts;
 }
 
 void store_second_cluster(const View& view, StoredRecords& stored) {
@@ -98,7 +115,7 @@ void judge_failover(const View& view, Verdict& verdict) {
     ProducerVerdict& result = verdict.producers[producer];
     RecordVerdict& records = result.by_partition[tp];
     if (!run.duplicate) {
-      if (payload.state == Payload::State::failed) records.failed_in_log.add(payload.done, run.count);
+      if (payload.state == Payload::State::failed) records.uncertain.add(payload.done, run.count);
       return;
     }
     records.duplicated.add(run.written, run.count);

@@ -8,6 +8,7 @@
 #include <string_view>
 
 #include "core/protocol/batch.hpp"
+#include "sim/run/history/interval_set.hpp"
 
 namespace kafkasim::sim {
 
@@ -27,8 +28,17 @@ bool is_failed_over(const View& view, TopicPartition tp);
 std::int64_t mirror_lag(const View& view, TopicPartition tp);
 /// The age of the oldest of those records.
 Duration mirror_lag_time(const View& view, TopicPartition tp);
-/// The records that a group has not received in the second cluster. None if the group has not failed over.
-std::optional<std::int64_t> unread_after_failover(const View& view, std::string_view group, TopicPartition tp);
+
+/// What has become of the records of a source partition in the mirror.
+struct MirrorCounts {
+  std::int64_t mirrored = 0, duplicates = 0, lag = 0;  // `mirrored` includes the duplicates
+  // The records that left the source before the mirror fetched them.
+  std::int64_t compacted = 0;
+  IntervalSet deleted{};  // their offsets
+
+  std::int64_t not_mirrored() const { return compacted + deleted.size(); }
+};
+MirrorCounts mirror_counts(const View& view, TopicPartition tp);
 
 /// Adds the records of the partitions that have failed over. It leaves out the mirror's duplicates.
 void store_second_cluster(const View& view, StoredRecords& stored);

@@ -6,8 +6,8 @@
 
 #include "core/log/log.hpp"
 #include "core/replication/partition.hpp"
-#include "sim/run/check/positions.hpp"
 #include "sim/run/history/history.hpp"
+#include "sim/run/progress/log_records.hpp"
 #include "sim/run/world/view.hpp"
 
 namespace kafkasim::sim {

@@ -3,11 +3,10 @@
 #include <algorithm>
 #include <map>
 
-#include "core/group/coordinator.hpp"
 #include "core/log/log.hpp"
 #include "core/replication/partition.hpp"
-#include "sim/run/check/positions.hpp"
 #include "sim/run/history/history.hpp"
+#include "sim/run/progress/progress.hpp"
 
 namespace kafkasim::sim {
 namespace {
@@ -16,14 +15,6 @@ const IntervalSet& offsets_of_epoch(const OffsetsByEpoch& offsets, LeaderEpoch e
   static const IntervalSet kNone;
   const auto found = offsets.find(epoch);
   return found == offsets.end() ? kNone : found->second;
-}
-
-// The coordinator also knows the offsets that transactions have committed.
-std::int64_t final_commit(const View& view, GroupId group, TopicPartition tp, const OutsideReading& reading) {
-  if (const core::GroupCoordinator* coordinator = view.coordinator(group))
-    if (const auto found = coordinator->committed(group).find(tp); found != coordinator->committed(group).end())
-      return found->second.offset.value();
-  return reading.committed.value();
 }
 
 OffsetsByEpoch records_between(const core::Log& log, std::int64_t from, std::int64_t to) {
@@ -69,8 +60,11 @@ std::optional<OutsideLogFacts> outside_log_facts(const View& view, GroupId group
   if (view.metadata().incarnations.of(tp.topic) != incarnation) return reading.before_deletion;
   const core::Log* log = authoritative_log(view, tp);
   if (log == nullptr) return std::nullopt;
-  return OutsideLogFacts{records_between(*log, reading.began, final_commit(view, group, tp, reading)),
-                         fetched_and_lost(*log, reading)};
+  // The coordinator also knows the offsets that transactions have committed.
+  const Offset committed = GroupProgress{view, group}.committed(tp);
+  return OutsideLogFacts{
+      records_between(*log, reading.began, (committed.known() ? committed : reading.committed).value()),
+      fetched_and_lost(*log, reading)};
 }
 
 OutsideGroupVerdict judge_outside_group(const View& view, GroupId group, std::optional<OutsideLog> only) {
@@ -100,16 +94,6 @@ OutsideGroupVerdict judge_outside_group(const View& view, GroupId group, std::op
   if (history.shared_witness || !view.outside()->has_witness)
     verdict.processed = verdict.processed_again = verdict.unprocessed = std::nullopt;
   return verdict;
-}
-
-std::optional<std::int64_t> outside_group_lag(const View& view, GroupId group) {
-  const core::GroupCoordinator* coordinator = view.coordinator(group);
-  if (coordinator == nullptr) return std::nullopt;
-  std::optional<std::int64_t> lag;
-  for (const auto& [tp, committed] : coordinator->committed(group))
-    if (const core::Partition* leader = view.leader_replica(tp); leader != nullptr && committed.offset.known())
-      lag = lag.value_or(0) + std::max<std::int64_t>(0, leader->high_watermark() - committed.offset);
-  return lag;
 }
 
 void judge_outside_order(const View& view, Verdict& verdict) {

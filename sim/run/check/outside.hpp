@@ -22,8 +22,6 @@ struct OutsideGroupVerdict {
 OutsideGroupVerdict judge_outside_group(const View& view, GroupId group, std::optional<OutsideLog> only = {});
 /// Returns nothing if that log is gone, and its facts were not saved. The group must have used it.
 std::optional<OutsideLogFacts> outside_log_facts(const View& view, GroupId group, const OutsideLog& read);
-/// The sum of the high watermarks minus the committed offsets. It has no value without a commit or a coordinator.
-std::optional<std::int64_t> outside_group_lag(const View& view, GroupId group);
 
 /// Replaces the counts of reordered records. An application can have several producers, and Kafka promises no order
 /// between them.

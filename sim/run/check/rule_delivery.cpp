@@ -2,10 +2,10 @@
 #include <algorithm>
 
 #include "core/log/log.hpp"
-#include "sim/run/check/positions.hpp"
 #include "sim/run/check/share_groups.hpp"
 #include "sim/run/check/verdict.hpp"
 #include "sim/run/history/history.hpp"
+#include "sim/run/progress/progress.hpp"
 
 namespace kafkasim::sim {
 namespace {
@@ -56,11 +56,12 @@ void judge_delivery(const View& view, Verdict& verdict) {
     GroupVerdict& result = verdict.groups[spec.name];
     for (const auto& [tp, handed] : group.partitions) result.by_partition[tp].out_of_order = handed.out_of_order;
     if (spec.share()) judge_share_delivery(view, spec, result);
-    for (const TopicPartition tp : spec.share() ? std::vector<TopicPartition>{} : partitions_read(view, spec)) {
+    for (const TopicPartition tp :
+         spec.share() ? std::vector<TopicPartition>{} : GroupProgress{view, spec.name}.partitions()) {
       const core::Log* log = authoritative_log(view, tp);
       if (log == nullptr) continue;
       DeliveryVerdict& at = result.by_partition[tp];
-      const Offset stands = position_of(view, spec.name, tp);
+      const Offset stands = GroupProgress{view, spec.name}.position(tp);
       const std::int64_t position = stands.known() ? stands.value() : 0;
       const auto found = group.partitions.find(tp);
       static const IntervalSet kNothing;
@@ -79,7 +80,7 @@ void judge_delivery(const View& view, Verdict& verdict) {
       const IntervalSet received = handed_out.empty() ? kNothing : received_offsets(view, found->second, *log);
       each_gap(received, from_offset, std::min(position, log->log_end().value()),
                [&](std::int64_t from, std::int64_t to) { each_gap(excused, from, to, owed); });
-      at.unread = unread_of(view, spec.name, tp);
+      at.unread = GroupProgress{view, spec.name}.unread(tp);
     }
     for (const auto member : {&DeliveryVerdict::skipped, &DeliveryVerdict::out_of_order})
       result.all.*member = DatedCount::sum([&](auto&& visit) {

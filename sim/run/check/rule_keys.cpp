@@ -5,9 +5,9 @@
 
 #include "core/client/librdkafka_producer/partitioner.hpp"
 #include "core/log/log.hpp"
-#include "sim/run/check/positions.hpp"
 #include "sim/run/check/verdict.hpp"
 #include "sim/run/history/history.hpp"
+#include "sim/run/progress/log_records.hpp"
 #include "sim/run/world/host.hpp"
 #include "sim/run/world/producer_driver.hpp"
 #include "sim/scenario/model/admin_verbs.hpp"

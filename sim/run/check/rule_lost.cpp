@@ -1,112 +1,123 @@
-// Rule: what was acknowledged is in the log; what failed is not, but may be.
+// Puts each sent record into one final class. It was acknowledged, it failed or it has no response. It is in the log,
+// was removed by retention or compaction, or is missing.
+#include "core/base/invariant.hpp"
 #include "core/client/producer.hpp"
 #include "sim/run/check/verdict.hpp"
 #include "sim/run/history/history.hpp"
 #include "sim/run/world/host.hpp"
 
 namespace kafkasim::sim {
-
 namespace {
 
-const IntervalSet& compacted_of(const ProducerHistory& producer, TopicPartition tp) {
-  static const IntervalSet kNothing;
-  const auto at = producer.compacted.find(tp);
-  return at == producer.compacted.end() ? kNothing : at->second.anywhere;
-}
-
-// `removed`: retention took it from the leader's log, so that it is neither there nor lost; nor are records in
-// `compacted`. `runs`: the process that sends it does.
-void check_payload(const Payload& payload, bool removed, bool runs, const IntervalSet& there,
-                   const IntervalSet& compacted, ProducerVerdict& result) {
-  RecordVerdict& at = result.by_partition[payload.partition];
-  for (const RecordRun& run : payload.runs) {
-    const std::int64_t begin = run.first, end = run.first + run.count;
-    std::int64_t gone = 0;
-    const auto each_missing = [&](auto&& visit) {
-      each_gap(there, begin, end, [&](std::int64_t from, std::int64_t to) { each_gap(compacted, from, to, visit); });
-    };
-    if (!removed) each_missing([&gone](std::int64_t from, std::int64_t to) { gone += to - from; });
-    switch (payload.state) {
-      case Payload::State::acked:
-        at.lost.add(payload.done, gone);
-        if (gone > 0)
-          each_missing([&result](std::int64_t from, std::int64_t to) { result.lost_records.insert(from, to); });
-        break;
-      case Payload::State::failed:
-        at.lost_unacked.add(payload.done, gone);
-        break;
-      case Payload::State::pending:
-        at.indeterminate += run.count;
-        at.lost_unacked.add(payload.closed, gone);
-        if (runs) result.under_way += gone;
-        break;
-    }
-  }
-}
-
-// Partitions that hold all records of that producer's answered batches for them: none has to be looked for there.
-class Complete {
+class RecordClasses {
  public:
-  Complete(const ProducerHistory& producer, HostIndex host, const StoredRecords& stored) {
-    producer.payloads.each([&](PayloadId, const Payload& payload) {
-      std::int64_t& missing = missing_[payload.partition];
-      if (payload.state != Payload::State::pending) {
-        missing += payload.records;
+  RecordClasses(const View& view, HostIndex host, const StoredRecords& stored, ProducerVerdict& verdict)
+      : view_{view},
+        host_{view.host(host)},
+        history_{*view.history().producer(host)},
+        stored_{stored},
+        verdict_{verdict} {}
+
+  void classify() {
+    // If a partition's log has as many records as all batches for it, none of them has to be looked for.
+    PartitionMap<std::int64_t> missing;
+    history_.payloads.each([&](PayloadId id, const Payload& payload) {
+      if (payload.superseded) return;
+      const bool pending = payload.state == Payload::State::pending;
+      if (payload.state == Payload::State::acked) {
+        missing[payload.partition] += payload.records;
         return;
       }
-      // Of those without an answer, whatever is there.
-      const IntervalSet& there = stored.records(host, payload.partition);
-      for (const RecordRun& run : payload.runs) missing += there.count(run.first, run.first + run.count);
+      const bool runs = host_.producer() != nullptr && id.client == host_.node.value();
+      const IntervalSet& there = stored_.records(host_.index, payload.partition);
+      for (const RecordRun& run : payload.runs) {
+        missing[payload.partition] += there.count(run.first, run.first + run.count);
+        add_unacknowledged(payload.partition, run.first, run.count, pending ? payload.closed : payload.done, !pending,
+                           runs);
+      }
     });
-    for (auto& [tp, records] : missing_) records -= stored.records(host, tp).size();
+    for (auto& [tp, records] : missing) records -= stored_.records(host_.index, tp).size();
+    history_.payloads.each([&](PayloadId id, const Payload& payload) {
+      if (payload.state == Payload::State::acked && !payload.superseded && missing.at(payload.partition) != 0 &&
+          !history_.removed.contains(id))
+        find_lost(payload);
+    });
+    for (const UnsentRecords& unsent : history_.unsent)
+      add_unacknowledged(unsent.partition, unsent.first, unsent.count, unsent.at, unsent.error != ErrorCode::NONE,
+                         false);
+    if (const core::Producer* producer = host_.producer())
+      producer->each_unsent([&](TopicPartition tp, const RecordRun& run) {
+        add_unacknowledged(tp, run.first, run.count, view_.now(), false, true);
+      });
+    // The requests of a real application do not show all of its records.
+    const RecordCounts& counts = history_.counts;
+    INVARIANT(history_.outside || failed_ == counts.failed, "each failed record is in one final class");
+    INVARIANT(history_.outside || counts.sent == counts.acked + failed_ + pending_,
+              "each sent record is in one final class");
   }
-  bool contains(TopicPartition tp) const { return missing_.find(tp)->second == 0; }
 
  private:
-  PartitionMap<std::int64_t> missing_;  // more than there are where a record lies in several batches
-};
-
-// Records that no batch took along are stored only if the application sent them again.
-std::int64_t judge_unsent(const std::vector<UnsentRecords>& all, HostIndex producer, const StoredRecords& stored,
-                          ProducerVerdict& result) {
-  std::int64_t gone = 0;
-  for (const UnsentRecords& one : all) {
-    std::int64_t there = 0;
-    if (const auto of = stored.producers().find(producer); of != stored.producers().end())
-      for (const auto& [tp, at] : of->second) there += at.records.count(one.first, one.first + one.count);
-    result.by_partition[one.partition].lost_unacked.add(one.at, std::max<std::int64_t>(0, one.count - there));
-    gone += std::max<std::int64_t>(0, one.count - there);
+  void find_lost(const Payload& payload) {
+    static const IntervalSet kNothing;
+    const auto compacted = history_.compacted.find(payload.partition);
+    const IntervalSet& removed = compacted == history_.compacted.end() ? kNothing : compacted->second.anywhere;
+    const auto lose = [&](std::int64_t first, std::int64_t end) {
+      verdict_.by_partition[payload.partition].lost.add(payload.done, end - first);
+      verdict_.lost_records.insert(first, end);
+    };
+    for (const RecordRun& run : payload.runs)
+      each_gap(stored_.records(host_.index, payload.partition), run.first, run.first + run.count,
+               [&](std::int64_t first, std::int64_t end) { each_gap(removed, first, end, lose); });
   }
-  return gone;
-}
 
-// What lies in the buffer of a process that runs at the end.
-std::vector<UnsentRecords> still_queued(const View& view, HostIndex host) {
-  std::vector<UnsentRecords> all;
-  if (const core::Producer* producer = view.host(host).producer())
-    producer->each_unsent([&](TopicPartition tp, const RecordRun& run) {
-      all.push_back({tp, run.first, run.count, run.handed_over, view.now(), ErrorCode::NONE});
+  // The application may have sent such a record again, also to another partition. `running`: its process may yet send
+  // it.
+  void add_unacknowledged(TopicPartition tp, std::int64_t first, std::int64_t count, Instant at, bool failed,
+                          bool running) {
+    if (failed_ + pending_ == 0) collect_records();
+    (failed ? failed_ : pending_) += count;
+    RecordVerdict& records = verdict_.by_partition[tp];
+    if (failed) records.failed_in_log.add(at, in_log_.count(first, first + count));
+    std::int64_t missing = 0;
+    each_gap(in_log_, first, first + count,
+             [&](std::int64_t from, std::int64_t to) { missing += to - from - removed_.count(from, to); });
+    records.lost_unacked.add(at, missing);
+    if (running && !failed) verdict_.under_way += missing;
+  }
+
+  // Only the records of batches without an acknowledgement are of interest.
+  void collect_records() {
+    IntervalSet wanted;
+    history_.payloads.each([&](PayloadId, const Payload& payload) {
+      if (payload.state != Payload::State::acked)
+        for (const RecordRun& run : payload.runs) wanted.insert(run.first, run.first + run.count);
     });
-  return all;
-}
+    for (const UnsentRecords& unsent : history_.unsent) wanted.insert(unsent.first, unsent.first + unsent.count);
+    const auto add = [&wanted](IntervalSet& to, const IntervalSet& records) {
+      for (const auto& [first, end] : records.intervals())
+        if (wanted.count(first, end) > 0) to.insert(first, end);
+    };
+    if (const auto partitions = stored_.producers().find(host_.index); partitions != stored_.producers().end())
+      for (const auto& [tp, partition] : partitions->second) add(in_log_, partition.records);
+    for (const auto& [tp, compacted] : history_.compacted) add(removed_, compacted.anywhere);
+    for (const auto& [id, removal] : history_.removed)
+      if (const Payload* payload = history_.payloads.find(id))
+        for (const RecordRun& run : payload->runs) removed_.insert(run.first, run.first + run.count);
+  }
+
+  const View& view_;
+  const Host& host_;
+  const ProducerHistory& history_;
+  const StoredRecords& stored_;
+  ProducerVerdict& verdict_;
+  std::int64_t failed_ = 0, pending_ = 0;
+  IntervalSet in_log_, removed_;  // by the producer's index, in any partition
+};
 
 }  // namespace
 
 void judge_lost(const View& view, Verdict& verdict, const StoredRecords& stored) {
-  for (const auto& [host, producer] : view.history().producers()) {
-    ProducerVerdict& result = verdict.producers[host];
-    const Complete complete{producer, host, stored};
-    producer.payloads.each([&, who = host, &of = producer](PayloadId id, const Payload& payload) {
-      if (payload.superseded) return;
-      if (payload.state != Payload::State::pending && complete.contains(payload.partition)) return;
-      const Host& at = view.host(who);
-      const bool runs = at.producer() != nullptr && id.client == at.node.value();
-      check_payload(payload, of.removed.contains(id), runs, stored.records(who, payload.partition),
-                    compacted_of(of, payload.partition), result);
-    });
-    judge_unsent(producer.unsent, host, stored, result);
-    result.under_way += judge_unsent(still_queued(view, host), host, stored, result);
-  }
+  for (auto& [host, producer] : verdict.producers) RecordClasses{view, host, stored, producer}.classify();
 }
 
 }  // namespace kafkasim::sim

@@ -5,12 +5,11 @@
 #include <tuple>
 #include <utility>
 
-#include "core/group/coordinator.hpp"
 #include "core/log/log.hpp"
 #include "core/replication/partition.hpp"
-#include "sim/run/check/positions.hpp"
 #include "sim/run/check/verdict.hpp"
 #include "sim/run/history/history.hpp"
+#include "sim/run/progress/progress.hpp"
 #include "sim/run/world/host.hpp"
 #include "sim/run/world/producer_driver.hpp"
 
@@ -77,23 +76,28 @@ class PipelineChecker {
            producer.member.starts_with(group_.name + "/");
   }
 
-  // A new topic with the name of a deleted one has other records at the same offsets.
-  bool is_in_deleted_topic(const RecordOrigin& input) const {
+  // Whether the log has another record at the offset of this input: after a truncation, or in a new topic with the name
+  // of a deleted one.
+  bool is_replaced(const RecordOrigin& input) const {
     const History& history = view_.history();
-    if (history.incarnations().of(input.partition.topic) == 0) return false;
+    const bool was_deleted = history.partition(input.partition).was_deleted;
     const core::Log* log = authoritative_log(view_, input.partition);
-    if (log == nullptr || input.source.preloaded.topic.known() || input.offset < log->first_held()) return true;
-    const Batch* batch = log->batch_at(input.offset);
-    const Payload* payload = batch == nullptr ? nullptr : history.payload(batch->payload);
-    return payload == nullptr || history.producer_of(batch->payload) != input.source.producer ||
-           History::record(*payload, static_cast<std::int32_t>(input.offset - batch->base_offset)).first !=
-               input.number;
+    if (log == nullptr || input.offset < log->log_start()) return was_deleted;
+    const Batch* batch = input.offset < log->first_held() ? nullptr : log->batch_at(input.offset);
+    if (const Payload* payload = batch == nullptr ? nullptr : history.payload(batch->payload)) {
+      const auto delta = static_cast<std::int32_t>(input.offset - batch->base_offset);
+      return RecordSource{*history.producer_of(batch->payload), {}} != input.source ||
+             History::record(*payload, delta).first != input.number;
+    }
+    if (was_deleted || input.source.preloaded.topic.known()) return was_deleted;
+    const EpochEndOffset kept = log->end_offset_for(input.epoch);  // the history has forgotten the batch
+    return kept.epoch.known() && (kept.epoch != input.epoch || input.offset >= kept.end_offset);
   }
 
-  // An input of a deleted topic gets the offset -1, which no check reads.
+  // An input that the log has replaced gets the offset -1, which no check reads.
   InputKey input_of(const ProducerDriver& sender, std::int64_t number) const {
     const RecordOrigin& input = sender.sent_on.at(number);
-    return {input.partition, is_in_deleted_topic(input) ? -1 : input.offset.value()};
+    return {input.partition, is_replaced(input) ? -1 : input.offset.value()};
   }
 
   void read_output(TopicPartition tp) {
@@ -127,22 +131,8 @@ class PipelineChecker {
       std::tie(first.until, first.next) = std::pair{payload.closed, by};
   }
 
-  // The group's committed offset; 0 if it has none.
-  std::int64_t committed(TopicPartition tp) const {
-    const GroupId id = view_.group(group_.name);
-    const core::GroupCoordinator* coordinator = view_.coordinator(id);
-    if (coordinator == nullptr) {  // use the last commit that was acknowledged to a member
-      const auto& acknowledged = view_.history().group(group_.name)->committed;
-      const auto last = acknowledged.find(tp);
-      return last == acknowledged.end() ? 0 : last->second.value();
-    }
-    const auto& offsets = coordinator->committed(id);
-    const auto found = offsets.find(tp);
-    return found == offsets.end() || !found->second.offset.known() ? 0 : found->second.offset.value();
-  }
-
   void compare_input(TopicPartition tp) {
-    const std::int64_t end = committed(tp);
+    const std::int64_t end = std::max<std::int64_t>(0, GroupProgress{view_, group_.name}.committed(tp).value());
     const auto& began = view_.history().group(group_.name)->began;
     const auto first = began.find(tp);  // records below the group's first position are not its input
     const std::int64_t begin = first == began.end() ? 0 : first->second;

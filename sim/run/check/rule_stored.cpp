@@ -5,15 +5,14 @@
 #include "core/log/log.hpp"
 #include "core/replication/partition.hpp"
 #include "sim/run/check/failover.hpp"
-#include "sim/run/check/positions.hpp"
 #include "sim/run/check/verdict.hpp"
 #include "sim/run/history/history.hpp"
+#include "sim/run/progress/log_records.hpp"
 
 namespace kafkasim::sim {
 namespace {
 
-// Records of failed batches that lie in the log all the same. A record that the application sent again is there because
-// of another batch.
+// Records of failed batches that are in the log all the same.
 class FailedInLog {
  public:
   explicit FailedInLog(Verdict& verdict) : verdict_{verdict} {}
@@ -23,7 +22,7 @@ class FailedInLog {
     IntervalSet& known = records_[producer];
     for (const RecordRun& run : payload.runs) {
       const std::int64_t fresh = run.count - known.insert(run.first, run.first + run.count);
-      verdict_.producers[producer].by_partition[tp].failed_in_log.add(payload.done, fresh);
+      verdict_.producers[producer].by_partition[tp].uncertain.add(payload.done, fresh);
     }
   }
 
@@ -31,6 +30,17 @@ class FailedInLog {
   Verdict& verdict_;
   std::map<HostIndex, IntervalSet> records_;
 };
+
+// DeleteRecords can move the log start offset into a batch.
+Batch readable_part(Batch batch, Offset log_start) {
+  const auto deleted = static_cast<std::int32_t>(log_start - batch.base_offset);
+  OffsetRuns runs;
+  for (const OffsetRun& run : batch.runs())
+    if (const std::int32_t first = std::max(run.first, deleted); first < run.end())
+      runs.push_back({first, run.end() - first});
+  batch.kept = OffsetRunsPtr{std::move(runs)};
+  return batch;
+}
 
 }  // namespace
 
@@ -65,7 +75,11 @@ StoredRecords judge_stored(const View& view, Verdict& verdict) {
       const Batch& batch = log->batches()[at];
       // A follower that became leader may still have files below its log start.
       if (batch.base_offset < retired.end() || batch.next_offset() <= log->log_start()) continue;
-      if (const Payload* payload = history.payload(batch.payload))
+      const Payload* payload = history.payload(batch.payload);
+      if (payload == nullptr) continue;
+      if (batch.base_offset < log->log_start())
+        add(tp, *history.producer_of(batch.payload), readable_part(batch, log->log_start()), *payload);
+      else
         add(tp, *history.producer_of(batch.payload), batch, *payload);
     }
   }
@@ -78,6 +92,7 @@ StoredRecords judge_stored(const View& view, Verdict& verdict) {
       record.reordered = at.reordered;
     }
   for (const auto& [host, records] : stored.duplicates()) verdict.producers[host].duplicated_records = records;
+  verdict.misplaced = stored.misplaced();
   return stored;
 }
 

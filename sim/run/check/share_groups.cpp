@@ -5,9 +5,9 @@
 
 #include "core/log/log.hpp"
 #include "core/replication/partition.hpp"
-#include "sim/run/check/positions.hpp"
 #include "sim/run/check/verdict.hpp"
 #include "sim/run/history/share_history.hpp"
+#include "sim/run/progress/progress.hpp"
 #include "sim/run/world/consumer_driver.hpp"
 #include "sim/run/world/host.hpp"
 
@@ -22,11 +22,7 @@ const core::Broker* running_leader(const View& view, TopicPartition tp) {
 }  // namespace
 
 std::optional<core::ShareGroupView> share_group_of(const View& view, std::string_view group) {
-  const TopicId topic = view.names().offsets_topic;
-  const std::int32_t count = view.metadata().partition_count(topic);
-  if (count == 0) return std::nullopt;
-  const core::Broker* coordinator =
-      running_leader(view, {topic, core::coordinator_partition(std::string{group}, count)});
+  const core::Broker* coordinator = running_leader(view, view.offsets_partition(view.group(group)));
   return coordinator == nullptr ? std::nullopt : core::share_group(*coordinator, view.group(group));
 }
 
@@ -40,29 +36,6 @@ std::vector<core::ShareRecordsView> share_records_of(const View& view, std::stri
   const core::Broker* leader = running_leader(view, tp);
   if (leader == nullptr) return {};
   return core::share_records(*leader, {view.group(group), tp});
-}
-
-std::optional<std::int64_t> share_lag(const View& view, std::string_view group, TopicPartition tp) {
-  const SharePartitionHistory* partition = view.share_history(group)->find(tp);
-  const core::Partition* leader = view.leader_replica(tp);
-  if (partition == nullptr || leader == nullptr) return std::nullopt;
-  return partition->lag(leader->high_watermark().value());
-}
-
-std::optional<std::int64_t> share_lag(const View& view, std::string_view group,
-                                      const std::vector<TopicPartition>& partitions) {
-  std::optional<std::int64_t> total;
-  for (const TopicPartition tp : partitions)
-    if (const std::optional<std::int64_t> lag = share_lag(view, group, tp)) total = total.value_or(0) + *lag;
-  return total;
-}
-
-std::int64_t share_backlog(const View& view, std::string_view group, TopicPartition tp) {
-  const SharePartitionHistory* partition = view.share_history(group)->find(tp);
-  const core::Log* log = authoritative_log(view, tp);
-  if (log == nullptr) return 0;
-  if (partition == nullptr) return unread_of(view, group, tp);
-  return partition->lag(log->log_end().value()) - partition->lag(log->log_start().value());
 }
 
 std::vector<const Host*> share_members(const View& view, std::string_view group) {
@@ -102,8 +75,8 @@ void judge_share_delivery(const View& view, const GroupSpec& group, GroupVerdict
             incident.archived && !incident.cause && records > 0)
           skipped.add(incident.last, records);
   }
-  for (const TopicPartition tp : partitions_read(view, group))
-    verdict.by_partition[tp].unread = std::max<std::int64_t>(0, unread_of(view, group.name, tp));
+  for (const TopicPartition tp : GroupProgress{view, group.name}.partitions())
+    verdict.by_partition[tp].unread = GroupProgress{view, group.name}.unread(tp);
 }
 
 std::vector<Message> pending_share_work(const View& view, const GroupSpec& group) {
@@ -125,7 +98,7 @@ std::vector<Message> pending_share_work(const View& view, const GroupSpec& group
   }
   for (const TopicId topic : topics)
     for (const TopicPartition tp : view.partitions(topic))
-      if (share_backlog(view, group.name, tp) > 0)
+      if (GroupProgress{view, group.name}.incomplete(tp) > 0)
         pending.push_back(
             {"summary.pending.share.backlog", {{"group", group.name}, {"partition", view.names().name(tp)}}});
   return pending;

@@ -22,15 +22,6 @@ std::optional<core::SharePartitionView> share_partition_of(const View& view, std
 /// The in-flight records at that leader, ascending.
 std::vector<core::ShareRecordsView> share_records_of(const View& view, std::string_view group, TopicPartition tp);
 
-/// The offsets below the high watermark that are not complete. No value without a running leader, and before a leader
-/// has determined the start offset.
-std::optional<std::int64_t> share_lag(const View& view, std::string_view group, TopicPartition tp);
-/// The sum over the partitions that have a lag; no value if none has.
-std::optional<std::int64_t> share_lag(const View& view, std::string_view group,
-                                      const std::vector<TopicPartition>& partitions);
-/// The offsets of the log that are not complete, also without a leader or a start offset.
-std::int64_t share_backlog(const View& view, std::string_view group, TopicPartition tp);
-
 /// The hosts of the group's members, in the order of their numbers.
 std::vector<const Host*> share_members(const View& view, std::string_view group);
 

@@ -34,10 +34,21 @@ void StoredRecords::add(TopicPartition tp, HostIndex producer, const Batch& batc
       duplicates_[producer].insert(begin, end);
     }
     // A second copy of the latest record has no later one before it.
-    if (begin < at.latest - 1) at.reordered.add(date, std::min(at.latest - 1, end) - begin);
+    const std::int64_t late = std::min(at.latest - 1, end) - begin;
+    if (late > 0) at.reordered.add(date, late);
+    if (again > 0 || late > 0) add({producer, tp, again > 0, batch.base_offset, again > 0 ? again : late, begin, date});
     at.latest = std::max(at.latest, end);
   });
   at.in_log.add(date, fresh);
+}
+
+void StoredRecords::add(const MisplacedRecords& records) {
+  MisplacedRecords* last = misplaced_.empty() ? nullptr : &misplaced_.back();
+  if (last != nullptr && last->producer == records.producer && last->partition == records.partition &&
+      last->duplicated == records.duplicated && records.at - last->at < 1s)
+    last->records += records.records;
+  else
+    misplaced_.push_back(records);
 }
 
 void StoredRecords::add_settled(TopicPartition tp, const RecordSummary& read) {

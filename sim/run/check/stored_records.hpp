@@ -3,6 +3,7 @@
 
 #include <cstdint>
 #include <map>
+#include <vector>
 
 #include "core/base/dense_map.hpp"
 #include "core/protocol/batch.hpp"
@@ -22,8 +23,17 @@ struct StoredOfProducer {
   DatedCount reordered;     // stored after a later one
   IntervalSet records;      // by index; without those that were settled
   std::int64_t latest = 0;  // index after the latest record stored so far
-  friend bool operator==(const StoredOfProducer&, const StoredOfProducer&) = default;
-  FIELDS(in_log, duplicated, reordered, records, latest)
+};
+
+/// Duplicates, or records after a later one of their producer, that follow each other within a second.
+struct MisplacedRecords {
+  HostIndex producer = 0;
+  TopicPartition partition;
+  bool duplicated = false;
+  Offset offset;  // of the first one's batch
+  std::int64_t records = 0;
+  std::int64_t first = 0;  // the producer's index of the first one
+  Instant at{};
 };
 
 class StoredRecords {
@@ -41,12 +51,13 @@ class StoredRecords {
   const std::map<HostIndex, IntervalSet>& duplicates() const { return duplicates_; }
   /// What is stored of that producer there; records of settled batches left out.
   const IntervalSet& records(HostIndex producer, TopicPartition tp) const;
-
-  friend bool operator==(const StoredRecords&, const StoredRecords&) = default;
-  FIELDS(producers_, duplicates_)
+  const std::vector<MisplacedRecords>& misplaced() const { return misplaced_; }
 
  private:
+  void add(const MisplacedRecords& records);
+
   Producers producers_;
+  std::vector<MisplacedRecords> misplaced_;
   std::map<HostIndex, IntervalSet> duplicates_;
 };
 

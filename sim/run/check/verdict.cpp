@@ -13,12 +13,12 @@ namespace {
 
 RecordVerdict sum_of(const std::map<TopicPartition, RecordVerdict>& parts) {
   RecordVerdict all;
-  for (const auto member : {&RecordVerdict::in_log, &RecordVerdict::lost, &RecordVerdict::lost_unacked,
-                            &RecordVerdict::failed_in_log, &RecordVerdict::duplicated, &RecordVerdict::reordered})
+  for (const auto member :
+       {&RecordVerdict::in_log, &RecordVerdict::lost, &RecordVerdict::lost_unacked, &RecordVerdict::failed_in_log,
+        &RecordVerdict::uncertain, &RecordVerdict::duplicated, &RecordVerdict::reordered})
     all.*member = DatedCount::sum([&](auto&& visit) {
       for (const auto& [tp, part] : parts) visit(part.*member);
     });
-  for (const auto& [tp, part] : parts) all.indeterminate += part.indeterminate;
   return all;
 }
 

@@ -26,10 +26,10 @@ struct RecordVerdict {
   DatedCount in_log;         // distinct records
   DatedCount lost;           // acknowledged, not in the log
   DatedCount lost_unacked;   // failed or without an answer, not in the log
-  DatedCount failed_in_log;  // reported as failed, yet stored
+  DatedCount failed_in_log;  // reported as failed, and stored by that send or a later one
+  DatedCount uncertain;      // distinct records that the failed send itself has stored
   DatedCount duplicated;     // further copies
   DatedCount reordered;      // stored after a later one of the same producer and partition
-  std::int64_t indeterminate = 0;
   DatedCount mirror_duplicates;  // the part of `duplicated` that the mirror wrote; only by partition
 };
 
@@ -105,6 +105,7 @@ struct Verdict {
   std::map<std::string, PipelineVerdict, std::less<>> pipelines;
   std::vector<Anomaly> anomalies;                    // those that happened, in a fixed order
   std::map<TopicPartition, std::int64_t> preloaded;  // records that lay in the log at time 0 and still do
+  std::vector<MisplacedRecords> misplaced;
   /// When the count of each anomaly grew, by its id.
   std::map<std::string, DatedCount, std::less<>> anomaly_dates;
 };
@@ -115,7 +116,7 @@ Verdict judge(const View& view);
 
 /// rule_stored.cpp: walks the final logs: what is there, how often, in which order.
 StoredRecords judge_stored(const View& view, Verdict& verdict);
-/// rule_lost.cpp: compares answers with what is stored.
+/// rule_lost.cpp: puts each sent record into one final class, by its response and the final logs.
 void judge_lost(const View& view, Verdict& verdict, const StoredRecords& stored);
 /// rule_keys.cpp: order per key, where it can differ from the order per partition.
 void judge_keys(const View& view, Verdict& verdict);

@@ -18,6 +18,7 @@ struct Outcome {
   Place place;
   Value measured{};  // the same, to be compared with other runs'
   Dimension dimension = Dimension::any;
+  std::optional<std::size_t> gets{};  // the timeline entry whose `gets` has failed
 };
 
 /// The scenario's `expect` list, then timeline lines as they were judged and waits that failed.

@@ -78,10 +78,14 @@ std::vector<Outcome> evaluate_expectations(const View& view, const Verdict& verd
     if (entry.is<verbs::Expect>() && state.status == EntryStatus::waiting)
       for (const ExpectLine& line : entry.get<verbs::Expect>().lines)
         outcomes.push_back({line.text, false, "never evaluated", line.place});
-    if (!entry.gets.empty() && state.applied_at != kNever && !same_result(state.got, entry.gets))
-      outcomes.push_back({"gets: " + entry.gets, false, state.got.empty() ? "no result" : state.got, entry.place});
-    else if (!entry.gets.empty() && state.applied_at != kNever && state.unanswered > 0)
-      outcomes.push_back({"gets: " + entry.gets, false, "some calls did not return", entry.place});
+    if (entry.gets.empty() || state.applied_at == kNever) continue;
+    if (const bool same = same_result(state.got, entry.gets); !same || state.unanswered > 0)
+      outcomes.push_back({.text = "gets: " + entry.gets,
+                          .value = same                ? "some calls did not return"
+                                   : state.got.empty() ? "no result"
+                                                       : state.got,
+                          .place = entry.place,
+                          .gets = i});
   }
   for (const ExpectLine& item : view.scenario().expect) outcomes.push_back(evaluate_item(item, view, verdict));
   if (view.outside() != nullptr) add_serve_outcomes(view, outcomes);

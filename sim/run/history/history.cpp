@@ -8,18 +8,10 @@
 #include "sim/scenario/model/outside_spec.hpp"
 
 namespace kafkasim::sim {
-namespace {
-
-// Hundreds of equal errors in a row tell nothing: the story keeps what is rare or marks a turn.
-bool worth_telling(const StoryEvent& event) {
-  if (const auto* set = get_if<PositionSet>(&event.what)) return set->why == PositionSet::Why::truncated;
-  return !holds_alternative<BatchError>(event.what);
-}
-
-}  // namespace
 
 History::History(const Scenario& scenario, CataloguePtr names, std::vector<std::string> hosts, bool keep_deliveries)
     : names_{std::move(names)}, hosts_{std::move(hosts)}, keep_deliveries_{keep_deliveries} {
+  has_mirror_ = static_cast<bool>(scenario.mirror);
   for (const ProducerSpec& producer : scenario.producers) {
     has_transactions_ = has_transactions_ || !producer.transactional_id.empty();
     for (HostIndex i = 0; i < hosts_.size(); ++i)
@@ -89,7 +81,6 @@ void History::process_ended(HostIndex who, Instant now) {
     if (!turns.empty() && turns.back().step != core::consumer::JoinStep::none)
       turns.push_back({now, core::consumer::JoinStep::none});
   }
-  controllers_.deactivated(who, now);
   idle_.insert(who);
   lacks_dir_.erase(who);
   for (auto& [tp, partition] : partitions_)
@@ -112,16 +103,8 @@ void History::process_frozen(HostIndex who, bool frozen, Instant now) {
     if (partition.leading.contains(who)) follow_service(partition, now);
 }
 
-void History::on(HostIndex who, const ControllerChanged& note, Instant now) {
-  controllers_.activated({note.controller, who, note.epoch, now});
-}
-
-void History::on(HostIndex who, const QuorumRoleChanged& note, Instant now) {
-  if (note.role != QuorumRole::leader) controllers_.deactivated(who, now);
-}
-
-void History::tell(StoryEvent event) {
-  if (worth_telling(event)) story_.push_back(std::move(event));
+void History::on(HostIndex, const BrokerRegistered& note, Instant) {
+  if (note.error != ErrorCode::NONE) ++rejected_[static_cast<HostIndex>(note.broker.value())][note.error];
 }
 
 const ProducerHistory* History::producer(HostIndex host) const {

@@ -1,5 +1,5 @@
-// What clients did and saw, and what processes said of themselves: the only source of client-side measures.
-// Fed by the world, read by the judge. A run depends on one fact of it only: which records a batch holds (runs_of()).
+// What clients did and saw, and what processes said of themselves. It is the evidence of the checks and the store of
+// the metrics. Clients, brokers and faults read only which records a batch holds (runs_of() and producer_of()).
 #pragma once
 
 #include <algorithm>
@@ -14,7 +14,6 @@
 
 #include "core/base/dense_map.hpp"
 #include "core/base/special_members.hpp"
-#include "core/base/tagged_union.hpp"
 #include "core/protocol/batch.hpp"
 #include "core/protocol/catalogue.hpp"
 #include "core/protocol/effects.hpp"
@@ -22,7 +21,6 @@
 #include "sim/run/history/append_times.hpp"
 #include "sim/run/history/burrow_window.hpp"
 #include "sim/run/history/compression_work.hpp"
-#include "sim/run/history/controller_history.hpp"
 #include "sim/run/history/dated_count.hpp"
 #include "sim/run/history/gap_meter.hpp"
 #include "sim/run/history/histogram.hpp"
@@ -222,7 +220,8 @@ struct GroupHistory {
   // The records that each act has concerned, by the topic to which they were sent, if any.
   std::map<std::pair<WorkAct, TopicId>, std::map<RecordSource, IntervalSet>> acted_on;
   std::map<TopicPartition, std::vector<PositionJump>> jumps;             // in order of time
-  std::map<std::pair<TopicPartition, std::string>, Offset> latest_done;  // the same by key: where the last one was
+  // The place of the last processed record of each key.
+  std::map<std::pair<TopicPartition, std::string>, std::pair<LeaderEpoch, Offset>> latest_done;
   std::map<TopicPartition, std::int64_t>
       unread_at_deletion;  // offsets that it had not read when the topic was last deleted
   std::map<std::pair<TopicId, TopicPartition>, PipelineInputs> inputs;  // by output topic and input partition
@@ -290,29 +289,14 @@ struct PartitionHistory {
   std::int64_t preloaded_deleted = 0;  // preloaded records that were deleted with the topic, or had gone before
   // The batches whose records compaction has all removed from the leader's log, until forget_compacted() takes them.
   std::vector<EmptiedBatch> emptied;
+  bool was_deleted = false;  // an earlier topic had this name
+  IntervalSet markers;       // the offsets of transaction markers; kept only for a mirror
   friend bool operator==(const PartitionHistory&, const PartitionHistory&) = default;
   FIELDS(emptied, deleted_batches, preloaded_deleted, elections_clean, elections_unclean, isr_shrinks, isr_expands,
          unavailable, created, log_end, ends, appended, latest, overtaken, preloaded, preloaded_removed,
          preloaded_compacted, believed, leading, dead, truncations, under_replicated, under_min_isr, offline,
          under_replicated_since, under_min_isr_since, offline_since, compacted, undecided, aborted, read_and_lost,
-         read_and_lost_dates)
-};
-
-/// A note worth telling, with its time and teller.
-struct StoryEvent {
-  Instant at{};
-  HostIndex who = 0;
-  std::uint64_t event = 0;  // number of the executed event
-  TaggedUnion<ConnectionLost, BrokerFencing, BrokerRegistered, PartitionChanged, LogTruncated, BecameLeader,
-              BrokerStateChanged, GroupStateChanged, BatchFailed, BatchError, ConsumerException, PositionSet>
-      what;
-  friend bool operator==(const StoryEvent&, const StoryEvent&) = default;
-  FIELDS(at, who, event, what)
-};
-
-template <class What>
-concept Told = requires(StoryEvent event, What what) {
-  event.what = what;
+         read_and_lost_dates, was_deleted, markers)
 };
 
 class History {
@@ -357,21 +341,15 @@ class History {
   void threw(HostIndex member, std::string_view exception);
   /// The same of a producer's, other than send().
   void call_threw(HostIndex producer, ErrorCode error);
-  /// The note ControllerChanged has the same effect. This is for the controller of time 0.
-  void controller_activated(const ControllerTerm& term) { controllers_.activated(term); }
-  void controller_deactivated(HostIndex who, Instant now) { controllers_.deactivated(who, now); }
   /// `what`: a note, by its own type. The records of a BatchClosed are taken over.
   template <class What>
-  void note(HostIndex who, What& what, Instant now, std::uint64_t event) {
+  void note(HostIndex who, What& what, Instant now) {
     on(who, what, now);
-    if constexpr (Told<std::remove_const_t<What>>) tell({now, who, event, what});
   }
   bool has_transactions() const { return has_transactions_; }
-  /// The topic ids after the deletions that were committed so far.
   /// Empty unless the scenario uses compression.
   const std::map<HostIndex, CompressionWork>& compression() const { return compression_; }
   CompressionWork& compression_of(HostIndex host) { return compression_[host]; }
-  const TopicIncarnations& incarnations() const { return incarnations_; }
   /// This batch is in a log of a deleted topic. Its records count as removed, and not as lost.
   void batch_deleted(TopicPartition tp, const Batch& batch);
   /// Whether poll() returned these records from a topic that has been deleted.
@@ -433,9 +411,6 @@ class History {
   const Groups& groups() const { return groups_; }
   const PartitionHistory& partition(TopicPartition tp) const;
   const PartitionMap<PartitionHistory>& partitions() const { return partitions_; }
-  const ControllerHistory& controllers() const { return controllers_; }
-  /// The number of terms after the first.
-  std::int64_t controller_changes() const { return std::max<std::int64_t>(std::ssize(controllers_.terms()) - 1, 0); }
   /// Whose batch that is; null for preloaded and brokers' own ones.
   const Payload* payload(PayloadId id) const;
   /// The records of a producer's batch that a log or a message can hold; null for preloaded batches.
@@ -446,14 +421,15 @@ class History {
   }
   /// What the retired part of a log held; its end() is 0 when there is none.
   const LogSummary& retired(TopicPartition tp) const;
-  const std::vector<StoryEvent>& story() const { return story_; }
+  /// The registrations that the controller has rejected, by broker id and error.
+  const std::map<HostIndex, std::map<ErrorCode, std::int64_t>>& rejected_registrations() const { return rejected_; }
   const std::string& host_name(HostIndex host) const { return hosts_.at(host); }
   /// The record `delta` above the base offset of its batch: its index with its producer, and when it was handed over.
   static std::pair<std::int64_t, Instant> record(const Payload& payload, std::int32_t delta);
 
   friend bool operator==(const History&, const History&) = default;
-  FIELDS(hosts_, incarnations_, group_by_host_, producers_, groups_, partitions_, nodes_, min_isr_, from_beginning_,
-         idle_, lacks_dir_, compression_, story_, retired_, controllers_, keep_deliveries_, has_transactions_)
+  FIELDS(hosts_, group_by_host_, producers_, groups_, partitions_, nodes_, min_isr_, from_beginning_, idle_, lacks_dir_,
+         compression_, rejected_, retired_, keep_deliveries_, has_transactions_, has_mirror_)
   NOT_STATE(readers_, names_)
 
  private:
@@ -468,6 +444,10 @@ class History {
   void on(HostIndex who, const ProducerIdentity& note, Instant now);
   void on(HostIndex who, const SegmentsDeleted& note, Instant now);
   void on(HostIndex who, const LogCompacted& note, Instant now);
+  /// The records of a known batch that remove_records() has not counted.
+  std::int64_t records_left(PayloadId id) const;
+  /// Compaction or DeleteRecords has removed a part of a batch. Returns the number of newly counted records.
+  std::int64_t remove_records(TopicPartition tp, const CompactedRecords& taken, bool leader);
   // history_groups.cpp
   void on(HostIndex who, const PartitionsAssigned& note, Instant now);
   void on(HostIndex who, const PartitionsRevoked& note, Instant now);
@@ -490,8 +470,7 @@ class History {
   void on(HostIndex broker, const LogDirFailed& note, Instant now);
   void on(HostIndex broker, const LogTruncated& note, Instant now);
   // history.cpp
-  void on(HostIndex who, const ControllerChanged& note, Instant now);
-  void on(HostIndex who, const QuorumRoleChanged& note, Instant now);
+  void on(HostIndex who, const BrokerRegistered& note, Instant now);
   template <class Other>
   void on(HostIndex, const Other&, Instant) {
     static_assert(!std::is_same_v<Other, BatchClosed>, "its records are taken over");
@@ -510,10 +489,8 @@ class History {
   void log_ends_at(TopicPartition tp, std::int64_t end, Instant now);
   void await_readers(TopicPartition tp, Instant now);
   void follow_service(PartitionHistory& partition, Instant now) const;
-  void tell(StoryEvent event);
 
   CataloguePtr names_;
-  TopicIncarnations incarnations_;
   std::vector<std::string> hosts_;
   DenseMap<HostIndex, std::size_t> group_by_host_;  // its place in groups_
   Producers producers_;
@@ -526,11 +503,11 @@ class History {
   std::map<TopicPartition, std::vector<std::string>> from_beginning_;  // groups that begin there; -1: whole topics
   std::set<HostIndex> idle_;                                           // brokers that are down, starting or frozen
   std::set<HostIndex> lacks_dir_;                                      // brokers that gave up a log directory
-  std::vector<StoryEvent> story_;
+  std::map<HostIndex, std::map<ErrorCode, std::int64_t>> rejected_;
   PartitionMap<LogSummary> retired_;
-  ControllerHistory controllers_;
   bool keep_deliveries_ = false;
   bool has_transactions_ = false;
+  bool has_mirror_ = false;
 };
 
 }  // namespace kafkasim::sim

@@ -12,6 +12,7 @@ void forget_offsets(PartitionHistory& partition) {
   partition.preloaded_removed = 0;
   partition.preloaded_compacted = partition.compacted = {};
   partition.appended = {};
+  partition.was_deleted = true;
   partition.undecided.clear();
   partition.aborted.clear();
 }
@@ -49,7 +50,6 @@ void forget_offsets(GroupHistory& group, TopicPartition tp, std::int64_t log_end
 }  // namespace
 
 void History::on(HostIndex /*who*/, const TopicDeleted& note, Instant now) {
-  incarnations_.count_deletion(note.topic);
   for (TopicPartition tp{note.topic, 0}; tp.partition < note.partitions; ++tp.partition) {
     forget_offsets(partitions_[tp]);
     end_periods(partitions_[tp], now);
@@ -66,19 +66,19 @@ void History::batch_deleted(TopicPartition tp, const Batch& batch) {
   ProducerHistory& producer = producers_.at(*host);
   Removal& removal = producer.removed.try_emplace(batch.payload, Removal{batch.next_offset()}).first->second;
   if (std::exchange(removal.counted, true)) return;
-  producer.counts.removed += batch.record_count;
-  producer.by_partition[tp].removed += batch.record_count;
+  const std::int64_t records = payload(batch.payload) == nullptr ? 0 : records_left(batch.payload);
+  producer.counts.removed += records;
+  producer.by_partition[tp].removed += records;
 }
 
 bool History::is_deleted(const PolledRecords& range) const {
-  if (incarnations_.of(range.partition.topic) == 0) return false;
   const std::map<PayloadId, Offset>& deleted = partition(range.partition).deleted_batches;
   const auto found = deleted.find(range.batch->payload);
   return found != deleted.end() && found->second == range.batch->base_offset;
 }
 
 bool History::was_deleted(const DeliveredPartition& delivered, TopicPartition tp, Offset offset) const {
-  return incarnations_.of(tp.topic) > 0 && !delivered.handed_out.contains(offset.value());
+  return partition(tp).was_deleted && !delivered.handed_out.contains(offset.value());
 }
 
 }  // namespace kafkasim::sim

@@ -164,7 +164,9 @@ void History::polled(HostIndex member, const PollReturned& returned, Instant now
   std::int64_t change = 0;
   for (const auto& [tp, next] : returned.next_offsets) {
     if (std::find(deleted.begin(), deleted.end(), tp) != deleted.end()) continue;
-    standing_in(*group, tp) = {next.value(), true};
+    // A member that was removed from the group may still poll what it had fetched.
+    if (const auto owner = group->last_owner.find(tp); owner == group->last_owner.end() || owner->second == member)
+      standing_in(*group, tp) = {next.value(), true};
     if (!group->behind.empty()) record_takeover_poll(*group, member, tp, false, now);
     change += renew_partition(*group, tp, partitions_[tp].log_end, now);
   }
@@ -298,10 +300,10 @@ void History::worked_through(HostIndex member, const WorkedRecord& what, Instant
     return acted(member, WorkAct::again, what, now, event);
   if (deleted) return;
   // Without keys it is the partition that has an order.
-  Offset& latest =
-      group->latest_done.try_emplace({origin.partition, what.key.value_or("")}, origin.offset).first->second;
-  if (origin.offset < latest) acted(member, WorkAct::overtaken, what, now, event);
-  latest = std::max(latest, origin.offset);
+  const std::pair place{origin.epoch, origin.offset};
+  auto& latest = group->latest_done.try_emplace({origin.partition, what.key.value_or("")}, place).first->second;
+  if (place < latest) acted(member, WorkAct::overtaken, what, now, event);
+  latest = std::max(latest, place);
 }
 
 void History::dropped(HostIndex member, TopicPartition tp, Offset first, std::int64_t count, Instant now) {

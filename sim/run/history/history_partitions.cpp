@@ -145,6 +145,11 @@ void History::on(HostIndex broker, const BecameFollower& note, Instant now) {
 
 // The first marker of a producer decides its open records. A replica that misses the marker may later disagree.
 void History::leader_appended(TopicPartition tp, const Batch& batch, Instant now) {
+  if (has_mirror_) {
+    IntervalSet& markers = partitions_[tp].markers;
+    if (batch.base_offset.value() < markers.end_value()) markers.erase(batch.base_offset.value(), markers.end_value());
+    if (batch.kind == Batch::Kind::control) markers.insert(batch.base_offset.value(), batch.next_offset().value());
+  }
   if (batch.kind == Batch::Kind::data) {
     if (batch.transactional && batch.payload.client >= 0)
       partitions_[tp].undecided[batch.producer_id][batch.leader_epoch].insert(batch.base_offset.value(),

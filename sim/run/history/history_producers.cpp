@@ -247,17 +247,34 @@ void History::on(HostIndex, const SegmentsDeleted& note, Instant) {
           count(records.producer, records.count);
       }
     }
-  // What compaction took before is counted already.
-  const auto left_of = [&](PayloadId id, const Payload& known) {
-    const auto& compacted = producers_.at(*producer_of(id)).compacted;
-    const auto before = compacted.find(note.partition);
-    std::int64_t records = known.records;
-    if (before != compacted.end())
-      for (const RecordRun& run : known.runs) records -= before->second.counted.count(run.first, run.first + run.count);
-    return records;
-  };
   for (const PayloadId id : note.batches)
-    if (const Payload* known = payload(id)) remove(id, left_of(id, *known));
+    if (payload(id) != nullptr) remove(id, records_left(id));
+  for (const CompactedRecords& taken : note.partial) remove_records(note.partition, taken, note.leader);
+}
+
+std::int64_t History::records_left(PayloadId id) const {
+  const Payload& batch = *payload(id);
+  const auto& compacted = producers_.at(*producer_of(id)).compacted;
+  std::int64_t records = batch.records;
+  if (const auto before = compacted.find(batch.partition); before != compacted.end())
+    for (const RecordRun& run : batch.runs) records -= before->second.counted.count(run.first, run.first + run.count);
+  return records;
+}
+
+std::int64_t History::remove_records(TopicPartition tp, const CompactedRecords& taken, bool leader) {
+  const Payload* known = payload(taken.batch);
+  if (known == nullptr) return 0;
+  ProducerHistory& producer = producers_.at(*producer_of(taken.batch));
+  CompactedIndices& away = producer.compacted[tp];
+  std::int64_t fresh = 0;
+  for (const OffsetRun& run : taken.records)
+    each_part(known->runs, run.first, run.count, [&](const RecordRun& records) {
+      away.anywhere.insert(records.first, records.first + records.count);
+      if (leader) fresh += records.count - away.counted.insert(records.first, records.first + records.count);
+    });
+  if (fresh > 0) producer.by_partition[tp].removed += fresh;
+  producer.counts.removed += fresh;
+  return fresh;
 }
 
 // Each replica compacts by itself: what is missing in a log may have been taken when another one was the leader's.
@@ -266,29 +283,13 @@ void History::on(HostIndex, const LogCompacted& note, Instant) {
     for (const OffsetRun& run : taken.records)
       partitions_[note.partition].compacted.insert(taken.base_offset.value() + run.first,
                                                    taken.base_offset.value() + run.end());
-    const Payload* known = payload(taken.batch);
-    if (known == nullptr) {
+    if (payload(taken.batch) == nullptr) {
       for (const OffsetRun& run : taken.records)
         if (const std::int64_t begin = taken.base_offset.value() + run.first; note.leader)
           partitions_[note.partition].preloaded_compacted.insert(begin, begin + run.count);
       continue;
     }
-    ProducerHistory& producer = producers_.at(*producer_of(taken.batch));
-    CompactedIndices& away = producer.compacted[note.partition];
-    const std::int64_t removed_before = producer.counts.removed;
-    for (const OffsetRun& run : taken.records)
-      each_part(known->runs, run.first, run.count, [&](const RecordRun& records) {
-        const std::int64_t begin = records.first, end = records.first + records.count;
-        away.anywhere.insert(begin, end);
-        if (!note.leader) return;
-        const std::int64_t fresh = records.count - away.counted.insert(begin, end);
-        producer.counts.removed += fresh;
-        producer.by_partition[note.partition].removed += fresh;
-      });
-    const auto is_removed = [&away](const RecordRun& run) {
-      return away.counted.count(run.first, run.first + run.count) == run.count;
-    };
-    if (producer.counts.removed > removed_before && std::all_of(known->runs.begin(), known->runs.end(), is_removed))
+    if (remove_records(note.partition, taken, note.leader) > 0 && records_left(taken.batch) == 0)
       partitions_[note.partition].emptied.push_back({taken.batch, taken.base_offset});
   }
 }

@@ -35,8 +35,9 @@ struct RecordOrigin {
   TopicPartition partition;  // where it was first consumed; this defines the order within its key
   Offset offset;
   std::int32_t failures = 0;  // the failed attempts so far, in all topics
+  LeaderEpoch epoch{};        // after a truncation, another record can have the same offset, but not the same epoch
   friend bool operator==(const RecordOrigin&, const RecordOrigin&) = default;
-  FIELDS(source, number, partition, offset, failures)
+  FIELDS(source, number, partition, offset, failures, epoch)
 };
 
 /// A record that poll() has returned and that the application has not finished processing.

@@ -99,7 +99,7 @@ struct UnsentRecords {
   FIELDS(partition, first, count, since, at, error)
 };
 
-/// The indices of a producer's records that compaction removed from one partition.
+/// The indices of a producer's records that compaction, or DeleteRecords within a batch, removed from one partition.
 struct CompactedIndices {
   IntervalSet anywhere;  // removed from any replica's log
   IntervalSet counted;   // removed from the leader's log

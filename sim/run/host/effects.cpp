@@ -15,19 +15,20 @@
 #include "sim/run/host/transport.hpp"
 #include "sim/run/host/zookeeper_server.hpp"
 #include "sim/run/kernel/event_kind.hpp"
-#include "sim/run/world/lag_cache.hpp"
+#include "sim/run/world/mirror_state.hpp"
 #include "sim/run/world/observer.hpp"
 #include "sim/run/world/view.hpp"
 
 namespace kafkasim::sim {
 namespace {
 
+template <class What, class... Notes>
+constexpr bool kIsOneOf = (std::is_same_v<What, Notes> || ...);
+
 // The notes that a broker writes about the log or the role of one replica.
 template <class What>
-concept AboutReplica =
-    std::is_same_v<What, BecameLeader> || std::is_same_v<What, BecameFollower> || std::is_same_v<What, LogAppended> ||
-    std::is_same_v<What, BatchKnown> || std::is_same_v<What, LogTruncated> || std::is_same_v<What, SegmentsDeleted> ||
-    std::is_same_v<What, LogCompacted> || std::is_same_v<What, HighWatermarkMoved>;
+concept AboutReplica = kIsOneOf<What, BecameLeader, BecameFollower, LogAppended, BatchKnown, LogTruncated,
+                                SegmentsDeleted, LogCompacted, HighWatermarkMoved>;
 
 // Whether an idle cluster makes this note, too: a consumer repeats its commit, or a client closes an idle connection.
 template <class What>
@@ -185,6 +186,31 @@ struct Performer {
            ++tp.partition)
         if (const core::Log* log = View{world}.log(tp, broker.node))
           for (const Batch& batch : log->batches()) world.history.batch_deleted(tp, batch);
+    world.incarnations.count_deletion(deleted.topic);
+  }
+
+  template <class What>
+  void invalidate_lag(const What& what) {
+    LagCache& cache = world.lag_cache;
+    if constexpr (std::is_same_v<What, LogAppended>)  // only a leader's note names the batch
+      cache.invalidate(what.partition, LagCache::kLogEnd, what.payload.client >= 0 ? what.to - what.from : 0);
+    else if constexpr (std::is_same_v<What, HighWatermarkMoved>)
+      cache.invalidate(what.partition, LagCache::kReadable);
+    else if constexpr (AboutReplica<What> || kIsOneOf<What, ReplicaDeleted, DamageFound>)
+      cache.invalidate(what.partition, LagCache::kAll);
+    else if constexpr (kIsOneOf<What, TopicDeleted, LogDirFailed>)
+      cache.invalidate_all();
+    else if constexpr (kIsOneOf<What, PositionSet, PartitionsAssigned, PartitionsRevoked>)
+      cache.has_run(host.index, true);
+    else if constexpr (std::is_same_v<What, OffsetsCommitted>)
+      cache.has_committed(host.index);
+    else if constexpr (std::is_same_v<What, ShareRecordsChanged>)
+      cache.add(static_cast<std::size_t>(what.key.group.value()), what.key.partition);
+    else if constexpr (std::is_same_v<What, ShareStateLoaded>)
+      cache.add(static_cast<std::size_t>(what.state.key.group.value()), what.state.key.partition, true);
+    else if constexpr (std::is_same_v<What, ShareStateStored>)
+      cache.add(static_cast<std::size_t>(what.change.key.group.value()), what.change.key.partition);
+    if constexpr (std::is_same_v<What, PositionSet>) cache.invalidate(what.partition, LagCache::kMembers);
   }
 
   // A leader that has not heard of the deletion of its topic still accepts records.
@@ -216,12 +242,18 @@ struct Performer {
       host.disk.deleted(what.partition);
       host.page_cache.deleted(what.partition);
     }
-    if constexpr (AboutReplica<What> || std::is_same_v<What, ReplicaDeleted> || std::is_same_v<What, DamageFound>)
-      if (world.lag_cache) world.lag_cache->invalidate(what.partition);
-    if constexpr (std::is_same_v<What, TopicDeleted> || std::is_same_v<What, LogDirFailed>) world.lag_cache.reset();
+    invalidate_lag(what);
     if constexpr (std::is_same_v<What, TopicDeleted>) report_deletion(what);
+    if constexpr (std::is_same_v<What, ControllerChanged>)
+      world.controllers.activated({what.controller, host.index, what.epoch, world.now()});
+    if constexpr (std::is_same_v<What, QuorumRoleChanged>)
+      if (what.role != QuorumRole::leader) world.controllers.deactivated(host.index, world.now());
+    if constexpr (std::is_same_v<What, OffsetsCommitted>)
+      if (world.mirror)
+        for (const auto& [tp, offset] : what.offsets)
+          world.mirror->commits[{View{world}.consumer_driver(host.index)->group, tp}] = offset.value();
     if constexpr (AboutReplica<What>)
-      if (!world.history.incarnations().empty() && View{world}.is_obsolete(what.partition, host)) {
+      if (!world.incarnations.empty() && View{world}.is_obsolete(what.partition, host)) {
         if constexpr (std::is_same_v<What, LogAppended>) report_obsolete_append(what);
         return;
       }
@@ -231,7 +263,7 @@ struct Performer {
                                                static_cast<std::uint32_t>(what.partition.partition),
                                            static_cast<std::uint64_t>(what.log_start.value()),
                                            std::uint64_t{what.leader});
-    if constexpr (!closed) world.history.note(host.index, what, world.now(), world.scheduler.executing());
+    if constexpr (!closed) world.history.note(host.index, what, world.now());
     if constexpr (std::is_same_v<What, LogAppended>)
       if (world.history.has_transactions()) report_append(what);
     if constexpr (requires(ShareHistory shares) { shares.on(NoteSource{}, what, world.history); }) {
@@ -255,7 +287,7 @@ struct Performer {
                                                static_cast<std::uint32_t>(what.partition.partition),
                                            static_cast<std::uint64_t>(what.upto.value()),
                                            static_cast<std::uint64_t>(what.records.size()));
-    if constexpr (closed) world.history.note(host.index, what, world.now(), world.scheduler.executing());
+    if constexpr (closed) world.history.note(host.index, what, world.now());
   }
 
   // Returns the bytes of the batches in a fetch response, and moves `ready` to the time at which they are in memory.
@@ -279,7 +311,9 @@ struct Performer {
     const Host& reader = world.hosts[world.network.connection(token.connection).client];
     if (reader.role != Role::consumer) return;
     const std::string& rack = reader.rack.empty() ? world.hosts.front().rack : reader.rack;
-    if (rack != host.rack) world.history.fetched_between_racks(reader.index, bytes);
+    if (rack == host.rack) return;
+    world.fetches_cross_racks = true;
+    world.history.fetched_between_racks(reader.index, bytes);
   }
 
   // The answer is not ready yet: its network thread waits for the disk.

@@ -14,6 +14,12 @@
 namespace kafkasim::sim {
 namespace {
 
+// The process of this host has started or ended.
+void invalidate_lag_of(World& world, const Host& host) {
+  if (host.role == Role::broker) world.lag_cache.invalidate_all();
+  world.lag_cache.has_run(host.index, true);
+}
+
 Duration draw_in_range(World& world, const Host& host, const DurationRange& range, Choice what) {
   const std::int64_t span = nanoseconds(range.high - range.low);
   if (span == 0) return range.low;
@@ -57,6 +63,8 @@ void end_process(World& world, Host& host) {
   host.queued = 0;
   host.waiting.clear();
   world.touched |= domain::hosts | domain::groups | domains_of(host.role);
+  world.controllers.deactivated(host.index, world.now());
+  invalidate_lag_of(world, host);
   world.hooks().process_ended(world, host);
 }
 
@@ -117,6 +125,7 @@ void on_started(World& world, Host& host, std::uint32_t generation) {
   host.program = make_program(world, host, false);
   host.state = ProcessState::running;
   world.touched |= domain::hosts;
+  invalidate_lag_of(world, host);
   world.hooks().process_started(world, host);
   call_process(world, host, [](auto& program, Turn& turn) { program.on_start(turn); });
 }

@@ -75,6 +75,7 @@ void call_process(World& world, Host& host, Step&& step) {
   });
   if (host.voter) after_voter_step(world, host);
   world.touched |= domains_of(host.role);
+  world.lag_cache.has_run(host.index);
   if (!outbox.effects().empty()) perform(world, host, outbox);
 }
 

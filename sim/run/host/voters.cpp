@@ -64,9 +64,9 @@ void after_voter_step(World& world, Host& host) {
   world.touched |= domain::metadata;
   if (controller.in_quorum()) return;  // its notes tell when it is active
   if (controller.active())
-    world.history.controller_activated({host.node, host.index, kFirstQuorumEpoch, world.now()});
+    world.controllers.activated({host.node, host.index, kFirstQuorumEpoch, world.now()});
   else
-    world.history.controller_deactivated(host.index, world.now());
+    world.controllers.deactivated(host.index, world.now());
 }
 
 }  // namespace kafkasim::sim

@@ -46,7 +46,7 @@ void ZooKeeperServer::notify_other_servers() {
 
 void follow_zookeeper_event(World& world, Host& host, const ZooKeeperEvent& event) {
   using enum ZooKeeperEvent::Kind;
-  if (event.kind == controller_resigned) world.history.controller_deactivated(host.index, world.now());
+  if (event.kind == controller_resigned) world.controllers.deactivated(host.index, world.now());
   if (world.phase == Phase::settling && (event.kind == node_exists || event.kind == connection_timed_out))
     host.start_waits = true;
 }
@@ -72,7 +72,7 @@ void form_zookeeper(World& world, const MetadataImage& image) {
   world.zookeeper.emplace(image, std::int64_t{cluster.brokers} * kProducerIdBlock, timeouts, zookeeper_ids(cluster),
                           world.now());
   const Host& controller = *view.broker_host(core::kFirstZooKeeperController);
-  world.history.controller_activated({controller.node, controller.index, core::kFirstControllerEpoch, world.now()});
+  world.controllers.activated({controller.node, controller.index, core::kFirstControllerEpoch, world.now()});
   for (const Host* server : view.zookeeper_servers()) world.hosts[server->index].state = ProcessState::running;
   for (const Host* server : view.zookeeper_servers())
     call_process(world, world.hosts[server->index],

@@ -4,6 +4,7 @@
 
 #include "sim/run/history/history.hpp"
 #include "sim/run/metrics/metrics_outside.hpp"
+#include "sim/run/progress/lag_sum.hpp"
 #include "sim/run/world/host.hpp"
 #include "sim/run/world/producer_driver.hpp"
 
@@ -64,6 +65,16 @@ std::vector<TopicPartition> partitions_of(const Asked& asked) {
   for (const TopicId topic : view.topics_of_interest())
     for (const TopicPartition tp : view.partitions(topic)) all.push_back(tp);
   return all;
+}
+
+Value lag_of(const Asked& asked, LagKind kind) {
+  const View& view = asked.view;
+  const GroupId group = view.group(asked.subject.group);
+  std::optional<std::int64_t> total;
+  if (!asked.subject.by_partition) total = lag_sum(view, group, kind);
+  for (const TopicPartition tp : asked.subject.by_partition ? partitions_of(asked) : std::vector<TopicPartition>{})
+    if (const std::optional<std::int64_t> part = lag_part(view, group, kind, tp)) total = total.value_or(0) + *part;
+  return total ? Value::integer(*total) : Value::none();
 }
 
 std::vector<HostIndex> producers_of(const Asked& asked) {

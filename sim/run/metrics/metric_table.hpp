@@ -14,6 +14,7 @@
 #include "sim/run/metrics/statistic.hpp"
 #include "sim/run/net/topology.hpp"
 #include "sim/run/world/domains.hpp"
+#include "sim/run/world/lag_cache.hpp"
 #include "sim/run/world/view.hpp"
 #include "sim/scenario/expression/expression.hpp"
 #include "sim/scenario/expression/value.hpp"
@@ -100,8 +101,6 @@ std::span<const Name> share_names();
 
 /// Whether a row that takes a group or a member has a meaning for a share group.
 bool applies_to_share_groups(const Name& row);
-/// The row with this name that takes a share group, or else a consumer group.
-const Name& metric_of_group(std::string_view name, bool share);
 
 /// Every row of that name (a name may have rows for different kinds of subject).
 std::vector<const Name*> find_names(std::string_view name);
@@ -131,6 +130,12 @@ std::optional<BoundName> bind_name(const Expression& call, const Scenario& scena
 
 /// Partitions the subject means: one, a topic's, or (nothing named) all but internal ones.
 std::vector<TopicPartition> partitions_of(const Asked& asked);
+/// The metrics of lag, for every kind of group.
+Value lag_of(const Asked& asked, LagKind kind);
+template <LagKind kind>
+Value lag_metric(const Asked& asked) {
+  return lag_of(asked, kind);
+}
 /// Producer hosts the subject means.
 std::vector<HostIndex> producers_of(const Asked& asked);
 /// Records of a producer that were due and that send() has not taken.

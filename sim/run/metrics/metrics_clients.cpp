@@ -56,13 +56,11 @@ Value group_exceptions(const Asked& asked) {
   return Value::integer(total);
 }
 Value broker_errors(const Asked& asked) {
-  // Refusals of the controller are what a broker's errors are asked for: they are told as notes of the registration.
+  const auto& rejected = asked.view.history().rejected_registrations();
   std::int64_t total = 0;
-  for (const StoryEvent& event : asked.view.history().story())
-    if (const auto* refused = get_if<BrokerRegistered>(&event.what))
-      if (refused->broker.value() == asked.subject.broker && refused->error != ErrorCode::NONE &&
-          (asked.subject.word.empty() || name(refused->error) == asked.subject.word))
-        ++total;
+  if (const auto errors = rejected.find(static_cast<HostIndex>(asked.subject.broker)); errors != rejected.end())
+    for (const auto& [error, count] : errors->second)
+      if (asked.subject.word.empty() || name(error) == asked.subject.word) total += count;
   return Value::integer(total);
 }
 

@@ -4,6 +4,7 @@
 #include "core/log/log.hpp"
 #include "core/replication/partition.hpp"
 #include "sim/run/check/divergence.hpp"
+#include "sim/run/history/controller_history.hpp"
 #include "sim/run/history/history.hpp"
 #include "sim/run/metrics/metric_table.hpp"
 #include "sim/run/world/compacted_logs.hpp"
@@ -315,7 +316,7 @@ Value controller_ready(const Asked& asked) {
   return Value::boolean(!status || status->role == core::ZooKeeperStatus::Role::controller);
 }
 Value controller_epoch(const Asked& asked) {
-  const std::vector<ControllerTerm>& terms = asked.view.history().controllers().terms();
+  const std::vector<ControllerTerm>& terms = asked.view.controllers().terms();
   return terms.empty() ? Value::none() : Value::integer(terms.back().epoch);
 }
 
@@ -323,7 +324,9 @@ Value held(const Asked& asked) {
   return Value::integer(asked.view.timeline().entries[static_cast<std::size_t>(*asked.subject.number)].caught);
 }
 
-Value controller_changes(const Asked& asked) { return Value::integer(asked.view.history().controller_changes()); }
+Value controller_changes(const Asked& asked) {
+  return Value::integer(std::max<std::int64_t>(std::ssize(asked.view.controllers().terms()) - 1, 0));
+}
 
 Value recovering_of(const PartitionRegistration& of) { return Value::boolean(of.recovering); }
 

@@ -4,19 +4,16 @@
 #include "core/group/coordinator.hpp"
 #include "core/log/log.hpp"
 #include "core/replication/partition.hpp"
-#include "sim/run/check/failover.hpp"
 #include "sim/run/check/pauses.hpp"
-#include "sim/run/check/positions.hpp"
 #include "sim/run/check/verdict.hpp"
 #include "sim/run/history/group_terms.hpp"
 #include "sim/run/history/history.hpp"
-#include "sim/run/metrics/lag_sum.hpp"
 #include "sim/run/metrics/metric_table.hpp"
+#include "sim/run/progress/group_view.hpp"
+#include "sim/run/progress/progress.hpp"
 #include "sim/run/workload/record_keys.hpp"
 #include "sim/run/world/consumer_driver.hpp"
-#include "sim/run/world/group_view.hpp"
 #include "sim/run/world/host.hpp"
-#include "sim/run/world/mirror_state.hpp"
 #include "sim/run/world/producer_driver.hpp"
 
 namespace kafkasim::sim {
@@ -29,7 +26,7 @@ const GroupSpec& spec(const Asked& asked) { return *asked.view.group_spec(asked.
 // Partitions the group reads, narrowed by the subject.
 std::vector<TopicPartition> read_by(const Asked& asked) {
   if (asked.subject.by_partition) return partitions_of(asked);
-  return partitions_read(asked.view, spec(asked));
+  return GroupProgress{asked.view, asked.subject.group}.partitions();
 }
 
 const core::Consumer* member(const Asked& asked) {
@@ -115,18 +112,6 @@ void dates(const Asked& asked, std::map<Instant, std::int64_t>& out) {
 
 // --- lag -----------------------------------------------------------------------------------------------------------
 
-template <LagKind kind>
-Value lag(const Asked& asked) {
-  // In the second cluster, a group commits each record when it receives it.
-  if (const MovedClient* moved = moved_client(asked.view, asked.subject.group))
-    return moved->resumed == kNever ? Value::none() : lag_sum(asked, LagKind::unread);
-  return lag_sum(asked, kind);
-}
-
-Value unread(const Asked& asked) { return lag_sum(asked, LagKind::unread); }
-
-Offset position_at(const Asked& asked, TopicPartition tp) { return position_of(asked.view, asked.subject.group, tp); }
-
 // The sum over the partitions for which `lag_in(consumer, partition)` has a value.
 template <class LagIn>
 Value member_lag(const Asked& asked, LagIn&& lag_in) {
@@ -148,11 +133,13 @@ Value current_lag(const Asked& asked) {
   return member_lag(asked, [](const core::Consumer& consumer, TopicPartition tp) { return consumer.current_lag(tp); });
 }
 Value committed(const Asked& asked) {
-  return per_partition(asked, [](const Asked& of, TopicPartition tp) { return offset(committed_at(of, tp)); });
+  return per_partition(asked, [](const Asked& of, TopicPartition tp) {
+    return offset(GroupProgress{of.view, of.subject.group}.committed(tp));
+  });
 }
 Value position(const Asked& asked) {
   return per_partition(asked, [](const Asked& of, TopicPartition tp) {
-    if (of.subject.member.empty()) return offset(position_at(of, tp));
+    if (of.subject.member.empty()) return offset(GroupProgress{of.view, of.subject.group}.position(tp));
     const core::Consumer* consumer = member(of);
     return consumer == nullptr ? Value::none() : offset(consumer->position(tp));
   });
@@ -260,7 +247,7 @@ Value assignment(const Asked& asked) {
   return Value::list(std::move(lists));
 }
 Value owner_name(const Asked& asked, TopicPartition tp) {
-  const core::Consumer* owner = owner_of(asked.view, asked.subject.group, tp);
+  const core::Consumer* owner = GroupProgress{asked.view, asked.subject.group}.owner(tp);
   return owner == nullptr ? Value::none() : Value::word(owner->client_id());
 }
 Value owner(const Asked& asked) { return per_partition(asked, owner_name); }
@@ -341,20 +328,26 @@ constexpr Name kGroupsNames[] = {
      "The number of records between the group's position and the log end offset, including records above the high "
      "watermark. Before the group has a position, the whole log counts if auto.offset.reset is earliest, and "
      "nothing otherwise. It is `none` if no replica has a log.",
-     unread},
+     lag_metric<LagKind::unread>},
+    {"backlog", "G, tp?", Measure::state, Dimension::count, kReading,
+     "The number of records in the log that the group still has to process: the `unread` records, and those that "
+     "poll() has returned and a member has not finished. While a partition has no owner with a position, it counts "
+     "from the committed offset. For a share group, it is the records that were never processed and are neither "
+     "acknowledged nor archived.",
+     lag_metric<LagKind::backlog>, nullptr, Past::none, nullptr, processings},
     {"lag", "G, tp?", Measure::state, Dimension::count, kReading,
      "The consumer lag: the high watermark minus the committed offset, at least 0, summed over the partitions. "
      "Partitions without a committed offset or a running leader are left out. It is `none` if that leaves no "
      "partition.",
-     lag<LagKind::committed>},
+     lag_metric<LagKind::committed>},
     {"stable_lag", "G, tp?", Measure::state, Dimension::count, kReading,
      "The same as `lag`, but measured from the last stable offset. It is the part of the consumer lag that a "
      "read_committed consumer can fetch now.",
-     lag<LagKind::stable>},
+     lag_metric<LagKind::stable>},
     {"position_lag", "G, tp?", Measure::state, Dimension::count, kReading,
      "The high watermark minus the group's position, at least 0, summed over the partitions. Partitions without a "
      "position or a running leader are left out. It is `none` if that leaves no partition.",
-     lag<LagKind::position>},
+     lag_metric<LagKind::position>},
     {"records_lag", "M, tp", Measure::state, Dimension::count, domain::consumers,
      "The consumer's records-lag metric: the high watermark in its latest fetch response minus its position, "
      "updated only when poll() takes fetched data. With read_committed it uses the last stable offset. It is `none` "

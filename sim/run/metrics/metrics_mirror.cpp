@@ -39,6 +39,11 @@ Value mirror_duplicate_records(const Asked& asked) {
   return sum_over_mirrored(asked, [](TopicPartition, const MirroredPartition& logs) { return logs.duplicates; });
 }
 
+Value records_not_mirrored(const Asked& asked) {
+  return sum_over_mirrored(
+      asked, [&](TopicPartition tp, const MirroredPartition&) { return mirror_counts(asked.view, tp).not_mirrored(); });
+}
+
 Value failover_duration(const Asked& asked) {
   if (asked.view.mirror() == nullptr) return Value::none();
   std::optional<Duration> longest;
@@ -65,6 +70,9 @@ constexpr Name kMirrorMetrics[] = {
     {"mirror_duplicates", "tp?", Measure::counter, Dimension::count, domain::logs,
      "The number of records that the mirror wrote again after it had resumed from its saved position.",
      mirror_duplicate_records},
+    {"not_mirrored", "tp?", Measure::state, Dimension::count, kMirrorLag,
+     "The number of records that retention, DeleteRecords or compaction removed before the mirror fetched them.",
+     records_not_mirrored},
     {"failover_time", "X", Measure::state, Dimension::duration, domain::producers | domain::consumers,
      "For a producer or group that has failed over: the time from its last acknowledgement or delivery in the first "
      "cluster to its first one in the second cluster.",

@@ -6,6 +6,7 @@
 #include "core/group/coordinator.hpp"
 #include "sim/run/check/outside.hpp"
 #include "sim/run/history/outside_history.hpp"
+#include "sim/run/progress/progress.hpp"
 #include "sim/scenario/model/outside_spec.hpp"
 
 namespace kafkasim::sim {
@@ -38,10 +39,6 @@ void outside_dates(const Asked& asked, std::map<Instant, std::int64_t>& dates) {
   dates[asked.view.now()] += count.value_or(0);
 }
 
-Value outside_lag(const Asked& asked) {
-  return integer_if_known(outside_group_lag(asked.view, asked.view.group(asked.subject.group)));
-}
-
 Value outside_rebalances(const Asked& asked) {
   return Value::integer(std::max<std::int64_t>(0, std::ssize(outside_group_of(asked).rebalances) - 1));
 }
@@ -56,10 +53,8 @@ Value outside_summary(const Asked& asked) {
 
 Value outside_committed(const Asked& asked) {
   return per_partition(asked, [](const Asked& of, TopicPartition tp) {
-    const GroupId group = of.view.group(of.subject.group);
-    const core::GroupCoordinator* coordinator = of.view.coordinator(group);
-    if (coordinator == nullptr || !coordinator->committed(group).contains(tp)) return Value::none();
-    return Value::integer(coordinator->committed(group).at(tp).offset.value());
+    const Offset committed = GroupProgress{of.view, of.subject.group}.committed(tp);
+    return committed.known() ? Value::integer(committed.value()) : Value::none();
   });
 }
 
@@ -96,7 +91,7 @@ constexpr Name kOutsideMetrics[] = {
      outside_final<&OutsideGroupVerdict::unprocessed>, outside_dates<&OutsideGroupVerdict::unprocessed>},
     {"lag", "real_group", Measure::state, Dimension::count, kOutsideGroups | domain::logs,
      "The high watermark minus the committed offset, summed over the partitions with a commit and a leader.",
-     outside_lag},
+     lag_metric<LagKind::committed>},
     {"committed", "real_group, tp", Measure::state, each_partition(Dimension::count), kOutsideGroups,
      "The group's committed offset.", outside_committed},
     {"rebalances", "real_group", Measure::counter, Dimension::count, kOutsideGroups,

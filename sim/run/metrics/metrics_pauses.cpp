@@ -2,10 +2,10 @@
 #include <algorithm>
 
 #include "sim/run/check/burrow.hpp"
-#include "sim/run/check/positions.hpp"
 #include "sim/run/history/history.hpp"
 #include "sim/run/history/pause_parts.hpp"
 #include "sim/run/metrics/metric_table.hpp"
+#include "sim/run/progress/log_records.hpp"
 
 namespace kafkasim::sim {
 namespace {

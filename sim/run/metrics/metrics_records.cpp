@@ -199,8 +199,8 @@ constexpr Name kRecordsNames[] = {
      "rejected.",
      record_count<&RecordCounts::failed>},
     {"removed", kWhose, Measure::counter, Dimension::count, domain::producers | domain::logs,
-     "The number of records that retention or compaction removed from the leader's log. Preloaded records count "
-     "unless a producer is named.",
+     "The number of records that retention, DeleteRecords or compaction removed from the leader's log. Preloaded "
+     "records count unless a producer is named.",
      removed},
     {"indeterminate", kWhose, Measure::state, Dimension::count, domain::producers,
      "The number of records that were passed to send() and have been neither acknowledged nor reported as failed.",
@@ -210,7 +210,8 @@ constexpr Name kRecordsNames[] = {
      "no leader. Preloaded records count unless a producer is named.",
      in_log, in_log_dates, Past::dates},
     {"failed_in_log", kWhose, Measure::final, Dimension::count, domain::producers,
-     "The number of records that were reported as failed but are in the log at the end of the run.",
+     "The number of records that were reported as failed but are in the log at the end of the run, also if the "
+     "application sent them again. A record counts once for each failure.",
      checked_records<&RecordVerdict::failed_in_log>, record_dates<&RecordVerdict::failed_in_log>},
     {"lost", kWhose, Measure::final, Dimension::count, domain::producers,
      "The number of acknowledged records that are missing from the log at the end of the run. Records removed by "

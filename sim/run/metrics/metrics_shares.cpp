@@ -1,10 +1,10 @@
 // The metrics of share groups. Those that depend only on deliveries and processing are in the other tables.
 #include <algorithm>
 
-#include "sim/run/check/positions.hpp"
 #include "sim/run/check/share_groups.hpp"
 #include "sim/run/history/share_history.hpp"
 #include "sim/run/metrics/metric_table.hpp"
+#include "sim/run/progress/progress.hpp"
 #include "sim/run/workload/record_keys.hpp"
 #include "sim/run/world/host.hpp"
 #include "sim/run/world/producer_driver.hpp"
@@ -24,16 +24,6 @@ Value share_sum(const Asked& asked, Count&& count) {
                                   (subject.partition < 0 || subject.partition == tp.partition)))
       total += count(tp, partition);
   return Value::integer(total);
-}
-
-Value share_lag_metric(const Asked& asked) {
-  std::vector<TopicPartition> partitions;
-  if (asked.subject.by_partition)
-    partitions = partitions_of(asked);
-  else
-    for (const auto& [tp, partition] : share_history_of(asked).partitions) partitions.push_back(tp);
-  const std::optional<std::int64_t> lag = share_lag(asked.view, asked.subject.group, partitions);
-  return lag ? Value::integer(*lag) : Value::none();
 }
 
 Value acquired(const Asked& asked) {
@@ -144,7 +134,7 @@ constexpr Name kShareMetrics[] = {
     {"lag", "share_group, tp?", Measure::state, Dimension::count, kShareState,
      "The number of offsets below the high watermark that are neither acknowledged nor archived. Partitions without a "
      "start offset or a running leader are left out. It is `none` if that leaves no partition.",
-     share_lag_metric},
+     lag_metric<LagKind::committed>},
     {"acquired", "share_group, tp?", Measure::state, Dimension::count, kShareState,
      "The number of records under an acquisition lock at the current leaders.", acquired},
     {"archived", "share_group, tp?", Measure::state, Dimension::count, domain::groups,
@@ -192,6 +182,7 @@ std::span<const Name> share_names() { return kShareMetrics; }
 
 bool applies_to_share_groups(const Name& row) {
   static constexpr std::string_view kCommon[] = {"aborted_reads",
+                                                 "backlog",
                                                  "bytes_between_racks",
                                                  "cpu",
                                                  "dead_lettered",
@@ -220,12 +211,6 @@ bool applies_to_share_groups(const Name& row) {
   if (row.signature.starts_with("share_")) return true;
   if (row.name == "delivered") return row.signature == "G, tp?";
   return std::find(std::begin(kCommon), std::end(kCommon), row.name) != std::end(kCommon);
-}
-
-const Name& metric_of_group(std::string_view name, bool share) {
-  for (const Name& row : kShareMetrics)
-    if (share && row.name == name && row.signature.starts_with("share_group")) return row;
-  return *find_names(name).front();
 }
 
 }  // namespace kafkasim::sim

@@ -11,10 +11,10 @@
 #include "core/replication/partition.hpp"
 #include "core/transaction/coordinator.hpp"
 #include "sim/run/check/open_transactions.hpp"
-#include "sim/run/check/positions.hpp"
 #include "sim/run/check/verdict.hpp"
 #include "sim/run/history/history.hpp"
 #include "sim/run/metrics/metric_table.hpp"
+#include "sim/run/progress/progress.hpp"
 #include "sim/run/world/host.hpp"
 #include "sim/run/world/producer_driver.hpp"
 
@@ -195,7 +195,8 @@ Value commit_wait(const Asked& asked) {
                                   [&](const GroupSpec& candidate) { return candidate.name == asked.subject.group; });
   LatencyHistogram waits;
   if (group->prototype.config.read_committed)
-    for (const TopicPartition tp : partitions_read(asked.view, *group)) add_commit_waits(asked.view, tp, waits);
+    for (const TopicPartition tp : GroupProgress{asked.view, group->name}.partitions())
+      add_commit_waits(asked.view, tp, waits);
   if (waits.count() == 0) waits.add(Duration{});  // no record had to wait
   return histogram_statistic(waits, asked.subject.word);
 }

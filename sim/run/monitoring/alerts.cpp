@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <optional>
 
+#include "sim/common/text/number_format.hpp"
 #include "sim/run/expect/recorder.hpp"
 #include "sim/run/kernel/event_kind.hpp"
 #include "sim/run/kernel/wide.hpp"
@@ -71,7 +72,7 @@ class StandardRules {
     if (by == By::topic) return "topic " + names.topics[sample.partition.topic.value()];
     if (sample.host != nullptr)
       return sample.host->name + (sample.directory < 0 ? "" : ", directory " + std::to_string(sample.directory + 1));
-    std::string text = sample.group.known() ? "group " + names.group(sample.group) : "";
+    std::string text = sample.group.known() ? "group " + printable_line(names.group(sample.group)) : "";
     if (by == By::series && sample.partition.topic.known())
       text += (text.empty() ? "" : ", ") + names.name(sample.partition);
     return text;

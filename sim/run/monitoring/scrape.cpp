@@ -6,6 +6,7 @@
 #include "core/group/coordinator.hpp"
 #include "core/replication/partition.hpp"
 #include "sim/run/kernel/random.hpp"
+#include "sim/run/progress/progress.hpp"
 #include "sim/run/world/host.hpp"
 #include "sim/run/world/view.hpp"
 #include "sim/scenario/model/monitoring_spec.hpp"
@@ -40,8 +41,8 @@ class Scraper {
     add({Family::up, 1});
     if (newest != nullptr) {
       add_partitions(newest->image());
-      for (const GroupSpec& group : view_.scenario().consumers)
-        if (!group.share()) add_group(newest->image(), view_.group(group.name));
+      for (const GroupId group : all_groups(view_))
+        if (view_.share_history(group) == nullptr) add_group(newest->image(), group);
     }
     return std::move(samples_);
   }
@@ -145,7 +146,7 @@ class Scraper {
     for (const auto& [tp, committed] : broker->coordinator().committed(group)) {
       add({Family::group_offset, committed.offset.value(), nullptr, tp, group});
       if (const core::Broker* leader = responding_leader(image, tp))
-        add({Family::group_lag, leader->partition(tp)->high_watermark() - committed.offset, nullptr, tp, group});
+        add({Family::group_lag, offsets_behind(*leader->partition(tp), committed.offset), nullptr, tp, group});
     }
   }
 

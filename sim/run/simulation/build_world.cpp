@@ -379,7 +379,7 @@ struct Builder {
       controller.assume_contact(broker, kStart + phase - config_of(broker).broker_heartbeat_interval);
     host.state = ProcessState::running;
     if (host.node.value() == scenario.cluster.first_controller())
-      world.history.controller_activated({host.node, host.index, kFirstQuorumEpoch, kStart});
+      world.controllers.activated({host.node, host.index, kFirstQuorumEpoch, kStart});
   }
 
   void clients() {

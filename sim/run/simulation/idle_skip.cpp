@@ -110,8 +110,7 @@ bool is_idle(const World& world) {
     if (host.frozen || !host.clock.empty() || !host.differing.empty()) return false;
   for (const ConsumerDriver& driver : world.consumers)
     if (driver.work.pipeline.open || !keeps_its_phase(driver.member)) return false;
-  for (const auto& [name, group] : world.history.groups())
-    if (group.bytes_between_racks > 0) return false;  // empty fetches count there
+  if (world.fetches_cross_racks) return false;  // empty fetches count in bytes_between_racks
   return !world.metric_history.grows && !has_other_systems(world) && !timeline_is_busy(world) &&
          !reads_skipped_work(world.scenario()) && is_settled(world);
 }

@@ -24,7 +24,8 @@ bool OutputBatch::must_stay() const {
   if (!outputs_.empty() && world_.history.producer(producer_)->counts.failed > 0) return true;
   return std::any_of(outputs_.begin(), outputs_.end(), [this](const auto& output) {
     const RecordOrigin& input = output.second;
-    return world_.history.inputs_of(member_, topic_, input.partition).has_several_outputs(input.offset);
+    return world_.history.partition(input.partition).read_and_lost.contains(input.offset.value()) ||
+           world_.history.inputs_of(member_, topic_, input.partition).has_several_outputs(input.offset);
   });
 }
 

@@ -8,12 +8,12 @@
 #include "core/group/coordinator.hpp"
 #include "sim/common/text/catalogue.hpp"
 #include "sim/run/check/failover.hpp"
-#include "sim/run/check/positions.hpp"
 #include "sim/run/check/share_groups.hpp"
 #include "sim/run/history/outside_history.hpp"
+#include "sim/run/progress/group_view.hpp"
+#include "sim/run/progress/progress.hpp"
 #include "sim/run/queues/queue_runtime.hpp"
 #include "sim/run/workload/mirror.hpp"
-#include "sim/run/world/group_view.hpp"
 #include "sim/run/world/mirror_state.hpp"
 #include "sim/run/world/state_stores.hpp"
 #include "sim/run/world/view.hpp"
@@ -161,12 +161,11 @@ struct Pending {
 
   // The next owner of the partition will get records: unread ones, or those after the last commit.
   bool has_work(const GroupSpec& spec, TopicPartition tp) const {
-    const GroupId id = view.group(spec.name);
+    const GroupProgress progress{view, spec.name};
     const core::Partition* leader = view.leader_replica(tp);
-    if (unread_of(view, spec.name, tp) > 0 || leader == nullptr) return true;
-    const auto& committed = view.coordinator(id)->committed(id);
-    const auto at = committed.find(tp);
-    return position_of(view, spec.name, tp) > (at == committed.end() ? leader->log().log_start() : at->second.offset);
+    if (progress.unread(tp) > 0 || leader == nullptr) return true;
+    const Offset committed = progress.committed(tp);
+    return progress.position(tp) > (committed.known() ? committed : leader->log().log_start());
   }
 
   // A partition that a running member subscribes to and that no running member has. The group is stable.
@@ -178,7 +177,7 @@ struct Pending {
       for (const TopicPartition tp : world.hosts[driver->host].consumer()->assignment()) owned.insert(tp);
       if (!driver->member.manual) topics.insert(driver->member.topics.begin(), driver->member.topics.end());
     }
-    for (const TopicPartition tp : partitions_read(view, spec))
+    for (const TopicPartition tp : GroupProgress{view, spec.name}.partitions())
       if (!owned.contains(tp) && topics.contains(world.plan->names->topic(tp.topic)) && has_work(spec, tp))
         return found.push_back(
             {"summary.pending.partition.no-owner", {{"partition", world.plan->names->name(tp)}, {"group", spec.name}}});
@@ -239,8 +238,9 @@ struct Pending {
       return host != nullptr && !host->up();
     });
     if (gone == members.end()) return;
-    for (const TopicPartition tp : partitions_read(view, spec))
-      if (owner_of(view, spec.name, tp) == nullptr && unread_of(view, spec.name, tp) > 0) {
+    const GroupProgress progress{view, spec.name};
+    for (const TopicPartition tp : progress.partitions())
+      if (progress.owner(tp) == nullptr && progress.unread(tp) > 0) {
         found.push_back(
             {"summary.pending.dead-member",
              {{"consumer", gone->listed_client}, {"group", spec.name}, {"partition", world.plan->names->name(tp)}}});
@@ -278,9 +278,7 @@ struct Pending {
         continue;
       }
       for (const TopicPartition tp : consumer->assignment()) {
-        const auto& committed = coordinator->committed(id);
-        const auto at = committed.find(tp);
-        const Offset known = at == committed.end() ? Offset{} : at->second.offset;
+        const Offset known = GroupProgress{view, id}.committed(tp);
         const core::Partition* leader = view.leader_replica(tp);
         const Offset next = consumer->offset_to_commit(tp);
         if (leader != nullptr && next > known && next > leader->log().log_start())

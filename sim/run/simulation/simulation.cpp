@@ -21,7 +21,6 @@
 #include "sim/run/simulation/settled.hpp"
 #include "sim/run/timeline/timeline_runner.hpp"
 #include "sim/run/workload/drivers.hpp"
-#include "sim/run/world/lag_cache.hpp"
 #include "sim/scenario/model/outside_spec.hpp"
 
 namespace kafkasim::sim {
@@ -98,6 +97,7 @@ bool Simulation::step() {
   watchdog_.watch(world_, event);
   if (world_.metric_history.grows) record_growth(world_.metric_history, world_);
   if (Scheduler::looks(event)) {
+    world_.lag_cache.in_event = true;
     if (event.kind == event_kind::alerts)
       evaluate_alerts(world_);
     else
@@ -105,12 +105,12 @@ bool Simulation::step() {
   } else {
     if (world_.observer != nullptr) world_.observer->executing(world_, events(), event);
     world_.touched = 0;
+    world_.lag_cache.in_event = true;
     dispatch(event);
     if ((world_.touched & world_.metric_history.domains) != 0) record_changes(world_.metric_history, view());
     // A restart goes on after events that touch nothing, too.
     if ((world_.touched & world_.awaited) != 0 || world_.awaited == domain::all) observe_timeline(world_);
   }
-  if (world_.lag_cache && (world_.touched & LagCache::kDroppedBy) != 0) world_.lag_cache.reset();
   if (tidies_at(world_, events())) retire_verified(world_);
   if (world_.phase == Phase::traffic && !world_.scenario().duration && !world_.timeline.over && timeline_is_over()) {
     world_.timeline.over = true;
@@ -128,6 +128,8 @@ bool Simulation::step() {
       limit = std::min({limit, timeline_ends_by_, patience_ >= now() ? patience_ : kNever});
     next_idle_check_ = skip_idle_time(world_, idle_, limit);
   }
+  world_.lag_cache.in_event = false;
+  if ((world_.touched & domain::timeline) != 0) world_.lag_cache.invalidate_all();
   return true;
 }
 
@@ -190,6 +192,7 @@ void Simulation::dispatch(const Event& event) {
     host.stash.push_back(event);
     return;
   }
+  world_.lag_cache.has_run(host.index);
   switch (event.kind) {
     case event_kind::read:
       return on_read(world_, event.payload);

@@ -166,7 +166,7 @@ struct Resolver {
       case TargetKind::controller:
         if (target.number > 0)
           add_node(BrokerId{target.number});
-        else if (const auto& terms = world.history.controllers().terms(); !terms.empty())
+        else if (const auto& terms = world.controllers.terms(); !terms.empty())
           add(terms.back().host);
         return;
       case TargetKind::all_controllers:

@@ -39,6 +39,8 @@ void fetch_partition(World& world, TopicPartition tp, MirroredPartition& partiti
   if (partition.epoch.known())
     if (const Offset end = log.end_offset_for(partition.epoch).end_offset; end.known()) valid = end.value();
   partition.replicated = std::min(partition.replicated, std::max(valid, log.log_start().value()));
+  if (partition.replicated < partition.skipped.end_value())
+    partition.skipped.erase(partition.replicated, partition.skipped.end_value());
   const std::int64_t from = std::max(std::min(partition.position, partition.replicated), log.log_start().value());
   MirrorFetch& fetch = partition.in_flight.emplace(MirrorFetch{{}, from});
   if (from >= leader->high_watermark().value()) return;
@@ -65,12 +67,16 @@ void emit_syncs(MirroredPartition& partition, const TargetRun& run, std::int64_t
   partition.last_written = OffsetPair{run.source() + run.count - 1, run.offset + run.count - 1};
 }
 
-void write_fetched(World& world, MirroredPartition& partition) {
+void write_fetched(World& world, TopicPartition tp, MirroredPartition& partition) {
   if (!partition.in_flight) return;
   const MirrorSpec& spec = *world.scenario().mirror;
+  if (partition.in_flight->next > partition.replicated)
+    partition.skipped.insert(partition.replicated, partition.in_flight->next);
+  if (partition.failed_over && !partition.in_flight->runs.empty()) world.lag_cache.invalidate(tp, LagCache::kAll);
   for (TargetRun& run : partition.in_flight->runs) {
     run.offset = partition.remote.end();
     run.written = world.now();
+    partition.skipped.erase(run.source(), run.source() + run.count);
     run.duplicate = run.source() < partition.replicated;
     if (run.duplicate)
       partition.duplicates += run.count;
@@ -173,7 +179,7 @@ void on_event(World& world, Host& host, std::uint32_t payload) {
     for (auto& [tp, partition] : world.mirror->partitions) fetch_partition(world, tp, partition);
     return schedule_mirror_step(world, host, kResponseArrives);
   }
-  for (auto& [tp, partition] : world.mirror->partitions) write_fetched(world, partition);
+  for (auto& [tp, partition] : world.mirror->partitions) write_fetched(world, tp, partition);
   run_mirror_timers(world);
   world.touched |= domain::logs;
   schedule_mirror_step(world, host, kFetchArrives);

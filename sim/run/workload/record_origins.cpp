@@ -45,7 +45,8 @@ std::vector<UnprocessedRecord> records_of(const World& world, const PolledRecord
   records.reserve(static_cast<std::size_t>(range.count));
   const auto add = [&](RecordSource source, std::int64_t number) {
     const Offset offset = range.first + std::ssize(records);
-    records.push_back({range.partition, offset, {source, number, range.partition, offset}});
+    records.push_back(
+        {range.partition, offset, {source, number, range.partition, offset, 0, range.batch->leader_epoch}});
   };
   const RecordRuns* runs = world.history.runs_of(range.batch->payload);
   if (runs == nullptr) {

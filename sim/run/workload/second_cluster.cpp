@@ -24,6 +24,7 @@ constexpr std::int64_t kLocalOffsets = std::int64_t{1} << 50;
 constexpr LeaderEpoch kLocalEpoch{std::numeric_limits<std::int32_t>::max()};
 // The payload of an application event that no process of the first cluster has scheduled.
 constexpr std::uint32_t kMovedClientEvent = std::numeric_limits<std::uint32_t>::max();
+constexpr std::uint32_t kLatePollEvent = kMovedClientEvent - 1;
 
 void schedule_moved_client(World& world, const MovedClient& client, Duration after) {
   world.scheduler.schedule(world.now() + after, client.hosts.front(), event_kind::application, kMovedClientEvent);
@@ -77,12 +78,13 @@ void write_local_batch(World& world, MovedClient& client, TopicPartition tp, con
   const BatchSent sent{batch.payload, tp, BrokerId{}, 0};
   const BatchAcked acked{batch.payload, tp, Offset{log.end()}};
   if (world.observer != nullptr) world.observer->noted(world, host, Note{closed});
-  world.history.note(host, closed, world.now(), 0);
-  world.history.note(host, sent, world.now(), 0);
-  world.history.note(host, acked, world.now(), 0);
+  world.history.note(host, closed, world.now());
+  world.history.note(host, sent, world.now());
+  world.history.note(host, acked, world.now());
   if (world.observer != nullptr) world.observer->noted(world, host, Note{acked});
   log.runs.push_back(
       {.batch = SharedBatch{batch}, .count = batch.record_count, .offset = log.end(), .written = world.now()});
+  world.lag_cache.invalidate(tp, LagCache::kAll);
   client.first_success = std::min(client.first_success, world.now());
 }
 
@@ -152,6 +154,7 @@ void resume_group(World& world, MovedClient& client, const GroupSpec& group) {
     resumed.local_next = resumed.local_start = local_end ? logs.local.end() : 0;
   }
   client.resumed = world.now();
+  world.lag_cache.invalidate_all();
 }
 
 // Call it before the history learns of the delivery of the source offsets [begin, end).
@@ -189,6 +192,7 @@ std::int64_t deliver_from(World& world, HostIndex member, const std::string& gro
     world.history.polled(member, poll, world.now());
     world.history.processed(member, tp, first, count, world.now());
     next += count;
+    world.lag_cache.invalidate(tp, LagCache::kAll);
   }
   return next - start;
 }
@@ -213,31 +217,22 @@ bool poll_locally(World& world, MovedClient& client, const GroupSpec& group, std
   return true;
 }
 
-std::int64_t measure_local_lag(const World& world, MovedClient& client) {
-  std::int64_t lag = 0;
-  for (const auto& [tp, resumed] : client.partitions) {
-    const std::int64_t unread = world.mirror->unread(client, tp);
-    client.max_partition_lag = std::max(client.max_partition_lag, unread);
-    lag += unread;
-  }
-  if (world.phase == Phase::traffic) client.lag_with_traffic = lag;
-  if (lag > client.max_lag) {
-    client.max_lag = lag;
-    client.max_lag_at = world.now();
-    client.drained = kNever;
-  }
-  if (lag == 0 && client.drained == kNever) client.drained = world.now();
-  return lag;
-}
-
 void consume_locally(World& world, MovedClient& client, const GroupSpec& group) {
+  world.touched |= domain::consumers | domain::groups;
   if (client.resumed == kNever) resume_group(world, client, group);
-  measure_local_lag(world, client);
+  // A poll takes no time. It comes after the instant at which the lag rose, so that the lag has that value at some
+  // time.
+  const auto is_new = [&](const TargetLog& log) { return !log.runs.empty() && log.runs.back().written == world.now(); };
+  if (std::any_of(client.partitions.begin(), client.partitions.end(), [&](const auto& partition) {
+        const MirroredPartition& logs = world.mirror->partitions.at(partition.first);
+        return client.resumed == world.now() || is_new(logs.remote) || is_new(logs.local);
+      })) {
+    world.scheduler.schedule(world.now() + 1ns, client.hosts.front(), event_kind::application, kLatePollEvent);
+    return;
+  }
   for (std::size_t member = 0; member < client.hosts.size(); ++member)
     while (client.busy_until[member] <= world.now() && poll_locally(world, client, group, member)) {
     }
-  measure_local_lag(world, client);
-  world.touched |= domain::consumers | domain::groups;
 }
 
 void move_group(World& world, MovedClient& client, const GroupSpec& group) {
@@ -253,8 +248,8 @@ void move_group(World& world, MovedClient& client, const GroupSpec& group) {
   for (const std::string& topic : group.topics) {
     mark_failed_over(world, view.topic(topic));
     for (const TopicPartition tp : view.partitions(view.topic(topic))) {
-      const auto committed = history.committed.find(tp);
-      client.partitions[tp].committed = committed == history.committed.end() ? -1 : committed->second.value();
+      const auto committed = world.mirror->commits.find({view.group(group.name).value(), tp});
+      client.partitions[tp].committed = committed == world.mirror->commits.end() ? -1 : committed->second;
     }
   }
   world.history.group_failed_over(group.name, world.now());
@@ -308,14 +303,14 @@ bool takes_event(World& world, Host& host, std::uint32_t payload) {
   }
   const auto name = world.mirror->moved_hosts.find(host.index);
   if (name == world.mirror->moved_hosts.end()) return false;
-  if (payload != kMovedClientEvent) return true;
+  if (payload != kMovedClientEvent && payload != kLatePollEvent) return true;
   MovedClient& client = world.mirror->moved.at(name->second);
   if (ProducerDriver* producer = producer_driver(world, host.index)) {
     if (!produce_locally(world, client, *producer)) return true;
   } else {
     consume_locally(world, client, world.scenario().consumers[consumer_driver(world, host.index)->group]);
   }
-  schedule_moved_client(world, client, kClientInterval);
+  if (payload == kMovedClientEvent) schedule_moved_client(world, client, kClientInterval);
   return true;
 }
 

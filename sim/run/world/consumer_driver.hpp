@@ -65,16 +65,18 @@ struct ConsumerDriver {
   std::optional<HostIndex> sender;  // the producer in its process
 
   /// Records of this round that are done before `until`, each at its own instant: visit(records, instant), in order.
+  /// Returns when the next one is done, or kNever.
   template <class Visit>
-  void each_done(Instant until, Visit&& visit) const {
+  Instant each_done(Instant until, Visit&& visit) const {
     for (const auto& [count, end] : finish) {
       const std::int64_t at_once = per_record == Duration{} ? count : 1;
       for (std::int64_t left = count; left > 0; left -= at_once) {
         const Instant at = std::max(end - per_record * (left - at_once), able_from);
-        if (at >= until) return;
+        if (at >= until) return at;
         visit(at_once, at);
       }
     }
+    return kNever;
   }
 
   friend bool operator==(const ConsumerDriver&, const ConsumerDriver&) = default;

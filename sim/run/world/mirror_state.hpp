@@ -11,6 +11,7 @@
 #include <vector>
 
 #include "core/protocol/batch.hpp"
+#include "sim/run/history/interval_set.hpp"
 #include "sim/run/net/topology.hpp"
 #include "sim/run/world/offset_syncs.hpp"
 #include "sim/scenario/model/mirror_spec.hpp"
@@ -61,6 +62,7 @@ struct MirroredPartition {
   Instant last_fetch = kStart;
   std::optional<HostIndex> leader;  // the broker that served that fetch
   std::int64_t duplicates = 0;
+  IntervalSet skipped;  // source offsets below `replicated` that had no record when the mirror came to them
 
   OffsetSyncs syncs;
   std::optional<OffsetPair> last_written;  // by the running process
@@ -68,7 +70,7 @@ struct MirroredPartition {
 
   friend bool operator==(const MirroredPartition&, const MirroredPartition&) = default;
   FIELDS(remote, local, failed_over, position, saved, replicated, epoch, in_flight, last_fetch, leader, duplicates,
-         syncs, last_written, last_synced)
+         skipped, syncs, last_written, last_synced)
 };
 
 /// A committed offset and its translation.
@@ -112,17 +114,15 @@ struct MovedClient {
   Instant resumed = kNever;  // when it got its partitions
   std::map<TopicPartition, ResumedPartition> partitions;
   std::vector<Instant> busy_until;  // for each member
-  std::int64_t max_lag = 0, max_partition_lag = 0, lag_with_traffic = 0;
-  Instant max_lag_at = kNever, drained = kNever;
 
   friend bool operator==(const MovedClient&, const MovedClient&) = default;
-  FIELDS(hosts, entry, at, last_success, first_success, last_batch, offsets, resumed, partitions, busy_until, max_lag,
-         max_partition_lag, lag_with_traffic, max_lag_at, drained)
+  FIELDS(hosts, entry, at, last_success, first_success, last_batch, offsets, resumed, partitions, busy_until)
 };
 
 struct MirrorState {
   HostIndex host = 0;
   std::map<TopicPartition, MirroredPartition> partitions;
+  std::map<std::pair<std::size_t, TopicPartition>, std::int64_t> commits;  // by group: those that members know of
   MirrorCheckpoints checkpoints;
   MirrorCheckpoints synced;  // the checkpoints that are committed in the second cluster
   Instant next_flush = kNever, next_checkpoint = kNever, next_sync = kNever;
@@ -143,7 +143,7 @@ struct MirrorState {
   }
 
   friend bool operator==(const MirrorState&, const MirrorState&) = default;
-  FIELDS(host, partitions, checkpoints, synced, next_flush, next_checkpoint, next_sync, moved, moved_hosts)
+  FIELDS(host, partitions, commits, checkpoints, synced, next_flush, next_checkpoint, next_sync, moved, moved_hosts)
 };
 
 }  // namespace kafkasim::sim

@@ -6,7 +6,6 @@
 #include "core/transaction/coordinator.hpp"
 #include "core/zookeeper/ensemble.hpp"
 #include "sim/run/history/share_history.hpp"
-#include "sim/run/world/lag_cache.hpp"
 #include "sim/run/world/name_index.hpp"
 #include "sim/run/world/world.hpp"
 
@@ -65,9 +64,12 @@ const PartitionCounts& View::partition_counts() const {
   return counts;
 }
 
-LagCache& View::lag_cache() const { return world_->lag_cache ? *world_->lag_cache : world_->lag_cache.emplace(); }
+LagCache& View::lag_cache() const { return world_->lag_cache; }
+const ControllerHistory& View::controllers() const { return world_->controllers; }
+const TopicIncarnations& View::incarnations() const { return world_->incarnations; }
+bool View::has_offset_gaps() const { return history().has_transactions() || !world_->plan->compacted.empty(); }
 
-BrokerId View::active_controller() const { return history().controllers().active(); }
+BrokerId View::active_controller() const { return controllers().active(); }
 
 std::vector<const Host*> View::zookeeper_servers() const {
   std::vector<const Host*> servers;
@@ -96,8 +98,6 @@ std::vector<BrokerId> View::zookeeper_majority() const {
   return largest;
 }
 
-bool View::zookeeper_available() const { return !zookeeper_majority().empty(); }
-
 std::vector<const Host*> View::voters() const {
   std::vector<const Host*> voters;
   const ClusterSpec& cluster = scenario().cluster;
@@ -117,8 +117,8 @@ const core::Controller* View::controller(BrokerId node) const {
   return host == nullptr ? nullptr : host->controller();
 }
 
-const ShareGroupHistory* View::share_history(std::string_view group) const {
-  return world_->shares ? world_->shares->group(this->group(group)) : nullptr;
+const ShareGroupHistory* View::share_history(GroupId group) const {
+  return world_->shares ? world_->shares->group(group) : nullptr;
 }
 
 const Host* View::find(std::string_view name) const {
@@ -174,7 +174,7 @@ const core::Broker* View::broker(BrokerId id) const {
 }
 
 bool View::is_obsolete(TopicPartition tp, const Host& broker_machine) const {
-  const std::int32_t incarnation = history().incarnations().of(tp.topic);
+  const std::int32_t incarnation = incarnations().of(tp.topic);
   if (incarnation == 0) return false;
   const core::Broker* process = broker_machine.broker();
   if (process == nullptr && !broker_machine.log_dir) return false;
@@ -208,13 +208,15 @@ const core::Partition* View::leader_replica(TopicPartition tp) const {
   return replica(tp, registration->leader);
 }
 
-const core::GroupCoordinator* View::coordinator(GroupId group) const {
+TopicPartition View::offsets_partition(GroupId group) const {
   const TopicId offsets = names().offsets_topic;
-  if (!offsets.known() || !group.known()) return nullptr;
-  const std::int32_t count = metadata().partition_count(offsets);
-  if (count == 0) return nullptr;
-  const TopicPartition tp{offsets, core::GroupCoordinator::partition_for(names().group(group), count)};
-  const PartitionRegistration* registration = metadata().partition(tp);
+  const std::int32_t count = offsets.known() && group.known() ? metadata().partition_count(offsets) : 0;
+  return count == 0 ? TopicPartition{}
+                    : TopicPartition{offsets, core::GroupCoordinator::partition_for(names().group(group), count)};
+}
+
+const core::GroupCoordinator* View::coordinator(GroupId group) const {
+  const PartitionRegistration* registration = metadata().partition(offsets_partition(group));
   if (registration == nullptr || !registration->leader.known()) return nullptr;
   const core::Broker* leader = broker(registration->leader);
   return leader == nullptr ? nullptr : &leader->coordinator();

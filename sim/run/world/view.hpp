@@ -16,6 +16,7 @@
 
 namespace kafkasim {
 struct MetadataImage;
+class TopicIncarnations;
 namespace core {
 class Broker;
 class Controller;
@@ -46,6 +47,7 @@ struct OutsideHistory;
 struct QueueSystems;
 struct QuotaState;
 struct RegistryState;
+class ControllerHistory;
 class History;
 struct ShareGroupHistory;
 class LatencySplits;
@@ -72,7 +74,12 @@ class View {
   const Topology& topology() const;
   const History& history() const;
   /// Null if there is no share group with this name.
-  const ShareGroupHistory* share_history(std::string_view group) const;
+  const ShareGroupHistory* share_history(std::string_view group) const { return share_history(this->group(group)); }
+  const ShareGroupHistory* share_history(GroupId group) const;
+  const ControllerHistory& controllers() const;
+  const TopicIncarnations& incarnations() const;
+  /// Whether some offsets may hold no record, because of transaction markers or compaction.
+  bool has_offset_gaps() const;
   const LatencySplits& splits() const;
   const LoadSampler& load() const;
   const HostLink& link(HostIndex host) const;
@@ -121,7 +128,6 @@ class View {
   const MetadataImage& metadata() const;
   /// Counts again only after a change of the metadata, so that a condition can ask after every event.
   const PartitionCounts& partition_counts() const;
-  /// The cache of the metrics of lag. The first call creates it.
   LagCache& lag_cache() const;
   /// The node that leads the highest controller epoch, even if it is frozen or unreachable. It is unknown if that node
   /// has resigned or its process has ended. It is a broker id on combined nodes and in ZooKeeper mode.
@@ -132,12 +138,12 @@ class View {
   const Host* node_host(BrokerId node) const;
   /// The KRaft controller on this node, running or frozen; null while it is down, and if the node is no voter.
   const core::Controller* controller(BrokerId node) const;
-  /// Whether a majority of the ZooKeeper servers runs and is connected. False in KRaft mode.
-  bool zookeeper_available() const;
-  /// The node ids of the servers in that majority, in ascending order. It is empty if there is none.
+  /// The node ids of a majority of the ZooKeeper servers that run and are connected, ascending; empty without one.
   std::vector<BrokerId> zookeeper_majority() const;
   /// The hosts of the ZooKeeper servers, running or not. It is empty in KRaft mode.
   std::vector<const Host*> zookeeper_servers() const;
+  /// The partition of __consumer_offsets that has the group. Its topic is unknown until that topic exists.
+  TopicPartition offsets_partition(GroupId group) const;
   /// The coordinator in charge of that group now; null when there is none.
   const core::GroupCoordinator* coordinator(GroupId group) const;
   /// The same of a transactional id.

@@ -4,7 +4,6 @@
 #include "sim/run/history/outside_history.hpp"
 #include "sim/run/history/share_history.hpp"
 #include "sim/run/world/alert_state.hpp"
-#include "sim/run/world/lag_cache.hpp"
 #include "sim/run/world/mirror_state.hpp"
 #include "sim/run/world/quota_state.hpp"
 #include "sim/run/world/registry_state.hpp"

@@ -12,6 +12,7 @@
 #include "core/base/boxed.hpp"
 #include "core/base/special_members.hpp"
 #include "core/protocol/catalogue.hpp"
+#include "sim/run/history/controller_history.hpp"
 #include "sim/run/history/history.hpp"
 #include "sim/run/history/interval_set.hpp"
 #include "sim/run/history/latency_split.hpp"
@@ -25,6 +26,7 @@
 #include "sim/run/world/hooks.hpp"
 #include "sim/run/world/host.hpp"
 #include "sim/run/world/invariants.hpp"
+#include "sim/run/world/lag_cache.hpp"
 #include "sim/run/world/metric_history.hpp"
 #include "sim/run/world/producer_driver.hpp"
 #include "sim/run/world/queue_state.hpp"
@@ -74,7 +76,6 @@ struct Alerts;
 class EventObserver;
 struct SecurityState;
 class ShareHistory;
-struct LagCache;
 struct MirrorState;
 class OutsideClients;
 struct OutsideHistory;
@@ -99,6 +100,9 @@ struct World {
   Boxed<MirrorState> mirror;      // empty without a mirror
   Timeline timeline;
   Boxed<SecurityState> security;  // empty without `acl` and `expire`
+  ControllerHistory controllers;
+  TopicIncarnations incarnations;  // the topic ids after the deletions that were committed so far
+  bool fetches_cross_racks = false;
   History history;
   Boxed<ShareHistory> shares;               // empty without a share group
   Boxed<QuotaState> quotas;                 // empty before the first `quota` entry
@@ -124,7 +128,7 @@ struct World {
   Outbox outbox;                             // scratch; empty between events
   EventObserver* observer = nullptr;         // not state: sees, never acts
   mutable PartitionCounts partition_counts;  // the cache of View::partition_counts()
-  mutable Boxed<LagCache> lag_cache;         // empty until a metric of lag is evaluated
+  mutable LagCache lag_cache;
 
   const Scenario& scenario() const { return *plan->scenario; }
   const Hooks& hooks() const { return plan->hooks; }
@@ -133,7 +137,7 @@ struct World {
   FIELDS(scheduler, rng, network, hosts, zookeeper, producers, consumers, queues, mirror, timeline, history, shares,
          invariants, splits, load, metric_history, alerts, metadata_holder, last_metadata, processed, slow_records,
          phase, touched, quotas, registry, security, state_stores, active_at, skipped, next_incarnation,
-         next_client_node, outside_history)
+         next_client_node, outside_history, controllers, incarnations, fetches_cross_racks)
   NOT_STATE(plan, outside, awaited, outbox, observer, partition_counts, lag_cache)
 };
 

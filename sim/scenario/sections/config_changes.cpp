@@ -67,8 +67,8 @@ class SettingChanges {
     warn_of_cluster_settings(context_, user);
     for (const std::string_view name : {"offsets.topic.replication.factor", "transaction.state.log.replication.factor"})
       if (user.has(name))
-        context_.warning(user.place(name, {}),
-                         in_quotes(name) + " has no effect here: internal topics are created only at the start");
+        context_.no_effect(user.place(name, {}),
+                           in_quotes(name) + " has no effect here: internal topics are created only at the start");
     for (auto& [id, texts] : brokers_)
       if (target.kind != TargetKind::broker || target.number == id) start_broker(context_, texts, user);
   }

@@ -35,16 +35,16 @@ std::string home_of(Section section) {
 void sum_up(Context& context, const std::vector<const Field*>& fields) {
   if (fields.empty()) return;
   if (fields.size() == 1) {
-    context.warning(fields.front()->place,
-                    in_quotes(fields.front()->key) +
-                        " is a valid Kafka setting, but it is not modelled and has no effect (see docs/accuracy.md)");
+    context.no_effect(fields.front()->place,
+                      in_quotes(fields.front()->key) +
+                          " is a valid Kafka setting, but it is not modelled and has no effect (see docs/accuracy.md)");
     return;
   }
   std::string names;
   const std::size_t shown = std::min<std::size_t>(fields.size(), 3);
   for (std::size_t i = 0; i < shown; ++i) names += (i == 0 ? "" : ", ") + in_quotes(fields[i]->key);
   if (shown < fields.size()) names += " and " + std::to_string(fields.size() - shown) + " more";
-  context.warning(
+  context.no_effect(
       fields.front()->place,
       std::to_string(fields.size()) +
           " settings about connections, security, directories or metrics have no effect in the simulator: " + names);
@@ -53,19 +53,19 @@ void sum_up(Context& context, const std::vector<const Field*>& fields) {
 void unknown_setting(Context& context, const Field& field, Section section) {
   if (field.key == "zookeeper.connect" && section == Section::broker && context.zookeeper_servers == 0 &&
       context.release < Release{4, 0})
-    return context.warning(field.place,
-                           "'zookeeper.connect' has no effect; 'cluster.zookeeper' selects ZooKeeper mode");
+    return context.no_effect(field.place,
+                             "'zookeeper.connect' has no effect; 'cluster.zookeeper' selects ZooKeeper mode");
   const SettingLifetime* lifetime = find_lifetime(section, field.key);
   if (lifetime != nullptr ? lifetime->exists_in(context.release)
                           : was_removed(field.key) && context.release < Release{4, 0})
     return sum_up(context, {&field});
   if (lifetime != nullptr || was_removed(field.key)) {
     const Release removed = lifetime != nullptr ? lifetime->removed : Release{4, 0};
-    context.warning(field.place,
-                    in_quotes(field.key) +
-                        (context.release < removed ? " is not a setting of Kafka " + release_name(context.release)
-                                                   : " was removed in Kafka " + release_name(removed)) +
-                        ": it has no effect");
+    context.no_effect(field.place,
+                      in_quotes(field.key) +
+                          (context.release < removed ? " is not a setting of Kafka " + release_name(context.release)
+                                                     : " was removed in Kafka " + release_name(removed)) +
+                          ": it has no effect");
     return;
   }
   const std::string what =
@@ -166,27 +166,27 @@ void read_setting(Context& context, const Field& field, Section section, Config&
   settings.places[name] = field.place;
   settings.texts[name] = *text;
   if (role_of(section) == Section::consumer && field.key == "group.id") {
-    context.warning(field.place, "'group.id' has no effect: the group's name is its key under 'consumers'");
+    context.no_effect(field.place, "'group.id' has no effect: the group's name is its key under 'consumers'");
     return;
   }
   if (field.key == "process.roles" && text->find("controller") != std::string::npos)
-    return context.warning(field.place,
-                           "'process.roles' has no effect; 'cluster.controllers' and 'cluster.combined' set the roles");
+    return context.no_effect(
+        field.place, "'process.roles' has no effect; 'cluster.controllers' and 'cluster.combined' set the roles");
   if (section == Section::librdkafka_consumer && field.key == "max.poll.records")
-    return context.warning(field.place,
-                           "'max.poll.records' has no effect: librdkafka reads it only in a share consumer; "
-                           "write the key 'consume' to take several records at once");
+    return context.no_effect(field.place,
+                             "'max.poll.records' has no effect: librdkafka reads it only in a share consumer; "
+                             "write the key 'consume' to take several records at once");
   if (is_librdkafka(section) && field.key == "metadata.max.age.ms")
-    return context.warning(field.place,
-                           "'metadata.max.age.ms' has no effect: it is not librdkafka's refresh interval; "
-                           "write 'topic.metadata.refresh.interval.ms'");
+    return context.no_effect(field.place,
+                             "'metadata.max.age.ms' has no effect: it is not librdkafka's refresh interval; "
+                             "write 'topic.metadata.refresh.interval.ms'");
   if (!modelled && is_deployment_setting(field.key))
     surroundings.push_back(&field);
   else if (!modelled)
-    context.warning(field.place,
-                    in_quotes(field.key) +
-                        (is_librdkafka(section) ? " is a valid librdkafka setting" : " is a valid Kafka setting") +
-                        ", but it is not modelled and has no effect (see docs/accuracy.md)");
+    context.no_effect(field.place,
+                      in_quotes(field.key) +
+                          (is_librdkafka(section) ? " is a valid librdkafka setting" : " is a valid Kafka setting") +
+                          ", but it is not modelled and has no effect (see docs/accuracy.md)");
 }
 
 /// Rules of ProducerConfig and ConsumerConfig that involve unmodelled settings.

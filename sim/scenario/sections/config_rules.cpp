@@ -204,7 +204,7 @@ bool cannot_be_created(Context& context, const std::string& topic, const std::st
     if (overrides.has(setting)) places.push_back(overrides.place(setting, {}));
   if (!fails) {
     for (const Place& place : places)
-      context.warning(place, in_quotes(setting) + " has no effect here: the simulator reads it from cluster.config");
+      context.no_effect(place, in_quotes(setting) + " has no effect here: the simulator reads it from cluster.config");
     return false;
   }
   context.warning(places.empty() ? context.cluster_settings.place(setting, {}) : places.front(),
@@ -253,13 +253,13 @@ void warn_of_cluster_settings(Context& context, const UserSettings& user) {
   for (const std::string_view name : {"num.partitions", "default.replication.factor", "auto.leader.rebalance.enable",
                                       "leader.imbalance.check.interval.seconds", "unclean.leader.election.interval.ms"})
     if (user.has(name))
-      context.warning(user.place(name, {}),
-                      in_quotes(name) + " has no effect here: the controller uses the value in cluster.config");
+      context.no_effect(user.place(name, {}),
+                        in_quotes(name) + " has no effect here: the controller uses the value in cluster.config");
   for (const std::string_view name :
        {"offsets.topic.num.partitions", "transaction.state.log.num.partitions", "transaction.state.log.min.isr"})
     if (user.has(name))
-      context.warning(user.place(name, {}),
-                      in_quotes(name) + " has no effect here: the simulator reads it from cluster.config");
+      context.no_effect(user.place(name, {}),
+                        in_quotes(name) + " has no effect here: the simulator reads it from cluster.config");
 }
 
 void check_internal_topics(Context& context, ClusterSpec& cluster) {

@@ -95,6 +95,7 @@ struct Context {
 
   void error(const Place& place, std::string message) { diagnostics.error(place, std::move(message)); }
   void warning(const Place& place, std::string message) { diagnostics.warning(place, std::move(message)); }
+  void no_effect(const Place& place, std::string message) { diagnostics.no_effect(place, std::move(message)); }
 };
 
 /// Why nobody can choose this name, as the end of a sentence; "" = he can. `topic`: Kafka's own names, with dots;

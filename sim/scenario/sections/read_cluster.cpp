@@ -65,8 +65,8 @@ void read_disk(Context& context, const Node* node, DiskSpec& disk) {
   section.read("seek", disk.seek);
   if (std::string access; section.read("access", access)) disk.random_access = access == "random";
   if (disk.random_access && disk.seek == Duration{})
-    context.warning(section.field("access")->place,
-                    "'access: random' has no effect without a seek time; add 'seek: 8ms' for a hard disk");
+    context.no_effect(section.field("access")->place,
+                      "'access: random' has no effect without a seek time; add 'seek: 8ms' for a hard disk");
   section.read("fsync", disk.fsync);
   section.read("writeback", disk.writeback);
   section.read("capacity", disk.capacity_bytes);

@@ -149,8 +149,8 @@ void check_failure(Context& context, const SectionReader& section, const Failure
   const bool waits = retries_forever || failure.retries > 0;
   for (const std::string_view key : {"backoff", "backoff.max", "keep.polling"})
     if (section.has(key) && !waits)
-      context.warning(section.field(key)->place,
-                      "this key has no effect without blocking retries; add a number of retries, such as retries: 3");
+      context.no_effect(section.field(key)->place,
+                        "this key has no effect without blocking retries; add a number of retries, such as retries: 3");
   if (failure.backoff_max > Duration{} && failure.backoff_max < failure.backoff)
     section.error("backoff.max", "'backoff.max' is below 'backoff'");
 }

@@ -76,7 +76,7 @@ void read_delivery(Context& context, const SectionReader& section, PipelineSpec&
   if (pipeline.transactional()) pipeline.span = kCommitInterval;
   for (const std::string_view key : {"transaction", "on.abort"})  // only a warning, so users can try another `delivery`
     if (const Field* field = section.field(key); field != nullptr && !pipeline.transactional())
-      context.warning(field->place, in_quotes(key) + " has no effect without 'delivery: transactional'");
+      context.no_effect(field->place, in_quotes(key) + " has no effect without 'delivery: transactional'");
   if (const Node* node = section.map("transaction")) {
     const SectionReader inner(context, *node, "pipelines/*/transaction", section.shown() + ".transaction");
     TransactionSpec transaction;
@@ -150,7 +150,7 @@ ProducerSpec read_sender(Context& context, const SectionReader& section, const P
   if (pipeline.transactional() && id == nullptr)
     add_field(settings, "transactional.id", text_at(section.place(), pipeline.name));
   if (!pipeline.transactional() && id != nullptr) {  // only a warning, as in read_delivery()
-    context.warning(id->place, "'transactional.id' has no effect without 'delivery: transactional'");
+    context.no_effect(id->place, "'transactional.id' has no effect without 'delivery: transactional'");
     std::erase_if(settings.fields, [](const Field& field) { return field.key == "transactional.id"; });
   }
   add_field(node, "config", settings);

@@ -197,8 +197,8 @@ void read_library(Context& context, const SectionReader& section, ProducerSpec& 
   if (!section.read("on.queue.full", reaction)) return;
   producer.config.librdkafka.waits_for_space = reaction == "wait";
   if (!producer.config.client.is_librdkafka())  // only a warning, so that variants can change the client
-    context.warning(section.field("on.queue.full")->place,
-                    "'on.queue.full' has no effect on the Java client, whose send() blocks for up to max.block.ms");
+    context.no_effect(section.field("on.queue.full")->place,
+                      "'on.queue.full' has no effect on the Java client, whose send() blocks for up to max.block.ms");
 }
 
 void check_partition(Context& context, const SectionReader& section, const ProducerSpec& producer) {

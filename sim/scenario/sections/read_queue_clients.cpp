@@ -138,12 +138,12 @@ void read_receiver(Context& context, const Field& field, std::vector<QueueGroupS
       *group.prefetch > queue::SqsQueue::kMaxMessagesPerCall)
     section.error("prefetch", "an SQS queue returns at most 10 messages per call");
   if (section.has("prefetch") && kind == QueueKind::service)
-    context.warning(section.field("prefetch")->place,
-                    "'prefetch' has no effect: an instance of a service processes one call at a time");
+    context.no_effect(section.field("prefetch")->place,
+                      "'prefetch' has no effect: an instance of a service processes one call at a time");
   std::string word;
   group.confirms_together = section.read("confirm", word) && word == "together";
   if (group.confirms_together && kind == QueueKind::service) {
-    context.warning(section.field("confirm")->place, "'confirm' has no effect: a service responds to each call");
+    context.no_effect(section.field("confirm")->place, "'confirm' has no effect: a service responds to each call");
     group.confirms_together = false;
   }
   group.from_start = !(section.read("from", word) && word == "new");

@@ -55,7 +55,7 @@ void read_queue(Context& context, const SectionReader& section, QueueSpec& queue
   std::string saves;
   const bool always = section.read("saves", saves) && saves == "always";
   if (always && section.has("last.save"))
-    context.warning(section.field("last.save")->place, "'last.save' has no effect with saves: always");
+    context.no_effect(section.field("last.save")->place, "'last.save' has no effect with saves: always");
   if (section.has("saves"))
     queue.persistence = saves == "always"         ? queue::RedisPersistence::always
                         : saves == "every_second" ? queue::RedisPersistence::every_second

@@ -56,8 +56,8 @@ void check_mode_of_switch(Context& context, const Field& field, const ClusterSpe
     return context.error(field.place, "ZooKeeper mode has no eligible leader replicas (KIP-966); remove 'elr'");
   for (const NamedRule& rule : named_rules())
     if (rule.name == field.key && (is_kraft ? rule.area == RuleArea::zookeeper : rule.name.starts_with("quorum_")))
-      context.warning(field.place, "the rule " + in_quotes(field.key) + " has no effect in " +
-                                       (is_kraft ? "KRaft" : "ZooKeeper") + " mode");
+      context.no_effect(field.place, "the rule " + in_quotes(field.key) + " has no effect in " +
+                                         (is_kraft ? "KRaft" : "ZooKeeper") + " mode");
 }
 
 void check_member(Context& context, const MemberSpec& member, const Place& place) {

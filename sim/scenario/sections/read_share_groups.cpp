@@ -26,7 +26,7 @@ void check_setting_names(Context& context, const UserSettings& user, bool share,
   for (const auto& [name, place] : user.places) {
     if (!share) {
       if (is_share_group_setting(name))
-        context.warning(place, in_quotes(name) + " has no effect without 'share: true'");
+        context.no_effect(place, in_quotes(name) + " has no effect without 'share: true'");
       else if (name.starts_with("share."))
         context.error(place, in_quotes(name) + std::string{kNeedsShare});
     } else if (is_refused_by_share_consumers(name)) {

@@ -99,8 +99,8 @@ void check_compaction(Context& context, const UserSettings& user, const TopicSpe
   for (const std::string_view key :
        {"min.cleanable.dirty.ratio", "delete.retention.ms", "min.compaction.lag.ms", "max.compaction.lag.ms"})
     if (user.has(key))
-      return context.warning(user.place(key, topic.place),
-                             in_quotes(key) + " has no effect without cleanup.policy: compact");
+      return context.no_effect(user.place(key, topic.place),
+                               in_quotes(key) + " has no effect without cleanup.policy: compact");
 }
 
 void read_topic(Context& context, const Field& field, const ClusterSpec& cluster, TopicSpec& topic) {

@@ -49,10 +49,10 @@ void warn_of_mode_settings(Context& context, const UserSettings& user) {
   for (const auto& [name, place] : user.places) {
     if (!is_modelled(Section::broker, name)) continue;
     if (context.zookeeper_servers > 0 && only_kraft_uses(name))
-      context.warning(place, in_quotes(name) + " has no effect in ZooKeeper mode");
+      context.no_effect(place, in_quotes(name) + " has no effect in ZooKeeper mode");
     if (context.zookeeper_servers == 0 && only_zookeeper_mode_uses(name))
-      context.warning(place,
-                      in_quotes(name) + " has no effect in KRaft mode; 'cluster.zookeeper' selects ZooKeeper mode");
+      context.no_effect(place,
+                        in_quotes(name) + " has no effect in KRaft mode; 'cluster.zookeeper' selects ZooKeeper mode");
   }
 }
 

@@ -86,8 +86,8 @@ void warn_of_ignored_settings(Context& context, const Scenario& scenario) {
   for (const UserSettings& file : files)
     for (const std::string_view rate : {"leader.replication.throttled.rate", "follower.replication.throttled.rate"})
       if (file.has(rate))
-        context.warning(file.place(rate, {}),
-                        in_quotes(rate) + " has no effect in a broker's file; set it with 'alter_config'");
+        context.no_effect(file.place(rate, {}),
+                          in_quotes(rate) + " has no effect in a broker's file; set it with 'alter_config'");
   if (!scenario.cluster.config.auto_create_topics_enable || !context.cluster_settings.has("auto.create.topics.enable"))
     return;
   const ClusterSpec& cluster = scenario.cluster;

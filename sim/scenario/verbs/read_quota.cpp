@@ -96,11 +96,11 @@ void check_quotas(Context& context, const Scenario& scenario) {
       const std::vector<QuotaEntity> clients = quota_clients(scenario, static_cast<QuotaType>(type));
       if (std::none_of(clients.begin(), clients.end(),
                        [&](const QuotaEntity& client) { return quota_covers(quota->entity, client); }))
-        context.warning(entry.place, in_quotes(kQuotaNames[type]) +
-                                         " has no effect, because this quota applies to no " +
-                                         std::string{kClients[type]} +
-                                         "; a client's user is its 'principal', and its id is the name of its "
-                                         "producer, pipeline or group");
+        context.no_effect(entry.place, in_quotes(kQuotaNames[type]) +
+                                           " has no effect, because this quota applies to no " +
+                                           std::string{kClients[type]} +
+                                           "; a client's user is its 'principal', and its id is the name of its "
+                                           "producer, pipeline or group");
     }
   }
 }

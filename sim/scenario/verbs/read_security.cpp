@@ -47,9 +47,9 @@ void check_acl(Context& context, const Scenario& scenario, const Entry& entry, c
     return context.error(entry.place, "unknown " + type + " " + in_quotes(acl.resource) + hint(acl.resource, names));
   const bool closes = scenario.cluster.config.allow_everyone_if_no_acl_found;
   if (acl.allowed != 0 && !closes)
-    context.warning(entry.place,
-                    "'allow' has no effect, because everything is allowed until an ACL denies it; set "
-                    "allow.everyone.if.no.acl.found: true to deny the other principals");
+    context.no_effect(entry.place,
+                      "'allow' has no effect, because everything is allowed until an ACL denies it; set "
+                      "allow.everyone.if.no.acl.found: true to deny the other principals");
   std::vector<std::string> principals;
   for (const ProducerSpec& producer : scenario.producers) principals.push_back(producer.principal);
   for (const GroupSpec& group : scenario.consumers) {
@@ -86,10 +86,10 @@ void check_expiry(Context& context, const Scenario& scenario, const Entry& entry
     for (const MemberSpec& member : group.members) consider(group.name, member.config.client);
   }
   if (!used)
-    context.warning(entry.place, std::string{"'expire' has no effect, because no connection uses this "} +
-                                     (certificate ? "certificate; set security.protocol: SSL"
-                                                  : "credential; set security.protocol: SASL_SSL") +
-                                     " in the client's config");
+    context.no_effect(entry.place, std::string{"'expire' has no effect, because no connection uses this "} +
+                                       (certificate ? "certificate; set security.protocol: SSL"
+                                                    : "credential; set security.protocol: SASL_SSL") +
+                                       " in the client's config");
 }
 
 }  // namespace

@@ -170,8 +170,8 @@ void warn_of_entries(Context& context, const std::vector<Entry>& timeline, const
   for (std::size_t i = 0; i < timeline.size(); ++i) {
     const Entry& entry = timeline[i];
     if (is_cut_from_itself(entry))
-      context.warning(entry.place,
-                      "this entry has no effect: " + in_quotes(entry.targets.front().text) + " is on both sides");
+      context.no_effect(entry.place,
+                        "this entry has no effect: " + in_quotes(entry.targets.front().text) + " is on both sides");
     if (is_recovery_of_active_controller(entry) && context.controllers != 1)
       context.warning(entry.place,
                       "'controller' means the active controller, which changes after a failure; give the fault an id "

@@ -132,6 +132,11 @@ void Diagnostics::add(Diagnostic::Severity severity, const Place& place, std::st
   findings_.push_back(std::move(finding));
 }
 
+void Diagnostics::no_effect(const Place& place, std::string message) {
+  warning(place, std::move(message));
+  findings_.back().no_effect = true;
+}
+
 // A value of several lines belongs to the key in the next line above that is indented less.
 bool Diagnostics::inside_private_value(const Place& place) const {
   const std::size_t indent = line(place.file, place.line).find_first_not_of(' ');

@@ -21,6 +21,7 @@ struct Diagnostic {
   std::string message;
   std::string source{};  // the line of the file it stands in; empty when there is none (--set)
   int caret = 0;         // column in `source`: values that are nobody's business are left out there
+  bool no_effect = false;  // a warning that the key at this place changes nothing
   friend bool operator==(const Diagnostic&, const Diagnostic&) = default;
 };
 
@@ -37,6 +38,8 @@ class Diagnostics {
   void warning(const Place& place, std::string message) {
     add(Diagnostic::Severity::warning, place, std::move(message));
   }
+  /// A warning about a key or a setting that changes nothing.
+  void no_effect(const Place& place, std::string message);
   bool has_errors() const;
   /// Sorted by place, without repetitions.
   std::vector<Diagnostic> sorted() const;

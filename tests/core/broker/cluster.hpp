@@ -10,6 +10,7 @@
 #include <vector>
 
 #include "core/broker/broker.hpp"
+#include "tests/support/choices.hpp"
 
 namespace kafkasim::core::test {
 
@@ -17,12 +18,6 @@ inline constexpr Duration kHop = 100us;  // every message and every connect take
 inline constexpr NodeId kController{101};
 
 inline Instant ms(std::int64_t value) { return Instant{std::chrono::milliseconds{value}}; }
-
-/// Always the same answer: no phase, no jitter beyond the lowest.
-class FixedChoices : public Choices {
- public:
-  std::uint64_t below(Choice, std::uint64_t bound) override { return bound / 2; }
-};
 
 /// What the controller does, as far as a broker can tell. Records are committed at once.
 struct ScriptedController {
@@ -136,7 +131,7 @@ class Cluster {
   Instant now_{};
   std::uint64_t sequence_ = 0;
   BrokerConfig config_;
-  FixedChoices choices_;
+  MidpointChoices choices_;
   std::map<std::pair<Instant, std::uint64_t>, std::pair<BrokerId, Step>> events_;
   std::map<BrokerId, Broker> brokers_;
   std::map<BrokerId, std::uint64_t> generation_;

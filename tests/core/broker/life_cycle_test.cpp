@@ -231,7 +231,7 @@ TEST_CASE("nothing that it had planned wakes a broker that has ended", "[broker]
   const bool registered = GENERATE(false, true);
   BrokerLifecycle broker{BrokerId{1}, BrokerConfig{}, kController, 1, ""};
   if (registered) broker.form(BrokerEpoch{1});
-  FixedChoices choices;
+  MidpointChoices choices;
   std::map<TimerKey, Instant> timers;
   ChannelId channel = 0;
   Correlation correlation = 0;

@@ -8,14 +8,9 @@
 #include <vector>
 
 #include "core/group/coordinator.hpp"
+#include "tests/support/choices.hpp"
 
 namespace kafkasim::core {
-
-/// The first of several, always.
-class FirstChoice : public Choices {
- public:
-  std::uint64_t below(Choice, std::uint64_t) override { return 0; }
-};
 
 class GroupBench {
  public:
@@ -31,7 +26,7 @@ class GroupBench {
 
   template <class F>
   void turn(F&& step) {
-    FirstChoice choices;
+    LowestChoices choices;
     Turn t{now_, now_, choices, out_};
     step(coordinator_, t);
     settle(t);

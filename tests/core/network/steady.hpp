@@ -6,19 +6,9 @@
 
 #include "core/network/network_client.hpp"
 #include "core/protocol/effects.hpp"
+#include "tests/support/choices.hpp"
 
 namespace kafkasim::core {
-
-/// Answers every choice the same way: the middle of the jitter (factor 1.0), else what `fixed` says, else 0.
-class SteadyChoices : public Choices {
- public:
-  std::map<Choice, std::uint64_t> fixed;
-  std::uint64_t below(Choice what, std::uint64_t bound) override {
-    const auto it = fixed.find(what);
-    if (it != fixed.end()) return it->second % bound;
-    return what == Choice::backoff_jitter ? bound / 2 : 0;
-  }
-};
 
 inline Instant at_ms(std::int64_t ms) { return Instant{std::chrono::milliseconds{ms}}; }
 

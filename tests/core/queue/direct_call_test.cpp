@@ -12,7 +12,7 @@ namespace kafkasim::queue::direct_call_test {
 namespace {
 
 DirectCall call_after(std::initializer_list<Outcome> outcomes) {
-  core::SteadyChoices choices;
+  SteadyChoices choices;
   DirectCall call{order(0)};
   for (const Outcome outcome : outcomes) call.ended(outcome, CallSettings{}, choices);
   return call;
@@ -43,7 +43,7 @@ TEST_CASE("a direct call ends as done, failed or unknown (DC-2, DC-6)", "[queue]
 }
 
 TEST_CASE("the backoff between attempts doubles up to its limit (DC-6)", "[queue]") {
-  core::SteadyChoices choices;
+  SteadyChoices choices;
   choices.fixed[Choice::backoff_jitter] = 500;  // 500 of 1,000 steps: half of the backoff
   DirectCall call{order(0)};
   const CallSettings many_attempts{.attempts = 8};

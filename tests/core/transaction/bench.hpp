@@ -10,6 +10,7 @@
 #include <vector>
 
 #include "core/transaction/coordinator.hpp"
+#include "tests/support/choices.hpp"
 
 namespace kafkasim::core::transaction_bench {
 
@@ -26,11 +27,6 @@ class SequentialIds final : public ProducerIdSource {
   std::int64_t next_ = 1000;
 };
 
-class LowestChoice final : public Choices {
- public:
-  std::uint64_t below(Choice, std::uint64_t) override { return 0; }
-};
-
 /// A coordinator with one transactional id, "transfers", and its producer. Both use transaction.version `version`.
 class Bench {
  public:
@@ -43,7 +39,7 @@ class Bench {
   /// Calls `step` with a Turn, then processes the resulting log writes, timers and responses.
   template <class Step>
   void turn(Step&& step) {
-    LowestChoice choices;
+    LowestChoices choices;
     Outbox out;
     Turn t{now, now, choices, out};
     step(t);

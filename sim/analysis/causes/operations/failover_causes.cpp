@@ -1,4 +1,4 @@
-// Explains what a failover to the second cluster loses, duplicates, redelivers and skips.
+// Explains what the mirror misses, and what a failover to the second cluster loses, duplicates, redelivers and skips.
 #include <algorithm>
 
 #include "sim/analysis/causes/analyzer.hpp"
@@ -84,6 +84,41 @@ void find_unreplicated(Analyzer& analyzer) {
   }
 }
 
+// The records that left the source before the mirror fetched them. Deletions with the same cause are one finding.
+void find_not_mirrored(Analyzer& analyzer, TopicPartition tp) {
+  MirrorCounts counts = mirror_counts(analyzer.index.view, tp);
+  if (counts.not_mirrored() == 0) return;
+  const PartitionFacts& facts = analyzer.index.partition_facts(tp);
+  std::map<std::pair<Cause, ImpairmentId>, Finding> findings;
+  const auto add = [&](std::int64_t records, Stamp stamp, Explanation explanation, ImpairmentId fault) {
+    if (records == 0) return;
+    const bool compacted = explanation.cause == Cause::compacted;
+    Finding& finding = findings[{explanation.cause, fault}];
+    explanation.partition = tp;
+    analyzer.cite(explanation, fault);
+    if (finding.amount == 0)
+      finding = {.kind = compacted ? SymptomKind::passed : SymptomKind::skipped,
+                 .client = std::string{kMirrorName},
+                 .symptom = {"finding.not-mirrored"},
+                 .stamp = stamp,
+                 .partitions = {tp},
+                 .explanation = std::move(explanation),
+                 .weight = compacted ? 60 : 95};
+    finding.amount += records;
+    finding.to = stamp.at;
+  };
+  for (const DeletionFact& deletion : facts.deletions)
+    if (deletion.from < deletion.to)
+      add(counts.deleted.erase(deletion.from.value(), deletion.to.value()), deletion.stamp,
+          explain_deletion(analyzer, deletion),
+          mirror_fault(analyzer, deletion.broker, deletion.stamp.at, deletion.stamp.at));
+  const Stamp end{analyzer.facts.end.at, 0};
+  add(counts.deleted.size(), end, {}, {});
+  add(counts.compacted, facts.compaction ? facts.compaction->stamp : end,
+      {.cause = Cause::compacted, .reasons = {{"failover.compacted"}}}, {});
+  for (auto& [key, finding] : findings) analyzer.add(std::move(finding));
+}
+
 void find_mirror_duplicates(Analyzer& analyzer) {
   for (const auto& [host, verdict] : analyzer.index.verdict.producers)
     for (const auto& [tp, records] : verdict.by_partition)
@@ -156,17 +191,17 @@ class ResumedGroupAnalysis {
 
   // The waits of the first cluster say nothing about the group's lag after the failover.
   void replace_source_findings() {
-    const auto figures = std::find_if(analyzer_.result.lag.begin(), analyzer_.result.lag.end(),
-                                      [&](const auto& entry) { return entry.first == group_.name; });
-    const bool peak = client_.max_lag >= figures->second.max;
+    const LagFigures& lag = *find_figures(analyzer_.result.lag, group_.name);
+    const bool peak = lag.max_at >= client_.at;
     std::erase_if(analyzer_.findings, [&](const Finding& finding) {
       const bool outdated = finding.scope != Finding::Scope::maximum || peak || finding.stamp.at >= client_.at;
       return finding.client == group_.name && finding.kind == SymptomKind::lag && outdated;
     });
     const Instant end = analyzer_.facts.end.at;
-    if (peak) add_lag(Finding::Scope::maximum, client_.max_lag, client_.max_lag_at);
-    add_lag(Finding::Scope::end_of_traffic, client_.lag_with_traffic, std::min(analyzer_.facts.traffic_end.at, end));
-    add_lag(Finding::Scope::end_of_run, figures->second.at_end.value_or(0), end);
+    if (peak) add_lag(Finding::Scope::maximum, lag.max, lag.max_at);
+    add_lag(Finding::Scope::end_of_traffic, lag.with_traffic.value_or(0),
+            std::min(analyzer_.facts.traffic_end.at, end));
+    add_lag(Finding::Scope::end_of_run, lag.at_end.value_or(0), end);
   }
 
   void add_lag(Finding::Scope scope, std::int64_t lag, Instant at) {
@@ -258,6 +293,8 @@ class ResumedGroupAnalysis {
 
 void find_failover_problems(Analyzer& analyzer) {
   const View& view = analyzer.index.view;
+  if (view.mirror() == nullptr) return;
+  for (const auto& [tp, partition] : view.mirror()->partitions) find_not_mirrored(analyzer, tp);
   if (!has_failover(view)) return;
   find_unreplicated(analyzer);
   find_mirror_duplicates(analyzer);

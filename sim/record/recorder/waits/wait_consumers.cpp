@@ -4,20 +4,11 @@
 #include "core/client/consumer/librdkafka/librdkafka.hpp"
 #include "sim/record/recorder/activity.hpp"
 #include "sim/record/recorder/waits/wait_reader.hpp"
+#include "sim/run/progress/lag_sum.hpp"
 #include "sim/run/world/view.hpp"
 
 namespace kafkasim::sim {
 namespace {
-
-// The leader's log, also if the leader is down. Without a leader it is the longest log.
-const core::Log* current_log(const View& view, TopicPartition tp, const PartitionRegistration& registration) {
-  const core::Log* log = registration.leader.known() ? view.log(tp, registration.leader) : nullptr;
-  if (log != nullptr) return log;
-  for (const BrokerId replica : registration.replicas)
-    if (const core::Log* other = view.log(tp, replica))
-      if (log == nullptr || other->log_end() > log->log_end()) log = other;
-  return log;
-}
 
 Instant send_time(const History& history, const Batch& batch, Offset offset) {
   const auto delta = static_cast<std::int32_t>(offset - batch.base_offset);
@@ -41,18 +32,6 @@ std::optional<Wait> fetch_backoff(const core::Consumer& consumer, HostIndex memb
               .host = member,
               .partition = tp,
               .limit = (backoff.queue_full ? config.fetch_queue_backoff : config.fetch_error_backoff).count()};
-}
-
-// The records of a partition that poll() has returned to a member and that its application has not finished.
-std::int64_t unprocessed_records(const Host& host, const ConsumerDriver& driver, TopicPartition tp, Instant now) {
-  if (const auto open = driver.work.open.find(tp); open != driver.work.open.end())
-    return std::ssize(open->second.offsets);
-  std::int64_t records = 0, counted = driver.done_of_front;
-  for (const PolledRecords& range : driver.to_process) {
-    if (range.partition == tp) records += range.count - counted;
-    counted = 0;
-  }
-  return records == 0 ? 0 : records - done_before(host, driver, now, tp);
 }
 
 }  // namespace
@@ -89,7 +68,7 @@ void WaitReader::read_group(std::int32_t number) {
     }
     if (!consumption.working && !consumption.first.known()) since = consumption.unowned_since;
     if (since == kNever) continue;
-    const std::int64_t records = consumption.first.known() ? consumption.log_end - consumption.position : 0;
+    const std::int64_t records = consumption.first.known() ? backlog_of(group, tp) : 0;
     roots_.push_back({{.kind = WaitKind::consume, .group = number, .partition = tp}, since, records});
   }
 }
@@ -151,7 +130,7 @@ Instant WaitReader::read_backlog(const Group& group, TopicPartition tp, Consumpt
   consumption.first = Offset{};
   consumption.pending = nullptr;
   consumption.on_former_leader = false;
-  const core::Log* log = current_log(View{*world_}, tp, *metadata_->partition(tp));
+  const core::Log* log = authoritative_log(View{*world_}, tp);
   consumption.log_end = log == nullptr ? Offset{0} : log->log_end();
   if (!consumption.position.known() || group.members.empty()) return kNever;
   if (log != nullptr && consumption.position < log->log_end()) {
@@ -196,6 +175,10 @@ Instant WaitReader::backlog_on_former_leader(TopicPartition tp, const Consumptio
   return send_time(world_->history, batches[index], std::max(consumption.position, batches[index].base_offset));
 }
 
+std::int64_t WaitReader::backlog_of(const Group& group, TopicPartition tp) const {
+  return lag_part(View{*world_, now_}, group.id, LagKind::backlog, tp).value_or(0);
+}
+
 void WaitReader::add_progress(std::vector<ReadProgress>& progress) {
   for (std::size_t group = 0; group < groups_.size(); ++group)
     for (auto& [tp, consumption] : groups_[group].partitions) {
@@ -203,13 +186,13 @@ void WaitReader::add_progress(std::vector<ReadProgress>& progress) {
         consumption.progress = progress.size();
         progress.push_back({static_cast<std::int32_t>(group), tp, {}});
       }
-      ProgressPoint point{.at = now_, .log_end = consumption.log_end.value(), .position = consumption.position.value()};
-      if (const ConsumerDriver* owner = consumption.owner) {
-        point.owner = owner->host;
-        // A record counts as progress only when it is processed.
-        if (point.position > 0)
-          point.position -= std::min(point.position, unprocessed_records(host_at(owner->host), *owner, tp, now_));
-      }
+      ProgressPoint point{
+          .at = now_, .log_end = consumption.log_end.value(), .backlog = backlog_of(groups_[group], tp)};
+      // A share group has made progress only when a record is acknowledged.
+      const GroupProgress model{View{*world_, now_}, groups_[group].id};
+      const std::int64_t open = model.kind() == GroupProgress::Kind::share ? model.incomplete(tp) : point.backlog;
+      if (consumption.position.known()) point.position = std::max<std::int64_t>(0, point.log_end - open);
+      if (consumption.owner != nullptr) point.owner = consumption.owner->host;
       progress[*consumption.progress].points.push_back(point);
     }
 }

@@ -119,6 +119,7 @@ class WaitReader {
   void read_owners(Group& group);
   void read_position(const Group& group, const GroupHistory& history, TopicPartition tp,
                      Consumption& consumption) const;
+  std::int64_t backlog_of(const Group& group, TopicPartition tp) const;
   /// When the oldest record was sent that a former leader holds for an owner that still uses it. Else kNever.
   Instant backlog_on_former_leader(TopicPartition tp, const Consumption& consumption) const;
   Instant read_backlog(const Group& group, TopicPartition tp, Consumption& consumption);

@@ -3,9 +3,9 @@
 
 #include "core/client/client_metadata.hpp"
 #include "sim/record/recorder/waits/wait_reader.hpp"
-#include "sim/run/check/positions.hpp"
 #include "sim/run/check/share_groups.hpp"
 #include "sim/run/history/share_history.hpp"
+#include "sim/run/progress/progress.hpp"
 
 namespace kafkasim::sim {
 namespace {
@@ -47,9 +47,7 @@ void WaitReader::read_share_group(std::int32_t number) {
     else if (spec.prototype.share_group.auto_offset_reset == ShareOffsetReset::earliest)
       consumption.position = Offset{0};
     const Instant since = read_backlog(group, tp, consumption);
-    const std::int64_t records = consumption.first.known() ? share_backlog(view, spec.name, tp) : 0;
-    if (consumption.position.known())
-      consumption.position = consumption.log_end - records;  // the progress, as a number of records
+    const std::int64_t records = consumption.first.known() ? backlog_of(group, tp) : 0;
     if (since != kNever)
       roots_.push_back({{.kind = WaitKind::consume, .group = number, .partition = tp}, since, records});
   }

@@ -22,7 +22,7 @@ struct ConsumerParts {
   std::optional<std::vector<TopicId>> no_pattern;
   ClientMetadata cluster{ClientConfig{}, {NodeId{1}}};
   consumer::SubscriptionState owned;
-  FirstChoice choices;
+  SteadyChoices choices;
   Outbox outbox;
   Turn clock{Instant{}, Instant{}, choices, outbox};
 };

@@ -10,14 +10,9 @@
 #include <vector>
 
 #include "core/client/consumer.hpp"
+#include "tests/support/choices.hpp"
 
 namespace kafkasim::core::test {
-
-struct FirstChoice : Choices {
-  std::uint64_t below(Choice what, std::uint64_t bound) override {
-    return what == Choice::backoff_jitter ? bound / 2 : 0;
-  }
-};
 
 inline constexpr TopicId kOrdersTopic{0};
 inline constexpr TopicId kOther{1};
@@ -123,7 +118,7 @@ class FakeCluster {
   BrokerId node(ChannelId channel) const { return BrokerId{channel % NetworkClient::kChannelSpan}; }
   void try_parked();
 
-  FirstChoice choices_;
+  SteadyChoices choices_;
   std::map<std::pair<Instant, std::uint64_t>, Event> queue_;
   std::uint64_t sequence_ = 0;
   std::map<ChannelId, std::uint32_t> open_;  // incarnation of open channels

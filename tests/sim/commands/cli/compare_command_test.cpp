@@ -8,6 +8,7 @@
 #include "sim/common/util/version.hpp"
 #include "tests/support/catch.hpp"
 #include "tests/support/run_cli.hpp"
+#include "tests/support/scratch.hpp"
 
 namespace kafkasim::sim {
 namespace {
@@ -21,17 +22,11 @@ using testing::run_cli;
 class Results {
  public:
   Results() {
-    std::string name = (fs::temp_directory_path() / "kafkasim-compare-XXXXXX").string();
-    REQUIRE(mkdtemp(name.data()) != nullptr);
-    folder_ = name;
     std::ofstream{folder_ / "two.yaml"} << "name: a crash\nduration: 3s\ntopics: { t: { partitions: 1 } }\n"
                                            "producers: { p: { topic: t, rate: 100/s } }\n"
                                            "timeline: [{ id: kill, at: 1s, crash: leader of t-0, for: 1s }]\n"
                                            "variants: { short: {}, long: { timeline.kill.for: 1500ms } }\n";
   }
-  ~Results() { fs::remove_all(folder_); }
-  Results(const Results&) = delete;
-  Results& operator=(const Results&) = delete;
 
   std::string file(const std::string& name) const { return (folder_ / name).string(); }
   void run(const std::string& directory, const std::string& seed) const {
@@ -40,7 +35,7 @@ class Results {
   }
 
  private:
-  fs::path folder_;
+  testing::Scratch folder_;
 };
 
 }  // namespace

@@ -28,7 +28,7 @@ timeline:
 // The results without the fingerprint and the event count. These differ, because a disabled entry still causes an event
 // if the snapshot has already scheduled it.
 std::string results_of(WhatIfRun run) {
-  run.result.fingerprint.clear();
+  run.result.fingerprint = run.result.events_fingerprint = "";
   run.result.events = 0;
   return result_document({run.result}) + " left " + std::to_string(run.remaining);
 }

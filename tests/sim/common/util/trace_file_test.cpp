@@ -8,6 +8,7 @@
 
 #include "core/base/invariant.hpp"
 #include "tests/support/catch.hpp"
+#include "tests/support/scratch.hpp"
 
 namespace trace_file_test {
 
@@ -17,26 +18,6 @@ using namespace kafkasim::sim;
 namespace fs = std::filesystem;
 
 namespace {
-
-// A directory of this process and test, removed at the end.
-class Scratch {
- public:
-  explicit Scratch(const std::string& name) : path_{fs::temp_directory_path()} {
-    std::string unique = "kafkasim-trace-" + name + "-XXXXXX";
-    path_ /= unique;
-    std::string text = path_.string();
-    REQUIRE(mkdtemp(text.data()) != nullptr);
-    path_ = text;
-  }
-  ~Scratch() { fs::remove_all(path_); }
-  Scratch(const Scratch&) = delete;
-  Scratch& operator=(const Scratch&) = delete;
-  fs::path operator/(const char* file) const { return path_ / file; }
-  bool empty() const { return fs::is_empty(path_); }
-
- private:
-  fs::path path_;
-};
 
 std::string bytes_of(const fs::path& path) {
   std::ifstream in{path, std::ios::binary};
@@ -59,7 +40,7 @@ void write(const fs::path& path, const std::vector<std::string>& lines) {
 }  // namespace
 
 TEST_CASE("what is written is read back", "[kernel][trace]") {
-  const Scratch scratch{"roundtrip"};
+  const testing::Scratch scratch;
   for (const std::vector<std::string>& lines :
        {std::vector<std::string>{}, {"{}"}, {"", "{\"a\":1}", ""}, many_lines()}) {
     write(scratch / "trace.zst", lines);
@@ -69,7 +50,7 @@ TEST_CASE("what is written is read back", "[kernel][trace]") {
 }
 
 TEST_CASE("the bytes depend on the lines alone", "[kernel][trace]") {
-  const Scratch scratch{"bytes"};
+  const testing::Scratch scratch;
   write(scratch / "a.zst", many_lines());
   write(scratch / "b.zst", many_lines());
   CHECK(bytes_of(scratch / "a.zst") == bytes_of(scratch / "b.zst"));
@@ -77,17 +58,17 @@ TEST_CASE("the bytes depend on the lines alone", "[kernel][trace]") {
 }
 
 TEST_CASE("nothing half-written is left", "[kernel][trace]") {
-  const Scratch scratch{"partial"};
+  const testing::Scratch scratch;
   {
     TraceWriter writer{scratch / "trace.zst"};
     for (const std::string& line : many_lines()) writer.line(line);
     CHECK_FALSE(fs::exists(scratch / "trace.zst"));
   }
-  CHECK(scratch.empty());
+  CHECK(fs::is_empty(scratch.path()));
 }
 
 TEST_CASE("an older trace stays until the new one is whole", "[kernel][trace]") {
-  const Scratch scratch{"older"};
+  const testing::Scratch scratch;
   write(scratch / "trace.zst", {"old"});
   TraceWriter writer{scratch / "trace.zst"};
   writer.line("new");
@@ -99,7 +80,7 @@ TEST_CASE("an older trace stays until the new one is whole", "[kernel][trace]") 
 }
 
 TEST_CASE("failures name the file and the reason", "[kernel][trace]") {
-  const Scratch scratch{"failures"};
+  const testing::Scratch scratch;
   CHECK_THROWS_WITH(TraceWriter(scratch / "missing/trace.zst"),
                     Catch::Contains("missing/trace.zst: cannot create the trace: No such file"));
   CHECK_THROWS_WITH(read_trace(scratch / "none.zst"), Catch::Contains("none.zst: cannot read the trace: No such file"));
@@ -111,17 +92,17 @@ TEST_CASE("failures name the file and the reason", "[kernel][trace]") {
 }
 
 TEST_CASE("a full disk is an error, not a short file", "[kernel][trace]") {
-  const Scratch scratch{"full"};
+  const testing::Scratch scratch;
   // The temporary name leads to a device that takes nothing.
   fs::create_symlink("/dev/full", scratch / "trace.zst.partial");
   TraceWriter writer{scratch / "trace.zst"};
   writer.line("{}");
   CHECK_THROWS_WITH(writer.close(), Catch::Contains("cannot write the trace: No space left"));
-  CHECK(scratch.empty());
+  CHECK(fs::is_empty(scratch.path()));
 }
 
 TEST_CASE("damage is noticed", "[kernel][trace]") {
-  const Scratch scratch{"damage"};
+  const testing::Scratch scratch;
   write(scratch / "trace.zst", many_lines());
   const std::string whole = bytes_of(scratch / "trace.zst");
   SECTION("cut short") { std::ofstream{scratch / "trace.zst", std::ios::binary} << whole.substr(0, whole.size() / 2); }

@@ -83,12 +83,24 @@ TEST_CASE("seconds have at most five decimal places", "[page]") {
     CHECK(page::seconds(row.nanoseconds) == row.text);
 }
 
-TEST_CASE("CSV columns are read even if their names contain commas and quotes", "[page]") {
-  const auto columns = page::columns_of("time_s,\"a,\"\"b\"\" p50\",c\n0.1,12.345678,NaN\n0.2,1234.56,7\n");
-  REQUIRE(columns.size() == 3);
-  CHECK(columns[1].first == "a,\"b\" p50");
-  CHECK(columns[1].second == std::vector<std::string>{"12.345", "1234.5"});
-  CHECK(columns[2].second == std::vector<std::string>{"null", "7"});
+TEST_CASE("the records that are not replicated after a failover are those above the follower's offset", "[page]") {
+  std::string text;
+  RunWatch watch;
+  watch.page = &text;
+  const auto scenario = testing::load("durability/acks-and-a-leader-crash.yaml").at(1);
+  REQUIRE(scenario->variant == "acks-1");
+  REQUIRE(run_recorded(scenario, watch));
+  const PageJson data = PageJson::parse(text);
+  const auto during_catch_up = [](const PageJson& curve) {
+    std::vector<page::Curve::Point> points;
+    for (std::size_t i = 0; i < curve.size(); i += 2)
+      points.push_back({static_cast<std::int64_t>(curve[i].get<double>() * 1e9), curve[i + 1].get<std::int64_t>()});
+    return value_at(points, 19'500'000'000);
+  };
+  const PageJson& ends = data["partitions"]["orders-0"]["end"];
+  const double on_leader_only = during_catch_up(ends["2"]) - during_catch_up(ends["3"]);
+  CHECK(on_leader_only > 16'000);
+  CHECK(std::abs(during_catch_up(data["producers"]["checkout"]["alone"]) - on_leader_only) < on_leader_only / 100);
 }
 
 TEST_CASE("a report has the queue depths and consumer progress only if the scenario has queues", "[page][queue]") {

@@ -14,7 +14,7 @@ inline Result sample_result() {
   result.file = "crash.yaml";
   result.kafka = "4.3";
   result.seed = 7;
-  result.fingerprint = "0123456789abcdef0123456789abcdef";
+  result.fingerprint = result.events_fingerprint = "0123456789abcdef0123456789abcdef";
   result.expectations = {{"lost(checkout) == 0", false, "4004", kStart + 41s, "crash.yaml:20", 20},
                          {"leader(orders-0) == 2", true, "2", kStart + 12s, "crash.yaml:18", 18},
                          {"acked(checkout) > 0", true, "60000", kStart + 41s, "crash.yaml:21", 21}};
@@ -37,7 +37,10 @@ inline Result sample_result() {
   result.end_to_end_latency.emplace_back("billing", LatencyFigures{55'996, 3ms, 2ms, 4ms, 9s, 9s, 9'100ms});
   LagFigures lag;
   lag.max = 17'180;
-  lag.at_end = 0;
+  lag.at_end = lag.with_traffic = 0;
+  lag.measured = true;
+  lag.max_backlog = 16'000;
+  lag.max_backlog_at = kStart + 19s;
   lag.max_partition = 17'180;
   lag.drained = kStart + 40s;
   result.lag.emplace_back("billing", lag);

@@ -40,7 +40,7 @@ TEST_CASE("variants stand side by side, their story is told once", "[report]") {
 TEST_CASE("a group without a committed offset has no consumer lag", "[report]") {
   Result uncommitted = sample_result(), caught_up = sample_result();
   uncommitted.lag.front().second = caught_up.lag.front().second = {};
-  caught_up.lag.front().second.at_end = 0;
+  caught_up.lag.front().second.measured = true;
   std::size_t found = 0;
   for (const MetricRow& row : metric_rows({sample_result(), uncommitted, caught_up})) {
     if (row.label.id() != "summary.row.max-lag") continue;

@@ -2,7 +2,6 @@
 #include "sim/commands/runner/recorded_run.hpp"
 #include "sim/present/files/result_json.hpp"
 #include "sim/record/recorder/partition_availability.hpp"
-#include "sim/run/check/positions.hpp"
 #include "tests/support/catch.hpp"
 #include "tests/support/run.hpp"
 
@@ -62,13 +61,7 @@ timeline: [{ at: 5s, freeze: g/1, for: 15s }, { at: 22s, crash: leader of t-0, f
     if (simulation.events() % 100 != 0) continue;
     const View view = simulation.view();
     std::vector<int> levels;
-    for (const auto& [tp, owner, position, log, unread] : progress_of(view, scenario->consumers.front())) {
-      REQUIRE(owner == owner_of(view, "g", tp));
-      REQUIRE(position.value() == position_of(view, "g", tp).value());
-      REQUIRE(log == authoritative_log(view, tp));
-      REQUIRE(unread == unread_of(view, "g", tp));
-      levels.push_back(availability_level(view, tp));
-    }
+    for (const TopicPartition tp : view.partitions(view.topic("t"))) levels.push_back(availability_level(view, tp));
     REQUIRE(levels == availability_levels(view, view.partitions(view.topic("t"))));
   }
 }

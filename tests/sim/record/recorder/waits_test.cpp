@@ -367,7 +367,7 @@ TEST_CASE("backlogs, progress and activities have the numbers of the run", "[wai
     return run.facts.waits[candidate.wait].kind == WaitKind::consume;
   });
   REQUIRE(root != run.facts.roots.end());
-  CHECK(root->backlog.back().records == 900);
+  CHECK(root->backlog.back().records == 995);
   CHECK(root->backlog.back().age == 10s);
   const ProgressPoint& point = run.facts.progress.at(0).points.back();
   CHECK(point.log_end == 1000);

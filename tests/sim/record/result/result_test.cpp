@@ -15,6 +15,7 @@ TEST_CASE("the result document, whole", "[report]") {
   "kafka": "4.3",
   "seed": 7,
   "fingerprint": "0123456789abcdef0123456789abcdef",
+  "events_fingerprint": "0123456789abcdef0123456789abcdef",
   "verdict": "fails",
   "expectations": [
     {"text": "lost(checkout) == 0", "holds": false, "value": "4004", "at_s": 41.000000000},
@@ -100,7 +101,7 @@ TEST_CASE("the result document, whole", "[report]") {
     }
   },
   "lag": {
-    "billing": {"max": 17180, "at_end": 0, "max_partition": 17180, "drained_s": 40.000000000}
+    "billing": {"max": 17180, "at_end": 0, "max_partition": 17180, "drained_s": 40.000000000, "max_backlog": 16000, "max_backlog_s": 19.000000000}
   },
   "groups": {
     "billing": {

@@ -6,6 +6,7 @@
 
 #include "sim/common/util/trace_file.hpp"
 #include "tests/support/catch.hpp"
+#include "tests/support/scratch.hpp"
 
 namespace kafkasim::sim::trace_compare_test {
 namespace {
@@ -15,15 +16,6 @@ namespace fs = std::filesystem;
 // A folder that is gone afterwards, for traces written by hand.
 class Traces {
  public:
-  Traces() {
-    std::string name = (fs::temp_directory_path() / "kafkasim-compare-XXXXXX").string();
-    REQUIRE(mkdtemp(name.data()) != nullptr);
-    folder_ = name;
-  }
-  ~Traces() { fs::remove_all(folder_); }
-  Traces(const Traces&) = delete;
-  Traces& operator=(const Traces&) = delete;
-
   fs::path write(const std::string& name, const std::vector<std::string>& lines) const {
     TraceWriter writer{folder_ / name};
     for (const std::string& line : lines) writer.line(line);
@@ -35,7 +27,7 @@ class Traces {
   }
 
  private:
-  fs::path folder_;
+  testing::Scratch folder_;
 };
 
 std::string event(int id, int cause, const std::string& kind = "timer") {

@@ -117,7 +117,7 @@ timeline: [{ at: 1005ms, expect: sent(p) == 101 }]
 
 TEST_CASE("neither logging nor result files change a run", "[asking]") {
   const auto scenario = load("durability/acks-and-a-leader-crash.yaml").front();
-  const std::string plain = fingerprint_of(scenario);
+  const std::string plain = run_recorded(scenario, {})->fingerprint;
   const std::filesystem::path folder = std::filesystem::temp_directory_path() / "kafkasim-asking-test";
   std::filesystem::remove_all(folder);
   std::filesystem::create_directories(folder);

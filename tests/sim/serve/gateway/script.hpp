@@ -56,7 +56,7 @@ class Script {
 
   Result verdict() {
     Result result = *run_recorded(client.finish(), {});
-    CHECK(result.fingerprint == client.simulation().fingerprint().hex());
+    CHECK(result.events_fingerprint == client.simulation().fingerprint().hex());
     return result;
   }
 

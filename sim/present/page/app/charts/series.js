@@ -4,7 +4,7 @@ import { maxOf, consumerProgress, consumes, sum } from "../model/state.js";
 import { LEFT, RIGHT, drawTimeAxis, addChart, drawGrid } from "./frame.js";
 import { formatCount, formatDuration } from "../model/text.js";
 
-/** @typedef {{values: (number | null)[], kind: string, name: string}} Series */
+/** @typedef {{values: (number | null)[], kind: string, name: string, peak?: number | null}} Series `peak` is the exact maximum. */
 
 /** @param {(number | null)[]} values @returns {number[]} */
 const withoutNulls = values => /** @type {number[]} */ (values.filter(v => v !== null));
@@ -17,7 +17,7 @@ const maxInColumns = (runs, table, suffix) => maxOf(runs.map(r => maxOf(Object.e
 /** @param {import("./frame.js").Frame} frame @param {string} title @param {Scale} y @param {number[]} ticks @param {(v: number) => string} format @param {Series[]} lines */
 function drawSeries(frame, title, y, ticks, format, lines) {
   const { x, run, width } = frame, { step } = run.series, height = y.range()[0];
-  const peak = (/** @type {Series} */ l) => `${l.name || title}: at most ${format(maxOf(withoutNulls(l.values)))}`;
+  const peak = (/** @type {Series} */ l) => `${l.name || title}: at most ${format(l.peak ?? maxOf(withoutNulls(l.values)))}`;
   const chart = addChart(frame, title, height + 20, `${title}. ${lines.map(peak).join("; ")}`);
   drawGrid(frame, chart, y, ticks, format);
   const view = svg(chart, "svg", { x: LEFT, y: 0, width: width - RIGHT - LEFT, height: height + 1, style: "overflow: hidden" });
@@ -60,7 +60,8 @@ export function drawThroughput(frame) {
 }
 
 /**
- * Draws consumer lag by committed offset, as monitoring tools report it, and by the consumers' actual position.
+ * Draws consumer lag by committed offset, as monitoring tools report it, and the backlog. Data of earlier releases
+ * has no backlog, so the chart shows the lag by consumer position for it.
  * @param {import("./frame.js").Frame} frame
  */
 export function drawLag(frame) {
@@ -70,11 +71,13 @@ export function drawLag(frame) {
   names.forEach((name, n) => {
     const group = run.groups[name], committed = Object.values(group ? group.committed : {}).filter(c => c.length).map(c => c[0]), first = Math.min(...committed);
     const consumed = Object.keys(run.partitions).filter(p => consumes(run.groups[name], p));
-    const positionLag = run.series.lag[name].map((_, i) => sum(consumed.map(p => consumerProgress(run, name, p, (i + 0.5) * step).behind)));
+    const positionLag = () => run.series.lag[name].map((_, i) => sum(consumed.map(p => consumerProgress(run, name, p, (i + 0.5) * step).behind)));
     const label = names.length > 1 ? name + ", " : "";
     const committedLag = run.series.lag[name].map((v, i) => (i + 1) * step < first ? null : v);  // tools report no lag before the first commit
-    if (committed.length) lines.push({ values: committedLag, kind: `typical n${n % 3}`, name: label + "by committed offset" });
-    lines.push({ values: positionLag, kind: `read n${n % 3}`, name: label + (group && group.share ? "by acknowledgements" : "by consumer position") });
+    const exact = run.lag?.[name], backlog = run.series.backlog?.[name], share = group && group.share;
+    if (backlog ? exact?.max !== null : committed.length)
+      lines.push({ values: backlog ? run.series.lag[name] : committedLag, kind: `typical n${n % 3}`, name: label + (share ? "by acknowledgements" : "by committed offset"), peak: exact?.max });
+    lines.push({ values: backlog ?? positionLag(), kind: `read n${n % 3}`, name: label + (backlog ? "backlog" : share ? "by acknowledgements" : "by consumer position"), peak: exact?.max_backlog });
   });
   const maxLag = Math.max(maxInColumns(runs, "lag", ""), ...lines.map(l => maxOf(withoutNulls(l.values))));
   if (!lines.length || maxLag < 100) return;

@@ -174,7 +174,11 @@ interface Run {
     latency: Record<string, (number | null)[]>;
     throughput: Record<string, (number | null)[]>;
     lag: Record<string, (number | null)[]>;
+    /** Absent in the data of earlier releases, as are the peaks. */
+    backlog?: Record<string, (number | null)[]>;
   };
+  /** The exact peaks of each group. */
+  lag?: Record<string, { max: number | null; max_backlog: number }>;
   closeups: Closeup[];
 }
 

@@ -1,4 +1,4 @@
-#include "sim/run/world/group_view.hpp"
+#include "sim/run/progress/group_view.hpp"
 
 #include "core/group/coordinator.hpp"
 #include "sim/run/world/view.hpp"

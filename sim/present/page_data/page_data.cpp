@@ -1,0 +1,294 @@
+#include "sim/present/page_data/page_data.hpp"
+
+#include <algorithm>
+#include <set>
+
+#include "sim/common/text/csv.hpp"
+#include "sim/common/text/number_format.hpp"
+#include "sim/common/util/version.hpp"
+#include "sim/record/recorder/labels.hpp"
+#include "sim/record/recorder/series.hpp"
+#include "sim/record/replay/json_helpers.hpp"
+#include "sim/record/replay/page_recorder.hpp"
+#include "sim/record/result/result.hpp"
+#include "sim/run/history/history.hpp"
+#include "sim/run/world/view.hpp"
+#include "sim/scenario/model/network_verbs.hpp"
+#include "sim/scenario/model/outside_spec.hpp"
+#include "sim/scenario/model/scenario.hpp"
+
+namespace kafkasim::sim::page {
+namespace {
+
+constexpr int kFormat = 1;
+constexpr std::size_t kMaxBytes = 400'000;  // for one run, so that a report with six runs is small enough to share
+constexpr std::size_t kMaxProducers = 8;    // in the time series
+constexpr std::size_t kMaxStoryLines = 400;
+constexpr std::size_t kMaxFindings = 400;
+constexpr std::size_t kMaxActivations = 50;    // for each timeline entry
+constexpr std::size_t kMaxCauseDiagrams = 40;  // diagrams of the messages that led to a key event
+
+std::string fault_label(const View& view, const Entry& entry, const std::vector<HostIndex>& hosts) {
+  const auto* messages = entry.get_if<verbs::MessageFault>();
+  if (hosts.empty()) return messages == nullptr ? verb_name(entry) : verb_name(entry) + ": " + messages->type;
+  if (hosts.size() > 3) return std::to_string(hosts.size()) + " machines " + verb_word(entry, true);
+  std::vector<std::string> names;
+  names.reserve(hosts.size());
+  for (const HostIndex host : hosts) names.push_back(view.history().host_name(host));
+  return joined(names) + " " + verb_word(entry, hosts.size() != 1);
+}
+
+void write_asked(JsonWriter& json, const Result& result) {
+  json.key("asked").begin_array();
+  for (const AskedResult& asked : result.asked) {
+    json.begin_object();
+    json.fields({{"question", asked.question},
+                 {"concerned", asked.concerned},
+                 {"until", time_json(asked.until.value_or(kNever))}});
+    json.key("answers").begin_array();
+    for (const AnswerResult& answer : asked.answers) {
+      json.begin_object();
+      json.fields({{"text", answer.text}, {"holds", answer.holds}});
+      json.key("figures").begin_array();
+      for (const auto& [line, value] : answer.figures) json.row({line, value});
+      json.end_array();
+      json.end_object();
+    }
+    json.end_array();
+    json.fields({{"overlooked", asked.overlooked}, {"next", asked.next}});
+    json.end_object();
+  }
+  json.end_array();
+}
+
+void write_effects(JsonWriter& json, const Result& result) {
+  json.key("effects").named(result.effects, [&](const EffectFigures& of) {
+    json.begin_object();
+    json.fields({{"group", of.group}, {"once", of.once}, {"twice", of.twice}, {"missing", of.missing}});
+    json.key("harmed").list(of.affected, [&](const AffectedInputFigures& inputs) {
+      json.record({{"records", inputs.records},
+                   {"outputs", inputs.outputs},
+                   {"places", inputs.places},
+                   {"blow", inputs.fault},
+                   {"t", time_json(inputs.at)}});
+    });
+    json.end_object();
+  });
+}
+
+void write_line_findings(JsonWriter& json, const StoryLine& line, const std::vector<std::size_t>& shown) {
+  if (line.findings.empty()) return;
+  json.key("findings").begin_array();
+  for (const std::size_t index : line.findings)
+    if (const auto it = std::lower_bound(shown.begin(), shown.end(), index); it != shown.end() && *it == index)
+      json.integer(it - shown.begin());
+  json.end_array();
+}
+
+void write_run(JsonWriter& json, const Result& result) {
+  json.fields({{"format", kFormat},
+               {"version", program_version()},
+               {"scenario", result.scenario},
+               {"about", result.question + (result.question.empty() || result.about.empty() ? "" : " ") + result.about},
+               {"variant", result.variant},
+               {"kafka", result.kafka}});
+  json.field("seed", std::to_string(result.seed));  // a JavaScript number cannot hold 64 bits
+  json.field("fingerprint", std::string_view{result.fingerprint}.substr(0, 8));
+  json.field("end", JsonText{seconds(result.simulated)});
+  json.key("expectations").begin_array();
+  for (const ExpectationResult& expectation : result.expectations)
+    json.record({{"text", expectation.text}, {"holds", expectation.holds}, {"value", expectation.value}});
+  json.end_array();
+  json.key("shown").begin_array();
+  for (const ShownValue& shown : result.shown) json.row({shown.label, shown.value});
+  json.end_array();
+  if (!result.asked.empty()) write_asked(json, result);
+  json.key("delivery").begin_object();
+  for (const auto& [group, figures] : result.delivery) {
+    json.key(group).begin_object();
+    json.fields({{"delivered", figures.delivered},
+                 {"redelivered", figures.redelivered},
+                 {"skipped", figures.skipped},
+                 {"out_of_order", figures.share ? figures.overtaken : figures.out_of_order},
+                 {"unread", figures.unread},
+                 {"unprocessed", figures.unworked + figures.archived_unprocessed}});
+    const GroupFigures* membership = find_figures(result.groups, group);
+    json.field("pause", JsonText{seconds(membership == nullptr ? Duration{} : membership->longest_pause())});
+    json.end_object();
+  }
+  json.end_object();
+  json.key("lag").named(result.lag, [&](const LagFigures& of) {
+    json.record({{"max", of.measured ? JsonScalar{of.max} : nullptr}, {"max_backlog", of.max_backlog}});
+  });
+  if (!result.effects.empty()) write_effects(json, result);
+}
+
+void write_story(JsonWriter& json, const Result& result, const PageRecorder& replay, const World& world) {
+  json.key("story").begin_array();
+  const std::vector<std::size_t> findings = shown_findings(result);
+  std::size_t diagram_count = 0;
+  for (const std::size_t index : shown_story_lines(result.story)) {
+    const StoryLine& line = result.story[index];
+    json.begin_object();
+    json.fields({{"t", time_json(line.at)},
+                 {"kind", name(line.kind)},
+                 {"text", line.text()},
+                 {"why", line.reason.text()},
+                 {"id", line.entry},
+                 {"event", static_cast<std::int64_t>(line.event)},
+                 {"cause", static_cast<std::int64_t>(line.cause)},
+                 {"lesser", line.minor}});
+    if (!line.repeated) json.field("key", line.message.key());
+    write_line_findings(json, line, findings);
+    if (!line.minor && line.kind != StoryKind::fault && line.event != 0 && diagram_count++ < kMaxCauseDiagrams)
+      replay.write_cause_diagram(json, world, line.event);
+    json.end_object();
+  }
+  json.end_array();
+}
+
+void write_faults(JsonWriter& json, const View& view, const FaultSeries& faults) {
+  const std::vector<Entry>& entries = view.scenario().timeline;
+  json.key("faults").begin_array();
+  for (std::size_t i = 0; i < entries.size(); ++i) {
+    if (!entries[i].verb().fault) continue;
+    const std::vector<FaultSeries::Application> activations = faults.applications(view, i);
+    for (std::size_t n = 0; n < std::min(activations.size(), kMaxActivations); ++n) {
+      json.begin_object();
+      json.fields({{"id", entries[i].id},
+                   {"verb", verb_name(entries[i])},
+                   {"label", fault_label(view, entries[i], activations[n].hosts)},
+                   {"start", time_json(activations[n].start)},
+                   {"end", time_json(activations[n].end)}});
+      json.key("who").begin_array();
+      for (const HostIndex host : activations[n].hosts) json.string(view.history().host_name(host));
+      json.end_array();
+      json.end_object();
+    }
+  }
+  json.end_array();
+}
+
+void write_producer_metrics(JsonWriter& json, const Result& result, std::string_view producer) {
+  json.key("counts").begin_object();
+  if (const RecordFigures* counts = find_figures(result.records, producer)) {
+    json.fields({{"sent", counts->sent}, {"acked", counts->acked}});
+    if (!counts->outside) json.field("failed", counts->failed);
+    json.fields({{"lost", counts->lost},
+                 {"duplicated", counts->duplicated},
+                 {"reordered", counts->reordered},
+                 {"reordered_by_key", counts->reordered_by_key},
+                 {"split_keys", counts->split_keys}});
+  }
+  json.end_object();
+  const LatencyFigures* latency = find_figures(result.produce_latency, producer);
+  json.fields({{"longest", JsonText{seconds(latency == nullptr ? Duration{} : latency->max)}},
+               {"typical", JsonText{seconds(latency == nullptr ? Duration{} : latency->p50)}},
+               {"mean", JsonText{seconds(latency == nullptr ? Duration{} : latency->mean)}}});
+  json.key("parts").begin_object();
+  if (const SplitFigures* split = find_figures(result.latency_split, producer))
+    for (std::size_t i = 0; i < kLatencyParts; ++i)
+      if (i < kBasicLatencyParts || (*split)[i].mean > Duration{})
+        json.key(name(static_cast<LatencyPart>(i))).raw(seconds((*split)[i].mean));
+  json.end_object();
+}
+
+// Keeps three decimals, or one if there are more than two characters before the point. That is enough for a curve.
+std::string short_number(const std::string& field) {
+  if (field == "NaN") return "null";
+  const std::size_t point = field.find('.');
+  if (point == std::string::npos) return field;
+  std::string text = field.substr(0, point + 1 + (point > 2 ? 1 : 3));
+  while (text.back() == '0') text.pop_back();
+  if (text.back() == '.') text.pop_back();
+  return text;
+}
+
+// Writes an array for each column that `wanted` has.
+void write_columns(JsonWriter& json, const SeriesTable& series, const std::set<std::string>& wanted) {
+  const Csv table = parse_csv(series.csv());
+  json.begin_object();
+  for (std::size_t column = 1; column < table.names.size(); ++column)
+    if (wanted.contains(table.names[column]))
+      json.key(table.names[column]).list(table.rows, [&](const auto& row) { json.raw(short_number(row[column])); });
+  json.end_object();
+}
+
+void write_series(JsonWriter& json, const Scenario& scenario, const SeriesRecorder& series) {
+  std::set<std::string> producers, groups;
+  for (const ProducerSpec& producer : scenario.producers)
+    if (producers.size() < kMaxProducers) producers.insert(producer.name);
+  if (scenario.outside)
+    for (const ApplicationSpec& application : scenario.outside->applications) producers.insert(application.name);
+  for (const GroupSpec& group : scenario.consumers) groups.insert(group.name);
+  std::set<std::string> columns;
+  for (const std::string& producer : producers)
+    for (const char* column : {" p50_ms", " max_ms", " sent", " acked"}) columns.insert(producer + column);
+  for (const std::string& group : groups) columns.insert(group + " delivered");
+  json.key("series").begin_object();
+  json.field("step", JsonText{seconds(sampling_interval(scenario.duration.value_or(40s)))});
+  write_columns(json.key("lag"), series.lag, groups);
+  write_columns(json.key("backlog"), series.report_backlog, groups);
+  write_columns(json.key("throughput"), series.throughput, columns);
+  write_columns(json.key("latency"), series.latency, columns);
+  json.end_object();
+}
+
+}  // namespace
+
+std::vector<std::size_t> shown_findings(const Result& result) {
+  std::vector<std::size_t> shown;
+  for (std::size_t i = 0; i < result.findings.size() && shown.size() < kMaxFindings; ++i)
+    if (result.findings.size() <= kMaxFindings || result.findings[i].weight > 0) shown.push_back(i);
+  return shown;
+}
+
+std::vector<std::size_t> shown_story_lines(const std::vector<StoryLine>& story) {
+  std::vector<std::size_t> shown;
+  for (std::size_t i = 0; i < story.size() && shown.size() < kMaxStoryLines; ++i)
+    if (story.size() <= kMaxStoryLines || !story[i].minor) shown.push_back(i);
+  return shown;
+}
+
+}  // namespace kafkasim::sim::page
+
+namespace kafkasim::sim {
+
+std::string page_data(const World& world, const Verdict& verdict, const Result& result, PageRecorder& replay,
+                      const SeriesRecorder& series, const std::pair<std::string, std::string>& explanations) {
+  const View view{world};
+  replay.finish(world, verdict, [&](const std::string& producer, TopicPartition tp, Instant acked) {
+    for (const Finding& finding : result.findings)
+      if (finding.kind == SymptomKind::lost && matches_client(producer, finding.client) && finding.from <= acked &&
+          acked <= finding.to && std::count(finding.partitions.begin(), finding.partitions.end(), tp) > 0)
+        return std::max(acked, finding.stamp.at);
+    return acked;
+  });
+  std::string text;
+  // Halves the resolution of the curves until the data is small enough.
+  for (page::Resolution resolution{.end = view.now()}; resolution.divisor >= 50; resolution.divisor /= 2) {
+    JsonWriter json{JsonWriter::Style::one_line};
+    json.begin_object();
+    page::write_run(json, result);
+    page::write_story(json, result, replay, world);
+    json.key("causes").raw(explanations.first);
+    json.key("findings").raw(explanations.second);
+    page::write_faults(json, view, series.faults());
+    replay.write(json, world, verdict, resolution);
+    json.key("producers").begin_object();
+    for (const auto& [host, history] : view.history().producers()) {
+      json.key(view.history().host_name(host)).begin_object();
+      page::write_producer_metrics(json, result, view.history().host_name(host));
+      replay.write_producer(json, host, resolution);
+      json.end_object();
+    }
+    json.end_object();
+    page::write_series(json, view.scenario(), series);
+    json.end_object();
+    text = json.take();
+    if (text.size() <= page::kMaxBytes) break;
+  }
+  return text + "\n";
+}
+
+}  // namespace kafkasim::sim

@@ -1,0 +1,34 @@
+// Writes page.json, the data from which the HTML report replays a run. sim/present/page/README.md describes the format.
+#pragma once
+
+#include <cstddef>
+#include <string>
+#include <string_view>
+#include <utility>
+#include <vector>
+
+namespace kafkasim::sim {
+
+class PageRecorder;
+class SeriesRecorder;
+struct Result;
+struct StoryLine;
+struct Verdict;
+struct World;
+
+/// The name of the data file in the directory of a run.
+inline constexpr std::string_view kPageData = "page.json";
+
+/// `series` has finished. `explanations` has the values of the keys `causes` and `findings` as JSON.
+std::string page_data(const World& world, const Verdict& verdict, const Result& result, PageRecorder& replay,
+                      const SeriesRecorder& series, const std::pair<std::string, std::string>& explanations);
+
+namespace page {
+
+/// The indices of the key events that the report has. A long list loses its minor events and is cut at a limit.
+std::vector<std::size_t> shown_story_lines(const std::vector<StoryLine>& story);
+/// The indices of the findings that the report has.
+std::vector<std::size_t> shown_findings(const Result& result);
+
+}  // namespace page
+}  // namespace kafkasim::sim

@@ -1,0 +1,187 @@
+// The columns of the series that are cheap to sample: counts, offsets, rates, and the changes of leaders and ISRs.
+#include <algorithm>
+
+#include "core/base/invariant.hpp"
+#include "sim/common/text/csv.hpp"
+#include "sim/common/text/number_format.hpp"
+#include "sim/record/recorder/series.hpp"
+#include "sim/run/check/verdict.hpp"
+#include "sim/run/metrics/metric_table.hpp"
+#include "sim/run/world/world.hpp"
+#include "sim/scenario/model/admin_verbs.hpp"
+
+namespace kafkasim::sim {
+namespace {
+
+constexpr std::size_t kMaxOffsetPartitions = 16;
+
+// Returns a function that evaluates the metric `name` of one table of metrics.
+SeriesTable::Probe metric_probe(std::span<const Name> table, std::string_view name, Subject subject) {
+  const auto row = std::find_if(table.begin(), table.end(), [name](const Name& metric) { return metric.name == name; });
+  INVARIANT(row != table.end(), "a series names a metric of this table");
+  return [bound = BoundName{&*row, std::move(subject)}](const View& view) -> std::optional<std::int64_t> {
+    const Value value = bound.evaluate(view, nullptr);
+    return value.is_none() ? std::nullopt : std::optional<std::int64_t>{value.number};
+  };
+}
+
+bool lacks_a_broker(const std::vector<BrokerId>& brokers, const std::vector<BrokerId>& required) {
+  return std::any_of(required.begin(), required.end(),
+                     [&](BrokerId id) { return std::find(brokers.begin(), brokers.end(), id) == brokers.end(); });
+}
+
+// The replicas of a partition at time 0, and then those that a `reassign` entry adds.
+std::vector<BrokerId> replicas_at_any_time(const View& view, TopicPartition tp) {
+  std::vector<BrokerId> replicas = view.metadata().partition(tp)->replicas;
+  const auto names_partition = [&](const AssignedPartition& named) {
+    return named.topic == view.names().topic(tp.topic) && (named.partition < 0 || named.partition == tp.partition);
+  };
+  for (const Entry& entry : view.scenario().timeline) {
+    const auto* move = entry.get_if<verbs::Reassign>();
+    if (move == nullptr || std::none_of(move->partitions.begin(), move->partitions.end(), names_partition)) continue;
+    for (const int id : move->replicas)
+      if (view.scenario().cluster.has_broker(id) && std::count(replicas.begin(), replicas.end(), BrokerId{id}) == 0)
+        replicas.emplace_back(id);
+  }
+  return replicas;
+}
+
+void add_kafka_clients(const View& view, SeriesTable& records, SeriesTable& backlog) {
+  for (const auto& [host, history] : view.history().producers()) {
+    const auto add = [&, index = host](const char* name, std::int64_t RecordCounts::* count) {
+      records.add(view.host(index).name + name,
+                  [index, count](const View& now) { return now.history().producer(index)->counts.*count; });
+    };
+    add(" acked", &RecordCounts::acked);
+    if (!history.outside) add(" failed", &RecordCounts::failed);
+    add(" removed", &RecordCounts::removed);
+  }
+  for (const GroupSpec& group : view.scenario().consumers) {
+    Subject subject;
+    subject.group = group.name;
+    const auto add = [&](std::span<const Name> table, std::initializer_list<const char*> metrics) {
+      for (const char* metric : metrics) records.add(group.name + " " + metric, metric_probe(table, metric, subject));
+    };
+    add(group_names(), {"delivered", "processed", "redelivered"});
+    add(work_names(), {"processed_out_of_order"});
+    add(group.share() ? share_names() : work_names(), {"never_processed"});
+    if (group.share()) add(share_names(), {"acquired", "archived"});
+    backlog.add(group.name, metric_probe(group_names(), "backlog", subject));
+  }
+}
+
+void add_queue_clients(const Scenario& scenario, SeriesTable& records, SeriesTable& backlog) {
+  const auto probe = [](const char* metric, std::size_t client) {
+    Subject subject;
+    subject.number = static_cast<std::int64_t>(client);
+    return metric_probe(queue_names(), metric, subject);
+  };
+  for (std::size_t i = 0; i < scenario.senders.size(); ++i) {
+    const SenderSpec& sender = scenario.senders[i];
+    for (const char* metric : {"acked", "failed"}) records.add(sender.name + " " + metric, probe(metric, i));
+    // The metric counts a message once for each queue that lost it, so another queue may still have it.
+    records.add(sender.name + (sender.queues.size() > 1 ? " lost_copies" : " lost"), probe("lost", i));
+  }
+  for (std::size_t i = 0; i < scenario.receivers.size(); ++i) {
+    const std::string& name = scenario.receivers[i].name;
+    for (const char* metric : {"delivered", "processed", "redelivered", "processed_out_of_order"})
+      records.add(name + " " + metric, probe(metric, i));
+    backlog.add(name, probe("unread", i));
+  }
+}
+
+void add_offset_columns(const View& view, SeriesTable& offsets) {
+  std::size_t partitions = 0;
+  for (const TopicSpec& topic : view.scenario().topics)
+    for (const TopicPartition tp : view.partitions(view.topic(topic.name))) {
+      if (++partitions > kMaxOffsetPartitions) return;
+      Subject subject;
+      subject.by_partition = true;
+      subject.topic = topic.name;
+      subject.partition = tp.partition;
+      const std::string name = view.names().name(tp) + " ";
+      for (const char* metric : {"log_start", "last_stable_offset", "high_watermark", "log_end"})
+        offsets.add(name + metric, metric_probe(cluster_names(), metric, subject));
+      for (const BrokerId replica : replicas_at_any_time(view, tp)) {
+        subject.broker = replica.value();
+        offsets.add(name + "log_end on broker " + std::to_string(subject.broker),
+                    metric_probe(cluster_names(), "log_end", subject));
+      }
+    }
+}
+
+void add_dated_column(SeriesTable& table, const std::string& name, const DatedCount& count) {
+  auto date = count.dates().begin();
+  std::int64_t sum = 0;
+  table.add_afterwards(name, [&](std::size_t row) {
+    for (; date != count.dates().end() && date->first <= table.times()[row]; ++date) sum += date->second;
+    return row + 1 == table.times().size() ? count.total() : sum;
+  });
+}
+
+}  // namespace
+
+void SeriesRecorder::add_count_columns(const View& view) {
+  add_kafka_clients(view, records, backlog);
+  add_queue_clients(view.scenario(), records, backlog);
+  add_offset_columns(view, offsets);
+}
+
+// A record's send() is known when its batch is closed, which may be much later.
+void SeriesRecorder::add_final_columns(const View& view, const Verdict& verdict) {
+  const std::vector<Instant>& times = throughput.times();
+  const auto add_rate = [&](const std::string& name, const std::vector<std::int64_t>& counts, bool cumulative) {
+    throughput.add_afterwards(name, [&](std::size_t row) {
+      const std::int64_t count = row >= counts.size() ? 0 : counts[row] - (cumulative && row > 0 ? counts[row - 1] : 0);
+      return count * 1'000'000'000 / (times[row] - (row > 0 ? times[row - 1] : kStart)).count();
+    });
+  };
+  for (const Producer& producer : producers_) {
+    add_rate(view.host(producer.host).name + " sent", producer.sent, false);
+    add_rate(view.host(producer.host).name + " acked", producer.acked, true);
+  }
+  for (std::size_t group = 0; group < delivered_.size(); ++group)
+    add_rate(view.scenario().consumers[group].name + " delivered", delivered_[group], true);
+  for (const auto& [host, producer] : verdict.producers) {
+    const std::string& name = view.host(host).name;
+    add_dated_column(records, name + " lost", producer.all.lost);
+    add_dated_column(records, name + " duplicated", producer.all.duplicated);
+    add_dated_column(records, name + " reordered", producer.all.reordered);
+  }
+  for (const auto& [name, group] : verdict.groups) add_dated_column(records, name + " skipped", group.all.skipped);
+  for (const auto& [name, pipeline] : verdict.pipelines) {
+    add_dated_column(records, name + " effects_once", pipeline.once);
+    add_dated_column(records, name + " effects_twice", pipeline.twice);
+    add_dated_column(records, name + " effects_missing", pipeline.missing);
+  }
+}
+
+// The conditions are those of the metrics `elections`, `isr_shrinks` and `isr_expands`.
+void SeriesRecorder::add_change(const View& view, const PartitionChanged& changed) {
+  const PartitionRegistration &before = changed.before, &after = changed.after;
+  const std::string partition = view.names().name(changed.partition);
+  if (before.replicas.empty() || partition.starts_with("__")) return;
+  std::vector<BrokerId> members = after.isr;
+  std::sort(members.begin(), members.end());
+  std::string isr;
+  for (const BrokerId id : members) isr += (isr.empty() ? "" : " ") + std::to_string(id.value());
+  const auto add = [&](const char* change) {
+    changes_ += seconds_text(view.now() - kStart) + "," + csv_field(partition) + "," + change + "," +
+                (after.leader.known() ? std::to_string(after.leader.value()) : "") + "," + isr + "\n";
+  };
+  if (after.leader.known() && after.leader_epoch > before.leader_epoch)
+    add(changed.unclean ? "unclean_election" : "election");
+  if (before.leader.known() && !after.leader.known()) add("offline");
+  if (lacks_a_broker(after.isr, before.isr)) add("isr_shrink");
+  if (lacks_a_broker(before.isr, after.isr)) add("isr_expand");
+}
+
+std::vector<std::pair<std::string, std::string>> SeriesRecorder::files(const View& view) const {
+  return {{"lag.csv", lag.csv()},           {"throughput.csv", throughput.csv()},
+          {"latency.csv", latency.csv()},   {"availability.csv", availability.csv()},
+          {"backlog.csv", backlog.csv()},   {"records.csv", records.csv()},
+          {"offsets.csv", offsets.csv()},   {"changes.csv", changes_},
+          {"faults.csv", faults_.csv(view)}};
+}
+
+}  // namespace kafkasim::sim

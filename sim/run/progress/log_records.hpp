@@ -1,0 +1,28 @@
+// Which log counts as that of a partition, and how many records it has between two offsets.
+#pragma once
+
+#include <cstdint>
+
+#include "core/base/ids.hpp"
+#include "sim/run/history/interval_set.hpp"
+
+namespace kafkasim::core {
+class Log;
+}
+
+namespace kafkasim::sim {
+
+class View;
+struct DeliveredPartition;
+
+/// The leader's log. Without a leader it is the longest log of any replica, or null if there is none.
+const core::Log* authoritative_log(const View& view, TopicPartition tp);
+
+/// The number of data records at the offsets [from, to), where from <= to. Each offset whose batch is no longer in
+/// memory counts as one record. With `read_committed`, aborted records do not count.
+std::int64_t records_in(const core::Log& log, std::int64_t from, std::int64_t to, bool read_committed);
+
+/// The offsets at which the group received a record of an epoch below `epoch`, and the log now has another record.
+IntervalSet replaced_offsets(const DeliveredPartition& delivered, const core::Log& log, LeaderEpoch epoch);
+
+}  // namespace kafkasim::sim

@@ -1,0 +1,238 @@
+#include "sim/run/progress/progress.hpp"
+
+#include <algorithm>
+#include <limits>
+
+#include "core/group/coordinator.hpp"
+#include "core/log/log.hpp"
+#include "core/replication/partition.hpp"
+#include "sim/run/history/outside_history.hpp"
+#include "sim/run/history/share_history.hpp"
+#include "sim/run/world/host.hpp"
+#include "sim/run/world/mirror_state.hpp"
+
+namespace kafkasim::sim {
+
+GroupProgress::GroupProgress(const View& view, GroupId group) : view_{view}, id_{group} {
+  const std::vector<GroupSpec>& groups = view.scenario().consumers;
+  if (!group.known() || group.value() >= std::ssize(groups)) return;
+  spec_ = &groups[static_cast<std::size_t>(group.value())];
+  if (view.mirror() != nullptr) moved_ = view.mirror()->find_moved(spec_->name);
+  kind_ = moved_ != nullptr ? Kind::failed_over : spec_->share() ? Kind::share : Kind::ordinary;
+}
+
+const GroupHistory& GroupProgress::history() const {
+  if (history_ == nullptr) history_ = view_.history().group(spec_->name);
+  return *history_;
+}
+
+template <class Visit>
+void GroupProgress::each_member(const GroupLag::Part* part, Visit&& visit) const {
+  if (part == nullptr)
+    for (const ConsumerDriver& member : view_.members(id_)) visit(member);
+  else
+    for (const HostIndex host : part->members) visit(*view_.consumer_driver(host));
+}
+
+std::vector<TopicPartition> GroupProgress::partitions() const {
+  std::vector<TopicPartition> found;
+  if (kind_ == Kind::real) {
+    if (const core::GroupCoordinator* coordinator = view_.coordinator(id_))
+      for (const auto& [tp, offset] : coordinator->committed(id_)) found.push_back(tp);
+    return found;
+  }
+  for (const AssignedPartition& assigned : spec_->assign)
+    if (const TopicPartition tp{view_.topic(assigned.topic), assigned.partition};
+        std::find(found.begin(), found.end(), tp) == found.end())
+      found.push_back(tp);
+  for (const std::string& topic : spec_->topics)
+    for (const TopicPartition tp : view_.partitions(view_.topic(topic))) found.push_back(tp);
+  if (kind_ == Kind::share && spec_->used_by_timeline)  // it may have subscribed to further topics
+    for (const auto& [tp, state] : view_.share_history(id_)->partitions)
+      if (std::find(found.begin(), found.end(), tp) == found.end()) found.push_back(tp);
+  return found;
+}
+
+Offset GroupProgress::committed(TopicPartition tp) const {
+  if (const core::GroupCoordinator* coordinator = view_.coordinator(id_)) {
+    const core::CommittedOffsets& offsets = coordinator->committed(id_);
+    const auto found = offsets.find(tp);
+    return found == offsets.end() ? Offset{} : found->second.offset;
+  }
+  if (kind_ == Kind::real) return {};
+  const auto found = history().committed.find(tp);
+  return found == history().committed.end() ? Offset{} : found->second;
+}
+
+const core::Consumer* GroupProgress::owner(TopicPartition tp, const GroupLag::Part* part) const {
+  // In the consumer protocol, the member that got the partition last has priority while it owns it.
+  if (spec_ != nullptr && history().consumer_protocol)
+    if (const auto last = history().last_owner.find(tp); last != history().last_owner.end())
+      if (const core::Consumer* member = view_.host(last->second).consumer(); member != nullptr && member->owns(tp))
+        return member;
+  const core::Consumer* latest = nullptr;
+  each_member(part, [&](const ConsumerDriver& driver) {
+    const core::Consumer* member = view_.host(driver.host).consumer();
+    if (member != nullptr && member->owns(tp) && (latest == nullptr || latest->generation() < member->generation()))
+      latest = member;
+  });
+  return latest;
+}
+
+Offset GroupProgress::position(TopicPartition tp, const GroupLag::Part* part) const {
+  // The owner's position may be that of a deleted topic with the same name.
+  if (const core::Consumer* member = owner(tp, part); member != nullptr && view_.incarnations().of(tp.topic) == 0)
+    if (const Offset next = member->position(tp); next.known()) return next;
+  const auto last = history().standing.find(tp);
+  return last == history().standing.end() || !last->second.known ? Offset{} : Offset{last->second.next};
+}
+
+// It is the log end offset if the group does not read the partition.
+std::int64_t GroupProgress::first_unread(TopicPartition tp, const core::Log& log, const GroupLag::Part* part) const {
+  Offset next = position(tp, part);
+  const auto last = history().standing.find(tp);
+  if (!next.known()) return (last == history().standing.end() ? log.log_end() : log.log_start()).value();
+  // The log may have been truncated below the position, and may now have other records there.
+  if (last != history().standing.end()) next = std::min(next, Offset{last->second.next});
+  return std::max(next, log.log_start()).value();
+}
+
+// Includes the records that consumers cannot fetch yet.
+std::int64_t GroupProgress::records_from(const core::Log& log, std::int64_t first, CountedOffsets* known) const {
+  const std::int64_t last = log.log_end().value();
+  if (first >= last) return 0;
+  if (!view_.has_offset_gaps()) return last - first;
+  const bool read_committed = spec_->prototype.reads_committed();
+  const std::size_t aborts = read_committed ? log.aborted_index().size() : 0;
+  const bool overlaps = known != nullptr && known->log == &log && known->aborts == aborts &&
+                        log.first_held().value() <= known->first && known->first <= first && first < known->end &&
+                        known->end <= last;
+  const std::int64_t records = overlaps ? known->records - records_in(log, known->first, first, read_committed) +
+                                              records_in(log, known->end, last, read_committed)
+                                        : records_in(log, first, last, read_committed);
+  if (known != nullptr) *known = {first, last, records, aborts, &log};
+  return records;
+}
+
+// The records that members have polled and not processed. A record counts once, even if several members hold it.
+std::int64_t GroupProgress::in_flight(TopicPartition tp, std::int64_t below, const GroupLag::Part* part) const {
+  std::int64_t records = 0, holders = 0;
+  each_member(part, [&](const ConsumerDriver& member) {
+    const std::int64_t before = records;
+    each_polled(member, [&](const PolledRecords& range, std::int64_t, std::int64_t first) {
+      if (range.partition != tp) return;
+      records += std::max<std::int64_t>(0, std::min(below, range.first.value() + range.count) - first);
+    });
+    if (const auto open = member.work.open.find(tp); open != member.work.open.end()) {
+      const std::multiset<std::int64_t>& offsets = open->second.offsets;
+      records += std::ssize(offsets) - std::distance(offsets.lower_bound(below), offsets.end());
+    }
+    holders += records > before ? 1 : 0;
+  });
+  if (holders < 2) return records;
+  IntervalSet held;
+  each_member(part, [&](const ConsumerDriver& member) {
+    each_polled(member, [&](const PolledRecords& range, std::int64_t, std::int64_t first) {
+      if (const std::int64_t last = range.first.value() + range.count; range.partition == tp && first < last)
+        held.insert(first, last);
+    });
+    if (const auto open = member.work.open.find(tp); open != member.work.open.end())
+      for (const std::int64_t offset : open->second.offsets) held.insert(offset, offset + 1);
+  });
+  return held.count(0, below);
+}
+
+// A record that a member holds, and that the group will receive again, counts once.
+std::int64_t GroupProgress::backlog(TopicPartition tp, const core::Log* log, GroupLag::Part* part) const {
+  constexpr std::int64_t kAllOffsets = std::numeric_limits<std::int64_t>::max();
+  if (log == nullptr) return in_flight(tp, kAllOffsets, part);
+  std::int64_t first = first_unread(tp, *log, part);
+  // The next owner starts at the committed offset, unless the application stores its own offsets.
+  const core::Consumer* member = owner(tp, part);
+  if ((member == nullptr || member->subscriptions().find(tp)->state == core::consumer::FetchState::initializing) &&
+      spec_->prototype.deduplicate != Deduplicate::offset)
+    if (const Offset commit = committed(tp); commit.known()) first = std::max(commit, log->log_start()).value();
+  const std::int64_t records = records_from(*log, first, part == nullptr ? nullptr : &part->backlog);
+  return records + in_flight(tp, records > 0 ? first : kAllOffsets, part);
+}
+
+// A record that is processed and not yet acknowledged belongs to the lag of a share group, but not to its backlog.
+std::int64_t GroupProgress::share_backlog(TopicPartition tp, const core::Log& log, GroupLag::Part* part) const {
+  const SharePartitionHistory* state = view_.share_history(id_)->find(tp);
+  CountedOffsets* const known = part == nullptr ? nullptr : &part->backlog;
+  if (state == nullptr) return records_from(log, first_unread(tp, log, part), known);
+  static const IntervalSet kNone;
+  const auto delivered = history().partitions.find(tp);
+  const IntervalSet& processed = delivered == history().partitions.end() ? kNone : delivered->second.worked;
+  IntervalSet finished;
+  each_member(part, [&](const ConsumerDriver& member) {
+    each_polled(member, [&](const PolledRecords& range, std::int64_t first, std::int64_t last) {
+      if (range.partition == tp && first < last) finished.insert(first, last);
+    });
+  });
+  std::int64_t records = 0;
+  const auto count = [&](std::int64_t first, std::int64_t last) {
+    records += last == log.log_end().value() ? records_from(log, first, known)
+               : view_.has_offset_gaps()     ? records_in(log, first, last, spec_->prototype.reads_committed())
+                                             : last - first;
+  };
+  each_gap(state->completed, log.log_start().value(), log.log_end().value(), [&](std::int64_t from, std::int64_t to) {
+    each_gap(processed, from, to,
+             [&](std::int64_t first, std::int64_t last) { each_gap(finished, first, last, count); });
+  });
+  return records;
+}
+
+std::int64_t GroupProgress::incomplete(TopicPartition tp) const {
+  const SharePartitionHistory* state = view_.share_history(id_)->find(tp);
+  const core::Log* log = authoritative_log(view_, tp);
+  if (log == nullptr || state == nullptr) return unread(tp);
+  return state->lag(log->log_end().value()) - state->lag(log->log_start().value());
+}
+
+std::optional<std::int64_t> GroupProgress::lag(LagKind kind, TopicPartition tp, GroupLag::Part* part) const {
+  const bool in_records = kind == LagKind::unread || kind == LagKind::backlog;
+  if (kind_ == Kind::failed_over) {  // in the second cluster, a group processes and commits a record when it gets it
+    if (moved_->resumed == kNever && !in_records) return std::nullopt;
+    return view_.mirror()->unread(*moved_, tp);
+  }
+  if (kind_ == Kind::real && (in_records || kind == LagKind::position)) return std::nullopt;
+  if (in_records) {
+    const core::Log* log = authoritative_log(view_, tp);
+    if (kind == LagKind::backlog)
+      return kind_ == Kind::share && log != nullptr ? share_backlog(tp, *log, part) : backlog(tp, log, part);
+    if (log == nullptr) return std::nullopt;
+    return records_from(*log, first_unread(tp, *log, part), part == nullptr ? nullptr : &part->unread);
+  }
+  const core::Partition* leader = view_.leader_replica(tp);
+  if (leader == nullptr || !leader->is_leader()) return std::nullopt;
+  if (kind_ == Kind::share) {
+    const SharePartitionHistory* state = view_.share_history(id_)->find(tp);
+    return state == nullptr ? std::nullopt : std::optional{state->lag(leader->high_watermark().value())};
+  }
+  const Offset from = kind == LagKind::position ? position(tp, part) : committed(tp);
+  if (!from.known()) return std::nullopt;
+  return std::max<std::int64_t>(0, offsets_behind(*leader, from, kind == LagKind::stable));
+}
+
+std::optional<std::int64_t> GroupProgress::lag(LagKind kind, const std::vector<TopicPartition>& partitions) const {
+  std::optional<std::int64_t> total;
+  for (const TopicPartition tp : partitions)
+    if (const std::optional<std::int64_t> part = lag(kind, tp)) total = total.value_or(0) + *part;
+  return total;
+}
+
+std::int64_t offsets_behind(const core::Partition& leader, Offset offset, bool stable) {
+  return (stable ? leader.last_stable_offset() : leader.high_watermark()) - offset;
+}
+
+std::vector<GroupId> all_groups(const View& view) {
+  std::vector<GroupId> groups;
+  for (std::int32_t group = 0; group < std::ssize(view.scenario().consumers); ++group) groups.emplace_back(group);
+  if (view.outside() != nullptr)
+    for (const auto& [group, history] : view.outside()->groups)
+      if (group.value() >= std::ssize(view.scenario().consumers)) groups.push_back(group);
+  return groups;
+}
+
+}  // namespace kafkasim::sim

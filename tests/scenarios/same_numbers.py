@@ -1,0 +1,286 @@
+#!/usr/bin/python3
+"""Runs the lessons, and compares each figure that appears in more than one output.
+
+The outputs are the summary, result.json, the CSV and .hgrm files, metrics.om, the report's data and the metrics that
+`show` evaluates. A figure in result.json is the reference. No sample may exceed a peak.
+"""
+import argparse
+import bisect
+import collections
+import concurrent.futures
+import csv
+import json
+import os
+import pathlib
+import re
+import subprocess
+import sys
+import tempfile
+import zlib
+
+import yaml
+
+ROOT = pathlib.Path(__file__).resolve().parents[2]
+SECONDS = {"ns": 1e-9, "us": 1e-6, "ms": 1e-3, "s": 1, "min": 60, "h": 3600, "d": 86400}
+PAGE_TIME = 1.1e-5  # the report's data has times in steps of 10 us
+PEAKS_IN_MESSAGES = {  # by message id: the figure, its key in result.json and the argument of the message
+    "finding.max-lag": [("lag", "max", "count"), ("backlog", "max_backlog", "part")],
+    "finding.max-backlog": [("backlog", "max_backlog", "count")],
+    "story.caught-up": [("backlog", "max_backlog", "records")],
+}
+
+
+def columns(path):
+    """{name: values} of a CSV file of numbers. NaN becomes None."""
+    with path.open() as file:
+        names, *rows = csv.reader(file)
+    return {name: [None if row[i] == "NaN" else float(row[i]) for row in rows] for i, name in enumerate(names)}
+
+
+def peak(values):
+    return max((value for value in values if value is not None), default=0)
+
+
+def value_at(curve, time):
+    """The value of a curve of the report, [t, v, t, v, ...], with linear interpolation."""
+    times, values = curve[::2], curve[1::2]
+    i = bisect.bisect_right(times, time)
+    if i in (0, len(times)):
+        return values[max(0, i - 1)]
+    return values[i - 1] + (values[i] - values[i - 1]) * (time - times[i - 1]) / (times[i] - times[i - 1])
+
+
+def printed(text):
+    """The value of a printed count or duration, and one unit of its last digit."""
+    total = unit = 0
+    for digits, name in re.findall(r"([\d,.]+) ?([a-z]*)", text):
+        scale = SECONDS.get(name, 1)
+        total += float(digits.replace(",", "")) * scale
+        unit = scale * 10 ** -len(digits.partition(".")[2]) if name else 0
+    return total, unit
+
+
+def summary_rows(text):
+    """{(client, label): [printed values]} of the table in a summary."""
+    rows, client = {}, None
+    for line in text.splitlines():
+        if heading := re.fullmatch(r"  (?:producer|group|share group) (\S+)", line):
+            client = heading[1]
+        elif not line.startswith("    "):
+            client = None
+        elif client and (row := re.fullmatch(r"    (\S.*?)  +([\d-].*?)(?:  +\(.*)?", line)):
+            rows[client, row[1]] = row[2].split(" / ")
+    return rows
+
+
+class Run:
+    def __init__(self, folder, summary):
+        self.folder, self.summary = folder, summary_rows(summary)
+        self.result = json.loads((folder / "result.json").read_text())
+        self.page = json.loads((folder / "page.json").read_text())
+        self.shown = {label: one["value"] for label, one in self.result.get("shown_values", {}).items()}
+        self.series = {name: columns(folder / "series" / f"{name}.csv")
+                       for name in ("lag", "backlog", "records", "latency", "offsets")}
+        self.compared, self.differences = collections.Counter(), []
+
+    def check(self, figure, place, holds, *values):
+        self.compared[figure] += 1
+        if not holds:
+            self.differences.append(f"{figure}, {place}: {' and '.join(map(str, values))}")
+
+    def same(self, figure, place, reference, value, within=0):
+        if reference is not None and value is not None:
+            self.check(figure, place, abs(reference - value) <= within + 1e-9, reference, value)
+
+    def not_above(self, figure, place, exact, samples, within=0):
+        self.check(figure, place, peak(samples) <= (exact or 0) + within, exact, peak(samples))
+
+    def in_summary(self, figure, client, label, *references):
+        for text, reference in zip(self.summary.get((client, label), []), references, strict=False):
+            if text != "-":
+                self.same(figure, f"summary, {label} of {client}", reference, *printed(text))
+
+    def scraped_lag(self):
+        """{group: {time: [lag of each partition]}}"""
+        lags = collections.defaultdict(lambda: collections.defaultdict(list))
+        path = self.folder / "metrics.om"
+        pattern = r'^kafka_consumergroup_lag\{.*?consumergroup="([^"]*)".*\} (\S+) (\S+)$'
+        for group, lag, time in re.findall(pattern, path.read_text() if path.exists() else "", re.MULTILINE):
+            lags[group][float(time)].append(max(0, int(lag)))
+        return lags
+
+
+def compare_lag(run):
+    scraped = run.scraped_lag()
+    for group, lag in run.result["lag"].items():
+        run.in_summary("lag", group, "consumer lag, max / at end of load", lag["max"])
+        run.same("lag", f"max(lag({group}))", lag["max"], run.shown.get(f"max(lag({group}))"))
+        run.same("lag", f"lag({group})", lag["at_end"], run.shown.get(f"lag({group})"))
+        run.same("lag", f"report, {group}", lag["max"], run.page["lag"][group]["max"])
+        run.same("lag", f"end of lag.csv, {group}", lag["at_end"], run.series["lag"][group][-1])
+        run.not_above("lag", f"lag.csv, {group}", lag["max"], run.series["lag"][group])
+        run.not_above("lag", f"report's series, {group}", lag["max"], run.page["series"]["lag"][group])
+        run.not_above("lag", f"metrics.om, {group}", lag["max"], map(sum, scraped[group].values()))
+        run.not_above("lag", f"metrics.om, partitions of {group}", lag["max_partition"],
+                      map(max, scraped[group].values()))
+        run.same("backlog", f"max(backlog({group}))", lag["max_backlog"], run.shown.get(f"max(backlog({group}))"))
+        run.same("backlog", f"report, {group}", lag["max_backlog"], run.page["lag"][group]["max_backlog"])
+        run.not_above("backlog", f"backlog.csv, {group}", lag["max_backlog"], run.series["backlog"][group])
+        run.not_above("backlog", f"report's series, {group}", lag["max_backlog"], run.page["series"]["backlog"][group])
+    for line in run.result["findings"] + run.result["story"]:
+        told = {**(line["reason"] or {}).get("args", {}), **line["message"]["args"]}
+        for figure, key, argument in PEAKS_IN_MESSAGES.get(line["message"]["id"], []):
+            run.same(figure, line["text"], run.result["lag"][told["group"]][key], told[argument])
+
+
+def compare_counts(run):
+    for producer, of in run.page["producers"].items():
+        counts = run.result["records"][producer]
+        for figure, label in (("acked", "acknowledged"), ("lost", "lost"), ("duplicated", "duplicated")):
+            run.in_summary(figure, producer, label, counts[figure])
+            run.same(figure, f"{figure}({producer})", counts[figure], run.shown.get(f"{figure}({producer})"))
+            run.same(figure, f"report, {producer}", counts[figure], of["counts"][figure])
+            run.same(figure, f"records.csv, {producer}", counts[figure],
+                     run.series["records"][f"{producer} {figure}"][-1])
+        run.same("acked", f"report's curve, {producer}", counts["acked"], peak(of["acknowledged"][-1:]))
+        run.same("lost", f"report's curve, {producer}", counts["lost"], peak(of["lost"][-1:]))
+        run.check("acked", f"classes of {producer}",
+                  counts["sent"] == counts["acked"] + counts["failed"] + counts["indeterminate"], counts)
+        sent_again = counts["sent"] - sum(counts[key] for key in ("in_log", "removed", "lost", "lost_unacked"))
+        run.check("lost", f"classes of {producer}", 0 <= sent_again <= counts["failed_in_log"], counts)
+    for group, of in run.page["delivery"].items():
+        for figure in ("delivered", "redelivered", "skipped"):
+            count = run.result["delivery"][group][figure]
+            run.in_summary(figure, group, figure, count)
+            run.same(figure, f"report, {group}", count, of[figure])
+            run.same(figure, f"records.csv, {group}", count, run.series["records"][f"{group} {figure}"][-1])
+
+
+def compare_not_replicated(run):
+    """An acknowledged record that only one broker has is above the log end offset of all other replicas."""
+    offsets = run.series["offsets"]
+    ends = [[values for name, values in offsets.items() if name.startswith(f"{partition} log_end on broker")]
+            for partition in run.page["partitions"]]
+    if (not all(ends) or any(partition["cuts"] for partition in run.page["partitions"].values())
+            or any(finding["harm"] == "diverged" for finding in run.result["findings"])):
+        return  # replicas that have diverged have different records at one offset
+    alone = [sum(max(0, logs[-1] - (logs[-2] if logs[1:] else logs[-1])) for logs in
+                 (sorted(values[i] or 0 for values in replicas) for replicas in ends))
+             for i in range(len(offsets["time_s"]))]
+    curves = [of["alone"] for of in run.page["producers"].values()]
+    tolerance = sum(peak(curve[1::2]) for curve in curves) / 100 + 1  # the curves are simplified
+    excess = [sum(value_at(curve, time) for curve in curves) - most
+              for time, most in zip(offsets["time_s"], alone, strict=True)]
+    run.not_above("not replicated", "report's curves, less the offsets in offsets.csv", 0, excess, tolerance)
+
+
+def compare_outages(run):
+    for name, partition in run.result["partitions"].items():
+        windows = [window["end_s"] - window["start_s"] for window in partition["windows"] if window["end_s"]]
+        run.not_above("outage", f"windows of {name}", partition["unavailable_s"], windows, 1e-8)
+    for producer in run.page["producers"]:
+        if (gap := run.shown.get(f"gap({producer})")) is not None:
+            run.in_summary("outage", producer, "longest write outage (gap)", gap)
+    for cause in run.page["causes"]:
+        amounts = [one["amount"] for one in run.result["findings"] if one["text"] == cause["headline"]]
+        if cause["harm"] == "outage" and amounts:
+            run.check("outage", "report", any(abs(one - cause["amount"]) <= PAGE_TIME for one in amounts), cause)
+
+
+def compare_pauses(run):
+    with (run.folder / "latency" / "pauses.csv").open() as file:
+        rows = list(csv.DictReader(file))
+    for group, of in run.result["groups"].items():
+        longest = peak(pause["end_s"] - pause["start_s"] for rebalance in of["rebalances"]
+                       for pause in rebalance["pauses"] if pause["end_s"] is not None)
+        metric = run.shown.get(f"rebalance_pause({group})")
+        run.in_summary("pause", group, "longest partition pause (rebalance_pause)", metric)
+        run.same("pause", f"report, {group}", metric, run.page["delivery"][group].get("pause"), PAGE_TIME)
+        if metric is not None:
+            run.not_above("pause", f"rebalances of {group}", metric, [longest], 1e-8)
+        whole = peak(float(row["end_s"]) - float(row["start_s"]) for row in rows if row["group"] == group)
+        run.in_summary("pause", group, "longest pause including catch-up", whole)
+
+
+def compare_latency(run):
+    for kind, label in (("produce", "produce"), ("end_to_end", "end-to-end")):
+        for client, of in run.result["latency"][kind].items():
+            path = run.folder / "latency" / f"{kind}.{client}.hgrm"
+            if of["count"] == 0 or not path.exists():
+                continue
+            run.in_summary("latency", client, f"{label} latency p50 / p99 / max",
+                           *(of[key] / 1000 for key in ("p50_ms", "p99_ms", "max_ms")))
+            longest, count = re.search(r"Max += +(\S+), Total count += +(\d+)", path.read_text()).groups()
+            run.same("latency", f"maximum in {path.name}", of["max_ms"], float(longest), 0.001)
+            run.same("latency", f"count in {path.name}", of["count"], int(count))
+            if kind == "produce":
+                for key, figure in (("longest", "max_ms"), ("typical", "p50_ms"), ("mean", "mean_ms")):
+                    run.same("latency", f"report, {key} of {client}", of[figure] / 1000,
+                             run.page["producers"][client][key], PAGE_TIME)
+                run.same("latency", f"latency.csv, {client}", of["max_ms"],
+                         peak(run.series["latency"][f"{client} max_ms"]))
+
+
+def metrics_to_show(scenario):
+    """The metrics of the clients that every variant has."""
+    changed = " ".join(map(str, (scenario.get("variants") or {}).values()))
+
+    def clients(section):
+        return [(name, spec) for name, spec in (scenario.get(section) or {}).items()
+                if not re.search(rf"'{section}(\.{name})?'", changed) and not {"queue", "instances"} & set(spec)]
+
+    metrics = [f"{metric}({name})" for name, _ in clients("producers")
+               for metric in ("acked", "lost", "duplicated", "gap")]
+    for name, spec in clients("consumers"):
+        metrics += [f"lag({name})", f"max(lag({name}))", f"max(backlog({name}))"]
+        if not re.search("share|assign", f"{spec}{changed}"):
+            metrics.append(f"rebalance_pause({name})")
+    return metrics
+
+
+def check_lesson(program, lesson):
+    scenario = yaml.safe_load(lesson.read_text())
+    compared, differences = collections.Counter(), []
+    for variant in scenario.get("variants") or [""]:
+        with tempfile.TemporaryDirectory() as scratch:
+            out = pathlib.Path(scratch) / "out"
+            show = json.dumps(metrics_to_show(scenario))
+            done = subprocess.run([program, "run", lesson, "--out", out, "--metrics", "all", "--set", f"show={show}",
+                                   *([f"--variant={variant}"] if variant else [])],
+                                  capture_output=True, text=True, check=False)
+            if done.returncode != 0:
+                differences.append(f"{lesson.stem} {variant}: status {done.returncode}: {done.stderr}")
+                continue
+            run = Run(next(out.rglob("page.json")).parent, done.stdout)
+            for compare in (compare_lag, compare_counts, compare_not_replicated, compare_outages, compare_pauses,
+                            compare_latency):
+                compare(run)
+        compared += run.compared
+        differences += [f"{lesson.stem} {variant}: {difference}" for difference in run.differences]
+    return compared, differences
+
+
+def main():
+    parser = argparse.ArgumentParser(description=__doc__)
+    parser.add_argument("program")
+    parser.add_argument("files", nargs="*", type=pathlib.Path, help="scenario files; the default is every lesson")
+    parser.add_argument("--sample", type=int, default=1, help="run one in this many, unless KAFKASIM_LONG is set")
+    parser.add_argument("--jobs", type=int, default=1)
+    options = parser.parse_args()
+    lessons = options.files or sorted(path for path in (ROOT / "scenarios").glob("*/*.yaml")
+                                      if path.parent.name not in ("reality", "studies"))
+    if "KAFKASIM_LONG" not in os.environ:
+        lessons = lessons[zlib.crc32(os.environ.get("KAFKASIM_COMMIT", "").encode()) % options.sample::options.sample]
+    compared, wrong = collections.Counter(), 0
+    with concurrent.futures.ProcessPoolExecutor(options.jobs) as pool:
+        for counts, differences in pool.map(check_lesson, [options.program] * len(lessons), lessons):
+            compared += counts
+            wrong += len(differences)
+            for difference in differences:
+                print(difference, flush=True)
+    print(f"{len(lessons)} lessons, {wrong} differences; comparisons: {dict(compared)}")
+    return 1 if wrong or not compared else 0
+
+
+if __name__ == "__main__":
+    sys.exit(main())
