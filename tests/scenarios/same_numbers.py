@@ -93,7 +93,8 @@ class Run:
             self.check(figure, place, abs(reference - value) <= within + 1e-9, reference, value)
 
     def not_above(self, figure, place, exact, samples, within=0):
-        self.check(figure, place, peak(samples) <= (exact or 0) + within, exact, peak(samples))
+        highest = peak(samples)
+        self.check(figure, place, highest <= (exact or 0) + within, exact, highest)
 
     def in_summary(self, figure, client, label, *references):
         for text, reference in zip(self.summary.get((client, label), []), references, strict=False):
@@ -112,6 +113,8 @@ class Run:
 
 def compare_lag(run):
     scraped = run.scraped_lag()
+    if "mirror" in run.result:
+        scraped.clear()  # a group may have left the first cluster, which is the one that is scraped
     for group, lag in run.result["lag"].items():
         run.in_summary("lag", group, "consumer lag, max / at end of load", lag["max"])
         run.same("lag", f"max(lag({group}))", lag["max"], run.shown.get(f"max(lag({group}))"))
@@ -143,6 +146,8 @@ def compare_counts(run):
             run.same(figure, f"records.csv, {producer}", counts[figure],
                      run.series["records"][f"{producer} {figure}"][-1])
         run.same("acked", f"report's curve, {producer}", counts["acked"], peak(of["acknowledged"][-1:]))
+        run.same("removed", f"records.csv, {producer}", counts["removed"],
+                 run.series["records"][f"{producer} removed"][-1])
         run.same("lost", f"report's curve, {producer}", counts["lost"], peak(of["lost"][-1:]))
         run.check("acked", f"classes of {producer}",
                   counts["sent"] == counts["acked"] + counts["failed"] + counts["indeterminate"], counts)

@@ -127,19 +127,18 @@ std::string changes_json(const std::vector<Change>& changes, Release older, Rele
     text.empty() ? json.key(key).null() : json.key(key).string(text);
   };
   json.begin_object();
-  json.key("from").string(exact_name(older));
-  json.key("to").string(exact_name(newer));
+  json.fields({{"from", exact_name(older)}, {"to", exact_name(newer)}});
   json.key("changes").begin_array();
   for (const Change& change : changes) {
     json.begin_object();
-    json.key("kind").string(kKindTexts[static_cast<std::size_t>(change.kind)].key);
-    json.key("release").string(release_name(change.release));
+    json.field("kind", kKindTexts[static_cast<std::size_t>(change.kind)].key);
+    json.field("release", release_name(change.release));
     optional_text("ticket", change.ticket);
     optional_text("section", change.section);
     optional_text("name", change.name);
     optional_text("before", change.before);
     optional_text("after", change.after);
-    json.key("modelled").boolean(change.modelled);
+    json.field("modelled", change.modelled);
     json.end_object();
   }
   json.end_array();

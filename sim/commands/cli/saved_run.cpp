@@ -20,9 +20,7 @@ namespace fs = std::filesystem;
 constexpr const char* kRunFile = "run.json";
 
 void write_strings(JsonWriter& json, const char* key, const std::vector<std::string>& values) {
-  json.key(key).begin_array();
-  for (const std::string& value : values) json.string(value);
-  json.end_array();
+  json.key(key).list(values, [&](const std::string& value) { json.string(value); });
 }
 
 void take_seeds(const JsonValue& document, RunOptions& options) {
@@ -67,7 +65,7 @@ void save_run(const RunOptions& options, const SavedRun& saved, const std::vecto
               const fs::path& folder) {
   JsonWriter json;
   json.begin_object();
-  json.key("program").string(program_name());
+  json.field("program", program_name());
   write_strings(json, "files", saved.files);
   write_strings(json, "set", saved.sets);
   if (!options.variants.empty()) write_strings(json, "variants", options.variants);

@@ -18,7 +18,6 @@
 #include "sim/common/util/parallel.hpp"
 #include "sim/common/util/run_limits.hpp"
 #include "sim/present/terminal/shell_text.hpp"
-#include "sim/run/metrics/outcome_fingerprint.hpp"
 
 namespace kafkasim::sim {
 namespace {
@@ -47,15 +46,14 @@ int report_sweep(const RunStore& store, SweepDirectory* directory, const SweepOu
 
 [[noreturn]] void refuse_other_build(const std::string& directory) {
   throw OutputError{directory + ": has runs that another build of kafkasim made, because the same run has another " +
-                    "fingerprint now; choose another directory for --out"};
+                    "result now; choose another directory for --out"};
 }
 
 // Two builds can have the same version and still simulate differently, so one stored run is repeated.
 void require_same_build(const SweepGrid& grid, const std::string& directory) {
   SweepDirectory::visit_runs(directory, grid.definition, [&](const RunRecord& stored) {
     if (stored.fingerprint.empty()) return true;
-    if (!same_events(simulate_run(*grid.scenarios[stored.cell], stored.seed).fingerprint, stored.fingerprint))
-      refuse_other_build(directory);
+    if (!same_outcome(simulate_run(*grid.scenarios[stored.cell], stored.seed), stored)) refuse_other_build(directory);
     return false;
   });
 }
@@ -179,8 +177,7 @@ int merge_command(const std::vector<std::string>& files, const SweepOutput& outp
   SweepDirectory directory{output.directory, sweep, shards.inputs()};
   SweepDirectory::visit_runs(output.directory, sweep, [&](const RunRecord& stored) {
     const std::size_t run = sweep.run_number(stored.cell, stored.seed);
-    if (shards.store().has(run) && !same_events(shards.store().get(run).fingerprint, stored.fingerprint))
-      refuse_other_build(output.directory);
+    if (shards.store().has(run) && !same_outcome(shards.store().get(run), stored)) refuse_other_build(output.directory);
     return true;
   });
   RunStore& store = directory.begin();

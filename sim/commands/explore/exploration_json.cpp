@@ -16,9 +16,7 @@ void write_participants(JsonWriter& json, const std::vector<RoundParticipant>& p
   for (const RoundParticipant& participant : participants) {
     json.begin_object(true);
     json.field("name", participant.target);
-    json.key("parts").begin_array(true);
-    for (const Message& part : participant.roles) json.string(part.text());
-    json.end_array();
+    json.key("parts").list(participant.roles, [&](const Message& part) { json.string(part.text()); }, true);
     json.end_object();
   }
   json.end_array();
@@ -70,7 +68,7 @@ void write_exploration(JsonWriter& json, const Exploration& found, const std::ve
   json.begin_object();
   json.fields({{"scenario", found.scenario}, {"variant", found.variant}});
   json.key("seed").raw(std::to_string(found.seed));
-  json.key(found.commits ? "group" : "pipeline").string(found.worker);
+  json.field(found.commits ? "group" : "pipeline", found.worker);
   if (found.commits)
     json.field("commit", kCommits.at(static_cast<std::size_t>(*found.commits)));
   else

@@ -311,14 +311,13 @@ void write_beliefs(JsonWriter& json, std::string_view subject, const std::vector
   json.begin_array();
   for (const PartitionBeliefs& element : elements) {
     json.begin_object();
-    json.key(subject).string(element.partition);
-    json.key("truth").string(element.truth.text());
+    json.fields({{subject, element.partition}, {"truth", element.truth.text()}});
     json.key("beliefs").begin_array();
     for (const Belief& belief : element.beliefs) {
       json.begin_object(true);
-      json.key("who").string(belief.name);
-      json.key("says").string(belief.description.text());
-      json.key("wrong").boolean(static_cast<bool>(belief.stale_reason));
+      json.field("who", belief.name);
+      json.field("says", belief.description.text());
+      json.field("wrong", static_cast<bool>(belief.stale_reason));
       json.end_object();
     }
     json.end_array();
@@ -379,15 +378,11 @@ std::string beliefs_json(const Beliefs& beliefs) {
   JsonWriter json;
   json.begin_object();
   json.key("at_s").raw(seconds_text(beliefs.at - kStart));
-  json.key("away").begin_array(true);
-  for (const Message& condition : beliefs.impaired) json.string(condition.text());
-  json.end_array();
+  json.key("away").list(beliefs.impaired, [&](const Message& condition) { json.string(condition.text()); }, true);
   if (beliefs.controller) write_beliefs(json.key("control_plane"), "subject", {*beliefs.controller});
   write_beliefs(json.key("partitions"), "partition", beliefs.partitions);
   if (!beliefs.groups.empty()) write_beliefs(json.key("groups"), "group", beliefs.groups);
-  json.key("findings").begin_array();
-  for (const Finding& finding : beliefs.findings) write_finding(json, finding);
-  json.end_array();
+  json.key("findings").list(beliefs.findings, [&](const Finding& finding) { write_finding(json, finding); });
   json.end_object();
   return json.take();
 }

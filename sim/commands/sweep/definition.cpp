@@ -14,13 +14,11 @@ constexpr const char* kSweepFormat = "kafkasim-sweep";
 
 void write_axis(JsonWriter& json, const SweepAxis& axis) {
   json.begin_object();
-  json.key("name").string(axis.name);
-  json.key("kind").string(axis.kind);
-  json.key("unit").string(axis.unit);
+  json.fields({{"name", axis.name}, {"kind", axis.kind}, {"unit", axis.unit}});
   json.key("values").begin_array();
   for (const SweepValue& value : axis.values) {
     json.begin_object(true);
-    json.key("text").string(value.text);
+    json.field("text", value.text);
     if (value.number) json.key("number").raw(decimal_text(*value.number));
     json.end_object();
   }
@@ -94,7 +92,7 @@ void write_cell(JsonWriter& json, const SweepDefinition& sweep, std::size_t cell
   const std::vector<std::size_t> indexes = sweep.coordinates(cell);
   json.begin_object(true);
   for (std::size_t i = 0; i < indexes.size(); ++i)
-    json.key(sweep.axes[i].name).string(sweep.axes[i].values[indexes[i]].text);
+    json.field(sweep.axes[i].name, sweep.axes[i].values[indexes[i]].text);
   json.end_object();
 }
 
@@ -110,47 +108,35 @@ std::optional<std::size_t> read_cell(const JsonValue& json, const SweepDefinitio
 }
 
 void write_definition(JsonWriter& json, const SweepDefinition& sweep) {
-  json.key("format").string(kSweepFormat);
-  json.key("format_version").integer(kSweepFormatVersion);
-  json.key("version").string(sweep.version);
+  json.fields({{"format", kSweepFormat}, {"format_version", kSweepFormatVersion}, {"version", sweep.version}});
   json.key("scenario").begin_object();
-  json.key("name").string(sweep.title);
-  json.key("file").string(sweep.file);
-  json.key("hash").string(sweep.hash);
-  json.key("sets").begin_array(true);
-  for (const std::string& set : sweep.sets) json.string(set);
-  json.end_array();
+  json.fields({{"name", sweep.title}, {"file", sweep.file}, {"hash", sweep.hash}});
+  json.key("sets").list(sweep.sets, [&](const std::string& set) { json.string(set); }, true);
   json.end_object();
-  json.key("axes").begin_array();
-  for (const SweepAxis& axis : sweep.axes) write_axis(json, axis);
-  json.end_array();
+  json.key("axes").list(sweep.axes, [&](const SweepAxis& axis) { write_axis(json, axis); });
   json.key("seeds").begin_object(true);
   json.key("first").raw(std::to_string(sweep.first_seed));
   json.key("last").raw(std::to_string(sweep.last_seed));
   json.end_object();
   json.key("measures").begin_array();
   for (const SweepMetric& metric : sweep.metrics) {
-    json.begin_object(true);
-    json.key("name").string(metric.name);
-    json.key("expression").string(metric.expression);
-    json.key("unit").string(metric.unit);
-    json.end_object();
+    json.record({{"name", metric.name}, {"expression", metric.expression}, {"unit", metric.unit}});
   }
   json.end_array();
   json.key("baseline").begin_object(true);
   for (const auto& [axis, value] : sweep.baseline)
-    json.key(sweep.axes[axis].name).string(sweep.axes[axis].values[value].text);
+    json.field(sweep.axes[axis].name, sweep.axes[axis].values[value].text);
   json.end_object();
   if (sweep.boundary) {
     json.key("boundary").begin_object(true);
-    json.key("expectation").string(*sweep.boundary);
+    json.field("expectation", *sweep.boundary);
     json.end_object();
   }
   json.key("invalid_cells").begin_array();
   for (const auto& [cell, reason] : sweep.invalid_cells) {
     json.begin_object(true);
     write_cell(json.key("cell"), sweep, cell);
-    json.key("reason").string(reason);
+    json.field("reason", reason);
     json.end_object();
   }
   json.end_array();

@@ -1,10 +1,12 @@
 #include "sim/commands/sweep/run_record.hpp"
 
+#include <algorithm>
 #include <array>
 #include <cstdlib>
 
 #include "sim/commands/sweep/unit_number.hpp"
 #include "sim/present/terminal/shell_text.hpp"
+#include "sim/run/metrics/outcome_fingerprint.hpp"
 
 namespace kafkasim::sim {
 namespace {
@@ -24,19 +26,22 @@ std::optional<double> RunRecord::value(const std::string& metric) const {
   return found == values.end() ? std::nullopt : std::optional{found->second};
 }
 
+bool same_outcome(const RunRecord& a, const RunRecord& b) {
+  return same_events(a.fingerprint, b.fingerprint) &&
+         std::all_of(a.values.begin(), a.values.end(), [&b](const auto& value) {
+           return decimal_text(b.value(value.first).value_or(value.second)) == decimal_text(value.second);
+         });
+}
+
 std::string record_line(const RunRecord& record, const SweepDefinition& sweep) {
   JsonWriter json{JsonWriter::Style::one_line};
   json.begin_object();
   write_cell(json.key("cell"), sweep, record.cell);
   json.key("seed").raw(std::to_string(record.seed));
-  json.key("fingerprint").string(record.fingerprint);
-  json.key("status").string(kStatusNames[static_cast<std::size_t>(record.status)]);
+  json.fields({{"fingerprint", record.fingerprint}, {"status", kStatusNames[static_cast<std::size_t>(record.status)]}});
   json.key("expectations").begin_array();
   for (const auto& [text, holds] : record.expectations) {
-    json.begin_object();
-    json.key("text").string(text);
-    json.key("holds").boolean(holds);
-    json.end_object();
+    json.record({{"text", text}, {"holds", holds}}, false);
   }
   json.end_array();
   json.key("measures").begin_object();
@@ -46,7 +51,7 @@ std::string record_line(const RunRecord& record, const SweepDefinition& sweep) {
   }
   json.end_object();
   if (!record.error.empty()) {
-    json.key("error").string(record.error);
+    json.field("error", record.error);
     json.key("replay").string("kafkasim run " + shell_word(sweep.file) + set_options(sweep.sets) +
                               sweep.run_options(record.cell, record.seed));
   }

@@ -28,6 +28,9 @@ struct RunRecord {
   std::optional<double> value(const std::string& metric) const;
 };
 
+/// Whether two builds gave the same events, and the same value for each metric that both have.
+bool same_outcome(const RunRecord& a, const RunRecord& b);
+
 /// Returns the line with its line break.
 std::string record_line(const RunRecord& record, const SweepDefinition& sweep);
 

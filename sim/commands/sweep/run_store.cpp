@@ -7,7 +7,6 @@
 #include <cstring>
 
 #include "sim/common/util/output_error.hpp"
-#include "sim/run/metrics/outcome_fingerprint.hpp"
 
 namespace kafkasim::sim {
 
@@ -65,7 +64,7 @@ void RunStore::for_each(const std::function<void(const RunRecord&)>& visit) cons
 
 bool RunStore::add(const RunRecord& record) {
   const std::size_t run = sweep_.run_number(record.cell, record.seed);
-  if (has(run)) return same_events(get(run).fingerprint, record.fingerprint);
+  if (has(run)) return same_outcome(get(run), record);
   const std::string line = record_line(record, sweep_);
   // After a failed write the file may end with a part of a line, so nothing more is added.
   require(std::ferror(file_.get()) == 0 && fseeko(file_.get(), end_, SEEK_SET) == 0 &&

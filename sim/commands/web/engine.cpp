@@ -52,15 +52,14 @@ std::string text_of(const Json& request, const char* key) { return request.value
 std::string findings_json(const std::vector<Diagnostic>& findings, const std::string& text) {
   JsonWriter json{JsonWriter::Style::one_line};
   json.begin_object();
-  json.key("text").string(text);
+  json.field("text", text);
   json.key("places").begin_array();
   for (const Diagnostic& finding : findings) {
     json.begin_object();
-    json.key("error").boolean(finding.severity == Diagnostic::Severity::error);
-    json.key("file").string(finding.place.file);
-    json.key("line").integer(finding.place.line);
-    json.key("column").integer(finding.place.column);
-    json.key("message").string(finding.message);
+    json.field("error", finding.severity == Diagnostic::Severity::error);
+    json.field("file", finding.place.file);
+    json.field("line", finding.place.line);
+    json.fields({{"column", finding.place.column}, {"message", finding.message}});
     json.end_object();
   }
   json.end_array();

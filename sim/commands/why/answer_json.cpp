@@ -13,7 +13,7 @@ void write_amount(JsonWriter& json, const char* key, SymptomKind kind, std::int6
   if (is_time(kind))
     json.key(key).raw(seconds_text(Duration{amount}));
   else
-    json.key(key).integer(amount);
+    json.field(key, amount);
 }
 
 void write_cost(JsonWriter& json, const char* key, const ProducerCost& cost) {
@@ -54,9 +54,7 @@ std::string answer_json(const Answer& answer) {
   json.fields({{"harm", subject_name(answer.symptom)}, {"of", answer.symptom.client}});
   write_amount(json, "amount", answer.symptom.kind, answer.amount);
   json.field("cause", id_of(answer.finding.explanation.cause));
-  json.key("says").begin_array();
-  for (const std::string& paragraph : answer.cause_paragraphs()) json.string(paragraph);
-  json.end_array();
+  json.key("says").list(answer.cause_paragraphs(), [&](const std::string& paragraph) { json.string(paragraph); });
   write_message(json, "headline", answer.headline);
   write_message(json, "rule", rule_of(answer.finding.explanation.cause, answer.finding.variant));
   json.key("finding");
@@ -65,9 +63,7 @@ std::string answer_json(const Answer& answer) {
   else
     json.null();
   json.field("confirmed", answer.finding.explanation.cause != Cause::unknown);
-  json.key("needs").begin_array(true);
-  for (const std::string& entry : answer.needed) json.string(entry);
-  json.end_array();
+  json.key("needs").list(answer.needed, [&](const std::string& entry) { json.string(entry); }, true);
   json.field("explains", answer.share);
   json.key("story").begin_array();
   for (const StoryLine& line : answer.story) {

@@ -36,9 +36,7 @@ std::string page_remedies(const std::shared_ptr<const Scenario>& scenario, const
     }
     json.end_array();
     json.field("confirmed", true);  // a cause is recorded, and needs no rerun
-    json.key("needs").begin_array();
-    for (const std::string& entry : needed) json.string(entry);
-    json.end_array();
+    json.key("needs").list(needed, [&](const std::string& entry) { json.string(entry); });
     const bool has_time = severity_of(kind) != SymptomSeverity::delay && answer.finding.to != kNever;
     const std::optional<FaultWindow> fault_window =
         has_time && !needed.empty() ? find_fault_window(plan, result, symptom, needed, answer.finding.to)

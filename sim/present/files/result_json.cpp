@@ -409,9 +409,7 @@ std::string result_document(const std::vector<Result>& results) {
   if (results.size() == 1) {
     write(json, results.front());
   } else {
-    json.begin_array();
-    for (const Result& result : results) write(json, result);
-    json.end_array();
+    json.list(results, [&](const Result& result) { write(json, result); });
   }
   return json.take();
 }

@@ -42,10 +42,7 @@ std::string script_escaped(std::string_view json) {
 void write_files(JsonWriter& json, const std::vector<PageSource>& files) {
   json.begin_array();
   for (const PageSource& file : files) {
-    json.begin_object();
-    json.key("file").string(file.file);
-    json.key("text").string(file.text);
-    json.end_object();
+    json.record({{"file", file.file}, {"text", file.text}}, false);
   }
   json.end_array();
 }
@@ -60,21 +57,18 @@ std::string engine_element(const PageContents& contents) {
 std::string page_document(const PageContents& contents) {
   JsonWriter json{JsonWriter::Style::one_line};
   json.begin_object();
-  json.key("format").integer(1);
-  json.key("command").string(contents.command);
+  json.fields({{"format", 1}, {"command", contents.command}});
   write_files(json.key("sources"), contents.sources);
   if (contents.engine) {
     json.key("live").begin_object();
-    json.key("sets").begin_array();
-    for (const std::string& set : contents.engine->sets) json.string(set);
-    json.end_array();
+    json.key("sets").list(contents.engine->sets, [&](const std::string& set) { json.string(set); });
     write_files(json.key("data"), contents.engine->data);
     json.end_object();
   }
   json.key("runs").begin_array();
   for (std::size_t i = 0; i < std::min(contents.runs.size(), kMaxPageRuns); ++i) {
     json.begin_object();
-    json.key("label").string(contents.runs[i].label);
+    json.field("label", contents.runs[i].label);
     std::string_view data = contents.runs[i].data;
     while (data.ends_with('\n')) data.remove_suffix(1);
     json.key("run").raw(data);

@@ -30,6 +30,7 @@ class LagMeter : public EventObserver {
  public:
   explicit LagMeter(const World& world);
 
+  bool watches_events() const override { return !groups_.empty(); }
   bool watches(std::size_t) const override { return false; }
   void executing(const World& world, std::uint64_t number, const Event& event) override;
   void noted(const World&, HostIndex, const Note&) override {}

@@ -83,8 +83,10 @@ void Recording::on(HostIndex origin, const BecameLeader& note) {
   if (log == nullptr) return;
   state->facts->terms.back().last_epoch = log->last_batch_epoch();
   // Each replica applies retention by itself, so the new leader can lack records that the old one had.
-  if (log->log_start() > state->log_start && state->deletions.contains(origin))
+  if (log->log_start() > state->log_start && state->deletions.contains(origin)) {
     add_deletion(origin, {note.partition, log->log_start(), true, {}}, *state);
+    count_removed(note.partition, state->facts->deletions.back().records);
+  }
   state->log_start = log->log_start();
 }
 

@@ -196,6 +196,7 @@ void SeriesRecorder::finish(const World& world, const Verdict& verdict) {
   const View view{world};
   faults_.observe(world, world.now());
   if (world.now() > next_ - interval_) sample_report(view);
+  records.verdict = &verdict;
   for (SeriesTable* table : {&backlog, &records, &offsets}) table->sample(view);
   add_final_columns(view, verdict);
 }

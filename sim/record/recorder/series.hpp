@@ -35,6 +35,8 @@ class SeriesTable {
   const std::vector<Instant>& times() const { return times_; }
   std::string csv() const;
 
+  const Verdict* verdict = nullptr;  // for the probes, during the last sample
+
  private:
   std::string header_ = "time_s";
   std::vector<std::pair<Probe, Format>> columns_;

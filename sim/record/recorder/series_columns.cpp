@@ -54,7 +54,10 @@ void add_kafka_clients(const View& view, SeriesTable& records, SeriesTable& back
     };
     add(" acked", &RecordCounts::acked);
     if (!history.outside) add(" failed", &RecordCounts::failed);
-    add(" removed", &RecordCounts::removed);
+    records.add(view.host(host).name + " removed", [&records, index = host](const View& now) {
+      return records.verdict != nullptr ? records.verdict->producers.at(index).all.removed
+                                        : now.history().producer(index)->counts.removed;
+    });
   }
   for (const GroupSpec& group : view.scenario().consumers) {
     Subject subject;

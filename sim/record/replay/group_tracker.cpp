@@ -180,9 +180,7 @@ void GroupTracker::write(JsonWriter& json, const World& world, const Group& grou
     json.begin_array();
     json.value(time_json(assignment.at));
     json.string(world.hosts[assignment.member].name);
-    json.begin_array();
-    for (const TopicPartition tp : assignment.partitions) json.string(world.plan->names->name(tp));
-    json.end_array();
+    json.list(assignment.partitions, [&](const TopicPartition tp) { json.string(world.plan->names->name(tp)); });
     json.end_array();
   }
   json.end_array();

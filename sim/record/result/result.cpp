@@ -138,7 +138,7 @@ class Filler {
       for (const auto& [code, count] : history->errors) one.errors[std::string{name(code)}] += count;
       for (const auto& [code, count] : history->exceptions)
         one.exceptions[std::string{reported_name(kind, code)}] += count;
-      add_verdict(host->index, *history, one);
+      add_verdict(host->index, one);
       result_.total.add(one);
       result_.records.emplace_back(spec.name, std::move(one));
       result_.produce_latency.emplace_back(spec.name, latency_of(history->latency));
@@ -158,7 +158,7 @@ class Filler {
       one.acked = history.counts.acked;
       one.indeterminate = one.sent - one.acked;
       for (const auto& [code, count] : history.errors) one.errors[std::string{name(code)}] += count;
-      add_verdict(host, history, one);
+      add_verdict(host, one);
       result_.total.add(one);
       result_.records.emplace_back(view_.host(host).name, std::move(one));
       result_.produce_latency.emplace_back(view_.host(host).name, latency_of(history.latency));
@@ -258,12 +258,12 @@ class Filler {
   }
 
  private:
-  void add_verdict(HostIndex host, const ProducerHistory& history, RecordFigures& figures) const {
+  void add_verdict(HostIndex host, RecordFigures& figures) const {
     const auto found = verdict_.producers.find(host);
     if (found == verdict_.producers.end()) return;
     const RecordVerdict& all = found->second.all;
     figures.in_log = all.in_log.total();
-    figures.removed = history.counts.removed;
+    figures.removed = all.removed;
     figures.lost = all.lost.total();
     figures.lost_unacked = all.lost_unacked.total();
     figures.failed_in_log = all.failed_in_log.total();

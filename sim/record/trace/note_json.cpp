@@ -37,14 +37,10 @@ struct NoteWriter {
   void batch(PayloadId id) { json.key("batch").string(std::to_string(id.client) + "." + std::to_string(id.serial)); }
   void error(ErrorCode code) { json.key("error").string(name(code)); }
   void list(std::string_view key, const std::vector<BrokerId>& all) {
-    json.key(key).begin_array(true);
-    for (const BrokerId id : all) json.integer(id.value());
-    json.end_array();
+    json.key(key).list(all, [&](const BrokerId id) { json.integer(id.value()); }, true);
   }
   void list(std::string_view key, const std::vector<TopicPartition>& all) {
-    json.key(key).begin_array(true);
-    for (const TopicPartition tp : all) json.string(names.name(tp));
-    json.end_array();
+    json.key(key).list(all, [&](const TopicPartition tp) { json.string(names.name(tp)); }, true);
   }
   void registration(std::string_view key, const PartitionRegistration& of) {
     json.key(key).begin_object(true);
@@ -84,8 +80,7 @@ struct NoteWriter {
   }
   void operator()(const ConnectionLost& n) {
     kind("ConnectionLost"), number("peer", n.peer.value()), number("in_flight", n.in_flight);
-    json.key("timed_out").boolean(n.timed_out);
-    json.key("refused").boolean(n.refused);
+    json.fields({{"timed_out", n.timed_out}, {"refused", n.refused}});
   }
   void operator()(const LeaderLearned& n) {
     kind("LeaderLearned"), at(n.partition), number("leader", n.leader.value()), number("epoch", n.epoch.value());
@@ -99,8 +94,7 @@ struct NoteWriter {
     kind("PartitionsRevoked"), list("partitions", n.partitions), json.key("lost").boolean(n.lost);
   }
   void operator()(const PositionSet& n) {
-    kind("PositionSet"), at(n.partition), number("position", n.position.value()),
-        json.key("why").string(word(kWhy, n.why));
+    kind("PositionSet"), at(n.partition), number("position", n.position.value()), json.field("why", word(kWhy, n.why));
   }
   void operator()(const OffsetsCommitted& n) {
     kind("OffsetsCommitted");
@@ -111,7 +105,7 @@ struct NoteWriter {
   void operator()(const ClientError& n) { kind("ClientError"), json.key("api").string(n.api), error(n.error); }
   void operator()(const ConsumerException& n) {
     kind("ConsumerException");
-    json.key("exception").string(n.exception.empty() ? exception_name(n.error) : n.exception);
+    json.field("exception", n.exception.empty() ? exception_name(n.error) : n.exception);
   }
   void operator()(const BecameLeader& n) {
     kind("BecameLeader"), at(n.partition), number("epoch", n.epoch.value()),
@@ -159,13 +153,12 @@ struct NoteWriter {
   void operator()(const GroupStateChanged& n) {
     kind("GroupStateChanged"), json.key("group").string(names.group(n.group)),
         number(n.type == GroupType::consumer ? "epoch" : "generation", n.generation.value());
-    json.key("state").string(word(kGroupStates, n.state));
-    json.key("reason").string(word(kReasons, n.reason));
+    json.fields({{"state", word(kGroupStates, n.state)}, {"reason", word(kReasons, n.reason)}});
     number("members", n.members);
   }
   void operator()(const TargetAssignmentComputed& n) {
     kind("TargetAssignmentComputed"), json.key("group").string(names.group(n.group)), number("epoch", n.epoch);
-    json.key("assignor").string(n.assignor);
+    json.field("assignor", n.assignor);
     number("members", n.members), number("partition_count", n.partitions), number("moved", n.moved);
   }
   void operator()(const MemberReconciled& n) {
@@ -189,9 +182,9 @@ struct NoteWriter {
   void operator()(const TransactionStateChanged& n) {
     kind("TransactionStateChanged"), json.key("transactional_id").string(names.transactional_id(n.transactional_id));
     number("producer_id", n.producer_id.value()), number("epoch", n.producer_epoch.value());
-    json.key("state").string(name(n.state));
+    json.field("state", name(n.state));
     number("partitions", n.partitions);
-    json.key("timed_out").boolean(n.timed_out);
+    json.field("timed_out", n.timed_out);
   }
   void share_partition(SharePartitionKey key) { json.key("group").string(names.group(key.group)), at(key.partition); }
   void share_records(const ShareStateBatch& records) {
@@ -207,7 +200,7 @@ struct NoteWriter {
   }
   void operator()(const ShareRecordsChanged& n) {
     kind("ShareRecordsChanged"), share_partition(n.key), share_records(n.records);
-    json.key("cause").string(name(n.cause));
+    json.field("cause", name(n.cause));
     if (!n.member.empty()) json.key("member").string(n.member);
   }
   void operator()(const ShareStateLoaded& n) {
@@ -221,7 +214,7 @@ struct NoteWriter {
   }
   void operator()(const ShareAssignmentChanged& n) {
     kind("ShareAssignmentChanged"), number("member_epoch", n.member_epoch), list("partitions", n.partitions);
-    json.key("reason").string(name(n.reason));
+    json.field("reason", name(n.reason));
   }
   void operator()(const ShareAcknowledgementsCompleted& n) {
     kind("ShareAcknowledgementsCompleted"), at(n.partition), error(n.error);
@@ -251,7 +244,7 @@ struct NoteWriter {
   }
   void operator()(const PartitionChanged& n) {
     kind("PartitionChanged"), at(n.partition), registration("before", n.before), registration("after", n.after);
-    json.key("unclean").boolean(n.unclean);
+    json.field("unclean", n.unclean);
   }
   void operator()(const Decided& n) {
     kind("Decided"), json.key("decision").string(name(n.decision));
@@ -278,7 +271,7 @@ void write_note(JsonWriter& json, const World& world, HostIndex who, const Note&
   const core::Consumer* consumer = world.hosts.at(who).consumer();
   NoteWriter writer{json, *world.plan->names, consumer != nullptr && consumer->protocol() == GroupProtocol::consumer};
   note.visit(writer);
-  json.key("who").string(world.hosts.at(who).name);
+  json.field("who", world.hosts.at(who).name);
   json.end_object();
 }
 

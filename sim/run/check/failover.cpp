@@ -2,6 +2,7 @@
 
 #include <algorithm>
 
+#include "core/base/invariant.hpp"
 #include "core/log/log.hpp"
 #include "core/replication/partition.hpp"
 #include "sim/run/check/verdict.hpp"
@@ -49,7 +50,8 @@ std::int64_t mirror_lag(const View& view, TopicPartition tp) {
   // Without a leader, the log end offset of the last leader counts.
   const core::Partition* leader = view.leader_replica(tp);
   const std::int64_t end = leader != nullptr ? leader->high_watermark().value() : view.history().partition(tp).log_end;
-  const std::int64_t start = leader != nullptr ? leader->log().log_start().value() : 0;
+  const core::Log* log = authoritative_log(view, tp);
+  const std::int64_t start = log != nullptr ? log->log_start().value() : 0;
   return std::max<std::int64_t>(0, end - std::max(start, partition->replicated));
 }
 
@@ -67,6 +69,9 @@ MirrorCounts mirror_counts(const View& view, TopicPartition tp) {
   const MirroredPartition* partition = mirrored_partition(view, tp);
   if (partition == nullptr) return {};
   MirrorCounts counts{partition->remote.end(), partition->duplicates, mirror_lag(view, tp)};
+  INVARIANT(
+      counts.mirrored - counts.duplicates - partition->truncated + partition->skipped.size() == partition->replicated,
+      "the mirror has written or skipped each offset that it has passed");
   const PartitionHistory& history = view.history().partition(tp);
   const auto add = [&](std::int64_t first, std::int64_t end) {
     each_gap(history.markers, first, end, [&](std::int64_t from, std::int64_t to) {

@@ -2,8 +2,10 @@
 // was removed by retention or compaction, or is missing.
 #include "core/base/invariant.hpp"
 #include "core/client/producer.hpp"
+#include "core/log/log.hpp"
 #include "sim/run/check/verdict.hpp"
 #include "sim/run/history/history.hpp"
+#include "sim/run/progress/log_records.hpp"
 #include "sim/run/world/host.hpp"
 
 namespace kafkasim::sim {
@@ -54,9 +56,52 @@ class RecordClasses {
     INVARIANT(history_.outside || failed_ == counts.failed, "each failed record is in one final class");
     INVARIANT(history_.outside || counts.sent == counts.acked + failed_ + pending_,
               "each sent record is in one final class");
+    count_removed();
+    std::int64_t unclassified = counts.sent;
+    for (const auto& [tp, records] : verdict_.by_partition)
+      unclassified -= records.in_log.total() + records.removed + records.lost.total() + records.lost_unacked.total();
+    INVARIANT(history_.outside || unclassified == 0 || (unclassified > 0 && unclassified <= sent_again()),
+              "each sent record is in the log, removed or missing");
   }
 
  private:
+  // The history counts what each leader has removed. But replicas delete and compact by themselves, so the log that
+  // counts at the end can have fewer records than that says, or more. It can also be that of the second cluster.
+  void count_removed() {
+    std::map<TopicPartition, CompactedIndices> marks = history_.compacted;
+    for (const auto& [id, removal] : history_.removed)
+      if (const Payload* payload = history_.payloads.find(id))
+        for (const RecordRun& run : payload->runs) {
+          marks[payload->partition].anywhere.insert(run.first, run.first + run.count);
+          if (removal.counted) marks[payload->partition].counted.insert(run.first, run.first + run.count);
+        }
+    for (const auto& [tp, marked] : marks) {
+      std::int64_t& removed = verdict_.by_partition[tp].removed = marked.anywhere.size() - marked.counted.size();
+      for (const auto& [first, end] : marked.anywhere.intervals())
+        removed -= stored_.records(host_.index, tp).count(first, end);
+    }
+    for (const auto& [tp, counts] : history_.by_partition) {
+      std::int64_t removed = counts.removed;
+      if (const core::Log* log = tp.partition < 0 ? nullptr : authoritative_log(view_, tp))
+        for (const SegmentSummary& segment : view_.history().retired(tp).segments())
+          if (segment.removed != (segment.end <= log->log_start()))
+            for (const RecordSummary& records : segment.records)
+              if (!records.kept() && records.producer == host_.index)
+                removed += segment.removed ? -records.count : records.count;
+      if (removed != 0) verdict_.by_partition[tp].removed += removed;
+    }
+  }
+
+  // At most this many sends repeat a record. The history may have dropped the batch that repeats a failed one.
+  std::int64_t sent_again() const {
+    IntervalSet seen;
+    std::int64_t repeats = history_.counts.failed;
+    history_.payloads.each([&](PayloadId, const Payload& payload) {
+      for (const RecordRun& run : payload.runs) repeats += seen.insert(run.first, run.first + run.count);
+    });
+    return repeats;
+  }
+
   void find_lost(const Payload& payload) {
     static const IntervalSet kNothing;
     const auto compacted = history_.compacted.find(payload.partition);

@@ -17,13 +17,14 @@ class FailedInLog {
  public:
   explicit FailedInLog(Verdict& verdict) : verdict_{verdict} {}
 
-  void add(TopicPartition tp, HostIndex producer, const Payload& payload) {
+  void add(TopicPartition tp, HostIndex producer, const Batch& batch, const Payload& payload) {
     if (payload.state != Payload::State::failed) return;
     IntervalSet& known = records_[producer];
-    for (const RecordRun& run : payload.runs) {
-      const std::int64_t fresh = run.count - known.insert(run.first, run.first + run.count);
-      verdict_.producers[producer].by_partition[tp].uncertain.add(payload.done, fresh);
-    }
+    for (const OffsetRun& kept : batch.runs())
+      each_part(payload.runs, kept.first, kept.count, [&](const RecordRun& run) {
+        const std::int64_t fresh = run.count - known.insert(run.first, run.first + run.count);
+        verdict_.producers[producer].by_partition[tp].uncertain.add(payload.done, fresh);
+      });
   }
 
  private:
@@ -50,7 +51,7 @@ StoredRecords judge_stored(const View& view, Verdict& verdict) {
   FailedInLog failed{verdict};
   const auto add = [&](TopicPartition tp, HostIndex producer, const Batch& batch, const Payload& payload) {
     stored.add(tp, producer, batch, payload);
-    failed.add(tp, producer, payload);
+    failed.add(tp, producer, batch, payload);
   };
   for (const auto& [tp, registration] : view.metadata().partitions) {
     const core::Log* log = authoritative_log(view, tp);

@@ -19,6 +19,7 @@ RecordVerdict sum_of(const std::map<TopicPartition, RecordVerdict>& parts) {
     all.*member = DatedCount::sum([&](auto&& visit) {
       for (const auto& [tp, part] : parts) visit(part.*member);
     });
+  for (const auto& [tp, part] : parts) all.removed += part.removed;
   return all;
 }
 

@@ -31,6 +31,7 @@ struct RecordVerdict {
   DatedCount duplicated;     // further copies
   DatedCount reordered;      // stored after a later one of the same producer and partition
   DatedCount mirror_duplicates;  // the part of `duplicated` that the mirror wrote; only by partition
+  std::int64_t removed = 0;      // by retention, DeleteRecords or compaction, and not in the log
 };
 
 struct ProducerVerdict {

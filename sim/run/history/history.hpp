@@ -1,5 +1,5 @@
 // What clients did and saw, and what processes said of themselves. It is the evidence of the checks and the store of
-// the metrics. Clients, brokers and faults read only which records a batch holds (runs_of() and producer_of()).
+// the metrics. Clients, brokers and faults depend only on which records a batch holds (runs_of(), producer_of()).
 #pragma once
 
 #include <algorithm>
@@ -411,6 +411,8 @@ class History {
   const Groups& groups() const { return groups_; }
   const PartitionHistory& partition(TopicPartition tp) const;
   const PartitionMap<PartitionHistory>& partitions() const { return partitions_; }
+  /// A follower has become the leader. What it has deleted by itself is now removed from the leader's log.
+  void leader_starts_at(TopicPartition tp, Offset log_start);
   /// Whose batch that is; null for preloaded and brokers' own ones.
   const Payload* payload(PayloadId id) const;
   /// The records of a producer's batch that a log or a message can hold; null for preloaded batches.
@@ -486,6 +488,7 @@ class History {
   /// Creates the entry in `group.standing` if it is missing.
   Standing& standing_in(GroupHistory& group, TopicPartition tp);
   void give_up(GroupHistory& group, HostIndex member, Instant now);
+  void lower_positions(TopicPartition tp, std::int64_t log_end);
   void log_ends_at(TopicPartition tp, std::int64_t end, Instant now);
   void await_readers(TopicPartition tp, Instant now);
   void follow_service(PartitionHistory& partition, Instant now) const;

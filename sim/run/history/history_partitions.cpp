@@ -125,17 +125,25 @@ void History::on(HostIndex broker, const BecameLeader& note, Instant now) {
   for (const auto& [name, group] : groups_)
     if (const auto delivered = group.partitions.find(note.partition); delivered != group.partitions.end())
       count_lost_reads(partition, delivered->second, note, now);
-  for (auto& [name, group] : groups_)
-    if (const auto standing = group.standing.find(note.partition); standing != group.standing.end())
-      standing->second.next = std::min(standing->second.next, end);
+  if (!idle_.contains(broker)) lower_positions(note.partition, end);
   log_ends_at(note.partition, end, now);
+}
+
+void History::lower_positions(TopicPartition tp, std::int64_t log_end) {
+  for (auto& [name, group] : groups_)
+    if (const auto standing = group.standing.find(tp); standing != group.standing.end())
+      standing->second.next = std::min(standing->second.next, log_end);
 }
 
 // A starting broker leads the partitions in its metadata, but it serves no client until it is unfenced.
 void History::on(HostIndex broker, const BrokerStateChanged& note, Instant now) {
   if (note.state != BrokerStateChanged::State::running || idle_.erase(broker) == 0) return;
   for (auto& [tp, partition] : partitions_)
-    if (partition.leading.contains(broker)) follow_service(partition, now);
+    if (partition.leading.contains(broker)) {
+      follow_service(partition, now);
+      lower_positions(tp, partition.log_end);
+      log_ends_at(tp, partition.log_end, now);
+    }
 }
 
 void History::on(HostIndex broker, const BecameFollower& note, Instant now) {

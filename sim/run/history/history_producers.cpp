@@ -252,6 +252,14 @@ void History::on(HostIndex, const SegmentsDeleted& note, Instant) {
   for (const CompactedRecords& taken : note.partial) remove_records(note.partition, taken, note.leader);
 }
 
+void History::leader_starts_at(TopicPartition tp, Offset log_start) {
+  SegmentsDeleted deleted{tp, log_start, true, {}};
+  for (const auto& [host, producer] : producers_)
+    for (const auto& [id, removal] : producer.removed)
+      if (!removal.counted && removal.below <= log_start && payload(id)->partition == tp) deleted.batches.push_back(id);
+  on(HostIndex{}, deleted, Instant{});
+}
+
 std::int64_t History::records_left(PayloadId id) const {
   const Payload& batch = *payload(id);
   const auto& compacted = producers_.at(*producer_of(id)).compacted;
@@ -266,6 +274,9 @@ std::int64_t History::remove_records(TopicPartition tp, const CompactedRecords& 
   if (known == nullptr) return 0;
   ProducerHistory& producer = producers_.at(*producer_of(taken.batch));
   CompactedIndices& away = producer.compacted[tp];
+  // An earlier leader may have removed the whole batch.
+  if (const auto whole = producer.removed.find(taken.batch); whole != producer.removed.end() && whole->second.counted)
+    leader = false;
   std::int64_t fresh = 0;
   for (const OffsetRun& run : taken.records)
     each_part(known->runs, run.first, run.count, [&](const RecordRun& records) {
@@ -331,7 +342,7 @@ void History::forget_removed(const std::map<TopicPartition, Offset>& gone, const
       const auto start = gone.find(payload->partition);
       if (start == gone.end() || removal.second.below > start->second || held.contains(removal.first)) return false;
       // A copy of what was sent twice may still come.
-      if (payload->state != Payload::State::acked || payload->resent) return false;
+      if (payload->state != Payload::State::acked || payload->resent || !removal.second.counted) return false;
       payloads.erase(removal.first);
       return true;
     });

@@ -211,6 +211,9 @@ struct Performer {
     else if constexpr (std::is_same_v<What, ShareStateStored>)
       cache.add(static_cast<std::size_t>(what.change.key.group.value()), what.change.key.partition);
     if constexpr (std::is_same_v<What, PositionSet>) cache.invalidate(what.partition, LagCache::kMembers);
+    if constexpr (kIsOneOf<What, SegmentsDeleted, LogCompacted, LogTruncated, TopicDeleted>)
+      cache.records_removed = true;
+    if constexpr (std::is_same_v<What, BrokerStateChanged>) cache.invalidate_all();  // see History::lower_positions()
   }
 
   // A leader that has not heard of the deletion of its topic still accepts records.
@@ -264,6 +267,9 @@ struct Performer {
                                            static_cast<std::uint64_t>(what.log_start.value()),
                                            std::uint64_t{what.leader});
     if constexpr (!closed) world.history.note(host.index, what, world.now());
+    if constexpr (std::is_same_v<What, BecameLeader>)
+      if (const core::Log* log = View{world}.log(what.partition, host.node); log && log->log_start() > Offset{0})
+        world.history.leader_starts_at(what.partition, log->log_start());
     if constexpr (std::is_same_v<What, LogAppended>)
       if (world.history.has_transactions()) report_append(what);
     if constexpr (requires(ShareHistory shares) { shares.on(NoteSource{}, what, world.history); }) {

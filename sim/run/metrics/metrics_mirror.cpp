@@ -71,7 +71,8 @@ constexpr Name kMirrorMetrics[] = {
      "The number of records that the mirror wrote again after it had resumed from its saved position.",
      mirror_duplicate_records},
     {"not_mirrored", "tp?", Measure::state, Dimension::count, kMirrorLag,
-     "The number of records that retention, DeleteRecords or compaction removed before the mirror fetched them.",
+     "The number of records that retention, DeleteRecords or compaction removed before the mirror fetched them. A "
+     "compacted record counts when the mirror passes its offset.",
      records_not_mirrored},
     {"failover_time", "X", Measure::state, Dimension::duration, domain::producers | domain::consumers,
      "For a producer or group that has failed over: the time from its last acknowledgement or delivery in the first "

@@ -94,14 +94,6 @@ std::int64_t preloaded_gone(const PartitionHistory& of) {
   return of.preloaded_deleted + of.preloaded_removed + of.preloaded_compacted.count(of.preloaded_removed, of.preloaded);
 }
 
-// Those that lay in the logs at time 0 are nobody's, but their partition's.
-Value removed(const Asked& asked) {
-  std::int64_t total = record_count<&RecordCounts::removed>(asked).number;
-  if (asked.subject.producers.empty())
-    for (const TopicPartition tp : partitions_of(asked)) total += preloaded_gone(asked.view.history().partition(tp));
-  return Value::integer(total);
-}
-
 template <class Visit>
 void each_record_verdict(const Asked& asked, Visit&& visit) {
   for (const HostIndex host : producers_of(asked)) {
@@ -115,6 +107,15 @@ void each_record_verdict(const Asked& asked, Visit&& visit) {
       if (const auto at = found->second.by_partition.find(tp); at != found->second.by_partition.end())
         visit(at->second);
   }
+}
+
+// Those that lay in the logs at time 0 are nobody's, but their partition's.
+Value removed(const Asked& asked) {
+  std::int64_t total = asked.verdict == nullptr ? record_count<&RecordCounts::removed>(asked).number : 0;
+  if (asked.verdict != nullptr) each_record_verdict(asked, [&](const RecordVerdict& of) { total += of.removed; });
+  if (asked.subject.producers.empty())
+    for (const TopicPartition tp : partitions_of(asked)) total += preloaded_gone(asked.view.history().partition(tp));
+  return Value::integer(total);
 }
 
 template <DatedCount RecordVerdict::* member>

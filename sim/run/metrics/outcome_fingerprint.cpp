@@ -4,12 +4,15 @@
 #include "sim/run/history/history.hpp"
 #include "sim/run/kernel/fingerprint.hpp"
 #include "sim/run/metrics/metric_table.hpp"
+#include "sim/run/world/host.hpp"
+#include "sim/run/world/state_stores.hpp"
 
 namespace kafkasim::sim {
 namespace {
 
 // The subjects for which a metric can be evaluated without further arguments.
-std::vector<Subject> plain_subjects(const Scenario& scenario, const Name& row) {
+std::vector<Subject> plain_subjects(const View& view, const Name& row) {
+  const Scenario& scenario = view.scenario();
   const std::string_view first = row.signature.substr(0, row.signature.find(','));
   if (first != row.signature && !row.signature.ends_with('?')) return {};
   std::vector<Subject> subjects(first.empty() || first.ends_with('?') ? 1 : 0);
@@ -18,6 +21,15 @@ std::vector<Subject> plain_subjects(const Scenario& scenario, const Name& row) {
   for (const GroupSpec& group : scenario.consumers)
     if (group.share() ? first == "share_group" || (first == "G" && applies_to_share_groups(row)) : first == "G")
       subjects.emplace_back().group = group.name;
+  if (const StateStores* stores = view.state_stores(); stores != nullptr && first == "pipeline")
+    for (const auto& [member, instance] : stores->instances)
+      if (subjects.empty() || subjects.back().process != instance.pipeline)
+        subjects.emplace_back().process = instance.pipeline;
+  for (const Host& host : view.hosts())
+    if (first == "broker" && host.role == Role::broker) {
+      subjects.emplace_back().broker = host.node.value();
+      subjects.back().process = host.name;
+    }
   const std::size_t count = first == "sender"      ? scenario.senders.size()
                             : first == "receivers" ? scenario.receivers.size()
                             : first == "queue"     ? scenario.queues.size()
@@ -41,7 +53,7 @@ std::string outcome_fingerprint(const Fingerprint& events, const View& view, con
       const bool counts = row.measure == Measure::counter || row.measure == Measure::final || row.name == "lag" ||
                           row.name == "unread" || row.name == "not_mirrored";
       if (!counts || row.past > Past::dates || table.rows.data() == alert_names().data()) continue;
-      const std::vector<Subject> subjects = plain_subjects(view.scenario(), row);
+      const std::vector<Subject> subjects = plain_subjects(view, row);
       for (std::size_t i = 0; i < subjects.size(); ++i)
         add(row.name, i, row.evaluate({view, subjects[i], &verdict}).number);
     }

@@ -5,6 +5,7 @@
 
 #include "core/base/invariant.hpp"
 #include "core/group/coordinator.hpp"
+#include "core/replication/partition.hpp"
 #include "sim/run/history/history.hpp"
 #include "sim/run/world/host.hpp"
 
@@ -71,8 +72,16 @@ class LagUpdate {
   void invalidate_group() {
     const std::size_t known = group_.parts.size();
     for (const TopicPartition tp : progress_.partitions()) cache_.add(number(), tp);
+    const TopicPartition offsets = view_.offsets_partition(id_);
+    const auto leader_of = [this](TopicPartition tp) {
+      const PartitionRegistration* registration = view_.metadata().partition(tp);
+      return registration == nullptr ? BrokerId{} : registration->leader;
+    };
+    const BrokerId coordinator = leader_of(offsets);
     for (auto& [tp, part] : group_.parts) {
       group_.invalidate(tp, part, LagCache::kAll);
+      part.leader = leader_of(tp);
+      part.coordinator = coordinator;
       part.unread = part.backlog = {};
     }
     for (GroupLag::Member& member : group_.members) {
@@ -80,26 +89,60 @@ class LagUpdate {
       if (group_.parts.size() > known) member.inputs.clear();  // a member may own a new part already
     }
     group_.commits_changed = group_.backlog_may_jump = true;
-    const TopicPartition offsets = view_.offsets_partition(id_);
+    group_.commits_epoch = {};
     if (std::exchange(group_.offsets_partition, offsets) != offsets) cache_.readers[offsets].push_back(number());
   }
 
+  void commit_differs(const GroupLag::Input& old, const GroupLag::Input& commit) {
+    invalidate(old.partition, LagCache::kCommits);
+    invalidate(commit.partition, LagCache::kCommits);
+    if (old.partition != commit.partition || commit.first < old.first) group_.backlog_may_jump = true;
+  }
+
   void follow_commits() {
-    InputUpdate update{group_.commits, [this](const GroupLag::Input& old, const GroupLag::Input& commit) {
-                         invalidate(old.partition, LagCache::kCommits);
-                         invalidate(commit.partition, LagCache::kCommits);
-                         if (old.partition != commit.partition || commit.first < old.first)
-                           group_.backlog_may_jump = true;
-                       }};
     const core::GroupCoordinator* coordinator = view_.coordinator(id_);
-    if (coordinator != nullptr)
-      for (const auto& [tp, commit] : coordinator->committed(id_)) update.add({tp, commit.offset.value()});
-    else
-      for (const auto& [tp, offset] : view_.history().group(view_.names().group(id_))->committed)
-        update.add({tp, offset.value()});
-    update.finish();
     // A coordinator writes no note when it has loaded its offsets.
     group_.commits_changed = coordinator != nullptr && coordinator->loading(group_.offsets_partition.partition);
+    const core::Partition* leader = view_.leader_replica(group_.offsets_partition);
+    const bool leads = coordinator != nullptr && !group_.commits_changed && leader != nullptr && leader->is_leader();
+    if (!leads || !read_new_commits(coordinator->committed(id_), *leader)) {
+      InputUpdate update{group_.commits, [this](const auto& old, const auto& commit) { commit_differs(old, commit); }};
+      if (coordinator != nullptr)
+        for (const auto& [tp, commit] : coordinator->committed(id_)) update.add({tp, commit.offset.value()});
+      else
+        for (const auto& [tp, offset] : view_.history().group(view_.names().group(id_))->committed)
+          update.add({tp, offset.value()});
+      update.finish();
+    }
+    group_.commits_until = leads ? leader->high_watermark() : Offset{};
+    group_.commits_epoch = leads ? leader->leader_epoch() : LeaderEpoch{};
+  }
+
+  // With many partitions, the new records of the log tell faster which offsets have changed. Returns false if the
+  // caller must compare all offsets.
+  bool read_new_commits(const core::CommittedOffsets& committed, const core::Partition& leader) {
+    constexpr std::size_t kManyPartitions = 64;
+    std::vector<GroupLag::Input>& known = group_.commits;
+    if (known.size() < kManyPartitions || known.size() != committed.size() ||
+        group_.commits_epoch != leader.leader_epoch() || group_.commits_until < leader.log().first_held())
+      return false;
+    const auto& batches = leader.log().batches();
+    for (std::size_t i = batches.first_above(group_.commits_until);
+         i < batches.size() && batches[i].base_offset < leader.high_watermark(); ++i) {
+      const auto* records = batches[i].contents ? get_if<GroupRecords>(&*batches[i].contents) : nullptr;
+      if (records == nullptr) return false;  // a transaction marker
+      for (const GroupRecord& record : *records) {
+        const auto* commit = get_if<OffsetCommitRecord>(&record.value);
+        if (commit == nullptr || commit->group != id_) continue;
+        const auto now = committed.find(commit->partition);
+        const auto old = std::partition_point(known.begin(), known.end(),
+                                              [&](const auto& input) { return input.partition < commit->partition; });
+        if (now == committed.end() || old == known.end() || old->partition != commit->partition) return false;
+        if (const GroupLag::Input input{now->first, now->second.offset.value()}; input != *old)
+          commit_differs(std::exchange(*old, input), input);
+      }
+    }
+    return true;
   }
 
   void follow_members() {

@@ -53,8 +53,9 @@ std::vector<TopicPartition> GroupProgress::partitions() const {
   return found;
 }
 
-Offset GroupProgress::committed(TopicPartition tp) const {
-  if (const core::GroupCoordinator* coordinator = view_.coordinator(id_)) {
+Offset GroupProgress::committed(TopicPartition tp, const GroupLag::Part* part) const {
+  const core::Broker* known = part != nullptr && part->coordinator.known() ? view_.broker(part->coordinator) : nullptr;
+  if (const core::GroupCoordinator* coordinator = known != nullptr ? &known->coordinator() : view_.coordinator(id_)) {
     const core::CommittedOffsets& offsets = coordinator->committed(id_);
     const auto found = offsets.find(tp);
     return found == offsets.end() ? Offset{} : found->second.offset;
@@ -151,7 +152,7 @@ std::int64_t GroupProgress::backlog(TopicPartition tp, const core::Log* log, Gro
   const core::Consumer* member = owner(tp, part);
   if ((member == nullptr || member->subscriptions().find(tp)->state == core::consumer::FetchState::initializing) &&
       spec_->prototype.deduplicate != Deduplicate::offset)
-    if (const Offset commit = committed(tp); commit.known()) first = std::max(commit, log->log_start()).value();
+    if (const Offset commit = committed(tp, part); commit.known()) first = std::max(commit, log->log_start()).value();
   const std::int64_t records = records_from(*log, first, part == nullptr ? nullptr : &part->backlog);
   return records + in_flight(tp, records > 0 ? first : kAllOffsets, part);
 }
@@ -197,20 +198,21 @@ std::optional<std::int64_t> GroupProgress::lag(LagKind kind, TopicPartition tp, 
     return view_.mirror()->unread(*moved_, tp);
   }
   if (kind_ == Kind::real && (in_records || kind == LagKind::position)) return std::nullopt;
+  const core::Partition* leader =
+      part != nullptr && part->leader.known() ? view_.replica(tp, part->leader) : view_.leader_replica(tp);
   if (in_records) {
-    const core::Log* log = authoritative_log(view_, tp);
+    const core::Log* log = leader != nullptr ? &leader->log() : authoritative_log(view_, tp);
     if (kind == LagKind::backlog)
       return kind_ == Kind::share && log != nullptr ? share_backlog(tp, *log, part) : backlog(tp, log, part);
     if (log == nullptr) return std::nullopt;
     return records_from(*log, first_unread(tp, *log, part), part == nullptr ? nullptr : &part->unread);
   }
-  const core::Partition* leader = view_.leader_replica(tp);
   if (leader == nullptr || !leader->is_leader()) return std::nullopt;
   if (kind_ == Kind::share) {
     const SharePartitionHistory* state = view_.share_history(id_)->find(tp);
     return state == nullptr ? std::nullopt : std::optional{state->lag(leader->high_watermark().value())};
   }
-  const Offset from = kind == LagKind::position ? position(tp, part) : committed(tp);
+  const Offset from = kind == LagKind::position ? position(tp, part) : committed(tp, part);
   if (!from.known()) return std::nullopt;
   return std::max<std::int64_t>(0, offsets_behind(*leader, from, kind == LagKind::stable));
 }

@@ -31,7 +31,7 @@ class GroupProgress {
 
   /// The committed offset in the first cluster. Without a coordinator, it is the last commit that was acknowledged to a
   /// simulated member.
-  Offset committed(TopicPartition tp) const;
+  Offset committed(TopicPartition tp, const GroupLag::Part* part = nullptr) const;
 
   // With `part`, the next functions look only at the members that it lists.
 

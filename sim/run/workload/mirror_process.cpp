@@ -38,9 +38,10 @@ void fetch_partition(World& world, TopicPartition tp, MirroredPartition& partiti
   std::int64_t valid = log.log_end().value();
   if (partition.epoch.known())
     if (const Offset end = log.end_offset_for(partition.epoch).end_offset; end.known()) valid = end.value();
-  partition.replicated = std::min(partition.replicated, std::max(valid, log.log_start().value()));
-  if (partition.replicated < partition.skipped.end_value())
-    partition.skipped.erase(partition.replicated, partition.skipped.end_value());
+  if (const std::int64_t kept = std::max(valid, log.log_start().value()); kept < partition.replicated) {
+    partition.truncated += partition.replicated - kept - partition.skipped.erase(kept, partition.replicated);
+    partition.replicated = kept;
+  }
   const std::int64_t from = std::max(std::min(partition.position, partition.replicated), log.log_start().value());
   MirrorFetch& fetch = partition.in_flight.emplace(MirrorFetch{{}, from});
   if (from >= leader->high_watermark().value()) return;
@@ -76,12 +77,10 @@ void write_fetched(World& world, TopicPartition tp, MirroredPartition& partition
   for (TargetRun& run : partition.in_flight->runs) {
     run.offset = partition.remote.end();
     run.written = world.now();
-    partition.skipped.erase(run.source(), run.source() + run.count);
-    run.duplicate = run.source() < partition.replicated;
-    if (run.duplicate)
-      partition.duplicates += run.count;
-    else
-      partition.epoch = run.batch->leader_epoch;
+    const std::int64_t fresh = partition.skipped.erase(run.source(), run.source() + run.count);
+    partition.duplicates += run.count - fresh;
+    run.duplicate = fresh == 0;
+    if (!run.duplicate) partition.epoch = run.batch->leader_epoch;
     emit_syncs(partition, run, spec.offset_lag_max);
     partition.remote.runs.push_back(std::move(run));
   }
@@ -142,8 +141,9 @@ void run_mirror_timers(World& world) {
 const core::Partition* reachable_leader(const World& world, TopicPartition tp) {
   const View view{world};
   const core::Partition* leader = view.leader_replica(tp);
-  return leader != nullptr && leader->is_leader() && reaches(world, *view.broker_host(leader->self())) ? leader
-                                                                                                       : nullptr;
+  if (leader == nullptr || !leader->is_leader()) return nullptr;
+  const Host& broker = *view.broker_host(leader->self());
+  return reaches(world, broker) && broker.broker()->accepts_clients() ? leader : nullptr;
 }
 
 void create(World& world, HostIndex host) {

@@ -45,7 +45,7 @@ void LagCache::has_committed(HostIndex host) {
 void LagCache::member_has_run(HostIndex host, bool jumps) {
   const auto [group, number] = member_of[host];
   groups[group].members[number - 1].has_run = true;
-  if (jumps) mark_changed(group).backlog_may_jump = true;
+  if (jumps || records_removed) mark_changed(group).backlog_may_jump = true;
 }
 
 }  // namespace kafkasim::sim

@@ -32,6 +32,7 @@ struct GroupLag {
     friend bool operator==(const Input&, const Input&) = default;
   };
   struct Part {
+    BrokerId leader, coordinator;  // in the current metadata; unknown if they have to be looked up
     std::array<std::int64_t, kLagKinds> lag{-1, -1, -1, -1, -1};  // -1: unknown
     unsigned stale = 0;                                           // a bit for each kind
     std::vector<HostIndex> members{};                             // that have ever owned or polled it, ascending
@@ -58,6 +59,8 @@ struct GroupLag {
   TopicPartition offsets_partition;
   std::uint64_t version = 0;  // of the LagCache, when all parts last became stale
   bool commits_changed = true;
+  Offset commits_until;  // `commits` is current up to this offset of `offsets_partition`, in this epoch
+  LeaderEpoch commits_epoch;
 
   // LagMeter takes these.
   bool changed = false;           // the group is in LagCache::changed
@@ -79,6 +82,7 @@ struct LagCache {
   std::uint64_t version = 1, reads = 0;
   std::int64_t metadata_end = -1;
   bool in_event = true;
+  bool records_removed = false;  // a poll can then return fetched records that no longer counted as unread
 
   void invalidate_all() { ++version; }
   /// A replica of the partition has changed. With kAll, it may have lost or replaced records.

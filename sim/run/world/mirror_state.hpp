@@ -62,6 +62,7 @@ struct MirroredPartition {
   Instant last_fetch = kStart;
   std::optional<HostIndex> leader;  // the broker that served that fetch
   std::int64_t duplicates = 0;
+  std::int64_t truncated = 0;  // records of `remote` that the source has lost
   IntervalSet skipped;  // source offsets below `replicated` that had no record when the mirror came to them
 
   OffsetSyncs syncs;
@@ -70,7 +71,7 @@ struct MirroredPartition {
 
   friend bool operator==(const MirroredPartition&, const MirroredPartition&) = default;
   FIELDS(remote, local, failed_over, position, saved, replicated, epoch, in_flight, last_fetch, leader, duplicates,
-         skipped, syncs, last_written, last_synced)
+         truncated, skipped, syncs, last_written, last_synced)
 };
 
 /// A committed offset and its translation.

@@ -98,6 +98,47 @@ expect: [max(lag(g)) == 1008]
   CHECK(result.lag.front().second.max_partition == 1008);
 }
 
+TEST_CASE("a record is removed or in the log, whichever replica or cluster has the log at the end", "[counts]") {
+  const std::string retention = "{ retention.ms: 3000, segment.ms: 1000 }";
+  const std::string compaction = "{ cleanup.policy: compact, segment.ms: 1000, min.cleanable.dirty.ratio: 0.01 }";
+  const std::string config = GENERATE_COPY(retention, compaction);
+  const std::string faults = GENERATE("timeline: [{ at: 10s, crash: leader of t-0 }]",
+                                      "timeline: [{ at: 15s, power_loss: leader of t-0, for: 14s }]",
+                                      "mirror: {}\ntimeline: [{ at: 15s, fail_over: p }]");
+  INFO(config << faults);
+  const Result result = result_of(R"(duration: 30s
+cluster: { config: { log.retention.check.interval.ms: 1000, log.cleaner.backoff.ms: 1000 } }
+producers: { p: { topic: t, rate: 20/s, key: sequence(5) } }
+show: [removed(p)]
+topics: { t: { config: )" + config +
+                                  " } }\n" + faults);
+  CHECK(result.total.in_log + result.total.removed + result.total.lost + result.total.lost_unacked == 600);
+  CHECK(result.shown.front().measured.number == result.total.removed);
+}
+
+TEST_CASE("a leader that restarts without its log does not make the followers' records new", "[counts]") {
+  result_of(R"(duration: 40s
+topics: { t: {} }
+producers: { p: { topic: t, rate: 10/s } }
+consumers: { g: { topics: [t], config: { auto.offset.reset: earliest } } }
+mirror: {}
+timeline: [{ at: 12475ms, power_loss: leader of t-0, for: 2s }]
+expect: [delivered(g) == 125 at 39s, unread(g) == 265 at 39s, mirrored(t) == acked(p)]
+)");
+}
+
+TEST_CASE("records that the mirror can no longer get are not its lag, also without a leader", "[counts]") {
+  result_of(R"(duration: 30s
+settle: 0s
+cluster: { config: { log.retention.check.interval.ms: 1000 } }
+topics: { t: { config: { retention.ms: 5000, segment.ms: 2000 } } }
+producers: { p: { topic: t, rate: 10/s, count: 240 } }
+mirror: {}
+timeline: [{ at: 5s, shutdown: mirror }, { at: 25s, crash: all brokers }]
+expect: [mirrored(t) == 50, not_mirrored(t) == 139, mirror_lag(t) == 51]
+)");
+}
+
 TEST_CASE("runs with the same events and other counts have other fingerprints", "[counts][determinism]") {
   const auto with_flush_interval = [](const std::string& milliseconds) {
     return result_of(R"(duration: 40s
