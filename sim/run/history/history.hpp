@@ -356,7 +356,8 @@ class History {
   bool is_deleted(const PolledRecords& range) const;
   /// A leader has appended this batch. Only transactional records and markers matter.
   void leader_appended(TopicPartition tp, const Batch& batch, Instant now);
-  void polled(HostIndex member, const PollReturned& returned, Instant now);
+  /// Returns whether the group had already received or passed any of the records.
+  bool polled(HostIndex member, const PollReturned& returned, Instant now);
   /// A share group has no position. Its `standing` is the offset after the highest record that was delivered or is
   /// complete, and this raises it to `next`.
   void share_group_reached(std::string_view name, TopicPartition tp, std::int64_t next, Instant now);

@@ -135,11 +135,15 @@ std::int64_t DeliveredPartition::end() const {
   return greatest;
 }
 
-void History::polled(HostIndex member, const PollReturned& returned, Instant now) {
+bool History::polled(HostIndex member, const PollReturned& returned, Instant now) {
   GroupHistory* group = group_of(member);
   INVARIANT(group != nullptr, "a consumer belongs to a group");
   std::vector<TopicPartition> deleted;  // their offsets say nothing about a new topic with the same name
+  const std::int64_t redelivered = group->redelivered;
+  bool behind = false;
   for (const PolledRecords& range : returned.records) {
+    const auto standing = group->standing.find(range.partition);
+    behind = behind || standing == group->standing.end() || range.first.value() < standing->second.next;
     DeliveredPartition& at = group->partitions[range.partition];
     group->delivered += range.count;
     group->members[member].delivered += range.count;
@@ -171,6 +175,7 @@ void History::polled(HostIndex member, const PollReturned& returned, Instant now
     change += renew_partition(*group, tp, partitions_[tp].log_end, now);
   }
   renew(group->gap, change, now);
+  return behind || group->redelivered > redelivered;
 }
 
 void History::share_group_reached(std::string_view name, TopicPartition tp, std::int64_t next, Instant now) {

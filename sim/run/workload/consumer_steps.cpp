@@ -240,7 +240,7 @@ void on_poll_returned(World& world, Host& host, PollReturned&& polled) {
   if (driver->member.share)
     record_share_poll(world, *driver, polled);
   else if (!polled.next_offsets.empty())
-    world.history.polled(host.index, polled, world.now());
+    world.lag_cache.has_run(host.index, world.history.polled(host.index, polled, world.now()));
   follow_takeovers(world, host, polled);
   driver->first_of_poll = true;
   if (one_by_one)

@@ -21,6 +21,9 @@ TEST_CASE("the peaks of lag and backlog are those of a plain computation", "[pro
       "topics: { t: { config: { cleanup.policy: compact, segment.ms: 1000, min.cleanable.dirty.ratio: 0.01 } } }\n" +
           slow,
       "topics: { t: { partitions: 70 } }\n" + slow + "timeline: [{ at: 12s, shutdown: coordinator of g }]",
+      topic +
+          "consumers: { g: { topics: [t], process: 150ms, workers: { threads: 2 } } }\n"
+          "timeline: [{ at: 19s, seek: g/1, to: 80 }]",
       topic + slow + "mirror: {}\ntimeline: [{ at: 10s, fail_over: [p, g] }]",
       topic +
           "consumers: { g: { topics: [t], share: true, members: 2, process: 90ms } }\n"
