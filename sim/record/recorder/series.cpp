@@ -122,8 +122,8 @@ void SeriesRecorder::add_report_columns(const View& view) {
   for (const TopicSpec& topic : view.scenario().topics) add_listed_partitions(view, topic, partitions_);
   if (next_count_ == kNever) return partitions_.clear();
   // All fields of a deleted partition are empty.
-  using Field = std::function<Count(const View&, const PartitionRegistration&)>;
-  const auto add = [&](TopicPartition tp, const char* name, Field field) {
+  using RegistrationProbe = std::function<Count(const View&, const PartitionRegistration&)>;
+  const auto add = [&](TopicPartition tp, const char* name, RegistrationProbe field) {
     availability.add(
         view.names().name(tp) + name,
         [tp, value = std::move(field)](const View& now) {
