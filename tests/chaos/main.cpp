@@ -2,7 +2,6 @@
 // must hold. Files are judged in the same way: those in tests/chaos/found are what failed once, reduced.
 //   kafkasim_chaos --seeds 1..10000          ten thousand (a quarter of an hour on one core)
 //   kafkasim_chaos --print N > chaos.yaml    one of them, for kafkasim run
-//   kafkasim_chaos --reduce N                the same without every line that its failure does not need
 //   kafkasim_chaos --clients all ...         other scenarios for the seeds, with every kind of client (clients.hpp)
 //   kafkasim_chaos --control quorum ...      the same for the control plane; also --old-releases, --operations
 //   kafkasim_chaos --features ...            the same scenarios with optional features (features.hpp)
@@ -14,8 +13,6 @@
 #include <fstream>
 #include <iostream>
 #include <map>
-#include <numeric>
-#include <set>
 #include <sstream>
 #include <string>
 #include <vector>
@@ -127,41 +124,6 @@ Outcome run(const std::string& written) {
   outcome.events = simulation.events();
   outcome.excused = !simulation.world().invariants.excused().empty();
   return outcome;
-}
-
-// What kind of problem it is: its words without the numbers in them.
-std::set<std::string> kinds_of(const Outcome& outcome) {
-  std::set<std::string> kinds;
-  for (std::string problem : outcome.problems) {
-    std::erase_if(problem, [](char c) { return c >= '0' && c <= '9'; });
-    kinds.insert(problem);
-  }
-  return kinds;
-}
-
-// The scenario without every line that its failure does not need.
-int reduce(const std::string& scenario) {
-  std::vector<std::string> lines;
-  std::istringstream in{scenario};
-  for (std::string line; std::getline(in, line);) lines.push_back(line + "\n");
-  const auto joined = [&] { return std::accumulate(lines.begin(), lines.end(), std::string{}); };
-  const std::set<std::string> wanted = kinds_of(run(joined()));
-  if (wanted.empty()) return sim::exit_code::holds;
-  const auto still_fails = [&] {
-    const std::set<std::string> kinds = kinds_of(run(joined()));
-    return std::any_of(kinds.begin(), kinds.end(), [&](const std::string& kind) { return wanted.contains(kind); });
-  };
-  for (std::size_t count = std::max<std::size_t>(1, lines.size() / 4); count > 0; count /= 2)
-    for (std::size_t i = lines.size(); i-- > 0 && !sim::interrupted();) {
-      if (i + count > lines.size()) continue;
-      const std::vector<std::string> whole = lines;
-      const auto at = lines.begin() + static_cast<std::ptrdiff_t>(i);
-      lines.erase(at, at + static_cast<std::ptrdiff_t>(count));
-      if (!still_fails()) lines = whole;
-    }
-  std::cout << joined();
-  for (const std::string& problem : run(joined()).problems) std::cout << "# " << problem << "\n";
-  return sim::exit_code::fails;
 }
 
 std::string file_text(const std::string& file) {
@@ -277,12 +239,10 @@ int main(int argc, char** argv) {
   CLI::App app{"Many small drawn scenarios: no invariant breaks, every run settles, what Kafka promises holds."};
   std::string seeds = "1..200";
   std::size_t jobs = sim::all_cores();
-  std::uint64_t print = 0, reduced = 0;
+  std::uint64_t print = 0;
   app.add_option("--seeds", seeds, "A..B");
   app.add_option("--jobs", jobs, "Threads")->check(CLI::Range(1, 1024));
   CLI::Option* shown = app.add_option("--print", print, "The scenario of that seed, for kafkasim run");
-  CLI::Option* shorter =
-      app.add_option("--reduce", reduced, "The scenario of that seed without the lines its failure does not need");
   std::string kinds = "classic";
   app.add_option("--clients", kinds, "classic, or all: also the consumer protocol, share groups and librdkafka")
       ->check(CLI::IsMember({"classic", "all"}));
@@ -315,10 +275,6 @@ int main(int argc, char** argv) {
   if (*shown) {
     std::cout << (truncation ? chaos::failover_scenario(print, "0.10") : chaos::scenario_text(print, options));
     return 0;
-  }
-  if (*shorter) {
-    sim::watch_interrupts();
-    return chaos::reduce(chaos::scenario_text(reduced, options));
   }
   if (!files.empty() && !explanations) return chaos::run_files(files);
   std::uint64_t first = 0, last = 0;

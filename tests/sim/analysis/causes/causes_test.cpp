@@ -8,9 +8,9 @@
 #include "sim/commands/why/answer.hpp"
 #include "sim/common/util/parallel.hpp"
 #include "sim/present/files/result_json.hpp"
-#include "tests/sim/analysis/causes/json_patterns.hpp"
 #include "tests/sim/scenario/reader/load.hpp"
 #include "tests/support/catch.hpp"
+#include "tests/support/json_patterns.hpp"
 #include "tests/support/run.hpp"
 
 namespace kafkasim::sim::causes_test {

@@ -8,9 +8,9 @@
 #include <vector>
 
 #include "sim/common/text/message.hpp"
-#include "tests/sim/analysis/causes/json_patterns.hpp"
 #include "tests/sim/scenario/reader/load.hpp"
 #include "tests/support/catch.hpp"
+#include "tests/support/json_patterns.hpp"
 #include "tests/support/run.hpp"
 #include "tests/support/run_cli.hpp"
 

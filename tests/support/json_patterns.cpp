@@ -1,4 +1,4 @@
-#include "tests/sim/analysis/causes/json_patterns.hpp"
+#include "tests/support/json_patterns.hpp"
 
 #include <algorithm>
 #include <nlohmann/json.hpp>
@@ -12,7 +12,7 @@ namespace kafkasim::sim::test {
 namespace {
 
 struct PatternTerm {
-  std::string key, value;
+  std::string key, value;  // the key is empty for the id of a message
 };
 using PatternStep = std::vector<PatternTerm>;
 
@@ -28,11 +28,12 @@ std::vector<std::string> split_at(const std::string& text, const std::string& se
 
 std::vector<PatternStep> read_pattern(const std::string& pattern) {
   std::vector<PatternStep> steps;
+  if (pattern.empty()) return steps;
   for (const std::string& text : split_at(pattern, " > ")) {
     PatternStep& step = steps.emplace_back();
     for (const std::string& term : split_at(text, "; ")) {
       const std::size_t equals = term.find('=');
-      step.push_back(equals == std::string::npos ? PatternTerm{"id", term}
+      step.push_back(equals == std::string::npos ? PatternTerm{"", term}
                                                  : PatternTerm{term.substr(0, equals), term.substr(equals + 1)});
     }
   }
@@ -40,6 +41,11 @@ std::vector<PatternStep> read_pattern(const std::string& pattern) {
 }
 
 bool value_matches(const nlohmann::json& value, const std::string& wanted) {
+  if (value.is_array() && wanted.find('+') != std::string::npos) {
+    const std::vector<std::string> items = split_at(wanted, "+");
+    return items.size() == value.size() &&
+           std::all_of(items.begin(), items.end(), [&](const auto& item) { return value_matches(value, item); });
+  }
   if (value.is_array())
     return std::any_of(value.begin(), value.end(), [&](const auto& item) { return value_matches(item, wanted); });
   if (value.is_number()) {
@@ -52,7 +58,8 @@ bool value_matches(const nlohmann::json& value, const std::string& wanted) {
 
 bool has_term(const nlohmann::json& object, const PatternTerm& term) {
   if (!object.is_object()) return false;
-  if (object.contains(term.key) && value_matches(object.at(term.key), term.value)) return true;
+  const std::string key = term.key.empty() ? "id" : term.key;
+  if (object.contains(key) && value_matches(object.at(key), term.value)) return true;
   return (object.contains("args") && has_term(object.at("args"), term)) ||
          (object.contains("message") && has_term(object.at("message"), term));
 }
@@ -66,11 +73,31 @@ bool occurs_in(const nlohmann::json& value, std::span<const PatternStep> steps) 
   return std::any_of(value.begin(), value.end(), [&](const auto& part) { return occurs_in(part, steps); });
 }
 
+// Whether each of the patterns that " & " joins occurs in `value`. A pattern about messages ignores `skipped`.
+bool all_occur_in(nlohmann::json value, const std::string& patterns, const char* skipped) {
+  if (value.is_object()) value.erase(skipped);
+  const std::vector<std::string> parts = split_at(patterns, " & ");
+  return std::all_of(parts.begin(), parts.end(),
+                     [&](const auto& part) { return occurs_in(value, read_pattern(part)); });
+}
+
+std::vector<std::string> sides_of(const std::string& pattern) {
+  return split_at(pattern.starts_with("because ") ? " " + pattern : pattern, " because ");
+}
+
+bool item_matches(const nlohmann::json& item, const std::string& pattern) {
+  const std::vector<std::string> sides = sides_of(pattern);
+  return all_occur_in(item, sides.front(), "reason") &&
+         (sides.size() == 1 || all_occur_in(item.at("reason"), sides.back(), ""));
+}
+
 // A negated pattern with a misspelled or renamed id would always pass.
-bool names_known_ids(const std::vector<PatternStep>& steps) {
-  for (const PatternStep& step : steps)
-    for (const PatternTerm& term : step)
-      if (term.key == "id" && find_template(term.value) == nullptr) return false;
+bool names_known_ids(const std::string& pattern) {
+  for (const std::string& side : sides_of(pattern))
+    for (const std::string& part : split_at(side, " & "))
+      for (const PatternStep& step : read_pattern(part))
+        for (const PatternTerm& term : step)
+          if (term.key.empty() && find_template(term.value) == nullptr) return false;
   return true;
 }
 
@@ -80,11 +107,21 @@ std::string unmet_patterns(const std::string& json, const std::string& patterns)
   const nlohmann::json document = nlohmann::json::parse(json);
   std::string unmet;
   std::istringstream lines{patterns};
+  auto next = document.begin();
   for (std::string line; std::getline(lines, line);) {
     if (line.empty() || line.starts_with('#')) continue;
     const bool negated = line.starts_with("! ");
-    const std::vector<PatternStep> steps = read_pattern(line.substr(negated ? 2 : 0));
-    if (!names_known_ids(steps) || occurs_in(document, steps) == negated) unmet += line + "\n";
+    const std::string pattern = line.substr(negated ? 2 : 0);
+    bool occurs = false;
+    if (document.is_array()) {
+      const auto found = std::find_if(negated ? document.begin() : next, document.end(),
+                                      [&](const nlohmann::json& item) { return item_matches(item, pattern); });
+      occurs = found != document.end();
+      if (occurs && !negated) next = found + 1;
+    } else {
+      occurs = occurs_in(document, read_pattern(pattern));
+    }
+    if (!names_known_ids(pattern) || occurs == negated) unmet += line + "\n";
   }
   return unmet;
 }
