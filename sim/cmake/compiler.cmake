@@ -33,8 +33,8 @@ if(CMAKE_BUILD_TYPE STREQUAL Release AND CMAKE_CXX_FLAGS_RELEASE MATCHES "-O[123
   # -O2 compiles much longer than -O1, and runs only a little faster.
   if(CMAKE_CXX_FLAGS_RELEASE STREQUAL -O2 AND NOT (KAFKASIM_TUNED OR KAFKASIM_INSTRUMENTED OR EMSCRIPTEN))
     list(APPEND KAFKASIM_HOT_OPTIONS -O1)
-    if(CMAKE_CXX_COMPILER_ID STREQUAL Clang)  # inlining only small functions saves an eighth of the time
-      list(APPEND KAFKASIM_HOT_OPTIONS "SHELL:-mllvm -inline-threshold=60 -mllvm -inlinehint-threshold=100")
+    if(CMAKE_CXX_COMPILER_ID STREQUAL Clang)  # a higher limit compiles longer and gains little
+      list(APPEND KAFKASIM_HOT_OPTIONS "SHELL:-mllvm -inline-threshold=120 -mllvm -inlinehint-threshold=200")
     endif()
   endif()
 endif()

@@ -21,6 +21,12 @@ std::vector<Subject> plain_subjects(const View& view, const Name& row) {
   for (const GroupSpec& group : scenario.consumers)
     if (group.share() ? first == "share_group" || (first == "G" && applies_to_share_groups(row)) : first == "G")
       subjects.emplace_back().group = group.name;
+  for (const GroupSpec& group : scenario.consumers)
+    if (first == (group.share() ? "share_member" : "M"))
+      for (const MemberSpec& member : group.members) {
+        subjects.emplace_back().group = group.name;
+        subjects.back().member = subjects.back().process = group.name + "/" + std::to_string(member.number);
+      }
   if (const StateStores* stores = view.state_stores(); stores != nullptr && first == "pipeline")
     for (const auto& [member, instance] : stores->instances)
       if (subjects.empty() || subjects.back().process != instance.pipeline)
@@ -51,7 +57,7 @@ std::string outcome_fingerprint(const Fingerprint& events, const View& view, con
   for (const MetricTable& table : metric_tables())
     for (const Name& row : table.rows) {
       const bool counts = row.measure == Measure::counter || row.measure == Measure::final || row.name == "lag" ||
-                          row.name == "unread" || row.name == "not_mirrored";
+                          row.name == "unread" || row.name == "not_mirrored" || row.name.ends_with("counted");
       if (!counts || row.past > Past::dates || table.rows.data() == alert_names().data()) continue;
       const std::vector<Subject> subjects = plain_subjects(view, row);
       for (std::size_t i = 0; i < subjects.size(); ++i)
