@@ -1,13 +1,18 @@
 #include "tests/chaos/explanations.hpp"
-#include "sim/present/files/result_json.hpp"
 
 #include <algorithm>
-#include <cstdlib>
+#include <map>
 #include <set>
 
+#include "sim/analysis/claims/checker.hpp"
 #include "sim/commands/runner/recorded_run.hpp"
+#include "sim/commands/whatif/blame.hpp"
 #include "sim/commands/whatif/timeline_entries.hpp"
 #include "sim/commands/why/answer.hpp"
+#include "sim/common/util/files.hpp"
+#include "sim/present/files/result_json.hpp"
+#include "sim/record/result/measure.hpp"
+#include "sim/record/result/reasons.hpp"
 #include "sim/run/expect/condition.hpp"
 #include "sim/run/world/observer.hpp"
 #include "sim/scenario/reader/reader.hpp"
@@ -31,15 +36,17 @@ struct TracedEvents final : sim::EventObserver {
   std::vector<std::uint64_t> numbers;
 };
 
-ScenarioPtr first_variant(const std::string& text) {
-  sim::Loaded loaded = sim::load_scenario("chaos.yaml", text);
+std::vector<ScenarioPtr> valid_variants(sim::Loaded loaded) {
   for (const sim::Scenario& scenario : loaded.scenarios) sim::check_conditions(scenario, loaded.diagnostics);
-  return sim::has_errors(loaded.diagnostics) ? nullptr : std::make_shared<sim::Scenario>(loaded.scenarios.front());
+  if (sim::has_errors(loaded.diagnostics)) throw std::invalid_argument{sim::render(loaded.diagnostics, false)};
+  std::vector<ScenarioPtr> variants;
+  for (sim::Scenario& scenario : loaded.scenarios)
+    variants.push_back(std::make_shared<sim::Scenario>(std::move(scenario)));
+  return variants;
 }
 
 std::optional<Result> analyzed(const ScenarioPtr& scenario, sim::EventObserver* observer = nullptr) {
   constexpr std::uint64_t kLongestRun = 3'000'000;  // events
-  if (!scenario) return std::nullopt;
   sim::RunWatch watch;
   watch.observer = observer;
   watch.go_on = [](std::uint64_t events, Instant /*now*/) { return events < kLongestRun; };
@@ -52,11 +59,12 @@ std::string identity(const Finding& finding) {
 }
 
 std::string described(const Finding& finding) {
-  return identity(finding) + ": " + finding.symptom.text() + " (" + finding.explanation.reason().text() + ")";
+  return identity(finding) + " at " + sim::instant_text(finding.from) + ": " + finding.symptom.text() + " (" +
+         sim::reason_sentences(finding.explanation.reasons) + ")";
 }
 
 std::string metrics_of(Result result) {
-  result.fingerprint.clear();
+  result.fingerprint = result.events_fingerprint = "";
   result.events = 0;
   result.timeline.clear();
   result.story.clear();
@@ -84,18 +92,21 @@ class Properties {
         require("evidence", trace.has(event), "event " + std::to_string(event) + " of " + identity(finding));
   }
 
-  void counts_add_up(const Result& result) {
-    for (const auto& [producer, metrics] : result.records) {
-      adds_up(result, SymptomKind::lost, producer, metrics.lost);
-      adds_up(result, SymptomKind::duplicated, producer, metrics.duplicated);
-      adds_up(result, SymptomKind::reordered, producer, metrics.reordered);
-      adds_up(result, SymptomKind::removed, producer, metrics.removed);
+  void claims_hold(const Result& result) {
+    for (const std::string& claim : result.failed_claims) require("claims", false, claim);
+    for (const std::string& number : sim::wrong_numbers(result)) require("numbers", false, number);
+    for (const Finding& finding : result.findings) {
+      check_.compared.insert(check_.compared.end(), sim::reason_clauses(finding.explanation.reasons).size(), "claims");
+      if (finding.weight == 0) continue;
+      ++check_.findings;
+      if (finding.explanation.cause == sim::Cause::unknown) check_.unknown.push_back(described(finding));
     }
-    for (const auto& [group, metrics] : result.delivery) {
-      adds_up(result, SymptomKind::duplicated, group, metrics.redelivered);
-      adds_up(result, SymptomKind::skipped, group,
-              metrics.skipped + metrics.unworked + metrics.abandoned + metrics.archived_unprocessed);
-    }
+    for (const sim::StoryLine& line : result.story)
+      if (!line.findings.empty())
+        require("brief",
+                sim::reason_clauses({line.reason}).size() <= 2 &&
+                    sim::reason_text(line.reason).find(';') == std::string::npos,
+                "a long reason: " + line.reason.text());
   }
 
   // `why` finds each problem that the story shows.
@@ -112,54 +123,82 @@ class Properties {
       }
   }
 
-  // The story shows each problem that `why` explains, with the same cause. It may shorten a reason to its faults.
+  // The story shows each problem that `why` explains, with the same cause.
   void story_shows_why_problems(const Result& result) {
     for (const std::string& client : sim::clients_of(result))
       for (std::size_t kind = 0; kind < sim::kSymptomKinds; ++kind) {
         const auto symptom = sim::named_symptom(result, static_cast<SymptomKind>(kind), 0, client);
         const Finding* finding = symptom ? sim::select(result, *symptom).finding : nullptr;
-        if (finding == nullptr || finding->weight == 0) continue;
+        if (finding == nullptr) continue;
+        sim::answer_text(sim::explain(result, *symptom), 120);  // it asserts that the measure gives the headline
+        if (finding->weight == 0) continue;
         const auto shows_it = [&](const sim::StoryLine& line) {
           if (line.findings.empty()) return false;
           const Finding& shown = result.findings[line.findings.front()];
           const auto index = static_cast<std::size_t>(finding - result.findings.data());
           return std::count(line.findings.begin(), line.findings.end(), index) > 0 &&
-                 shown.explanation.cause == finding->explanation.cause &&
-                 (line.reason == shown.explanation.reason() || !shown.explanation.impairments.empty());
+                 shown.explanation.cause == finding->explanation.cause;
         };
         require("why", std::any_of(result.story.begin(), result.story.end(), shows_it),
                 "the story lacks " + described(*finding));
       }
   }
 
+  // Each fault that a finding names moves its measure.
   void blamed_entries_matter(const sim::Scenario& scenario, const Result& result) {
-    constexpr std::size_t kMostReruns = 4;
-    std::set<std::set<std::size_t>> blamed;
-    for (const Finding& finding : result.findings)
-      if (!finding.entries.empty() && blamed.size() < kMostReruns) blamed.insert(finding.entries);
-    for (const std::set<std::size_t>& entries : blamed) {
-      auto changed = std::make_shared<sim::Scenario>(scenario);
-      for (const std::size_t entry : entries) sim::disable_entry(changed->timeline.at(entry));
-      const std::optional<Result> rerun = analyzed(changed);
-      for (const Finding& finding : result.findings)
-        if (rerun && finding.entries == entries)
-          require("blame", !has_same_finding(*rerun, finding),
-                  "it also occurs without its faults: " + described(finding));
+    std::map<sim::EntrySet, std::optional<Result>> runs;
+    for (const Finding& finding : result.findings) {
+      if (finding.entries.empty() || finding.weight == 0) continue;
+      const sim::EntryReruns reruns = [&](const std::vector<sim::EntrySet>& removals) {
+        std::vector<sim::EntryTrial> trials;
+        for (const sim::EntrySet& removal : removals) {
+          const auto [run, added] = runs.try_emplace(removal);
+          if (added) run->second = analyzed(sim::without_entries(scenario, removal));
+          sim::EntryTrial& trial = trials.emplace_back();
+          if (!run->second) continue;
+          trial.remaining = sim::measure_of(finding, *run->second);
+          trial.has_other_cause = sim::has_other_cause(finding, *run->second);
+        }
+        return trials;
+      };
+      for (const sim::EntryEffect& effect :
+           sim::entry_effects(finding, sim::measure_of(finding, result),
+                              sim::suspect_entries(scenario, result, finding), reruns, sim::Suspects::blamed))
+        require("blame", effect.kind != sim::EntryEffect::Kind::none,
+                sim::entry_text(scenario, scenario.timeline[effect.entry]) + " has no effect on " + described(finding));
     }
   }
 
+  // The setting that a cause consists of moves the measure. The first finding stands for all with its cause.
+  void blamed_settings_matter(const std::string& file, const sim::Scenario& scenario, const Result& result) {
+    const sim::WhatIfPlan plan{
+        .file = file, .sets = {}, .variant = scenario.variant, .seed = scenario.seed, .go_on = {}};
+    std::set<sim::Cause> tested;
+    for (const Finding& finding : result.findings) {
+      if (finding.weight == 0 || !sim::is_time(finding.kind) || !tested.insert(finding.explanation.cause).second)
+        continue;
+      const sim::Symptom symptom{
+          .kind = finding.kind, .client = finding.client, .basis = sim::Symptom::Basis::finding, .finding = finding};
+      if (sim::setting_of_cause(finding, symptom, scenario).first.empty()) continue;
+      const std::string setting = sim::refuted_setting(plan, scenario, result, symptom, finding);
+      require("setting", setting.empty(), setting + " has no effect on " + described(finding));
+    }
+  }
+
+  // The two runs have entries at the same times, so their waits are sampled at the same times.
   void harmless_faults_change_nothing(const std::string& text) {
-    const std::string base =
+    std::string faulty =
         with_item(with_item(text, "topics", "unrelated: {}"), "producers", "bystander: { topic: unrelated }");
-    std::string faulty = base;
     for (const char* entry : {"- { at: 1s, clock: bystander, by: +1ms }", "- { at: 2s, clock: broker 1, by: +1ms }",
                               "- { at: 3s, freeze: bystander, for: 1s }"})
       faulty = with_item(faulty, "timeline", entry);
-    const ScenarioPtr original = first_variant(base);
-    const std::optional<Result> before = analyzed(original), after = analyzed(first_variant(faulty));
+    const ScenarioPtr scenario = valid_variants(sim::load_scenario("chaos.yaml", faulty)).front();
+    const std::size_t first = scenario->timeline.size() - 3;
+    const std::optional<Result> before = analyzed(sim::without_entries(*scenario, {first, first + 1, first + 2}));
+    const std::optional<Result> after = analyzed(scenario);
     if (!before || !after || metrics_of(*before) != metrics_of(*after)) return;
     for (const Finding& finding : after->findings)
-      require("harmless", finding.entries.empty() || *finding.entries.rbegin() < original->timeline.size(),
+      require("harmless", finding.entries.empty() || *finding.entries.rbegin() < first,
               "a harmless fault is blamed for " + described(finding));
     all_occur_in(*after, *before, "a harmless fault removes ");
     all_occur_in(*before, *after, "a harmless fault adds ");
@@ -171,89 +210,10 @@ class Properties {
     if (!holds) check_.problems.push_back(property + (": " + problem));
   }
 
-  void adds_up(const Result& result, SymptomKind kind, const std::string& client, std::int64_t metric) {
-    std::int64_t total = 0;
-    for (const Finding& finding : result.findings)
-      if (finding.kind == kind && finding.client == client &&
-          !sim::is_wrong_count({.kind = kind, .scope = finding.scope}))
-        total += finding.amount;
-    if (total != 0 || metric != 0)
-      require("counts", total == metric,
-              std::string{name(kind)} + " of " + client + " is " + std::to_string(metric) + ", and its findings have " +
-                  std::to_string(total));
-  }
-
-  // A finding does not count if another fault takes over and causes the same problem in another way. A lag that
-  // includes all records has the same size with any fault that stops the group, and a broker whose restart fails
-  // stays down whatever follows.
-  static bool has_same_finding(const Result& result, const Finding& finding) {
-    return std::any_of(result.findings.begin(), result.findings.end(), [&](const Finding& other) {
-      const bool stays_down = other.explanation.reason().key().find("impairment.restart-failed") != std::string::npos;
-      if (!other.entries.empty() &&
-          (other.explanation.cause != finding.explanation.cause || finding.kind == SymptomKind::lag || stays_down))
-        return false;
-      return other.kind == finding.kind && other.client == finding.client && other.amount == finding.amount &&
-             other.from == finding.from && other.to == finding.to && other.partitions == finding.partitions;
-    });
-  }
-
-  // Waits are sampled, and every timeline entry moves the samples. This is about their distance in a small scenario.
-  static constexpr Duration kSampleDistance = 100ms;
-
-  static std::int64_t sampling_error(const Finding& finding) {
-    if (finding.kind == SymptomKind::blocked) return std::max(finding.amount / 50, kSampleDistance.count());
-    return finding.kind == SymptomKind::lag ? finding.amount / 50 + 1 : 0;
-  }
-
-  // Whether the time of `finding` is divided among causes, and the two longest parts are within the sampling error.
-  static bool has_tied_causes(const Finding& finding) {
-    std::vector<std::int64_t> times;
-    for (const sim::Message& clause : finding.explanation.reasons)
-      if (clause.id() == "share.time") times.push_back(clause.find("time")->number);
-    std::sort(times.rbegin(), times.rend());
-    return times.size() > 1 && times[0] - times[1] <= 4 * kSampleDistance.count();
-  }
-
-  static bool samples_decide_cause(const Finding& finding) {
-    const bool brief = (finding.kind == SymptomKind::lag || finding.kind == SymptomKind::pause) &&
-                       finding.to - finding.from < kSampleDistance;
-    // The sampled backlog of a busy member decides between these two causes.
-    const bool busy = finding.explanation.cause == sim::Cause::worked_through_first ||
-                      finding.explanation.cause == sim::Cause::reader_too_slow;
-    return has_tied_causes(finding) || brief || busy || mixes_waits(finding);
-  }
-
-  // Whether a latency is explained by several sampled waits, and no cause has clearly more than half of their time.
-  static bool mixes_waits(const Finding& finding) {
-    const std::vector<sim::Message>& reasons = finding.explanation.reasons;
-    return finding.scope != Finding::Scope::incident && sim::is_time(finding.kind) && reasons.size() > 1 &&
-           reasons.front().id() == "share.percent" && reasons.front().find("percent")->number < 60;
-  }
-
-  // Findings that count records are merged if their sampled explanations agree, so only their sum is certain.
-  static std::int64_t total_like(const Result& result, const Finding& finding) {
-    std::int64_t total = 0;
-    for (const Finding& other : result.findings)
-      if (other.kind == finding.kind && other.client == finding.client &&
-          other.explanation.cause == finding.explanation.cause)
-        total += other.amount;
-    return total;
-  }
-
   void all_occur_in(const Result& result, const Result& source, const std::string& problem) {
     for (const Finding& finding : source.findings) {
-      const std::int64_t tolerance = sampling_error(finding);
-      // A call is a finding only if a sample shows it blocked for 1 s.
-      if (finding.kind == SymptomKind::blocked && Duration{finding.amount - tolerance} < 1s) continue;
-      const auto is_same = [&](const Finding& other) {
-        return other.kind == finding.kind && other.client == finding.client &&
-               (other.explanation.cause == finding.explanation.cause ||
-                (samples_decide_cause(finding) && samples_decide_cause(other))) &&
-               std::abs(other.amount - finding.amount) <= tolerance;
-      };
-      const bool same_total =
-          finding.kind == SymptomKind::failed && total_like(result, finding) == total_like(source, finding);
-      require("harmless", same_total || std::any_of(result.findings.begin(), result.findings.end(), is_same),
+      const auto is_same = [&](const Finding& other) { return identity(other) == identity(finding); };
+      require("harmless", std::any_of(result.findings.begin(), result.findings.end(), is_same),
               problem + described(finding));
     }
   }
@@ -263,20 +223,24 @@ class Properties {
 
 }  // namespace
 
-ExplanationCheck check_explanations(const std::string& scenario_text) {
+ExplanationCheck check_explanations(const std::string& file, Reruns reruns) {
   ExplanationCheck check;
   try {
-    const ScenarioPtr scenario = first_variant(scenario_text);
-    TracedEvents trace;
-    const std::optional<Result> result = analyzed(scenario, &trace);
-    if (!result) return check;
-    Properties properties{check};
-    properties.evidence_is_in_the_trace(*result, trace);
-    properties.counts_add_up(*result);
-    properties.why_finds_story_problems(*result);
-    properties.story_shows_why_problems(*result);
-    properties.blamed_entries_matter(*scenario, *result);
-    properties.harmless_faults_change_nothing(scenario_text);
+    for (const ScenarioPtr& scenario : valid_variants(sim::load_scenario_file(file, {}))) {
+      TracedEvents trace;
+      const std::optional<Result> result = analyzed(scenario, &trace);
+      if (!result) continue;
+      check.compared.emplace_back("runs");
+      Properties properties{check};
+      properties.evidence_is_in_the_trace(*result, trace);
+      properties.claims_hold(*result);
+      properties.why_finds_story_problems(*result);
+      properties.story_shows_why_problems(*result);
+      if (reruns == Reruns::none) continue;
+      properties.blamed_entries_matter(*scenario, *result);
+      properties.blamed_settings_matter(file, *scenario, *result);
+      if (reruns == Reruns::all) properties.harmless_faults_change_nothing(sim::read_file(file));
+    }
   } catch (const std::exception& error) {
     check.problems.emplace_back(error.what());
   }

@@ -8,9 +8,11 @@
 //   kafkasim_chaos --truncation ...          fast leader changes under several releases (failovers.hpp)
 //   kafkasim_chaos FILE...
 //   kafkasim_chaos --explanations ...        checks the properties of explanations.hpp instead, on seeds or files
+//   kafkasim_chaos --explanations --overlapping ...   the same with two or three overlapping faults (scenario.hpp)
 #include <CLI/CLI.hpp>
 #include <algorithm>
 #include <fstream>
+#include <functional>
 #include <iostream>
 #include <map>
 #include <sstream>
@@ -32,6 +34,7 @@
 #include "tests/chaos/failovers.hpp"
 #include "tests/chaos/plain_lag.hpp"
 #include "tests/chaos/scenario.hpp"
+#include "tests/support/scratch.hpp"
 
 namespace kafkasim::chaos {
 namespace {
@@ -205,30 +208,47 @@ int compare_truncation(std::uint64_t first, std::uint64_t last) {
   return passed ? sim::exit_code::holds : sim::exit_code::fails;
 }
 
-// Checks the files, or the seeds if there are none.
-int run_explanations(const std::vector<std::string>& files, const Options& options, std::uint64_t first,
+// The scenario of a seed, and what to check.
+struct ExplanationPlan {
+  std::function<std::string(std::uint64_t)> scenario_of;
+  Reruns reruns = Reruns::all;
+  bool lists_unknown = false;
+};
+
+// Checks the files, or the seeds if there are none. At most 5 % of the findings may lack a cause.
+int run_explanations(const std::vector<std::string>& files, const ExplanationPlan& plan, std::uint64_t first,
                      std::uint64_t last, std::size_t jobs) {
+  constexpr std::size_t kUnknownPercent = 5, kFewestFindings = 100;  // a smaller sample says little about the share
   std::vector<ExplanationCheck> checks(files.empty() ? last - first + 1 : files.size());
   std::map<std::string, std::size_t> comparisons;
-  std::size_t failed = 0;
+  std::size_t failed = 0, findings = 0, unknown = 0;
+  const sim::testing::Scratch scratch;
   sim::OrderedWork pieces;
   pieces.work = [&](std::size_t i) {
-    checks[i] = check_explanations(files.empty() ? scenario_text(first + i, options) : file_text(files[i]));
+    const std::string file =
+        files.empty() ? scratch.write(plan.scenario_of(first + i), std::to_string(i) + ".yaml") : files[i];
+    checks[i] = check_explanations(file, plan.reruns);
   };
   pieces.done = [&](std::size_t i) {
     const ExplanationCheck check = std::exchange(checks[i], {});
+    const std::string name = files.empty() ? "seed " + std::to_string(first + i) : files[i];
     for (const std::string& property : check.compared) ++comparisons[property];
     failed += check.problems.empty() ? 0U : 1U;
-    for (const std::string& problem : check.problems)
-      std::cout << (files.empty() ? "seed " + std::to_string(first + i) : files[i]) << ": " << problem << std::endl;
+    findings += check.findings;
+    unknown += check.unknown.size();
+    for (const std::string& problem : check.problems) std::cout << name << ": " << problem << std::endl;
+    for (const std::string& finding : check.unknown)
+      if (plan.lists_unknown) std::cout << name << ": unknown: " << finding << std::endl;
     return !sim::interrupted();
   };
   pieces.waiting = [] { return !sim::interrupted(); };
   if (!sim::run_ordered(checks.size(), jobs, pieces)) return sim::exit_code::interrupted;
-  std::cout << checks.size() << " scenarios, " << failed << " failed; comparisons:";
+  std::cout << checks.size() << " scenarios, " << failed << " failed; " << unknown << " of " << findings
+            << " findings without a cause; comparisons:";
   for (const auto& [property, count] : comparisons) std::cout << " " << property << " " << count;
   std::cout << "\n";
-  return failed == 0 ? sim::exit_code::holds : sim::exit_code::fails;
+  const bool silent = findings >= kFewestFindings && unknown * 100 > findings * kUnknownPercent;
+  return failed == 0 && !silent ? sim::exit_code::holds : sim::exit_code::fails;
 }
 
 }  // namespace
@@ -257,6 +277,11 @@ int main(int argc, char** argv) {
   app.add_flag("--features", options.features, "Also draw compression, security, quotas and other optional features");
   bool explanations = false;
   app.add_flag("--explanations", explanations, "Check the properties of the findings instead");
+  bool overlapping = false, no_reruns = false;
+  chaos::ExplanationPlan plan;
+  app.add_flag("--overlapping", overlapping, "Two or three overlapping faults, with options that the seed draws");
+  app.add_flag("--no-reruns", no_reruns, "With --explanations: check only the original runs");
+  app.add_flag("--unknown", plan.lists_unknown, "With --explanations: list the findings without a cause");
   bool truncation = false;
   app.add_flag("--truncation", truncation, "Compare the truncation rules of the releases under fast leader changes");
   std::vector<std::string> files;
@@ -272,8 +297,14 @@ int main(int argc, char** argv) {
     std::cerr << "kafkasim_chaos: --features needs the newest release\n";
     return sim::exit_code::usage;
   }
+  plan.scenario_of = [&](std::uint64_t seed) {
+    return overlapping ? chaos::overlapping_scenario(seed) : chaos::scenario_text(seed, options);
+  };
+  plan.reruns = no_reruns                       ? chaos::Reruns::none
+                : overlapping || !files.empty() ? chaos::Reruns::causes
+                                                : chaos::Reruns::all;
   if (*shown) {
-    std::cout << (truncation ? chaos::failover_scenario(print, "0.10") : chaos::scenario_text(print, options));
+    std::cout << (truncation ? chaos::failover_scenario(print, "0.10") : plan.scenario_of(print));
     return 0;
   }
   if (!files.empty() && !explanations) return chaos::run_files(files);
@@ -285,6 +316,6 @@ int main(int argc, char** argv) {
   }
   sim::watch_interrupts();
   if (truncation) return chaos::compare_truncation(first, last);
-  return explanations ? chaos::run_explanations(files, options, first, last, jobs)
+  return explanations ? chaos::run_explanations(files, plan, first, last, jobs)
                       : chaos::run_all(options, first, last, jobs);
 }

@@ -16,7 +16,11 @@ std::string number(int value) { return std::to_string(value); }
 class Writer {
  public:
   Writer(std::uint64_t seed, const Options& options)
-      : seed_{seed}, all_clients_{options.clients == Clients::all}, operations_{options.operations}, draws_{seed} {
+      : seed_{seed},
+        all_clients_{options.clients == Clients::all},
+        operations_{options.operations},
+        overlapping_{options.overlapping},
+        draws_{seed} {
     cast_.brokers = draws_.of(std::vector<int>{1, 2, 3, 3, 3, 3, 4, 5});
     unclean_ = draws_.one_in(10);
     duration_ =
@@ -184,9 +188,11 @@ class Writer {
       if (operations_ && !draws_.one_in(3) && (plane_.release >= 204 || std::string_view{kind.name} != "cancel"))
         on.insert(on.end(), 3, &kind);
     std::vector<std::pair<int, std::string>> entries = planned_operations();
-    for (int left = on.empty() ? 0 : draws_.between(0, 8); left > 0; --left) {
+    const int first = overlapping_ ? draws_.between(500, duration_ * 1000 - 5500) : 500;
+    const int last = overlapping_ ? first + 5000 : duration_ * 1000 - 500;
+    for (int left = on.empty() ? 0 : draws_.between(overlapping_ ? 2 : 0, overlapping_ ? 3 : 8); left > 0; --left) {
       const FaultKind& kind = *draws_.of(on);
-      const int at = draws_.between(500, duration_ * 1000 - 500);
+      const int at = draws_.between(first, last);
       const std::string what = kind.write(cast_, draws_);
       if (what.empty() || (kind.takes == Takes::topic && cast_.has_share_group)) continue;
       if (kind.takes == Takes::unflushed_data) ++power_losses_;
@@ -236,6 +242,7 @@ class Writer {
   std::uint64_t seed_;
   bool all_clients_;
   bool operations_;
+  bool overlapping_;
   Draws draws_;
   Cast cast_;
   ControlPlane plane_;
@@ -251,7 +258,37 @@ class Writer {
   std::vector<Producer> producers_;
 };
 
+// Moves the traffic and the timeline to the second day of a run of two days.
+std::string on_the_second_day(Draft draft) {
+  constexpr int kShiftMs = 40 * 3'600'000;
+  for (const std::string& producer : draft.cast().producers) draft.add_key(producer, "start: 40h, count: 1000");
+  std::string scenario = draft.scenario();
+  const std::string entry = "\n  - { at: ", duration = "\nduration: ";
+  for (std::size_t at = scenario.find(entry); at != std::string::npos; at = scenario.find(entry, at)) {
+    at += entry.size();
+    scenario.replace(at, scenario.find("ms", at) - at, number(std::stoi(scenario.substr(at, 9)) + kShiftMs));
+  }
+  const std::size_t value = scenario.find(duration) + duration.size();
+  return scenario.replace(value, scenario.find('\n', value) - value, "48h");
+}
+
 }  // namespace
+
+std::string overlapping_scenario(std::uint64_t seed) {
+  Draws draws{~seed};
+  const bool two_days = seed % 10 == 0;
+  Options options{.overlapping = true};
+  options.control = draws.of(std::vector{Control::single, Control::single, Control::quorum, Control::zookeeper});
+  const bool newest = options.control != Control::zookeeper && !two_days;
+  if (newest && draws.one_in(2)) options.clients = Clients::all;
+  options.operations = draws.one_in(6);
+  Draft draft = Writer{seed, options}.draft();
+  if (newest && draws.one_in(2)) add_features(draft, seed);
+  for (const std::string& group : draft.cast().groups)
+    if (draws.one_in(4) && draft.has_owner(group) && !draft.has(group, "start:") && !draft.contains(group + "/"))
+      draft.add_key(group, "start: " + number(draft.draw_time(draws)) + "ms");
+  return two_days ? on_the_second_day(std::move(draft)) : draft.scenario();
+}
 
 std::string scenario_text(std::uint64_t seed, const Options& options) {
   Draft draft = Writer{seed, options}.draft();

@@ -19,9 +19,14 @@ struct Options {
   bool old_releases = false;  // a random release that has this control plane; it needs classic clients
   bool operations = false;    // added brokers, reassignments, deleted topics and damaged logs
   bool features = false;      // see features.hpp
+  bool overlapping = false;   // two or three faults that begin within 5 s
 };
 
 /// The scenario of that seed as a file's text. Its `expect` lines are what Kafka promises of it, nothing more.
 std::string scenario_text(std::uint64_t seed, const Options& options);
+
+/// A scenario with overlapping faults, for which the seed also draws the other options. In some, a group starts late.
+/// Some last for two days, and have their traffic and their faults on the second day.
+std::string overlapping_scenario(std::uint64_t seed);
 
 }  // namespace kafkasim::chaos

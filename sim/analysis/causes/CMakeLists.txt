@@ -1,7 +1,7 @@
 # Turns the recorded facts into findings. Each rule is one file.
 kafkasim_module(causes
   DEPENDS result
-  HOT analyzer.cpp lag.cpp latency.cpp throughput.cpp wait_causes.cpp wait_graph.cpp wait_rules.cpp wait_shares.cpp
+  HOT analyzer.cpp lag.cpp latency.cpp throughput.cpp wait_causes.cpp wait_graph.cpp wait_rules.cpp wait_steps.cpp
     operations/load.cpp
   SOURCES analysis.cpp cleanup.cpp control_plane.cpp duplicates.cpp fact_index.cpp fact_messages.cpp failures.cpp
     loss.cpp older_replication.cpp outage_windows.cpp partitioners.cpp pipeline_outputs.cpp positions.cpp

@@ -11,6 +11,7 @@
 #include "sim/analysis/causes/share_groups.hpp"
 #include "sim/common/text/catalogue.hpp"
 #include "sim/record/result/alert_figures.hpp"
+#include "sim/record/result/reasons.hpp"
 #include "sim/run/history/history.hpp"
 #include "sim/scenario/model/scenario.hpp"
 
@@ -50,17 +51,17 @@ std::set<std::size_t> repeated_stops(const FactIndex& index, const Explanation& 
   return stops;
 }
 
-Message describe_faults(const FactIndex& index, const Explanation& explanation) {
-  const std::set<std::size_t> repeated = repeated_stops(index, explanation);
-  std::vector<Message> faults;
-  if (explanation.cause == Cause::no_controller_majority || explanation.cause == Cause::zookeeper_unavailable)
-    faults.emplace_back(index.mode_id("reason.no-majority"));
-  for (const std::size_t impairment : explanation.impairments) {
-    if (repeated.contains(impairment)) continue;
-    if (const Message fault = index.describe(impairment); faults.empty() || !faults.back().absorb(fault))
-      faults.push_back(fault);
-  }
-  return clauses(std::move(faults));
+// If several entries stop one process, they make one impairment. The entry that ends last decides its length.
+std::size_t lasting_entry(const FactIndex& index, const Impairment& fault) {
+  const std::vector<EntryState>& states = index.view.timeline().entries;
+  const std::vector<Entry>& entries = index.view.scenario().timeline;
+  std::size_t lasting = *fault.entry;
+  for (std::size_t i = 0; is_process_outage(fault.kind) && i < states.size(); ++i)
+    if (&entries[i].verb() == &entries[*fault.entry].verb() && states[i].applied_at >= fault.begin.at &&
+        states[i].applied_at < fault.end.at && states[i].ended > states[lasting].ended &&
+        std::count(states[i].hosts.begin(), states[i].hosts.end(), fault.host) > 0)
+      lasting = i;
+  return lasting;
 }
 
 // Fills in the finding's names, and the message arguments that all symptoms share.
@@ -74,16 +75,22 @@ void fill_in_names(const FactIndex& index, Finding& finding) {
                             ? explanation.partition.topic
                             : finding.partitions.front().topic;
   if (topic.known()) finding.deciding_topic = index.view.names().topic(topic);
-  for (const std::size_t impairment : explanation.impairments)
-    if (const auto entry = index.facts.impairments[impairment].entry) finding.entries.insert(*entry);
-  for (const std::size_t stop : repeated_stops(index, explanation))
-    if (const auto entry = index.facts.impairments[stop].entry) finding.entries.insert(*entry);
-  finding.symptom.set({"count", finding.amount}).set({"time", Duration{finding.amount}});
+  std::set<std::size_t> impairments = repeated_stops(index, explanation);
+  impairments.insert(explanation.impairments.begin(), explanation.impairments.end());
+  for (const std::size_t impairment : impairments)
+    if (const Impairment& fault = index.facts.impairments[impairment]; fault.entry) {
+      const std::size_t entry = lasting_entry(index, fault);
+      finding.entries.insert(entry);
+      finding.faults.push_back({entry, index.describe(impairment), fault.begin.event});
+    }
+  if (finding.symptom.find("count") == nullptr) finding.symptom.set({"count", finding.amount});
+  finding.symptom.set({"time", Duration{finding.amount}});
   if (finding.part > 0) finding.symptom.set({"part", finding.part});
   finding.symptom.set({"partitions", finding.partition_names});
   finding.symptom.set({"until", finding.to - std::max(finding.from, finding.stamp.at) >= 1s ? finding.to : kNever});
   name_share_groups(index, finding.symptom);
   for (Message& reason : finding.explanation.reasons) name_share_groups(index, reason);
+  for (TimedClause& claim : finding.explanation.timed) name_share_groups(index, claim.clause);
 }
 
 Duration overlap(const Finding& a, const Finding& b) { return std::min(a.to, b.to) - std::max(a.from, b.from); }
@@ -98,6 +105,33 @@ bool is_same_wait(const Finding& shown, const Finding& other) {
       shown.explanation.cause != other.explanation.cause)
     return false;
   return overlap(shown, other) * 2 > std::min(shown.to - shown.from, other.to - other.from);
+}
+
+// Merges two clauses, or steps of about the same length, that differ only in names.
+bool absorb_reason(Message& reason, const Message& other) {
+  if (reason.id() != other.id()) return false;
+  if (reason.id() != "clauses" && reason.id() != "share.time") return reason.absorb(other);
+  const std::string_view key = reason.id() == "clauses" ? "parts" : "reason";
+  std::vector<Message> parts = reason.find(key)->messages;
+  const std::vector<Message>& others = other.find(key)->messages;
+  if (const MessageArgument* time = reason.find("time");
+      parts.size() != others.size() ||
+      (time != nullptr && std::abs(time->number - other.find("time")->number) > time->number / 10))
+    return false;
+  for (std::size_t i = 0; i < parts.size(); ++i)
+    if (!absorb_reason(parts[i], others[i])) return false;
+  reason.set({key, parts});
+  return true;
+}
+
+// A line names the partitions of another finding only if its reason can include that of the other finding.
+void add_to_line(StoryLine& line, const Finding& shown, const Finding& other) {
+  Message symptom = line.message, reason = line.reason;
+  if (!symptom.absorb(Message{other.symptom}.set({"time", Duration{shown.amount}})) ||
+      !absorb_reason(reason, brief_reason(other.explanation)))
+    return;
+  line.message = std::move(symptom);
+  line.reason = std::move(reason);
 }
 
 }  // namespace
@@ -143,7 +177,7 @@ std::vector<StoryLine> finding_lines(const FactIndex& index, const std::vector<F
     return std::pair{findings[a].weight, findings[a].amount} > std::pair{findings[b].weight, findings[b].amount};
   });
   std::vector<StoryLine> lines;
-  std::map<std::pair<Cause, std::set<std::size_t>>, std::size_t> first_of_chain;  // the first finding with each
+  std::set<std::set<std::size_t>> blamed;  // the faults of the delays that have a line
   std::map<std::pair<std::string_view, Cause>, std::vector<std::size_t>> waits;   // lines by client and cause
   for (const std::size_t i : order) {
     const Finding& finding = findings[i];
@@ -156,10 +190,7 @@ std::vector<StoryLine> finding_lines(const FactIndex& index, const std::vector<F
       line.findings.push_back(i);
       // Partitions that waited about as long are named together.
       const Finding& shown = findings[line.findings.front()];
-      Message symptom = finding.symptom;
-      if (is_time(shown.kind) && finding.explanation.host == shown.explanation.host &&
-          finding.amount * 10 >= shown.amount * 9)
-        line.message.absorb(symptom.set({"time", Duration{shown.amount}}));
+      if (is_time(shown.kind) && finding.amount * 10 >= shown.amount * 9) add_to_line(line, shown, finding);
       continue;
     }
     if (severity_of(finding.kind) == SymptomSeverity::delay) related.push_back(lines.size());
@@ -169,22 +200,18 @@ std::vector<StoryLine> finding_lines(const FactIndex& index, const std::vector<F
     StoryLine line{.at = finding.stamp.at,
                    .kind = routine ? StoryKind::action : StoryKind::bad,
                    .message = finding.symptom,
-                   .reason = finding.explanation.reason(),
+                   .reason = brief_reason(finding.explanation),
                    .weight = finding.weight,
                    .event = finding.stamp.event,
                    .last_event = finding.stamp.event,
                    .findings = {i}};
     for (const std::size_t impairment : finding.explanation.impairments)
       if (line.cause == 0) line.cause = index.facts.impairments[impairment].begin.event;
-    // A line with more weight already shows the whole chain, so this line names only the fault.
-    if (severity_of(finding.kind) == SymptomSeverity::delay && !finding.explanation.impairments.empty()) {
-      const auto [earlier, inserted] =
-          first_of_chain.try_emplace({finding.explanation.cause, finding.explanation.impairments}, i);
-      if (!inserted && overlap(findings[earlier->second], finding) > Duration{}) {
-        line.reason = describe_faults(index, finding.explanation);
-        if (finding.kind == SymptomKind::lag || finding.kind == SymptomKind::latency) line.weight -= 15;
-      }
-    }
+    // Lag and latency say little after a line about the outage that the same faults caused.
+    if (severity_of(finding.kind) == SymptomSeverity::delay && !finding.explanation.impairments.empty() &&
+        !blamed.insert(finding.explanation.impairments).second &&
+        (finding.kind == SymptomKind::lag || finding.kind == SymptomKind::latency))
+      line.weight -= 15;
     lines.push_back(std::move(line));
   }
   return lines;

@@ -6,6 +6,20 @@
 #include "sim/run/world/slow_records.hpp"
 
 namespace kafkasim::sim {
+namespace {
+
+// A network partition changes nothing if a longer one cuts the same links.
+std::size_t enclosing_fault(const Facts& facts, std::size_t id) {
+  const Impairment& fault = facts.impairments[id];
+  for (std::size_t earlier = 0; fault.kind == ImpairmentKind::partitioned && earlier < id; ++earlier)
+    if (const Impairment& other = facts.impairments[earlier];
+        other.kind == fault.kind && other.entry != fault.entry && other.end.at >= fault.end.at &&
+        std::includes(other.links.begin(), other.links.end(), fault.links.begin(), fault.links.end()))
+      return earlier;
+  return id;
+}
+
+}  // namespace
 
 Analyzer::Analyzer(const FactIndex& fact_index, const Result& metrics)
     : index{fact_index},
@@ -24,12 +38,24 @@ Analyzer::Analyzer(const FactIndex& fact_index, const Result& metrics)
     phases_.insert(phases_.end(), {impairment.begin.at, impairment.end.at});
   for (const DecisionFact& decision : facts.decisions)
     if (decision.activity) phases_.insert(phases_.end(), {decision.activity_since, decision.stamp.at});
-  for (const GroupFacts& group : facts.groups)
+  for (const GroupFacts& group : facts.groups) {
     for (const LeaderTerm& term : index.partition_facts(group.offsets_partition).terms)
       phases_.push_back(term.stamp.at);
+    for (const RebalanceFact& rebalance : group.rebalances)
+      phases_.insert(phases_.end(), {rebalance.begin.at, rebalance.end.at});
+  }
+  for (const auto& [tp, partition] : facts.partitions)
+    for (const PartitionFact& change : partition.changes) phases_.push_back(change.stamp.at);
+  for (const StartFact& start : facts.starts) phases_.push_back(start.stamp.at);
   for (const auto& [host, consumer] : index.view.slow_records().consumers)
     for (const SlowAttempt& attempt : consumer.attempts) phases_.insert(phases_.end(), {attempt.begin, attempt.end()});
   std::sort(phases_.begin(), phases_.end());
+  phases_.erase(std::unique(phases_.begin(), phases_.end()), phases_.end());
+}
+
+Instant Analyzer::next_phase(Instant at) const {
+  const auto next = std::lower_bound(phases_.begin(), phases_.end(), at);
+  return next == phases_.end() ? kNever : *next;
 }
 
 std::size_t Analyzer::phase_at(Instant at) const {
@@ -79,6 +105,7 @@ void Analyzer::cite(Explanation& explanation, ImpairmentId impairment) const {
         facts.impairments[id].host == facts.impairments[*impairment].host &&
         facts.impairments[id].cause == facts.impairments[*impairment].cause)
       impairment = id;
+  if (impairment) impairment = enclosing_fault(facts, *impairment);
   if (!impairment || !explanation.impairments.insert(*impairment).second) return;
   Explanation fault;
   cite(fault, index.describe(impairment), facts.impairments[*impairment].begin);

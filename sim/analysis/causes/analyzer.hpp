@@ -53,9 +53,11 @@ class Analyzer {
   const std::vector<std::size_t>& decisions_about(HostIndex subject) const { return decisions_[subject]; }
 
   /// Returns the number of the phase at a time. A new phase begins when an impairment or a slow record starts or ends,
-  /// a member is removed, or a group's coordinator changes. A chain of waits has the same explanation throughout one
-  /// phase.
+  /// a process starts, a member is removed, a rebalance begins or ends, or a partition changes. A chain of waits has
+  /// the same explanation throughout one phase.
   std::size_t phase_at(Instant at) const;
+  /// The start of the first phase that begins at this time or later, or kNever.
+  Instant next_phase(Instant at) const;
 
  private:
   std::vector<Instant> phases_;
@@ -68,24 +70,19 @@ Cause cause_of(const Facts& facts, DecisionId decision);
 
 // --- Rules that follow the wait graph --------------------------------------------------------------------------------
 
-/// wait_causes.cpp: the cause that one chain shows at a time, and its clauses.
-Explanation explain_chain(const Analyzer& analyzer, const WaitChain& chain, Instant at);
+/// wait_causes.cpp: the cause that one chain shows at a time, and its clauses. The wait lasts until `until`.
+Explanation explain_chain(const Analyzer& analyzer, const WaitChain& chain, Instant at, Instant until);
 /// load.cpp: applies the thought experiments and the measured bottleneck to a chain that ends in no fault.
 void explain_load(const Analyzer& analyzer, const WaitChain& chain, Explanation& explanation);
 /// Describes the record that made members of this member's group crash or close. Empty if there was none.
 Message failing_record(const Analyzer& analyzer, HostIndex member);
-/// wait_shares.cpp: divides the time of the windows among the causes. With `one_wait`, the shares are shown as
-/// durations, else as percentages. `latency` is the length of the waits to explain, if the windows hold many.
-Explanation explain_waits(const Analyzer& analyzer, const std::vector<WaitWindow>& windows, bool one_wait = true,
-                          Duration latency = {});
-/// wait_shares.cpp: the time of the windows in which a record was in a wait that lasted for at least `shortest`.
-Duration waiting_time(const Analyzer& analyzer, const std::vector<WaitWindow>& windows, Duration shortest = 500ms);
+/// throughput.cpp: the time in which the backlog grew that a group, or one of its members, had between two times. It
+/// begins and ends at points of WaitFacts::progress, and not before `earliest`.
+Span growth_of_backlog(const WaitFacts& waits, std::int32_t group, std::optional<HostIndex> member, Span during,
+                       Instant earliest);
 /// throughput.cpp: names the bottleneck if `explanation` blames the speed of a member between two times.
 void explain_throughput(const Analyzer& analyzer, Explanation& explanation, Instant from, Instant to);
 
-/// latency.cpp: a finding that spans the windows and has their explanation.
-Finding finding_over_windows(const Analyzer& analyzer, SymptomKind kind, const std::string& client,
-                             const std::vector<WaitWindow>& windows, Duration latency = {});
 /// stalls.cpp: the time of the first StartFact of a member of the group, or kStart if there is none.
 Instant group_start(const Analyzer& analyzer, std::int32_t group);
 
@@ -108,6 +105,8 @@ void find_duplicates(Analyzer& analyzer);
 void find_failures(Analyzer& analyzer);
 /// failures.cpp: explains why records or calls failed.
 Explanation explain_failure(const Analyzer& analyzer, const FailureFact& failure);
+/// failures.cpp: explains why the coordinator did not know a member's group. Empty for any other failure.
+Explanation explain_lost_group(const Analyzer& analyzer, const FailureFact& failure);
 void find_split_keys(Analyzer& analyzer);
 void find_cleanup(Analyzer& analyzer);
 void find_reassignments(Analyzer& analyzer);

@@ -5,6 +5,7 @@
 
 #include "sim/analysis/causes/analyzer.hpp"
 #include "sim/analysis/causes/operations/quotas.hpp"
+#include "sim/analysis/causes/wait_steps.hpp"
 #include "sim/run/check/verdict.hpp"
 #include "sim/run/history/history.hpp"
 #include "sim/run/history/outside_history.hpp"
@@ -214,7 +215,7 @@ class DuplicateAnalysis {
     analyzer_.cite(explanation, attempt->impairment);
     if (attempt->impairment || !is_call_timeout(attempt->error)) return;
     const Instant next = attempt == &batch.trail->attempts.back() ? batch.trail->done.at : std::next(attempt)->sent.at;
-    Explanation waited = explain_waits(
+    Explanation waited = explain_timed_out_wait(
         analyzer_, analyzer_.windows(WaitKind::produce, producer_, {batch.payload->partition}, attempt->sent.at, next));
     waited.cause = Cause::unknown;
     explanation.append(waited);

@@ -3,6 +3,7 @@
 
 #include "sim/analysis/causes/analyzer.hpp"
 #include "sim/analysis/causes/operations/schemas.hpp"
+#include "sim/analysis/causes/wait_steps.hpp"
 #include "sim/common/text/catalogue.hpp"
 #include "sim/run/history/history.hpp"
 #include "sim/scenario/model/scenario.hpp"
@@ -83,11 +84,13 @@ class FailureAnalysis {
     if (failure_.error == ErrorCode::LOCAL_QUEUE_FULL) return explain_full_queue();
     const bool records = failure_.source == FailureSource::batch ||
                          (failure_.source == FailureSource::send && failure_.error == ErrorCode::LOCAL_MSG_TIMED_OUT);
-    const Instant until = std::min(failure_.last, later(failure_.stamp.at, failure_.stamp.at - failure_.since));
-    const Explanation waited =
-        explain_waits(analyzer_, analyzer_.windows(records ? WaitKind::produce : WaitKind::call, failure_.host,
-                                                   records ? failure_.partitions : std::vector<TopicPartition>{},
-                                                   failure_.since, until));
+    // The failure in the middle of a series stands for all of them.
+    const Duration offset = (failure_.last - failure_.stamp.at) / 2;
+    const Instant until = failure_.stamp.at + offset;
+    const Explanation waited = explain_timed_out_wait(
+        analyzer_, analyzer_.windows(records ? WaitKind::produce : WaitKind::call, failure_.host,
+                                     records ? failure_.partitions : std::vector<TopicPartition>{},
+                                     failure_.since + offset, until));
     explanation_.append(waited);
     if (explanation_.cause == Cause::unknown) {
       explanation_.cause = cause_of(analyzer_.facts, failure_.rejection);
@@ -99,7 +102,7 @@ class FailureAnalysis {
 
   // produce() does not wait, so the waits of the queued records are the reason.
   void explain_full_queue() {
-    explanation_.append(explain_waits(
+    explanation_.append(explain_timed_out_wait(
         analyzer_, analyzer_.windows(WaitKind::produce, failure_.host, {}, failure_.stamp.at - 1s, failure_.last)));
   }
 
@@ -152,7 +155,24 @@ class FailureAnalysis {
         failure_.exception == "RetriableCommitFailedException")
       explain_coordinator();
     if (has_error(ErrorCode::NOT_LEADER_OR_FOLLOWER)) explain_leader_change();
+    if (explanation_.cause == Cause::unknown) explain_newer_generation();
+    explanation_.append(explain_lost_group(analyzer_, failure_));
+    if (explanation_.cause == Cause::unknown && failure_.permanent) explanation_.cause = Cause::fatal_client_error;
+    if (failure_.permanent && explanation_.reasons.empty()) explanation_.cause = Cause::unknown;
     analyzer_.cite(explanation_, failure_.impairment);
+  }
+
+  // The coordinator rejects a commit from a member that is still in the group if a rebalance ended meanwhile.
+  void explain_newer_generation() {
+    const HostFact& process = analyzer_.index.host_fact(analyzer_.index.host_fact(failure_.host).process);
+    if (!has_error(ErrorCode::ILLEGAL_GENERATION) || process.kind != HostFact::Kind::consumer) return;
+    const RebalanceFact* latest = nullptr;
+    for (const RebalanceFact& rebalance : analyzer_.facts.groups[static_cast<std::size_t>(process.spec)].rebalances)
+      if (rebalance.begin <= failure_.stamp && later(rebalance.end.at, 1s) >= failure_.since) latest = &rebalance;
+    if (latest == nullptr) return;
+    explanation_.cause = Cause::generation_outdated;
+    explanation_.lead = "reason.newer-generation";
+    Analyzer::cite(explanation_, {explanation_.lead, {{"at", latest->begin.at}}}, latest->begin);
   }
 
   // A broker that has started again cannot use its replicas before a controller works.
@@ -257,11 +277,13 @@ Finding failure_finding(const Analyzer& analyzer, const FailureFact& failure) {
                   .to = failure.last,
                   .partitions = failure.partitions,
                   .explanation = FailureAnalysis{analyzer, failure}.explain(),
-                  .weight = failure.fatal ? 95 : 86};
-  if (failure.fatal) finding.symptom.set({"fatal", Message{"finding.fatal"}});
+                  .weight = failure.fatal || failure.permanent ? 96 : 86};
+  if (failure.fatal || failure.permanent)
+    finding.symptom.set({"fatal", Message{failure.fatal ? "finding.fatal" : "finding.needs-restart"}});
   // Clients retry these errors, and a short series of them has no effect on the application.
   if (failure.source == FailureSource::retried && !failure.rejection) finding.weight = 0;
-  if (failure.source == FailureSource::commit && failure.last - failure.stamp.at < 5s) finding.weight = 0;
+  if (failure.source == FailureSource::commit && failure.last - failure.stamp.at < 5s && finding.weight < 96)
+    finding.weight = 0;
   if (late) finding.weight = 91;  // that of the redelivery
   return finding;
 }
@@ -269,10 +291,13 @@ Finding failure_finding(const Analyzer& analyzer, const FailureFact& failure) {
 // Finds the records that the application was due to send and never passed to send().
 void find_not_sent(Analyzer& analyzer, HostIndex producer, std::int64_t records) {
   const std::string& name = analyzer.index.host_fact(producer).name;
-  Finding finding = finding_over_windows(analyzer, SymptomKind::failed, name,
-                                         analyzer.windows(WaitKind::call, producer, {}, kStart, analyzer.facts.end.at));
-  finding.symptom = {"finding.not-sent", {{"client", analyzer.index.name(producer)}}};
-  finding.amount = records;
+  const Instant end = analyzer.facts.end.at;
+  Finding finding{.kind = SymptomKind::failed,
+                  .client = name,
+                  .symptom = {"finding.not-sent", {{"client", analyzer.index.name(producer)}}},
+                  .amount = records,
+                  .from = kStart,
+                  .to = end};
   finding.scope = Finding::Scope::end_of_run;
   finding.stamp = {std::min(analyzer.facts.traffic_end.at, analyzer.facts.end.at), 0};
   finding.weight = 85;
@@ -311,7 +336,7 @@ void find_not_sent(Analyzer& analyzer, HostIndex producer, std::int64_t records)
                                  : full                                   ? "reason.backpressure"
                                  : call == BlockingCall::open_transaction ? "reason.idle-in-transaction"
                                                                           : "reason.blocked-in-call"});
-    explanation.append(finding.explanation);
+    explanation.append(explain_waiting_time(analyzer, {{longest, kStart, end}}));
     if (full && explanation.impairments.empty())
       explanation.cause = librdkafka ? Cause::queue_full : Cause::buffer_full;
     if (call != BlockingCall::send && explanation.cause == Cause::unknown)
@@ -325,6 +350,19 @@ void find_not_sent(Analyzer& analyzer, HostIndex producer, std::int64_t records)
 
 Explanation explain_failure(const Analyzer& analyzer, const FailureFact& failure) {
   return FailureAnalysis{analyzer, failure}.explain();
+}
+
+Explanation explain_lost_group(const Analyzer& analyzer, const FailureFact& failure) {
+  const HostFact& member = analyzer.index.host_fact(failure.host);
+  if (failure.error != ErrorCode::GROUP_ID_NOT_FOUND || member.kind != HostFact::Kind::consumer) return {};
+  Explanation explanation;
+  const TopicPartition tp = analyzer.facts.groups[static_cast<std::size_t>(member.spec)].offsets_partition;
+  for (const LogLoss& loss : analyzer.index.partition_facts(tp).losses) {
+    if (failure.stamp < loss.stamp || !loss.impairment) continue;
+    Analyzer::cite(explanation, {"reason.group-lost", {{"partition", analyzer.index.name(tp)}}}, loss.stamp);
+    analyzer.cite(explanation, loss.impairment);
+  }
+  return explanation;
 }
 
 void find_failures(Analyzer& analyzer) {

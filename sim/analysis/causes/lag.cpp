@@ -1,25 +1,25 @@
 // Explains consumer lag: records that wait to be consumed, and offsets that wait to be committed.
-#include "sim/analysis/causes/lag.hpp"
-
 #include <algorithm>
 
 #include "sim/analysis/causes/analyzer.hpp"
 #include "sim/analysis/causes/slow_records.hpp"
+#include "sim/analysis/causes/wait_steps.hpp"
 #include "sim/scenario/model/scenario.hpp"
 
 namespace kafkasim::sim {
 namespace {
 
 // The times in which the backlog that a group has at `at` built up. Small backlogs beside a large one are left out.
-std::vector<WaitWindow> windows_of_backlog(const Analyzer& analyzer, std::int32_t group, Instant at) {
+std::vector<WeightedWait> waits_of_backlog(const Analyzer& analyzer, std::int32_t group, Instant at) {
   const std::vector<Stamp>& samples = analyzer.facts.waits.samples;
-  std::vector<std::pair<WaitWindow, std::int64_t>> backlogs;
+  std::vector<WeightedWait> backlogs;
   std::int64_t largest = 0;
   for (const WaitRoot* root : analyzer.roots(WaitKind::consume, group)) {
     const auto next = std::partition_point(root->backlog.begin(), root->backlog.end(),
                                            [&](const Backlog& backlog) { return samples[backlog.sample].at <= at; });
     if (next == root->backlog.begin()) continue;
     const Backlog& last = *std::prev(next);
+    if (!last.has_record) continue;
     if (last.sample + 1 < samples.size() && samples[last.sample + 1].at <= at) continue;
     // A backlog is older than its oldest record if the group has consumed meanwhile.
     auto first = std::prev(next);
@@ -27,13 +27,23 @@ std::vector<WaitWindow> windows_of_backlog(const Analyzer& analyzer, std::int32_
            std::prev(first)->records * 10 > last.records)
       --first;
     const Instant from = std::min(samples[first->sample].at, samples[last.sample].at - last.age);
-    backlogs.push_back({{root, from - 1ns, at}, last.records});
+    backlogs.push_back({{root, std::max(kStart, from - 1ns), at}, static_cast<double>(last.records + 1)});
     largest = std::max(largest, last.records);
   }
-  std::vector<WaitWindow> windows;
-  for (const auto& [window, records] : backlogs)
-    if (records * 4 >= largest) windows.push_back(window);
-  return windows;
+  std::erase_if(backlogs, [&](const WeightedWait& wait) { return wait.weight * 4 < static_cast<double>(largest); });
+  return backlogs;
+}
+
+// A finding on lag that has the time and the explanation of a typical one of these waits.
+Finding lag_finding(const Analyzer& analyzer, const std::string& group, const std::vector<WeightedWait>& waits,
+                    Instant at) {
+  Finding finding{.kind = SymptomKind::lag, .client = group, .symptom = {}, .stamp = {at, 0}, .from = at, .to = at};
+  if (waits.empty()) return finding;
+  auto [wait, explanation] = explain_typical_wait(analyzer, waits);
+  finding.stamp.at = finding.from = wait.window.from;
+  finding.to = wait.window.to;
+  finding.explanation = std::move(explanation);
+  return finding;
 }
 
 // The records that the `preload` of their topics put into the partitions for which the group waited.
@@ -99,7 +109,8 @@ void find_peak_lag(Analyzer& analyzer, std::int32_t group, const LagFigures& lag
   const Duration age = peak->second.second;
   const Instant at = analyzer.facts.waits.samples[peak->first].at;
   const std::string& name = analyzer.index.group_spec(group).name;
-  Finding finding = finding_over_windows(analyzer, SymptomKind::lag, name, windows_of_backlog(analyzer, group, at));
+  std::vector<WeightedWait> waits = waits_of_backlog(analyzer, group, at);
+  Finding finding = lag_finding(analyzer, name, waits, at);
   // A backlog from before the group started is explained by the time that the group needs for it.
   if (finding.explanation.cause == Cause::reader_came_late ||
       finding.explanation.cause == Cause::share_assignment_delay ||
@@ -108,10 +119,9 @@ void find_peak_lag(Analyzer& analyzer, std::int32_t group, const LagFigures& lag
                                       [&](const auto& total) { return total.second.first * 10 < peak->second.first; });
     const Instant until =
         analyzer.facts.waits.samples[drained == totals.end() ? totals.rbegin()->first : drained->first].at;
-    const Finding draining = finding_over_windows(analyzer, SymptomKind::lag, name,
-                                                  analyzer.windows(WaitKind::consume, group, {}, at, until));
+    for (WeightedWait& wait : waits) wait.window = {wait.window.root, at, until};
     const bool lasted = until - at >= 2 * kNotable;
-    if (lasted) finding = draining;
+    if (lasted) finding = lag_finding(analyzer, name, waits, at);
     if (const std::int64_t preloaded = preloaded_records(analyzer, group);
         preloaded > 0 && preloaded <= records && 2 * preloaded >= records)
       blame_preload(preloaded, lasted, finding.explanation);
@@ -119,20 +129,24 @@ void find_peak_lag(Analyzer& analyzer, std::int32_t group, const LagFigures& lag
   finding.scope = Finding::Scope::maximum;
   finding.stamp = {lag.max_backlog_at, 0};
   const bool measured = lag_covers(lag);
-  finding.amount = peak_lag_amount(lag);
-  finding.part = records;
-  finding.symptom = {measured ? "finding.max-lag" : "finding.max-backlog", {{"group", name}}};
-  if (lag.max > 4 * records && !analyzer.index.group_spec(group).share())
+  finding.amount = finding.part = records;
+  finding.symptom = {"finding.max-backlog", {{"group", name}}};
+  if (measured) finding.symptom = {"finding.max-lag", {{"group", name}, {"count", lag.max}}};
+  const auto report_consumer_lag = [&](Span span) {
+    finding.symptom = {"finding.peak-lag", {{"group", name}}};
+    finding.amount = lag.max;
+    finding.from = span.begin;
+    finding.stamp.at = finding.to = span.end;
+  };
+  if (lag.max > 4 * records && !analyzer.index.group_spec(group).share()) {
     finding.explanation = {.cause = Cause::not_yet_committed, .reasons = {{"reason.between-commits"}}};
+    report_consumer_lag({lag.max_at, lag.max_at});
+  }
   const Instant end = analyzer.facts.end.at;
   if (const SlowAttempt* slowest = 2 * lag.max > 3 * records ? explain_blocked_commits(analyzer, group, lag.max, kStart,
                                                                                        end, finding.explanation)
-                                                             : nullptr) {
-    finding.symptom = {"finding.peak-lag", {{"group", name}}};
-    finding.from = slowest->begin;
-    finding.to = std::min(slowest->end(), end);
-    finding.stamp = {finding.to, 0};
-  }
+                                                             : nullptr)
+    report_consumer_lag({slowest->begin, std::min(slowest->end(), end)});
   const Cause cause = finding.explanation.cause;
   const bool expected = cause == Cause::reader_came_late || cause == Cause::initial_rebalance_delay ||
                         cause == Cause::share_assignment_delay || cause == Cause::worked_through_first ||
@@ -210,7 +224,7 @@ void find_final_lag(Analyzer& analyzer, std::int32_t group, Finding::Scope scope
     if (offsets.committed < offsets.position) sum.last_commit = std::min(sum.last_commit, offsets.last_commit);
   }
   const std::string& name = analyzer.index.group_spec(group).name;
-  Finding finding = finding_over_windows(analyzer, SymptomKind::lag, name, windows_of_backlog(analyzer, group, at));
+  Finding finding = lag_finding(analyzer, name, waits_of_backlog(analyzer, group, at), at);
   const bool share = analyzer.index.group_spec(group).share();  // its lag has no uncommitted part
   if (!share && sum.unread * 2 < lag && (sum.unread * 10 < lag || finding.explanation.cause == Cause::unknown))
     finding.explanation = explain_uncommitted(analyzer, group, sum, at);
@@ -221,7 +235,8 @@ void find_final_lag(Analyzer& analyzer, std::int32_t group, Finding::Scope scope
   }
   finding.scope = scope;
   finding.to = at;
-  finding.amount = lag_amount(analyzer.facts, group, figures, scope);
+  finding.amount = share ? lag : std::max(lag, sum.unread);
+  finding.part = sum.unread;
   finding.symptom = {share              ? "finding.share.lag"
                      : lag < sum.unread ? "finding.unread"
                                         : "finding.lag",
@@ -230,15 +245,6 @@ void find_final_lag(Analyzer& analyzer, std::int32_t group, Finding::Scope scope
 }
 
 }  // namespace
-
-std::int64_t peak_lag_amount(const LagFigures& lag) { return lag_covers(lag) ? lag.max : lag.max_backlog; }
-
-std::int64_t lag_amount(const Facts& facts, std::int32_t group, const LagFigures& lag, Finding::Scope scope) {
-  std::int64_t unread = 0;
-  for (const OffsetsFact& offsets : final_offsets(facts.groups[static_cast<std::size_t>(group)], scope))
-    unread += offsets.unread;
-  return std::max(final_consumer_lag(lag, scope), unread);
-}
 
 void find_lag(Analyzer& analyzer) {
   for (std::int32_t group = 0; group < std::ssize(analyzer.facts.groups); ++group)

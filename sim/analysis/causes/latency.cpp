@@ -1,9 +1,11 @@
-// Explains latency. The rule finds the times in which the slow records waited, and explains the waits at those times.
+// Explains latency by the waits of one delayed record. Waits that are too short for that are explained together.
 #include <algorithm>
 #include <cstdlib>
 
+#include "core/protocol/metadata_records.hpp"
 #include "sim/analysis/causes/analyzer.hpp"
 #include "sim/analysis/causes/operations/compression.hpp"
+#include "sim/analysis/causes/wait_steps.hpp"
 #include "sim/run/check/failover.hpp"
 #include "sim/run/history/history.hpp"
 #include "sim/run/world/mirror_state.hpp"
@@ -12,69 +14,220 @@
 namespace kafkasim::sim {
 namespace {
 
-// The times in which records waited whose age reached a value between `min_age` and `max_age`.
-std::vector<WaitWindow> windows_of_age(const Analyzer& analyzer, const std::vector<const WaitRoot*>& roots,
-                                       Duration min_age, Duration max_age) {
-  std::vector<WaitWindow> windows;
-  for (const WaitRoot* root : roots)
-    for (const Backlog& backlog : root->backlog) {
-      if (backlog.age < min_age || backlog.age > max_age) continue;
-      const Instant to = analyzer.facts.waits.samples[backlog.sample].at;
-      const Instant previous = backlog.sample == 0 ? kStart : analyzer.facts.waits.samples[backlog.sample - 1].at;
-      Instant from = std::min(previous, to - backlog.age);
-      for (; !windows.empty() && windows.back().root == root && windows.back().to >= from; windows.pop_back())
-        from = std::min(from, windows.back().from);
-      windows.push_back({root, from, to});
+// The records that a statistic of the latency stands for, and the waits in which the samples saw them.
+class DelayedRecords {
+ public:
+  // `until` ends the time in which the roots show the waits of the client.
+  DelayedRecords(const Analyzer& analyzer, const LatencyHistogram& all, Finding::Scope scope, Duration latency,
+                 Instant until)
+      : analyzer_{analyzer},
+        shortest_{latency / 10 * (scope == Finding::Scope::median ? 7 : 8)},
+        longest_{scope == Finding::Scope::median ? latency / 10 * 14 : all.max()},
+        slowest_{all.max()},
+        latency_{latency},
+        until_{until} {
+    // A sample cannot tell how long its record will wait. It shows a slow record only if that is older than most are.
+    const Duration median = all.percentile(50, 100);
+    if (latency > median + median / 2) youngest_ = median + median / 8;
+  }
+
+  // `records` is the number of all records that took the way of this root.
+  void add(const WaitRoot& root, std::int64_t records) {
+    const std::vector<Stamp>& samples = analyzer_.facts.waits.samples;
+    const auto sent_at = [&](const Backlog& entry) { return samples[entry.sample].at - entry.age; };
+    const auto share = static_cast<double>(records);
+    for (std::size_t i = 0; i < root.backlog.size() && samples[root.backlog[i].sample].at <= until_; ++i) {
+      const Backlog& entry = root.backlog[i];
+      // A record that is older than the slowest one never arrived.
+      if (!entry.has_record || entry.age > slowest_) continue;
+      const Instant at = samples[entry.sample].at;
+      // The first sample after an idle time does not stand for that time.
+      Duration distance = at - (entry.sample == 0 ? kStart : samples[entry.sample - 1].at);
+      if (entry.sample + 1 < samples.size()) distance = std::min(distance, 3 * (samples[entry.sample + 1].at - at));
+      if (entry.age >= youngest_ && entry.age <= 2 * latency_) {
+        brief_.push_back({{&root, entry.sample, distance}, share});
+        oldest_ = std::max(oldest_, entry.age);
+      }
+      const bool followed = i + 1 < root.backlog.size() && root.backlog[i + 1].sample == entry.sample + 1;
+      const Instant next = followed && root.backlog[i + 1].has_record ? sent_at(root.backlog[i + 1]) : at;
+      if (next <= sent_at(entry)) continue;
+      // The wait of the oldest record ends here, and so do those of the records that were sent before `next`.
+      const bool sampled =
+          entry.sample >= kFewestSamples && samples[entry.sample - kFewestSamples].at >= sent_at(entry);
+      if (!sampled && entry.age >= shortest_ / 2 && entry.age <= longest_)
+        unsampled_ += share * static_cast<double>(distance.count());
+      const Duration traffic = std::min(longest_, entry.age) - std::max(shortest_, at - next);
+      if (!sampled || traffic <= Duration{}) continue;
+      // Records that joined a long wait near its end have only that part of it.
+      const Instant from = entry.age > 2 * longest_ ? at - latency_ : sent_at(entry);
+      waits_.push_back({{&root, from, at},
+                        share * static_cast<double>(traffic.count()),
+                        from == sent_at(entry) ? from : from - 1ns});
     }
-  return windows;
+  }
+
+  void explain(Finding& finding) const {
+    double weight = 0;
+    for (const WeightedWait& wait : waits_) weight += wait.weight;
+    if (weight <= unsampled_) return explain_together(finding);
+    auto [wait, explanation] = explain_typical_wait(analyzer_, waits_);
+    const WaitWindow& window = wait.window;
+    finding.from = window.from;
+    finding.to = window.to;
+    finding.explanation = std::move(explanation);
+    const TopicPartition tp = analyzer_.wait(window.root->wait).partition;
+    if (finding.explanation.reasons.empty()) return explain_redelivery(finding, tp);
+    if (window.from != wait.sent_by) return;
+    finding.explanation.reasons.insert(
+        finding.explanation.reasons.begin(),
+        Message{"reason.delayed-record",
+                {{"partition", analyzer_.index.name(tp)}, {"at", window.from}, {"time", window.to - window.from}}});
+  }
+
+ private:
+  static constexpr std::uint32_t kFewestSamples = 3;  // before the last one of a wait
+
+  // A record does not wait between its first delivery and the time at which the group goes back to it.
+  void explain_redelivery(Finding& finding, TopicPartition tp) const {
+    for (const Finding& other : analyzer_.findings) {
+      if (other.kind != SymptomKind::duplicated || other.client != finding.client || other.to < finding.from ||
+          other.from > finding.to || std::count(other.partitions.begin(), other.partitions.end(), tp) == 0)
+        continue;
+      finding.explanation.reasons = {{"reason.redelivered-age"}};
+      return finding.explanation.append(other.explanation);
+    }
+  }
+
+  void explain_together(Finding& finding) const {
+    double most = 1;
+    for (const auto& [slice, share] : brief_) most = std::max(most, share);
+    std::vector<WaitSlice> slices;
+    for (const auto& [slice, share] : brief_) {
+      const Instant at = analyzer_.facts.waits.samples[slice.sample].at;
+      finding.from = slices.empty() ? at : std::min(finding.from, at);
+      finding.to = std::max(finding.to, at);
+      slices.push_back({slice.root, slice.sample, slice.time / 1000 * static_cast<std::int64_t>(1000 * share / most)});
+    }
+    // Much younger records do not explain this latency.
+    if (oldest_ >= latency_ / 4) finding.explanation = explain_brief_waits(analyzer_, slices);
+    // A batch lingers only once, so linger.ms cannot explain a much longer wait.
+    for (const Message& clause : finding.explanation.reasons)
+      if (clause.id() == "wait.linger" && 3 * Duration{clause.find("time")->number} < latency_)
+        return void(finding.explanation = {});
+  }
+
+  const Analyzer& analyzer_;
+  Duration shortest_, longest_;  // the latencies that count as that of the statistic
+  Duration slowest_, latency_;
+  Duration youngest_{}, oldest_{};  // the ages in brief_
+  Instant until_;
+  std::vector<WeightedWait> waits_;  // those with enough samples
+  double unsampled_ = 0;             // the weight of the others
+  std::vector<std::pair<WaitSlice, double>> brief_;
+};
+
+// The records of a client that have a latency in the partition of a root.
+std::int64_t records_of(const Analyzer& analyzer, const std::string& client, const Wait& root) {
+  const History& history = analyzer.index.view.history();
+  if (root.kind == WaitKind::consume) {
+    const auto& partitions = history.group(client)->partitions;
+    return partitions.contains(root.partition) ? partitions.at(root.partition).delivered : 0;
+  }
+  const auto& partitions = history.producer(root.host)->by_partition;
+  return partitions.contains(root.partition) ? partitions.at(root.partition).acked : 0;
 }
 
-std::vector<WaitWindow> windows_of_latency(const Analyzer& analyzer, const std::vector<const WaitRoot*>& roots,
-                                           Duration latency, Finding::Scope scope) {
-  constexpr Duration kFewSamples = 100ms;
-  Duration oldest{};
-  for (const WaitRoot* root : roots)
-    for (const Backlog& backlog : root->backlog) oldest = std::max(oldest, backlog.age);
-  // A short wait falls between two samples. All samples together show its parts in proportion.
-  if (latency < kFewSamples) return windows_of_age(analyzer, roots, {}, 2 * latency);
-  const Duration min_age = std::min(latency, oldest) * 4 / 5;
-  if (scope != Finding::Scope::median) return windows_of_age(analyzer, roots, min_age, Duration::max());
-  return windows_of_age(analyzer, roots, min_age / 2, 2 * latency);
+// The clause on the limit that kept ready batches in a producer, if the samples or its settings show one.
+Message in_flight_clause(const Analyzer& analyzer, HostIndex producer) {
+  for (const Wait& wait : analyzer.facts.waits.waits)
+    if (wait.kind == WaitKind::in_flight_limit && wait.host == producer) return analyzer.index.describe(wait);
+  const ProducerConfig& config = analyzer.index.producer_spec(producer).config;
+  if (!config.client.is_librdkafka() || !config.enable_idempotence) return {};
+  return analyzer.index.describe(Wait{.kind = WaitKind::in_flight_limit, .host = producer});
 }
 
-// The parts of the produce latency are measured exactly. They decide where the samples show only ordinary transport.
+// The parts of the produce latency are measured exactly. They decide where the samples show only ordinary transport,
+// because the samples follow the oldest record, which is usually in flight.
 void explain_by_parts(const Analyzer& analyzer, HostIndex producer, Duration latency, bool median,
                       Explanation& explanation) {
   static constexpr Cause kCauses[kLatencyParts] = {
-      Cause::one_round_trip_at_a_time,  Cause::unknown, Cause::far_away,         Cause::busy_broker,   Cause::unknown,
-      Cause::isr_waits_for_the_slowest, Cause::unknown, Cause::compression_time, Cause::quota_exceeded};
-  if (explanation.cause != Cause::unknown && explanation.cause != Cause::far_away) return;
-  for (const auto& [client, parts] : analyzer.result.latency_split) {
-    if (client != analyzer.index.host_fact(producer).name) continue;
-    // An outage dominates the means, although it does not affect the median.
-    const auto size = [&](const LatencyFigures& part) { return std::min(part.mean, median ? part.p50 : part.p99); };
-    const auto* const longest =
-        std::max_element(parts.begin(), parts.end(),
-                         [&](const LatencyFigures& a, const LatencyFigures& b) { return size(a) < size(b); });
-    const auto part = static_cast<LatencyPart>(longest - parts.begin());
-    if (part == LatencyPart::network || longest->mean * 4 < latency || longest->mean > 2 * latency) continue;
-    const bool lingers = part == LatencyPart::client_queue &&
-                         longest->mean <= analyzer.index.producer_spec(producer).config.linger + 1ms;
-    explanation = {.cause = lingers ? Cause::linger_for_a_full_batch : kCauses[static_cast<std::size_t>(part)],
-                   .reasons = {{"split." + std::string{name(part)}, {{"time", longest->mean}}}}};
-    // This part also holds the time in which the leader verifies a transaction with its coordinator.
-    if (part == LatencyPart::replication && !analyzer.index.producer_spec(producer).transactional_id.empty())
-      explanation = {.reasons = {{"split.verification", {{"time", longest->mean}}}}};
+      Cause::unknown,     Cause::unknown,          Cause::far_away,
+      Cause::busy_broker, Cause::unknown,          Cause::isr_waits_for_the_slowest,
+      Cause::unknown,     Cause::compression_time, Cause::quota_exceeded};
+  const bool replicates = explanation.cause == Cause::isr_waits_for_the_slowest && explanation.impairments.empty();
+  if (explanation.cause != Cause::unknown && explanation.cause != Cause::far_away && !replicates) return;
+  const SplitFigures* parts = find_figures(analyzer.result.latency_split, analyzer.index.host_fact(producer).name);
+  if (parts == nullptr) return;
+  const auto size = [&](const LatencyFigures& part) { return median ? part.p50 : part.p99; };
+  const LatencyFigures* longest = nullptr;
+  for (const LatencyFigures& part : *parts)
+    if (static_cast<LatencyPart>(&part - parts->data()) != LatencyPart::network &&
+        (longest == nullptr || size(part) > size(*longest)))
+      longest = &part;
+  // An outage dominates a mean, although it does not affect the median.
+  if (size(*longest) * 5 < latency * 2 || longest->mean * 5 < latency || longest->mean > 2 * latency) return;
+  const auto part = static_cast<LatencyPart>(longest - parts->data());
+  if (replicates) {  // the earlier requests wait for the same followers
+    if (part == LatencyPart::broker_queue)
+      Analyzer::cite(explanation, {"split.broker_queue", {{"time", longest->mean}}});
+    return;
+  }
+  const ProducerSpec& spec = analyzer.index.producer_spec(producer);
+  // This part also holds the time in which the leader verifies a transaction with its coordinator.
+  const bool verifies = part == LatencyPart::replication && !spec.transactional_id.empty();
+  Explanation measured{
+      .cause = verifies ? Cause::unknown : kCauses[static_cast<std::size_t>(part)],
+      .reasons = {{verifies ? "split.verification" : "split." + std::string{name(part)}, {{"time", longest->mean}}}}};
+  if (part == LatencyPart::client_queue) {
+    const bool lingers = size(*longest) <= spec.config.linger + spec.config.linger / 4 + 1ms;
+    const Message limit = lingers
+                              ? analyzer.index.describe(Wait{
+                                    .kind = WaitKind::linger, .host = producer, .limit = spec.config.linger.count()})
+                              : in_flight_clause(analyzer, producer);
+    Analyzer::cite(measured, limit);
+    if (limit) measured.cause = lingers ? Cause::linger_for_a_full_batch : Cause::one_round_trip_at_a_time;
+  }
+  const LatencyFigures& network = (*parts)[static_cast<std::size_t>(LatencyPart::network)];
+  if (size(network) * 5 >= latency * 2) {
+    Analyzer::cite(measured, {"split.network", {{"time", network.mean}}});
+    measured.lesser_causes = {Cause::far_away};
+    if (measured.cause == Cause::unknown) return;
+  }
+  explanation = std::move(measured);
+}
+
+// Before KIP-794, a slow leader attracts the records without a key.
+void cite_sticky_skew(const Analyzer& analyzer, HostIndex producer, Explanation& explanation) {
+  const ProducerSpec& spec = analyzer.index.producer_spec(producer);
+  const Release release = spec.config.client.rules.release;
+  if (explanation.impairments.empty() || release < Release{2, 4} || !(release < Release{3, 3}) ||
+      spec.config.client.is_librdkafka() || spec.key.kind != KeySpec::Kind::none ||
+      spec.partition.kind != PartitionChoice::Kind::partitioner || spec.topics.size() > 1)
+    return;
+  const Impairment& fault = analyzer.facts.impairments[*explanation.impairments.begin()];
+  const ProducerHistory& history = *analyzer.index.view.history().producer(producer);
+  const std::int64_t partitions = std::ssize(history.by_partition);
+  for (const auto& [tp, counts] : history.by_partition) {
+    const PartitionRegistration* partition = analyzer.index.registration(tp, fault.begin.at);
+    if (blocks_messages(fault.kind) || partition == nullptr || !partition->leader.known() ||
+        analyzer.index.host_of(partition->leader) != fault.host ||
+        2 * counts.acked * partitions < 3 * history.counts.acked)
+      continue;
+    explanation.cause = Cause::sticky_partitioner_skew;
+    explanation.lead = "reason.sticky-skew";
+    return Analyzer::cite(explanation, {explanation.lead,
+                                        {{"percent", counts.acked * 100 / history.counts.acked},
+                                         {"partition", analyzer.index.name(tp)},
+                                         {"partitions", partitions}}});
   }
 }
 
-// A group waits only for records that are in a log. If they spent nearly all their time in the backlog of a producer
-// that reached the run's bottleneck, the group's own short waits do not explain the end-to-end latency.
+// A group waits only for records that are in a log. If they spent nearly all their time in the backlog of a
+// producer, the group's own short waits do not explain the end-to-end latency.
 void explain_by_producer(const Analyzer& analyzer, std::int32_t group, Finding& finding) {
   const Cause cause = finding.explanation.cause;
-  if (!analyzer.result.bottleneck || (cause != Cause::unknown && cause != Cause::far_away &&
-                                      cause != Cause::small_fetches && cause != Cause::full_links))
-    return;
+  const bool transport = cause == Cause::far_away || cause == Cause::small_fetches || cause == Cause::full_links;
+  if (cause != Cause::unknown && !(transport && analyzer.result.bottleneck)) return;
   const std::vector<ReadProgress>& progress = analyzer.facts.waits.progress;
   for (const auto& [host, producer] : analyzer.index.view.history().producers()) {
     bool feeds_group = false;
@@ -86,7 +239,8 @@ void explain_by_producer(const Analyzer& analyzer, std::int32_t group, Finding& 
       if (produced.kind == finding.kind && produced.scope == finding.scope &&
           produced.client == analyzer.index.host_fact(host).name &&
           std::abs(produced.amount - finding.amount) < finding.amount / 5) {
-        finding.explanation = produced.explanation;
+        std::tie(finding.explanation, finding.from, finding.to) =
+            std::tie(produced.explanation, produced.from, produced.to);
         return;
       }
   }
@@ -97,19 +251,24 @@ void add_latency(Analyzer& analyzer, const std::string& client, const std::strin
   using enum Finding::Scope;
   const bool produce = wait_kind == WaitKind::produce;
   const auto find = [&](SymptomKind kind, Finding::Scope scope, Duration value, std::string_view id, Duration notable) {
-    std::vector<WaitWindow> windows = windows_of_latency(analyzer, analyzer.roots(wait_kind, owner), value, scope);
     // After its failover, a group does not wait for the records of the first cluster.
-    if (const MovedClient* moved = produce ? nullptr : moved_client(analyzer.index.view, client)) {
-      std::erase_if(windows, [&](const WaitWindow& window) { return window.from >= moved->at; });
-      for (WaitWindow& window : windows) window.to = std::min(window.to, moved->at);
-    }
-    Finding finding = finding_over_windows(analyzer, kind, client, windows, value);
-    finding.symptom = {id, {{"client", label}}};
-    finding.amount = value.count();
-    finding.scope = scope;
+    const MovedClient* moved = produce ? nullptr : moved_client(analyzer.index.view, client);
+    DelayedRecords records{analyzer, latency, scope, value, moved == nullptr ? kNever : moved->at};
+    for (const WaitRoot* root : analyzer.roots(wait_kind, owner))
+      if (const std::int64_t count = records_of(analyzer, client, analyzer.wait(root->wait)); count > 0)
+        records.add(*root, count);
+    Finding finding{.kind = kind,
+                    .client = client,
+                    .symptom = {id, {{"client", label}}},
+                    .amount = value.count(),
+                    .from = kStart,
+                    .to = kStart,
+                    .scope = scope};
+    records.explain(finding);
     finding.stamp = {std::min(analyzer.facts.traffic_end.at, analyzer.facts.end.at), 0};
     if (produce) explain_by_parts(analyzer, static_cast<HostIndex>(owner), value, scope == median, finding.explanation);
     if (!produce && kind == SymptomKind::latency) explain_by_producer(analyzer, owner, finding);
+    if (produce) cite_sticky_skew(analyzer, static_cast<HostIndex>(owner), finding.explanation);
     explain_by_compression(analyzer, finding);
     const Cause cause = finding.explanation.cause;
     const bool expected = cause == Cause::unknown || cause == Cause::reader_came_late ||
@@ -128,22 +287,6 @@ void add_latency(Analyzer& analyzer, const std::string& client, const std::strin
 }
 
 }  // namespace
-
-Finding finding_over_windows(const Analyzer& analyzer, SymptomKind kind, const std::string& client,
-                             const std::vector<WaitWindow>& windows, Duration latency) {
-  Finding finding{.kind = kind,
-                  .client = client,
-                  .symptom = {},
-                  .to = kStart,
-                  .explanation = explain_waits(analyzer, windows, false, latency)};
-  for (const WaitWindow& window : windows) {
-    finding.from = std::min(finding.from, window.from);
-    finding.to = std::max(finding.to, window.to);
-  }
-  if (windows.empty()) finding.from = kStart;
-  finding.stamp = {finding.from, 0};
-  return finding;
-}
 
 void find_latency(Analyzer& analyzer) {
   const History& history = analyzer.index.view.history();

@@ -234,7 +234,8 @@ class LossAnalysis {
       explanation_.cause = ack_.acks == 0 ? Cause::acked_by_the_socket : Cause::acked_by_leader_alone;
     if (ack_.acks == -1 && ack_.isr == 1) explanation_.cause = Cause::isr_shrunk_to_one;
     cite_successor("loss.not-replicated");
-    // The successor may have been kept from fetching when the records were written.
+    // The successor may have been kept from fetching when the records were written, unless the leader was cut off.
+    if (analyzer_.index.outage_of(ack_.broker, acked_, acked_)) return;
     if (const ImpairmentId fault = analyzer_.index.outage_of(successor.broker, acked_, acked_))
       analyzer_.cite(explanation_, fault);
     else

@@ -145,10 +145,31 @@ class PositionAnalysis {
     Analyzer::cite(explanation, {"position.committed", {{"last", position_.last_commit}}});
   }
 
+  // The abort of the transaction that held the member's offsets, if that came before the member lost its partitions.
+  DecisionId timed_out_transaction(const Handover& previous) const {
+    const std::optional<HostIndex> producer = analyzer_.index.host_fact(previous.member).instance;
+    if (!producer) return std::nullopt;
+    const Instant stopped = previous.impairment && analyzer_.facts.impairments[*previous.impairment].entry
+                                ? analyzer_.facts.impairments[*previous.impairment].begin.at
+                            : previous.decision ? analyzer_.facts.decisions[*previous.decision].stamp.at
+                                                : previous.stamp.at;
+    for (const std::size_t id : analyzer_.decisions_about(*producer)) {
+      const DecisionFact& fact = analyzer_.facts.decisions[id];
+      const bool after_commit = position_.last_commit == kNever || fact.stamp.at > position_.last_commit;
+      if (fact.decided.decision == Decision::transaction_timed_out && after_commit && fact.stamp.at < stopped)
+        return id;
+    }
+    return std::nullopt;
+  }
+
   void explain_handover(Explanation& explanation, const Handover& previous) const {
     explanation.evidence.insert(previous.stamp.event);
     explanation.host = previous.member;
-    if (previous.decision) {
+    if (const DecisionId abort = timed_out_transaction(previous)) {
+      explanation.cause = Cause::transaction_timed_out;
+      explanation.host = analyzer_.index.host_fact(previous.member).instance;
+      analyzer_.cite_decision(explanation, abort);
+    } else if (previous.decision) {
       explanation.cause = cause_of(analyzer_.facts, previous.decision);
       if (explanation.cause == Cause::unknown) explanation.cause = Cause::rebalance_before_the_next_commit;
       analyzer_.cite_decision(explanation, previous.decision);

@@ -67,17 +67,22 @@ void cite_lock_holder(const FactIndex& index, Explanation& explanation, const Sh
                       Duration lock) {
   const Instant at = incident.first.at, from = at - lock;
   const std::size_t known = explanation.reasons.size();
-  // A short fault that ended well before the expiry only overlaps the lock.
-  const auto cite_if_decisive = [&](ImpairmentId id) {
-    if (!id) return;
+  // A fault is no cause if the member's work outlasts the lock anyway.
+  const SlowWork slow = slow_work(index, {member}, from, at);
+  const bool outlasts = slow.attempts > 0 && slow.longest->time >= lock;
+  const auto cite_if_in_force = [&](ImpairmentId id) {
+    if (!id || outlasts) return;
     const Impairment& fault = index.facts.impairments[*id];
     if (fault.end.at >= at - 1s || 2 * (fault.end.at - std::max(fault.begin.at, from)) >= lock)
       cite_fault(index, explanation, id);
   };
-  cite_if_decisive(index.outage_of(member, from, at));
+  // A member that shuts down finishes its work first, as it would have done anyway.
+  if (const ImpairmentId outage = index.outage_of(member, from, at);
+      outage && index.facts.impairments[*outage].kind != ImpairmentKind::shut_down)
+    cite_if_in_force(outage);
   Analyzer::cite(explanation, slow_activity(index, member, from, at));
   for (const ImpairmentKind kind : {ImpairmentKind::sleeping, ImpairmentKind::slow_processing})
-    cite_if_decisive(fault_between(index, kind, member, from, at));
+    cite_if_in_force(fault_between(index, kind, member, from, at));
   const Duration per_record = mean_time(index.view.consumer_driver(member)->member.process);
   if (explanation.reasons.size() == known && per_record > Duration{} && incident.offsets.size() > lock / per_record)
     Analyzer::cite(explanation,
@@ -279,7 +284,14 @@ void explain_share_throughput(const Analyzer& analyzer, std::int32_t group, Expl
   constexpr Duration kMinSpan = 5s;
   if (explanation.cause != Cause::reader_too_slow) return;
   to = std::min(to, analyzer.facts.traffic_end.at);
-  from = std::min(from, to - 30s);
+  Instant earliest = std::min(from, to) - 30s;
+  for (const auto& [tp, partition] :
+       analyzer.index.view.share_history(analyzer.index.group_spec(group).name)->partitions)
+    if (partition.started.at < to) earliest = std::max(earliest, partition.started.at + 1ns);
+  const Span growth = growth_of_backlog(analyzer.facts.waits, group, std::nullopt, {from, to}, earliest);
+  const bool grew = growth.end - growth.begin >= kMinSpan;
+  from = grew ? growth.begin - 1ns : std::min(from, to - 30s);
+  if (grew) to = growth.end;
   Duration span{};
   std::int64_t written = 0, completed = 0, backlog = 0;
   for (const ReadProgress& progress : analyzer.facts.waits.progress) {
@@ -301,13 +313,16 @@ void explain_share_throughput(const Analyzer& analyzer, std::int32_t group, Expl
   }
   if (span < kMinSpan || completed <= 0) return;
   // Acknowledgements arrive in steps, so a small difference is no growth.
-  if (written * 4 <= completed * 5) {
+  if (!grew || written * 4 <= completed * 5) {
     if (backlog * 10 < completed) explanation.cause = Cause::worked_through_first;
     return;
   }
   const auto rate = [span](std::int64_t records) { return Rate{records * 1'000'000 / (span / 1ms)}; };
   explanation.cause = Cause::share_group_too_slow;
-  explanation.reasons.push_back({"reason.share.rates", {{"consumed", rate(completed)}, {"written", rate(written)}}});
+  explanation.reasons.push_back(
+      {"reason.share.rates",
+       {{"consumed", rate(completed)}, {"written", rate(written)}, {"from", growth.begin}, {"to", growth.end}}});
+  explanation.detail = explanation.reasons.back().id();
 }
 
 void name_share_groups(const FactIndex& index, Message& message) {

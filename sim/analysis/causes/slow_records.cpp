@@ -126,6 +126,12 @@ void explain_by_slow_records(const Analyzer& analyzer, const std::vector<WaitWin
     });
     for (; entry != backlog.end() && samples[entry->sample].at <= window.to; ++entry)
       delay = std::max(delay, entry->age);
+    // A record can also wait behind the backlog that an earlier slow record has left.
+    while (entry != backlog.begin() && std::prev(entry)->age * 2 >= delay && delay > Duration{} &&
+           (entry == backlog.end() || std::prev(entry)->sample + 1 == entry->sample ||
+            samples[entry->sample].at > window.to))
+      --entry;
+    if (entry != backlog.end()) from = std::min(from, samples[entry->sample].at - entry->age);
   }
   const SlowWork work = slow_work(analyzer.index, {*explanation.host}, from, to);
   if (work.attempts == 0) return;

@@ -5,6 +5,8 @@
 #include "core/protocol/catalogue.hpp"
 #include "sim/analysis/causes/analyzer.hpp"
 #include "sim/analysis/causes/outage_windows.hpp"
+#include "sim/analysis/causes/wait_steps.hpp"
+#include "sim/record/result/reasons.hpp"
 #include "sim/run/check/pauses.hpp"
 #include "sim/run/history/history.hpp"
 #include "sim/scenario/model/scenario.hpp"
@@ -54,7 +56,8 @@ void cite_changes(const Analyzer& analyzer, Explanation& explanation, std::int32
     explanation.evidence.insert({rebalance.begin.event, rebalance.end.event});
     if (std::exchange(triggered, true) || !rebalance.trigger) continue;
     const Message trigger = describe_trigger(analyzer, rebalance);
-    Analyzer::cite(explanation, {"reason.rebalance-trigger", {{"at", rebalance.begin.at}, {"trigger", trigger}}});
+    Analyzer::cite(explanation,
+                   {"reason.rebalance-trigger", {{"at", rebalance.begin.at}, {"trigger", conjunction({trigger})}}});
   }
 }
 
@@ -144,14 +147,11 @@ void find_write_outages(Analyzer& analyzer) {
 void find_consumer_stalls(Analyzer& analyzer, std::int32_t group) {
   const std::string& name = analyzer.index.group_spec(group).name;
   std::size_t number = 0;
-  for (const OutageWindow& window : outage_windows(analyzer.index.view, name)) {
-    Finding finding = stall_finding(analyzer, SymptomKind::outage, name, WaitKind::consume, group, window);
+  const Instant start = group_start(analyzer, group);
+  for (OutageWindow& window : outage_windows(analyzer.index.view, name)) {
     // The time before a group starts is no outage of the group.
-    if (const Instant start = group_start(analyzer, group); start > window.begin && start < window.end - kLongStall) {
-      OutageWindow since_start = window;
-      since_start.begin = start;
-      finding = stall_finding(analyzer, SymptomKind::outage, name, WaitKind::consume, group, since_start);
-    }
+    if (start > window.begin && start < window.end) window.begin = start;
+    Finding finding = stall_finding(analyzer, SymptomKind::outage, name, WaitKind::consume, group, window);
     finding.symptom = {"finding.consumer-stall", {{"group", name}}};
     finding.number = ++number;
     const bool busy = has_property(finding.explanation.cause, CauseProperty::consumer_busy);
@@ -256,7 +256,10 @@ void find_blocked_calls(Analyzer& analyzer, const WaitRoot& root) {
                        {{"client", analyzer.index.name(call.host)}, {"call", method}}};
     if (analyzer.index.uses_librdkafka(call.host) && static_cast<BlockingCall>(call.limit) == BlockingCall::send)
       finding.symptom = {"finding.waits-for-queue", {{"client", analyzer.index.name(call.host)}}};
-    if (method.empty()) finding.explanation.cause = Cause::application_stood_still;
+    if (method.empty()) {
+      finding.explanation.cause = Cause::application_stood_still;
+      if (finding.explanation.reasons.empty()) finding.explanation.reasons = {{"reason.no-call"}};
+    }
     finding.stamp = stall_stamp(analyzer, finding.explanation, finding.from, end);
     finding.weight = finding.explanation.cause == Cause::client_not_running ? 0 : last.age >= kLongStall ? 87 : 55;
     analyzer.add(std::move(finding));

@@ -6,6 +6,7 @@
 #include "core/protocol/catalogue.hpp"
 #include "sim/analysis/causes/analyzer.hpp"
 #include "sim/analysis/causes/share_groups.hpp"
+#include "sim/record/recorder/activity.hpp"
 #include "sim/run/world/consumer_driver.hpp"
 #include "sim/scenario/model/scenario.hpp"
 
@@ -137,37 +138,79 @@ void name_bottleneck(const FactIndex& index, const GroupLoad& load, std::int64_t
 
 }  // namespace
 
+Span growth_of_backlog(const WaitFacts& waits, std::int32_t group, std::optional<HostIndex> member, Span during,
+                       Instant earliest) {
+  std::map<Instant, std::int64_t> totals;
+  for (const ReadProgress& progress : waits.progress) {
+    if (progress.group != group) continue;
+    auto point = std::partition_point(progress.points.begin(), progress.points.end(),
+                                      [&](const ProgressPoint& earlier) { return earlier.at < earliest; });
+    for (; point != progress.points.end() && point->at <= during.end; ++point)
+      if (point->position >= 0 && (!member || point->owner == member))
+        totals[point->at] += point->log_end - point->position;
+  }
+  if (totals.empty()) return {during.end, during.end};
+  const auto is_smaller = [](const auto& a, const auto& b) { return a.second < b.second; };
+  // The backlog may have peaked earlier, but not before it last was small.
+  auto first = totals.upper_bound(during.begin);
+  if (first != totals.begin()) --first;
+  const std::int64_t small = std::max_element(first, totals.end(), is_smaller)->second / 10;
+  while (first != totals.begin() && first->second > small) --first;
+  const auto peak = std::max_element(first, totals.end(), is_smaller);
+  const std::int64_t lowest = std::min_element(first, std::next(peak), is_smaller)->second;
+  auto start = peak;
+  while (start->second > lowest + (peak->second - lowest) / 10) --start;
+  return {start->first, peak->first};
+}
+
 void explain_throughput(const Analyzer& analyzer, Explanation& explanation, Instant from, Instant to) {
-  constexpr Duration kMinSpan = 5s;
+  constexpr Duration kMinSpan = 3s;
   if (explanation.cause != Cause::reader_too_slow && explanation.cause != Cause::few_records_per_poll) return;
   const HostIndex member = *explanation.host;
   const std::int32_t group = analyzer.index.host_fact(member).spec;
   if (analyzer.index.group_spec(group).share()) return explain_share_throughput(analyzer, group, explanation, from, to);
   const std::int64_t per_poll = analyzer.index.group_spec(group).prototype.config.max_poll_records;
   to = std::min(to, analyzer.facts.traffic_end.at);
-  from = steady_since(analyzer.facts.waits, group, member, std::min(from, to - 30s), to);
-  GroupLoad load;
-  for (const ReadProgress& progress : analyzer.facts.waits.progress)
-    if (progress.group == group) add_partition(load, progress, member, from, to);
+  const Instant steady = steady_since(analyzer.facts.waits, group, member, std::min(from, to) - 30s, to);
+  const Span growth = growth_of_backlog(analyzer.facts.waits, group, member, {from, to}, steady);
+  GroupLoad load, whole;
+  for (const ReadProgress& progress : analyzer.facts.waits.progress) {
+    if (progress.group != group) continue;
+    add_partition(load, progress, member, growth.begin - 1ns, growth.end);
+    add_partition(whole, progress, member, std::max(steady, std::min(from, to - 5s)), to);
+  }
   // A member that spends its time once for each poll advances by a whole poll at a time.
   const bool by_record = explanation.cause == Cause::reader_too_slow &&
                          analyzer.index.view.consumer_driver(member)->member.process_poll.is_zero();
-  const bool grows = load.span >= kMinSpan && ((load.consumed > 0 && load.written - load.consumed > per_poll) ||
-                                               (by_record && falls_behind(load.written, load.consumed)));
+  // A backlog also grows while a member gets no records.
+  const Duration work = mean_time(analyzer.index.view.consumer_driver(member)->member.process) * load.consumed;
+  const bool grows = load.span >= kMinSpan && (!by_record || work == Duration{} || 2 * work >= load.span) &&
+                     ((load.consumed > 0 && load.written - load.consumed > per_poll) ||
+                      (by_record && falls_behind(load.written, load.consumed)));
   if (!grows) {
-    if (load.backlog > per_poll) return;
+    if (whole.backlog > per_poll) return;
     explanation.cause = explanation.cause == Cause::reader_too_slow ? Cause::worked_through_first : Cause::not_polling;
     return;
   }
-  if (by_record && !explanation.reasons.empty()) name_busy_members(analyzer, group, from, to, explanation);
+  // The rates name their own period, so the time of a single step says nothing more.
+  if (const MessageArgument* step =
+          explanation.reasons.size() == 1 ? explanation.reasons.front().find("reason") : nullptr)
+    explanation.reasons = std::vector<Message>{step->messages};
+  if (by_record && !explanation.reasons.empty())
+    name_busy_members(analyzer, group, growth.begin, growth.end, explanation);
   explanation.reasons.push_back({by_record || load.consumed >= 10 * per_poll ? "reason.rates" : "reason.inflow",
                                  {{"member", analyzer.index.name(member)},
                                   {"consumed", load.rate(load.consumed)},
-                                  {"written", load.rate(load.written)}}});
+                                  {"written", load.rate(load.written)},
+                                  {"from", growth.begin},
+                                  {"to", growth.end}}});
+  explanation.detail = explanation.reasons.back().id();
   std::int64_t members = std::ssize(load.owners);
   for (const RebalanceFact& rebalance : analyzer.facts.groups[static_cast<std::size_t>(group)].rebalances)
     if (rebalance.end.at <= to) members = rebalance.members;
   if (explanation.cause == Cause::reader_too_slow) name_bottleneck(analyzer.index, load, members, explanation);
+  if (explanation.reasons.back().id() != explanation.detail)
+    explanation.lead = std::exchange(explanation.detail, explanation.reasons.back().id());
   if (explanation.cause != Cause::reader_too_slow) return;
   for (const FailureFact& failure : analyzer.facts.failures)
     if (cause_of(analyzer.facts, failure.rejection) == Cause::group_is_full &&

@@ -6,11 +6,12 @@
 #include "core/protocol/catalogue.hpp"
 #include "core/protocol/metadata_records.hpp"
 #include "sim/analysis/causes/analyzer.hpp"
-#include "sim/analysis/causes/prefetch_order.hpp"
 #include "sim/analysis/causes/operations/quotas.hpp"
 #include "sim/analysis/causes/operations/schemas.hpp"
+#include "sim/analysis/causes/prefetch_order.hpp"
 #include "sim/analysis/causes/slow_records.hpp"
 #include "sim/analysis/causes/wait_rules.hpp"
+#include "sim/record/result/reasons.hpp"
 #include "sim/run/history/history.hpp"
 #include "sim/run/world/consumer_driver.hpp"
 #include "sim/scenario/model/admin_verbs.hpp"
@@ -29,16 +30,18 @@ constexpr WaitKind kRoundTripWaits[] = {WaitKind::in_flight_limit, WaitKind::com
 
 class ChainAnalysis {
  public:
-  ChainAnalysis(const Analyzer& analyzer, const WaitChain& chain, Instant at)
-      : analyzer_{analyzer}, chain_{chain}, at_{at} {
-    if (const Wait& last = analyzer.wait(chain.back()); last.kind == WaitKind::impaired)
+  ChainAnalysis(const Analyzer& analyzer, WaitChain chain, Instant at, Instant until)
+      : analyzer_{analyzer}, chain_{std::move(chain)}, at_{at} {
+    if (const Wait& last = analyzer.wait(chain_.back()); last.kind == WaitKind::impaired)
       fault_ = &analyzer.facts.impairments[static_cast<std::size_t>(last.impairment)];
+    skip_unneeded_controller(until);
   }
 
   Explanation explain() {
     if (const SlowWork slow = slow_record_during_freeze(); slow.attempts > 0) {
       explanation_ = {.cause = Cause::slow_record, .host = slow.consumer, .partition = slow.longest->record.partition};
       cite_slow_work(analyzer_.index, slow, explanation_);
+      choose_lead_and_detail();
       return explanation_;
     }
     throttle_ = follower_throttle();
@@ -51,6 +54,7 @@ class ChainAnalysis {
       else if (is_worth_citing(wait))
         Analyzer::cite(explanation_, describe(wait));
     }
+    analyzer_.cite(explanation_, leader_fault_);
     if (const Wait* deciding = deciding_state()) {
       const WaitRule* rule = wait_rule(deciding->kind);
       explanation_.cause = rule != nullptr                          ? rule->cause
@@ -60,17 +64,21 @@ class ChainAnalysis {
         explanation_.host = deciding->kind == WaitKind::follower ? deciding->peer : deciding->host;
       explanation_.partition = deciding->partition;
       if (deciding == control_state()) explanation_.partition = last_partition();
+      explanation_.lead = describe(*deciding).id();
       refine(*deciding);
     }
     if (throttle_) explanation_.cause = Cause::reassignment_throttled;
     analyzer_.cite_decision(explanation_, throttle_);
+    const Cause of_state = explanation_.cause;
     if (fault_ != nullptr) blame_fault();
     if (fault_ == nullptr) explain_load(analyzer_, chain_, explanation_);
+    if (explanation_.cause != of_state) explanation_.lead = {};
     if (const DecisionId too_old = outdated_software()) {
       explanation_.cause = Cause::version_too_old;
       analyzer_.cite_decision(explanation_, too_old);
     }
     cite_abandoned_membership();
+    cite_permanent_failure();
     if (fault_ != nullptr && find(WaitKind::retransmission) && fault_->end.at <= at_)
       Analyzer::cite(explanation_, {"reason.healed", {{"at", fault_->end.at}}}, fault_->end);
     const Wait* coordinator = find(WaitKind::coordinator);
@@ -78,10 +86,41 @@ class ChainAnalysis {
       cite_deleted_input(analyzer_, explanation_, coordinator->host, at_);
     if (coordinator != nullptr && coordinator->error != ErrorCode::NONE && explanation_.cause == Cause::unknown)
       explanation_.cause = Cause::coordinator_unavailable;
+    choose_lead_and_detail();
     return explanation_;
   }
 
  private:
+  // A working controller does nothing until the leader's session expires. If the leader returns or the wait ends before
+  // that, the chain ends in the leader's own fault.
+  void skip_unneeded_controller(Instant until) {
+    const auto failover = std::find_if(chain_.begin(), chain_.end(),
+                                       [&](WaitId id) { return analyzer_.wait(id).kind == WaitKind::failover; });
+    if (chain_.end() - failover < 2) return;
+    const Wait& wait = analyzer_.wait(*failover);
+    const WaitKind next = analyzer_.wait(failover[1]).kind;
+    const ImpairmentId outage = analyzer_.index.outage_of(wait.host, at_, at_);
+    if (!outage || (next != WaitKind::controller && next != WaitKind::fresh_session)) return;
+    const Impairment& fault = analyzer_.facts.impairments[*outage];
+    const Instant back = ends_process(fault.kind) ? until : std::min(until, fault.end.at);
+    if (fault.kind == ImpairmentKind::shut_down || back - fault.begin.at >= Duration{wait.limit} * 3 / 4) return;
+    chain_.erase(failover + 1, chain_.end());
+    leader_fault_ = outage;
+    fault_ = &fault;
+  }
+
+  // The deciding state leads, or else the deepest one. The detail is the deepest of the others.
+  void choose_lead_and_detail() {
+    std::vector<std::string_view> states;
+    for (const Message& clause : explanation_.reasons)
+      if (!names_fault(clause) && clause.id() != "reason.healed") states.push_back(clause.id());
+    if (states.empty()) return;
+    if (std::count(states.begin(), states.end(), explanation_.lead) == 0) explanation_.lead = states.back();
+    std::erase(states, explanation_.lead);
+    if (std::count(states.begin(), states.end(), explanation_.detail) == 0)
+      explanation_.detail = states.empty() ? "" : states.back();
+  }
+
   const Wait* find(WaitKind kind) const {
     for (const WaitId id : chain_)
       if (analyzer_.wait(id).kind == kind) return &analyzer_.wait(id);
@@ -176,6 +215,9 @@ class ChainAnalysis {
     // Without a rebalance, the coordinator does not wait for the member.
     if (wait.kind == WaitKind::rejoin && !wait.consumer_protocol && !find(WaitKind::rebalance))
       return {"reason.not-joined", {{"host", analyzer_.index.name(wait.host)}}};
+    // The coordinator ends a transaction without its producer.
+    if (wait.kind == WaitKind::coordinator && find(WaitKind::transaction) && !find(WaitKind::call))
+      return {"reason.transaction-not-ended", {{"partition", analyzer_.index.name(wait.partition)}}};
     if (wait.kind == WaitKind::transaction && fault_ == nullptr)
       wait.limit = 0;  // its producer ends it, not the timeout
     return analyzer_.index.describe(wait);
@@ -254,6 +296,16 @@ class ChainAnalysis {
         return;
       case WaitKind::unreadable_record:
         return explanation_.append(explain_schema_failure(analyzer_, wait.host, at_));
+      case WaitKind::share_lock_limit:
+        if (wait.observed == 0) return;
+        explanation_.detail = "reason.share.large-polls";
+        return Analyzer::cite(explanation_, {explanation_.detail,
+                                             {{"records", wait.observed},
+                                              {"members", (wait.limit + wait.observed - 1) / wait.observed}}});
+      case WaitKind::produce_quota:
+      case WaitKind::fetch_quota:
+      case WaitKind::request_quota:
+        return Analyzer::cite(explanation_, describe_shared_quota(analyzer_.index, wait));
       case WaitKind::bandwidth:
         return cite_reassignment(wait);
       case WaitKind::listener:
@@ -352,6 +404,24 @@ class ChainAnalysis {
     explanation_.reasons.insert(explanation_.reasons.begin(), parts == nullptr ? described : parts->messages.front());
   }
 
+  // A member that waits for nothing may have had an error from which it cannot recover.
+  void cite_permanent_failure() {
+    const Wait& last = analyzer_.wait(chain_.back());
+    if (fault_ != nullptr || explanation_.cause != Cause::unknown || !has_host(last.kind)) return;
+    for (const FailureFact& failure : analyzer_.facts.failures) {
+      if (!failure.permanent || failure.host != last.host || failure.stamp.at > at_) continue;
+      const ImpairmentId stop = analyzer_.index.outage_of(last.host, failure.stamp.at, at_);
+      if (stop && ends_process(analyzer_.facts.impairments[*stop].kind)) continue;
+      explanation_ = {.cause = Cause::fatal_client_error, .host = last.host, .lead = "reason.fatal-error"};
+      Analyzer::cite(
+          explanation_,
+          {"reason.fatal-error",
+           {{"host", analyzer_.index.name(last.host)}, {"exception", failure.exception}, {"at", failure.stamp.at}}},
+          failure.stamp);
+      return explanation_.append(explain_lost_group(analyzer_, failure));
+    }
+  }
+
   void refine_session(const Wait& wait) {
     if (fault_ == nullptr) return;
     if (wait.consumer_protocol && wait.kind == WaitKind::session && fault_->kind == ImpairmentKind::shut_down)
@@ -409,9 +479,12 @@ class ChainAnalysis {
     const bool awaited = reconciles || find(WaitKind::rebalance);
     if (const Wait* root = find(WaitKind::consume); root != nullptr && !awaited && wait.kind == WaitKind::processing)
       cite_shared_prefetch_queue(analyzer_.index, *root, wait.host, at_, explanation_);
-    if (awaited)
+    if (awaited) {
       explanation_.cause =
           reconciles ? Cause::busy_member_delays_reconciliation : Cause::busy_member_holds_the_rebalance;
+      if (const Wait* member = rejoin != nullptr ? rejoin : find(WaitKind::revocation))
+        explanation_.detail = std::exchange(explanation_.lead, describe(*member).id());
+    }
     for (const std::size_t id : analyzer_.decisions_about(wait.host)) {
       const DecisionFact& fact = analyzer_.facts.decisions[id];
       const Cause cause = cause_of(analyzer_.facts, id);
@@ -512,9 +585,10 @@ class ChainAnalysis {
   }
 
   const Analyzer& analyzer_;
-  const WaitChain& chain_;
+  WaitChain chain_;
   Instant at_;
   DecisionId throttle_;
+  ImpairmentId leader_fault_;  // it takes the place of the chain's end
   const Impairment* fault_ = nullptr;
   Explanation explanation_;
 };
@@ -535,8 +609,8 @@ Message failing_record(const Analyzer& analyzer, HostIndex member) {
   return record;
 }
 
-Explanation explain_chain(const Analyzer& analyzer, const WaitChain& chain, Instant at) {
-  return ChainAnalysis{analyzer, chain, at}.explain();
+Explanation explain_chain(const Analyzer& analyzer, const WaitChain& chain, Instant at, Instant until) {
+  return ChainAnalysis{analyzer, chain, at, until}.explain();
 }
 
 }  // namespace kafkasim::sim

@@ -11,6 +11,7 @@
 #include "sim/analysis/causes/share_groups.hpp"
 #include "sim/analysis/story/narration.hpp"
 #include "sim/common/text/number_format.hpp"
+#include "sim/record/result/reasons.hpp"
 #include "sim/scenario/model/control_verbs.hpp"
 
 namespace kafkasim::sim {
@@ -171,7 +172,7 @@ bool covers_event(const StoryLine& line, std::uint64_t event) {
 std::size_t rows_of(const StoryLine& line) {
   constexpr std::size_t kColumns = 96;
   std::size_t columns = width(line.text());
-  if (line.reason) columns += 4 + width(line.reason.text());
+  if (line.reason) columns += 4 + width(reason_text(line.reason));
   if (!line.entry.empty()) columns += 5 + width(line.entry);
   return 1 + columns / (kColumns + 1);
 }

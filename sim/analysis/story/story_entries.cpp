@@ -77,7 +77,7 @@ class EntryMessages {
         scenario_{index.view.scenario()},
         number_{entry},
         entry_{scenario_.timeline[entry]},
-        state_{index.view.timeline().entries[entry]} {}
+        state_{first_state(index, entry)} {}
 
   Message action() const {
     Message message = entry_.verb().admin_request   ? admin_request()
@@ -313,10 +313,18 @@ class EntryMessages {
   const Scenario& scenario_;
   std::size_t number_;
   const Entry& entry_;
-  const EntryState& state_;
+  const EntryState state_;
 };
 
 }  // namespace
+
+EntryState first_state(const FactIndex& index, std::size_t entry) {
+  EntryState state = index.view.timeline().entries[entry];
+  if (index.view.scenario().timeline[entry].when.kind != When::Kind::every) return state;
+  for (const ActionFact& action : index.facts.actions)
+    if (action.entry == entry && !action.hosts.empty()) state.hosts = action.hosts;
+  return state;
+}
 
 Message action_message(const FactIndex& index, std::size_t entry) { return EntryMessages{index, entry}.action(); }
 

@@ -130,7 +130,7 @@ void narrate_action(Narration& story, const ActionFact& action) {
   StoryLine& line =
       story.add(action.stamp, verb.fault ? StoryKind::fault : StoryKind::action, verb.weight,
                 action_message(story.index, action.entry),
-                clauses({result_of(story, entry, story.index.view.timeline().entries[action.entry]),
+                clauses({result_of(story, entry, first_state(story.index, action.entry)),
                          control_remark(story.index, action.entry), reassignment_remark(story.index, action.entry),
                          periodic ? Message{"story.every", {{"period", entry.when.period}}} : Message{}}));
   line.entry = entry.id;

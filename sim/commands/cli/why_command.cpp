@@ -21,6 +21,7 @@
 #include "sim/common/util/output_error.hpp"
 #include "sim/common/util/parallel.hpp"
 #include "sim/present/terminal/progress.hpp"
+#include "sim/record/result/measure.hpp"
 #include "sim/run/check/verdict.hpp"
 #include "sim/run/simulation/simulation.hpp"
 #include "sim/run/world/host.hpp"
@@ -48,7 +49,11 @@ class WhyCommand {
     const std::size_t chosen = choose_variant(subject.asked);
     if (chosen == results_.size()) return std::nullopt;
     scenario_ = runs_.variants[chosen];
-    return explain_symptom(results_[chosen], *symptom_in(subject.asked, results_[chosen]));
+    Answer found = explain_symptom(results_[chosen], *symptom_in(subject.asked, results_[chosen]));
+    if (const SymptomKind kind = found.symptom.kind;
+        subject.asked.kind && subject.asked.kind != kind && kind != SymptomKind::passed)
+      found.absent_problem = {"why.nearest-harm", {{"subject", options_.subject}, {"of", client_}}};
+    return found;
   }
 
   /// The text to print if there is no answer.
@@ -129,7 +134,7 @@ class WhyCommand {
       // As in worst_symptom(), diverged replicas come before all other kinds.
       const int seriousness = found->kind == SymptomKind::diverged ? 1 : -static_cast<int>(found->kind);
       const std::tuple rank{found->expectation.has_value(), asked.kind || !is_routine_delay(results_[i], *found),
-                            seriousness, amount(results_[i], *found)};
+                            seriousness, amount(results_[i], with_measure(results_[i], *found))};
       if (chosen == results_.size() || rank > best_rank) {
         chosen = i;
         best_rank = rank;
@@ -155,34 +160,40 @@ class WhyCommand {
     if (answer.from_journal) return answer;
     // What-if runs need an amount to measure. They also must not prevent something that an expectation asks for.
     if (symptom.expects_more || (!symptom.expectation && amount(before, symptom) == 0)) return answer;
-    answer.unaffected_variants = unaffected_variants(before, symptom);
+    for (const Result& other : results_)
+      if (other.variant != before.variant && symptom.number == 0) compare_variant(other, answer);
     const WhatIfPlan plan = plan_of(answer, before);
     if (plan.shortened) answer.shortened_to = plan.extra_seeds;
     Remedies remedies = find_remedies(plan, before, symptom, *scenario_, finding);
     answer.remedies = std::move(remedies.remedies);
-    answer.needed = std::move(remedies.needed);
+    answer.blame = std::move(remedies.blame);
+    std::erase_if(answer.story,
+                  [&](const StoryLine& line) { return answer.blame.refuted_events.contains(line.event); });
     if (!plan.shortened && severity_of(symptom.kind) != SymptomSeverity::delay && finding.to != kNever &&
-        !answer.needed.empty())
+        !answer.blame.needed.empty())
       answer.fault_window =
-          find_fault_window(plan, before, symptom, answer.needed, std::max(finding.to, finding.stamp.at));
+          find_fault_window(plan, before, symptom, answer.blame.needed, std::max(finding.to, finding.stamp.at));
     return answer;
   }
 
-  // The variants without the symptom, each like "ten-seconds (transaction.timeout.ms=10000)".
-  std::vector<std::string> unaffected_variants(const Result& before, const Symptom& symptom) const {
-    std::vector<std::string> variants;
-    for (const Result& other : results_) {
-      if (other.variant == before.variant || symptom.number > 0) continue;
-      const ExpectationResult* const expected = expectation_of(other, symptom);
-      if (expected != nullptr ? !expected->holds
-                              : !is_reduced_enough(symptom, amount(before, symptom), amount(other, symptom)))
-        continue;
-      std::string text = other.variant;
-      for (const Trait& trait : other.traits)
-        if (trait.of == other.variant && !trait.text.empty()) text += " (" + trait.text + ")";
-      variants.push_back(std::move(text));
-    }
-    return variants;
+  // Names a variant that has none or little of the symptom, like "ten-seconds (transaction.timeout.ms=10000)".
+  static void compare_variant(const Result& other, Answer& answer) {
+    const Symptom& symptom = answer.symptom;
+    std::int64_t value = amount(other, symptom);
+    // The timeline of a variant can put the same wait at another time or into another partition.
+    if (symptom.finding && is_time(symptom.kind))
+      for (const Finding& finding : symptom.kind == SymptomKind::controller ? other.controller_outages : other.findings)
+        if (finding.weight > 0 && is_same_problem(*symptom.finding, finding)) value = std::max(value, finding.amount);
+    const ExpectationResult* const expected = expectation_of(other, symptom);
+    if (expected != nullptr ? !expected->holds : !is_reduced_enough(symptom, answer.amount, value)) return;
+    std::string text = other.variant;
+    for (const Trait& trait : other.traits)
+      if (trait.of == other.variant && !trait.text.empty()) text += " (" + trait.text + ")";
+    if (expected != nullptr || value == 0)
+      answer.unaffected_variants.push_back(std::move(text));
+    else
+      answer.milder_variants.push_back(
+          {"why.milder-variant", {{"variant", text}, {"left", amount_message(symptom.kind, value)}}});
   }
 
   WhatIfPlan plan_of(const Answer& answer, const Result& before) {

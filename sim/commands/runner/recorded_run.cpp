@@ -4,6 +4,7 @@
 
 #include "core/base/invariant.hpp"
 #include "sim/analysis/causes/analysis.hpp"
+#include "sim/analysis/claims/checker.hpp"
 #include "sim/analysis/story/story.hpp"
 #include "sim/common/text/csv.hpp"
 #include "sim/common/text/number_format.hpp"
@@ -144,6 +145,8 @@ std::optional<Result> run_recorded(std::shared_ptr<const Scenario> scenario, con
     const Facts facts = recorder->finish(simulation.world());
     const FactIndex index{view, facts, verdict};
     analyze(index, result);
+    if (watch.edit_findings) watch.edit_findings(result);
+    check_claims(view, facts, result);
     result.story = narrate(index, result, finding_lines(index, result.findings));
   }
   if (page) {

@@ -33,6 +33,8 @@ struct RunWatch {
   std::string* page = nullptr;  // gets what the run's page is drawn from
   /// What went wrong in a run and why, for its page: JSON. Whoever has no story to tell is not asked.
   std::function<std::pair<std::string, std::string>(const Scenario&, const Result&)> causes;
+  /// Called between the analysis and the checker of its claims, so that a test can add a false one.
+  std::function<void(Result&)> edit_findings{};
   /// Now and then: events so far and simulated time. False stops the run.
   std::function<bool(std::uint64_t, Instant)> go_on;
 };

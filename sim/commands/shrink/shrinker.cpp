@@ -250,16 +250,13 @@ class Shrinker {
 
   // The faults are disabled and not removed, because other entries and the expectation may refer to them. A scenario
   // without faults is not run again, and has no result.
-  TrialRun run_without_faults(Scenario scenario, std::size_t& runs) const {
-    bool has_faults = false;
-    for (Entry& entry : scenario.timeline) {
-      if (!entry.verb().fault) continue;
-      disable_entry(entry);
-      has_faults = true;
-    }
-    if (!has_faults) return {};
+  TrialRun run_without_faults(const Scenario& scenario, std::size_t& runs) const {
+    std::set<std::size_t> faults;
+    for (std::size_t i = 0; i < scenario.timeline.size(); ++i)
+      if (scenario.timeline[i].verb().fault) faults.insert(i);
+    if (faults.empty()) return {};
     ++runs;
-    return run_bounded(std::make_shared<const Scenario>(std::move(scenario)), false);
+    return run_bounded(without_entries(scenario, faults), false);
   }
 
   bool passes(const TrialRun& trial) const { return trial.result && failures_of(trial).empty(); }

@@ -181,7 +181,9 @@ class Placeholders {
   }
   std::string producer_value(std::string_view placeholder) const {
     if (producer_ == nullptr) return "";
-    if (placeholder == "p" || (placeholder == "loop" && producer_->transaction))
+    const bool waits_for_responses = producer_->config.client.is_librdkafka() && producer_->config.enable_idempotence;
+    if (placeholder == "p" || (placeholder == "loop" && producer_->transaction) ||
+        (placeholder == "idempotent librdkafka" && waits_for_responses))
       return producer_->name.substr(0, producer_->name.find('/'));
     if (placeholder == "pipe") return producer_->pipeline;
     for (const auto& [key, partitions] : producer_->partition.by_key)
@@ -413,6 +415,19 @@ std::vector<ConfigChange> candidate_changes(const Finding& finding, const Sympto
                          .prerequisite = std::move(prerequisite)});
   }
   return changes;
+}
+
+std::pair<std::string, std::string> setting_of_cause(const Finding& finding, const Symptom& symptom,
+                                                     const Scenario& scenario) {
+  for (const SettingRow& row : setting_rows()) {
+    if (row.cause != finding.explanation.cause || row.lead != finding.explanation.lead) continue;
+    std::string set = for_library(expand(std::string{row.path} + "=", {finding, symptom, scenario}), scenario);
+    if (set.empty() || needs_newer_release(set, scenario) || !follow_timeline(set, scenario)) continue;
+    const std::string value = effective_value(set.substr(0, set.size() - 1), scenario);
+    set = pipeline_path(set, scenario);
+    if (!set.empty()) return {set.substr(0, set.size() - 1), value};
+  }
+  return {};
 }
 
 }  // namespace kafkasim::sim

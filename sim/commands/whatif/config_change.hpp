@@ -3,6 +3,7 @@
 
 #include <string>
 #include <string_view>
+#include <utility>
 #include <vector>
 
 #include "sim/commands/whatif/symptom.hpp"
@@ -22,5 +23,9 @@ struct ConfigChange {
 
 /// The changes that fit the finding's cause, the most promising first. Only a what-if run shows whether one helps.
 std::vector<ConfigChange> candidate_changes(const Finding& finding, const Symptom& symptom, const Scenario& scenario);
+
+/// The path and the value of the setting that the finding's cause consists of. Both are empty if there is none.
+std::pair<std::string, std::string> setting_of_cause(const Finding& finding, const Symptom& symptom,
+                                                     const Scenario& scenario);
 
 }  // namespace kafkasim::sim

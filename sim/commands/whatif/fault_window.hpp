@@ -19,8 +19,8 @@ struct FaultWindow {
 };
 
 /// The window of the last fault with a fixed time that the symptom depends on. Returns nothing if there is no such
-/// fault or the search did not finish. `before` is the result of the original run. `needed` is the result of
-/// required_entries(). If it is empty, any fault qualifies.
+/// fault or the search did not finish. `before` is the result of the original run. `needed` names the entries
+/// without which the symptom does not occur. If it is empty, any fault qualifies.
 std::optional<FaultWindow> find_fault_window(const WhatIfPlan& plan, const Result& before, const Symptom& symptom,
                                              const std::vector<std::string>& needed, Instant symptom_time);
 

@@ -22,6 +22,14 @@ std::span<const FixRow> fix_rows() {
       {{page_cache_miss}, "cluster.config.num.network.threads>8"},
       {{busy_broker, tls_encryption, no_zero_copy}, "cluster.config.num.network.threads>8"},
       {{busy_broker}, "cluster.config.num.io.threads>8"},
+      {{busy_broker}, "producers.{p}.config.linger.ms>100"},
+      {{busy_broker}, "producers.{p}.config.max.in.flight.requests.per.connection<11"},
+      {{sticky_partitioner_skew}, "kafka=3.3"},
+      {{generation_outdated}, "consumers.{g}.commit=auto"},
+      {{one_round_trip_at_a_time},
+       "producers.{idempotent librdkafka}.config.enable.idempotence=false",
+       "cost.no-idempotence"},
+      {{share_lock_limit}, "consumers.{g}.config.max.poll.records<50"},
       {{tls_encryption}, "producers.{p}.config.security.protocol=PLAINTEXT", "cost.no-encryption"},
       {{tls_encryption}, "consumers.{g}.config.security.protocol=PLAINTEXT", "cost.no-encryption"},
       {{tls_encryption}, "cluster.config.security.inter.broker.protocol=PLAINTEXT", "cost.no-encryption"},
@@ -363,6 +371,28 @@ std::span<const FixRow> fix_rows() {
       {{share_lock_limit}, "consumers.{g}.config.share.partition.max.record.locks>4000"},
       {{share_group_too_slow, share_dead_member}, "consumers.{g}.members={2m}"},
       {{share_group_too_slow}, "consumers.{g}.process={w/4}"},
+  };
+  return kRows;
+}
+
+std::span<const SettingRow> setting_rows() {
+  using enum Cause;
+  static constexpr SettingRow kRows[] = {
+      {linger_for_a_full_batch, "wait.linger", "producers.{p}.config.linger.ms"},
+      {one_round_trip_at_a_time, "wait.in_flight_limit", "producers.{p}.config.max.in.flight.requests.per.connection"},
+      {initial_rebalance_delay, "wait.initial_delay", "cluster.config.group.initial.rebalance.delay.ms"},
+      {leader_dead_until_session_ends, "wait.failover", "cluster.config.{KRaft session}"},
+      {leader_dead_until_session_ends, "wait.failover.zookeeper", "cluster.config.{ZooKeeper session}"},
+      {dead_member_until_session_ends, "wait.session", "consumers.{classic}.config.session.timeout.ms"},
+      {heard_with_the_next_heartbeat, "wait.heartbeat", "consumers.{classic}.config.heartbeat.interval.ms"},
+      {partition_not_seen, "wait.partition_unknown", "consumers.{g}.config.metadata.max.age.ms"},
+      {fetch_waits_for_bytes, "wait.fetch_min_bytes", "consumers.{g}.config.fetch.max.wait.ms"},
+      {fetch_waits_for_bytes, "wait.fetch_wait", "consumers.{g}.config.fetch.max.wait.ms"},
+      {prefetch_queue_full, "wait.queue_backoff", "consumers.{g}.config.fetch.queue.backoff.ms"},
+      {fetch_error_backoff, "wait.error_backoff", "consumers.{g}.config.fetch.error.backoff.ms"},
+      {follower_paused_at_a_new_leader, "wait.fetch_backoff", "cluster.config.replica.fetch.backoff.ms"},
+      {follower_high_watermark, "wait.follower_high_watermark", "cluster.config.replica.fetch.wait.max.ms"},
+      {few_records_per_poll, "wait.between_polls", "consumers.{g}.config.max.poll.records"},
   };
   return kRows;
 }

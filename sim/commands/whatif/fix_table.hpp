@@ -17,6 +17,7 @@ namespace kafkasim::sim {
 ///   {classic} {kip848}          the group, if the deciding member uses the classic protocol, or the consumer protocol
 ///   {size limit}                the broker's setting for the size of a group with that protocol
 ///   {loop}                      the producer, if it groups its records into transactions
+///   {idempotent librdkafka}     the producer, if it is that
 ///   {successor}                 a later producer
 ///   {its id} {own id}           the first producer's transactional.id, and an unused id
 ///   {2p} {2m} {all}             twice the partitions, twice the members, one member for each partition
@@ -45,5 +46,13 @@ struct FixRow {
 };
 
 std::span<const FixRow> fix_rows();
+
+/// A cause that consists of one setting, if the explanation leads with this clause. `path` has the placeholders above.
+struct SettingRow {
+  Cause cause;
+  std::string_view lead, path;
+};
+
+std::span<const SettingRow> setting_rows();
 
 }  // namespace kafkasim::sim

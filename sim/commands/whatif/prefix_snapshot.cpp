@@ -3,7 +3,6 @@
 #include <iterator>
 #include <utility>
 
-#include "sim/commands/whatif/timeline_entries.hpp"
 #include "sim/run/world/observers.hpp"
 
 namespace kafkasim::sim {
@@ -15,13 +14,6 @@ std::shared_ptr<const Scenario> rescheduled(const Scenario& scenario, std::size_
   auto moved = std::make_shared<Scenario>(scenario);
   moved->timeline[entry].when.at = {at, at};
   return moved;
-}
-
-// A snapshot lacks the observers that measure these symptoms, so they must see the whole run.
-Instant last_usable_time(Instant change, const Symptom& symptom) {
-  const bool observed =
-      symptom.kind == SymptomKind::reassignment || symptom.kind == SymptomKind::controller || needs_facts(symptom);
-  return observed ? kStart : change;
 }
 
 // How a run skips idle time depends on its next timeline entry. Runs with other entries cannot share that part.
@@ -59,16 +51,8 @@ PrefixSnapshot::Snapshot PrefixSnapshot::before(Instant at) {
   return snapshots_.emplace(at, std::move(snapshot)).first->second;
 }
 
-WhatIfRun PrefixSnapshot::without(std::size_t entry, Instant at, const Symptom& symptom) {
-  Snapshot snapshot = before(last_usable_time(at, symptom));
-  auto changed = std::make_shared<Scenario>(*scenario_);
-  disable_entry(changed->timeline[entry]);
-  snapshot.run.change_entry(std::move(changed), entry);
-  return finish_what_if(snapshot.run, snapshot.lag, symptom, budget_);
-}
-
 WhatIfRun PrefixSnapshot::with_entry_at(std::size_t entry, Instant at, const Symptom& symptom) {
-  Snapshot snapshot = before(last_usable_time(at, symptom));
+  Snapshot snapshot = before(needs_findings(symptom) ? kStart : at);  // a snapshot has no facts
   snapshot.run.schedule_dormant_entry(rescheduled(*scenario_, entry, at - kStart), entry);
   return finish_what_if(snapshot.run, snapshot.lag, symptom, budget_);
 }

@@ -19,8 +19,6 @@ class PrefixSnapshot {
   /// Holds back `entry`, which must have a fixed time, so that with_entry_at() can choose its time for each run.
   static PrefixSnapshot waiting_for(const Scenario& scenario, std::size_t entry, const RunBudget& budget = {});
 
-  /// Runs the scenario without an entry. `at` is the time at which the entry fired in the original run.
-  WhatIfRun without(std::size_t entry, Instant at, const Symptom& symptom);
   /// Runs the scenario with the entry at the time `at`. The object must come from waiting_for().
   WhatIfRun with_entry_at(std::size_t entry, Instant at, const Symptom& symptom);
 

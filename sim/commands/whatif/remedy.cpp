@@ -6,11 +6,11 @@
 #include <utility>
 
 #include "sim/commands/whatif/effective_settings.hpp"
-#include "sim/commands/whatif/prefix_snapshot.hpp"
 #include "sim/commands/whatif/timeline_entries.hpp"
 #include "sim/commands/whatif/what_if_run.hpp"
 #include "sim/common/text/number_format.hpp"
 #include "sim/common/util/parallel.hpp"
+#include "sim/record/result/measure.hpp"
 
 namespace kafkasim::sim {
 namespace {
@@ -108,14 +108,38 @@ std::int64_t received(const Result& result, const std::string& group) {
   return 0;
 }
 
+// The amount of the findings of a longer run that repeat the symptom. Such a run also has events that the original
+// one never reached, and their problems in other partitions are not the symptom.
+std::int64_t recurrences(const Symptom& symptom, const Result& before, const Result& after) {
+  const auto counts = [&](const Finding& one) {
+    return one.kind == symptom.kind && matches_client(one.client, symptom.client);
+  };
+  std::set<std::string> partitions;
+  for (const Finding& finding : before.findings)
+    if (counts(finding)) partitions.insert(finding.partition_names.begin(), finding.partition_names.end());
+  std::int64_t total = 0;
+  for (const Finding& finding : after.findings) {
+    const std::vector<std::string>& names = finding.partition_names;
+    const auto is_affected = [&](const std::string& name) { return partitions.contains(name); };
+    const bool same_place = partitions.empty() || names.empty() || std::any_of(names.begin(), names.end(), is_affected);
+    if (counts(finding) && same_place) total += finding.amount;
+  }
+  return total;
+}
+
+// The amount of a kind of symptom at the clients that have noticeably more of it.
+std::int64_t added_amount(const Result& before, const Result& after, SymptomKind kind) {
+  std::int64_t total = 0;
+  for (const auto& [client, value] : amounts_by_client(after, kind))
+    if (noticeably_more(amount(before, kind, client), value)) total += value;
+  return std::min(total, amount(after, kind, ""));
+}
+
 // Runs the what-if runs for one symptom and evaluates their results.
 class RemedyEvaluator {
  public:
   RemedyEvaluator(const WhatIfPlan& plan, const Result& before, const Symptom& symptom)
-      : plan_{plan},
-        before_{before},
-        symptom_{symptom},
-        baseline_{symptom.from == kNever ? amount(before, symptom) : (symptom.to - symptom.from).count()} {}
+      : plan_{plan}, before_{before}, symptom_{symptom}, baseline_{amount(before, symptom)} {}
 
   std::vector<Remedy> run(const std::vector<ConfigChange>& changes) {
     std::vector<RunRequest> requests;
@@ -133,23 +157,17 @@ class RemedyEvaluator {
     return for_each_parallel(remedies.size(), extend) && confirm(remedies) ? remedies : std::vector<Remedy>{};
   }
 
-  // Removes each of `entries` in a run of its own. Returns the entries whose removal prevents the symptom.
-  std::vector<std::size_t> needed(const Scenario& scenario, const std::vector<std::size_t>& entries) const {
-    std::vector<char> prevented(entries.size());
-    const std::size_t shards = std::clamp<std::size_t>(plan_.jobs, 1, std::max<std::size_t>(1, entries.size()));
-    const auto leave_out = [&](std::size_t shard) {
-      PrefixSnapshot prefix{std::make_shared<const Scenario>(scenario), budget_for(before_)};
-      for (std::size_t i = shard; i < entries.size(); i += shards) {
-        const WhatIfRun after = prefix.without(entries[i], *before_.timeline[entries[i]].at, symptom_);
-        const bool gone = is_prevented(symptom_, baseline_, after) && !reads_nothing(after.result);
-        prevented[i] = gone && !other_symptom(before_, after.result) ? 1 : 0;
-      }
-    };
-    std::vector<std::size_t> required;
-    if (!entries.empty() && for_each_parallel(shards, leave_out))
-      for (std::size_t i = 0; i < entries.size(); ++i)
-        if (prevented[i] != 0) required.push_back(entries[i]);
-    return required;
+  std::vector<EntryTrial> without(const Scenario& scenario, const std::vector<std::set<std::size_t>>& removals) const {
+    std::vector<EntryTrial> trials(removals.size());
+    for_each_parallel(removals.size(), [&](std::size_t i) {
+      const WhatIfRun after =
+          run_what_if(without_entries(scenario, removals[i]), symptom_, budget_for(before_), Findings::always);
+      if (!after.unfinished)
+        trials[i] = {after.remaining, is_prevented(symptom_, baseline_, after),
+                     reads_nothing(after.result) || other_symptom(before_, after.result),
+                     symptom_.finding && has_other_cause(*symptom_.finding, after.result)};
+    });
+    return trials;
   }
 
  private:
@@ -201,9 +219,10 @@ class RemedyEvaluator {
     longer.sets.push_back("duration=" + std::to_string(extended_duration / 1ms) + "ms");
     std::optional<Scenario> scenario = load_with_change(longer, remedy.change.set, plan_.seed);
     if (!scenario) return;
-    const WhatIfRun after =
-        run_what_if(std::make_shared<const Scenario>(std::move(*scenario)), symptom_, budget_for(before_));
+    WhatIfRun after = run_what_if(std::make_shared<const Scenario>(std::move(*scenario)), symptom_, budget_for(before_),
+                                  Findings::always);
     if (after.unfinished) return;
+    after.remaining = std::min(after.remaining, recurrences(symptom_, before_, after.result));
     remedy.extended_duration = extended_duration;
     if (is_reduced_enough(symptom_, baseline_ * times, after.remaining)) return;
     remedy.outcome = Remedy::Outcome::postponed;
@@ -213,6 +232,7 @@ class RemedyEvaluator {
   Remedy evaluate(const ConfigChange& change, const std::optional<WhatIfRun>& after) const {
     Remedy remedy;
     remedy.change = change;
+    remedy.baseline = baseline_;
     remedy.before = producer_cost(before_, symptom_.client);
     if (!after) {
       remedy.outcome = change.already_set ? Remedy::Outcome::already_set : Remedy::Outcome::rejected;
@@ -224,9 +244,11 @@ class RemedyEvaluator {
     }
     remedy.after = producer_cost(after->result, symptom_.client);
     remedy.remaining = std::max(after->remaining, reordered_in_log(after->result, symptom_));
-    if (const ExpectationResult* const expected = expectation_of(after->result, symptom_))
-      remedy.expectation_value = is_count(expected->value) ? grouped(std::stoll(expected->value)) : expected->value;
-    remedy.mostly_reduced = remedy.remaining * 2 < baseline_;
+    remedy.expectation_baseline = expectation_value(before_, symptom_);
+    remedy.expectation_value = expectation_value(after->result, symptom_);
+    // Any change of a run moves a count a little.
+    remedy.partly_reduced =
+        remedy.remaining < baseline_ - baseline_ / (severity_of(symptom_.kind) == SymptomSeverity::delay ? 5 : 2);
     if (after->result.fingerprint == before_.fingerprint || !is_gone(baseline_, *after)) return remedy;
     remedy.outcome = Remedy::Outcome::prevents;
     const std::int64_t sent_before = records_sent(before_, symptom_.client);
@@ -247,15 +269,7 @@ class RemedyEvaluator {
   }
 
   bool is_gone(std::int64_t amount_before, const WhatIfRun& after) const {
-    if (after.unfinished || reads_nothing(after.result)) return false;
-    return is_prevented(symptom_, amount_before, after) || only_startup_wait_remains(after.result, after.remaining);
-  }
-
-  // The wait until a group first starts is not part of the outage that a remedy must prevent.
-  bool only_startup_wait_remains(const Result& after, std::int64_t remaining) const {
-    return symptom_.kind == SymptomKind::outage && symptom_.from == kNever && !symptom_.expectation &&
-           !is_startup_wait(before_, symptom_.client, Duration{baseline_}) &&
-           is_startup_wait(after, symptom_.client, Duration{remaining});
+    return !after.unfinished && !reads_nothing(after.result) && is_prevented(symptom_, amount_before, after);
   }
 
   // A group that receives no records shows no waits, but that is no improvement.
@@ -277,9 +291,8 @@ class RemedyEvaluator {
         if (const std::int64_t amount_before = amount(before, kind, ""), amount_after = amount(after, kind, "");
             amount_after > 2 * amount_before && amount_after > after.total.sent / 5)
           return std::pair{kind, amount_after};
-      // If the symptom is one outage of several, the change may only have moved it.
-      const bool same = kind == symptom_.kind && symptom_.from == kNever;
-      if (severity_of(kind) > severity_of(symptom_.kind) || same || kind == SymptomKind::passed) continue;
+      if (severity_of(kind) > severity_of(symptom_.kind) || kind == symptom_.kind || kind == SymptomKind::passed)
+        continue;
       const std::int64_t amount_before = amount(before, kind, ""), amount_after = amount(after, kind, "");
       // Retention may delete records that all groups have consumed.
       if (kind == SymptomKind::removed && !after.delivery.empty() &&
@@ -290,9 +303,14 @@ class RemedyEvaluator {
         if (is_time(kind) && is_time(symptom_.kind) && amount_after > 2 * amount_before && amount_after >= baseline_)
           return std::pair{kind, amount_after};
       } else if (noticeably_more(amount_before, amount_after)) {
-        return std::pair{kind, amount_after};
+        return std::pair{kind, added_amount(before, after, kind)};
       }
     }
+    // The change may only have moved a wait to another time or partition.
+    for (const Finding& finding : after.findings)
+      if (symptom_.finding && is_time(finding.kind) && finding.weight > 0 && finding.amount * 2 >= baseline_ &&
+          is_same_problem(*symptom_.finding, finding) && measure_of(finding, before) * 2 < finding.amount)
+        return std::pair{finding.kind, finding.amount};
     // Counts that are too high are no better than counts that are too low.
     if (Symptom too_high = symptom_; is_wrong_count(symptom_) && symptom_.kind == SymptomKind::skipped) {
       too_high.kind = SymptomKind::duplicated;
@@ -402,9 +420,9 @@ bool is_prevented(const Symptom& symptom, std::int64_t amount_before, const What
   if (after.unfinished) return false;
   if (!symptom.expectation) {
     // Consumer lag includes the records between two commits, but a backlog does not.
-    const bool caught_up = symptom.kind == SymptomKind::lag && symptom.quantity != Symptom::Quantity::peak_backlog &&
-                           noticeably_more(after.remaining, amount_before) &&
-                           keeps_up(after.result, symptom.client, after.remaining);
+    const bool caught_up =
+        symptom.kind == SymptomKind::lag && !(symptom.finding && measures_backlog(*symptom.finding)) &&
+        noticeably_more(after.remaining, amount_before) && keeps_up(after.result, symptom.client, after.remaining);
     return (is_reduced_enough(symptom, amount_before, after.remaining) || caught_up) &&
            reordered_in_log(after.result, symptom) == 0;
   }
@@ -412,20 +430,18 @@ bool is_prevented(const Symptom& symptom, std::int64_t amount_before, const What
   return expected == nullptr ? symptom.of_call : expected->holds;
 }
 
-std::vector<std::string> required_entries(const WhatIfPlan& plan, const Result& before, const Symptom& symptom,
-                                          const Finding& finding) {
-  const std::optional<Scenario> scenario = load_with_change(plan, "", plan.seed);
-  if (!scenario) return {};
-  std::vector<std::string> names;
-  std::vector<std::size_t> suspects = suspect_entries(*scenario, before, finding);
-  // A `gets` check disappears with its own entry, which proves nothing.
-  if (const ExpectationResult* expected = expectation_of(before, symptom); expected != nullptr && expected->of_call)
-    std::erase_if(suspects, [&](std::size_t entry) {
-      return scenario->timeline[entry].place.line == expected->line && before.timeline[entry].at == expected->at;
-    });
-  for (const std::size_t entry : RemedyEvaluator{plan, before, symptom}.needed(*scenario, suspects))
-    names.push_back(entry_text(*scenario, scenario->timeline[entry]));
-  return names;
+std::vector<EntryTrial> try_without(const WhatIfPlan& plan, const Scenario& scenario, const Result& before,
+                                    const Symptom& symptom, const std::vector<std::set<std::size_t>>& removals) {
+  return RemedyEvaluator{plan, before, symptom}.without(scenario, removals);
+}
+
+std::optional<std::int64_t> measure_with(const WhatIfPlan& plan, const Result& before, const Symptom& symptom,
+                                         const std::string& set) {
+  std::optional<Scenario> scenario = load_with_change(plan, set, plan.seed);
+  if (!scenario) return std::nullopt;
+  const WhatIfRun run =
+      run_what_if(std::make_shared<const Scenario>(std::move(*scenario)), symptom, budget_for(before));
+  return run.unfinished ? std::nullopt : std::optional{run.remaining};
 }
 
 std::vector<Remedy> try_changes(const WhatIfPlan& plan, const Result& before, const Symptom& symptom,

@@ -5,6 +5,7 @@
 #include <cstdint>
 #include <functional>
 #include <optional>
+#include <set>
 #include <string>
 #include <utility>
 #include <vector>
@@ -36,9 +37,9 @@ struct Remedy {
     already_set     // the scenario has this value already
   } outcome = Outcome::no_help;
   ConfigChange change;
-  std::int64_t remaining = 0;       // the amount of the symptom with the original seed
-  bool mostly_reduced = false;      // for no_help: the change removes more than half of the symptom
-  std::string expectation_value{};  // the value that the symptom's expectation measured; empty if there is none
+  std::int64_t baseline = 0, remaining = 0;  // the measure without and with the change, with the original seed
+  bool partly_reduced = false;               // for no_help: the change removes a notable part of the symptom
+  std::string expectation_baseline{}, expectation_value{};  // the same for the symptom's expectation, if it has one
   SymptomKind other_kind{};         // the symptom that occurs instead
   std::int64_t other_amount = 0;    // the amount of that symptom
   std::size_t seeds_prevented = 0, seeds_tested = 0;  // counts of the extra seeds that show the symptom
@@ -68,10 +69,21 @@ void shorten_search(WhatIfPlan& plan, std::uint64_t events);
 /// be gone completely. 5% of duplicates may remain. A wait must fall below half, and latency or lag below a quarter.
 bool is_reduced_enough(const Symptom& symptom, std::int64_t amount_before, std::int64_t remaining);
 
-/// The timeline entries without which the symptom does not occur, such as "'crash: leader of orders-0'". Each suspect
-/// entry is removed in a run of its own.
-std::vector<std::string> required_entries(const WhatIfPlan& plan, const Result& before, const Symptom& symptom,
-                                          const Finding& finding);
+/// The outcome of a run without some timeline entries.
+struct EntryTrial {
+  std::optional<std::int64_t> remaining{};  // the measure; none if the run did not finish
+  bool removes_symptom = false;             // as a fix would have to
+  bool has_side_effects = false;            // another serious problem occurs, or a group receives nothing
+  bool has_other_cause = false;             // records are still affected, and no finding on them has the original cause
+};
+
+/// Returns one outcome for each set of entries. After an interrupt, the runs count as unfinished.
+std::vector<EntryTrial> try_without(const WhatIfPlan& plan, const Scenario& scenario, const Result& before,
+                                    const Symptom& symptom, const std::vector<std::set<std::size_t>>& removals);
+
+/// The measure with one more PATH=VALUE. None if the scenario is then invalid, or the run does not finish.
+std::optional<std::int64_t> measure_with(const WhatIfPlan& plan, const Result& before, const Symptom& symptom,
+                                         const std::string& set);
 
 /// Returns one result for each change, in order. `before` is the result of the run without a change. Returns an empty
 /// list after an interrupt.

@@ -9,6 +9,7 @@
 #include "core/base/time.hpp"
 #include "sim/analysis/causes/operations/store_counts.hpp"
 #include "sim/common/text/number_format.hpp"
+#include "sim/record/result/measure.hpp"
 #include "sim/scenario/yaml/diagnostics.hpp"
 
 namespace kafkasim::sim {
@@ -89,8 +90,16 @@ const Finding* select_latency(const std::vector<const Finding*>& findings) {
   return start && median != nullptr && median->weight > 0 ? median : tail;
 }
 
-// A stall explains the slowest record if it makes up most of that record's wait.
-const Finding* select_wait(const std::vector<const Finding*>& findings) {
+// A stall explains the slowest record if it makes up most of that record's wait. The waits until a group has started
+// count only if there are no others, or if a check measures the longest wait.
+const Finding* select_wait(std::vector<const Finding*> findings, bool longest) {
+  const auto is_routine = [](const Finding* finding) {
+    const Cause cause = finding->explanation.cause;
+    return finding->weight == 0 && (cause == Cause::reader_came_late || cause == Cause::initial_rebalance_delay ||
+                                    cause == Cause::share_assignment_delay || cause == Cause::unknown);
+  };
+  const auto is_shown = [](const Finding* finding) { return finding->weight > 0; };
+  if (!longest && std::any_of(findings.begin(), findings.end(), is_shown)) std::erase_if(findings, is_routine);
   const Finding* stall = by_scope(findings, {Scope::incident});
   const Finding* slowest = by_scope(findings, {Scope::maximum});
   return stall != nullptr && (slowest == nullptr || stall->amount * 2 >= slowest->amount) ? stall : slowest;
@@ -156,27 +165,25 @@ std::optional<Symptom> lagging_group(const Result& result, const std::string& cl
   return std::nullopt;
 }
 
-// The calls of a group's members that threw an exception. Unlike other errors, a what-if run can count them.
-std::int64_t failed_calls(const Result& result, const std::string& client) {
-  const bool is_group = std::any_of(result.delivery.begin(), result.delivery.end(),
-                                    [&](const auto& group) { return group.first == client; });
-  const Finding* selected = select(result, {SymptomKind::errors, client}).finding;
-  if (!is_group || selected == nullptr) return 0;
-  if (selected->symptom.id() != "finding.call-threw" && selected->symptom.id() != "finding.poll-threw-at") return 0;
-  std::int64_t calls = 0;
-  for (const Finding& finding : result.findings)
-    if (finding.symptom.id() == selected->symptom.id() && matches_client(finding.client, client))
-      calls += finding.amount;
-  return calls;
+// The first of these kinds of delay that the story shows as long, unless a later one lasts much longer.
+std::optional<Symptom> long_delay(const Result& result, const std::string& client, int weight) {
+  using enum SymptomKind;
+  std::optional<Symptom> worst;
+  Duration longest{};
+  for (const SymptomKind kind : {outage, pause, errors, lag, blocked}) {
+    const std::optional<Symptom> symptom = notable(result, client, {kind}, weight);
+    const Finding* finding = symptom ? select(result, *symptom).finding : nullptr;
+    const Duration length = finding == nullptr ? Duration{} : finding->to - finding->from;
+    if (!symptom || (worst && (kind == errors || length <= 3 * longest))) continue;
+    worst = symptom;
+    longest = length;
+  }
+  return worst;
 }
 
-// The findings on queues and on a group that has failed over have the amounts of metrics.
-Symptom::Quantity quantity_of(const Result& result, const Finding& finding) {
-  if (finding.kind != SymptomKind::lag || finding.scope == Scope::incident ||
-      find_figures(result.lag, finding.client) == nullptr || finding.symptom.id() == "finding.failover.lag")
-    return Symptom::Quantity::metric;
-  return finding.symptom.id() == "finding.max-backlog" ? Symptom::Quantity::peak_backlog
-                                                       : Symptom::Quantity::lag_amount;
+// Whether the symptom concerns less than 1 % of the records.
+bool is_minor(const Result& result, const Symptom& symptom) {
+  return amount(result, symptom.kind, symptom.client) * 100 < result.total.sent;
 }
 
 }  // namespace
@@ -199,41 +206,36 @@ Selection select(const Result& result, const Symptom& symptom) {
         is_wrong_count(finding.kind, finding.scope) == is_wrong_count(symptom))
       findings.push_back(&finding);
   if (kind == SymptomKind::reordered) keep_one_order(findings, expectation_of(result, symptom));
-  if (kind == SymptomKind::outage) return {select_wait(findings)};
   if (symptom.scope) return {by_scope(findings, {*symptom.scope, Scope::incident})};
+  if (kind == SymptomKind::outage) return {select_wait(findings, symptom.expectation.has_value())};
   if (kind == SymptomKind::lag) return {select_lag(result, findings)};
   if (kind == SymptomKind::latency) return {select_latency(findings)};
   if (is_time(kind)) return {by_scope(findings, {Scope::incident, Scope::maximum})};
   return by_cause(findings);
 }
 
+Symptom with_measure(const Result& result, Symptom symptom) {
+  const Finding* finding = select(result, symptom).finding;
+  if (finding == nullptr) return symptom;
+  symptom.finding = *finding;
+  if (is_time(symptom.kind) || symptom.kind == SymptomKind::lag)
+    symptom.basis = Symptom::Basis::finding;
+  else if (is_wrong_count(symptom) || amount(result, symptom.kind, symptom.client) == 0)
+    symptom.basis = Symptom::Basis::findings;
+  return symptom;
+}
+
+bool needs_findings(const Symptom& symptom) {
+  return symptom.basis == Symptom::Basis::findings ||
+         (symptom.basis == Symptom::Basis::finding && is_measured_by_findings(*symptom.finding));
+}
+
 std::int64_t amount(const Result& result, const Symptom& symptom) {
-  if (is_wrong_count(symptom) || symptom.quantity != Symptom::Quantity::metric) {
-    const Finding* finding = select(result, symptom).finding;
-    if (finding == nullptr) return 0;
-    return symptom.quantity == Symptom::Quantity::peak_backlog ? finding->part : finding->amount;
-  }
-  for (const auto& [group, lag] : result.lag) {
-    if (symptom.kind != SymptomKind::lag || group != symptom.client) continue;
-    if (symptom.scope == Scope::maximum && lag.max > 0) return lag.max;
-    if (symptom.scope == Scope::end_of_run && lag.at_end) return *lag.at_end;
-  }
-  if (symptom.kind == SymptomKind::latency && symptom.scope == Scope::median)
-    for (const auto* latencies : {&result.produce_latency, &result.end_to_end_latency})
-      for (const auto& [client, latency] : *latencies)
-        if (matches_client(client, symptom.client)) return latency.p50.count();
-  if (symptom.kind == SymptomKind::outage && symptom.scope == Scope::maximum) {
-    Duration slowest{};
-    for (const auto* latencies : {&result.produce_latency, &result.end_to_end_latency})
-      for (const auto& [client, latency] : *latencies)
-        if (matches_client(client, symptom.client)) slowest = std::max(slowest, latency.max);
-    return slowest.count();
-  }
-  if (symptom.kind == SymptomKind::split && !symptom.unrelated)
-    for (const auto& [producer, figures] : result.records)
-      if (matches_client(producer, symptom.client) && figures.split_keys > 0) return figures.split_keys;
-  if (symptom.kind == SymptomKind::errors && !symptom.unrelated) return failed_calls(result, symptom.client);
-  return symptom.unrelated ? 0 : amount(result, symptom.kind, symptom.client);
+  if (symptom.unrelated) return 0;
+  if (symptom.basis == Symptom::Basis::metric) return amount(result, symptom.kind, symptom.client);
+  if (symptom.basis == Symptom::Basis::finding) return measure_of(*symptom.finding, result);
+  const Selection selection = select(result, symptom);
+  return selection.finding == nullptr ? 0 : std::max(selection.total_affected, selection.finding->amount);
 }
 
 bool is_routine_delay(const Result& result, const Symptom& symptom) {
@@ -254,6 +256,12 @@ const ExpectationResult* expectation_of(const Result& result, const Symptom& sym
       std::find_if(result.expectations.begin(), result.expectations.end(),
                    [&](const ExpectationResult& expectation) { return expectation.text == symptom.expected; });
   return found == result.expectations.end() ? nullptr : &*found;
+}
+
+std::string expectation_value(const Result& result, const Symptom& symptom) {
+  const ExpectationResult* expected = expectation_of(result, symptom);
+  if (expected == nullptr) return "";
+  return is_count(expected->value) ? grouped(std::stoll(expected->value)) : expected->value;
 }
 
 ParsedSubject read_subject(std::string_view text) {
@@ -349,7 +357,6 @@ std::optional<Symptom> named_symptom(const Result& result, SymptomKind asked_kin
       symptom.client = finding->client.substr(0, finding->client.find('/'));
     if (finding != nullptr && (kind == SymptomKind::lag || kind == SymptomKind::latency))
       symptom.scope = finding->scope;
-    if (finding != nullptr) symptom.quantity = quantity_of(result, *finding);
     if (!symptom.client.empty()) return symptom;
   }
   // The story also shows problems that the metric does not count, such as a long rebalance in which nothing pauses.
@@ -370,18 +377,22 @@ std::optional<Symptom> worst_symptom(const Result& result, const std::string& cl
   std::optional<Symptom> found = failed_expectation(result, client, true);
   if (!found && client.empty()) found = rejected_request_check(result);
   if (!found) found = notable(result, client, {SymptomKind::diverged}, kFatal);
-  if (!found)
-    found = measured(result, client,
-                     {SymptomKind::lost, SymptomKind::failed, SymptomKind::skipped, SymptomKind::reordered,
-                      SymptomKind::duplicated});
+  if (!found) found = measured(result, client, {SymptomKind::lost, SymptomKind::failed, SymptomKind::skipped});
+  const std::optional<Symptom> disorder = measured(result, client, {SymptomKind::reordered, SymptomKind::duplicated});
+  if (!found && disorder && is_minor(result, *disorder)) {
+    // A client that stops, or waits for minutes, matters more than a few records.
+    found = notable(result, client, {SymptomKind::errors}, kFatal);
+    if (!found && !result.cut_off) found = lagging_group(result, client);
+    const std::optional<Symptom> delay = long_delay(result, client, kLong);
+    if (!found && delay && is_time(delay->kind) && Duration{amount(result, with_measure(result, *delay))} > 1min)
+      found = delay;
+  }
+  if (!found) found = disorder;
   for (const SymptomKind kind : kWrongCountKinds)
     if (!found) found = wrong_count_symptom(result, kind, client);
   if (!found) found = notable(result, client, {SymptomKind::errors, SymptomKind::aborted}, kFatal);
   if (!found && !result.cut_off) found = lagging_group(result, client);
-  if (!found)
-    found = notable(
-        result, client,
-        {SymptomKind::outage, SymptomKind::pause, SymptomKind::errors, SymptomKind::lag, SymptomKind::blocked}, kLong);
+  if (!found) found = long_delay(result, client, kLong);
   if (!found) found = failed_expectation(result, client, false);
   if (!found)
     found = notable(result, client,

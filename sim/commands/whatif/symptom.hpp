@@ -36,18 +36,19 @@ struct Symptom {
   bool expects_more = false;
   bool unrelated = false;                 // the expectation's metric measures no known kind of symptom
   std::optional<Finding::Scope> scope{};  // set for lag, latency and wrong counts
-  /// What reruns measure. A finding on lag has an amount that no metric has, so its reruns use lag.hpp.
-  enum class Quantity : std::uint8_t { metric, lag_amount, peak_backlog } quantity = Quantity::metric;
-  // If `from` is set, what-if runs measure only the outage or pause of this partition in this interval.
-  std::string partition{};
-  Instant from = kNever, to = kNever;
+  /// What the headline states and every rerun measures. with_measure() chooses it.
+  enum class Basis : std::uint8_t {
+    metric,   // the client's metric for `kind`
+    finding,  // measure_of(*finding)
+    findings  // the sum of the client's findings, where no metric counts them
+  } basis = Basis::metric;
+  std::optional<Finding> finding{};  // the one that select() returns in the original run
 };
 
-/// Whether a rerun must record facts to measure the symptom.
-inline bool needs_facts(const Symptom& symptom) {
-  return symptom.quantity == Symptom::Quantity::lag_amount &&
-         symptom.scope.value_or(Finding::Scope::maximum) != Finding::Scope::maximum;
-}
+/// The symptom with the measure that it has in `result`, the original run.
+Symptom with_measure(const Result& result, Symptom symptom);
+/// Whether a rerun must be analysed to measure the symptom.
+bool needs_findings(const Symptom& symptom);
 /// Whether the symptom is that the counts in a state store are too high (`duplicated`) or too low (`skipped`).
 bool is_wrong_count(const Symptom& symptom);
 /// The subject of `why` for the symptom, such as "lost" or "overcounted".
@@ -69,8 +70,10 @@ std::vector<Message> rejection_reasons(const Result& result, const StoryLine& re
 /// The symptom's expectation in any run of the scenario. Null if it has none, or if the timeline did not reach it.
 const ExpectationResult* expectation_of(const Result& result, const Symptom& symptom);
 
-/// The size of the symptom: a number of records, or a time in nanoseconds. Wrong counts and quantities other than a
-/// metric need a result with findings.
+/// The value that this expectation measured, as it is printed. Empty if expectation_of() is null.
+std::string expectation_value(const Result& result, const Symptom& symptom);
+
+/// The measure of the symptom in any run of its scenario: a count, or a time in nanoseconds.
 std::int64_t amount(const Result& result, const Symptom& symptom);
 
 /// Whether the longest wait of a group's records is only the time until the group first started.

@@ -12,7 +12,7 @@
 namespace kafkasim::sim {
 namespace {
 
-constexpr std::size_t kMostSuspects = 4;
+constexpr std::size_t kMostSuspects = 5;
 constexpr Duration kAftermath = 60s;  // a fault can lose a record long after its acknowledgement
 
 std::string verb_and_targets(const Entry& entry) {
@@ -46,26 +46,38 @@ std::vector<std::size_t> suspect_entries(const Scenario& scenario, const Result&
   std::vector<std::size_t> suspects;
   for (std::size_t i = 0; i < scenario.timeline.size() && i < result.timeline.size(); ++i) {
     const std::optional<Instant> applied_at = result.timeline[i].at;
-    if (applied_at && *applied_at <= later(symptom_time, kAftermath) && !scenario.timeline[i].verb().harmless)
+    // A wait cannot depend on a later entry.
+    const Instant last =
+        later(symptom_time, is_time(finding.kind) && finding.scope == Finding::Scope::incident ? 0s : kAftermath);
+    if (applied_at && (finding.entries.contains(i) || (*applied_at <= last && !scenario.timeline[i].verb().harmless)))
       suspects.push_back(i);
   }
   const auto distance = [&](std::size_t i) {
-    return symptom_time == kNever ? Duration{} : std::chrono::abs(*result.timeline[i].at - symptom_time);
+    const Instant at = *result.timeline[i].at;
+    // A fault that is in force during the problem is as near as one can be.
+    const auto& lasts = scenario.timeline[i].lasts;
+    const Instant until = lasts ? later(at, lasts->high) : at;
+    return symptom_time == kNever ? Duration{} : std::max({finding.from - until, at - symptom_time, Duration{}});
   };
   stable_order(suspects, [&](std::size_t a, std::size_t b) {
     return std::pair{!finding.entries.contains(a), distance(a)} < std::pair{!finding.entries.contains(b), distance(b)};
   });
-  if (suspects.size() > kMostSuspects) suspects.resize(kMostSuspects);
+  suspects.resize(std::min(suspects.size(), std::max(kMostSuspects, finding.entries.size())));
   return suspects;
 }
 
-void disable_entry(Entry& entry) {
-  Entry no_op;
-  no_op.id = entry.id;
-  no_op.stream_name = entry.stream_name;
-  no_op.place = entry.place;
-  no_op.when = entry.when;
-  entry = std::move(no_op);
+std::shared_ptr<const Scenario> without_entries(const Scenario& scenario, const std::set<std::size_t>& entries) {
+  auto changed = std::make_shared<Scenario>(scenario);
+  for (const std::size_t index : entries) {
+    Entry& entry = changed->timeline.at(index);
+    Entry no_op;
+    no_op.id = entry.id;
+    no_op.stream_name = entry.stream_name;
+    no_op.place = entry.place;
+    no_op.when = entry.when;
+    entry = std::move(no_op);
+  }
+  return changed;
 }
 
 }  // namespace kafkasim::sim

@@ -2,6 +2,8 @@
 #pragma once
 
 #include <cstddef>
+#include <memory>
+#include <set>
 #include <string>
 #include <vector>
 
@@ -16,9 +18,9 @@ struct Result;
 /// Names an entry for the user: "'crash: leader of orders-0'". If another entry has the same text, it adds the time
 /// or the line.
 std::string entry_text(const Scenario& scenario, const Entry& entry);
-/// The indices of a few entries that may have led to a finding: first those that it blames, then the nearest in time.
+/// The indices of a few entries that may have led to a finding: all that it blames, then the nearest in time.
 std::vector<std::size_t> suspect_entries(const Scenario& scenario, const Result& result, const Finding& finding);
-/// Turns the entry into one that does nothing. It keeps its id and its time, so other entries can still refer to it.
-void disable_entry(Entry& entry);
+/// The scenario in which these entries do nothing. They keep their ids and times, so other entries can refer to them.
+std::shared_ptr<const Scenario> without_entries(const Scenario& scenario, const std::set<std::size_t>& entries);
 
 }  // namespace kafkasim::sim

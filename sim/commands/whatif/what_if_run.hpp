@@ -1,4 +1,4 @@
-// A what-if run repeats a scenario with one change. It collects only metrics, and no story or findings.
+// A what-if run repeats a scenario with one change. It has no story, and findings only if the measure needs them.
 #pragma once
 
 #include <cstdint>
@@ -23,10 +23,13 @@ struct WhatIfRun {
   /// The run exceeded its budget, or it ended without the state store to measure. It proves nothing; `result` is empty.
   bool unfinished = false;
 };
+enum class Findings : std::uint8_t { if_measured, always };
 /// Runs a scenario from its start and measures the symptom.
-WhatIfRun run_what_if(std::shared_ptr<const Scenario> scenario, const Symptom& symptom, const RunBudget& budget = {});
+WhatIfRun run_what_if(std::shared_ptr<const Scenario> scenario, const Symptom& symptom, const RunBudget& budget = {},
+                      Findings findings = Findings::if_measured);
 /// Finishes a simulation that has already started, and measures the symptom. `lag` must have observed it so far.
-WhatIfRun finish_what_if(Simulation& simulation, LagMeter& lag, const Symptom& symptom, const RunBudget& budget);
+WhatIfRun finish_what_if(Simulation& simulation, LagMeter& lag, const Symptom& symptom, const RunBudget& budget,
+                         Findings findings = Findings::if_measured);
 /// Whether the symptom is prevented in this run, or its expectation passes.
 bool is_prevented(const Symptom& symptom, std::int64_t amount_before, const WhatIfRun& after);
 

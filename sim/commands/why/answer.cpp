@@ -3,9 +3,10 @@
 #include <algorithm>
 #include <set>
 
+#include "core/base/invariant.hpp"
 #include "core/base/stable_order.hpp"
 #include "sim/analysis/story/story.hpp"
-#include "sim/common/text/number_format.hpp"
+#include "sim/record/result/reasons.hpp"
 
 namespace kafkasim::sim {
 namespace {
@@ -57,8 +58,7 @@ const Finding* fatal_error(const Result& result) {
 }  // namespace
 
 std::array<std::string, 2> Answer::cause_paragraphs() const {
-  std::string reasons;
-  for (const Message& reason : finding.explanation.reasons) reasons += (reasons.empty() ? "" : " ") + reason.sentence();
+  const std::string reasons = reason_sentences(finding.explanation.reasons);
   if (finding.explanation.cause != Cause::unknown)
     return {reasons, rule_of(finding.explanation.cause, finding.variant).sentence()};
   if (!record_events.empty() && !finding.symptom) return {};
@@ -93,31 +93,22 @@ Answer explain(const Result& result, Symptom symptom) {
   answer.seed = result.seed;
   const Selection selection = select(result, symptom);
   const Finding* finding = selection.finding;
+  symptom = with_measure(result, std::move(symptom));
   answer.amount = amount(result, symptom);
   if (finding != nullptr) {
     answer.finding = *finding;
     answer.share = selection.share;
     answer.total_affected = selection.total_affected;
-    if (is_time(symptom.kind) || symptom.kind == SymptomKind::lag) answer.amount = finding->amount;
-    if (answer.amount == 0 || symptom.kind == SymptomKind::errors) answer.amount = selection.total_affected;
-    // What-if runs measure only this one wait, because a group always has another wait when it starts.
-    const bool of_group = std::any_of(result.delivery.begin(), result.delivery.end(),
-                                      [&](const auto& group) { return group.first == symptom.client; });
-    const bool one_wait =
-        symptom.number > 0 || (of_group && symptom.kind == SymptomKind::outage && !symptom.expectation);
-    if (one_wait && finding->number > 0) {
-      symptom.partition = finding->partition_names.front();
-      symptom.from = finding->from;
-      symptom.to = finding->to;
-    }
+    // A numbered pause can lie within a longer one.
+    if (symptom.kind == SymptomKind::pause && symptom.number > 0) answer.amount = finding->amount;
+    INVARIANT(symptom.basis != Symptom::Basis::finding || answer.amount == finding->amount,
+              "the unchanged run gives the number of the headline");
   }
   answer.headline = headline_of(result, symptom, finding, answer.amount);
   if (const ExpectationResult* expected = expectation_of(result, symptom)) {
     if (const StoryLine* request = rejected_request(result, *expected))
       answer.finding.explanation.reasons = rejection_reasons(result, *request);
-    answer.headline = {"why.check-failed",
-                       {{"check", expected->text},
-                        {"value", is_count(expected->value) ? grouped(std::stoll(expected->value)) : expected->value}}};
+    answer.headline = {"why.check-failed", {{"check", expected->text}, {"value", expectation_value(result, symptom)}}};
   }
   const bool known = finding != nullptr && finding->explanation.cause != Cause::unknown;
   for (const std::size_t line : known ? evidence_lines(result, *finding) : main_events(result.story)) {
@@ -146,7 +137,8 @@ std::vector<std::pair<SymptomKind, Message>> other_symptoms(const Result& result
     if (is_time(kind) && (finding == nullptr || finding->weight == 0 ||
                           (selected != nullptr && selected->explanation.cause == finding->explanation.cause)))
       continue;
-    if (const std::int64_t total = amount(result, other); total > (is_time(kind) ? kLong.count() : 0))
+    if (const std::int64_t total = amount(result, with_measure(result, other));
+        total > (is_time(kind) ? kLong.count() : 0))
       others.emplace_back(kind, headline_of(result, other, finding, total));
   }
   if (symptom.kind != SymptomKind::controller && !result.controllers.empty() &&

@@ -5,6 +5,7 @@
 #include <string>
 #include <vector>
 
+#include "sim/commands/whatif/blame.hpp"
 #include "sim/commands/whatif/fault_window.hpp"
 #include "sim/commands/whatif/remedy.hpp"
 #include "sim/commands/whatif/symptom.hpp"
@@ -25,11 +26,13 @@ struct Answer {
   std::vector<RecordEvent> record_events;
   bool from_journal = false;  // no change can be tried
   std::vector<Remedy> remedies;
-  std::vector<std::string> needed;  // timeline entries without which the symptom does not occur
+  Blame blame;
   std::optional<FaultWindow> fault_window;
   std::size_t shortened_to = 0;  // the extra seeds of a shortened search; 0 if the search was complete
   std::vector<std::pair<SymptomKind, Message>> other_symptoms;  // set only if the user named no subject
   std::vector<std::string> unaffected_variants;                 // variants that do not have the symptom
+  std::vector<Message> milder_variants;                         // variants that have much less of it
+  Message absent_problem;  // says that the problem that the user named did not occur
 
   /// The reasons, and the rule behind them, as two paragraphs.
   std::array<std::string, 2> cause_paragraphs() const;

@@ -2,6 +2,7 @@
 #include "sim/common/text/number_format.hpp"
 #include "sim/common/util/json_writer.hpp"
 #include "sim/present/files/message_json.hpp"
+#include "sim/record/result/reasons.hpp"
 
 namespace kafkasim::sim {
 namespace {
@@ -63,13 +64,20 @@ std::string answer_json(const Answer& answer) {
   else
     json.null();
   json.field("confirmed", answer.finding.explanation.cause != Cause::unknown);
-  json.key("needs").list(answer.needed, [&](const std::string& entry) { json.string(entry); }, true);
+  json.key("needs").list(answer.blame.needed, [&](const std::string& entry) { json.string(entry); }, true);
+  json.key("reruns").list(answer.blame.statements, [&](const Message& statement) {
+    json.begin_object(true);
+    json.field("text", statement.text());
+    write_message(json, "message", statement);
+    json.end_object();
+  });
+  write_message(json, "absent", answer.absent_problem);
   json.field("explains", answer.share);
   json.key("story").begin_array();
   for (const StoryLine& line : answer.story) {
     json.begin_object(true);
     json.fields(
-        {{"at_s", JsonText{seconds_text(line.at - kStart)}}, {"text", line.text()}, {"why", line.reason.text()}});
+        {{"at_s", JsonText{seconds_text(line.at - kStart)}}, {"text", line.text()}, {"why", reason_text(line.reason)}});
     write_message(json, "message", line.message);
     write_message(json, "reason", line.reason);
     json.key("event").raw(std::to_string(line.event));

@@ -4,6 +4,7 @@
 #include "core/base/stable_order.hpp"
 #include "sim/commands/why/answer.hpp"
 #include "sim/common/text/number_format.hpp"
+#include "sim/record/result/reasons.hpp"
 
 namespace kafkasim::sim {
 namespace {
@@ -26,12 +27,16 @@ std::string timed_line(Instant at, const std::string& text, std::size_t columns)
 }
 
 Message outcome_of(const Remedy& remedy, SymptomKind kind) {
-  const Message left = amount_message(kind, remedy.remaining);
-  const bool gone = remedy.remaining == 0 || !remedy.expectation_value.empty();
-  const Message effect{gone ? (remedy.expectation_value.empty() ? "fix.prevents" : "fix.passes") : "fix.reduces",
-                       {{"left", left}}};
-  const MessageArgument value = remedy.expectation_value.empty() ? MessageArgument{"value", left}
-                                                                 : MessageArgument{"value", remedy.expectation_value};
+  const bool checked = !remedy.expectation_value.empty();
+  const Message left = remainder_message(kind, remedy.remaining);
+  const Message before = amount_message(kind, remedy.baseline);
+  const MessageArgument from =
+      checked ? MessageArgument{"before", remedy.expectation_baseline} : MessageArgument{"before", before};
+  const MessageArgument value =
+      checked ? MessageArgument{"value", remedy.expectation_value} : MessageArgument{"value", left};
+  const bool gone = remedy.remaining == 0 && kind != SymptomKind::blocked;
+  Message effect{checked ? "fix.passes" : gone ? "fix.prevents" : "fix.reduces", {from, value, {"left", left}}};
+  if (!checked && remedy.baseline == 0) effect = {"fix.passes"};
   switch (remedy.outcome) {
     case Remedy::Outcome::prevents:
       return remedy.seeds_tested == remedy.seeds_wanted
@@ -44,10 +49,12 @@ Message outcome_of(const Remedy& remedy, SymptomKind kind) {
                                          : "fix.only-seed",
               {{"effect", effect}, {"saved", remedy.seeds_prevented}, {"seeds", remedy.seeds_tested}}};
     case Remedy::Outcome::no_help:
-      return {remedy.mostly_reduced ? "fix.eases" : "fix.no-help", {value}};
+      return {remedy.partly_reduced ? "fix.eases" : "fix.no-help", {from, value}};
     case Remedy::Outcome::other_symptom:
       return {"fix.other-harm",
-              {{"harm", name(remedy.other_kind)}, {"amount", amount_message(remedy.other_kind, remedy.other_amount)}}};
+              {{"effect", effect},
+               {"harm", name(remedy.other_kind)},
+               {"amount", amount_message(remedy.other_kind, remedy.other_amount)}}};
     case Remedy::Outcome::postponed:
       if (kind == SymptomKind::skipped && remedy.remaining == 0) return {"fix.still-unread"};
       return {remedy.extended_duration > Duration{} ? "fix.postponed" : "fix.still-pending",
@@ -115,10 +122,7 @@ std::string cause_text(const Answer& answer, std::size_t columns) {
   if (answer.share > finding.amount) add(say("why.largest", {{"share", answer.share}}));
   if (answer.share > 0 && answer.share < answer.total_affected)
     add(say("why.share", {{"share", answer.share}, {"all", answer.total_affected}}));
-  std::vector<std::string> needed = answer.needed;
-  std::sort(needed.begin(), needed.end());
-  needed.erase(std::unique(needed.begin(), needed.end()), needed.end());
-  if (!needed.empty()) add(say(answer.needed.size() == 1 ? "why.needs" : "why.needs-each", {{"entries", needed}}));
+  for (const Message& statement : answer.blame.statements) add(statement.text());
   return text.empty() ? text : "\n" + text;
 }
 
@@ -142,7 +146,8 @@ Message fault_window_message(const FaultWindow& fault_window) {
 }
 
 std::string answer_text(const Answer& answer, std::size_t columns) {
-  std::string text = paragraph(
+  std::string text = answer.absent_problem ? paragraph(answer.absent_problem.text(), 0, columns) : "";
+  text += paragraph(
       say("why.title",
           {{"headline", answer.headline}, {"variant", answer.variant}, {"seed", std::to_string(answer.seed)}}),
       0, columns);
@@ -150,7 +155,7 @@ std::string answer_text(const Answer& answer, std::size_t columns) {
   if (!answer.story.empty())
     text += "\n  " + say(answer.finding.explanation.cause == Cause::unknown ? "why.main-events" : "why.events") + "\n";
   for (const StoryLine& line : answer.story)
-    text += timed_line(line.at, line.text() + (line.reason ? "  (" + line.reason.text() + ")" : ""), columns);
+    text += timed_line(line.at, line.text() + (line.reason ? "  (" + reason_text(line.reason) + ")" : ""), columns);
   if (!answer.record_events.empty())
     text += "\n  " + say("why.record", {{"record", answer.record}, {"place", answer.place}}) + "\n";
   for (const RecordEvent& step : answer.record_events) text += timed_line(step.at, step.message.text(), columns);
@@ -163,6 +168,7 @@ std::string answer_text(const Answer& answer, std::size_t columns) {
     notes.push_back({"why.besides", {{"headline", headline}, {"harm", name(kind)}}});
   if (!answer.unaffected_variants.empty())
     notes.push_back({"why.other-variants", {{"variants", answer.unaffected_variants}}});
+  notes.insert(notes.end(), answer.milder_variants.begin(), answer.milder_variants.end());
   if (!notes.empty()) text += "\n";
   for (const Message& note : notes) text += paragraph(note.text(), 2, columns);
   return text;

@@ -19,13 +19,14 @@ std::string page_remedies(const std::shared_ptr<const Scenario>& scenario, const
     Answer answer = explain(result, reported);
     const Symptom& symptom = answer.symptom;
     const SymptomKind kind = symptom.kind;
-    const auto& [remedies, needed] = find_remedies(plan, result, symptom, *scenario, answer.finding);
+    const Remedies found = find_remedies(plan, result, symptom, *scenario, answer.finding);
+    const std::vector<std::string>& needed = found.blame.needed;
     json.begin_object();
     json.field("harm",
                name(kind == SymptomKind::passed ? SymptomKind::skipped : kind));  // the same name as in page_causes()
     json.field("of", symptom.client);
     json.key("changes").begin_array();
-    for (const Remedy& remedy : remedies) {
+    for (const Remedy& remedy : found.remedies) {
       if (remedy.outcome == Remedy::Outcome::rejected) continue;
       json.begin_object();
       json.field("set", remedy.change.set);
@@ -35,7 +36,7 @@ std::string page_remedies(const std::shared_ptr<const Scenario>& scenario, const
       json.end_object();
     }
     json.end_array();
-    json.field("confirmed", true);  // a cause is recorded, and needs no rerun
+    json.field("confirmed", found.blame.refuted.empty() && found.blame.refuted_setting.empty());
     json.key("needs").list(needed, [&](const std::string& entry) { json.string(entry); });
     const bool has_time = severity_of(kind) != SymptomSeverity::delay && answer.finding.to != kNever;
     const std::optional<FaultWindow> fault_window =

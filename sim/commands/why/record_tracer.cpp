@@ -175,10 +175,10 @@ void RecordTracer::on(const World& world, HostIndex host_index, const PositionSe
   const std::int64_t offset = stored_.at(leader->index);
   if (note.position.value() <= offset) {
     if (consumed_.contains(group)) rewound_.insert(group);
-  } else if (!consumed_.contains(group)) {
-    consumed_.insert(group);
-    add({"journey.skipped", {{"member", client}, {"offset", note.position.value()}}});
+    return;
   }
+  rewound_.erase(group);  // the group passes the record without receiving it
+  if (consumed_.insert(group).second) add({"journey.skipped", {{"member", client}, {"offset", note.position.value()}}});
 }
 
 void RecordTracer::on(const World& world, HostIndex, const TransactionStateChanged& note) {

@@ -1,9 +1,9 @@
 #include "sim/commands/why/remedy_search.hpp"
 
 #include <algorithm>
-#include <iterator>
 #include <set>
 
+#include "core/base/stable_order.hpp"
 #include "sim/commands/whatif/non_default_settings.hpp"
 #include "sim/commands/why/answer.hpp"
 
@@ -27,29 +27,56 @@ void drop_needless_pairs(std::vector<Remedy>& remedies) {
   });
 }
 
+// The pairs of the changes that reduce the measure most. Two changes of one setting are no pair.
+std::vector<ConfigChange> pairs_of(std::vector<Remedy> tried, std::size_t most) {
+  std::erase_if(tried, [](const Remedy& remedy) {
+    return remedy.outcome != Remedy::Outcome::no_help || !remedy.change.prerequisite.empty();
+  });
+  stable_order(tried, [](const Remedy& a, const Remedy& b) { return a.remaining < b.remaining; });
+  const auto path_of = [](const Remedy& remedy) { return remedy.change.set.substr(0, remedy.change.set.find('=')); };
+  std::vector<ConfigChange> pairs;
+  for (std::size_t second = 1; second < tried.size(); ++second)
+    for (std::size_t first = 0; first < second && pairs.size() < most; ++first) {
+      const ConfigChange &a = tried[first].change, &b = tried[second].change;
+      if (path_of(tried[first]) != path_of(tried[second])) pairs.push_back({.set = a.set, .prerequisite = b.set});
+    }
+  return pairs;
+}
+
 }  // namespace
 
-Remedies find_remedies(const WhatIfPlan& plan, const Result& before, const Symptom& asked, const Scenario& scenario,
+Remedies find_remedies(const WhatIfPlan& plan, const Result& before, const Symptom& symptom, const Scenario& scenario,
                        Finding& finding) {
-  // If the answer is about the slowest record, the reruns must measure that record, and not the longest outage.
-  Symptom symptom = asked;
-  if (asked.kind == SymptomKind::outage && finding.scope == Finding::Scope::maximum) symptom.scope = finding.scope;
   Remedies found;
   found.remedies = try_changes(plan, before, symptom, candidate_changes(finding, symptom, scenario));
   drop_needless_pairs(found.remedies);
-  found.needed = required_entries(plan, before, symptom, finding);
-  if (std::any_of(found.remedies.begin(), found.remedies.end(), helps)) return found;
-  std::vector<ConfigChange> resets = resets_to_defaults(symptom, scenario);
-  std::erase_if(resets, [&](const ConfigChange& change) {
-    return std::any_of(found.remedies.begin(), found.remedies.end(),
-                       [&](const Remedy& tried) { return tried.change.set == change.set; });
-  });
-  std::vector<Remedy> tried = try_changes(plan, before, symptom, resets);
-  // A reset that does not help is not worth reporting.
-  std::erase_if(tried, [](const Remedy& remedy) { return !helps(remedy); });
-  if (!tried.empty() && finding.explanation.cause == Cause::unknown)
-    finding.explanation.append(cause_of_setting(tried.front(), scenario));
-  std::move(tried.begin(), tried.end(), std::back_inserter(found.remedies));
+  found.blame = test_blame(plan, scenario, before, symptom, finding);
+  std::vector<Remedy> tried = found.remedies;
+  // Tries further changes unless one has helped. Only those that help are worth reporting.
+  const auto try_further = [&](std::vector<ConfigChange> changes) {
+    if (std::any_of(found.remedies.begin(), found.remedies.end(), helps)) return false;
+    std::erase_if(changes, [&](const ConfigChange& change) {
+      return std::any_of(tried.begin(), tried.end(), [&](const Remedy& known) {
+        return known.change.set == change.set && known.change.prerequisite == change.prerequisite;
+      });
+    });
+    const std::size_t known = found.remedies.size();
+    for (const Remedy& remedy : try_changes(plan, before, symptom, changes)) {
+      tried.push_back(remedy);
+      if (helps(remedy)) found.remedies.push_back(remedy);
+    }
+    return found.remedies.size() > known;
+  };
+  for (const Cause cause : finding.explanation.lesser_causes) {
+    Finding lesser = finding;
+    lesser.explanation.cause = cause;
+    try_further(candidate_changes(lesser, symptom, scenario));
+  }
+  const std::size_t first_reset = found.remedies.size();
+  if (try_further(resets_to_defaults(symptom, scenario)) && finding.explanation.cause == Cause::unknown)
+    finding.explanation.append(cause_of_setting(found.remedies[first_reset], scenario));
+  std::erase_if(tried, [](const Remedy& remedy) { return !remedy.change.tradeoff.empty(); });
+  try_further(pairs_of(tried, plan.shortened ? 1 : 6));
   return found;
 }
 

@@ -41,8 +41,6 @@ std::span<const Template> control_templates() {
       {"decision.broker_restarted.zookeeper", "{subject} registered in ZooKeeper with a new session"},
       {"impairment.restart-failed", "{cause}, and its restart failed at {at}"},
       {"reason.not-replaced", "no controller had replaced {host} as the leader of {partition}"},
-      {"reason.no-majority", "the controller quorum had no majority"},
-      {"reason.no-majority.zookeeper", "ZooKeeper was unavailable"},
       {"reason.split-votes", "{count:election} ended in a split vote"},
       {"finding.no-controller", "the cluster has no working controller for {time}"},
       {"finding.no-controller-to-end", "the cluster has no working controller for the last {time} of the run"},

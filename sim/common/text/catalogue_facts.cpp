@@ -19,6 +19,8 @@ std::span<const Template> fact_templates() {
       {"name.run", "the run"},
       {"name.topic", "topic {name}"},
       {"amount.time", "{time}"},
+      {"amount.below", "less than {time}"},
+      {"amount.at-most", "at most {time}"},
       {"amount.records", "{count:record}"},
       {"amount.offsets", "{count} {count?offset|offsets}"},
       {"amount.keys", "{count} {count?key|keys}"},

@@ -39,6 +39,7 @@ std::span<const Template> finding_templates() {
        "{member} reads partitions that another consumer of its group also has: {count:record} {count?is|are} delivered "
        "twice"},
       {"finding.fatal", "; the application stops"},
+      {"finding.needs-restart", "; the client does not work again until its process is restarted"},
       {"finding.not-sent", "{client} never sends {count:record} that {count?was|were} due"},
       {"finding.removed",
        "retention deletes {count:record} from {client}[ in {partitions#partition}][, until {until}]"},
@@ -109,8 +110,8 @@ std::span<const Template> finding_templates() {
       {"place.offset", "offset {first} of {partition}"},
       {"place.offsets", "offsets {first} to {last} of {partition}"},
 
-      {"share.time", "for {time}: {reason}"},
-      {"share.meanwhile", "also, {share}"},
+      {"share.time", "[{then} ]for {time}: {reason}"},
+      {"share.meanwhile", "at other times, {share}"},
       {"share.percent", "{percent}% of the time: {reason}"},
 
       {"loss.acks-0", "with acks=0, the records counted as sent once they were written to the connection"},
@@ -211,8 +212,20 @@ std::span<const Template> finding_templates() {
       {"queue.unacknowledged", "{consumer} left with {messages} unacknowledged {messages?message|messages}"},
       {"queue.parallel", "queue {queue} delivered messages with the same key to several consumers"},
 
+      {"reason.fatal-error", "{host} had the fatal error {exception} at {at}"},
+      {"reason.group-lost", "the record of the group was lost from {partition}"},
+      {"reason.newer-generation",
+       "the member sent its commit during the rebalance that began at {at}, and the group had a newer generation when "
+       "the coordinator handled it"},
+      {"reason.sticky-skew",
+       "the partitioner sent {percent}% of the records without a key to {partition}, one of {partitions} partitions"},
+      {"reason.redelivered-age", "the record was redelivered, and its latency counts from its send()"},
+      {"reason.and", "{first}, and {second}"},
+      {"reason.no-call", "the application had not committed or aborted the transaction yet"},
+      {"reason.delayed-record", "one of the delayed records was sent to {partition} at {at} and waited about {time}"},
+      {"reason.transaction-not-ended", "the transaction coordinator[ ({partition})] had not ended the transaction yet"},
       {"reason.request", "{host} waited for {peer}"},
-      {"reason.inflow", "the partitions of {member} received {written}, more than it consumed"},
+      {"reason.inflow", "from {from} to {to}, the partitions of {member} received {written}, more than it consumed"},
       {"reason.coordinator", "{broker} was the coordinator ({partition})"},
       {"reason.no-coordinator", "partition {partition}, which determines the coordinator, had no leader"},
       {"reason.coordinator-follower", "{broker} was in the ISR of {partition}, to which the coordinator writes"},
@@ -263,7 +276,8 @@ std::span<const Template> finding_templates() {
       {"reason.failing-record", "it could not process a record"},
       {"reason.preloaded", "{records:record} {records?was|were} preloaded before the group started"},
       {"reason.backlog-lasted", "while the backlog lasted, {reason}"},
-      {"reason.rates", "{member} processed about {consumed}, and its partitions received {written}"},
+      {"reason.rates",
+       "from {from} to {to}, {member} processed about {consumed} while its partitions received {written}"},
       {"reason.hot-partition", "partition {partition} alone received {rate} of {total}"},
       {"reason.one-consumer-each",
        "{partitions?the only partition|every partition} already had its own consumer[, and {idle} more {idle?member "
@@ -341,7 +355,8 @@ std::span<const Template> finding_templates() {
       {"reason.deduplicated", "the application had already marked them as processed"},
       {"reason.no-seek-after-abort", "the application did not seek back after an aborted transaction"},
       {"reason.own-setting",
-       "{setting} of {owner} is {value}, and the problem does not occur with Kafka's default, {default}[. About this "
+       "{setting} of {owner} is {value}, and a rerun with Kafka's default, {default}, removes all or most of the "
+       "problem[. About this "
        "setting: {meaning}]"},
   };
   return kTemplates;

@@ -7,7 +7,6 @@ std::span<const Template> load_templates() {
   static constexpr Template kTemplates[] = {
       {"summary.bottleneck", "[{variant}: ]bottleneck: {what}"},
       {"reason.bottleneck", "this is the bottleneck of the run: {what}"},
-      {"reason.same-bottleneck", "the same bottleneck delayed the records"},
       {"bottleneck.network-thread", "a network thread of {hosts} was {percent} % busy for {time}[, mostly {work}]"},
       {"bottleneck.work.tls", "with TLS encryption and decryption"},
       {"bottleneck.work.copy", "with copying records to sockets"},

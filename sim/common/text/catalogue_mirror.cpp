@@ -43,6 +43,8 @@ std::span<const Template> mirror_templates() {
       {"failover.estimate", "the model of the second cluster writes and polls every 10 ms"},
       {"failover.producer-latency",
        "the producer failed over at {at}, and the latency in the second cluster is an estimate"},
+      {"failover.above-high-watermark",
+       "the mirror could not read them, because the high watermark of {partition} stayed below them"},
       {"failover.never-fetched", "the mirror never fetched from the partition"},
       {"failover.fetch-limit",
        "the mirror was behind, and its last fetch was full (max.partition.fetch.bytes = {bytes})"},

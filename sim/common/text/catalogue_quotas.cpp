@@ -25,6 +25,7 @@ std::span<const Template> quota_templates() {
       {"quota.read-after-failure",
        "{broker} read a request only after the producer had reported the failure, first at {at}"},
       {"quota.unread-at-the-end", "the run ended before the broker read the muted connection again"},
+      {"quota.shared", "{others#client} {others?has|have} the same user and {others?shares|share} this quota"},
       {"quota.share-fetch", "a throttled share fetch acquires records, but its response does not contain them"},
       {"story.quota", "the quota for {entity} is set: {limits}"},
       {"story.throttled", "{host} waits because {peer} throttles it"},

@@ -344,6 +344,19 @@ std::span<const Template> rule_templates() {
        "records stay in the log until a consumer reads them. The time before the group starts counts as end-to-end "
        "latency"},
       {"rule.reader-ended", "an exception from poll() or a commit ends an application that does not catch it"},
+      {"rule.fatal-client-error",
+       "a client does not recover from a fatal error. The application must close it and create a new one, or the "
+       "process must be restarted"},
+      {"rule.generation-outdated",
+       "each completed join phase starts a new generation, and the coordinator rejects a commit from an older one. The "
+       "member stays in the group and can commit again"},
+      {"rule.sticky-partitioner-skew",
+       "before Kafka 3.3, the sticky partitioner changes the partition only when a batch is closed. Batches for a slow "
+       "broker stay open longer, so that broker gets more records (KIP-794)"},
+      {"rule.busy-broker.librdkafka",
+       "a librdkafka producer sends one request for each partition, and a broker serves the requests of a connection "
+       "one at a "
+       "time. With acks=all, each request first waits for its replication"},
       {"rule.partition-not-seen", "a group discovers new partitions when its members refresh their metadata"},
       {"rule.poll-interval-exceeded",
        "a member that exceeds max.poll.interval.ms loses its partitions, a static member only when its session "

@@ -72,7 +72,7 @@ std::string short_duration(Duration value) {
 
 std::string clock_text(Instant at) {
   const std::int64_t ns = nanoseconds(at);
-  if (ns >= 3'600'000'000'000) return long_span(ns / 1'000'000'000, 3);
+  if (ns >= 3'600'000'000'000) return long_span(ns / 1'000'000'000, 4);
   const std::string digits = seconds_text(at - kStart);
   return digits.substr(0, digits.size() - 6) + " s";
 }

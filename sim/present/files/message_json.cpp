@@ -3,6 +3,7 @@
 #include "sim/common/text/number_format.hpp"
 #include "sim/common/util/json_writer.hpp"
 #include "sim/record/result/finding.hpp"
+#include "sim/record/result/reasons.hpp"
 
 namespace kafkasim::sim {
 namespace {
@@ -51,7 +52,7 @@ void write_finding(JsonWriter& json, const Finding& finding) {
       {{"from", JsonText{seconds_text(finding.from - kStart)}}, {"to", JsonText{seconds_text(finding.to - kStart)}}});
   json.key("amount").raw(is_time(finding.kind) ? seconds_text(Duration{finding.amount})
                                                : std::to_string(finding.amount));
-  json.fields({{"text", finding.symptom.text()}, {"why", finding.explanation.reason().text()}});
+  json.fields({{"text", finding.symptom.text()}, {"why", reason_sentences(finding.explanation.reasons)}});
   write_message(json, "message", finding.symptom);
   write_message(json, "reason", finding.explanation.reason());
   json.key("evidence").begin_array(true);

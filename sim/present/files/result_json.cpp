@@ -9,6 +9,7 @@
 #include "sim/present/files/message_json.hpp"
 #include "sim/record/result/alert_figures.hpp"
 #include "sim/record/result/outside_figures.hpp"
+#include "sim/record/result/reasons.hpp"
 #include "sim/record/result/result.hpp"
 
 namespace kafkasim::sim {
@@ -126,7 +127,7 @@ void write_key_events(JsonWriter& json, const Result& result) {
     json.fields({{"at_s", in_seconds(one.at)},
                  {"kind", name(one.kind)},
                  {"text", one.text()},
-                 {"why", text_or_null(one.reason.text())},
+                 {"why", text_or_null(reason_text(one.reason))},
                  {"id", text_or_null(one.entry)},
                  {"event", event_or_null(one.event)},
                  {"cause", event_or_null(one.cause)},

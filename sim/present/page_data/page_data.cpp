@@ -10,6 +10,7 @@
 #include "sim/record/recorder/series.hpp"
 #include "sim/record/replay/json_helpers.hpp"
 #include "sim/record/replay/page_recorder.hpp"
+#include "sim/record/result/reasons.hpp"
 #include "sim/record/result/result.hpp"
 #include "sim/run/history/history.hpp"
 #include "sim/run/world/view.hpp"
@@ -133,7 +134,7 @@ void write_story(JsonWriter& json, const Result& result, const PageRecorder& rep
     json.fields({{"t", time_json(line.at)},
                  {"kind", name(line.kind)},
                  {"text", line.text()},
-                 {"why", line.reason.text()},
+                 {"why", reason_text(line.reason)},
                  {"id", line.entry},
                  {"event", static_cast<std::int64_t>(line.event)},
                  {"cause", static_cast<std::int64_t>(line.cause)},

@@ -6,6 +6,7 @@
 #include "sim/common/text/number_format.hpp"
 #include "sim/present/terminal/style.hpp"
 #include "sim/present/terminal/summary_text.hpp"
+#include "sim/record/result/reasons.hpp"
 
 namespace kafkasim::sim {
 namespace {
@@ -81,7 +82,7 @@ class Printer {
     const Colour colour = line.kind == StoryKind::bad ? Colour::red : act ? Colour::bold : Colour::plain;
     std::size_t used = 0;
     put(text, used, whole_ ? line.message.text() : line.text(), 0, colour);
-    if (line.reason) put(text, used, "(" + line.reason.text() + ")", 2, Colour::dim);
+    if (line.reason) put(text, used, "(" + reason_text(line.reason) + ")", 2, Colour::dim);
     if (!line.entry.empty()) put(text, used, "<- " + line.entry, 2, Colour::yellow);
     return text + "\n";
   }

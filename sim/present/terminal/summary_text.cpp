@@ -8,6 +8,7 @@
 #include "sim/common/text/number_format.hpp"
 #include "sim/present/terminal/metric_rows.hpp"
 #include "sim/present/terminal/style.hpp"
+#include "sim/record/result/reasons.hpp"
 
 namespace kafkasim::sim {
 namespace {
@@ -387,7 +388,7 @@ std::string finding_paragraph(const Finding& finding, std::size_t indent, std::s
       text += std::string(margin, ' ') + line + "\n";
   };
   add(finding.symptom.text(), indent);
-  if (const Message reason = finding.explanation.reason()) add("(" + reason.text() + ")", indent + 2);
+  if (const Message reason = brief_reason(finding.explanation)) add("(" + reason_text(reason) + ")", indent + 2);
   return text;
 }
 

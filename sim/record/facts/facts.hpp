@@ -82,6 +82,7 @@ struct ActionFact {
   std::size_t entry = 0;
   bool ended = false;
   bool is_reaction = false;  // the event made a condition true, which triggered the entry
+  std::vector<HostIndex> hosts{};  // of an entry that repeats: its targets at that time
 };
 
 /// The records that a poll() of the timeline returned.
@@ -295,6 +296,7 @@ struct FailureFact {
   DecisionId rejection{};
   ImpairmentId impairment{};
   bool fatal = false;  // the application stopped because of it
+  bool permanent = false;  // the client cannot recover from it, and the application keeps running
 
   /// Whether the producer gave up on `count` records.
   bool drops_records() const { return source == Source::batch || source == Source::send || source == Source::buffer; }

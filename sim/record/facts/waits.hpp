@@ -149,7 +149,8 @@ enum class WaitKind : std::uint8_t {
   share_lock,         // group, host, partition, limit: the lock duration. The member holds the record and is not
                       // processing it -> impaired, between_polls
   share_lock_limit,   // group, host, partition, limit: share.partition.max.record.locks. A member is idle because the
-                      // limit is reached -> the state of the holder of the first record
+                      // limit is reached. observed: max.poll.records, if a few members can fill the limit with it
+                      // -> the state of the holder of the first record
   share_held_batch,   // group, host, partition, limit: max.poll.records. A member is idle while another one holds
                       // several records -> processing
   share_commit,       // host: inside commitSync() -> share_state
@@ -218,6 +219,7 @@ struct Backlog {
   Duration age{};  // of the oldest waiting record since send(), at most the time of the run; else of the call,
                    // of the rebalance, or of the time without an owner
   std::int64_t records = 0;  // consume: the metric `backlog`; 0 if poll() has returned all records of the log
+  bool has_record = true;    // false if only the partition waits, for an owner
 };
 
 /// A vertex at which chains begin: a wait that an application notices.

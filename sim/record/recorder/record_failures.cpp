@@ -305,6 +305,15 @@ void Recording::add_failure(FailureFact failure) {
   if (!facts_.failures[series->second].exception.empty()) failed_now_.push_back(series->second);
 }
 
+// Whether the client is in a state that only a new client can leave.
+static bool has_fatal_error(const Host& client) {
+  if (const core::Producer* producer = client.producer())
+    return producer->transactions().state() == core::TransactionManager::State::fatal_error;
+  const core::Consumer* consumer = client.consumer();
+  return consumer != nullptr && consumer->protocol() == GroupProtocol::consumer &&
+         consumer->membership_status().state == core::consumer::MembershipState::fatal;
+}
+
 // The applications have reacted to the exceptions of this event by now.
 void Recording::mark_fatal_failures() {
   for (const std::size_t index : std::exchange(failed_now_, {})) {
@@ -321,6 +330,7 @@ void Recording::mark_fatal_failures() {
                 producer->transactions().state() == core::TransactionManager::State::fatal_error;
     }
     if (stopped && !std::exchange(hosts_[failure.host].process.failed_fatally, true)) failure.fatal = true;
+    failure.permanent = !stopped && !hosts_[failure.host].process.failed_fatally && has_fatal_error(client);
   }
 }
 

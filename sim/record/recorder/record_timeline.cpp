@@ -32,7 +32,11 @@ void Recording::record_entries() {
     EntrySnapshot& seen = entries_[i];
     const bool took_effect = state.status != EntryStatus::failed || verb.only_observes;
     if (std::exchange(seen.applied_at, state.applied_at) != state.applied_at && took_effect)
-      add({.stamp = {state.applied_at, now_.event}, .entry = i, .is_reaction = verb.is<verbs::Wait>() && entry_ != i});
+      add({.stamp = {state.applied_at, now_.event},
+           .entry = i,
+           .is_reaction = verb.is<verbs::Wait>() && entry_ != i,
+           .hosts =
+               world().scenario().timeline[i].when.kind == When::Kind::every ? state.hosts : std::vector<HostIndex>{}});
     if (std::exchange(seen.ended, state.ended) != state.ended) add({.stamp = now_, .entry = i, .ended = true});
     seen.done = seen.done || state.status == EntryStatus::done;
   }

@@ -5,6 +5,14 @@
 namespace kafkasim::sim {
 
 void Explanation::append(const Explanation& deeper) {
+  if (reasons.empty()) {
+    lead = deeper.lead;
+    detail = deeper.detail;
+  } else if (detail.empty()) {
+    detail = deeper.lead;
+  }
+  timed.insert(timed.end(), deeper.timed.begin(), deeper.timed.end());
+  lesser_causes.insert(lesser_causes.end(), deeper.lesser_causes.begin(), deeper.lesser_causes.end());
   for (const Message& clause : deeper.reasons)
     if (std::find(reasons.begin(), reasons.end(), clause) == reasons.end()) reasons.push_back(clause);
   // The clause on a failed restart contains the one on the outage before it.
@@ -25,6 +33,11 @@ bool Explanation::absorb(const Explanation& other) {
   for (std::size_t i = 0; i < merged.size(); ++i)
     if (!merged[i].absorb(other.reasons[i])) return false;
   reasons = std::move(merged);
+  // The clauses of `other` that only repeat these add nothing that the checker needs.
+  for (const TimedClause& claim : other.timed)
+    if (std::none_of(timed.begin(), timed.end(),
+                     [&](const TimedClause& known) { return known.clause == claim.clause; }))
+      timed.push_back(claim);
   evidence.insert(other.evidence.begin(), other.evidence.end());
   impairments.insert(other.impairments.begin(), other.impairments.end());
   return true;

@@ -13,6 +13,17 @@
 
 namespace kafkasim::sim {
 
+struct Span {
+  Instant begin{};
+  Instant end{};
+};
+
+/// A clause about a state, and the times for which the analysis claims that state.
+struct TimedClause {
+  Message clause;  // before it was merged with clauses about other hosts or partitions
+  std::vector<Span> times;
+};
+
 /// The cause of a finding and the reasons for it. Every clause states a recorded fact, so the clauses are true even if
 /// the cause is unknown.
 struct Explanation {
@@ -22,12 +33,22 @@ struct Explanation {
   std::set<std::size_t> impairments{};  // in Facts::impairments: the faults that it blames
   std::optional<HostIndex> host{};      // the producer, member, broker or queue whose behaviour decided
   TopicPartition partition{};           // where it was decided
+  std::vector<TimedClause> timed{};     // a clause that is not listed here reports an event
+  std::string_view lead{}, detail{};    // the ids of the clauses that say most; empty if the first two do
+  std::vector<Cause> lesser_causes{};   // of the shorter steps of a wait
 
   Message reason() const { return clauses(reasons); }
   /// Adds the clauses and the evidence of `deeper`, and takes its cause if this one has none.
   void append(const Explanation& deeper);
   /// Merges an explanation that differs only in names. Returns false, and changes nothing, otherwise.
   bool absorb(const Explanation& other);
+};
+
+/// A clause that names the fault of a timeline entry.
+struct BlamedFault {
+  std::size_t entry = 0;
+  Message clause;
+  std::uint64_t event = 0;  // in the trace: the start of the fault
 };
 
 struct Finding {
@@ -54,6 +75,7 @@ struct Finding {
   BrokerId deciding_broker{};                     // known if Explanation::host is a broker
   std::string_view variant{};                     // of the rule's wording: see variant_id()
   std::set<std::size_t> entries{};                // the timeline entries that injected the impairments
+  std::vector<BlamedFault> faults{};
 };
 
 }  // namespace kafkasim::sim

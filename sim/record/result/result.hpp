@@ -182,11 +182,6 @@ struct SchemaUse {
   int reader = 0;  // the consumer's own version; 0 for a producer
 };
 
-struct Span {
-  Instant begin{};
-  Instant end{};
-};
-
 /// From a partition's loss of its reader until the next one had caught up.
 struct PauseFigures {
   std::string partition;
@@ -306,6 +301,8 @@ struct Result {
   Duration skipped{};  // the part of `simulated` that was idle and skipped
   std::vector<StoryLine> story;
   std::vector<Finding> findings;  // known with the story
+  // The statements that the checker has removed from the findings, with its reasons; not in the document.
+  std::vector<std::string> failed_claims;
   // These two are empty for one dedicated KRaft controller.
   Message control_plane;  // "3 controllers"; not in the document
   std::vector<ControllerFigures> controllers;

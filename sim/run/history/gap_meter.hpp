@@ -72,11 +72,13 @@ class GapMeter {
   std::int64_t outstanding() const { return outstanding_; }
   /// Longest so far, those that no acknowledgement has ended included.
   Duration longest(Instant now) const {
-    Duration most = longest_;
+    Duration most = std::max(longest_brief_, longest_window_);
     for (const std::optional<Window>& one : {ended(), open(now)})
       if (one) most = std::max(most, one->end - one->begin);
     return most;
   }
+  /// The longest gap that has ended and is too short for windows().
+  Duration longest_brief() const { return longest_brief_; }
   /// The outage that no acknowledgement has ended.
   std::optional<Window> open(Instant now) const {
     const Instant begin = resumed_ == kNever ? since_ : resumed_;
@@ -98,16 +100,19 @@ class GapMeter {
   }
 
   friend bool operator==(const GapMeter&, const GapMeter&) = default;
-  FIELDS(outstanding_, since_, resumed_, answered_, failed_, longest_, windows_)
+  FIELDS(outstanding_, since_, resumed_, answered_, failed_, longest_brief_, longest_window_, windows_)
 
  private:
   void close(Instant at, bool answered) {
     if (since_ >= at) return;
-    longest_ = std::max(longest_, at - since_);
     if (at - since_ >= kWindow) [[unlikely]]
-      keep({since_, at, answered});
+      return keep({since_, at, answered});
+    longest_brief_ = std::max(longest_brief_, at - since_);
   }
-  [[gnu::noinline]] void keep(const Window& window) { windows_.push_back(window); }
+  [[gnu::noinline]] void keep(const Window& window) {
+    windows_.push_back(window);
+    longest_window_ = std::max(longest_window_, window.end - window.begin);
+  }
 
   // The record after a quiet time was not refused: what failed before that time is over.
   void part() {
@@ -122,7 +127,7 @@ class GapMeter {
   Instant resumed_ = kNever;   // somebody waits again after a time in which nobody did; kNever: nobody ever stopped
   Instant answered_ = kStart;  // the last acknowledgement
   Instant failed_ = kStart;    // the last failure
-  Duration longest_{};
+  Duration longest_brief_{}, longest_window_{};
   std::vector<Window> windows_;
 };
 

@@ -152,15 +152,6 @@ void Simulation::schedule_dormant_entry(std::shared_ptr<const Scenario> scenario
   schedule_entry(world_, kStart + at, entry, entry_step::apply);
 }
 
-void Simulation::change_entry(std::shared_ptr<const Scenario> scenario, std::size_t entry) {
-  INVARIANT(world_.timeline.entries.at(entry).applied_at == kNever, "an entry is changed before it strikes");
-  auto plan = std::make_shared<Plan>(go_on_with(std::move(scenario)));
-  auto conditions = std::make_shared<TimelineConditions>(*plan->conditions);
-  plan->conditions = conditions;
-  conditions->wait[entry] = {};  // what it awaited was of the old one's doing
-  world_.plan = std::move(plan);
-}
-
 const Plan& Simulation::go_on_with(std::shared_ptr<const Scenario> scenario) {
   INVARIANT(scenario->timeline.size() == world_.scenario().timeline.size(), "the same entries stand in both scenarios");
   auto plan = std::make_shared<Plan>(*world_.plan);

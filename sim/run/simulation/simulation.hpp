@@ -31,8 +31,6 @@ class Simulation {
   // For trials that leave a run half way; `scenario` differs from the run's own in that entry of the timeline alone.
   /// The entry waits for an instant that never comes: it strikes as `scenario` has it, at an instant that lies ahead.
   void schedule_dormant_entry(std::shared_ptr<const Scenario> scenario, std::size_t entry);
-  /// The entry has not struck yet, and when it does is the same in both: what it does then is for `scenario` to say.
-  void change_entry(std::shared_ptr<const Scenario> scenario, std::size_t entry);
 
   /// `scenario` is the run's own with more entries of `kafkasim tell`.
   void add_told_entries(std::shared_ptr<const Scenario> scenario);

@@ -1,6 +1,8 @@
 // Explains what the mirror misses, and what a failover to the second cluster loses, duplicates, redelivers and skips.
 #include <algorithm>
 
+#include "core/protocol/metadata_records.hpp"
+#include "core/protocol/topic_settings.hpp"
 #include "sim/analysis/causes/analyzer.hpp"
 #include "sim/analysis/causes/operations/failover_delays.hpp"
 #include "sim/run/check/failover.hpp"
@@ -35,20 +37,51 @@ bool filled_last_fetch(const MirroredPartition& partition, const MirrorSpec& spe
   return bytes > spec.fetch_bytes;
 }
 
+// A mirror reads only below the high watermark. The ISR at the time of its last fetch tells why that stayed behind.
+Explanation explain_unreadable(const Analyzer& analyzer, TopicPartition tp, Instant at) {
+  const FactIndex& index = analyzer.index;
+  Explanation explanation{.reasons = {{"failover.above-high-watermark", {{"partition", index.name(tp)}}}},
+                          .partition = tp};
+  const PartitionRegistration* partition = index.registration(tp, at);
+  const auto topic = index.view.metadata().topics.find(tp.topic);
+  if (partition == nullptr || topic == index.view.metadata().topics.end()) return explanation;
+  const std::int64_t minimum =
+      std::min<std::int64_t>(on_broker(topic->second, index.view.scenario().cluster.config).min_insync_replicas,
+                             std::ssize(partition->replicas));
+  const bool too_few = std::ssize(partition->isr) < minimum && index.view.scenario().rules.hw_needs_min_isr;
+  if (too_few) {
+    explanation.cause = Cause::min_isr_not_met;
+    const Wait state{
+        .kind = WaitKind::min_isr, .partition = tp, .limit = minimum, .observed = std::ssize(partition->isr)};
+    Analyzer::cite(explanation, index.describe(state));
+    explanation.lead = explanation.reasons.back().id();
+  }
+  for (const BrokerId broker : partition->replicas) {
+    const bool in_sync = std::count(partition->isr.begin(), partition->isr.end(), broker) > 0;
+    const ImpairmentId outage = index.outage_of(index.host_of(broker), at, at);
+    if (in_sync == too_few || !outage) continue;
+    if (!too_few) explanation.cause = Cause::isr_waits_for_the_slowest;
+    analyzer.cite(explanation, outage);
+  }
+  return explanation;
+}
+
 // `first_acked` is the time at which the first lost batch was acknowledged. The fault that ended the replication began
 // within one round trip of the mirror's last fetch.
 Explanation explain_unreplicated(const Analyzer& analyzer, TopicPartition tp, Instant first_acked) {
   const MirroredPartition& partition = analyzer.index.view.mirror()->partitions.at(tp);
   const MirrorSpec& spec = *analyzer.index.view.scenario().mirror;
   const Instant next_fetch = partition.last_fetch + 2 * spec.latency;
+  const bool behind = first_acked < partition.last_fetch && !partition.remote.runs.empty() &&
+                      filled_last_fetch(partition, spec, partition.remote.runs.back().batch->size_bytes);
+  if (partition.leader && !behind && first_acked < partition.last_fetch - 4 * spec.latency - 1s)
+    return explain_unreadable(analyzer, tp, partition.last_fetch);
   Explanation explanation{.cause = Cause::mirror_is_asynchronous, .partition = tp};
   if (partition.leader)
     Analyzer::cite(explanation, {"failover.not-replicated", {{"at", partition.last_fetch}, {"latency", spec.latency}}});
   else
     Analyzer::cite(explanation, {"failover.never-fetched"});
-  if (first_acked < partition.last_fetch && !partition.remote.runs.empty() &&
-      filled_last_fetch(partition, spec, partition.remote.runs.back().batch->size_bytes))
-    Analyzer::cite(explanation, {"failover.fetch-limit", {{"bytes", Bytes{spec.fetch_bytes}}}});
+  if (behind) Analyzer::cite(explanation, {"failover.fetch-limit", {{"bytes", Bytes{spec.fetch_bytes}}}});
   const ImpairmentId source =
       partition.leader ? analyzer.index.outage_of(*partition.leader, partition.last_fetch, next_fetch) : ImpairmentId{};
   const ImpairmentId own = mirror_fault(analyzer, partition.leader, partition.last_fetch, next_fetch);

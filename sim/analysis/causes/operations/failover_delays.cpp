@@ -4,6 +4,7 @@
 #include <array>
 
 #include "core/base/stable_order.hpp"
+#include "sim/analysis/causes/wait_steps.hpp"
 #include "sim/record/recorder/activity.hpp"
 #include "sim/run/history/history.hpp"
 #include "sim/run/world/consumer_driver.hpp"

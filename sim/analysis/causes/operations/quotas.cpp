@@ -1,5 +1,6 @@
 #include "sim/analysis/causes/operations/quotas.hpp"
 
+#include "sim/run/world/host.hpp"
 #include "sim/scenario/model/quota_verbs.hpp"
 
 namespace kafkasim::sim {
@@ -11,6 +12,22 @@ Message quota_entity(const FactIndex& index, std::size_t entry) {
                        {{"name", entity.client_id}}};
   if (entity.user.empty()) return client;
   return entity.client_id.empty() ? user : Message{"quota.client-of-user", {{"client", client}, {"user", user}}};
+}
+
+Message describe_shared_quota(const FactIndex& index, const Wait& throttle) {
+  const QuotaEntity& entity =
+      index.view.scenario().timeline[static_cast<std::size_t>(throttle.observed)].get<verbs::Quota>().entity;
+  if (entity.user.empty() || !entity.client_id.empty()) return {};
+  const HostFact& own = index.host_fact(throttle.host);
+  std::vector<std::string> others;
+  for (const Host& host : index.view.hosts()) {
+    const HostFact& other = index.host_fact(host.index);
+    const bool same_traffic = other.kind == own.kind || throttle.kind == WaitKind::request_quota;
+    if (host.principal == index.view.host(throttle.host).principal && same_traffic && !other.is_server() &&
+        (other.kind != own.kind || other.spec != own.spec))
+      others.push_back(index.name(host.index));
+  }
+  return others.empty() ? Message{} : Message{"quota.shared", {{"others", others}}};
 }
 
 std::string request_percentage(std::int64_t limit) {

@@ -8,6 +8,8 @@ namespace kafkasim::sim {
 
 /// The entity of the `quota` entry with this index in the timeline.
 Message quota_entity(const FactIndex& index, std::size_t entry);
+/// Names the other clients that have the user of a throttled client, if the quota is that of the user. Else empty.
+Message describe_shared_quota(const FactIndex& index, const Wait& throttle);
 /// A request_percentage, from nanoseconds per second.
 std::string request_percentage(std::int64_t limit);
 /// The quota's name with its value.

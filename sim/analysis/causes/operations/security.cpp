@@ -5,6 +5,7 @@
 #include <utility>
 
 #include "core/protocol/catalogue.hpp"
+#include "sim/analysis/causes/wait_steps.hpp"
 #include "sim/run/world/security.hpp"
 #include "sim/run/world/timeline.hpp"
 #include "sim/scenario/model/security_verbs.hpp"

@@ -66,10 +66,11 @@ void WaitReader::read_group(std::int32_t number) {
       consumption.unowned_since =
           revoked == history.ownerless_since.end() ? previous_ : std::max(previous_, revoked->second);
     }
-    if (!consumption.working && !consumption.first.known()) since = consumption.unowned_since;
+    const bool has_record = consumption.working || consumption.first.known();
+    if (!has_record) since = consumption.unowned_since;
     if (since == kNever) continue;
     const std::int64_t records = consumption.first.known() ? backlog_of(group, tp) : 0;
-    roots_.push_back({{.kind = WaitKind::consume, .group = number, .partition = tp}, since, records});
+    roots_.push_back({{.kind = WaitKind::consume, .group = number, .partition = tp}, since, records, has_record});
   }
 }
 

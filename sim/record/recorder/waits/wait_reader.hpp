@@ -22,6 +22,7 @@ class WaitReader {
     Wait wait;
     Instant since{};
     std::int64_t records = 0;
+    bool has_record = true;
   };
 
   WaitReader(const World& world, const ImpairmentTracker& impairments, const ControlFacts& control);

@@ -2,6 +2,7 @@
 #include "sim/record/recorder/waits/wait_sampler.hpp"
 
 #include <algorithm>
+#include <limits>
 
 #include "sim/record/recorder/waits/wait_reader.hpp"
 #include "sim/run/kernel/event_kind.hpp"
@@ -14,7 +15,7 @@ namespace {
 // and one more unit for each kEventsPerWork events. The extra samples after a change may spend as much again.
 constexpr std::int64_t kFreeWork = 60'000, kEventsPerWork = 16;
 constexpr std::int64_t kMaxBacklogs = 400'000, kMaxExtraBacklogs = 100'000, kMaxProgressPoints = 200'000;
-constexpr Duration kShortestTick = 20ms, kMinSampleDistance = 1ms;
+constexpr Duration kShortestTick = 20ms, kDistantTick = 100ms, kMinSampleDistance = 1ms;
 
 // The time over which the budgets are spread. Without a known end, their use grows with the logarithm of the time.
 Duration sampling_horizon(const World& world, Duration elapsed) {
@@ -46,7 +47,9 @@ WaitSampler::WaitSampler(const World& world, const ImpairmentTracker& impairment
 
 WaitSampler::~WaitSampler() = default;
 
-bool WaitSampler::watches(std::size_t note_kind) const { return WaitReader::watches(note_kind); }
+bool WaitSampler::watches(std::size_t note_kind) const {
+  return WaitReader::watches(note_kind) || note_kind == kNoteKind<PartitionChanged>;
+}
 
 // The world does not change between two events, so it shows the state at every tick since the previous event.
 void WaitSampler::before(const World& world, Stamp stamp, const Event& event) {
@@ -58,6 +61,12 @@ void WaitSampler::before(const World& world, Stamp stamp, const Event& event) {
     else
       plan_extra(due);
   }
+  // The work of a long run can lie in a small part of its time, which the regular samples would miss.
+  if (stamp.event >= busy_from_) [[unlikely]] {
+    busy_from_ = std::numeric_limits<std::uint64_t>::max();
+    if (next_extra_ == kNever && can_afford_extra(stamp))
+      next_extra_ = later(stamp.at, jittered(kShortestTick, extra_noise_));
+  }
   if (event.kind != event_kind::entry) return;
   sample_densely(stamp);
   // The next sample must not stand for the time before a fault.
@@ -67,9 +76,11 @@ void WaitSampler::before(const World& world, Stamp stamp, const Event& event) {
 void WaitSampler::noted(const World& world, HostIndex origin, const Note& note) {
   reader_->noted(world, origin, note);
   const auto* change = get_if<GroupStateChanged>(&note);
-  if (change != nullptr && (change->state == GroupStateChanged::State::preparing_rebalance ||
-                            change->state == GroupStateChanged::State::assigning))
-    sample_densely({world.now(), world.scheduler.executing()});
+  const bool rebalances = change != nullptr && (change->state == GroupStateChanged::State::preparing_rebalance ||
+                                                change->state == GroupStateChanged::State::assigning);
+  // The waits that follow an election or an assignment are short, so distant samples would miss them.
+  const bool resumes = note.index() == kNoteKind<PartitionChanged> || note.index() == kNoteKind<PartitionsAssigned>;
+  if (rebalances || (resumes && tick_ > kDistantTick)) sample_densely({world.now(), world.scheduler.executing()});
 }
 
 void WaitSampler::finish(const World& world) {
@@ -77,10 +88,14 @@ void WaitSampler::finish(const World& world) {
   if (last_ < world.now()) sample(world, {world.now(), world.scheduler.executing() + 1});
 }
 
+bool WaitSampler::can_afford_extra(Stamp stamp) const {
+  return extra_work_ < kFreeWork + static_cast<std::int64_t>(stamp.event) / kEventsPerWork &&
+         extra_roots_ < kMaxExtraBacklogs;
+}
+
 // Schedules extra samples after a change, if the budget allows it.
 void WaitSampler::sample_densely(Stamp stamp) {
-  const bool affordable = extra_work_ < kFreeWork + static_cast<std::int64_t>(stamp.event) / kEventsPerWork &&
-                          extra_roots_ < kMaxExtraBacklogs;
+  const bool affordable = can_afford_extra(stamp);
   last_change_ = affordable ? stamp.at : kNever;
   if (!affordable) return;
   next_extra_ = std::min(next_extra_, later(stamp.at, kMinSampleDistance));
@@ -98,7 +113,7 @@ void WaitSampler::sample(const World& world, Stamp stamp) {
       facts_->roots.push_back({id, {}});
     }
     const Duration age = stamp.at - std::clamp(root.since, kStart, stamp.at);
-    facts_->roots[*vertices_[id].root].backlog.push_back({number, age, root.records});
+    facts_->roots[*vertices_[id].root].backlog.push_back({number, age, root.records, root.has_record});
     visit(id);
   }
   if (stamp.at >= next_progress_) {
@@ -108,6 +123,7 @@ void WaitSampler::sample(const World& world, Stamp stamp) {
     next_progress_ = later(stamp.at, std::max<Duration>(1s, horizon / kMaxProgressPoints * partitions));
   }
   last_ = stamp.at;
+  if (tick_ > kDistantTick) busy_from_ = stamp.event + static_cast<std::uint64_t>(2 * kEventsPerWork * reader_->work());
   last_roots_ = std::ssize(roots) + 1;
 }
 
@@ -122,6 +138,7 @@ void WaitSampler::plan_regular(const World& world, Stamp stamp) {
   tick_ = std::max({kShortestTick, horizon / (16 * (kFreeWork + events / kEventsPerWork)) * mean_work_,
                     horizon / (16 * kMaxBacklogs) * mean_roots_});
   next_regular_ = later(stamp.at, jittered(tick_, regular_noise_));
+  if (facts_->samples.size() == 1 && tick_ > kDistantTick) sample_densely(stamp);  // the clients start
 }
 
 // The distance between extra samples grows with the time since the change, until it reaches the regular one.

@@ -3,6 +3,7 @@
 
 #include <cstddef>
 #include <cstdint>
+#include <limits>
 #include <memory>
 #include <unordered_map>
 #include <utility>
@@ -49,6 +50,7 @@ class WaitSampler {
   };
 
   void sample(const World& world, Stamp stamp);
+  bool can_afford_extra(Stamp stamp) const;
   void sample_densely(Stamp stamp);
   void plan_regular(const World& world, Stamp stamp);
   void plan_extra(Stamp stamp);
@@ -67,6 +69,7 @@ class WaitSampler {
   Instant next_regular_ = kStart + 20ms, next_extra_ = kNever;
   Instant last_change_ = kNever;  // the latest change that gets extra samples
   Duration tick_ = 20ms;
+  std::uint64_t busy_from_ = std::numeric_limits<std::uint64_t>::max();  // this event is due for an extra sample
   std::uint64_t regular_noise_ = 0, extra_noise_ = 0;
   std::int64_t last_roots_ = 0;
   std::int64_t mean_work_ = 0, mean_roots_ = 0;    // of recent samples, times 16

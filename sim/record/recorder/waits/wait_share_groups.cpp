@@ -148,7 +148,15 @@ void WaitReader::expand_share_members(const Wait& wait, const std::vector<const 
   const bool others_idle = idle != members.end() && *idle != &holder;
   const bool blocked = window.end_offset - window.start_offset >= limit &&
                        window.end_offset < leading(leader, wait.partition)->high_watermark();
-  if (others_idle && blocked) return add(share_wait(WaitKind::share_lock_limit, wait, holder.host, limit));
+  if (others_idle && blocked) {
+    Wait full = share_wait(WaitKind::share_lock_limit, wait, holder.host, limit);
+    // A few members can fill the limit, because each acquires up to max.poll.records.
+    const std::int64_t per_poll = holder.member.config.max_poll_records;
+    if (holder.step == ConsumerDriver::Step::processing && holder.work.unprocessed > 1 &&
+        per_poll * std::ssize(members) > 2 * limit)
+      full.observed = per_poll;
+    return add(full);
+  }
   if (others_idle && runs(host_at(holder.host)) && holder.work.unprocessed > 1)
     return add(share_wait(WaitKind::share_held_batch, wait, holder.host, holder.member.config.max_poll_records));
   // A lock stops no other delivery, so the available records wait for the members that still work.

@@ -30,6 +30,7 @@ std::optional<Symptom> symptom_about(const Result& result, const std::string& su
 // The head of causes.txt describes the format.
 void check_case(const test::Case& row, const Result& result) {
   INFO(row.title << "\n" << row.input);
+  CHECK(result.failed_claims == std::vector<std::string>{});
   std::string subject, client, cause;
   std::istringstream{row.title} >> subject >> client >> cause;
   std::string json = result_document({result}), text;

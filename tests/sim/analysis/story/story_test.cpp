@@ -40,7 +40,11 @@ std::string shown_lines(const std::vector<Result>& results) {
       json.fields({{"entry", line.entry}, {"repeats", line.repeats}});
       if (line.variants.size() < results.size()) json.field("variants", joined(line.variants));
       write_message(json, "message", line.message);
-      write_message(json, "reason", line.reason);
+      // The line of a finding shows only two clauses, and `why` the others.
+      write_message(json, "reason",
+                    line.findings.empty()
+                        ? line.reason
+                        : clauses({line.reason, result.findings[line.findings.front()].explanation.reason()}));
       json.end_object();
     }
   json.end_array();

@@ -25,8 +25,7 @@ timeline:
   - { when: acked(p) > 1500, isolate: broker 2, for: 5s }
 )";
 
-// The results without the fingerprint and the event count. These differ, because a disabled entry still causes an event
-// if the snapshot has already scheduled it.
+// The results without the fingerprint and the event count. These differ, because a moved entry is scheduled later.
 std::string results_of(WhatIfRun run) {
   run.result.fingerprint = run.result.events_fingerprint = "";
   run.result.events = 0;
@@ -34,23 +33,6 @@ std::string results_of(WhatIfRun run) {
 }
 
 std::shared_ptr<const Scenario> scenario() { return testing::load_text(kYaml).at(0); }
-
-TEST_CASE("a snapshot gives the same results for a disabled entry", "[why][prefix_snapshot]") {
-  Symptom symptom;
-  symptom.kind = SymptomKind::outage;
-  symptom.client = "p";
-  const WhatIfRun whole = run_what_if(scenario(), symptom);
-  PrefixSnapshot prefix{scenario()};
-  for (const std::size_t entry : {4u, 1u, 2u, 0u}) {
-    CAPTURE(entry);
-    auto changed = std::make_shared<Scenario>(*scenario());
-    disable_entry(changed->timeline[entry]);
-    const std::optional<Instant> applied_at = whole.result.timeline.at(entry).at;
-    REQUIRE(applied_at);
-    CHECK(results_of(prefix.without(entry, *applied_at, symptom)) ==
-          results_of(run_what_if(std::move(changed), symptom)));
-  }
-}
 
 TEST_CASE("a snapshot gives the same results for an entry at another time", "[why][prefix_snapshot]") {
   Symptom symptom;

@@ -1,0 +1,46 @@
+// Explains a wait by its steps. A step is a time in which the same chain of waits held the record back.
+#pragma once
+
+#include <vector>
+
+#include "sim/analysis/causes/analyzer.hpp"
+
+namespace kafkasim::sim {
+
+/// One sample of one root, and the time that it stands for.
+struct WaitSlice {
+  const WaitRoot* root = nullptr;
+  std::uint32_t sample = 0;
+  Duration time{};
+};
+
+/// Explains one wait. At each sample it follows the oldest record of the windows. The explanation is empty if records
+/// waited for less than a tenth of the time.
+Explanation explain_waits(const Analyzer& analyzer, const std::vector<WaitWindow>& windows);
+
+/// Like explain_waits(), for a wait that a timeout has ended. It names only the faults of the longest step, because the
+/// timeout may have expired without the others too.
+Explanation explain_timed_out_wait(const Analyzer& analyzer, const std::vector<WaitWindow>& windows);
+
+/// Like explain_timed_out_wait(), for windows in which there may be no wait for most of the time.
+Explanation explain_waiting_time(const Analyzer& analyzer, const std::vector<WaitWindow>& windows);
+
+/// A wait, and the number of records that it stands for in any unit.
+struct WeightedWait {
+  WaitWindow window;
+  double weight = 0;
+  Instant sent_by = kNever;  // the wait is that of a record which was sent by this time
+};
+
+/// Finds the cause that most of the weight has, and explains the heaviest wait with that cause. `waits` is not empty.
+std::pair<WeightedWait, Explanation> explain_typical_wait(const Analyzer& analyzer,
+                                                          const std::vector<WeightedWait>& waits);
+
+/// Explains waits that are too short for several samples each. It states no times, because the slices belong to
+/// different records.
+Explanation explain_brief_waits(const Analyzer& analyzer, const std::vector<WaitSlice>& slices);
+
+/// The time of the windows in which a record was in a wait that lasted for at least `shortest`.
+Duration waiting_time(const Analyzer& analyzer, const std::vector<WaitWindow>& windows, Duration shortest = 500ms);
+
+}  // namespace kafkasim::sim

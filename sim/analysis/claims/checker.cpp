@@ -1,0 +1,194 @@
+#include "sim/analysis/claims/checker.hpp"
+
+#include <algorithm>
+
+#include "sim/analysis/claims/clause_rules.hpp"
+#include "sim/record/result/measure.hpp"
+#include "sim/record/result/reasons.hpp"
+
+namespace kafkasim::sim {
+namespace {
+
+// A broker or a client learns of a change a little after the controller or the coordinator has made it.
+constexpr Duration kPropagation = 250ms;
+
+// A cause that consists of one setting needs a clause that shows the setting at work.
+constexpr std::pair<Cause, std::string_view> kClausesOfCauses[] = {
+    {Cause::linger_for_a_full_batch, "wait.linger"},
+    {Cause::one_round_trip_at_a_time, "wait.in_flight_limit"},
+    {Cause::one_round_trip_at_a_time, "wait.idempotence-window"},
+    {Cause::initial_rebalance_delay, "wait.initial_delay"},
+    {Cause::initial_rebalance_delay, "failover.first-rebalance"},
+    {Cause::small_fetches, "wait.fetch_size"}};
+
+class ClaimChecker {
+ public:
+  ClaimChecker(const RunStates& run, const Finding& finding) : run_{run}, finding_{finding} {}
+
+  // Returns why a clause with single names fails, or "" if it holds.
+  std::string objection(const Message& single, const ReasonClause& printed) const {
+    const std::vector<ClauseCondition>* conditions = conditions_of(single.id());
+    if (conditions == nullptr) return "it has no predicate";
+    const std::vector<Span> times = times_of(single);
+    Instant end = std::max(finding_.to, finding_.stamp.at);
+    if (!times.empty()) end = envelope(times).end;
+    for (const ClauseCondition& condition : *conditions) {
+      const auto holds = [&](Instant at) {
+        return condition.predicate->holds({run_, finding_, single, condition.operand, at});
+      };
+      const bool is_true = !condition.predicate->is_state ? holds(end)
+                           : times.empty()                ? holds_once(holds, {kStart, end})
+                                                          : holds_throughout(holds, times);
+      if (!is_true) return std::string{condition.predicate->name} + " does not hold";
+    }
+    if (times.empty()) return "";
+    if (!concerns_a_record(times)) return "no record of the finding waits then";
+    return printed.step != nullptr && !covers_step(printed) ? "its step is longer than the state" : "";
+  }
+
+ private:
+  std::vector<Span> times_of(const Message& single) const {
+    std::vector<Span> times;
+    for (const TimedClause& claim : finding_.explanation.timed)
+      if (claim.clause == single) times.insert(times.end(), claim.times.begin(), claim.times.end());
+    return times;
+  }
+
+  static Span envelope(const std::vector<Span>& times) {
+    Span all{kNever, kStart};
+    for (const Span& span : times) all = {std::min(all.begin, span.begin), std::max(all.end, span.end)};
+    return all;
+  }
+
+  template <class Holds>
+  bool holds_once(const Holds& holds, Span span) const {
+    const std::vector<Instant> changes = run_.changes_in(span);
+    return std::any_of(changes.rbegin(), changes.rend(), holds);
+  }
+
+  // A state may be false only within kPropagation of a time at which it is true.
+  template <class Holds>
+  bool holds_throughout(const Holds& holds, const std::vector<Span>& times) const {
+    constexpr std::size_t kMostSpans = 40;  // a state that comes and goes is checked in a sample of its times
+    for (std::size_t i = 0; i < times.size(); i += 1 + times.size() / kMostSpans) {
+      std::vector<Instant> probes = run_.changes_in(times[i]);
+      probes.push_back(times[i].end);
+      for (const Instant at : probes)
+        if (!holds(at) && !holds_once(holds, {at - kPropagation, at + kPropagation})) return false;
+    }
+    return true;
+  }
+
+  // The times lie in the wait that the finding is about. A latency also needs a record, and not only a partition.
+  bool concerns_a_record(const std::vector<Span>& times) const {
+    const Span all = envelope(times);
+    if (!is_time(finding_.kind) || run_.view.mirror() != nullptr) return true;
+    if (all.begin < finding_.from - kPropagation || all.end > later(finding_.to, kPropagation)) return false;
+    if (finding_.scope == Finding::Scope::incident || finding_.kind == SymptomKind::pause) return true;
+    const WaitFacts& waits = run_.facts.waits;
+    return std::any_of(waits.roots.begin(), waits.roots.end(), [&](const WaitRoot& root) {
+      const Wait& wait = waits.waits[root.wait];
+      if (wait.kind != WaitKind::produce &&
+          (wait.kind != WaitKind::consume || wait.group != run_.group(finding_.client)))
+        return false;
+      const auto entry = std::partition_point(root.backlog.begin(), root.backlog.end(), [&](const Backlog& one) {
+        return waits.samples[one.sample].at < all.begin;
+      });
+      return entry != root.backlog.end() && entry->has_record && waits.samples[entry->sample].at <= all.begin;
+    });
+  }
+
+  // The state may have begun after the sample before its first one, and may have lasted until the one after its last.
+  bool covers_step(const ReasonClause& printed) const {
+    std::vector<Span> times;
+    for (const Message& single : single_clauses(*printed.clause))
+      for (const Span& span : times_of(single)) times.push_back(span);
+    const Span seen = envelope(times);
+    const std::vector<Stamp>& samples = run_.facts.waits.samples;
+    const auto first =
+        std::partition_point(samples.begin(), samples.end(), [&](Stamp one) { return one.at < seen.begin; });
+    const auto after = std::partition_point(first, samples.end(), [&](Stamp one) { return one.at <= seen.end; });
+    const Duration longest =
+        (after == samples.end() ? seen.end : after->at) - (first == samples.begin() ? kStart : std::prev(first)->at);
+    return Duration{printed.step->find("time")->number} / 100 * 85 <= longest;
+  }
+
+  const RunStates& run_;
+  const Finding& finding_;
+};
+
+bool states_its_cause(const Explanation& explanation) {
+  const std::vector<ReasonClause> all = reason_clauses(explanation.reasons);
+  bool needs_clause = false;
+  for (const auto& [cause, id] : kClausesOfCauses) {
+    if (cause != explanation.cause) continue;
+    needs_clause = true;
+    for (const ReasonClause& one : all)
+      if (one.clause->id() == id) return true;
+  }
+  return !needs_clause && !all.empty();
+}
+
+void check_finding(const RunStates& run, Finding& finding, std::vector<std::string>& failures) {
+  const ClaimChecker checker{run, finding};
+  const auto fail = [&](const std::string& claim, const std::string& objection) {
+    failures.push_back(finding.symptom.text() + ": \"" + claim + "\": " + objection);
+  };
+  std::vector<Message> rejected;
+  for (const ReasonClause& printed : reason_clauses(finding.explanation.reasons))
+    for (const Message& single : single_clauses(*printed.clause))
+      if (const std::string objection = checker.objection(single, printed); !objection.empty()) {
+        fail(single.text(), std::string{single.id()} + ": " + objection);
+        rejected.push_back(single);
+      }
+  if (!rejected.empty())
+    remove_clauses(finding.explanation,
+                   [&](const Message& single) { return std::count(rejected.begin(), rejected.end(), single) > 0; });
+  if (finding.explanation.cause == Cause::unknown || states_its_cause(finding.explanation)) return;
+  fail(id_of(finding.explanation.cause), "no clause states this cause");
+  finding.explanation.cause = Cause::unknown;
+}
+
+}  // namespace
+
+void check_claims(const View& view, const Facts& facts, Result& result) {
+  const RunStates run{view, facts, result};
+  for (std::vector<Finding>* findings : {&result.findings, &result.controller_outages})
+    for (Finding& finding : *findings) check_finding(run, finding, result.failed_claims);
+}
+
+std::vector<std::string> wrong_numbers(const Result& result) {
+  std::vector<std::string> wrong;
+  const auto compare = [&](const std::string& what, std::int64_t stated, std::int64_t metric) {
+    if (stated != metric)
+      wrong.push_back(what + ": " + std::to_string(stated) + " instead of " + std::to_string(metric));
+  };
+  for (const Finding& finding : result.findings)
+    if (finding.kind == SymptomKind::lag || finding.kind == SymptomKind::latency || finding.kind == SymptomKind::outage)
+      compare(finding.symptom.text(), finding.amount, measure_of(finding, result));
+  const auto add_up = [&](SymptomKind kind, const std::string& client, std::int64_t metric) {
+    std::int64_t total = 0;
+    for (const Finding& finding : result.findings) {
+      // A pipeline has the name of its producer, and its own metrics.
+      const bool of_pipeline = finding.symptom.find("pipeline") != nullptr;
+      if (finding.kind != kind || finding.client != client || of_pipeline) continue;
+      if (finding.explanation.cause == Cause::told_to_go_forward) return;  // the group can come back to these records
+      total += finding.amount;
+    }
+    compare("the findings on " + std::string{name(kind)} + " records of " + client, total, metric);
+  };
+  for (const auto& [producer, metrics] : result.records) {
+    add_up(SymptomKind::lost, producer, metrics.lost);
+    add_up(SymptomKind::duplicated, producer, metrics.duplicated);
+    add_up(SymptomKind::reordered, producer, metrics.reordered);
+    add_up(SymptomKind::removed, producer, metrics.removed);
+  }
+  for (const auto& [group, metrics] : result.delivery) {
+    add_up(SymptomKind::duplicated, group, metrics.redelivered);
+    add_up(SymptomKind::skipped, group,
+           metrics.skipped + metrics.unworked + metrics.abandoned + metrics.archived_unprocessed);
+  }
+  return wrong;
+}
+
+}  // namespace kafkasim::sim

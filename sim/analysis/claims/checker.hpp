@@ -1,0 +1,28 @@
+// Checks the reasons of the findings as they will be printed. The checker shares no code with the analysis.
+#pragma once
+
+#include <string>
+#include <vector>
+
+#include "sim/record/facts/facts.hpp"
+#include "sim/record/result/result.hpp"
+
+namespace kafkasim::sim {
+
+class View;
+
+/// Removes each clause that fails one of these rules, and lists it in `result.failed_claims`:
+///
+/// - It has predicates (clause_rules.cpp), and they hold for each name in it.
+/// - A state holds through all the times that are claimed for it. These lie in the finding, and a record waits then.
+/// - A step is no longer than the times of its states.
+/// - A fault begins before the end of the step or the finding that names it.
+///
+/// The cause becomes unknown if no clause is left that states it.
+void check_claims(const View& view, const Facts& facts, Result& result);
+
+/// The findings whose number is not the metric that their headline names, and the metrics that their findings do not
+/// add up to.
+std::vector<std::string> wrong_numbers(const Result& result);
+
+}  // namespace kafkasim::sim

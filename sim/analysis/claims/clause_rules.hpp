@@ -1,0 +1,22 @@
+// The predicates that each clause of a reason must satisfy.
+#pragma once
+
+#include <string_view>
+#include <vector>
+
+#include "sim/analysis/claims/predicates.hpp"
+
+namespace kafkasim::sim {
+
+struct ClauseCondition {
+  const Predicate* predicate = nullptr;
+  std::string_view operand;
+};
+
+/// The conditions of the clause with this id. Null if it has none: such a clause must not be printed.
+const std::vector<ClauseCondition>* conditions_of(std::string_view id);
+
+/// The ids, and the prefixes that end in '*', that have conditions.
+std::vector<std::string_view> ids_with_conditions();
+
+}  // namespace kafkasim::sim
