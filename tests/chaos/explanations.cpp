@@ -164,7 +164,8 @@ class Properties {
       for (const sim::EntryEffect& effect :
            sim::entry_effects(finding, sim::measure_of(finding, result),
                               sim::suspect_entries(scenario, result, finding), reruns, sim::Suspects::blamed))
-        require("blame", effect.kind != sim::EntryEffect::Kind::none,
+        require(effect.kind == sim::EntryEffect::Kind::replaced ? "replaced" : "blame",
+                effect.kind != sim::EntryEffect::Kind::none,
                 sim::entry_text(scenario, scenario.timeline[effect.entry]) + " has no effect on " + described(finding));
     }
   }

@@ -120,8 +120,10 @@ void find_peak_lag(Analyzer& analyzer, std::int32_t group, const LagFigures& lag
     const Instant until =
         analyzer.facts.waits.samples[drained == totals.end() ? totals.rbegin()->first : drained->first].at;
     for (WeightedWait& wait : waits) wait.window = {wait.window.root, at, until};
-    const bool lasted = until - at >= 2 * kNotable;
-    if (lasted) finding = lag_finding(analyzer, name, waits, at);
+    // A later fault makes the backlog last longer, but it adds nothing to its peak.
+    const Finding draining = until - at >= 2 * kNotable ? lag_finding(analyzer, name, waits, at) : Finding{};
+    const bool lasted = until - at >= 2 * kNotable && draining.explanation.impairments.empty();
+    if (lasted) finding = draining;
     if (const std::int64_t preloaded = preloaded_records(analyzer, group);
         preloaded > 0 && preloaded <= records && 2 * preloaded >= records)
       blame_preload(preloaded, lasted, finding.explanation);

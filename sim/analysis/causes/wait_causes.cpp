@@ -15,6 +15,7 @@
 #include "sim/run/history/history.hpp"
 #include "sim/run/world/consumer_driver.hpp"
 #include "sim/scenario/model/admin_verbs.hpp"
+#include "sim/scenario/model/client_verbs.hpp"
 #include "sim/scenario/model/scenario.hpp"
 
 namespace kafkasim::sim {
@@ -31,10 +32,11 @@ constexpr WaitKind kRoundTripWaits[] = {WaitKind::in_flight_limit, WaitKind::com
 class ChainAnalysis {
  public:
   ChainAnalysis(const Analyzer& analyzer, WaitChain chain, Instant at, Instant until)
-      : analyzer_{analyzer}, chain_{std::move(chain)}, at_{at} {
+      : analyzer_{analyzer}, chain_{std::move(chain)}, at_{at}, until_{until} {
     if (const Wait& last = analyzer.wait(chain_.back()); last.kind == WaitKind::impaired)
       fault_ = &analyzer.facts.impairments[static_cast<std::size_t>(last.impairment)];
-    skip_unneeded_controller(until);
+    skip_unneeded_controller();
+    skip_unneeded_crash();
   }
 
   Explanation explain() {
@@ -55,6 +57,7 @@ class ChainAnalysis {
         Analyzer::cite(explanation_, describe(wait));
     }
     analyzer_.cite(explanation_, leader_fault_);
+    if (abandoned_) Analyzer::cite(explanation_, {"reason.never-ended"});
     if (const Wait* deciding = deciding_state()) {
       const WaitRule* rule = wait_rule(deciding->kind);
       explanation_.cause = rule != nullptr                          ? rule->cause
@@ -93,7 +96,7 @@ class ChainAnalysis {
  private:
   // A working controller does nothing until the leader's session expires. If the leader returns or the wait ends before
   // that, the chain ends in the leader's own fault.
-  void skip_unneeded_controller(Instant until) {
+  void skip_unneeded_controller() {
     const auto failover = std::find_if(chain_.begin(), chain_.end(),
                                        [&](WaitId id) { return analyzer_.wait(id).kind == WaitKind::failover; });
     if (chain_.end() - failover < 2) return;
@@ -102,11 +105,31 @@ class ChainAnalysis {
     const ImpairmentId outage = analyzer_.index.outage_of(wait.host, at_, at_);
     if (!outage || (next != WaitKind::controller && next != WaitKind::fresh_session)) return;
     const Impairment& fault = analyzer_.facts.impairments[*outage];
-    const Instant back = ends_process(fault.kind) ? until : std::min(until, fault.end.at);
-    if (fault.kind == ImpairmentKind::shut_down || back - fault.begin.at >= Duration{wait.limit} * 3 / 4) return;
+    const Instant back = ends_process(fault.kind) ? until_ : std::min(until_, fault.end.at);
+    if (fault.kind == ImpairmentKind::shut_down || back - fault.begin.at >= Duration{wait.limit}) return;
     chain_.erase(failover + 1, chain_.end());
     leader_fault_ = outage;
     fault_ = &fault;
+  }
+
+  // A transaction that the timeline begins and never ends stays open whether or not its producer runs.
+  void skip_unneeded_crash() {
+    if (fault_ == nullptr || chain_.size() < 2) return;
+    const Wait& holder = analyzer_.wait(chain_[chain_.size() - 2]);
+    if (holder.kind != WaitKind::transaction || analyzer_.index.host_fact(holder.host).kind != HostFact::Kind::producer)
+      return;
+    const ProducerSpec& spec = analyzer_.index.producer_spec(holder.host);
+    const std::vector<Entry>& timeline = analyzer_.index.view.scenario().timeline;
+    const auto ends_it = [&](const Entry& entry) {
+      const EntryState& state =
+          analyzer_.index.view.timeline().entries[static_cast<std::size_t>(&entry - timeline.data())];
+      return (entry.is<verbs::Commit>() || entry.is<verbs::Abort>()) && state.applied_at >= fault_->begin.at &&
+             (state.hosts.empty() || std::count(state.hosts.begin(), state.hosts.end(), holder.host) > 0);
+    };
+    if (spec.transaction || !spec.pipeline.empty() || std::any_of(timeline.begin(), timeline.end(), ends_it)) return;
+    chain_.pop_back();
+    fault_ = nullptr;
+    abandoned_ = true;
   }
 
   // The deciding state leads, or else the deepest one. The detail is the deepest of the others.
@@ -218,7 +241,7 @@ class ChainAnalysis {
     // The coordinator ends a transaction without its producer.
     if (wait.kind == WaitKind::coordinator && find(WaitKind::transaction) && !find(WaitKind::call))
       return {"reason.transaction-not-ended", {{"partition", analyzer_.index.name(wait.partition)}}};
-    if (wait.kind == WaitKind::transaction && fault_ == nullptr)
+    if (wait.kind == WaitKind::transaction && fault_ == nullptr && !abandoned_)
       wait.limit = 0;  // its producer ends it, not the timeout
     return analyzer_.index.describe(wait);
   }
@@ -337,10 +360,10 @@ class ChainAnalysis {
         analyzer_.cite(explanation_, analyzer_.index.outage_of(analyzer_.index.host_of(id), at_, at_));
       Analyzer::cite(explanation_, {"reason.all-replicas-down"});
     } else if (wait.kind == WaitKind::failover && fault_ != nullptr) {
-      const Instant deadline = later(fault_->end.at, Duration{wait.limit});
+      // The session timeout explains the wait only if the controller replaced the leader before the wait ended.
+      const Instant deadline = std::min(later(fault_->end.at, Duration{wait.limit}), later(until_, 1s));
       if (!decision(wait.host, {Decision::broker_session_expired, Decision::broker_restarted}, fault_->begin.at,
-                    deadline) &&
-          fault_->end.known())
+                    deadline))
         explanation_.cause = Cause::leader_silent;
     }
     if (wait.kind == WaitKind::no_leader && fault_ != nullptr && fault_->entry &&
@@ -586,8 +609,9 @@ class ChainAnalysis {
 
   const Analyzer& analyzer_;
   WaitChain chain_;
-  Instant at_;
+  Instant at_, until_;
   DecisionId throttle_;
+  bool abandoned_ = false;     // the chain ends in a transaction that nothing will end
   ImpairmentId leader_fault_;  // it takes the place of the chain's end
   const Impairment* fault_ = nullptr;
   Explanation explanation_;

@@ -50,7 +50,7 @@ class WaitSteps {
     if (shown.empty()) return {};
     const Step* main = shown.front();
     Explanation explanation = explain_step(*main);
-    if (!reaches(cause_time(explanation.cause), kCausePercent, total_)) explanation.cause = Cause::unknown;
+    if (!decides(*main)) explanation.cause = Cause::unknown;
     if (shown.size() == 1 && reaches(main->time, kNearlyAllPercent, length)) return explanation;
     const Explanation first = std::exchange(explanation, {});
     if (timed) stable_order(shown, [](const Step* a, const Step* b) { return a->slices.front() < b->slices.front(); });
@@ -72,8 +72,11 @@ class WaitSteps {
       if (part.reasons.empty()) continue;
       const bool follows = previous != nullptr && previous->slices.back() < step->slices.front();
       if (timed)
-        part.reasons = {
-            {"share.time", {{"then", follows ? "then" : ""}, {"time", step->time}, {"reason", part.reason()}}}};
+        part.reasons = {{"share.time",
+                         {{"then", follows ? "then" : ""},
+                          {"total", is_interrupted(*step) ? "a total of" : ""},
+                          {"time", step->time},
+                          {"reason", part.reason()}}}};
       else if (previous != nullptr)
         part.reasons = {{"share.meanwhile", {{"share", part.reason()}}}};
       if (part.cause != first.cause) explanation.lesser_causes.push_back(part.cause);
@@ -205,11 +208,42 @@ class WaitSteps {
     return steps;
   }
 
+  // Whether other steps take a notable time between the first and the last slice of this one.
+  bool is_interrupted(const Step& step) const {
+    return !reaches(step.time, 80, time_of(slices_[step.slices.back()]) - time_of(slices_[step.slices.front()]));
+  }
+
   Duration cause_time(Cause cause) const {
     Duration time{};
     for (const Step& step : steps_)
       if (explanation_of(step).cause == cause) time += step.time;
     return time;
+  }
+
+  // A client's request timeout runs during the failover. If the client still waits for the silent leader afterwards, a
+  // faster failover would not have helped it.
+  const Step* silent_leader_after(const Step& failover) const {
+    const Explanation& first = explanation_of(failover);
+    if (first.cause != Cause::leader_dead_until_session_ends || first.impairments.empty()) return nullptr;
+    const ImpairmentKind kind = analyzer_.facts.impairments[*first.impairments.begin()].kind;
+    if (ends_process(kind) && kind != ImpairmentKind::power_lost) return nullptr;  // the connection was reset
+    for (const Step& step : steps_)
+      if (explanation_of(step).cause == Cause::leader_silent_not_reset && step.time >= 500ms &&
+          chains_[step.chain].origin == chains_[failover.chain].origin)
+        return &step;
+    return nullptr;
+  }
+
+  // Whether the step's cause has a notable part of the wait, also beside the time that has no explanation.
+  bool decides(const Step& main) const {
+    Duration time{}, unexplained{};
+    for (const Step& step : steps_) {
+      if (explanation_of(step).reasons.empty())
+        unexplained += step.time;
+      else if (explanation_of(step).cause == explanation_of(main).cause || silent_leader_after(step) == &main)
+        time += step.time;
+    }
+    return reaches(time, kCausePercent, total_) && 2 * time >= unexplained;
   }
 
   // The longest step of the cause that took the most time, and then the other notable steps.
@@ -227,6 +261,7 @@ class WaitSteps {
       best = rank;
     }
     if (main == nullptr) return {};
+    if (const Step* silent = silent_leader_after(*main)) main = silent;
     std::vector<const Step*> shown{main};
     for (const Step& step : steps_)
       if (&step != main && shown.size() < most && !explanation_of(step).reasons.empty() &&
@@ -428,7 +463,7 @@ std::pair<WeightedWait, Explanation> explain_typical_wait(const Analyzer& analyz
     Explanation explanation;
     int votes = 0;
   };
-  std::vector<Candidate> candidates;  // one for each cause
+  std::vector<Candidate> candidates;  // one for each cause, with and without a fault
   int vote = 0;
   // The votes are spread evenly over the weight.
   for (const WeightedWait& wait : waits) {
@@ -441,7 +476,8 @@ std::pair<WeightedWait, Explanation> explain_typical_wait(const Analyzer& analyz
     Candidate next{&wait,
                    steps.total() < length / 4 ? Explanation{} : steps.explain(length, NamedFaults::of_main_step)};
     auto known = std::find_if(candidates.begin(), candidates.end(), [&](const Candidate& other) {
-      return other.explanation.cause == next.explanation.cause;
+      return other.explanation.cause == next.explanation.cause &&
+             other.explanation.impairments.empty() == next.explanation.impairments.empty();
     });
     if (known == candidates.end()) known = candidates.insert(known, next);
     next.votes = known->votes += vote - before;

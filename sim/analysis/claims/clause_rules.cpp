@@ -129,7 +129,7 @@ constexpr std::pair<std::string_view, std::string_view> kClauseRules[] = {
     {"fenced", "reason.fenced-by-successor reason.fenced-by-timeout"},
     {"transactional",
      "wait.transaction wait.hanging_transaction wait.pending_offsets reason.transaction-not-ended "
-     "reason.fenced-by-admin reason.markers reason.idle-in-transaction reason.no-call"},
+     "reason.fenced-by-admin reason.markers reason.idle-in-transaction reason.no-call reason.never-ended"},
     {"blocked", "reason.backpressure reason.blocked-in-call"},
     {"uses:producers",
      "wait.linger copy.resent reason.partitioners-differ reason.key-salted reason.other-keys-spread "

@@ -38,11 +38,14 @@ void sort_names(Message& message) {
 }
 
 // Of lines that differ only in their numbers, the first one counts the others.
-void fold_repeats(std::vector<StoryLine>& lines) {
-  std::map<std::tuple<StoryKind, bool, std::string>, std::vector<StoryLine*>> by_key;
+void fold_repeats(std::vector<StoryLine>& lines, const std::vector<Finding>& findings) {
+  std::map<std::tuple<StoryKind, bool, Cause, std::string>, std::vector<StoryLine*>> by_key;
   for (StoryLine& line : lines)
     if (line.entry.empty())
-      by_key[{line.kind, line.weight >= kImportant, line.message.key() + line.reason.key()}].push_back(&line);
+      by_key[{line.kind, line.weight >= kImportant,
+              line.findings.empty() ? Cause::unknown : findings[line.findings.front()].explanation.cause,
+              line.message.key() + line.reason.key()}]
+          .push_back(&line);
   for (const auto& [key, series] : by_key) {
     StoryLine& first = *series.front();
     const std::size_t least = first.kind == StoryKind::election || first.kind == StoryKind::cut ? 3 : 4;
@@ -158,7 +161,7 @@ std::vector<StoryLine> narrate(const FactIndex& index, const Result& result, std
   name_waits(story);
   std::vector<StoryLine> lines = std::move(story.lines);
   stable_order(lines, [](const StoryLine& a, const StoryLine& b) { return line_position(a) < line_position(b); });
-  fold_repeats(lines);
+  fold_repeats(lines, result.findings);
   if (const std::string& variant = index.view.scenario().variant; !variant.empty())
     for (StoryLine& line : lines) line.variants = {variant};
   mark_minor(lines, kDefaultStoryRows);

@@ -106,9 +106,10 @@ class BlameReport {
       sufficient_.push_back(names.front());
     else if (effect.kind == EntryEffect::Kind::moves && baseline_ - *trial.remaining > (blamed ? 0 : notable))
       blame_.statements.push_back(falls("why.falls"));
-    else if (effect.kind == EntryEffect::Kind::replaced && blamed)
+    else if (effect.kind == EntryEffect::Kind::replaced && blamed &&
+             severity_of(symptom_.kind) != SymptomSeverity::delay)
       blame_.statements.push_back(falls("why.other-cause"));
-    else if (effect.kind == EntryEffect::Kind::none && blamed)
+    else if (effect.kind != EntryEffect::Kind::moves && blamed)
       blame_.refuted.insert(effect.entry);
   }
 
@@ -173,8 +174,11 @@ std::string refuted_setting(const WhatIfPlan& plan, const Scenario& scenario, co
   const std::int64_t baseline = amount(before, symptom);
   if (!is_count(value) || value.size() > kMostDigits || baseline == 0) return "";
   const std::int64_t current = std::stoll(value);
+  // A lower timeout can matter only if it is shorter than the wait.
+  const bool is_timeout = path.ends_with(".ms") && is_time(finding.kind);
+  const std::int64_t lower = is_timeout ? std::min(current / 4, Duration{baseline} / 2ms) : current / 4;
   // The broker's limits may forbid one of the values. The other one alone proves nothing.
-  for (const std::int64_t other : {current / 4, current * 4}) {
+  for (const std::int64_t other : {lower, current * 4}) {
     const std::optional<std::int64_t> after = measure_with(plan, before, symptom, path + "=" + std::to_string(other));
     if (!after || other == current || measure_moves(finding, baseline, *after)) return "";
   }

@@ -17,7 +17,7 @@ struct EntryEffect {
   enum class Kind : std::uint8_t {
     moves,         // the measure changes without it
     moves_masked,  // it changes only if `others` are left out too, because they cause the problem as well
-    replaced,      // without it, the same records fail for another reason
+    replaced,      // without it, the problem is as large, for another reason
     none,          // no rerun shows an effect
     unknown        // a rerun did not finish
   } kind = Kind::unknown;

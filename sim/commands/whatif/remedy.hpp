@@ -74,7 +74,7 @@ struct EntryTrial {
   std::optional<std::int64_t> remaining{};  // the measure; none if the run did not finish
   bool removes_symptom = false;             // as a fix would have to
   bool has_side_effects = false;            // another serious problem occurs, or a group receives nothing
-  bool has_other_cause = false;             // records are still affected, and no finding on them has the original cause
+  bool has_other_cause = false;             // the problem no longer has the original cause
 };
 
 /// Returns one outcome for each set of entries. After an interrupt, the runs count as unfinished.

@@ -110,7 +110,7 @@ std::span<const Template> finding_templates() {
       {"place.offset", "offset {first} of {partition}"},
       {"place.offsets", "offsets {first} to {last} of {partition}"},
 
-      {"share.time", "[{then} ]for {time}: {reason}"},
+      {"share.time", "[{then} ]for [{total} ]{time}: {reason}"},
       {"share.meanwhile", "at other times, {share}"},
       {"share.percent", "{percent}% of the time: {reason}"},
 
@@ -221,6 +221,7 @@ std::span<const Template> finding_templates() {
        "the partitioner sent {percent}% of the records without a key to {partition}, one of {partitions} partitions"},
       {"reason.redelivered-age", "the record was redelivered, and its latency counts from its send()"},
       {"reason.and", "{first}, and {second}"},
+      {"reason.never-ended", "the application never committed or aborted it"},
       {"reason.no-call", "the application had not committed or aborted the transaction yet"},
       {"reason.delayed-record", "one of the delayed records was sent to {partition} at {at} and waited about {time}"},
       {"reason.transaction-not-ended", "the transaction coordinator[ ({partition})] had not ended the transaction yet"},

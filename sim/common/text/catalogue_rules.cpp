@@ -71,7 +71,8 @@ std::span<const Template> rule_templates() {
       {"rule.controller-down",
        "only the controller elects leaders and changes the ISR. Without it, partitions that need such a change stall"},
       {"rule.leader-silent",
-       "an interruption shorter than broker.session.timeout.ms causes no failover. Clients wait for the same broker"},
+       "a failover begins only after broker.session.timeout.ms, so a shorter interruption causes none. Until then, "
+       "clients wait for the same broker"},
       {"rule.all-replicas-away",
        "a partition is offline while all its replicas are unavailable. Use more replicas, or wait until a stopped "
        "broker has rejoined the ISR before you stop the next"},

@@ -53,10 +53,10 @@ bool is_same_problem(const Finding& finding, const Finding& other) {
 }
 
 bool has_other_cause(const Finding& finding, const Result& run) {
-  return !is_time(finding.kind) && finding.kind != SymptomKind::lag &&
-         std::none_of(run.findings.begin(), run.findings.end(), [&](const Finding& other) {
-           return is_same_problem(finding, other) && other.explanation.cause == finding.explanation.cause;
-         });
+  return std::none_of(run.findings.begin(), run.findings.end(), [&](const Finding& other) {
+    return is_same_problem(finding, other) && other.explanation.cause == finding.explanation.cause &&
+           other.from <= finding.to && finding.from <= other.to;
+  });
 }
 
 std::int64_t measure_of(const Finding& finding, const Result& run) {

@@ -24,7 +24,7 @@ bool is_measured_by_findings(const Finding& finding);
 /// Whether the measure is the peak of the backlog. Unlike consumer lag, it does not depend on commits.
 bool measures_backlog(const Finding& finding);
 
-/// Whether a finding counts records or calls, and `run` has the same problem only with other causes.
+/// Whether `run` has the finding's problem, at about its time, only with other causes.
 bool has_other_cause(const Finding& finding, const Result& run);
 
 /// Whether `other` is the same problem as `finding` at any time: it has the same kind, client and quantity.

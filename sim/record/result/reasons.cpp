@@ -120,7 +120,8 @@ Message brief_reason(const Explanation& explanation) {
     for (const ReasonClause& other : all)
       if (*other.clause == *one.clause) time += step_time(other);
     const bool is_state = one.step != nullptr && !one.clause->id().starts_with("decision.");
-    return !is_state ? *one.clause : Message{"share.time", {{"time", time}, {"reason", *one.clause}}};
+    return !is_state ? *one.clause
+                     : Message{*one.step}.set({"then", ""}).set({"time", time}).set({"reason", *one.clause});
   };
   if (states.empty()) return conjunction(faults);
   const bool faults_first = names_fault(*all.front().clause) && explanation.lead.empty();
