@@ -20,10 +20,18 @@ foreach(control quorum zookeeper)
   kafkasim_chaos_test(chaos_explanations_${control} 2 8 --explanations --control ${control})
 endforeach()
 add_test(NAME chaos_truncation COMMAND kafkasim_chaos --truncation --seeds 1..100)  # fewer seeds miss the old bugs
-# With more seeds, read each "blame" report: it also appears if a second fault would have caused the same harm.
 kafkasim_chaos_test(chaos_explanations 4 20 --explanations)
 kafkasim_chaos_test(chaos_explanations_clients 4 20 --explanations --clients all)
 kafkasim_chaos_test(chaos_explanations_features 4 20 --explanations --features)
+# `why` removes a named fault or setting that a rerun refutes. With overlapping faults, the summary can still name one.
+kafkasim_chaos_test(chaos_explanations_overlapping 20 1020 --explanations --overlapping --refuted 1)
+file(GLOB LESSON_FILES CONFIGURE_DEPENDS ${PROJECT_SOURCE_DIR}/scenarios/*/*.yaml)
+list(FILTER LESSON_FILES EXCLUDE REGEX "/scenarios/(reality|studies)/[^/]*$")
+set(LESSON_SAMPLE ${LESSON_FILES})
+list(FILTER LESSON_SAMPLE INCLUDE REGEX "/scenarios/durability/")
+add_test(NAME chaos_explanations_lessons COMMAND kafkasim_chaos --explanations --no-reruns ${LESSON_SAMPLE})
+add_test(NAME chaos_explanations_lessons_long COMMAND kafkasim_chaos --explanations --refuted 1 ${LESSON_FILES})
+set_tests_properties(chaos_explanations_lessons_long PROPERTIES LABELS long)
 # What failed once, reduced to what the failure needed.
 add_test(NAME chaos_explanations_acl COMMAND kafkasim_chaos --features --explanations --seeds 53..53)
 file(GLOB CHAOS_FOUND CONFIGURE_DEPENDS ${CMAKE_CURRENT_SOURCE_DIR}/found/*.yaml)

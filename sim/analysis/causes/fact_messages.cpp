@@ -152,6 +152,10 @@ Message FactIndex::describe(ImpairmentId impairment) const {
     std::erase_if(hosts, [&](HostIndex host) { return host_fact(host).kind != HostFact::Kind::zookeeper; });
     message.set({"host", names(hosts)});
   }
+  const auto has_host = [&](const auto& link) { return link.first == fault.host || link.second == fault.host; };
+  if ((fault.kind == ImpairmentKind::messages_held || fault.kind == ImpairmentKind::messages_dropped) &&
+      !std::all_of(fault.links.begin(), fault.links.end(), has_host))
+    message.set({"host", ""});
   if (fault.kind == ImpairmentKind::log_damaged) message.set({"partition", name(fault.partition)});
   if (fault.kind == ImpairmentKind::wrong_clock && fault.value != Duration{})
     message.set({"direction", Message{fault.value < Duration{} ? "clock.behind" : "clock.ahead"}});
@@ -200,6 +204,8 @@ Message FactIndex::describe(const Wait& wait) const {
     id = "wait.transaction-coordinator";
   if (wait.kind == WaitKind::metadata && wait.partition.partition < 0) id = "wait.topic-metadata";
   if (wait.kind == WaitKind::between_polls && wait.limit == 0) id = "wait.no-poll";
+  if (wait.kind == WaitKind::processing && wait.peer != wait.host && host_fact(wait.peer).process == wait.host)
+    id = "wait.producer-call";
   if (wait.kind == WaitKind::restoring && wait.limit == 0)
     id = wait.observed > 0 ? "wait.restoring-wiped" : "wait.restoring-all";
   if (wait.kind == WaitKind::follower && wait.observed > 0) id = "wait.joining-follower";

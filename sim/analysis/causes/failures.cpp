@@ -84,13 +84,17 @@ class FailureAnalysis {
     if (failure_.error == ErrorCode::LOCAL_QUEUE_FULL) return explain_full_queue();
     const bool records = failure_.source == FailureSource::batch ||
                          (failure_.source == FailureSource::send && failure_.error == ErrorCode::LOCAL_MSG_TIMED_OUT);
-    // The failure in the middle of a series stands for all of them.
-    const Duration offset = (failure_.last - failure_.stamp.at) / 2;
-    const Instant until = failure_.stamp.at + offset;
-    const Explanation waited = explain_timed_out_wait(
-        analyzer_, analyzer_.windows(records ? WaitKind::produce : WaitKind::call, failure_.host,
-                                     records ? failure_.partitions : std::vector<TopicPartition>{},
-                                     failure_.since + offset, until));
+    const auto wait_after = [&](Duration offset) {
+      return explain_timed_out_wait(analyzer_,
+                                    analyzer_.windows(records ? WaitKind::produce : WaitKind::call, failure_.host,
+                                                      records ? failure_.partitions : std::vector<TopicPartition>{},
+                                                      failure_.since + offset, failure_.stamp.at + offset));
+    };
+    // The failure in the middle of a series stands for all of them, unless its fault began after the first one.
+    Explanation waited = wait_after((failure_.last - failure_.stamp.at) / 2);
+    if (std::any_of(waited.impairments.begin(), waited.impairments.end(),
+                    [&](std::size_t id) { return analyzer_.facts.impairments[id].begin.at > failure_.stamp.at; }))
+      waited = wait_after({});
     explanation_.append(waited);
     if (explanation_.cause == Cause::unknown) {
       explanation_.cause = cause_of(analyzer_.facts, failure_.rejection);
@@ -103,7 +107,7 @@ class FailureAnalysis {
   // produce() does not wait, so the waits of the queued records are the reason.
   void explain_full_queue() {
     explanation_.append(explain_timed_out_wait(
-        analyzer_, analyzer_.windows(WaitKind::produce, failure_.host, {}, failure_.stamp.at - 1s, failure_.last)));
+        analyzer_, analyzer_.windows(WaitKind::produce, failure_.host, {}, failure_.stamp.at - 1s, failure_.stamp.at)));
   }
 
   // Whether the cluster recovered by itself, and soon enough for a producer with the default delivery.timeout.ms.
@@ -181,8 +185,13 @@ class FailureAnalysis {
     if (const ImpairmentId outage = index.outage_of(broker, at, at)) {
       // A network partition changes nothing for a broker that is already down.
       const Impairment& latest = analyzer_.facts.impairments[*outage];
+      if (latest.kind != ImpairmentKind::partitioned) return outage;
+      const auto matters = [&](HostIndex host) { return host == failure_.host || index.host_fact(host).is_server(); };
+      const bool on_the_way = std::any_of(latest.links.begin(), latest.links.end(), [&](const auto& link) {
+        return matters(link.first) && matters(link.second);
+      });
       const ImpairmentId earlier = index.outage_of(broker, at, latest.begin.at - 1ns);
-      return earlier && latest.kind == ImpairmentKind::partitioned ? earlier : outage;
+      return earlier || !on_the_way ? earlier : outage;
     }
     const ControlOutage* control = index.control().single ? nullptr : index.control_outage_before(at);
     const ImpairmentId stop = control == nullptr ? std::nullopt : index.outage_of(broker, control->begin().at, at);
@@ -212,6 +221,29 @@ class FailureAnalysis {
                                     {{"broker", analyzer_.index.name(analyzer_.index.host_of(broker))},
                                      {"partition", analyzer_.index.name(tp)}}});
       analyzer_.cite(explanation_, outage);
+    }
+    if (explanation_.cause == Cause::unknown && has_leader) explain_offline_replica(tp, *partition);
+  }
+
+  // A broker with a failed log directory is not fenced, so its replica holds the high watermark for longer.
+  void explain_offline_replica(TopicPartition tp, const PartitionRegistration& partition) {
+    for (std::size_t id = 0; id < analyzer_.facts.impairments.size(); ++id) {
+      const Impairment& fault = analyzer_.facts.impairments[id];
+      const BrokerId broker = analyzer_.index.host_fact(fault.host).broker;
+      const auto has_broker = [&](const std::vector<BrokerId>& ids) {
+        return std::count(ids.begin(), ids.end(), broker) > 0;
+      };
+      const PartitionRegistration* before = analyzer_.index.registration(tp, fault.begin.at);
+      if ((fault.kind != ImpairmentKind::disk_failed && fault.kind != ImpairmentKind::disk_full) ||
+          fault.begin.at > failure_.stamp.at || fault.end.at < failure_.since || before == nullptr ||
+          !has_broker(before->isr) || has_broker(partition.isr) || before->leader != partition.leader)
+        continue;
+      explanation_.cause = Cause::isr_waits_for_the_slowest;
+      explanation_.partition = tp;
+      Analyzer::cite(explanation_,
+                     {"reason.recently-caught-up",
+                      {{"partition", analyzer_.index.name(tp)}, {"broker", analyzer_.index.name(fault.host)}}});
+      analyzer_.cite(explanation_, id);
     }
   }
 

@@ -14,6 +14,7 @@ std::vector<WeightedWait> waits_of_backlog(const Analyzer& analyzer, std::int32_
   const std::vector<Stamp>& samples = analyzer.facts.waits.samples;
   std::vector<WeightedWait> backlogs;
   std::int64_t largest = 0;
+  const bool share = analyzer.index.group_spec(group).share();
   for (const WaitRoot* root : analyzer.roots(WaitKind::consume, group)) {
     const auto next = std::partition_point(root->backlog.begin(), root->backlog.end(),
                                            [&](const Backlog& backlog) { return samples[backlog.sample].at <= at; });
@@ -24,9 +25,11 @@ std::vector<WeightedWait> waits_of_backlog(const Analyzer& analyzer, std::int32_
     // A backlog is older than its oldest record if the group has consumed meanwhile.
     auto first = std::prev(next);
     while (first != root->backlog.begin() && std::prev(first)->sample + 1 == first->sample &&
-           std::prev(first)->records * 10 > last.records)
+           std::prev(first)->records * (share ? 4 : 10) > last.records)
       --first;
-    const Instant from = std::min(samples[first->sample].at, samples[last.sample].at - last.age);
+    // The oldest record of a share group holds back no other record.
+    const Instant from =
+        share ? samples[first->sample].at : std::min(samples[first->sample].at, samples[last.sample].at - last.age);
     backlogs.push_back({{root, std::max(kStart, from - 1ns), at}, static_cast<double>(last.records + 1)});
     largest = std::max(largest, last.records);
   }

@@ -77,7 +77,7 @@ class DelayedRecords {
     finding.explanation = std::move(explanation);
     const TopicPartition tp = analyzer_.wait(window.root->wait).partition;
     if (finding.explanation.reasons.empty()) return explain_redelivery(finding, tp);
-    if (window.from != wait.sent_by) return;
+    if (explain_by_earlier_outage(finding, window) || window.from != wait.sent_by) return;
     finding.explanation.reasons.insert(
         finding.explanation.reasons.begin(),
         Message{"reason.delayed-record",
@@ -96,6 +96,34 @@ class DelayedRecords {
       finding.explanation.reasons = {{"reason.redelivered-age"}};
       return finding.explanation.append(other.explanation);
     }
+  }
+
+  // A consumer that works off the backlog of an outage is not too slow.
+  bool explain_by_earlier_outage(Finding& finding, const WaitWindow& window) const {
+    if (finding.explanation.cause != Cause::reader_too_slow) return false;
+    const std::vector<Stamp>& samples = analyzer_.facts.waits.samples;
+    const std::vector<Backlog>& backlog = window.root->backlog;
+    auto first = std::partition_point(backlog.begin(), backlog.end(),
+                                      [&](const Backlog& entry) { return samples[entry.sample].at < window.to; });
+    if (first == backlog.end()) return false;
+    const Backlog last = *first;
+    Backlog peak = last;
+    for (; first != backlog.begin() && std::prev(first)->sample + 1 == first->sample && first->age >= last.age / 2;
+         --first)
+      if (first->age > peak.age) peak = *first;
+    for (const Finding& outage : analyzer_.findings) {
+      if (outage.kind != SymptomKind::outage || outage.client != finding.client || outage.weight == 0 ||
+          outage.to < samples[first->sample].at || outage.to > window.to || Duration{outage.amount} < peak.age / 2 ||
+          peak.age < last.age + last.age / 4 || outage.explanation.impairments.empty())
+        continue;
+      finding.from = outage.from;
+      finding.explanation = outage.explanation;
+      finding.explanation.lead = "reason.behind-backlog";
+      finding.explanation.reasons.insert(finding.explanation.reasons.begin(),
+                                         Message{finding.explanation.lead, {{"from", outage.from}, {"to", outage.to}}});
+      return true;
+    }
+    return false;
   }
 
   void explain_together(Finding& finding) const {

@@ -197,12 +197,12 @@ class LossAnalysis {
     if (leader_loss.kind == LogLoss::Kind::data_lost)
       explanation_.cause = Cause::data_deleted;
     else if (last_in_sync && ack_.acks == -1)
-      explanation_.cause = Cause::isr_shrunk_to_one;
+      explanation_.cause = ack_.isr == 1 ? Cause::isr_shrunk_to_one : Cause::last_replica_standing;
     else if (batch_.copies.size() == 1 && ack_.acks != -1)
       explanation_.cause = ack_.acks == 0 ? Cause::acked_by_the_socket : Cause::acked_by_leader_alone;
     else
       explanation_.cause = Cause::never_flushed_anywhere;
-    if (explanation_.cause == Cause::isr_shrunk_to_one && ack_.isr != 1)
+    if (explanation_.cause == Cause::last_replica_standing)
       Analyzer::cite(explanation_, {"loss.last-in-sync", {{"broker", analyzer_.index.names(unflushed)}}});
     cite_successor("loss.led-without");
   }

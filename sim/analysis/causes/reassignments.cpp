@@ -97,16 +97,20 @@ ImpairmentId blocking_damage(const Analyzer& analyzer, const Move& move) {
   return damage;
 }
 
-// Of the reports during the move, the one in which in-sync replicas left the least of the throttle.
+// Of the reports during the move, the one in which in-sync replicas left the least of the throttle. Only the broker of
+// the last report counts, because the other replicas had caught up before.
 DecisionId tightest_throttle(const Facts& facts, const Move& move, const std::vector<std::size_t>& reports) {
   DecisionId tightest;
   const auto remainder = [&](std::size_t id) {
     return facts.decisions[id].decided.limit - facts.decisions[id].decided.observed;
   };
-  for (const std::size_t id : reports) {
-    const Stamp stamp = facts.decisions[id].stamp;
-    if (stamp < move.begin || stamp.at > move.end) continue;
-    if (!tightest || remainder(id) < remainder(*tightest)) tightest = id;
+  for (auto id = reports.rbegin(); id != reports.rend(); ++id) {
+    const DecisionFact& fact = facts.decisions[*id];
+    if (fact.stamp < move.begin || fact.stamp.at > move.end) continue;
+    if (tightest &&
+        (fact.host != facts.decisions[*tightest].host || fact.subject != facts.decisions[*tightest].subject))
+      continue;
+    if (!tightest || remainder(*id) <= remainder(*tightest)) tightest = *id;
   }
   return tightest;
 }

@@ -22,7 +22,7 @@ Stamp stall_stamp(const Analyzer& analyzer, const Explanation& explanation, Inst
   Instant at = kNever;
   for (const std::size_t impairment : explanation.impairments)
     at = std::min(at, analyzer.facts.impairments[impairment].begin.at);
-  return {at > from && at < std::min(to, from + 1s) ? at : from, 0};
+  return {at > from && at < std::min(to, from + 100ms) ? at : from, 0};
 }
 
 Message describe_trigger(const Analyzer& analyzer, const RebalanceFact& rebalance) {

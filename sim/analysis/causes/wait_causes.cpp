@@ -138,7 +138,10 @@ class ChainAnalysis {
     for (const Message& clause : explanation_.reasons)
       if (!names_fault(clause) && clause.id() != "reason.healed") states.push_back(clause.id());
     if (states.empty()) return;
-    if (std::count(states.begin(), states.end(), explanation_.lead) == 0) explanation_.lead = states.back();
+    if (std::count(states.begin(), states.end(), explanation_.lead) == 0) {
+      const auto deepest = std::find_if(explanation_.reasons.rbegin(), explanation_.reasons.rend(), is_state);
+      explanation_.lead = deepest == explanation_.reasons.rend() ? states.back() : deepest->id();
+    }
     std::erase(states, explanation_.lead);
     if (std::count(states.begin(), states.end(), explanation_.detail) == 0)
       explanation_.detail = states.empty() ? "" : states.back();
@@ -259,14 +262,17 @@ class ChainAnalysis {
     constexpr Duration kLocal = 2ms;
     if (throttle_ && is_fetcher_pause(wait)) return false;
     if (wait.kind == WaitKind::controller) return lacks_controller() && control_state() == nullptr;
+    if (wait.kind == WaitKind::processing) return !find(WaitKind::call);  // it is blocked in a call of its producer
     if (wait.kind == WaitKind::metadata) return !find(WaitKind::no_leader) && !find(WaitKind::failover);
     return wait.kind != WaitKind::network || Duration{wait.limit} >= kLocal || !find(WaitKind::follower);
   }
 
   const Wait* deciding_state() const {
     if (const Wait* state = control_state(); state != nullptr && !find(WaitKind::stale_leader)) return state;
+    // The controller works if only the link of this broker is cut.
+    const bool own_link = fault_ != nullptr && find(WaitKind::min_isr) && find(WaitKind::min_isr)->host == fault_->host;
     if (const Wait* controller = find(WaitKind::controller);
-        controller != nullptr && lacks_controller() && !find(WaitKind::stale_leader))
+        controller != nullptr && lacks_controller() && !own_link && !find(WaitKind::stale_leader))
       return controller;
     if (const Wait* busy = find(WaitKind::applying_metadata)) return busy;
     for (const WaitKind kind : kBindingWaits)
@@ -306,8 +312,9 @@ class ChainAnalysis {
       case WaitKind::no_leader:
         return refine_leadership(wait);
       case WaitKind::stale_leader:
-        if (!find(WaitKind::controller) && (fault_ != nullptr || find(WaitKind::dead_connection)))
-          explanation_.cause = Cause::leader_silent_not_reset;
+        if (find(WaitKind::controller)) return;  // the former leader has not heard of its successor
+        explanation_.cause = fault_ != nullptr || find(WaitKind::dead_connection) ? Cause::leader_silent_not_reset
+                                                                                  : Cause::leader_changed;
         return;
       case WaitKind::rejected:
         return refine_rejection(wait);
@@ -454,7 +461,8 @@ class ChainAnalysis {
          analyzer_.index.partition_facts(analyzer_.facts.groups[static_cast<std::size_t>(wait.group)].offsets_partition)
              .terms)
       if (term.stamp > fault_->begin && term.stamp.at <= at_) latest = &term;
-    if (latest != nullptr)
+    // The new coordinator's timer matters only if the old one would have expired during this wait.
+    if (latest != nullptr && until_ - fault_->begin.at > Duration{wait.limit})
       Analyzer::cite(explanation_, {"reason.session-restarted", {{"at", latest->stamp.at}}}, latest->stamp);
   }
 

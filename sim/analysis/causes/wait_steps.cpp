@@ -20,6 +20,15 @@ const Message* lead_clause(const Explanation& explanation) {
   return nullptr;
 }
 
+// A failover has other words while no controller works, but it is the same state.
+bool is_same_state(const Message& a, const Message& b) {
+  const auto is_failover = [](const Message& one) {
+    return one.id().starts_with("wait.failover") || one.id() == "reason.not-replaced";
+  };
+  if (!is_failover(a) || !is_failover(b)) return a == b;
+  return a.find("host")->names == b.find("host")->names && a.find("partition")->names == b.find("partition")->names;
+}
+
 // A fault in a short step surely adds to the length of that wait. It need not add to a count or to a percentile.
 enum class NamedFaults : std::uint8_t { of_all_steps, of_main_step };
 
@@ -49,39 +58,35 @@ class WaitSteps {
     std::vector<const Step*> shown = shown_steps(timed ? kShownPercent : kCausePercent, timed ? 4 : 2);
     if (shown.empty()) return {};
     const Step* main = shown.front();
-    Explanation explanation = explain_step(*main);
+    Explanation explanation = explain_step(*main).explanation;
     if (!decides(*main)) explanation.cause = Cause::unknown;
     if (shown.size() == 1 && reaches(main->time, kNearlyAllPercent, length)) return explanation;
     const Explanation first = std::exchange(explanation, {});
     if (timed) stable_order(shown, [](const Step* a, const Step* b) { return a->slices.front() < b->slices.front(); });
-    const Step* previous = nullptr;
+    std::vector<Message> printed;
+    std::vector<std::size_t> previous;  // the slices of the last clauses that stated their time
     for (const Step* step : shown) {
-      Explanation part = explain_step(*step);
-      if (step != main && named == NamedFaults::of_main_step) {
-        std::erase_if(part.reasons,
-                      [](const Message& clause) { return names_fault(clause) || clause.id() == "reason.healed"; });
-        part.impairments.clear();
+      auto [part, presences] = explain_step(*step);
+      const bool omits_faults = step != main && named == NamedFaults::of_main_step;
+      if (omits_faults) part.impairments.clear();
+      std::vector<Period> periods;
+      for (std::size_t i = 0; i < part.reasons.size(); ++i) {
+        const Message& clause = part.reasons[i];
+        const auto has_it = [&](const Message& other) { return is_same_state(clause, other); };
+        if (std::any_of(printed.begin(), printed.end(), has_it)) continue;
+        if (omits_faults && (names_fault(clause) || clause.id() == "reason.healed")) continue;
+        printed.push_back(clause);
+        add_to_periods(clause, timed && is_state(clause) ? presences[i] : std::vector<std::size_t>{}, periods);
       }
-      const std::vector<ReasonClause> known = reason_clauses(explanation.reasons);
-      if (part.reasons.size() > 1)
-        std::erase_if(part.reasons, [&](const Message& clause) {
-          const auto is_same = [&](const ReasonClause& other) { return *other.clause == clause; };
-          const bool event = names_fault(clause) || clause.id() == "reason.bottleneck";
-          return event && std::any_of(known.begin(), known.end(), is_same);
-        });
-      if (part.reasons.empty()) continue;
-      const bool follows = previous != nullptr && previous->slices.back() < step->slices.front();
-      if (timed)
-        part.reasons = {{"share.time",
-                         {{"then", follows ? "then" : ""},
-                          {"total", is_interrupted(*step) ? "a total of" : ""},
-                          {"time", step->time},
-                          {"reason", part.reason()}}}};
-      else if (previous != nullptr)
-        part.reasons = {{"share.meanwhile", {{"share", part.reason()}}}};
+      if (periods.empty()) continue;
+      part.reasons.clear();
+      for (const Period& period : periods) {
+        part.reasons.push_back(period.slices.empty() ? clauses(period.parts) : with_time(period, previous));
+        if (!period.slices.empty()) previous = period.slices;
+      }
+      if (!timed && !explanation.reasons.empty()) part.reasons = {{"share.meanwhile", {{"share", part.reason()}}}};
       if (part.cause != first.cause) explanation.lesser_causes.push_back(part.cause);
       explanation.append(part);
-      previous = step;
     }
     std::tie(explanation.cause, explanation.host, explanation.partition, explanation.lead, explanation.detail) =
         std::tie(first.cause, first.host, first.partition, first.lead, first.detail);
@@ -104,12 +109,19 @@ class WaitSteps {
   struct Slice {
     std::uint32_t sample = 0;
     Duration time{};
-    std::vector<std::size_t> chains{};  // in chains_; after choose_chains(), the deciding one comes first
+    std::vector<std::size_t> present{};  // in chains_
+    std::vector<std::size_t> chains{};   // those that choose_chains() keeps, the deciding one first
   };
   struct Step {
     std::size_t chain = 0;  // the one that decided for the longest time
     Duration time{};
     std::vector<std::size_t> slices{};
+  };
+
+  // Consecutive clauses whose states last about as long as the first one. Events follow their states.
+  struct Period {
+    std::vector<std::size_t> slices;  // empty if the first clause is an event
+    std::vector<Message> parts;
   };
 
   Instant time_of(const Slice& slice) const { return analyzer_.facts.waits.samples[slice.sample].at; }
@@ -124,6 +136,7 @@ class WaitSteps {
       if (std::count(slice.chains.begin(), slice.chains.end(), known->second) == 0)
         slice.chains.push_back(known->second);
     }
+    slice.present = slice.chains;
   }
 
   std::size_t add_chain(Explanation explanation) {
@@ -208,9 +221,22 @@ class WaitSteps {
     return steps;
   }
 
-  // Whether other steps take a notable time between the first and the last slice of this one.
-  bool is_interrupted(const Step& step) const {
-    return !reaches(step.time, 80, time_of(slices_[step.slices.back()]) - time_of(slices_[step.slices.front()]));
+  void add_to_periods(const Message& clause, std::vector<std::size_t> slices, std::vector<Period>& periods) const {
+    const Duration time = time_in(slices), last = periods.empty() ? Duration{} : time_in(periods.back().slices);
+    if (periods.empty() || (!slices.empty() && !reaches(std::min(time, last), 95, std::max(time, last))))
+      periods.push_back({std::move(slices), {}});
+    periods.back().parts.push_back(clause);
+  }
+
+  Message with_time(const Period& period, const std::vector<std::size_t>& previous) const {
+    const Duration time = time_in(period.slices);
+    const bool follows = !previous.empty() && previous.back() < period.slices.front();
+    const Duration span = time_of(slices_[period.slices.back()]) - time_of(slices_[period.slices.front()]);
+    return {"share.time",
+            {{"then", follows ? "then" : ""},
+             {"total", reaches(time, 80, span) ? "" : "a total of"},
+             {"time", time},
+             {"reason", clauses(period.parts)}}};
   }
 
   Duration cause_time(Cause cause) const {
@@ -321,10 +347,29 @@ class WaitSteps {
     return spans;
   }
 
-  // The clauses that hold for nearly all the time of the step. Hosts that take turns share one clause.
-  Explanation explain_step(const Step& step) const {
-    constexpr std::int64_t kNamedPercent = 10;
-    Explanation explanation = explanation_of(step);
+  // The slices of the whole wait in which a state holds, whether or not its chain decides.
+  std::vector<std::size_t> slices_with(const Message& state) const {
+    std::vector<bool> has_state;
+    for (const Chain& chain : chains_)
+      has_state.push_back(std::any_of(chain.explanation.reasons.begin(), chain.explanation.reasons.end(),
+                                      [&](const Message& clause) { return is_same_state(state, clause); }));
+    std::vector<std::size_t> found;
+    for (std::size_t i = 0; i < slices_.size(); ++i)
+      if (std::any_of(slices_[i].present.begin(), slices_[i].present.end(), [&](auto id) { return has_state[id]; }))
+        found.push_back(i);
+    return found;
+  }
+
+  struct ExplainedStep {
+    Explanation explanation;
+    std::vector<std::vector<std::size_t>> presences;  // for each reason, the slices of the whole wait that have it
+  };
+
+  // The clauses that hold for nearly all the time of the step. Healthy hosts that take turns share one clause.
+  ExplainedStep explain_step(const Step& step) const {
+    ExplainedStep explained{explanation_of(step), {}};
+    Explanation& explanation = explained.explanation;
+    const std::int64_t named_percent = explanation.impairments.empty() ? 10 : kParallelPercent;
     const std::size_t own = std::exchange(explanation.reasons, {}).size();
     std::vector<Presence> presences = presences_in(step);
     for (std::size_t i = 0; i < presences.size(); ++i) {
@@ -335,7 +380,7 @@ class WaitSteps {
       for (std::size_t k = i; k < presences.size(); ++k) {
         Presence& other = presences[k];
         if (other.clause == nullptr || !Message{*presences[i].clause}.absorb(*other.clause)) continue;
-        const bool named = k == i || reaches(time_in(other.slices), kNamedPercent, step.time);
+        const bool named = k == i || reaches(time_in(other.slices), named_percent, step.time);
         if (named && !clause.absorb(*other.clause)) continue;
         if (named) merged.push_back(other);
         if (named) slices.insert(other.slices.begin(), other.slices.end());
@@ -344,14 +389,18 @@ class WaitSteps {
       const bool is_lead = clause.id() == explanation.lead;
       if (!is_lead && !reaches(time_in({slices.begin(), slices.end()}), kNearlyAllPercent, step.time)) continue;
       explanation.reasons.push_back(std::move(clause));
+      slices.clear();
       for (const Presence& part : merged) {
-        explanation.timed.push_back({*part.clause, sampled_spans(part.slices)});
+        const std::vector<std::size_t> all = is_state(*part.clause) ? slices_with(*part.clause) : part.slices;
+        slices.insert(all.begin(), all.end());
+        explanation.timed.push_back({*part.clause, sampled_spans(all)});
         if (!names_fault(*part.clause)) continue;
         explanation.impairments.insert(part.source->impairments.begin(), part.source->impairments.end());
         explanation.evidence.insert(part.source->evidence.begin(), part.source->evidence.end());
       }
+      explained.presences.emplace_back(slices.begin(), slices.end());
     }
-    return explanation;
+    return explained;
   }
 
   const Analyzer& analyzer_;

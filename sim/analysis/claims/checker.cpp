@@ -31,7 +31,12 @@ class ClaimChecker {
     if (conditions == nullptr) return "it has no predicate";
     const std::vector<Span> times = times_of(single);
     Instant end = std::max(finding_.to, finding_.stamp.at);
+    if (finding_.kind == SymptomKind::lost) end = later(end, kPropagation);  // with acks=0, the request is on its way
     if (!times.empty()) end = envelope(times).end;
+    // A fault that begins after the first failure of a series cannot be the cause of that series.
+    const bool is_series = finding_.kind == SymptomKind::failed || finding_.kind == SymptomKind::errors;
+    if (is_series && finding_.scope == Finding::Scope::incident && names_fault(single))
+      end = std::min(end, std::max(finding_.from, finding_.stamp.at));
     for (const ClauseCondition& condition : *conditions) {
       const auto holds = [&](Instant at) {
         return condition.predicate->holds({run_, finding_, single, condition.operand, at});
@@ -43,7 +48,8 @@ class ClaimChecker {
     }
     if (times.empty()) return "";
     if (!concerns_a_record(times)) return "no record of the finding waits then";
-    return printed.step != nullptr && !covers_step(printed) ? "its step is longer than the state" : "";
+    return printed.step != nullptr && is_state(single) && !covers_step(printed) ? "its step is longer than the state"
+                                                                                : "";
   }
 
  private:
@@ -166,7 +172,8 @@ std::vector<std::string> wrong_numbers(const Result& result) {
   for (const Finding& finding : result.findings)
     if (finding.kind == SymptomKind::lag || finding.kind == SymptomKind::latency || finding.kind == SymptomKind::outage)
       compare(finding.symptom.text(), finding.amount, measure_of(finding, result));
-  const auto add_up = [&](SymptomKind kind, const std::string& client, std::int64_t metric) {
+  const auto add_up = [&](SymptomKind kind, const std::string& client, std::int64_t metric,
+                          std::int64_t uncounted = 0) {
     std::int64_t total = 0;
     for (const Finding& finding : result.findings) {
       // A pipeline has the name of its producer, and its own metrics.
@@ -175,13 +182,15 @@ std::vector<std::string> wrong_numbers(const Result& result) {
       if (finding.explanation.cause == Cause::told_to_go_forward) return;  // the group can come back to these records
       total += finding.amount;
     }
+    if (total > metric && total <= metric + uncounted) return;
     compare("the findings on " + std::string{name(kind)} + " records of " + client, total, metric);
   };
   for (const auto& [producer, metrics] : result.records) {
     add_up(SymptomKind::lost, producer, metrics.lost);
     add_up(SymptomKind::duplicated, producer, metrics.duplicated);
     add_up(SymptomKind::reordered, producer, metrics.reordered);
-    add_up(SymptomKind::removed, producer, metrics.removed);
+    // A deletion also removes records that were not acknowledged, which the metric leaves out.
+    add_up(SymptomKind::removed, producer, metrics.removed, metrics.sent - metrics.acked);
   }
   for (const auto& [group, metrics] : result.delivery) {
     add_up(SymptomKind::duplicated, group, metrics.redelivered);

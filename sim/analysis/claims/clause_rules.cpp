@@ -17,7 +17,7 @@ constexpr std::pair<std::string_view, std::string_view> kClauseRules[] = {
     {"fault:halted", "impairment.halted"},
     {"fault:exited", "impairment.exited"},
     {"fault:frozen", "impairment.frozen"},
-    {"fault:partitioned", "impairment.partitioned"},
+    {"fault:partitioned on_the_way", "impairment.partitioned"},
     {"fault:messages_held", "impairment.messages-held"},
     {"fault:messages_dropped", "impairment.messages-dropped"},
     {"fault:slow_link", "impairment.slow-link"},
@@ -73,7 +73,7 @@ constexpr std::pair<std::string_view, std::string_view> kClauseRules[] = {
      "wait.paused wait.positioning wait.reconciliation wait.member_heartbeat reason.request reason.not-joined"},
     {"running:host",
      "wait.processing wait.retrying_record wait.between_polls wait.no-poll wait.committing wait.listener "
-     "wait.consume-timeout wait.share_commit"},
+     "wait.consume-timeout wait.share_commit wait.producer-call"},
     {"alive:host librdkafka", "wait.idempotence-window wait.queue_backoff wait.error_backoff"},
     {"alive:host transactional", "wait.transaction-coordinator"},
     {"alive:host uses:stores", "wait.restoring*"},
@@ -84,7 +84,8 @@ constexpr std::pair<std::string_view, std::string_view> kClauseRules[] = {
 
     // Groups.
     {"not_started", "wait.not_started"},
-    {"rebalancing", "wait.rejoin wait.initial_delay wait.target_assignment"},
+    {"rebalancing", "wait.rejoin wait.initial_delay"},
+    {"assigning", "wait.target_assignment"},
     {"rebalanced",
      "wait.rejoin.consumer-protocol wait.heartbeat wait.revocation reason.rebalance-trigger "
      "reason.rebalance-in-progress position.revoked"},
@@ -135,6 +136,7 @@ constexpr std::pair<std::string_view, std::string_view> kClauseRules[] = {
      "wait.linger copy.resent reason.partitioners-differ reason.key-salted reason.other-keys-spread "
      "reason.checked-before-compression"},
     {"record_waited", "reason.delayed-record"},
+    {"had_outage", "reason.behind-backlog"},
     {"latency_part", "split.*"},
     {"deleted",
      "position.deleted-unread position.partly-deleted position.new-topic position.of-deleted-topic "
@@ -194,12 +196,6 @@ const std::vector<ClauseCondition>* conditions_of(std::string_view id) {
   for (std::string prefix{id}; !prefix.empty(); prefix.pop_back())
     if (const auto found = by_id.find(prefix + '*'); found != by_id.end()) return &found->second;
   return nullptr;
-}
-
-std::vector<std::string_view> ids_with_conditions() {
-  std::vector<std::string_view> ids;
-  for (const auto& [id, conditions] : conditions_by_id()) ids.push_back(id);
-  return ids;
 }
 
 }  // namespace kafkasim::sim

@@ -16,7 +16,4 @@ struct ClauseCondition {
 /// The conditions of the clause with this id. Null if it has none: such a clause must not be printed.
 const std::vector<ClauseCondition>* conditions_of(std::string_view id);
 
-/// The ids, and the prefixes that end in '*', that have conditions.
-std::vector<std::string_view> ids_with_conditions();
-
 }  // namespace kafkasim::sim

@@ -67,6 +67,16 @@ bool fault(In in) {
   });
 }
 
+// The failed commits of a consumer do not depend on a link of a producer.
+bool is_on_the_way(In in) {
+  if (in.finding.symptom.id() != "finding.commit-failed") return true;
+  const auto matters = [&](HostIndex host) { return in.run.facts.hosts[host].kind != HostFact::Kind::producer; };
+  return any(in.run.facts.impairments, [&](const Impairment& one) {
+    return one.kind == ImpairmentKind::partitioned && states_time(in, one.begin.at) &&
+           any(one.links, [&](const auto& link) { return matters(link.first) && matters(link.second); });
+  });
+}
+
 // The id of the clause is "decision.NAME" or "decision.NAME.VARIANT". A rule can name the decision itself.
 bool decided(In in) {
   std::string_view wanted = in.operand.empty() ? in.clause.id().substr(in.clause.id().find('.') + 1) : in.operand;
@@ -232,6 +242,16 @@ bool is_rebalancing(In in) {
                [&](const RebalanceFact& one) { return one.begin.at <= in.at && in.at <= one.end.at; });
   });
 }
+// A new coordinator can also load a group whose target assignment is due, until the next heartbeat.
+bool is_assigning(In in) {
+  return is_rebalancing(in) || group_has(in, [&](const GroupSpec&, const GroupFacts& facts) {
+           const auto partition = in.run.facts.partitions.find(facts.offsets_partition);
+           return partition != in.run.facts.partitions.end() &&
+                  any(partition->second.terms, [&](const LeaderTerm& term) {
+                    return term.stamp.at <= in.at && in.at - term.stamp.at <= Duration{number_in(in, "time")};
+                  });
+         });
+}
 bool rebalanced(In in) {
   return group_has(in, [&](const GroupSpec&, const GroupFacts& facts) {
     return any(facts.rebalances, [&](const RebalanceFact& one) { return states_time(in, one.begin.at); });
@@ -351,6 +371,14 @@ bool record_waited(In in) {
   });
 }
 
+// The client has an outage with the stated start and end.
+bool had_outage(In in) {
+  return any(in.run.result.findings, [&](const Finding& other) {
+    return other.kind == SymptomKind::outage && other.client == in.finding.client &&
+           other.from == at_nanoseconds(number_in(in, "from")) && other.to == at_nanoseconds(number_in(in, "to"));
+  });
+}
+
 // The rates are those of the stated period, within 5 %.
 bool has_rates(In in) {
   const Instant from = at_nanoseconds(number_in(in, "from")), to = at_nanoseconds(number_in(in, "to"));
@@ -411,8 +439,10 @@ constexpr Predicate kAll[] = {
     {"reassigning", true, is_reassigned},
     {"missing", true, is_missing},
     {"rebalancing", true, is_rebalancing},
+    {"assigning", true, is_assigning},
     {"not_started", true, has_not_started},
     {"fault", false, fault},
+    {"on_the_way", false, is_on_the_way},
     {"had_fault", false, had_fault},
     {"decided", false, decided},
     {"led", false, led},
@@ -439,6 +469,7 @@ constexpr Predicate kAll[] = {
     {"blocked", false, blocked},
     {"latency_part", false, is_latency_part},
     {"record_waited", false, record_waited},
+    {"had_outage", false, had_outage},
     {"partition_share", false, has_partition_share},
     {"rates", false, has_rates},
     {"uses", false, uses},

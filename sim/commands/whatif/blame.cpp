@@ -91,6 +91,9 @@ class BlameReport {
     const auto falls = [&](std::string_view id) {
       return Message{id,
                      {{"entries", names},
+                      {"measure", is_time(finding_.kind) && finding_.scope == Finding::Scope::incident
+                                      ? Message{"why.measure-of-incident", {{"partitions", finding_.partition_names}}}
+                                      : Message{"why.measure"}},
                       {"before", amount_message(symptom_.kind, baseline_)},
                       {"left", remainder_message(symptom_.kind, *trial.remaining)}}};
     };

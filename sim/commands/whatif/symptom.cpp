@@ -240,7 +240,7 @@ std::int64_t amount(const Result& result, const Symptom& symptom) {
 
 bool is_routine_delay(const Result& result, const Symptom& symptom) {
   const Finding* finding = select(result, symptom).finding;
-  return is_time(symptom.kind) && (finding == nullptr || finding->weight == 0);
+  return is_time(symptom.kind) && (finding == nullptr || (finding->weight == 0 && finding->entries.empty()));
 }
 
 bool keeps_up(const Result& result, std::string_view group, std::int64_t lag) {
@@ -343,6 +343,10 @@ std::optional<Symptom> named_symptom(const Result& result, SymptomKind asked_kin
     if (asked_kind == SymptomKind::failed && kind == SymptomKind::errors && notable(result, client, {asked_kind}, 1))
       break;
     Symptom symptom{kind, client.empty() ? most_affected_client(result, kind) : client, number};
+    // A client with a delay in the key events comes before one that only waited for its start.
+    if (client.empty() && number == 0 && (kind == SymptomKind::outage || kind == SymptomKind::latency) &&
+        !notable(result, symptom.client, {kind}, 1))
+      if (const std::optional<Symptom> shown = notable(result, client, {kind}, 1)) symptom.client = shown->client;
     const Finding* finding = select(result, symptom).finding;
     const bool has_metric = kind == SymptomKind::lost || kind == SymptomKind::failed || kind == SymptomKind::removed ||
                             kind == SymptomKind::skipped || kind == SymptomKind::uncertain ||

@@ -133,9 +133,10 @@ std::vector<std::pair<SymptomKind, Message>> other_symptoms(const Result& result
     const Symptom other{kind, most_affected_client(result, kind)};
     if (kind == symptom.kind || other.client.empty() || others.size() == kMost) continue;
     const Finding* finding = select(result, other).finding;
-    // A wait with the same cause is the same problem.
-    if (is_time(kind) && (finding == nullptr || finding->weight == 0 ||
-                          (selected != nullptr && selected->explanation.cause == finding->explanation.cause)))
+    // A wait with the cause of the selected wait is the same problem.
+    if (is_time(kind) &&
+        (finding == nullptr || finding->weight == 0 ||
+         (selected != nullptr && is_time(selected->kind) && selected->explanation.cause == finding->explanation.cause)))
       continue;
     if (const std::int64_t total = amount(result, with_measure(result, other));
         total > (is_time(kind) ? kLong.count() : 0))

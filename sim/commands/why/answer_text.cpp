@@ -49,7 +49,10 @@ Message outcome_of(const Remedy& remedy, SymptomKind kind) {
                                          : "fix.only-seed",
               {{"effect", effect}, {"saved", remedy.seeds_prevented}, {"seeds", remedy.seeds_tested}}};
     case Remedy::Outcome::no_help:
-      return {remedy.partly_reduced ? "fix.eases" : "fix.no-help", {from, value}};
+      return {remedy.partly_reduced && (!checked || remedy.expectation_value != remedy.expectation_baseline)
+                  ? "fix.eases"
+                  : "fix.no-help",
+              {from, value}};
     case Remedy::Outcome::other_symptom:
       return {"fix.other-harm",
               {{"effect", effect},

@@ -25,8 +25,12 @@ std::span<const Template> control_templates() {
       {"wait.no_session", "{host} had no working ZooKeeper session"},
       {"wait.no-broker-session", "no broker had a working ZooKeeper session"},
       {"wait.controller.zookeeper", "the controller and {host} could not reach each other"},
-      {"wait.fresh_session", "{peer} became the active controller at {since} and restarted all broker sessions"},
-      {"wait.fresh_session.zookeeper", "ZooKeeper recovered at {since} and restarted all session timeouts"},
+      {"wait.fresh_session",
+       "[the session of {host} was still valid, because ]{peer} became the active controller at {since} and restarted "
+       "all broker sessions"},
+      {"wait.fresh_session.zookeeper",
+       "[the session of {host} was still valid, because ]ZooKeeper recovered at {since} and restarted all session "
+       "timeouts"},
       {"wait.previous_session",
        "{host} could not register until the session of its previous process expired (broker.session.timeout.ms = "
        "{time})"},

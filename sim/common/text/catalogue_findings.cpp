@@ -26,7 +26,7 @@ std::span<const Template> finding_templates() {
        "{client} writes {count} {count?key|keys} to another partition than producer {other} does"},
       {"finding.never-sent", "{client} ends with {count} unacknowledged {count?record|records} in its buffer"},
       {"finding.rejected",
-       "{client} gets {error} for {count} {count?batch|batches}[ in {partitions#partition}] and retries[, until "
+       "{client} gets {error} in {count:attempt}[ to write to {partitions#partition}] and retries[, until "
        "{until}]"},
       {"finding.batch-split",
        "{client} gets MESSAGE_TOO_LARGE for {count} {count?batch and splits it|batches and splits them}[, until "
@@ -110,7 +110,7 @@ std::span<const Template> finding_templates() {
       {"place.offset", "offset {first} of {partition}"},
       {"place.offsets", "offsets {first} to {last} of {partition}"},
 
-      {"share.time", "[{then} ]for [{total} ]{time}: {reason}"},
+      {"share.time", "[{then} ]for [{total} ]about {time} of the wait: {reason}"},
       {"share.meanwhile", "at other times, {share}"},
       {"share.percent", "{percent}% of the time: {reason}"},
 
@@ -169,7 +169,8 @@ std::span<const Template> finding_templates() {
       {"copy.arrived-after-failure",
        "a request reached {broker} only after the producer had reported the failure, first at {at}"},
       {"copy.not-acknowledged",
-       "{broker} appended the records at {at}, and no acknowledgement reached the producer before {failed}"},
+       "{broker} appended the records, first at {at}, and no acknowledgement reached the producer before it gave up[, "
+       "first at {failed}]"},
 
       {"position.admin-reset", "an admin client had reset the committed offsets"},
       {"position.new-partition",
@@ -250,7 +251,7 @@ std::span<const Template> finding_templates() {
       {"reason.offset-stored",
        "the client stored the offsets when it returned the records (enable.auto.offset.store=true), and auto-commit "
        "committed them before the records were processed"},
-      {"reason.not-joined", "{host} had not finished joining the group"},
+      {"reason.not-joined", "{host} had not joined the group yet"},
       {"reason.offset-stored.timer",
        "the client stored the offsets when it returned the records (enable.auto.offset.store=true), and the "
        "auto-commit timer committed them at {at}, before the records were processed"},
@@ -267,6 +268,7 @@ std::span<const Template> finding_templates() {
       {"reason.not-rejoined", "{broker} had not rejoined the ISR yet"},
       {"reason.controller-unavailable", "the controller was unavailable"},
       {"reason.session-restarted", "a new coordinator started the session again at {at}"},
+      {"reason.behind-backlog", "records waited in and behind the backlog of an outage from {from} to {to}"},
       {"reason.healed", "the network fault had ended at {at}"},
       {"reason.reassignment", "a reassignment of {partition} was copying data at that time"},
       {"reason.one-replica", "{partition?partition|partitions} {partition} had no other replica"},

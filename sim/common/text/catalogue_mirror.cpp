@@ -14,7 +14,8 @@ std::span<const Template> mirror_templates() {
       {"finding.failover.duplicated",
        "the second cluster gets {count:duplicate} of records from {client}[ in {partitions#partition}]"},
       {"finding.failover.redelivered",
-       "{count:record} of {partitions#partition} {count?is|are} redelivered to group {group} in the second cluster"},
+       "{count:record} of {partitions#partition} {count?is|are} redelivered to group {group} in the second cluster[, "
+       "until {until}]"},
       {"finding.failover.skipped",
        "group {group} skips {count} replicated {count?record|records} of {partitions#partition} in the second cluster"},
       {"finding.failover.skipped-local",

@@ -79,7 +79,7 @@ std::span<const Template> operation_templates() {
       {"finding.topic-deleted", "{count:record} from {client}[ in {partitions#partition}] {count?is|are} deleted"},
       {"reason.new-replica-at-invalid-batch", "a new replica could not fetch past an invalid batch of its leader"},
       {"reason.recently-caught-up",
-       "the high watermark of {partition} waited for {broker}, which had left the ISR but had been caught up within "
+       "the high watermark of {partition} waited for {broker}, which was outside the ISR but had been caught up within "
        "replica.lag.time.max.ms"},
       {"reason.offline-not-reported",
        "the controller did not know that the replica of {partition} on {broker} was offline"},

@@ -11,6 +11,9 @@ std::span<const Template> rule_templates() {
        "had can be lost"},
       {"rule.acked-by-the-socket",
        "with acks=0 the broker sends no response, so the producer never learns that records were not stored"},
+      {"rule.last-replica-standing",
+       "if the last in-sync replica loses its unflushed records and becomes the leader again, the other replicas "
+       "truncate their copies"},
       {"rule.isr-shrunk-to-one",
        "acks=all waits only for the current in-sync replicas. If the ISR shrinks to one replica, its copy is the only "
        "one that counts"},
@@ -61,13 +64,13 @@ std::span<const Template> rule_templates() {
       {"rule.min-isr-not-met",
        "below min.insync.replicas the leader rejects acks=all writes, and the high watermark stops advancing"},
       {"rule.isr-waits-for-the-slowest",
-       "acks=all writes and consumers wait for every in-sync replica. A follower that stops fetching stays in the ISR "
-       "until it is fenced or replica.lag.time.max.ms has passed"},
+       "acks=all writes and consumers wait for every in-sync replica. A slow or stopped follower stays in the ISR "
+       "until it is fenced or has not caught up for replica.lag.time.max.ms"},
       {"rule.leader-dead-until-session-ends",
        "failover starts only after the leader has missed its heartbeats for broker.session.timeout.ms"},
       {"rule.leader-silent-not-reset",
-       "a broker that does not respond does not close its connections either. A client finds the new leader only after "
-       "request.timeout.ms"},
+       "a broker that does not respond does not close its connections either. A client finds the new leader after "
+       "request.timeout.ms, unless something else makes it refresh its metadata"},
       {"rule.controller-down",
        "only the controller elects leaders and changes the ISR. Without it, partitions that need such a change stall"},
       {"rule.leader-silent",
@@ -121,8 +124,8 @@ std::span<const Template> rule_templates() {
        "a write that does not fit takes the log directory offline until the broker restarts. A broker without another "
        "log directory halts"},
       {"rule.disk-failed",
-       "an I/O error takes the log directory and its replicas offline until the broker restarts. A broker without "
-       "another log directory halts"},
+       "an I/O error takes the log directory and its replicas offline until the broker restarts. The controller elects "
+       "other leaders. A broker halts if it loses its metadata log or its last log directory"},
       {"rule.slow-disk",
        "a replica responds only after it has written the records, and flushed them if the topic requires that"},
       {"rule.page-cache-miss",
@@ -247,8 +250,8 @@ std::span<const Template> rule_templates() {
        "the Java client hashes keys with murmur2, and librdkafka by default with CRC32. Kafka orders records only "
        "within a partition, so all producers of a topic need the same hash (partitioner = murmur2_random)"},
       {"rule.leader-silent-not-reset.librdkafka",
-       "a broker that does not respond does not close its connections either. librdkafka finds the new leader only "
-       "after socket.timeout.ms"},
+       "a broker that does not respond does not close its connections either. librdkafka finds the new leader "
+       "when the request times out, unless something else makes it refresh its metadata"},
       {"rule.former-leader.librdkafka",
        "a former leader that has not heard of the failover returns no error. The client keeps using it until it "
        "refreshes its metadata (topic.metadata.refresh.interval.ms)"},

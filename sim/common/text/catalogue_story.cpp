@@ -246,7 +246,7 @@ std::span<const Template> story_templates() {
       {"story.growth-learned", "{producer} learns after {delay} that topic {topic} has {partitions:partition}"},
       {"story.metadata-max-age", "a client caches metadata for up to metadata.max.age.ms = {age}"},
       {"story.deduplicated",
-       "{producer} retries {records:record} that the leader already has[, until {until}]; no duplicate is written"},
+       "{producer} retries records that the leader already has[, until {until}]; the leader drops {records:duplicate}"},
       {"story.sequence-known", "the leader recognizes the sequence numbers; enable.idempotence = true"},
       {"story.producer-aborts", "{producer} aborts {transactions:transaction}[, until {until}]"},
       {"story.coordinator-aborts", "the coordinator aborts {transactions:transaction} of {producer}[, until {until}]"},

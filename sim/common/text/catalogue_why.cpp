@@ -10,7 +10,7 @@ std::span<const Template> why_templates() {
       {"total.lost", "{of} loses {amount} that had been acknowledged"},
       {"total.failed", "{of} has {amount} that were never stored"},
       {"total.removed", "{of} has {amount} removed from the log"},
-      {"total.passed", "{of} never reads {amount} from before its start"},
+      {"total.passed", "{of} never reads {amount} that were written before it had a position"},
       {"total.skipped", "{of} skips or never processes a total of {amount}"},
       {"total.reordered", "{of} has {amount} out of order"},
       {"total.uncertain", "{of} has {amount} in the log that it reported as failed"},
@@ -31,14 +31,16 @@ std::span<const Template> why_templates() {
       {"why.unknown-beyond", "the cause beyond these facts is unknown"},
       {"why.less-than-expected", "the check expects a problem that did not occur in this run"},
       {"why.stored-anyway",
-       "Another {count} failed {count?record is|records are} in the log nevertheless, or the application sent "
-       "{count?it|them} again."},
+       "Another {count:send} failed, but the record reached the log anyway or the application sent it again."},
       {"why.share", "This cause accounts for {share} of {all}."},
       {"why.needs", "The problem does not occur without {entries}."},
       {"why.needs-each", "The problem does not occur if any one of these entries is left out: {entries}."},
-      {"why.falls", "Without {entries}, it falls from {before} to {left}."},
+      {"why.falls", "Without {entries}, {measure} falls from {before} to {left}."},
+      {"why.measure", "it"},
+      {"why.measure-of-incident", "the wait at that time[ in {partitions#partition}]"},
       {"why.together",
-       "It stays the same if only {entry} is left out, because the faults overlap. Without {entries}, it falls from "
+       "It stays the same if only {entry} is left out, because the faults overlap. Without {entries}, {measure} falls "
+       "from "
        "{before} to {left}."},
       {"why.no-effect",
        "It stays the same without {entries}, so {entries?that fault is|these faults are} not named as a cause."},
@@ -57,7 +59,8 @@ std::span<const Template> why_templates() {
       {"why.fixes", "Changes, each tested by rerunning the scenario"},
       {"why.no-fix", "None of these changes prevents it in a rerun of the scenario"},
       {"why.danger",
-       "The problem occurs when {fault} is injected between {from} and {to}[{limit}]. This run injects it at {at}."},
+       "The problem occurs at each tested time of {fault} between {from} and {to}[{limit}]. This run injects it at "
+       "{at}."},
       {"why.danger-sometimes",
        "The problem occurs for some injection times of {fault} between {from} and {to}[{limit}]. This run injects it "
        "at {at}."},

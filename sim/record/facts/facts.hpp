@@ -41,6 +41,7 @@ struct HostFact {
   };
   Kind kind = Kind::broker;
   std::string name;        // "broker 1", "checkout", "billing/2"
+  std::string principal;
   BrokerId broker{};       // of a broker
   std::int32_t spec = -1;  // in Scenario::producers, or for a consumer its group in Scenario::consumers
   HostIndex process = 0;   // the host whose process runs it: a consumer for the producer inside it, else itself

@@ -73,8 +73,11 @@ std::optional<std::pair<Wait, Instant>> activity_of(const World& world, const Co
   }
   if (driver.step != Step::waiting) return std::nullopt;
   // A pipeline does not poll while its producer is inside a call.
-  if (driver.member.pipeline.on() && View{world}.producer_driver(driver.sender.value())->blocked)
-    return state(WaitKind::processing, driver.poll_began);
+  if (driver.member.pipeline.on() && View{world}.producer_driver(driver.sender.value())->blocked) {
+    auto blocked = state(WaitKind::processing, driver.poll_began);
+    blocked.first.peer = driver.sender.value();
+    return blocked;
+  }
   return state(WaitKind::between_polls, driver.poll_began,
                driver.member.manual ? Duration{} : driver.member.poll_every);
 }

@@ -56,6 +56,7 @@ void Recording::add_hosts() {
     HostFact& fact = facts_.hosts.emplace_back();
     fact.kind = static_cast<HostFact::Kind>(machine.role);
     fact.name = machine.name;
+    fact.principal = machine.principal;
     fact.process = machine.index;
     if (machine.role == Role::broker) fact.broker = machine.node;
     if (machine.role == Role::admin) admin_ = machine.index;

@@ -65,7 +65,7 @@ void Recording::on(HostIndex origin, const ConnectionLost& note) {
   if (produces) keep_open_batches(origin, broker);
 }
 
-// A slow link or disk does not end a connection.
+// A slow link or disk, or a freeze of the client, does not end a connection.
 ImpairmentId Recording::cause_of_reset(HostIndex client, HostIndex broker) const {
   if (connection_ != 0) {
     const Connection& connection = world().network.connection(connection_);
@@ -73,7 +73,10 @@ ImpairmentId Recording::cause_of_reset(HostIndex client, HostIndex broker) const
       return impairments_.process_outage(broker, kStart);
   }
   const ImpairmentId found = impairments_.between(client, broker, now_.at - 1s);
-  return found && blocks_messages(facts_.impairments[*found].kind) ? found : std::nullopt;
+  if (!found) return found;
+  const Impairment& fault = facts_.impairments[*found];
+  const bool own_freeze = fault.kind == ImpairmentKind::frozen && fault.host == facts_.hosts[client].process;
+  return blocks_messages(fault.kind) && !own_freeze ? found : std::nullopt;
 }
 
 ImpairmentId Recording::offline_disk(HostIndex broker, Instant since) const {

@@ -289,3 +289,4 @@ KAFKASIM_CAUSE(truncation_by_outdated_leader, none)
 // Real applications.
 KAFKASIM_CAUSE(sequence_reused, none)
 KAFKASIM_CAUSE(not_sent_again, none)
+KAFKASIM_CAUSE(last_replica_standing, none)

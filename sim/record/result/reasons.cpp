@@ -37,10 +37,12 @@ Message without_clauses(const Message& message, const std::function<bool(const M
 // The first clause of a group keeps the words of that group. The others become sentences of their own.
 void add_sentences(const Message& message, std::vector<Message>& sentences) {
   const MessageArgument* inner = grouped_clauses(message);
+  if (inner == nullptr && names_fault(message) && !sentences.empty() && sentences.back().absorb(message)) return;
   if (inner == nullptr) return sentences.push_back(message);
   const std::size_t first = sentences.size();
   for (const Message& part : inner->messages) add_sentences(part, sentences);
-  if (message.id() != "clauses") sentences[first] = Message{message}.set({inner->name, sentences[first]});
+  if (message.id() != "clauses" && first < sentences.size())
+    sentences[first] = Message{message}.set({inner->name, sentences[first]});
 }
 
 Duration step_time(const ReasonClause& clause) {
@@ -65,6 +67,14 @@ Message conjunction(const std::vector<Message>& parts) {
 }
 
 bool names_fault(const Message& clause) { return clause.id().starts_with("impairment."); }
+
+bool is_state(const Message& clause) {
+  static constexpr std::string_view kOthers[] = {"reason.not-replaced",         "reason.not-rejoined",
+                                                 "reason.not-joined",           "reason.request",
+                                                 "reason.recently-caught-up",   "reason.controller-unavailable",
+                                                 "reason.offline-not-reported", "reason.transaction-not-ended"};
+  return clause.id().starts_with("wait.") || std::count(std::begin(kOthers), std::end(kOthers), clause.id()) > 0;
+}
 
 std::vector<Message> single_clauses(const Message& clause) {
   for (const MessageArgument& argument : clause.arguments()) {
@@ -96,10 +106,14 @@ void remove_clauses(Explanation& explanation, const std::function<bool(const Mes
 
 Message brief_reason(const Explanation& explanation) {
   std::vector<ReasonClause> all = reason_clauses(explanation.reasons), states;
-  std::erase_if(all, [](const ReasonClause& one) { return one.clause->id() == "reason.delayed-record"; });
+  // The times of one record's steps would be read as those of the statistic.
+  const bool timed =
+      std::erase_if(all, [](const ReasonClause& one) { return one.clause->id() == "reason.delayed-record"; }) == 0;
   std::vector<Message> faults;
   for (const ReasonClause& one : all) {
-    const auto takes_it = [&](Message& fault) { return fault.absorb(*one.clause); };
+    const auto takes_it = [&](Message& fault) {
+      return fault.text() == one.clause->text() || fault.absorb(*one.clause);
+    };
     if (!names_fault(*one.clause))
       states.push_back(one);
     else if (std::none_of(faults.begin(), faults.end(), takes_it))
@@ -114,14 +128,9 @@ Message brief_reason(const Explanation& explanation) {
     std::erase_if(states, [&](const ReasonClause& one) { return *one.clause == *taken.clause; });
     return taken;
   };
-  // A clause can hold through several steps.
-  const auto with_time = [&all](const ReasonClause& one) {
-    Duration time{};
-    for (const ReasonClause& other : all)
-      if (*other.clause == *one.clause) time += step_time(other);
-    const bool is_state = one.step != nullptr && !one.clause->id().starts_with("decision.");
-    return !is_state ? *one.clause
-                     : Message{*one.step}.set({"then", ""}).set({"time", time}).set({"reason", *one.clause});
+  const auto with_time = [timed](const ReasonClause& one) {
+    if (!timed || one.step == nullptr || !is_state(*one.clause)) return *one.clause;
+    return Message{*one.step}.set({"then", ""}).set({"reason", *one.clause});
   };
   if (states.empty()) return conjunction(faults);
   const bool faults_first = names_fault(*all.front().clause) && explanation.lead.empty();

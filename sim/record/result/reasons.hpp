@@ -24,6 +24,9 @@ Message conjunction(const std::vector<Message>& parts);
 /// Whether the clause names a fault.
 bool names_fault(const Message& clause);
 
+/// Whether the clause states something that lasts, and not an event or a constant fact.
+bool is_state(const Message& clause);
+
 /// One clause for each name of a clause that names several hosts or partitions.
 std::vector<Message> single_clauses(const Message& clause);
 

@@ -166,7 +166,12 @@ void ShareHistory::polled(HostIndex member, const PollReturned& returned, Instan
     const std::int64_t replaced = replaced_below(before, range.batch->leader_epoch);
     auto entry = partition.returned.lower_bound(range.first.value());
     while (entry != partition.returned.end() && entry->first < range.first.value() + range.count) {
-      if (entry->first >= replaced && before.handed_out.contains(entry->first)) {
+      // A lock can expire before poll() returns the record for the first time. The redelivery then comes later.
+      if (entry->first >= replaced && !before.handed_out.contains(entry->first)) {
+        ++entry;
+        continue;
+      }
+      if (entry->first >= replaced) {
         ShareIncident& incident = partition.incidents[entry->second];
         ++incident.redelivered;
         incident.processed += before.worked.contains(entry->first) ? 1 : 0;

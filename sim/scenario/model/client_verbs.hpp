@@ -70,8 +70,8 @@ struct TransactionCall : Action {
 struct Slow final : Action {
   static constexpr Verb kVerb{.name = "slow",
                               .weight = 90,
-                              .words = {"processes slowly", "process slowly", "processes at normal speed again",
-                                        "process at normal speed again"},
+                              .words = {"is set to process slowly", "are set to process slowly",
+                                        "is set to normal speed again", "are set to normal speed again"},
                               .machine_state = "slow",
                               .fault = true,
                               .undoable = true,

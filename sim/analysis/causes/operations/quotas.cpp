@@ -1,6 +1,5 @@
 #include "sim/analysis/causes/operations/quotas.hpp"
 
-#include "sim/run/world/host.hpp"
 #include "sim/scenario/model/quota_verbs.hpp"
 
 namespace kafkasim::sim {
@@ -20,12 +19,12 @@ Message describe_shared_quota(const FactIndex& index, const Wait& throttle) {
   if (entity.user.empty() || !entity.client_id.empty()) return {};
   const HostFact& own = index.host_fact(throttle.host);
   std::vector<std::string> others;
-  for (const Host& host : index.view.hosts()) {
-    const HostFact& other = index.host_fact(host.index);
+  for (HostIndex host = 0; host < index.facts.hosts.size(); ++host) {
+    const HostFact& other = index.host_fact(host);
     const bool same_traffic = other.kind == own.kind || throttle.kind == WaitKind::request_quota;
-    if (host.principal == index.view.host(throttle.host).principal && same_traffic && !other.is_server() &&
+    if (other.principal == own.principal && same_traffic && !other.is_server() &&
         (other.kind != own.kind || other.spec != own.spec))
-      others.push_back(index.name(host.index));
+      others.push_back(index.name(host));
   }
   return others.empty() ? Message{} : Message{"quota.shared", {{"others", others}}};
 }

@@ -104,6 +104,8 @@ std::optional<Wait> WaitReader::stale_leader(HostIndex client, TopicPartition tp
                                              ChannelId channel) const {
   const Host* leader = leader_of(tp);
   if (leader == nullptr || leader->node == used) return std::nullopt;
+  // New metadata would not help a client that cannot reach the new leader.
+  if (const ImpairmentId cut = network_partition_between(client, leader->index)) return impaired_by(*cut);
   return Wait{.kind = WaitKind::stale_leader,
               .host = client,
               .peer = broker_of(used).index,

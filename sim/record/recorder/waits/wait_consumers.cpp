@@ -98,6 +98,7 @@ void WaitReader::read_owners(Group& group) {
         continue;
       const core::consumer::PartitionState& state = *consumer->subscriptions().find(tp);
       consumption.owner = &driver;
+      consumption.last_owner = driver.host;
       consumption.working = state.position.offset.known() && !is_revoking(driver, state);
     }
   }
@@ -225,9 +226,14 @@ void WaitReader::expand_consume(const Wait& wait) {
   if (add(unreadable_record_of(*world_, owner.host))) return;
   if (const auto lookup = schema_lookup_of(*world_, owner.host)) return add(lookup->first);
   if (add(restore_of(owner.host, wait.partition))) return;
-  if (consumption.on_former_leader) {
+  const BrokerId source = state.reads_from();
+  // The state of the new leader does not matter while the consumer fetches from a broker that believes that it leads.
+  const Host* leader = leader_of(wait.partition);
+  if (consumption.on_former_leader ||
+      (consumption.working && source.known() && leader != nullptr && leader->node != source &&
+       leading(broker_of(source), wait.partition) != nullptr &&
+       !network_partition_between(owner.host, leader->index))) {
     const core::NetworkClient& network = host_at(owner.host).consumer()->network(core::consumer::Link::data);
-    const BrokerId source = state.reads_from();
     return static_cast<void>(add(stale_leader(owner.host, wait.partition, source, network.channel(source))));
   }
   if (consumption.working && consumption.pending != nullptr)

@@ -95,7 +95,12 @@ void WaitReader::expand_coordinator_log(const Wait& wait, const Host& leader) {
       add(replication(leader, wait.partition));
     return;
   }
-  if (add(replication(leader, wait.partition)) || wait.partition != state_partition(wait.host)) return;
+  if (add(replication(leader, wait.partition))) return;
+  // The group coordinator verifies the transaction before it accepts a transactional commit.
+  if (const TopicPartition state = state_partition(wait.host); wait.partition != state) {
+    if (state.partition >= 0 && !add(outage(leader.index, state, true))) add(replication(*leader_of(state), state));
+    return;
+  }
   const core::TransactionMetadata* transaction = transaction_of(wait.host);
   if (transaction == nullptr || !is_ending(*transaction)) return;
   for (const TopicPartition tp : transaction->current().partitions) {  // partitions that still lack their marker

@@ -53,6 +53,10 @@ void WaitReader::expand_unowned(const Wait& wait) {
   if (group.rebalancing_since != kNever) return add(Wait{.kind = WaitKind::rebalance, .group = wait.group});
   const core::ClassicGroup* state = classic_group(group);
   if (state != nullptr && state->state() == core::GroupState::stable && expand_stable_group(wait, *state)) return;
+  // Without a coordinator, the partitions of a stopped member wait for that member too.
+  if (const std::optional<HostIndex> last = group.partitions.at(wait.partition).last_owner;
+      state == nullptr && last && !runs(host_at(*last)) && !host_at(*last).stop_begun)
+    blame_process(host_at(*last));
   if (const std::optional<HostIndex> member = joining_member(group))
     add(Wait{.kind = WaitKind::rejoin,
              .host = *member,

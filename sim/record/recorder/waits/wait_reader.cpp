@@ -228,10 +228,13 @@ bool WaitReader::add(const std::optional<Wait>& wait) {
   return wait.has_value();
 }
 
+Wait WaitReader::impaired_by(std::size_t fault) const {
+  return {
+      .kind = WaitKind::impaired, .host = impairments_->at(fault).host, .impairment = static_cast<std::int32_t>(fault)};
+}
+
 bool WaitReader::blame(ImpairmentId id) {
-  if (id)
-    add(Wait{
-        .kind = WaitKind::impaired, .host = impairments_->at(*id).host, .impairment = static_cast<std::int32_t>(*id)});
+  if (id) add(impaired_by(*id));
   return id.has_value();
 }
 

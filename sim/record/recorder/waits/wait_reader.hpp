@@ -52,6 +52,7 @@ class WaitReader {
   /// The state of a group in one partition.
   struct Consumption {
     const ConsumerDriver* owner = nullptr;  // a running member that has it assigned
+    std::optional<HostIndex> last_owner{};
     bool working = false;                   // the owner has a position and is not revoking the partition
     Instant unowned_since = kNever;
     Offset position{}, log_end{};
@@ -93,6 +94,7 @@ class WaitReader {
   /// These three add an edge to their argument or its impairment, if there is one, and return whether there was.
   bool add(const std::optional<Wait>& wait);
   bool blame(ImpairmentId id);
+  Wait impaired_by(std::size_t fault) const;
   bool blame_process(const Host& host);
   /// Whether the process runs, is not frozen, and is not a server that has closed its listener to shut down.
   static bool runs(const Host& host);

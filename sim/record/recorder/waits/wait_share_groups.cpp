@@ -69,6 +69,11 @@ void WaitReader::expand_share_consume(const Wait& wait) {
     return add(Wait{.kind = WaitKind::produce, .host = consumption.pending->host, .partition = wait.partition});
   if (add(outage(members.front()->host, wait.partition, false))) return;
   const Host& leader = *leader_of(wait.partition);
+  // The members that reach the leader take the records, if there are any.
+  const auto is_cut = [&](const ConsumerDriver* member) {
+    return network_partition_between(member->host, leader.index).has_value();
+  };
+  if (!std::all_of(members.begin(), members.end(), is_cut)) std::erase_if(members, is_cut);
   const core::Partition& replica = *leading(leader, wait.partition);
   if (replica.high_watermark() <= consumption.first) {
     if (!add(outage(members.front()->host, wait.partition, true))) add(replication(leader, wait.partition));

@@ -1,4 +1,5 @@
 // The analysis against tables of scenarios: which finding answers a question, with which cause and which facts.
+#include <algorithm>
 #include <optional>
 #include <sstream>
 #include <string>
@@ -8,6 +9,7 @@
 #include "sim/commands/why/answer.hpp"
 #include "sim/common/util/parallel.hpp"
 #include "sim/present/files/result_json.hpp"
+#include "sim/scenario/reader/reader.hpp"
 #include "tests/sim/scenario/reader/load.hpp"
 #include "tests/support/catch.hpp"
 #include "tests/support/json_patterns.hpp"
@@ -61,6 +63,44 @@ TEST_CASE("a problem has the right cause and cites the right facts", "[why][anal
     return true;
   };
   run_ordered(rows.size(), all_cores(), pieces);
+}
+
+TEST_CASE("scenarios of other tests and lessons have the causes that they are about", "[analysis]") {
+  std::istringstream lines{test::read_text(test::source_path("tests/sim/analysis/causes/causes_in_files.txt"))};
+  for (std::string line; std::getline(lines, line);) {
+    if (line.starts_with('#')) continue;
+    INFO(line);
+    std::string cause, problem, client, file, variant;
+    std::istringstream{line} >> cause >> problem >> client >> file >> variant;
+    const std::vector<Scenario> all = load_scenario_file(test::source_path(file), {}).scenarios;
+    const auto scenario = std::find_if(all.begin(), all.end(), [&](const auto& one) { return one.variant == variant; });
+    REQUIRE(scenario != all.end());
+    const Result result = *run_recorded(std::make_shared<Scenario>(*scenario), {});
+    CHECK(std::any_of(result.findings.begin(), result.findings.end(), [&](const Finding& finding) {
+      return id_of(finding.explanation.cause) == cause && name(finding.kind).starts_with(problem) &&
+             finding.client == client;
+    }));
+  }
+}
+
+TEST_CASE("every cause has a case", "[analysis]") {
+  constexpr Cause kCauses[] = {
+#define KAFKASIM_CAUSE(name, ...) Cause::name,
+#include "sim/record/result/causes.inc"
+#undef KAFKASIM_CAUSE
+  };
+  std::string text;
+  for (const char* file :
+       {"analysis/causes/causes.txt", "analysis/causes/causes_in_files.txt", "commands/why/questions.txt"})
+    text += test::read_text(test::source_path("tests/sim/") + file);
+  std::replace_if(text.begin(), text.end(), [](char next) { return next == '=' || next == ';' || next == '\n'; }, ' ');
+  std::string lacking;
+  for (const Cause cause : kCauses) {
+    // Only real clients have these two causes, so their cases are in verdict_test.cpp.
+    const bool needs_real_client = cause == Cause::sequence_reused || cause == Cause::not_sent_again;
+    if (!needs_real_client && text.find(" " + id_of(cause) + " ") == std::string::npos) lacking += id_of(cause) + " ";
+  }
+  CHECK(lacking == "");
 }
 
 TEST_CASE("a failed expectation that wants a larger problem than occurred is recognized", "[why][analysis]") {

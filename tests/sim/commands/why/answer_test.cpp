@@ -43,7 +43,8 @@ TEST_CASE("an answer has the right cause, facts and fixes", "[why]") {
     if (!testing::in_sample(row.title + row.input, 3)) continue;
     const testing::CliResult answer = ask(row.title + " --json", row.input);
     INFO(row.title << "\n" << row.input);
-    REQUIRE(answer.err == "");
+    INFO(answer.err);
+    REQUIRE((answer.err.empty() || row.input.find("# with a warning") != std::string::npos));
     CHECK(test::unmet_patterns(answer.out, row.expected) == "");
   }
 }
