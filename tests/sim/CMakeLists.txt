@@ -1,5 +1,5 @@
 kafkasim_unit_tests(sim
-  analysis/causes/causes_test.cpp analysis/claims/checker_test.cpp ../support/json_patterns.cpp analysis/story/story_test.cpp
+  analysis/causes/causes_test.cpp analysis/claims/checker_test.cpp analysis/story/story_test.cpp
   commands/cli/command_line_test.cpp commands/cli/compare_command_test.cpp commands/cli/drill_command_test.cpp
   commands/cli/explore_command_test.cpp commands/cli/help_and_hints_test.cpp commands/cli/output_errors_test.cpp
   commands/cli/run_limits_test.cpp commands/cli/state_command_test.cpp commands/explore/exploration_test.cpp

@@ -203,6 +203,7 @@ Message FactIndex::describe(const Wait& wait) const {
   if (wait.kind == WaitKind::coordinator && wait.partition.topic == view.names().transactions_topic)
     id = "wait.transaction-coordinator";
   if (wait.kind == WaitKind::metadata && wait.partition.partition < 0) id = "wait.topic-metadata";
+  if (wait.kind == WaitKind::stale_leader && wait.observed > 0) id = "wait.former-leader-request";
   if (wait.kind == WaitKind::between_polls && wait.limit == 0) id = "wait.no-poll";
   if (wait.kind == WaitKind::processing && wait.peer != wait.host && host_fact(wait.peer).process == wait.host)
     id = "wait.producer-call";

@@ -75,8 +75,9 @@ class FailureAnalysis {
 
   void cite_broker_error() {
     const bool in_symptom = failure_.source == FailureSource::retried || failure_.source == FailureSource::commit;
-    // Negative codes stand for exceptions that the client makes itself.
-    if (failure_.broker_error > ErrorCode::NONE && !in_symptom)
+    // Negative codes stand for exceptions that the client makes itself. So can a rebalance.
+    if (failure_.broker_error > ErrorCode::NONE && failure_.broker_error != ErrorCode::REBALANCE_IN_PROGRESS &&
+        !in_symptom)
       Analyzer::cite(explanation_, {"reason.answer", {{"error", name(failure_.broker_error)}}});
   }
 

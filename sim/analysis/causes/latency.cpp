@@ -18,16 +18,16 @@ namespace {
 class DelayedRecords {
  public:
   // `until` ends the time in which the roots show the waits of the client.
-  DelayedRecords(const Analyzer& analyzer, const LatencyHistogram& all, Finding::Scope scope, Duration latency,
+  DelayedRecords(const Analyzer& analyzer, const LatencyHistogram& histogram, Finding::Scope scope, Duration latency,
                  Instant until)
       : analyzer_{analyzer},
         shortest_{latency / 10 * (scope == Finding::Scope::median ? 7 : 8)},
-        longest_{scope == Finding::Scope::median ? latency / 10 * 14 : all.max()},
-        slowest_{all.max()},
+        longest_{scope == Finding::Scope::median ? latency / 10 * 14 : histogram.max()},
+        slowest_{histogram.max()},
         latency_{latency},
         until_{until} {
     // A sample cannot tell how long its record will wait. It shows a slow record only if that is older than most are.
-    const Duration median = all.percentile(50, 100);
+    const Duration median = histogram.percentile(50, 100);
     if (latency > median + median / 2) youngest_ = median + median / 8;
   }
 

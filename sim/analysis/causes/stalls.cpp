@@ -6,6 +6,7 @@
 #include "sim/analysis/causes/analyzer.hpp"
 #include "sim/analysis/causes/outage_windows.hpp"
 #include "sim/analysis/causes/wait_steps.hpp"
+#include "sim/record/result/measure.hpp"
 #include "sim/record/result/reasons.hpp"
 #include "sim/run/check/pauses.hpp"
 #include "sim/run/history/history.hpp"
@@ -199,7 +200,9 @@ void find_pauses(Analyzer& analyzer, std::int32_t group) {
       finding.number = i + 1;
       std::set<TopicPartition> paused;
       for (const Rebalance::Pause& pause : pauses)
-        if ((pause.end - pause.begin) * 2 >= longest.length()) paused.insert(pause.partition);
+        if ((pause.end - pause.begin) * 2 >= longest.length() &&
+            std::chrono::abs(pause.begin - longest.begin) * 4 <= longest.length())
+          paused.insert(pause.partition);
       finding.part = std::ssize(paused);
       finding.weight = longest.length() >= kLongStall ? 91 : longest.length() >= 1s ? 73 : 0;
       // A pause can last through several rebalances. The key events show it once.
@@ -242,7 +245,7 @@ void find_blocked_calls(Analyzer& analyzer, const WaitRoot& root) {
     const Instant end = analyzer.facts.waits.samples[last.sample].at;
     const bool continues = i + 1 < root.backlog.size() && root.backlog[i + 1].sample == last.sample + 1 &&
                            root.backlog[i + 1].age > last.age;
-    if (continues || last.age < 1s) continue;
+    if (continues || last.age < shortest_finding(SymptomKind::blocked)) continue;
     Finding finding{.kind = SymptomKind::blocked,
                     .client = client,
                     .symptom = {},

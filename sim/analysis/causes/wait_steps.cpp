@@ -22,8 +22,8 @@ const Message* lead_clause(const Explanation& explanation) {
 
 // A failover has other words while no controller works, but it is the same state.
 bool is_same_state(const Message& a, const Message& b) {
-  const auto is_failover = [](const Message& one) {
-    return one.id().starts_with("wait.failover") || one.id() == "reason.not-replaced";
+  const auto is_failover = [](const Message& clause) {
+    return clause.id().starts_with("wait.failover") || clause.id() == "reason.not-replaced";
   };
   if (!is_failover(a) || !is_failover(b)) return a == b;
   return a.find("host")->names == b.find("host")->names && a.find("partition")->names == b.find("partition")->names;
@@ -67,7 +67,10 @@ class WaitSteps {
     std::vector<std::size_t> previous;  // the slices of the last clauses that stated their time
     for (const Step* step : shown) {
       auto [part, presences] = explain_step(*step);
-      const bool omits_faults = step != main && named == NamedFaults::of_main_step;
+      // A failover that never took place adds nothing to a wait that goes on for the same reason afterwards.
+      const bool is_interlude = part.cause == Cause::leader_silent && main->slices.front() < step->slices.front() &&
+                                step->slices.back() < main->slices.back();
+      const bool omits_faults = step != main && (named == NamedFaults::of_main_step || is_interlude);
       if (omits_faults) part.impairments.clear();
       std::vector<Period> periods;
       for (std::size_t i = 0; i < part.reasons.size(); ++i) {
@@ -391,9 +394,9 @@ class WaitSteps {
       explanation.reasons.push_back(std::move(clause));
       slices.clear();
       for (const Presence& part : merged) {
-        const std::vector<std::size_t> all = is_state(*part.clause) ? slices_with(*part.clause) : part.slices;
-        slices.insert(all.begin(), all.end());
-        explanation.timed.push_back({*part.clause, sampled_spans(all)});
+        const std::vector<std::size_t> whole_wait = is_state(*part.clause) ? slices_with(*part.clause) : part.slices;
+        slices.insert(whole_wait.begin(), whole_wait.end());
+        explanation.timed.push_back({*part.clause, sampled_spans(whole_wait)});
         if (!names_fault(*part.clause)) continue;
         explanation.impairments.insert(part.source->impairments.begin(), part.source->impairments.end());
         explanation.evidence.insert(part.source->evidence.begin(), part.source->evidence.end());
@@ -427,7 +430,7 @@ std::vector<WaitSlice> slices_of(const Analyzer& analyzer, const std::vector<Wai
   for (const WaitWindow& window : windows) {
     const std::vector<Backlog>& backlog = window.root->backlog;
     auto entry = std::partition_point(backlog.begin(), backlog.end(),
-                                      [&](const Backlog& one) { return samples[one.sample].at <= window.from; });
+                                      [&](const Backlog& item) { return samples[item.sample].at <= window.from; });
     for (; entry != backlog.end() && samples[entry->sample].at <= window.to; ++entry) {
       const std::uint32_t sample = entry->sample;
       if (sent_by && (!entry->has_record || samples[sample].at - entry->age > *sent_by)) continue;

@@ -61,9 +61,9 @@ class ClaimChecker {
   }
 
   static Span envelope(const std::vector<Span>& times) {
-    Span all{kNever, kStart};
-    for (const Span& span : times) all = {std::min(all.begin, span.begin), std::max(all.end, span.end)};
-    return all;
+    Span whole{kNever, kStart};
+    for (const Span& span : times) whole = {std::min(whole.begin, span.begin), std::max(whole.end, span.end)};
+    return whole;
   }
 
   template <class Holds>
@@ -87,9 +87,9 @@ class ClaimChecker {
 
   // The times lie in the wait that the finding is about. A latency also needs a record, and not only a partition.
   bool concerns_a_record(const std::vector<Span>& times) const {
-    const Span all = envelope(times);
+    const Span whole = envelope(times);
     if (!is_time(finding_.kind) || run_.view.mirror() != nullptr) return true;
-    if (all.begin < finding_.from - kPropagation || all.end > later(finding_.to, kPropagation)) return false;
+    if (whole.begin < finding_.from - kPropagation || whole.end > later(finding_.to, kPropagation)) return false;
     if (finding_.scope == Finding::Scope::incident || finding_.kind == SymptomKind::pause) return true;
     const WaitFacts& waits = run_.facts.waits;
     return std::any_of(waits.roots.begin(), waits.roots.end(), [&](const WaitRoot& root) {
@@ -97,10 +97,10 @@ class ClaimChecker {
       if (wait.kind != WaitKind::produce &&
           (wait.kind != WaitKind::consume || wait.group != run_.group(finding_.client)))
         return false;
-      const auto entry = std::partition_point(root.backlog.begin(), root.backlog.end(), [&](const Backlog& one) {
-        return waits.samples[one.sample].at < all.begin;
+      const auto entry = std::partition_point(root.backlog.begin(), root.backlog.end(), [&](const Backlog& item) {
+        return waits.samples[item.sample].at < whole.begin;
       });
-      return entry != root.backlog.end() && entry->has_record && waits.samples[entry->sample].at <= all.begin;
+      return entry != root.backlog.end() && entry->has_record && waits.samples[entry->sample].at <= whole.begin;
     });
   }
 
@@ -112,8 +112,8 @@ class ClaimChecker {
     const Span seen = envelope(times);
     const std::vector<Stamp>& samples = run_.facts.waits.samples;
     const auto first =
-        std::partition_point(samples.begin(), samples.end(), [&](Stamp one) { return one.at < seen.begin; });
-    const auto after = std::partition_point(first, samples.end(), [&](Stamp one) { return one.at <= seen.end; });
+        std::partition_point(samples.begin(), samples.end(), [&](Stamp item) { return item.at < seen.begin; });
+    const auto after = std::partition_point(first, samples.end(), [&](Stamp item) { return item.at <= seen.end; });
     const Duration longest =
         (after == samples.end() ? seen.end : after->at) - (first == samples.begin() ? kStart : std::prev(first)->at);
     return Duration{printed.step->find("time")->number} / 100 * 85 <= longest;
@@ -124,15 +124,15 @@ class ClaimChecker {
 };
 
 bool states_its_cause(const Explanation& explanation) {
-  const std::vector<ReasonClause> all = reason_clauses(explanation.reasons);
+  const std::vector<ReasonClause> whole = reason_clauses(explanation.reasons);
   bool needs_clause = false;
   for (const auto& [cause, id] : kClausesOfCauses) {
     if (cause != explanation.cause) continue;
     needs_clause = true;
-    for (const ReasonClause& one : all)
-      if (one.clause->id() == id) return true;
+    for (const ReasonClause& item : whole)
+      if (item.clause->id() == id) return true;
   }
-  return !needs_clause && !all.empty();
+  return !needs_clause && !whole.empty();
 }
 
 void check_finding(const RunStates& run, Finding& finding, std::vector<std::string>& failures) {

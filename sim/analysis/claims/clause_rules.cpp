@@ -41,7 +41,7 @@ constexpr std::pair<std::string_view, std::string_view> kClauseRules[] = {
     {"leads:host", "wait.failover reason.not-replaced"},
     {"leads:broker", "reason.offline-not-reported reason.coordinator"},
     {"no_leader", "wait.no_leader reason.no-coordinator"},
-    {"does_not_lead:peer alive:host", "wait.stale_leader"},
+    {"does_not_lead:peer alive:host", "wait.stale_leader wait.former-leader-request"},
     {"isr_size:observed", "wait.min_isr"},
     {"in_isr:peer", "wait.follower"},
     {"in_isr:broker", "reason.coordinator-follower"},

@@ -60,10 +60,10 @@ bool fault(In in) {
       "disk_failed",   "data_lost",        "slow_processing", "sleeping",   "wrong_clock", "log_damaged"};
   static_assert(std::size(kNames) == static_cast<std::size_t>(ImpairmentKind::log_damaged) + 1);
   const std::optional<HostIndex> host = in.run.host(name_in(in, "host"));
-  return any(in.run.facts.impairments, [&](const Impairment& one) {
-    const bool own = !host || in.run.facts.hosts[one.host].process == in.run.facts.hosts[*host].process;
-    const bool kind = in.operand.empty() || kNames[static_cast<std::size_t>(one.kind)] == in.operand;
-    return own && kind && states_time(in, one.begin.at) && one.begin.at <= in.at;
+  return any(in.run.facts.impairments, [&](const Impairment& item) {
+    const bool own = !host || in.run.facts.hosts[item.host].process == in.run.facts.hosts[*host].process;
+    const bool kind = in.operand.empty() || kNames[static_cast<std::size_t>(item.kind)] == in.operand;
+    return own && kind && states_time(in, item.begin.at) && item.begin.at <= in.at;
   });
 }
 
@@ -71,9 +71,9 @@ bool fault(In in) {
 bool is_on_the_way(In in) {
   if (in.finding.symptom.id() != "finding.commit-failed") return true;
   const auto matters = [&](HostIndex host) { return in.run.facts.hosts[host].kind != HostFact::Kind::producer; };
-  return any(in.run.facts.impairments, [&](const Impairment& one) {
-    return one.kind == ImpairmentKind::partitioned && states_time(in, one.begin.at) &&
-           any(one.links, [&](const auto& link) { return matters(link.first) && matters(link.second); });
+  return any(in.run.facts.impairments, [&](const Impairment& item) {
+    return item.kind == ImpairmentKind::partitioned && states_time(in, item.begin.at) &&
+           any(item.links, [&](const auto& link) { return matters(link.first) && matters(link.second); });
   });
 }
 
@@ -101,9 +101,9 @@ bool lacks_controller(In in) {
 // The partition that the clause names, or else those of the finding.
 std::vector<TopicPartition> partitions_in(In in) {
   if (const std::string named = name_in(in, "partition"); !named.empty()) return {in.run.partition(named)};
-  std::vector<TopicPartition> all = in.finding.partitions;
-  if (in.finding.explanation.partition.topic.known()) all.push_back(in.finding.explanation.partition);
-  return all;
+  std::vector<TopicPartition> candidates = in.finding.partitions;
+  if (in.finding.explanation.partition.topic.known()) candidates.push_back(in.finding.explanation.partition);
+  return candidates;
 }
 
 // Whether the test holds for the controller's metadata. `as_known` also accepts older metadata that a broker can have.
@@ -156,11 +156,11 @@ bool is_missing(In in) {
 template <class Test>
 bool partition_has(In in, const Test& test) {
   const std::vector<TopicPartition> wanted = partitions_in(in);
-  const auto& all = in.run.facts.partitions;
+  const auto& candidates = in.run.facts.partitions;
   // The finding of a group or a pipeline can repeat the reasons of a producer in another partition.
   if (wanted.empty() || in.run.group(in.finding.client) >= 0 || find_figures(in.run.result.effects, in.finding.client))
-    return any(all, [&](const auto& partition) { return test(partition.second); });
-  return any(wanted, [&](TopicPartition tp) { return all.contains(tp) && test(all.at(tp)); });
+    return any(candidates, [&](const auto& partition) { return test(partition.second); });
+  return any(wanted, [&](TopicPartition tp) { return candidates.contains(tp) && test(candidates.at(tp)); });
 }
 
 bool led(In in) {
@@ -208,7 +208,7 @@ bool mirror_could_read(In in) {
   const Instant last_fetch = at_nanoseconds(number_in(in, "at"));
   const Duration round_trip = 2 * Duration{number_in(in, "latency")};
   const bool full =
-      any(in.finding.explanation.reasons, [](const Message& one) { return one.id() == "failover.fetch-limit"; });
+      any(in.finding.explanation.reasons, [](const Message& item) { return item.id() == "failover.fetch-limit"; });
   return full || in.finding.from >= last_fetch - 2 * round_trip - 1s;
 }
 
@@ -239,7 +239,7 @@ bool group_has(In in, const Test& test) {
 bool is_rebalancing(In in) {
   return group_has(in, [&](const GroupSpec&, const GroupFacts& facts) {
     return any(facts.rebalances,
-               [&](const RebalanceFact& one) { return one.begin.at <= in.at && in.at <= one.end.at; });
+               [&](const RebalanceFact& item) { return item.begin.at <= in.at && in.at <= item.end.at; });
   });
 }
 // A new coordinator can also load a group whose target assignment is due, until the next heartbeat.
@@ -254,7 +254,7 @@ bool is_assigning(In in) {
 }
 bool rebalanced(In in) {
   return group_has(in, [&](const GroupSpec&, const GroupFacts& facts) {
-    return any(facts.rebalances, [&](const RebalanceFact& one) { return states_time(in, one.begin.at); });
+    return any(facts.rebalances, [&](const RebalanceFact& item) { return states_time(in, item.begin.at); });
   });
 }
 bool has_not_started(In in) {
@@ -324,13 +324,13 @@ bool had_unusual_batch(In in) {
 }
 bool was_fenced(In in) {
   return any(in.run.facts.producers, [&](const auto& producer) {
-    return any(producer.second.fencings, [&](const ProducerFencing& one) { return states_time(in, one.stamp.at); });
+    return any(producer.second.fencings, [&](const ProducerFencing& item) { return states_time(in, item.stamp.at); });
   });
 }
 bool failed(In in) {
   const std::string exception = name_in(in, "exception");
   return any(in.run.facts.failures,
-             [&](const FailureFact& one) { return exception.empty() || one.exception == exception; });
+             [&](const FailureFact& item) { return exception.empty() || item.exception == exception; });
 }
 bool blocked(In in) {
   const WaitFacts& waits = in.run.facts.waits;
@@ -366,7 +366,7 @@ bool record_waited(In in) {
   return any(waits.roots, [&](const WaitRoot& root) {
     if (waits.waits[root.wait].partition != tp) return false;
     const auto entry = std::partition_point(root.backlog.begin(), root.backlog.end(),
-                                            [&](const Backlog& one) { return waits.samples[one.sample].at < until; });
+                                            [&](const Backlog& item) { return waits.samples[item.sample].at < until; });
     return entry != root.backlog.end() && entry->has_record && entry->age == time;
   });
 }

@@ -20,8 +20,8 @@ RunStates::RunStates(const View& run_view, const Facts& recorded, const Result& 
   for (const StartFact& start : facts.starts) changes_.push_back(start.stamp.at);
   for (const auto& [tp, partition] : facts.partitions)
     for (const PartitionFact& change : partition.changes) changes_.push_back(change.stamp.at);
-  for (const GroupFacts& one : facts.groups)
-    for (const RebalanceFact& rebalance : one.rebalances)
+  for (const GroupFacts& group_facts : facts.groups)
+    for (const RebalanceFact& rebalance : group_facts.rebalances)
       changes_.insert(changes_.end(), {rebalance.begin.at, rebalance.end.at});
   for (const ControlOutage& outage : facts.control->outages)
     changes_.insert(changes_.end(), {outage.begin().at, outage.end.at});
@@ -67,9 +67,9 @@ std::vector<const PartitionRegistration*> RunStates::registrations(TopicPartitio
   auto next = std::partition_point(changes.begin(), changes.end(),
                                    [&](const PartitionFact& fact) { return fact.stamp.at <= from; });
   const PartitionRegistration& first = next == changes.begin() ? next->change.before : std::prev(next)->change.after;
-  std::vector<const PartitionRegistration*> all{first.replicas.empty() ? nullptr : &first};
-  for (; next != changes.end() && next->stamp.at <= to; ++next) all.push_back(&next->change.after);
-  return all;
+  std::vector<const PartitionRegistration*> states{first.replicas.empty() ? nullptr : &first};
+  for (; next != changes.end() && next->stamp.at <= to; ++next) states.push_back(&next->change.after);
+  return states;
 }
 
 Instant RunStates::metadata_known_at(Instant at) const {

@@ -176,8 +176,8 @@ class GroupNarrator {
   void narrate_formation(std::size_t number) {
     const RebalanceFact& rebalance = facts_.rebalances[number];
     const Duration delay = index_.view.scenario().cluster.config.group_initial_rebalance_delay;
-    const bool delayed =
-        !rebalance.consumer_protocol && delay > Duration{} && rebalance.end.at - rebalance.begin.at >= delay;
+    const bool delayed = !rebalance.consumer_protocol && rebalance.removed.empty() && delay > Duration{} &&
+                         rebalance.end.at - rebalance.begin.at >= delay;
     const Message reason = delayed ? Message{"story.initial-delay", {{"delay", delay}}} : Message{};
     Message message{number == 0 ? "story.group-forms" : "story.group-resumes", {{"members", rebalance.members}}};
     int weight = number == 0 ? 20 : 72;

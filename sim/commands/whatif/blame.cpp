@@ -5,6 +5,7 @@
 
 #include "sim/commands/whatif/timeline_entries.hpp"
 #include "sim/common/text/number_format.hpp"
+#include "sim/record/result/measure.hpp"
 #include "sim/record/result/reasons.hpp"
 
 namespace kafkasim::sim {
@@ -53,7 +54,8 @@ void find_masking_entries(const Finding& finding, const std::vector<std::size_t>
 }
 
 bool is_gone(const Symptom& symptom, const EntryTrial& trial) {
-  return symptom.expectation ? trial.removes_symptom : trial.remaining == 0 && symptom.kind != SymptomKind::blocked;
+  return symptom.expectation ? trial.removes_symptom
+                             : trial.remaining == 0 && shortest_finding(symptom.kind) == Duration{};
 }
 
 // Turns the effects into sentences, and names the entries that matter.
@@ -213,7 +215,8 @@ Blame test_blame(const WhatIfPlan& plan, const Scenario& scenario, const Result&
 }
 
 Message remainder_message(SymptomKind kind, std::int64_t remaining) {
-  if (kind == SymptomKind::blocked && remaining == 0) return {"amount.below", {{"time", Duration{1s}}}};
+  if (remaining == 0 && shortest_finding(kind) > Duration{})
+    return {"amount.below", {{"time", shortest_finding(kind)}}};
   if (kind == SymptomKind::outage && remaining > 0 && Duration{remaining} < 1s)
     return {"amount.at-most", {{"time", Duration{remaining}}}};
   return amount_message(kind, remaining);

@@ -408,6 +408,8 @@ std::vector<ConfigChange> candidate_changes(const Finding& finding, const Sympto
     const bool known = std::any_of(changes.begin(), changes.end(), [&](const ConfigChange& change) {
       return change.set == set && change.prerequisite == prerequisite;
     });
+    // A member can also be static through its own group.instance.id, which this key does not remove.
+    if (applicability == Applicability::already_set && set.ends_with(".static=false")) continue;
     if (!set.empty() && !known)
       changes.push_back({.set = std::move(set),
                          .tradeoff = row.tradeoff,

@@ -111,8 +111,8 @@ std::int64_t received(const Result& result, const std::string& group) {
 // The amount of the findings of a longer run that repeat the symptom. Such a run also has events that the original
 // one never reached, and their problems in other partitions are not the symptom.
 std::int64_t recurrences(const Symptom& symptom, const Result& before, const Result& after) {
-  const auto counts = [&](const Finding& one) {
-    return one.kind == symptom.kind && matches_client(one.client, symptom.client);
+  const auto counts = [&](const Finding& finding) {
+    return finding.kind == symptom.kind && matches_client(finding.client, symptom.client);
   };
   std::set<std::string> partitions;
   for (const Finding& finding : before.findings)

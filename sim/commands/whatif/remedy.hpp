@@ -39,7 +39,7 @@ struct Remedy {
   ConfigChange change;
   std::int64_t baseline = 0, remaining = 0;  // the measure without and with the change, with the original seed
   bool partly_reduced = false;               // for no_help: the change removes a notable part of the symptom
-  std::string expectation_baseline{}, expectation_value{};  // the same for the symptom's expectation, if it has one
+  std::string expectation_baseline{}, expectation_value{};  // the values of the symptom's expectation
   SymptomKind other_kind{};         // the symptom that occurs instead
   std::int64_t other_amount = 0;    // the amount of that symptom
   std::size_t seeds_prevented = 0, seeds_tested = 0;  // counts of the extra seeds that show the symptom

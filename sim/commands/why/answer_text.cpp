@@ -4,6 +4,7 @@
 #include "core/base/stable_order.hpp"
 #include "sim/commands/why/answer.hpp"
 #include "sim/common/text/number_format.hpp"
+#include "sim/record/result/measure.hpp"
 #include "sim/record/result/reasons.hpp"
 
 namespace kafkasim::sim {
@@ -34,7 +35,7 @@ Message outcome_of(const Remedy& remedy, SymptomKind kind) {
       checked ? MessageArgument{"before", remedy.expectation_baseline} : MessageArgument{"before", before};
   const MessageArgument value =
       checked ? MessageArgument{"value", remedy.expectation_value} : MessageArgument{"value", left};
-  const bool gone = remedy.remaining == 0 && kind != SymptomKind::blocked;
+  const bool gone = remedy.remaining == 0 && shortest_finding(kind) == Duration{};
   Message effect{checked ? "fix.passes" : gone ? "fix.prevents" : "fix.reduces", {from, value, {"left", left}}};
   if (!checked && remedy.baseline == 0) effect = {"fix.passes"};
   switch (remedy.outcome) {

@@ -110,7 +110,7 @@ std::span<const Template> finding_templates() {
       {"place.offset", "offset {first} of {partition}"},
       {"place.offsets", "offsets {first} to {last} of {partition}"},
 
-      {"share.time", "[{then} ]for [{total} ]about {time} of the wait: {reason}"},
+      {"share.time", "[{then} ][{total} ]about {time} passed because {reason}"},
       {"share.meanwhile", "at other times, {share}"},
       {"share.percent", "{percent}% of the time: {reason}"},
 

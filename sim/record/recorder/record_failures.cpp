@@ -79,6 +79,17 @@ ImpairmentId Recording::cause_of_reset(HostIndex client, HostIndex broker) const
   return blocks_messages(fault.kind) && !own_freeze ? found : std::nullopt;
 }
 
+ImpairmentId Recording::missing_follower(TopicPartition tp, HostIndex leader, Instant since) const {
+  const PartitionRegistration* registration = view().metadata().partition(tp);
+  if (registration == nullptr) return std::nullopt;
+  for (const BrokerId follower : registration->isr)
+    if (const ImpairmentId fault = impairments_.between(host_of(follower), leader, since);
+        host_of(follower) != leader && fault && facts_.impairments[*fault].host != leader &&
+        blocks_messages(facts_.impairments[*fault].kind))
+      return fault;
+  return std::nullopt;
+}
+
 ImpairmentId Recording::offline_disk(HostIndex broker, Instant since) const {
   return std::max(impairments_.find(broker, ImpairmentKind::disk_failed, since),
                   impairments_.find(broker, ImpairmentKind::disk_full, since));
@@ -95,12 +106,23 @@ void Recording::on(HostIndex origin, const BatchError& note) {
   SendError& send_error = hosts_[origin].process.send_errors[note.partition];
   const auto loss = connection_losses_.find({origin, attempt.broker});
   const bool unanswered = is_unanswered(note.error);
-  if (unanswered && loss != connection_losses_.end() && loss->second.stamp == now_) {
-    send_error.impairment = attempt.impairment = loss->second.impairment;
+  const bool disconnected = unanswered && loss != connection_losses_.end() && loss->second.stamp == now_;
+  if (unanswered)
+    attempt.impairment =
+        disconnected ? loss->second.impairment : impairments_.between(origin, attempt.broker, attempt.sent.at);
+  // A request also times out while the leader waits for a follower.
+  const bool is_cut =
+      attempt.impairment && blocks_messages(facts_.impairments[*attempt.impairment].kind) &&
+      facts_.impairments[*attempt.impairment].end.at > attempt.sent.at + (now_.at - attempt.sent.at) / 2;
+  if (note.error == ErrorCode::REQUEST_TIMED_OUT && !is_cut && host(origin).producer() != nullptr &&
+      host(origin).producer()->config().acks == Acks::all)
+    if (const ImpairmentId follower = missing_follower(note.partition, attempt.broker, attempt.sent.at))
+      attempt.impairment = follower;
+  if (disconnected) {
+    send_error.impairment = attempt.impairment;
     send_error.until = now_.at;
     return;
   }
-  if (unanswered) attempt.impairment = impairments_.between(origin, attempt.broker, attempt.sent.at);
   if (note.error == ErrorCode::KAFKA_STORAGE_ERROR) attempt.impairment = offline_disk(attempt.broker, attempt.sent.at);
   send_error = {note.payload, {note.error, attempt.rejection, now_.at}, attempt.impairment, now_.at};
   if (!note.retried) return;

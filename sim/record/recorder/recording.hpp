@@ -268,6 +268,7 @@ class Recording {
   void on(HostIndex origin, const ConsumerException& note);
   void on(HostIndex origin, const ShareAcknowledgementsCompleted& note);
   ImpairmentId cause_of_reset(HostIndex client, HostIndex broker) const;
+  ImpairmentId missing_follower(TopicPartition tp, HostIndex leader, Instant since) const;
   ImpairmentId offline_disk(HostIndex broker, Instant since) const;
   DecisionId take_own_decision(HostIndex origin, PayloadId payload);
   void record_failed_call(HostIndex origin, FailureFact failure);

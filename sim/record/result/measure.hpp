@@ -30,4 +30,9 @@ bool has_other_cause(const Finding& finding, const Result& run);
 /// Whether `other` is the same problem as `finding` at any time: it has the same kind, client and quantity.
 bool is_same_problem(const Finding& finding, const Finding& other);
 
+/// For a problem that only its findings measure: the length below which it has no finding. Otherwise 0.
+constexpr Duration shortest_finding(SymptomKind kind) {
+  return kind == SymptomKind::blocked ? 1s : kind == SymptomKind::reassignment ? 5s : 0s;
+}
+
 }  // namespace kafkasim::sim

@@ -60,10 +60,10 @@ std::vector<ReasonClause> reason_clauses(const std::vector<Message>& reasons) {
 Message conjunction(const std::vector<Message>& parts) {
   const Message flat = clauses(parts);
   if (flat.id() != "clauses") return flat;
-  Message all;
+  Message whole;
   for (const Message& part : flat.find("parts")->messages)
-    all = all ? Message{"reason.and", {{"first", all}, {"second", part}}} : part;
-  return all;
+    whole = whole ? Message{"reason.and", {{"first", whole}, {"second", part}}} : part;
+  return whole;
 }
 
 bool names_fault(const Message& clause) { return clause.id().starts_with("impairment."); }
@@ -88,8 +88,8 @@ std::vector<Message> single_clauses(const Message& clause) {
 
 void remove_clauses(Explanation& explanation, const std::function<bool(const Message&)>& unwanted) {
   const auto has_lead = [&explanation](std::string_view id) {
-    const std::vector<ReasonClause> all = reason_clauses(explanation.reasons);
-    return std::any_of(all.begin(), all.end(), [id](const ReasonClause& one) { return one.clause->id() == id; });
+    const std::vector<ReasonClause> whole = reason_clauses(explanation.reasons);
+    return std::any_of(whole.begin(), whole.end(), [id](const ReasonClause& item) { return item.clause->id() == id; });
   };
   if (explanation.reasons.empty()) return;
   const std::string_view lead =
@@ -105,35 +105,35 @@ void remove_clauses(Explanation& explanation, const std::function<bool(const Mes
 }
 
 Message brief_reason(const Explanation& explanation) {
-  std::vector<ReasonClause> all = reason_clauses(explanation.reasons), states;
+  std::vector<ReasonClause> whole = reason_clauses(explanation.reasons), states;
   // The times of one record's steps would be read as those of the statistic.
   const bool timed =
-      std::erase_if(all, [](const ReasonClause& one) { return one.clause->id() == "reason.delayed-record"; }) == 0;
+      std::erase_if(whole, [](const ReasonClause& item) { return item.clause->id() == "reason.delayed-record"; }) == 0;
   std::vector<Message> faults;
-  for (const ReasonClause& one : all) {
+  for (const ReasonClause& item : whole) {
     const auto takes_it = [&](Message& fault) {
-      return fault.text() == one.clause->text() || fault.absorb(*one.clause);
+      return fault.text() == item.clause->text() || fault.absorb(*item.clause);
     };
-    if (!names_fault(*one.clause))
-      states.push_back(one);
+    if (!names_fault(*item.clause))
+      states.push_back(item);
     else if (std::none_of(faults.begin(), faults.end(), takes_it))
-      faults.push_back(*one.clause);
+      faults.push_back(*item.clause);
   }
   // Takes the clause with this id from the longest step, or else the first clause.
   const auto take = [&states](std::string_view id) {
     auto best = states.begin();
-    for (auto one = states.begin(); one != states.end(); ++one)
-      if (one->clause->id() == id && (best->clause->id() != id || step_time(*one) > step_time(*best))) best = one;
+    for (auto item = states.begin(); item != states.end(); ++item)
+      if (item->clause->id() == id && (best->clause->id() != id || step_time(*item) > step_time(*best))) best = item;
     const ReasonClause taken = *best;
-    std::erase_if(states, [&](const ReasonClause& one) { return *one.clause == *taken.clause; });
+    std::erase_if(states, [&](const ReasonClause& item) { return *item.clause == *taken.clause; });
     return taken;
   };
-  const auto with_time = [timed](const ReasonClause& one) {
-    if (!timed || one.step == nullptr || !is_state(*one.clause)) return *one.clause;
-    return Message{*one.step}.set({"then", ""}).set({"reason", *one.clause});
+  const auto with_time = [timed](const ReasonClause& item) {
+    if (!timed || item.step == nullptr || !is_state(*item.clause)) return *item.clause;
+    return Message{*item.step}.set({"then", ""}).set({"reason", *item.clause});
   };
   if (states.empty()) return conjunction(faults);
-  const bool faults_first = names_fault(*all.front().clause) && explanation.lead.empty();
+  const bool faults_first = names_fault(*whole.front().clause) && explanation.lead.empty();
   const ReasonClause lead = take(explanation.lead);
   if (faults_first) return clauses({conjunction(faults), with_time(lead)});
   if (!faults.empty() || states.empty()) return clauses({with_time(lead), conjunction(faults)});

@@ -82,7 +82,8 @@ struct Slow final : Action {
        "{ at: 10s, slow: billing/1, process: 50ms, for: 20s }"},
       {"timeline/*/slow/process", ValueKind::duration_distribution, "",
        "The new time to process one record. It is required.", "50ms"},
-      {"timeline/*/slow/for", ValueKind::draw, "", "Restores the previous processing time after this time.", "20s"},
+      {"timeline/*/slow/for", ValueKind::draw, "",
+       "Restores the previous processing time for the records of later polls.", "20s"},
   };
 
   DistributionSpec process;

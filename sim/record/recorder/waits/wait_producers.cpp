@@ -158,7 +158,14 @@ void WaitReader::expand_produce(const Wait& wait) {
   const Host& broker = broker_of(node);
   if (replicated || leading(broker, wait.partition) == nullptr || network_partition_between(wait.host, broker.index)) {
     if (add(outage(wait.host, wait.partition, replicated))) return;
-    if (add(stale_leader(wait.host, wait.partition, node, producer.network().channel(node)))) return;
+    if (std::optional<Wait> stale = stale_leader(wait.host, wait.partition, node, producer.network().channel(node))) {
+      // `observed` is 1 if the producer knows the new leader, and only an earlier request is at the former one.
+      stale->observed = producer.believed_leader(wait.partition).id == leader_of(wait.partition)->node &&
+                                stale->kind == WaitKind::stale_leader
+                            ? 1
+                            : 0;
+      return add(*stale);
+    }
   }
   if (queued)
     expand_queued(wait, producer, batch);

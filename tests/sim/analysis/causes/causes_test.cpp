@@ -66,15 +66,16 @@ TEST_CASE("a problem has the right cause and cites the right facts", "[why][anal
 }
 
 TEST_CASE("scenarios of other tests and lessons have the causes that they are about", "[analysis]") {
-  std::istringstream lines{test::read_text(test::source_path("tests/sim/analysis/causes/causes_in_files.txt"))};
+  std::istringstream lines{test::read_text(test::source_path("tests/sim/analysis/causes/causes_in_files.list"))};
   for (std::string line; std::getline(lines, line);) {
     if (line.starts_with('#')) continue;
     INFO(line);
     std::string cause, problem, client, file, variant;
     std::istringstream{line} >> cause >> problem >> client >> file >> variant;
-    const std::vector<Scenario> all = load_scenario_file(test::source_path(file), {}).scenarios;
-    const auto scenario = std::find_if(all.begin(), all.end(), [&](const auto& one) { return one.variant == variant; });
-    REQUIRE(scenario != all.end());
+    const std::vector<Scenario> variants = load_scenario_file(test::source_path(file), {}).scenarios;
+    const auto scenario = std::find_if(variants.begin(), variants.end(),
+                                       [&](const auto& candidate) { return candidate.variant == variant; });
+    REQUIRE(scenario != variants.end());
     const Result result = *run_recorded(std::make_shared<Scenario>(*scenario), {});
     CHECK(std::any_of(result.findings.begin(), result.findings.end(), [&](const Finding& finding) {
       return id_of(finding.explanation.cause) == cause && name(finding.kind).starts_with(problem) &&
@@ -91,7 +92,7 @@ TEST_CASE("every cause has a case", "[analysis]") {
   };
   std::string text;
   for (const char* file :
-       {"analysis/causes/causes.txt", "analysis/causes/causes_in_files.txt", "commands/why/questions.txt"})
+       {"analysis/causes/causes.txt", "analysis/causes/causes_in_files.list", "commands/why/questions.txt"})
     text += test::read_text(test::source_path("tests/sim/") + file);
   std::replace_if(text.begin(), text.end(), [](char next) { return next == '=' || next == ';' || next == '\n'; }, ' ');
   std::string lacking;

@@ -40,7 +40,7 @@ TEST_CASE("an instant of a story has milliseconds", "[report]") {
   CHECK(clock_text(kStart + 10'041'900us) == "10.041 s");
   CHECK(clock_text(kStart + 3599s) == "3599.000 s");
   CHECK(clock_text(kStart + 3725s) == "1 h 2 min 5 s");
-  CHECK(clock_text(kStart + 24h * 6 + 2h + 13min + 7s) == "6 d 2 h 13 min");
+  CHECK(clock_text(kStart + 24h * 6 + 2h + 13min + 7s) == "6 d 2 h 13 min 7 s");
 }
 
 TEST_CASE("sizes for people", "[report]") {
