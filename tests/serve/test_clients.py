@@ -107,6 +107,14 @@ def test_commands_work_on_the_journal_and_show_no_value(tmp_path):
     assert json.loads(kafkasim("run", run.out, "--json").stdout)["records"] == run.result["records"]
 
 
+def test_a_command_that_cannot_start_leaves_the_earlier_recording(tmp_path):
+    run = Served(tmp_path, PLAIN, "kafkasim tell 'crash: broker 2, for: 1s'")
+    before = {file: file.read_bytes() for file in run.out.rglob("*") if file.is_file()}
+    for program in ("no-such-program", tmp_path / "scenario.yaml", tmp_path):
+        kafkasim("serve", tmp_path / "scenario.yaml", "--out", run.out, "--", program, status=2)
+    assert {file: file.read_bytes() for file in run.out.rglob("*") if file.is_file()} == before
+
+
 def test_bad_bytes_close_only_their_connection(tmp_path):
     (tmp_path / "bad.py").write_text(BAD_BYTES)
     run = Served(tmp_path, PLAIN, f"{PYTHON} bad.py > received; echo a | kcat -b $B -P -t orders")

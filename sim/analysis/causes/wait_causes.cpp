@@ -336,6 +336,9 @@ class ChainAnalysis {
       case WaitKind::fetch_quota:
       case WaitKind::request_quota:
         return Analyzer::cite(explanation_, describe_shared_quota(analyzer_.index, wait));
+      case WaitKind::target_assignment:
+      case WaitKind::share_joining:
+        return refine_assignment(wait);
       case WaitKind::bandwidth:
         return cite_reassignment(wait);
       case WaitKind::listener:
@@ -360,8 +363,7 @@ class ChainAnalysis {
     if (partition->replicas.size() == 1) {
       explanation_.cause = Cause::only_one_copy;
       Analyzer::cite(explanation_, {"reason.one-replica", {{"partition", analyzer_.index.name(wait.partition)}}});
-    } else if (wait.kind == WaitKind::no_leader &&
-               std::all_of(partition->replicas.begin(), partition->replicas.end(), down)) {
+    } else if (std::all_of(partition->replicas.begin(), partition->replicas.end(), down)) {
       explanation_.cause = Cause::all_replicas_away;
       for (const BrokerId id : partition->replicas)
         analyzer_.cite(explanation_, analyzer_.index.outage_of(analyzer_.index.host_of(id), at_, at_));
@@ -376,6 +378,23 @@ class ChainAnalysis {
     if (wait.kind == WaitKind::no_leader && fault_ != nullptr && fault_->entry &&
         analyzer_.index.view.scenario().timeline[*fault_->entry].is<verbs::RemoveBroker>())
       Analyzer::cite(explanation_, {"reason.not-reassigned", {{"partition", analyzer_.index.name(wait.partition)}}});
+  }
+
+  // The next heartbeat ends this wait, unless the assignment interval has not passed on the coordinator's wall clock.
+  void refine_assignment(const Wait& wait) {
+    const PartitionRegistration* partition = analyzer_.index.registration(
+        analyzer_.facts.groups[static_cast<std::size_t>(wait.group)].offsets_partition, at_);
+    if (fault_ != nullptr || partition == nullptr || until_ - at_ <= 2 * Duration{wait.limit}) return;
+    for (std::size_t id = 0; id < analyzer_.facts.impairments.size(); ++id) {
+      const Impairment& fault = analyzer_.facts.impairments[id];
+      const Instant went_back = fault.value < Duration{} ? fault.begin.at : fault.end.at;
+      if (fault.kind != ImpairmentKind::wrong_clock ||
+          analyzer_.index.host_fact(fault.host).broker != partition->leader || went_back > at_ ||
+          at_ - went_back >= std::chrono::abs(fault.value))
+        continue;
+      explanation_ = {.cause = Cause::assignment_waits_for_wall_clock, .reasons = {{"reason.wall-clock"}}};
+      return analyzer_.cite(explanation_, id);
+    }
   }
 
   void refine_rejection(const Wait& wait) {

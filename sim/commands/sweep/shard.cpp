@@ -43,7 +43,7 @@ SweepInput read_input(const JsonValue& json, const std::string& file) {
   }
   const std::string path = input.name + "/";
   if (!input.name.starts_with("scenario/") || path.find("/../") != std::string::npos || input.name.ends_with('/') ||
-      printable_line(path) != path)
+      std::any_of(path.begin(), path.end(), [](unsigned char next) { return next < 0x20 || next == 0x7F; }))
     throw OutputError{file + ": is damaged: it names a file outside of the folder 'scenario'"};
   return input;
 }

@@ -7,6 +7,7 @@
 #include <cerrno>
 #include <cstring>
 #include <fstream>
+#include <set>
 #include <sstream>
 
 #include "sim/commands/sweep/boundary_report.hpp"
@@ -167,9 +168,10 @@ RunStore& SweepDirectory::begin() {
 
 // Earlier commands may have had other values or seeds. Their runs move to a file of their own, for later commands.
 void SweepDirectory::set_unused_runs_aside() const {
+  std::set<std::string> written;  // hashes; a command that was killed can have left a line in both files
   const fs::path file = prepare(kUnusedRunsFile, [&](std::ostream& out) {
     visit_run_lines(path_, [&](const std::string& line, const JsonValue& json) {
-      if (!read_run_record(json, sweep_)) out << line << "\n";
+      if (!read_run_record(json, sweep_) && written.insert(content_hash(line)).second) out << line << "\n";
       return true;
     });
   });

@@ -196,6 +196,7 @@ class Placeholders {
   std::string group_value(std::string_view placeholder) const {
     if (group_ == nullptr) return "";
     if (placeholder == "g" || placeholder == (consumer_protocol_ ? "kip848" : "classic")) return group_->name;
+    if (placeholder == "share" && group_->share()) return group_->name;
     for (const MemberSpec& member : group_->members)
       if (placeholder == "store" && member.pipeline.stateful()) return member.pipeline.name;
     if (placeholder == "standbys") return group_->members.size() > 1 ? std::to_string(group_->members.size() - 1) : "";

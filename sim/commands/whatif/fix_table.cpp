@@ -293,6 +293,8 @@ std::span<const FixRow> fix_rows() {
       {{busy_member_delays_reconciliation, revocation_timed_out}, "consumers.{g}.config.max.poll.records<20"},
       {{busy_member_delays_reconciliation}, "consumers.{g}.poll.every=0ms"},
       {{revocation_timed_out}, "consumers.{g}.config.max.poll.interval.ms>1800000"},
+      {{assignment_waits_for_wall_clock}, "consumers.{kip848}.config.consumer.assignment.interval.ms=0"},
+      {{assignment_waits_for_wall_clock}, "consumers.{share}.config.share.assignment.interval.ms=0"},
       {{instance_id_not_released}, "consumers.{g}.static=false"},
       {{uneven_assignment}, "consumers.{kip848}.config.group.remote.assignor=uniform"},
       {{listener_takes_long, revocation_timed_out}, "consumers.{g}.on.revoked=0s"},

@@ -269,6 +269,7 @@ std::span<const Template> finding_templates() {
       {"reason.controller-unavailable", "the controller was unavailable"},
       {"reason.session-restarted", "a new coordinator started the session again at {at}"},
       {"reason.behind-backlog", "records waited in and behind the backlog of an outage from {from} to {to}"},
+      {"reason.wall-clock", "the coordinator computed no new assignment, because its wall clock had gone back"},
       {"reason.healed", "the network fault had ended at {at}"},
       {"reason.reassignment", "a reassignment of {partition} was copying data at that time"},
       {"reason.one-replica", "{partition?partition|partitions} {partition} had no other replica"},

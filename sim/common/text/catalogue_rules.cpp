@@ -14,6 +14,9 @@ std::span<const Template> rule_templates() {
       {"rule.last-replica-standing",
        "if the last in-sync replica loses its unflushed records and becomes the leader again, the other replicas "
        "truncate their copies"},
+      {"rule.assignment-waits-for-wall-clock",
+       "the coordinator measures its assignment interval with the wall clock. If that clock goes back, the next "
+       "assignment waits until the clock has caught up"},
       {"rule.isr-shrunk-to-one",
        "acks=all waits only for the current in-sync replicas. If the ISR shrinks to one replica, its copy is the only "
        "one that counts"},

@@ -2,12 +2,28 @@
 
 #include <nlohmann/json.hpp>
 
+#include "sim/common/util/json_writer.hpp"
+#include "sim/common/util/utf8.hpp"
+
 namespace kafkasim::sim {
 namespace {
 
 const nlohmann::ordered_json& json_at(const std::shared_ptr<const void>& node) {
   static const nlohmann::ordered_json kNull;
   return node == nullptr ? kNull : *static_cast<const nlohmann::ordered_json*>(node.get());
+}
+
+std::string with_raw_bytes(std::string_view text) {
+  std::string bytes;
+  while (!text.empty()) {
+    const Utf8Character character = first_character(text);  // the parser accepts only UTF-8
+    if (stands_for_byte(character.code))
+      bytes += static_cast<char>(character.code - kRawByteCodes);
+    else
+      bytes += text.substr(0, character.bytes);
+    text.remove_prefix(character.bytes);
+  }
+  return bytes;
 }
 
 }  // namespace
@@ -26,7 +42,10 @@ bool JsonValue::is_object() const { return json_at(node_).is_object(); }
 JsonValue JsonValue::operator[](const std::string& key) const {
   JsonValue member;
   const auto& json = json_at(node_);
-  if (const auto found = json.find(key); found != json.end()) member.node_ = {node_, &*found};
+  auto found = json.find(key);
+  if (found == json.end() && json_string(key).find("\\uf7") != std::string::npos)
+    found = json.find(nlohmann::ordered_json::parse(json_string(key)).get<std::string>());
+  if (found != json.end()) member.node_ = {node_, &*found};
   return member;
 }
 
@@ -34,7 +53,7 @@ std::vector<std::string> JsonValue::keys() const {
   std::vector<std::string> keys;
   if (!is_object()) return keys;
   const auto& json = json_at(node_);
-  for (auto member = json.begin(); member != json.end(); ++member) keys.push_back(member.key());
+  for (auto member = json.begin(); member != json.end(); ++member) keys.push_back(with_raw_bytes(member.key()));
   return keys;
 }
 
@@ -45,7 +64,9 @@ std::vector<JsonValue> JsonValue::elements() const {
   return elements;
 }
 
-std::string JsonValue::string() const { return json_at(node_).is_string() ? json_at(node_).get<std::string>() : ""; }
+std::string JsonValue::string() const {
+  return json_at(node_).is_string() ? with_raw_bytes(json_at(node_).get_ref<const std::string&>()) : "";
+}
 
 std::vector<std::string> JsonValue::strings() const {
   std::vector<std::string> strings;

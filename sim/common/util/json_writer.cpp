@@ -6,6 +6,7 @@
 #include <utility>
 
 #include "core/base/invariant.hpp"
+#include "sim/common/util/utf8.hpp"
 
 namespace kafkasim::sim {
 namespace {
@@ -14,7 +15,7 @@ namespace {
 constexpr std::array<bool, 256> kMayNeedEscape = [] {
   std::array<bool, 256> table{};
   for (std::size_t byte = 0; byte < table.size(); ++byte)
-    table[byte] = byte < 0x20 || byte == '"' || byte == '\\' || byte == 0x7F || byte == 0xC2;
+    table[byte] = byte < 0x20 || byte == '"' || byte == '\\' || byte >= 0x7F;
   return table;
 }();
 
@@ -24,9 +25,20 @@ std::string json_string(std::string_view text) {
   static constexpr char kDigits[] = "0123456789abcdef";
   std::string result = "\"";
   for (std::size_t i = 0; i < text.size(); ++i) {
+    const Utf8Character character = first_character(text.substr(i));
+    if (character.bytes == 0 || stands_for_byte(character.code)) {
+      const auto raw = static_cast<unsigned char>(text[i]);
+      result += "\\uf7";
+      result += {kDigits[raw / 16], kDigits[raw % 16]};
+      continue;
+    }
+    if (character.code > 0x9F) {
+      result += text.substr(i, character.bytes);
+      i += character.bytes - 1;
+      continue;
+    }
     // U+0080 to U+009F are control characters too. UTF-8 writes them as 0xC2 and their own number.
-    const bool c1 =
-        text[i] == '\xC2' && i + 1 < text.size() && (static_cast<unsigned char>(text[i + 1]) & 0xE0) == 0x80;
+    const bool c1 = character.bytes == 2;
     if (c1) ++i;
     const char c = text[i];
     const auto byte = static_cast<unsigned char>(c);

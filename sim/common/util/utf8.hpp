@@ -17,4 +17,9 @@ Utf8Character first_character(std::string_view text);
 /// Returns the offset of the first byte that is not valid UTF-8, or npos if the text is valid.
 std::size_t find_invalid_utf8(std::string_view text);
 
+/// JSON text must be UTF-8, and a file name need not be. JSON files therefore have this code plus the value of the byte
+/// for each byte that is not UTF-8. These codes are for private use; one in the text is written as its three bytes.
+constexpr char32_t kRawByteCodes = 0xF700;
+constexpr bool stands_for_byte(char32_t code) { return code >= kRawByteCodes + 0x80 && code <= kRawByteCodes + 0xFF; }
+
 }  // namespace kafkasim::sim

@@ -161,7 +161,10 @@ void ResultDirectory::clean_up() const {
   for (const fs::path& leftover : leftovers)
     if (const auto lock = Lock::try_lock(leftover)) fs::remove_all(leftover, ignored);
   const fs::path ready = directory_ / kReady;
-  if (!fs::is_regular_file(ready / FileList::kName)) return;
+  if (!fs::is_regular_file(ready / FileList::kName)) {  // install() moves the file list last
+    fs::remove_all(ready, ignored);
+    return;
+  }
   FileList next = FileList::read(ready);
   std::erase_if(next.files, [&](const auto& file) { return !fs::exists(ready / file.first); });
   require_no_conflicts(directory_, FileList::read(directory_), next, {});

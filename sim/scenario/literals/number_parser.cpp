@@ -368,8 +368,8 @@ Read<Ratio> read_share(std::string_view text) {
 
 Read<bool> read_boolean(std::string_view text) {
   text = trimmed(text);
-  if (text == "true") return {true, {}};
-  if (text == "false") return {false, {}};
+  if (text == "true" || text == "True" || text == "TRUE") return {true, {}};
+  if (text == "false" || text == "False" || text == "FALSE") return {false, {}};
   return unreadable<bool>(in_quotes(text) + " is neither true nor false");
 }
 

@@ -1,6 +1,8 @@
 // Reads the samples of an empirical distribution from the first column of a CSV file.
 #include <algorithm>
 #include <string>
+#include <utility>
+#include <vector>
 
 #include "sim/common/util/utf8.hpp"
 #include "sim/scenario/literals/hints.hpp"
@@ -12,17 +14,45 @@ namespace {
 
 using Samples = std::vector<std::int64_t>;
 
-/// Detects the column separator. Files with decimal commas use a semicolon or a tab.
-char separator_of(std::string_view csv) {
-  bool quoted = false;
-  char found = ',';
-  for (const char c : csv) {
-    if (c == '"') quoted = !quoted;
-    if (quoted) continue;
-    if (c == ';') return c;
-    if (c == '\t') found = c;
+bool begins_number(std::string_view text) { return text.find_first_of("0123456789+-.") == 0; }
+
+/// Splits the file into rows. A field that begins with a quote can contain line breaks.
+std::vector<std::string_view> rows_of(std::string_view csv, char line_end) {
+  std::vector<std::string_view> rows;
+  std::size_t begin = 0;
+  for (std::size_t at = 0; at <= csv.size(); ++at) {
+    if (at == csv.size() || csv[at] == line_end) {
+      rows.push_back(csv.substr(begin, at - begin));
+      begin = at + 1;
+    } else if (csv[at] == '"' && csv[begin] != '#' &&
+               (at == begin || std::string_view{",;\t\""}.find(csv[at - 1]) != std::string_view::npos)) {
+      if (const std::size_t close = csv.find('"', at + 1); close != std::string_view::npos) at = close;
+    }
   }
-  return found;
+  return rows;
+}
+
+/// The separator is the character that ends the first value. Files with decimal commas use a semicolon or a tab.
+char separator_of(const std::vector<std::string_view>& rows) {
+  constexpr std::string_view kSeparators = ",;\t";
+  char of_header = 0;
+  for (const std::string_view row : rows) {
+    if (row.starts_with('#')) continue;
+    const bool quoted = row.starts_with('"');
+    const std::size_t end = row.find_first_of(kSeparators, quoted ? row.find('"', 1) : 0);
+    if (end == std::string_view::npos) continue;
+    const std::size_t other = row.find_first_of(";\t", end);
+    const char unless_comma = other == std::string_view::npos ? ',' : row[other];
+    if (!begins_number(trimmed(row.substr(quoted ? 1 : 0)))) {
+      of_header = unless_comma;
+      continue;
+    }
+    const bool may_be_decimal = row[end] == ',' && row.find_first_not_of(" +-0123456789") == end &&
+                                row.find_first_of("0123456789", end) == end + 1;
+    if (!may_be_decimal) return row[end];
+    return of_header != 0 ? of_header : unless_comma;
+  }
+  return ',';
 }
 
 /// The first column of a line, without its quotes, and the rest of the line.
@@ -51,8 +81,6 @@ SampleRow sample_row(std::string_view line, char separator) {
   return row;
 }
 
-bool begins_number(std::string_view text) { return text.find_first_of("0123456789+-.") == 0; }
-
 /// Returns an error for a value such as "0,5ms" in a comma-separated file, which would otherwise be read as 0.
 std::string decimal_comma_problem(const SampleRow& row, char separator, Quantity quantity) {
   const std::string_view next = trimmed(row.rest.substr(0, row.rest.find(separator)));
@@ -74,15 +102,14 @@ Read<Samples> read_samples(std::string_view csv, Quantity quantity) {
   if (csv.starts_with("\xef\xbb\xbf")) csv.remove_prefix(3);  // byte order mark
   if (csv.find('\0') != std::string_view::npos || find_invalid_utf8(csv) != std::string_view::npos)
     return unreadable<Samples>("is not UTF-8 text; save it as CSV in UTF-8");
-  const char separator = separator_of(csv);
   const char line_end = csv.find('\n') == std::string_view::npos ? '\r' : '\n';
+  const std::vector<std::string_view> rows = rows_of(csv, line_end);
+  const char separator = separator_of(rows);
   Samples samples;
-  int number = 0;
-  while (!csv.empty()) {
-    const std::size_t end = csv.find(line_end);
-    std::string_view line = csv.substr(0, end);
-    csv.remove_prefix(end == std::string_view::npos ? csv.size() : end + 1);
-    ++number;
+  std::ptrdiff_t next_line = 1;
+  for (std::string_view line : rows) {
+    const std::ptrdiff_t number =
+        std::exchange(next_line, next_line + 1 + std::count(line.begin(), line.end(), line_end));
     if (line.ends_with('\r')) line.remove_suffix(1);
     SampleRow row = sample_row(line, separator);
     if (row.first.empty() || row.first.starts_with('#')) continue;

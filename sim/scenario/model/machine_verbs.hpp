@@ -179,7 +179,8 @@ struct Clock final : Action {
       .undoable = true};
   static constexpr Option kKeys[] = {
       {"timeline/*/clock", ValueKind::targets, "",
-       "Makes the wall clock of a machine wrong. This affects record timestamps and time-based retention. Timeouts use "
+       "Makes the wall clock of a machine wrong. This affects record timestamps, time-based retention and the "
+       "assignment interval of a coordinator. Timeouts use "
        "a monotonic clock and are not affected. The entry needs `by`, `drift` or both.",
        "{ at: 10s, clock: checkout, by: -2h }"},
       {"timeline/*/clock/by", ValueKind::added_duration, "0s",

@@ -65,6 +65,8 @@ class Session final : public Outlet {
   Replay run() {
     open_ports();
     if (!settings_.witness.empty()) witness_.emplace(settings_.witness);
+    // The next step replaces an earlier journal, which cannot be recorded again.
+    if (!settings_.command.empty()) ChildProcess::require_program(settings_.command.front());
     file_.emplace(hooks_.prepare_output());
     if (settings_.command.empty())
       prompt_.emplace();

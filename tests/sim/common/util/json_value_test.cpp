@@ -1,4 +1,5 @@
 #include "sim/common/util/json_value.hpp"
+#include "sim/common/util/json_writer.hpp"
 
 #include "tests/support/catch.hpp"
 
@@ -17,6 +18,14 @@ TEST_CASE("a JSON value of another type counts as absent", "[scenario][json]") {
   CHECK_FALSE(document["files"]["a"]);
   CHECK_FALSE(document["missing"]["deeper"]);
   CHECK_FALSE(JsonValue::parse("{"));
+}
+
+TEST_CASE("a name that is not UTF-8 is valid JSON and is read back unchanged", "[scenario][json]") {
+  for (const std::string name : {"caf\xe9.yaml", "caf\xc3\xa9.yaml", "\xef\x9f\xa9", "\xc2", "\xff\xc2\x85"}) {
+    const JsonValue json = JsonValue::parse("{" + json_string(name) + ":" + json_string(name) + "}");
+    CHECK(json.keys() == std::vector{name});
+    CHECK(json[name].string() == name);
+  }
 }
 
 TEST_CASE("a JSON member outlives the value that it came from", "[scenario][json]") {

@@ -261,6 +261,13 @@ TEST_CASE("the leftovers of killed processes are published or removed", "[report
   { const ResultDirectory opened{folder.root()}; }
   CHECK(folder.state() == "a=2 b=2");
   CHECK(FileList::read(folder.root()).files == next.files);
+
+  // A process was killed after it had moved all files, and before it removed the empty folders.
+  std::filesystem::create_directories(folder.root() / ".kafkasim-ready" / "series");
+  ResultDirectory directory{folder.root()};
+  write(directory, "a=3 b=3");
+  directory.publish();
+  CHECK(folder.state() == "a=3 b=3");
 }
 
 TEST_CASE("a result of the first release is recognized and moved aside instead of removed", "[report][disk]") {

@@ -105,6 +105,11 @@ TEST_CASE("samples as spreadsheets save them", "[scenario]") {
        ""},
       {"0,5ms;7\n1,25ms;3\n", {500, 1250}, ""},
       {"p99 latency\tcount\n3ms\t1\n", {3000}, ""},
+      {"time,note\n2.5ms,Billing\n10ms,retry; slow\n", {2500, 10000}, ""},
+      {"1ms,a\tb\n2ms,5\" disk\n3ms,7\" disk\n", {1000, 2000, 3000}, ""},
+      {"1ms;a, b\n0,5ms;c\n", {500, 1000}, ""},
+      {"1ms,\"two \"\"quoted\"\"\n9ms lines\"\n2ms,b\n", {1000, 2000}, ""},
+      {"1ms,\"a\nb\"\n2,c\n", {}, "line 3: '2' has no unit"},
       {"1ms\r2ms\r", {1000, 2000}, ""},
       {"0,5ms\n0,7ms\n", {}, "line 1: '0,5ms' has a decimal comma; write 0.5ms"},
       {"\"1,500ms\"\n", {}, "line 1: '1,500ms' contains a comma"},
@@ -121,6 +126,12 @@ TEST_CASE("samples as spreadsheets save them", "[scenario]") {
     CHECK(samples.problem.starts_with(row.problem));
     CHECK(samples.problem.empty() == (*row.problem == '\0'));
   }
+}
+
+TEST_CASE("a boolean has the three spellings of YAML 1.2", "[scenario]") {
+  for (const char* text : {"true", "True", "TRUE"}) CHECK((read_boolean(text).ok() && read_boolean(text).value));
+  for (const char* text : {"false", "False", "FALSE"}) CHECK((read_boolean(text).ok() && !read_boolean(text).value));
+  for (const char* text : {"tRUE", "yes", "1"}) CHECK_FALSE(read_boolean(text).ok());
 }
 
 TEST_CASE("brackets of a call", "[scenario]") {
