@@ -13,6 +13,7 @@
 #include "sim/record/result/alert_figures.hpp"
 #include "sim/record/result/reasons.hpp"
 #include "sim/run/history/history.hpp"
+#include "sim/run/world/timeline.hpp"
 #include "sim/scenario/model/scenario.hpp"
 
 namespace kafkasim::sim {

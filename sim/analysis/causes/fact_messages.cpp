@@ -69,6 +69,28 @@ std::vector<HostIndex> peers_of(const Facts& facts, const Impairment& impairment
   return {peers.begin(), peers.end()};
 }
 
+// Some kinds of wait have several templates.
+std::string template_of(const FactIndex& index, const Wait& wait) {
+  std::string id = "wait." + std::string{sim::name(wait.kind)};
+  if (wait.kind == WaitKind::coordinator && wait.partition.topic == index.view.names().transactions_topic)
+    id = "wait.transaction-coordinator";
+  if (wait.kind == WaitKind::metadata && wait.partition.partition < 0) id = "wait.topic-metadata";
+  if (wait.kind == WaitKind::stale_leader && wait.observed > 0) id = "wait.former-leader-request";
+  if (wait.kind == WaitKind::between_polls && wait.limit == 0) id = "wait.no-poll";
+  if (wait.kind == WaitKind::processing && wait.peer != wait.host && index.host_fact(wait.peer).process == wait.host)
+    id = "wait.producer-call";
+  if (wait.kind == WaitKind::restoring && wait.limit == 0)
+    id = wait.observed > 0 ? "wait.restoring-wiped" : "wait.restoring-all";
+  if (wait.kind == WaitKind::follower && wait.observed > 0) id = "wait.joining-follower";
+  if (wait.kind == WaitKind::isr_change && wait.observed > 0) id = "wait.isr-expansion";
+  if (wait.kind == WaitKind::isr_change && !index.view.scenario().rules.isr_changes_through_controller)
+    id = "wait.isr-write";
+  if (wait.kind == WaitKind::no_session && wait.observed > 0) id = "wait.no-broker-session";
+  if (wait.kind == WaitKind::fetch_wait && wait.observed > 0) id = "wait.consume-timeout";
+  if (wait.kind == WaitKind::in_flight_limit && wait.limit == 0) id = "wait.idempotence-window";
+  return id;
+}
+
 }  // namespace
 
 Message FactIndex::describe_min_isr(TopicPartition tp, std::int64_t effective) const {
@@ -199,22 +221,7 @@ Message FactIndex::describe_decision(DecisionId decision) const {
 
 Message FactIndex::describe(const Wait& wait) const {
   if (wait.kind == WaitKind::impaired) return describe(static_cast<std::size_t>(wait.impairment));
-  std::string id = "wait." + std::string{sim::name(wait.kind)};
-  if (wait.kind == WaitKind::coordinator && wait.partition.topic == view.names().transactions_topic)
-    id = "wait.transaction-coordinator";
-  if (wait.kind == WaitKind::metadata && wait.partition.partition < 0) id = "wait.topic-metadata";
-  if (wait.kind == WaitKind::stale_leader && wait.observed > 0) id = "wait.former-leader-request";
-  if (wait.kind == WaitKind::between_polls && wait.limit == 0) id = "wait.no-poll";
-  if (wait.kind == WaitKind::processing && wait.peer != wait.host && host_fact(wait.peer).process == wait.host)
-    id = "wait.producer-call";
-  if (wait.kind == WaitKind::restoring && wait.limit == 0)
-    id = wait.observed > 0 ? "wait.restoring-wiped" : "wait.restoring-all";
-  if (wait.kind == WaitKind::follower && wait.observed > 0) id = "wait.joining-follower";
-  if (wait.kind == WaitKind::isr_change && wait.observed > 0) id = "wait.isr-expansion";
-  if (wait.kind == WaitKind::isr_change && !view.scenario().rules.isr_changes_through_controller) id = "wait.isr-write";
-  if (wait.kind == WaitKind::no_session && wait.observed > 0) id = "wait.no-broker-session";
-  if (wait.kind == WaitKind::fetch_wait && wait.observed > 0) id = "wait.consume-timeout";
-  if (wait.kind == WaitKind::in_flight_limit && wait.limit == 0) id = "wait.idempotence-window";
+  std::string id = template_of(*this, wait);
   const bool librdkafka =
       uses_librdkafka(wait.host) || (wait.group >= 0 && group_spec(wait.group).prototype.config.client.is_librdkafka());
   if (librdkafka) id = variant_id(id, kLibrdkafkaVariant);

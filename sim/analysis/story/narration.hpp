@@ -9,6 +9,7 @@
 #include "sim/analysis/causes/fact_index.hpp"
 #include "sim/analysis/story/story.hpp"
 #include "sim/record/recorder/labels.hpp"
+#include "sim/run/world/timeline.hpp"
 #include "sim/scenario/model/scenario.hpp"
 
 namespace kafkasim::sim {

@@ -19,12 +19,11 @@ Message describe_shared_quota(const FactIndex& index, const Wait& throttle) {
   if (entity.user.empty() || !entity.client_id.empty()) return {};
   const HostFact& own = index.host_fact(throttle.host);
   std::vector<std::string> others;
-  for (HostIndex host = 0; host < index.facts.hosts.size(); ++host) {
-    const HostFact& other = index.host_fact(host);
+  for (const HostFact& other : index.facts.hosts) {
     const bool same_traffic = other.kind == own.kind || throttle.kind == WaitKind::request_quota;
     if (other.principal == own.principal && same_traffic && !other.is_server() &&
         (other.kind != own.kind || other.spec != own.spec))
-      others.push_back(index.name(host));
+      others.push_back(index.name(static_cast<HostIndex>(&other - index.facts.hosts.data())));
   }
   return others.empty() ? Message{} : Message{"quota.shared", {{"others", others}}};
 }
