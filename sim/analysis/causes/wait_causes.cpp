@@ -358,7 +358,9 @@ class ChainAnalysis {
     const PartitionRegistration* partition = analyzer_.index.registration(wait.partition, at_);
     if (partition == nullptr) return;
     const auto down = [&](BrokerId id) {
-      return analyzer_.index.outage_of(analyzer_.index.host_of(id), at_, at_).has_value();
+      // While the partition has a leader, a replica that is only cut off from others may still take over.
+      const ImpairmentId outage = analyzer_.index.outage_of(analyzer_.index.host_of(id), at_, at_);
+      return outage && (wait.kind == WaitKind::no_leader || ends_process(analyzer_.facts.impairments[*outage].kind));
     };
     if (partition->replicas.size() == 1) {
       explanation_.cause = Cause::only_one_copy;
