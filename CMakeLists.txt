@@ -6,6 +6,7 @@ project(kafkasim VERSION 0.3.0 LANGUAGES CXX
 option(KAFKASIM_WERROR "Enable compiler warnings and treat them as errors" OFF)
 option(KAFKASIM_TUNED "Use profile-guided optimization (g++ release builds; compiles the program twice)" OFF)
 option(KAFKASIM_SANITIZE "Enable the address and undefined behaviour sanitizers" OFF)
+option(KAFKASIM_SANITIZE_THREADS "Enable the thread sanitizer" OFF)
 option(KAFKASIM_FUZZ "Build the libFuzzer targets (clang)" OFF)
 option(KAFKASIM_COVERAGE "Count the executed lines of core/ (gcov)" OFF)
 option(KAFKASIM_PCH "Use precompiled headers" ON)

@@ -104,14 +104,14 @@ if(KAFKASIM_PARTS)
   return()
 endif()
 
+# Debian installs its Python packages for /usr/bin/python3, which need not be the first one on the PATH.
+find_program(KAFKASIM_PYTHON python3 HINTS ENV CONDA_PREFIX /usr PATH_SUFFIXES bin REQUIRED)
 add_subdirectory(golden)
 add_subdirectory(chaos)
 add_subdirectory(fuzz)
 add_subdirectory(same_bytes)
 add_subdirectory(docs)
 
-# Debian installs its Python packages for /usr/bin/python3, which need not be the first one on the PATH.
-find_program(KAFKASIM_PYTHON python3 HINTS ENV CONDA_PREFIX /usr PATH_SUFFIXES bin REQUIRED)
 set(here ${CMAKE_CURRENT_SOURCE_DIR})
 set(program $<TARGET_FILE:kafkasim>)
 set(scenarios ${PROJECT_SOURCE_DIR}/scenarios)
@@ -126,6 +126,8 @@ add_test(NAME live_pages COMMAND ${KAFKASIM_PYTHON} ${here}/page/live.py ${progr
 add_test(NAME determinism COMMAND ${KAFKASIM_PYTHON} ${here}/determinism release)
 add_test(NAME packages COMMAND ${here}/packages/check ${PROJECT_BINARY_DIR} --install-only)
 add_test(NAME cluster_arguments COMMAND ${KAFKASIM_PYTHON} -B ${here}/cluster/arguments.py ${program})
+add_test(NAME kills COMMAND ${KAFKASIM_PYTHON} ${here}/files/kills ${program} --sample 3)
+add_test(NAME file_names COMMAND ${KAFKASIM_PYTHON} ${here}/files/names ${program})
 add_test(NAME setup COMMAND ${here}/packages/setup_check)
 set(pytest ${KAFKASIM_PYTHON} -B -m pytest -q -p no:cacheprovider)
 add_test(NAME real_clients COMMAND ${pytest} ${here}/serve/test_clients.py)
@@ -143,6 +145,7 @@ add_test(NAME page_sources COMMAND ${here}/page/check)  # .ci/run calls it with 
 add_test(NAME answers COMMAND kafkasim_tests "[answers-of-further-seeds]")
 add_test(NAME many_seeds COMMAND kafkasim_tests "[many-seeds]")
 add_test(NAME chaos_commands_long COMMAND ${KAFKASIM_PYTHON} ${here}/chaos/commands ${program} --jobs 1 --seeds 6..40)
+add_test(NAME kills_long COMMAND ${KAFKASIM_PYTHON} ${here}/files/kills ${program})
 add_test(NAME packages_long COMMAND ${here}/packages/check ${PROJECT_BINARY_DIR})
 add_test(NAME mutants COMMAND ${KAFKASIM_PYTHON} ${here}/determinism mutants)
 add_test(NAME install_from_git COMMAND ${here}/packages/from_git)
@@ -156,8 +159,9 @@ set_tests_properties(real_clients pytest_example registry_clients PROPERTIES
                      ENVIRONMENT_MODIFICATION "PATH=path_list_prepend:$<TARGET_FILE_DIR:kafkasim>")
 set_tests_properties(sweep_over_ssh sweep_on_slurm PROPERTIES LABELS long SKIP_RETURN_CODE 77)
 set_tests_properties(page_sources lesson_commands answers many_seeds chaos_commands_long mutants install_from_git studies
-                     packages_long PROPERTIES LABELS long)
+                     packages_long kills_long PROPERTIES LABELS long)
 
-set_tests_properties(page_sources pages live_pages monitoring install_from_git libraries PROPERTIES SKIP_RETURN_CODE 77)
+set_tests_properties(page_sources pages live_pages monitoring install_from_git libraries kills kills_long
+                     PROPERTIES SKIP_RETURN_CODE 77)
 set_tests_properties(shipped_scenarios whole_runs pages kafkasim_tests docs PROPERTIES COST 100)  # they start first
 set_tests_properties(determinism mutants PROPERTIES RESOURCE_LOCK release)  # both bring build/release up to date

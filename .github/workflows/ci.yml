@@ -32,8 +32,10 @@ jobs:
           git config --system --add safe.directory '*'
       - uses: actions/checkout@v4
         with:
-          fetch-depth: 0 # clang-tidy checks the files that differ from the main branch
+          fetch-depth: 0 # clang-tidy checks the files that the push or the pull request changes
       - run: ${{ matrix.run }}
+        env:
+          KAFKASIM_BASE: ${{ github.event.pull_request.base.sha || github.event.before }}
       - if: matrix.name == 'packages'
         uses: actions/upload-artifact@v4
         with:

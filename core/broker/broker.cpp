@@ -318,7 +318,7 @@ void Broker::settle(Turn& turn) {
   if (terminated_) return;
   if (shares_) settle_shares(turn);
   if (terminated_) return;
-  while (replicas_.has_touched() || !coordinators_.at_rest() || !verifier_.settled()) {
+  while (replicas_.has_touched() || !coordinators_.at_rest(replicas_.image()) || !verifier_.settled()) {
     settle_coordinators(turn);
     if (replicas_.sound()) break;
     settle_dirs(turn);  // one of these writes failed; the coordinators that resign have requests to complete

@@ -197,7 +197,7 @@ void CoordinatorHost::settle(ReplicaManager& replicas, Turn& turn) {
     const bool of_transactions = append_all(transactions_, replicas, turn);
     const auto marked = groups_.coordinator.take_marked();
     for (const auto& [ticket, error] : marked) replicas.marker_written(ticket, error, turn);
-    const bool sending = markers_.awake(transactions_.coordinator);
+    const bool sending = markers_.awake(transactions_.coordinator, replicas.image());
     if (sending) markers_.run(transactions_.coordinator, replicas.image(), turn);
     if (touched.empty() && !of_groups && !of_transactions && marked.empty() && !sending) return;
   }

@@ -63,9 +63,9 @@ class CoordinatorHost {
   /// Completes writes that are committed, appends new ones, sends markers, until nothing moves.
   void settle(ReplicaManager& replicas, Turn& turn);
   /// settle() would find nothing to do, unless a log of theirs was touched.
-  bool at_rest() const {
+  bool at_rest(const MetadataImage& image) const {
     return !groups_.coordinator.has_writes() && !groups_.coordinator.has_marked() &&
-           !transactions_.coordinator.has_writes() && !markers_.awake(transactions_.coordinator);
+           !transactions_.coordinator.has_writes() && !markers_.awake(transactions_.coordinator, image);
   }
 
   const GroupCoordinator& groups() const { return groups_.coordinator; }

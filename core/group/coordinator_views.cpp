@@ -61,6 +61,7 @@ std::optional<GroupDescription> GroupCoordinator::describe(GroupId id) const {
   };
   if (const ConsumerGroup* consumer = consumer_group(id)) {
     description.assignor = consumer->assignor(config_);
+    description.assigned_at = consumer->assigned_at();
     add_members(consumer->members());
   } else if (const ClassicGroup* classic = group(id)) {
     description.assignor = classic->protocol();

@@ -43,6 +43,7 @@ struct GroupDescription : GroupSummary {
   std::string assignor;                                // the server-side assignor, or the protocol of a classic group
   MemberId leader;                                     // of a classic group
   std::vector<MemberDescription> member_descriptions;  // ordered by id
+  Instant assigned_at = Instant::min();  // the wall time of the target assignment of the consumer protocol
 };
 
 }  // namespace kafkasim::core

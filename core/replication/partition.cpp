@@ -30,11 +30,15 @@ MetadataChange Partition::apply(const PartitionRegistration& registration, const
   INVARIANT(registration.leader_epoch >= leader_epoch_, "a newer partition epoch has no older leader epoch");
   if (role_ == Role::none) configure(settings);
   change.leader_epoch_grew = registration.leader_epoch > leader_epoch_;
+  // Metadata can repeat what an AlterPartition response has already said. Kafka then forgets a later expansion, which
+  // the controller can still commit after the high watermark has passed the new member. The simulator keeps it.
+  if (pending_ && (pending_->kind == PendingIsr::Kind::shrink || pending_->rejected || change.leader_epoch_grew ||
+                   registration.partition_epoch > partition_epoch_))
+    pending_.reset();
   leader_ = registration.leader;
   leader_epoch_ = registration.leader_epoch;
   partition_epoch_ = registration.partition_epoch;
   replicas_ = registration.replicas;
-  pending_.reset();
   if (leader_ == self_)
     lead(registration, change, view);
   else

@@ -24,8 +24,9 @@ struct PendingIsr {
   std::vector<BrokerId> isr;        // as proposed
   std::vector<BrokerEpoch> epochs;  // of its members when proposed (KIP-903); our own is filled in when sent
   bool submitted = false;           // handed to the AlterPartition manager
+  bool rejected = false;            // by an error after which only metadata ends it
   friend bool operator==(const PendingIsr&, const PendingIsr&) = default;
-  FIELDS(kind, isr, epochs, submitted)
+  FIELDS(kind, isr, epochs, submitted, rejected)
 };
 
 /// Invariants: log start <= high watermark <= log end; a leader's high watermark never goes back within its leadership;

@@ -52,7 +52,7 @@ bool Partition::maybe_expand(BrokerId replica, const View& view) {
 }
 
 void Partition::propose(PendingIsr::Kind kind, std::vector<BrokerId> isr) {
-  PendingIsr pending{kind, std::move(isr), {}, false};
+  PendingIsr pending{kind, std::move(isr), {}, false, false};
   for (const BrokerId member : pending.isr) {
     const auto follower = followers_.find(member);
     pending.epochs.push_back(follower == followers_.end() ? BrokerEpoch{}
@@ -100,7 +100,8 @@ AlterOutcome Partition::on_alter_response(const AlterPartitionResponse::Partitio
     case ErrorCode::UNKNOWN_TOPIC_ID:
     case ErrorCode::INVALID_REQUEST:
     case ErrorCode::NEW_LEADER_ELECTED:
-      return outcome;  // stays pending until metadata overwrites it
+      pending_->rejected = true;
+      return outcome;
     default:
       pending_->submitted = false;
       outcome.resend = true;

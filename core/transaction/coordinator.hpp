@@ -69,8 +69,9 @@ struct TransactionShard {
 struct PendingMarker {
   TransactionalId transactional_id;
   WriteTxnMarkersRequest::Marker marker;
+  Instant refused_since = kNever;  // the first response with a retriable error
   friend bool operator==(const PendingMarker&, const PendingMarker&) = default;
-  FIELDS(transactional_id, marker)
+  FIELDS(transactional_id, marker, refused_since)
 };
 
 class TransactionCoordinator {

@@ -1,6 +1,7 @@
 # Drawn scenarios, swarm style. The tests are a sample; `kafkasim_chaos --seeds 1..10000` runs more (see main.cpp).
 kafkasim_test_program(kafkasim_chaos
-  clients.cpp control_plane.cpp draft.cpp explanations.cpp failovers.cpp faults.cpp features.cpp main.cpp scenario.cpp)
+  applications.cpp clients.cpp control_plane.cpp draft.cpp explanations.cpp failovers.cpp faults.cpp features.cpp
+  main.cpp scenario.cpp)
 
 # Adds the test NAME with the seeds 1 to QUICK, and the long test NAME_long with the further seeds up to LAST.
 function(kafkasim_chaos_test name quick last)
@@ -10,19 +11,10 @@ function(kafkasim_chaos_test name quick last)
   set_tests_properties(${name}_long PROPERTIES LABELS long)
 endfunction()
 
-kafkasim_chaos_test(chaos 30 1000)
-kafkasim_chaos_test(chaos_clients 12 500 --clients all)
-kafkasim_chaos_test(chaos_features 16 1000 --features)
-kafkasim_chaos_test(chaos_features_clients 6 30 --features --clients all)
-foreach(control quorum zookeeper)
-  kafkasim_chaos_test(chaos_${control} 10 500 --control ${control})
-  kafkasim_chaos_test(chaos_${control}_releases 8 300 --control ${control} --old-releases --operations)
-  kafkasim_chaos_test(chaos_explanations_${control} 2 8 --explanations --control ${control})
-endforeach()
+kafkasim_chaos_test(chaos 90 4000)
+add_test(NAME chaos_coverage COMMAND ${KAFKASIM_PYTHON} ${CMAKE_CURRENT_SOURCE_DIR}/coverage $<TARGET_FILE:kafkasim>)
 add_test(NAME chaos_truncation COMMAND kafkasim_chaos --truncation --seeds 1..100)  # fewer seeds miss the old bugs
-kafkasim_chaos_test(chaos_explanations 4 20 --explanations)
-kafkasim_chaos_test(chaos_explanations_clients 4 20 --explanations --clients all)
-kafkasim_chaos_test(chaos_explanations_features 4 20 --explanations --features)
+kafkasim_chaos_test(chaos_explanations 16 84 --explanations)
 # `why` removes a named fault or setting that a rerun refutes. With overlapping faults, the summary can still name one.
 kafkasim_chaos_test(chaos_explanations_overlapping 20 1020 --explanations --overlapping --refuted 1)
 file(GLOB LESSON_FILES CONFIGURE_DEPENDS ${PROJECT_SOURCE_DIR}/scenarios/*/*.yaml)
@@ -33,6 +25,6 @@ add_test(NAME chaos_explanations_lessons COMMAND kafkasim_chaos --explanations -
 add_test(NAME chaos_explanations_lessons_long COMMAND kafkasim_chaos --explanations --refuted 1 ${LESSON_FILES})
 set_tests_properties(chaos_explanations_lessons_long PROPERTIES LABELS long)
 # What failed once, reduced to what the failure needed.
-add_test(NAME chaos_explanations_acl COMMAND kafkasim_chaos --features --explanations --seeds 53..53)
+add_test(NAME chaos_explanations_acl COMMAND kafkasim_chaos --explanations ${CMAKE_CURRENT_SOURCE_DIR}/denied-writes.yaml)
 file(GLOB CHAOS_FOUND CONFIGURE_DEPENDS ${CMAKE_CURRENT_SOURCE_DIR}/found/*.yaml)
 add_test(NAME chaos_found COMMAND kafkasim_chaos ${CHAOS_FOUND})

@@ -34,7 +34,9 @@ class ConsumerGenerator {
   std::string group(const std::string& name) {
     const int members = draws_.between(1, 4);
     add_members(name, members);
-    switch (draws_.between(0, 7)) {
+    int kind = draws_.between(0, 7);
+    if (cast_.release < 400 || (kind / 2 == 1 && cast_.release < 402)) kind = 4;
+    switch (kind) {
       case 0:
       case 1:
         return mixed_group(name, members);
@@ -84,6 +86,7 @@ class ConsumerGenerator {
   }
 
   std::string consumer_protocol_settings() {
+    if (cast_.release < 400) return "auto.offset.reset: earliest";
     return text({"group.protocol: consumer, auto.offset.reset: earliest",
                  draws_.word({"", ", group.remote.assignor: uniform", ", group.remote.assignor: range"}),
                  sometimes("consumer.session.timeout.ms: 6000, consumer.heartbeat.interval.ms: 1000", draws_)});
@@ -103,7 +106,7 @@ class ConsumerGenerator {
 
   std::string librdkafka_group(const std::string& name, int members) {
     const std::string protocol =
-        draws_.one_in(3)
+        draws_.one_in(3) && cast_.release >= 400
             ? consumer_protocol_settings()
             : text({"auto.offset.reset: earliest",
                     sometimes("session.timeout.ms: 6000, heartbeat.interval.ms: 1000, max.poll.interval.ms: 8000",
@@ -128,7 +131,7 @@ class ConsumerGenerator {
                  ", config: { share.auto.offset.reset: earliest, share.acknowledgement.mode: ",
                  explicit_mode ? "explicit" : "implicit", sometimes("max.poll.records: 20", draws_),
                  sometimes("share.record.lock.duration.ms: 15000", draws_),
-                 sometimes("share.partition.max.record.locks: 100", draws_), " }"});
+                 cast_.release >= 403 ? sometimes("share.partition.max.record.locks: 100", draws_) : "", " }"});
   }
 
   std::string pipeline() {

@@ -1,4 +1,4 @@
-// Generates the clients of a chaos scenario for `--clients all`: groups of the classic protocol, the consumer protocol
+// Generates the clients of a chaos scenario for `Clients::all`: groups of the classic protocol, the consumer protocol
 // or both, share groups, pipelines, librdkafka clients and slow records.
 #pragma once
 

@@ -60,10 +60,10 @@ std::string replica_list(const Cast& cast, Draws& draws) {
 
 ControlPlane generate_control_plane(const Options& options, Cast& cast, Draws& draws) {
   ControlPlane plane;
-  plane.release = draw_release(options, draws);
-  if (plane.release != ControlPlane{}.release)
+  cast.release = draw_release(options, draws);
+  if (cast.release != Cast{}.release)
     plane.top_keys =
-        text({"kafka: \"", std::to_string(plane.release / 100), ".", std::to_string(plane.release % 100), "\"\n"});
+        text({"kafka: \"", std::to_string(cast.release / 100), ".", std::to_string(cast.release % 100), "\"\n"});
   if (options.control == Control::quorum) add_quorum(plane, cast, draws);
   if (options.control == Control::zookeeper) add_zookeeper(plane, cast, draws);
   return plane;

@@ -10,13 +10,13 @@
 namespace kafkasim::chaos {
 
 struct ControlPlane {
-  int release = 403;     // 100 times the major number plus the minor number
   std::string top_keys;  // whole lines
   std::string keys;      // of `cluster`; each begins with a comma
   std::string config;    // of `cluster.config`; each begins with a comma
 };
 
-/// Adds the controllers or the ZooKeeper servers to `cast`. With the default options, it draws nothing.
+/// Adds the release, and the controllers or the ZooKeeper servers to `cast`. With the default options, it draws
+/// nothing.
 ControlPlane generate_control_plane(const Options& options, Cast& cast, Draws& draws);
 
 /// The faults of several controllers, or of ZooKeeper.

@@ -45,9 +45,10 @@ void Draft::add_line(const std::string& section, const std::string& line) {
   scenario_.insert(end, "  " + line + "\n");
 }
 
-void Draft::add_entry(int at_ms, const std::string& entry) {
+void Draft::add_script(int at_ms, const std::vector<std::string>& steps) {
   const std::string start = "\n  - { at: ";
-  const std::string line = text({"- { at: ", std::to_string(at_ms), "ms, ", entry, " }"});
+  std::string line = text({"- { at: ", std::to_string(at_ms), "ms, ", steps.front(), " }"});
+  for (std::size_t i = 1; i < steps.size(); ++i) line += text({"\n  - { ", steps[i], " }"});
   for (std::size_t at = scenario_.find(start); at != std::string::npos; at = scenario_.find(start, at + 1)) {
     if (std::stoi(scenario_.substr(at + start.size(), 9)) <= at_ms) continue;
     scenario_.insert(at, "\n  " + line);

@@ -27,6 +27,8 @@ class Draws {
     return all[next() % all.size()];
   }
   std::string word(const std::vector<std::string>& all) { return of(all); }
+  /// The text in one of three calls, and otherwise nothing.
+  std::string maybe(const std::string& part) { return one_in(3) ? part : ""; }
 
  private:
   std::uint64_t state_;

@@ -11,6 +11,7 @@ namespace kafkasim::chaos {
 /// What a row may name.
 struct Cast {
   int brokers = 1;
+  int release = 403;                    // 100 times the major number plus the minor number
   std::vector<std::string> partitions;  // "a-0"
   std::vector<std::string> producers;
   std::vector<std::string> groups;

@@ -135,32 +135,28 @@ void add_mirror(Draft& draft, Draws& draws) {
   draft.drop_expectations("-");  // they hold for one cluster
 }
 
-struct Feature {
-  std::string_view name;
-  int one_in;  // of the scenarios
-  void (*add)(Draft& draft, Draws& draws);
-};
-
 constexpr std::array kFeatures{
-    Feature{"state store", 1, add_state_store},
-    Feature{"compression", 2, add_compression},
-    Feature{"schemas", 3, add_schemas},
-    Feature{"security", 2, add_security},
-    Feature{"transport costs", 2, add_transport_costs},
-    Feature{"quotas", 2, add_quotas},
-    Feature{"upgrade", 3, add_upgrade},
-    Feature{"monitoring", 2, add_monitoring},
-    Feature{"mirror", 3, add_mirror},
+    Feature{"state store", 1, 0, add_state_store},
+    Feature{"compression", 2, 201, add_compression},
+    Feature{"schemas", 3, 0, add_schemas},
+    Feature{"security", 2, 202, add_security},
+    Feature{"transport costs", 2, 0, add_transport_costs},
+    Feature{"quotas", 2, 11, add_quotas},
+    Feature{"upgrade", 3, 403, add_upgrade},
+    Feature{"monitoring", 2, 0, add_monitoring},
+    Feature{"mirror", 3, 305, add_mirror},
 };
 
 }  // namespace
 
-void add_features(Draft& draft, std::uint64_t seed) {
-  for (const Feature& feature : kFeatures) {
+std::span<const Feature> optional_features() { return kFeatures; }
+
+void add_features(Draft& draft, std::span<const Feature> features, std::uint64_t seed) {
+  for (const Feature& feature : features) {
     std::uint64_t state = seed;
     for (const char letter : feature.name) state = Draws{state + static_cast<std::uint64_t>(letter)}.next();
     Draws draws{state};
-    if (draws.one_in(feature.one_in)) feature.add(draft, draws);
+    if (draws.one_in(feature.one_in) && draft.release() >= feature.since) feature.add(draft, draws);
   }
 }
 

@@ -1,10 +1,7 @@
 // kafkasim_chaos: many small drawn scenarios; no invariant may break, every run must settle, and what Kafka promises
 // must hold. Files are judged in the same way: those in tests/chaos/found are what failed once, reduced.
-//   kafkasim_chaos --seeds 1..10000          ten thousand (a quarter of an hour on one core)
-//   kafkasim_chaos --print N > chaos.yaml    one of them, for kafkasim run
-//   kafkasim_chaos --clients all ...         other scenarios for the seeds, with every kind of client (clients.hpp)
-//   kafkasim_chaos --control quorum ...      the same for the control plane; also --old-releases, --operations
-//   kafkasim_chaos --features ...            the same scenarios with optional features (features.hpp)
+//   kafkasim_chaos --seeds 1..10000
+//   kafkasim_chaos --print --seeds N         the scenarios, for kafkasim run
 //   kafkasim_chaos --truncation ...          fast leader changes under several releases (failovers.hpp)
 //   kafkasim_chaos FILE...
 //   kafkasim_chaos --explanations ...        checks the properties of explanations.hpp instead, on seeds or files
@@ -21,6 +18,7 @@
 
 #include "sim/commands/cli/command_line.hpp"
 #include "sim/commands/cli/interrupt.hpp"
+#include "sim/commands/runner/recorded_run.hpp"
 #include "sim/common/util/parallel.hpp"
 #include "sim/run/check/divergence.hpp"
 #include "sim/run/expect/condition.hpp"
@@ -68,6 +66,28 @@ bool has_missed_restart(const sim::View& view) {
   return false;
 }
 
+// A consumer that commits the leader epoch of a deleted topic ignores the lower epochs of its successor, as in Kafka.
+// A pipeline retries sendOffsetsToTransaction() for a deleted partition forever.
+bool concerns_deleted_topic(const sim::Scenario& scenario, const sim::Message& pending) {
+  const auto is_deleted = [&](const std::string& topic) {
+    return std::any_of(scenario.timeline.begin(), scenario.timeline.end(), [&](const sim::Entry& entry) {
+      return entry.is<sim::verbs::DeleteTopic>() && entry.get<sim::verbs::DeleteTopic>().topic.name == topic;
+    });
+  };
+  const auto name = [&](const char* argument, char end) {
+    const std::string whole = pending.find(argument)->names.front();
+    return whole.substr(0, whole.rfind(end));
+  };
+  if (pending.id() == "summary.pending.behind") return is_deleted(name("partition", '-'));
+  if (pending.id() != "summary.pending.not-stable" && pending.id() != "summary.pending.busy") return false;
+  const std::string client = name(pending.id() == "summary.pending.busy" ? "consumer" : "group", '/');
+  return std::any_of(scenario.consumers.begin(), scenario.consumers.end(), [&](const sim::GroupSpec& group) {
+    const auto& topics = group.prototype.topics;
+    return group.prototype.pipeline.on() && (group.name == client || group.prototype.pipeline.name == client) &&
+           std::any_of(topics.begin(), topics.end(), is_deleted);
+  });
+}
+
 void judge_run(const sim::Simulation& simulation, Outcome& outcome) {
   const sim::View view = simulation.view();
   // A replica that holds other batches of an epoch is not copied any further in this leadership.
@@ -84,27 +104,23 @@ void judge_run(const sim::Simulation& simulation, Outcome& outcome) {
       return of_it && simulation.world().invariants.written_twice(one.first);
     });
   };
-  // A consumer that commits the leader epoch of a deleted topic ignores the lower epochs of its successor, as in Kafka.
-  // A pipeline retries sendOffsetsToTransaction() for a deleted partition forever.
-  const auto& groups = view.scenario().consumers;
-  const bool has_pipeline = std::any_of(groups.begin(), groups.end(),
-                                        [](const sim::GroupSpec& group) { return group.prototype.pipeline.on(); });
-  const auto is_about_consumers = [has_pipeline](const sim::Message& pending) {
-    return pending.id() == "summary.pending.behind" ||
-           (has_pipeline && (pending.id() == "summary.pending.not-stable" || pending.id() == "summary.pending.busy"));
-  };
-  const auto& timeline = view.scenario().timeline;
-  const bool deletes_topic = std::any_of(timeline.begin(), timeline.end(),
-                                         [](const sim::Entry& entry) { return entry.is<sim::verbs::DeleteTopic>(); });
   for (const sim::Message& pending : sim::unsettled_work(simulation.world()))
-    if (!has_missed_restart(view) && !given_up(pending) && !(deletes_topic && is_about_consumers(pending)))
+    if (!has_missed_restart(view) && !given_up(pending) && !concerns_deleted_topic(view.scenario(), pending))
       outcome.problems.push_back("not settled: " + pending.text());
   for (const sim::Outcome& one : sim::evaluate_expectations(view, sim::judge(view)))
     if (!one.holds && one.text != "lose_data")  // see erase_voter() in scenario.cpp
       outcome.problems.push_back("promise broken: " + one.text + ": " + one.value);
 }
 
-Outcome run(const std::string& written) {
+// A second run with all recorders and the analysis must be the same run, and its counts must add up.
+void record_again(const sim::Simulation& simulation, const sim::Scenario& scenario, Outcome& outcome) {
+  const sim::Result result = *sim::run_recorded(std::make_shared<const sim::Scenario>(scenario), {});
+  if (result.events_fingerprint != simulation.fingerprint().hex()) outcome.problems.emplace_back("the rerun differs");
+  if (result.total.sent != result.total.acked + result.total.failed + result.total.indeterminate)
+    outcome.problems.emplace_back("the sent records do not add up");
+}
+
+Outcome run(const std::string& written, bool twice = false) {
   Outcome outcome;
   sim::Loaded loaded = sim::load_scenario("chaos.yaml", written);
   for (const sim::Scenario& scenario : loaded.scenarios) sim::check_conditions(scenario, loaded.diagnostics);
@@ -118,6 +134,7 @@ Outcome run(const std::string& written) {
   try {
     advance(simulation, outcome);
     if (simulation.over()) judge_run(simulation, outcome);
+    if (simulation.over() && twice) record_again(simulation, loaded.scenarios.front(), outcome);
     if (const std::string wrong = lag ? lag->differences(simulation.world()) : ""; !wrong.empty())
       outcome.problems.push_back(wrong);
   } catch (const std::exception& error) {
@@ -147,11 +164,11 @@ int run_files(const std::vector<std::string>& files) {
   return code;
 }
 
-int run_all(const Options& options, std::uint64_t first, std::uint64_t last, std::size_t jobs) {
+int run_all(std::uint64_t first, std::uint64_t last, std::size_t jobs) {
   std::vector<Outcome> outcomes(last - first + 1);
   std::uint64_t events = 0, failed = 0, excused = 0;
   sim::OrderedWork pieces;
-  pieces.work = [&](std::size_t i) { outcomes[i] = run(scenario_text(first + i, options)); };
+  pieces.work = [&](std::size_t i) { outcomes[i] = run(scenario_text(first + i), (first + i) % 8 == 0); };
   pieces.done = [&](std::size_t i) {
     if (sim::interrupted()) return false;
     const Outcome outcome = std::exchange(outcomes[i], {});
@@ -265,22 +282,10 @@ int main(int argc, char** argv) {
   CLI::App app{"Many small drawn scenarios: no invariant breaks, every run settles, what Kafka promises holds."};
   std::string seeds = "1..200";
   std::size_t jobs = sim::all_cores();
-  std::uint64_t print = 0;
   app.add_option("--seeds", seeds, "A..B");
   app.add_option("--jobs", jobs, "Threads")->check(CLI::Range(1, 1024));
-  CLI::Option* shown = app.add_option("--print", print, "The scenario of that seed, for kafkasim run");
-  std::string kinds = "classic";
-  app.add_option("--clients", kinds, "classic, or all: also the consumer protocol, share groups and librdkafka")
-      ->check(CLI::IsMember({"classic", "all"}));
-  chaos::Options options;
-  const std::map<std::string, chaos::Control> controls{
-      {"single", chaos::Control::single}, {"quorum", chaos::Control::quorum}, {"zookeeper", chaos::Control::zookeeper}};
-  std::string control = "single";
-  app.add_option("--control", control, "single, quorum (also with combined nodes) or zookeeper")
-      ->check(CLI::IsMember({"single", "quorum", "zookeeper"}));
-  app.add_flag("--old-releases", options.old_releases, "Draw the Kafka release");
-  app.add_flag("--operations", options.operations, "Also add brokers, reassign, delete topics and damage logs");
-  app.add_flag("--features", options.features, "Also draw compression, security, quotas and other optional features");
+  bool print = false;
+  app.add_flag("--print", print, "Print the scenarios as YAML documents");
   bool explanations = false;
   app.add_flag("--explanations", explanations, "Check the properties of the findings instead");
   bool overlapping = false, no_reruns = false;
@@ -295,35 +300,23 @@ int main(int argc, char** argv) {
   std::vector<std::string> files;
   app.add_option("files", files, "Scenario files instead of seeds")->check(CLI::ExistingFile);
   CLI11_PARSE(app, argc, argv);
-  options.control = controls.at(control);
-  options.clients = kinds == "all" ? chaos::Clients::all : chaos::Clients::classic;
-  if (options.clients == chaos::Clients::all && (options.old_releases || control == "zookeeper")) {
-    std::cerr << "kafkasim_chaos: --clients all needs the newest release\n";
-    return sim::exit_code::usage;
-  }
-  if (options.features && (options.old_releases || control == "zookeeper")) {
-    std::cerr << "kafkasim_chaos: --features needs the newest release\n";
-    return sim::exit_code::usage;
-  }
-  plan.scenario_of = [&](std::uint64_t seed) {
-    return overlapping ? chaos::overlapping_scenario(seed) : chaos::scenario_text(seed, options);
-  };
+  plan.scenario_of = overlapping ? chaos::overlapping_scenario : chaos::scenario_text;
   plan.reruns = no_reruns                       ? chaos::Reruns::none
                 : overlapping || !files.empty() ? chaos::Reruns::causes
                                                 : chaos::Reruns::all;
-  if (*shown) {
-    std::cout << (truncation ? chaos::failover_scenario(print, "0.10") : plan.scenario_of(print));
-    return 0;
-  }
   if (!files.empty() && !explanations) return chaos::run_files(files);
   std::uint64_t first = 0, last = 0;
   char rest = 0;
+  if (seeds.find('.') == std::string::npos) seeds += ".." + seeds;
   if (std::sscanf(seeds.c_str(), "%lu..%lu%c", &first, &last, &rest) != 2 || first > last) {
     std::cerr << "kafkasim_chaos: '" << seeds << "' is no range such as 1..200\n";
     return sim::exit_code::usage;
   }
+  for (std::uint64_t seed = first; print && seed <= last; ++seed)
+    std::cout << (seed > first ? "---\n" : "")
+              << (truncation ? chaos::failover_scenario(seed, "0.10") : plan.scenario_of(seed));
+  if (print) return 0;
   sim::watch_interrupts();
   if (truncation) return chaos::compare_truncation(first, last);
-  return explanations ? chaos::run_explanations(files, plan, first, last, jobs)
-                      : chaos::run_all(options, first, last, jobs);
+  return explanations ? chaos::run_explanations(files, plan, first, last, jobs) : chaos::run_all(first, last, jobs);
 }

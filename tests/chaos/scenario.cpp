@@ -26,6 +26,7 @@ class Writer {
     duration_ =
         draws_.between(8, 45) + (all_clients_ ? 10 : 0);  // the newer protocols take longer to assign partitions
     plane_ = generate_control_plane(options, cast_, draws_);
+    all_clients_ = all_clients_ && cast_.release >= 206;
     if (operations_) cast_.added_brokers = draws_.between(0, 1);
   }
 
@@ -54,7 +55,7 @@ class Writer {
     maybe("log.segment.bytes: " + draws_.word({"1048576", "2000000"}));
     maybe("num.io.threads: 1");
     maybe("queued.max.requests: 2");
-    if (all_clients_)
+    if (all_clients_ && cast_.release >= 400)
       config += ", group.consumer.min.session.timeout.ms: 6000, group.consumer.min.heartbeat.interval.ms: 1000";
     config += plane_.config;
     std::string world = plane_.keys;
@@ -90,16 +91,16 @@ class Writer {
 
   std::string java_producer(Producer& made) {
     made.acks = draws_.word({"all", "all", "all", "1", "0"});
-    made.idempotent = made.acks == "all" && !draws_.one_in(3) && plane_.release >= 200;
+    made.idempotent = made.acks == "all" && !draws_.one_in(3) && cast_.release >= 200;
     std::string config = "acks: " + made.acks;
-    if (plane_.release >= 11) config += text({", enable.idempotence: ", made.idempotent ? "true" : "false"});
+    if (cast_.release >= 11) config += text({", enable.idempotence: ", made.idempotent ? "true" : "false"});
     const auto maybe = [&](const std::string& setting) {
       if (draws_.one_in(3)) config += ", " + setting;
     };
     maybe("linger.ms: " + draws_.word({"0", "20", "100"}));
     maybe("batch.size: " + draws_.word({"1000", "16384"}));
     maybe(text({"request.timeout.ms: ", draws_.word({"1000", "5000"}),
-                plane_.release >= 201 ? ", delivery.timeout.ms: " + draws_.word({"6000", "20000"}) : ""}));
+                cast_.release >= 201 ? ", delivery.timeout.ms: " + draws_.word({"6000", "20000"}) : ""}));
     maybe("max.in.flight.requests.per.connection: " + draws_.word({"1", "3"}));
     maybe("retries: " + draws_.word({"1", "5"}));
     maybe("buffer.memory: 40000, max.block.ms: 500");
@@ -185,7 +186,7 @@ class Writer {
     for (const FaultKind& kind : control_fault_kinds())
       if (!cast_.servers.empty() && !draws_.one_in(4)) on.insert(on.end(), 3, &kind);
     for (const FaultKind& kind : operation_kinds())
-      if (operations_ && !draws_.one_in(3) && (plane_.release >= 204 || std::string_view{kind.name} != "cancel"))
+      if (operations_ && !draws_.one_in(3) && (cast_.release >= 204 || std::string_view{kind.name} != "cancel"))
         on.insert(on.end(), 3, &kind);
     std::vector<std::pair<int, std::string>> entries = planned_operations();
     const int first = overlapping_ ? draws_.between(500, duration_ * 1000 - 5500) : 500;
@@ -221,8 +222,8 @@ class Writer {
   // - releases before 2.7 can lose records when they truncate or write an ISR, so they guarantee nothing here;
   // - a group that commits what it has worked through skips nothing that stays.
   std::string promises() const {
-    const bool elr_protects = plane_.release >= 401 && !operations_ && min_isr_ >= 2 && brokers_ended_ == 0;
-    const bool durable = !unclean_ && !topic_deleted_ && plane_.release >= 207 &&
+    const bool elr_protects = cast_.release >= 401 && !operations_ && min_isr_ >= 2 && brokers_ended_ == 0;
+    const bool durable = !unclean_ && !topic_deleted_ && cast_.release >= 207 &&
                          (power_losses_ == 0 || (power_losses_ == 1 && elr_protects));
     std::string lines;
     bool all_durable = durable;
@@ -283,16 +284,30 @@ std::string overlapping_scenario(std::uint64_t seed) {
   if (newest && draws.one_in(2)) options.clients = Clients::all;
   options.operations = draws.one_in(6);
   Draft draft = Writer{seed, options}.draft();
-  if (newest && draws.one_in(2)) add_features(draft, seed);
+  if (newest && draws.one_in(2)) add_features(draft, optional_features(), seed);
   for (const std::string& group : draft.cast().groups)
     if (draws.one_in(4) && draft.has_owner(group) && !draft.has(group, "start:") && !draft.contains(group + "/"))
       draft.add_key(group, "start: " + number(draft.draw_time(draws)) + "ms");
   return two_days ? on_the_second_day(std::move(draft)) : draft.scenario();
 }
 
-std::string scenario_text(std::uint64_t seed, const Options& options) {
+std::string scenario_text(std::uint64_t seed) {
+  Draws draws{~seed};
+  Options options;
+  options.control = draws.of(std::vector{Control::single, Control::quorum, Control::zookeeper});
+  options.old_releases = draws.one_in(options.control == Control::zookeeper ? 2 : 4);
+  options.clients = draws.one_in(2) ? Clients::all : Clients::classic;
+  options.operations = draws.one_in(3);
   Draft draft = Writer{seed, options}.draft();
-  if (options.features) add_features(draft, seed);
+  if (draft.cast().brokers == 1 && draft.release() >= 11)
+    draft.configure("cluster", "transaction.state.log.min.isr", "1");
+  // On a slow network, a commit after each single record is slower than the producers.
+  for (const std::string& group : draft.cast().groups)
+    if (draft.contains("network:") && draft.has(group, "librdkafka")) draft.add_key(group, "consume: 50");
+  if (draws.one_in(2)) add_features(draft, optional_features(), seed);
+  // Not every client of the applications can fail over or read a damaged log.
+  if (draws.one_in(2) && !draft.contains("fail_over") && !draft.contains("damage"))
+    add_features(draft, applications(), seed);
   return draft.scenario();
 }
 

@@ -12,20 +12,19 @@ enum class Clients : std::uint8_t { classic, all };
 /// `quorum` has two to five dedicated controllers, or combined nodes. `zookeeper` uses Kafka 3.9.
 enum class Control : std::uint8_t { single, quorum, zookeeper };
 
-/// Each combination has its own scenarios for the seeds.
+/// The seed draws these.
 struct Options {
   Clients clients = Clients::classic;
   Control control = Control::single;
-  bool old_releases = false;  // a random release that has this control plane; it needs classic clients
+  bool old_releases = false;  // a random release that has this control plane
   bool operations = false;    // added brokers, reassignments, deleted topics and damaged logs
-  bool features = false;      // see features.hpp
   bool overlapping = false;   // two or three faults that begin within 5 s
 };
 
 /// The scenario of that seed as a file's text. Its `expect` lines are what Kafka promises of it, nothing more.
-std::string scenario_text(std::uint64_t seed, const Options& options);
+std::string scenario_text(std::uint64_t seed);
 
-/// A scenario with overlapping faults, for which the seed also draws the other options. In some, a group starts late.
+/// A scenario with overlapping faults and without the applications of features.hpp. In some, a group starts late.
 /// Some last for two days, and have their traffic and their faults on the second day.
 std::string overlapping_scenario(std::uint64_t seed);
 

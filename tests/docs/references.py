@@ -96,6 +96,22 @@ class References:
             for target in self.tables["targets"]
         )
 
+    def limits(self, scope):
+        rows = [
+            f"| {row['description']} | {row['max']:,} |\n" for row in self.tables["limits"] if row["scope"] == scope
+        ]
+        return "| Item | Limit |\n|---|--:|\n" + "".join(rows)
+
+    def key_limits(self, *paths):
+        highest = {option["path"]: option["high"] for option in self.options}
+        return wrap(
+            "These keys have a largest value: " + ", ".join(f"`{dotted(p)}` {highest[p]:,}" for p in paths) + "."
+        )
+
+    def memory_estimate(self):
+        rows = [f"| {row['description']} | {row['bytes']:,} |\n" for row in self.tables["limits"] if row["bytes"]]
+        return "| Item | Bytes each |\n|---|--:|\n" + "".join(rows)
+
     def unmodelled(self):
         names = [dotted(option["path"]) for option in self.tables["options"] if not option["modelled"]]
         return wrap(", ".join(f"`{name}`" for name in names))

@@ -9,9 +9,12 @@
 #include "sim/common/util/json_writer.hpp"
 #include "sim/run/expect/type_check.hpp"
 #include "sim/run/metrics/metric_table.hpp"
+#include "sim/scenario/literals/text_file.hpp"
+#include "sim/scenario/model/limits.hpp"
 #include "sim/scenario/schema/kafka_settings.hpp"
 #include "sim/scenario/schema/librdkafka_settings.hpp"
 #include "sim/scenario/schema/option_table.hpp"
+#include "sim/scenario/yaml/tree.hpp"
 
 namespace kafkasim::sim {
 namespace {
@@ -140,6 +143,28 @@ void write_settings(JsonWriter& json) {
   json.end_array();
 }
 
+void write_limits(JsonWriter& json) {
+  json.key("limits").begin_array();
+  const auto write = [&](const char* scope, std::string_view description, std::int64_t most, std::int64_t bytes = 0) {
+    begin_row(json, {{"scope", scope}, {"description", description}});
+    json.key("max").integer(most);
+    json.key("bytes").integer(bytes);
+    json.end_object();
+  };
+  write("file", "bytes in a scenario, properties or samples file", kMaxFileBytes);
+  write("file", "YAML values in a scenario file", kMaxValues);
+  write("file", "levels of nesting in a scenario file", kMaxDepth);
+  for (const LimitRow& row : limit_rows())
+    write(row.limit < InputLimit::startup_bytes      ? "file"
+          : row.limit < InputLimit::topic_partitions ? "variant"
+                                                     : "value",
+          row.description, row.max, row.limit == InputLimit::description_bytes ? 0 : row.bytes);
+  write("", "pairs of machines", 0, kMachinePairBytes);
+  write("", "descriptions of a producer instance or member", 0, kClientSpecBytes);
+  write("", "descriptions of a timeline entry", 0, kEntrySpecBytes);
+  json.end_array();
+}
+
 void write_commands(JsonWriter& json) {
   json.key("commands").begin_array();
   for (const CommandHelp& help : command_help()) {
@@ -183,6 +208,7 @@ int main() {
   write_language(json);
   write_metrics(json);
   write_settings(json);
+  write_limits(json);
   write_commands(json);
   write_lessons(json);
   json.end_object();

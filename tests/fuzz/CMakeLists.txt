@@ -1,5 +1,5 @@
 # Bad input. kafkasim_mutations reads damaged copies of scenarios; without --most it reads all of them, which takes
-# minutes. fuzz_read and fuzz_run are libFuzzer targets (preset `fuzz`, see tests/fuzz/run).
+# minutes. kafkasim_fuzzer is the libFuzzer program (preset `fuzz`, see tests/fuzz/run).
 # With --parsers it reads generated expressions and subscription patterns.
 kafkasim_test_program(kafkasim_mutations attempt.cpp mutations.cpp parsers.cpp)
 set(corpus ${PROJECT_SOURCE_DIR}/scenarios ${CMAKE_CURRENT_SOURCE_DIR}/corpus)
@@ -15,10 +15,6 @@ add_test(NAME requests_long COMMAND kafkasim_requests 9 600)
 set_tests_properties(mutations_long parser_mutations_long requests_long PROPERTIES LABELS long)
 
 if(KAFKASIM_FUZZ)
-  kafkasim_executable(fuzz_read)
-  kafkasim_executable(fuzz_run)
-  target_sources(fuzz_read PRIVATE attempt.cpp read_fuzzer.cpp)
-  target_sources(fuzz_run PRIVATE attempt.cpp run_fuzzer.cpp)
-  target_link_options(fuzz_read PRIVATE -fsanitize=fuzzer)
-  target_link_options(fuzz_run PRIVATE -fsanitize=fuzzer)
+  kafkasim_test_program(kafkasim_fuzzer ../support/scripted_client.cpp attempt.cpp fuzzer.cpp)
+  target_link_options(kafkasim_fuzzer PRIVATE -fsanitize=fuzzer)
 endif()

@@ -87,6 +87,6 @@ def of_compilers(root, scratch):
     yield rows.Row("g++ -O0", preset(root, "debug"))
     yield rows.Row("g++ -O3", compiler(root, "gcc-O3", "g++", "-O3"))
     yield rows.Row("g++ -O2, profile-guided", preset(root, "dist"))
-    yield rows.Row("g++, address and undefined behaviour sanitizers", preset(root, "asan"))
+    yield rows.Row("address and undefined behaviour sanitizers", preset(root, "asan"))
     yield from rows_of_clang(root)
     yield libcxx(root, scratch)

@@ -112,7 +112,20 @@ def test_a_command_that_cannot_start_leaves_the_earlier_recording(tmp_path):
     before = {file: file.read_bytes() for file in run.out.rglob("*") if file.is_file()}
     for program in ("no-such-program", tmp_path / "scenario.yaml", tmp_path):
         kafkasim("serve", tmp_path / "scenario.yaml", "--out", run.out, "--", program, status=2)
+    kafkasim("serve", tmp_path / "scenario.yaml", "--out", run.out, "--", "sh", "no-such-script", status=1)
     assert {file: file.read_bytes() for file in run.out.rglob("*") if file.is_file()} == before
+
+
+def test_a_replaced_recording_stays(tmp_path):
+    run = Served(tmp_path, PLAIN, "kafkasim tell 'crash: broker 2, for: 1s'")
+    (tmp_path / "scenario.yaml").write_text(PLAIN + "\nseed: 2\n")
+    kafkasim("serve", tmp_path / "scenario.yaml", "--out", run.out, "--", "kafkasim", "tell", "note: again")
+    (tmp_path / "plain.yaml").write_text("name: plain\nduration: 1s\n")
+    kafkasim("run", tmp_path / "plain.yaml", "--out", run.out)
+    replays = [json.loads(kafkasim("run", run.out / f"earlier-{i}", "--json").stdout) for i in (1, 2)]
+    assert [replay["seed"] for replay in replays] == [1, 2]
+    assert replays[0]["fingerprint"] == run.result["fingerprint"]
+    assert not (run.out / "journal").exists()
 
 
 def test_bad_bytes_close_only_their_connection(tmp_path):

@@ -16,7 +16,7 @@ std::optional<ShareGroupView> share_group(const Broker& broker, GroupId group) {
   if (broker.shares() == nullptr) return std::nullopt;
   const ShareGroup* const found = broker.shares()->groups().find(group, broker.replicas());
   if (found == nullptr) return std::nullopt;
-  ShareGroupView view{found->record().epoch, found->record().assignment_epoch, {}};
+  ShareGroupView view{found->record().epoch, found->record().assignment_epoch, {}, found->record().assigned_at};
   for (const auto& [id, member] : found->members()) view.members.push_back(&member);
   return view;
 }

@@ -18,6 +18,7 @@ struct ShareGroupView {
   std::int32_t epoch = 0;
   std::int32_t assignment_epoch = 0;
   std::vector<const ShareMember*> members;  // valid until the next call of the broker
+  Instant assigned_at = Instant::min();     // the wall time of the target assignment
 };
 /// No value unless the broker is the group's coordinator and knows the group.
 std::optional<ShareGroupView> share_group(const Broker& broker, GroupId group);

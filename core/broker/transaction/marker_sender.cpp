@@ -11,8 +11,14 @@ namespace kafkasim::core {
 namespace {
 
 constexpr Duration kLongestSleep = 30s;  // NetworkClient.poll waits no longer than request.timeout.ms
+constexpr Duration kWithoutPause = 50ms;
 constexpr TimerKey kSleep{TimerKind::transaction, static_cast<std::int32_t>(TransactionTimer::markers)};
 constexpr TimerKey kNetwork{TimerKind::transaction, static_cast<std::int32_t>(TransactionTimer::marker_network)};
+
+// Kafka never pauses, but its tens of thousands of retries a second would dominate the cost of a run.
+Duration pause_after(Duration refused_for) {
+  return refused_for < kWithoutPause ? Duration{} : std::min<Duration>(refused_for / 10, 1s);
+}
 
 }  // namespace
 
@@ -20,6 +26,11 @@ MarkerSender::MarkerSender() : sender_{kMarkerChannels, kNetwork} {}
 
 void MarkerSender::run(TransactionCoordinator& coordinator, const MetadataImage& image, Turn& turn) {
   awake_ = false;
+  paused_ = false;
+  // The leader may get the same metadata a little later, so the pauses become short again.
+  if (std::exchange(metadata_end_, image.end) != image.end)
+    for (PendingMarker& pending : waiting_)
+      pending.refused_since = std::max(pending.refused_since, turn.now - kWithoutPause);
   if (coordinator.has_unlogged_completions()) coordinator.retry_completions(turn);
   for (PendingMarker& pending : coordinator.take_markers()) waiting_.push_back(std::move(pending));
   std::map<NodeId, std::vector<PendingMarker>> due;
@@ -80,7 +91,8 @@ void MarkerSender::on_response(ChannelId channel, Correlation correlation, const
                                TransactionCoordinator& coordinator, Turn& turn) {
   const std::optional<std::int64_t> tag = sender_.on_response(channel, correlation, turn);
   if (!tag) return;
-  awake_ = true;
+  Instant refused_since = turn.now;  // of the oldest marker, so that new ones do not end its pauses
+  bool wrote = false;
   auto node = in_flight_.extract(*tag);
   INVARIANT(!node.empty() && response != nullptr, "an answer belongs to a request");
   INVARIANT(response->markers.size() == node.mapped().size(), "each marker has its answer");
@@ -90,8 +102,18 @@ void MarkerSender::on_response(ChannelId channel, Correlation correlation, const
     for (const auto& part : response->markers[i].partitions)
       if (coordinator.on_marker(pending, part.partition, part.error, turn))
         pending.marker.partitions.push_back(part.partition);
-    if (!pending.marker.partitions.empty()) waiting_.push_back(std::move(pending));
+    wrote = wrote || pending.marker.partitions.empty();
+    if (pending.marker.partitions.empty()) continue;
+    pending.refused_since = std::min(pending.refused_since, turn.now);
+    refused_since = std::min(refused_since, pending.refused_since);
+    waiting_.push_back(std::move(pending));
   }
+  const Duration pause = wrote ? Duration{} : pause_after(turn.now - refused_since);
+  awake_ = awake_ || pause == Duration{};
+  paused_ = !awake_;
+  if (awake_ || wake_at_ <= turn.now + pause) return;
+  wake_at_ = turn.now + pause;
+  turn.out.timer(kSleep, wake_at_);
 }
 
 }  // namespace kafkasim::core

@@ -11,16 +11,19 @@
 
 namespace kafkasim::core {
 
-/// Sends each marker to the leader that this broker knows. It retries without backoff until the partition has the
-/// marker or the coordinator no longer needs it (R4.14). New markers, responses and failed requests wake the thread.
-/// While a marker has no leader or a Complete record must be written again, the thread also wakes after 30 s. A
-/// metadata change does not wake it, so a partition without a leader may wait that long.
+/// Sends each marker to the leader that this broker knows. It retries until the partition has the marker or the
+/// coordinator no longer needs it (R4.14), with pauses once the leader has refused it for 50 ms. New markers,
+/// responses and failed requests wake the thread. While a marker has no leader or a Complete record must be written
+/// again, the thread also wakes after 30 s. A metadata change ends only a pause, so a partition without a leader may
+/// wait that long.
 class MarkerSender {
  public:
   MarkerSender();
 
   /// Whether run() is due, because an event has woken the thread or there are new markers.
-  bool awake(const TransactionCoordinator& coordinator) const { return awake_ || coordinator.has_markers(); }
+  bool awake(const TransactionCoordinator& coordinator, const MetadataImage& image) const {
+    return awake_ || coordinator.has_markers() || (paused_ && image.end != metadata_end_);
+  }
   /// Runs one iteration of the thread: sends the markers that are due.
   void run(TransactionCoordinator& coordinator, const MetadataImage& image, Turn& turn);
 
@@ -34,7 +37,7 @@ class MarkerSender {
   void on_timer(TimerKey key, Turn& turn);
 
   friend bool operator==(const MarkerSender&, const MarkerSender&) = default;
-  FIELDS(sender_, waiting_, in_flight_, next_tag_, wake_at_, awake_)
+  FIELDS(sender_, waiting_, in_flight_, next_tag_, wake_at_, metadata_end_, awake_, paused_)
 
  private:
   void requeue(const std::vector<std::int64_t>& tags);
@@ -43,8 +46,10 @@ class MarkerSender {
   std::vector<PendingMarker> waiting_;  // not sent; each lists only the partitions that still need the marker
   std::map<std::int64_t, std::vector<PendingMarker>> in_flight_;  // by the tag of the request
   std::int64_t next_tag_ = 1;
-  Instant wake_at_ = kNever;  // the end of the 30 s sleep; kNever while the thread is idle
+  Instant wake_at_ = kNever;       // the end of the sleep or pause; kNever while the thread is idle
+  std::int64_t metadata_end_ = 0;  // at the last run()
   bool awake_ = false;
+  bool paused_ = false;  // before it retries refused markers
 };
 
 }  // namespace kafkasim::core

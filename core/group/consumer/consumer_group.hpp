@@ -83,6 +83,9 @@ class ConsumerGroup {
   GroupId id() const { return id_; }
   State state() const;
   std::int32_t epoch() const { return epoch_ ? epoch_->epoch : first_epoch_; }
+  Instant assigned_at() const {
+    return target_epoch_ ? target_epoch_->computed_at.value_or(Instant::min()) : Instant::min();
+  }
   std::int32_t assignment_epoch() const { return target_epoch_ ? target_epoch_->epoch : first_epoch_; }
   const std::map<MemberId, ConsumerMember>& members() const { return members_; }
   const ConsumerMember* member(const MemberId& id) const;

@@ -386,17 +386,21 @@ class ChainAnalysis {
   void refine_assignment(const Wait& wait) {
     const PartitionRegistration* partition = analyzer_.index.registration(
         analyzer_.facts.groups[static_cast<std::size_t>(wait.group)].offsets_partition, at_);
-    if (fault_ != nullptr || partition == nullptr || until_ - at_ <= 2 * Duration{wait.limit}) return;
-    for (std::size_t id = 0; id < analyzer_.facts.impairments.size(); ++id) {
-      const Impairment& fault = analyzer_.facts.impairments[id];
-      const Instant went_back = fault.value < Duration{} ? fault.begin.at : fault.end.at;
-      if (fault.kind != ImpairmentKind::wrong_clock ||
-          analyzer_.index.host_fact(fault.host).broker != partition->leader || went_back > at_ ||
-          at_ - went_back >= std::chrono::abs(fault.value))
-        continue;
-      explanation_ = {.cause = Cause::assignment_waits_for_wall_clock, .reasons = {{"reason.wall-clock"}}};
-      return analyzer_.cite(explanation_, id);
-    }
+    if (wait.observed == 0 || partition == nullptr || until_ - at_ <= 2 * Duration{wait.limit}) return;
+    // Each replica may have been the coordinator, and the time of an assignment outlives a failover.
+    const auto& replicas = partition->replicas;
+    std::vector<std::size_t> clocks;
+    for (std::size_t id = 0; id < analyzer_.facts.impairments.size(); ++id)
+      if (const Impairment& fault = analyzer_.facts.impairments[id];
+          fault.kind == ImpairmentKind::wrong_clock && fault.begin.at <= at_ &&
+          std::count(replicas.begin(), replicas.end(), analyzer_.index.host_fact(fault.host).broker) > 0)
+        clocks.push_back(id);
+    if (clocks.empty()) return;
+    const auto own = std::find_if(clocks.rbegin(), clocks.rend(), [&](std::size_t id) {
+      return analyzer_.index.host_fact(analyzer_.facts.impairments[id].host).broker == partition->leader;
+    });
+    explanation_ = {.cause = Cause::assignment_waits_for_wall_clock, .reasons = {{"reason.wall-clock"}}};
+    analyzer_.cite(explanation_, own == clocks.rend() ? clocks.back() : *own);
   }
 
   void refine_rejection(const Wait& wait) {

@@ -29,9 +29,10 @@ void PageOutput::write(const std::string& html) const {
   std::error_code error;
   if (fs::exists(file_, error) && !fs::is_regular_file(file_, error)) return write_file(file_, html);  // a pipe
   const fs::path target = fs::is_symlink(file_, error) ? fs::canonical(file_) : file_;
-  const fs::path temporary = target.parent_path() / ("." + target.filename().string() + ".new");
+  const fs::path temporary = target.parent_path() / (".kafkasim-" + target.filename().string().substr(0, 200));
   try {
     write_file(temporary, html);
+    if (fs::exists(target, error)) fs::permissions(temporary, fs::status(target).permissions());
     fs::rename(temporary, target);
   } catch (...) {
     fs::remove(temporary, error);

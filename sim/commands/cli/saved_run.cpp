@@ -10,6 +10,7 @@
 #include "sim/common/util/json_writer.hpp"
 #include "sim/common/util/output_error.hpp"
 #include "sim/common/util/version.hpp"
+#include "sim/present/files/result_directory.hpp"
 #include "sim/scenario/reader/saved_scenario.hpp"
 
 namespace kafkasim::sim {
@@ -46,7 +47,8 @@ SavedRun save_scenarios(const RunOptions& options, const std::vector<std::string
       fs::create_directories((folder / subfolder / file.name).parent_path());
       write_file(folder / subfolder / file.name, file.copy_of.empty() ? file.text : read_file(file.copy_of));
       saved.written.push_back((subfolder / file.name).string());
-      saved.inputs.emplace_back(file.copy_of.empty() ? options.files[i] : file.copy_of);
+      // A replay cannot change its scenario, so the saved copy remains a file of the result.
+      if (options.journal.empty()) saved.inputs.emplace_back(file.copy_of.empty() ? options.files[i] : file.copy_of);
     }
     saved.files.push_back((subfolder / files.front().name).string());
     saved.sets = std::move(sets);
@@ -86,6 +88,7 @@ RunOptions with_saved_run(RunOptions options, const Terminal& terminal) {
                                       [&](const std::string& file) { return fs::is_directory(file, error); });
   if (directory == options.files.end()) return options;
   const std::string from = *directory;
+  ResultDirectory::recover(from);
   const JsonValue document = read_json(fs::path{from} / kRunFile);
   const std::vector<std::string> names = document["files"].strings();
   if (names.empty())

@@ -70,23 +70,35 @@ ScenarioPtr load_served(RunOptions& run, const Terminal& terminal, std::vector<s
   return scenario;
 }
 
-// The scenario is saved before the run, so that the journal can be replayed even if this process is killed.
-fs::path prepare_directory(const RunOptions& run, const std::vector<std::string>& texts, const Terminal& terminal) {
-  if (run.out.empty()) return {};
-  fs::path journal = fs::path{run.out} / kJournalFile;
-  wire::JournalFile::check_replaceable(journal);
-  ResultDirectory directory{run.out};
-  SavedRun saved = save_scenarios(run, texts, directory.path());
-  saved.has_journal = true;
-  directory.set_inputs(saved.inputs);
-  save_run(run, saved, {}, directory.path());
-  saved.written.emplace_back("run.json");
-  directory.check_conflicts(saved.written);
-  directory.publish();
-  if (!run.quiet)
-    terminal.err << "kafkasim: " << printable_line(say("serve.journal", {{"file", journal.string()}})) << "\n";
-  return journal;
-}
+// The directory of `--out`. Its earlier content stays until the new run has an input.
+class Recording {
+ public:
+  Recording(const RunOptions& run, const std::vector<std::string>& texts)
+      : journal_{fs::path{run.out} / kJournalFile}, directory_{run.out} {
+    wire::JournalFile::check_replaceable(journal_);
+    SavedRun saved = save_scenarios(run, texts, directory_.path());
+    saved.has_journal = true;
+    directory_.set_inputs(saved.inputs);
+    save_run(run, saved, {}, directory_.path());
+    saved.written.emplace_back("run.json");
+    directory_.check_conflicts(saved.written);
+  }
+
+  const fs::path& journal() const { return journal_; }
+  const ResultDirectory& directory() const { return directory_; }
+
+  // The scenario is published with the header, so that the journal can be replayed even if this process is killed.
+  void begin(const std::string& header) {
+    const fs::path staged = directory_.unlisted_file(kJournalFile);
+    write_file(staged, header);
+    fs::permissions(staged, fs::perms::owner_read | fs::perms::owner_write);  // it holds the user's records
+    directory_.publish();
+  }
+
+ private:
+  fs::path journal_;
+  ResultDirectory directory_;
+};
 
 ScenarioPtr load_told(const RunOptions& run, const std::string& text, const std::vector<std::string>& told,
                       std::string& problem) {
@@ -126,8 +138,26 @@ int serve_command(const ServeOptions& options, const Terminal& terminal) {
       throw OutputError{
           use.place.file + ":" + std::to_string(use.place.line) + ": '" + std::string{use.name->name} +
           "' cannot be known from requests; let the application list its records, and add --witness FILE"};
-  const wire::SessionHooks hooks{[&] { return prepare_directory(run, texts, terminal); },
-                                 [&](const std::vector<std::string>& told, std::string& problem) {
+  std::optional<Recording> recording;
+  if (!run.out.empty()) recording.emplace(run, texts);
+  const auto tell = [&](const char* id) {
+    terminal.err << "kafkasim: " << printable_line(say(id, {{"file", recording->journal().string()}})) << "\n";
+  };
+  if (recording && !run.quiet) tell("serve.journal");
+  const auto begin_journal = [&](const std::string& header, bool is_empty) {
+    if (recording && is_empty && (fs::exists(recording->journal()) || recording->directory().has_result())) {
+      tell("serve.journal-kept");
+      recording.reset();
+      run.out.clear();
+    }
+    if (!recording) return fs::path{};
+    recording->begin(header);
+    if (const fs::path& earlier = recording->directory().recording_folder(); !earlier.empty())
+      terminal.err << printable_line(say("run.out.recording", {{"directory", run.out}, {"target", earlier.string()}}))
+                   << "\n";
+    return recording->journal();
+  };
+  const wire::SessionHooks hooks{begin_journal, [&](const std::vector<std::string>& told, std::string& problem) {
                                    return load_told(run, texts.front(), told, problem);
                                  }};
   try {

@@ -14,6 +14,7 @@
 #include "sim/common/util/files.hpp"
 #include "sim/common/util/output_error.hpp"
 #include "sim/common/util/run_limits.hpp"
+#include "sim/present/files/result_directory.hpp"
 #include "sim/run/kernel/fingerprint.hpp"
 
 namespace kafkasim::sim {
@@ -67,6 +68,7 @@ SweepDirectory::Lock::~Lock() {
 SweepDirectory::SweepDirectory(fs::path path, const SweepDefinition& sweep, const std::vector<SweepInput>& inputs)
     : path_{std::move(path)}, sweep_{sweep}, inputs_{inputs} {
   if (!is_present(path_)) fs::create_directories(path_);
+  ResultDirectory::recover(path_);
   lock_.descriptor = open(path_.c_str(), O_RDONLY | O_DIRECTORY | O_CLOEXEC);
   if (lock_.descriptor < 0) throw OutputError{path_.string() + ": cannot open the directory: " + std::strerror(errno)};
   // Some network file systems have no locks. The sweep then runs without one.
@@ -77,7 +79,8 @@ SweepDirectory::SweepDirectory(fs::path path, const SweepDefinition& sweep, cons
 
 void SweepDirectory::check(const fs::path& path, const SweepDefinition& sweep, const std::vector<SweepInput>& inputs) {
   const std::string advice = "; choose another directory for --out";
-  if (is_present(path / "result.json")) throw OutputError{path.string() + ": has the result of a run" + advice};
+  if (is_present(path / "result.json") || is_present(path / "run.json"))
+    throw OutputError{path.string() + ": has the result of a run" + advice};
   const auto refuse = [&](const std::string& name) {
     throw OutputError{(path / name).string() +
                       ": kafkasim did not write this file, or it was changed since; move it, " +

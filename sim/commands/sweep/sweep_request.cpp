@@ -129,9 +129,12 @@ class RequestReader {
       names.push_back(axis.name);
       if (axis.name != path) continue;
       const std::optional<UnitNumber> quantity = read_unit_number(text);
+      const Read<bool> truth = read_boolean(text);
       std::vector<std::string> values;
       for (const SweepValue& value : axis.values) {
-        if (value.text == text || (quantity && value.number == quantity->number())) {
+        if (value.text == text ||
+            (truth.ok() && read_boolean(value.text).ok() && read_boolean(value.text).value == truth.value) ||
+            (quantity && value.number == quantity->number())) {
           sweep_.baseline[i] = values.size();
           return "";
         }

@@ -63,6 +63,7 @@ constexpr Template kCommandTemplates[] = {
     {"run.report.written", "HTML report: {file}"},
     {"run.report.truncated", "the HTML report shows the first {shown} of {runs} runs"},
     {"run.out.moved", "{directory}: the results of an earlier kafkasim release were moved to {target}"},
+    {"run.out.recording", "{directory}: the earlier recording is now in {target}"},
     {"run.out.replaced", "{directory}: replaced the results that another run wrote there in the meantime"},
     {"run.out.kept-file", "{directory}: kept {file} from the earlier run, because it was modified afterwards"},
     {"run.stopped.no-directory", "nothing was saved (--out DIR saves the finished runs)"},

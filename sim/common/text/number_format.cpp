@@ -129,7 +129,7 @@ std::string printable(std::string_view text) {
                        (value >= 0x2066 && value <= 0x2069);
     if (value == '\t')
       result += ' ';
-    else if (turns)
+    else if (turns || value == 0xFFFE || value == 0xFFFF)  // XML cannot hold the last two
       code("\\u", 4, value);
     else if ((value < 0x20 && value != '\n') || (value >= 0x7F && value < 0xA0))
       code("\\x", 2, value);

@@ -22,6 +22,7 @@ namespace fs = std::filesystem;
 // The prefix of a staging folder, and the name that the folder gets while its files are moved into place.
 constexpr std::string_view kStagingPrefix = ".kafkasim-run-";
 constexpr const char* kReady = ".kafkasim-ready";
+constexpr const char* kJournal = "journal";
 constexpr const char* kResult = "result.json";
 
 [[noreturn]] void throw_output_error(const fs::path& path, const std::string& problem, const std::string& reason) {
@@ -80,6 +81,9 @@ void install(const fs::path& directory) {
     fs::create_directories((directory / path).parent_path());
     fs::rename(ready / path, directory / path);
   }
+  for (const fs::directory_entry& unlisted : std::vector<fs::directory_entry>{fs::directory_iterator{ready}, {}})
+    if (unlisted.is_regular_file() && unlisted.path().filename() != FileList::kName)
+      fs::rename(unlisted, directory / unlisted.path().filename());
   fs::rename(ready / FileList::kName, directory / FileList::kName);
   fs::remove_all(ready, error);
 }
@@ -151,6 +155,14 @@ ResultDirectory::~ResultDirectory() {
   for (const fs::path& created : created_) fs::remove(created, ignored);
 }
 
+void ResultDirectory::recover(const fs::path& directory) {
+  if (std::error_code error; !fs::exists(directory / kReady, error)) return;
+  if (access(directory.c_str(), W_OK) != 0)
+    throw_output_error(directory, "a command was killed while it wrote this result",
+                       "repeat this command with the permission to write there, which completes the result");
+  const ResultDirectory opened{directory};  // the constructor completes the installation
+}
+
 // Removes the staging folders of killed processes, and completes an interrupted install(). The caller holds the lock.
 void ResultDirectory::clean_up() const {
   std::vector<fs::path> leftovers;
@@ -188,6 +200,8 @@ FileList ResultDirectory::with_hashes(const std::vector<std::string>& files) con
 }
 
 void ResultDirectory::check_conflicts(const std::vector<std::string>& files) const {
+  if (std::count(files.begin(), files.end(), "run.json") > 0 && read_json(directory_ / "sweep.json")["format_version"])
+    throw_output_error(directory_, "cannot write results there", "it has a sweep; choose another directory for --out");
   require_no_conflicts(directory_, listed(), with_hashes(files), legacy_files(directory_));
 }
 
@@ -211,7 +225,7 @@ FileList ResultDirectory::staged() const {
     INVARIANT(path.find('\n') == std::string::npos, "names of result files have no line break");
     if (entry.is_directory())
       list.folders.insert(path);
-    else
+    else if (path != unlisted_)
       list.files[path] = hash_of(entry.path());
   }
   return list;
@@ -232,6 +246,7 @@ void ResultDirectory::move_into_place(bool replace) {
     throw OutputError{std::string{conflict.what()} + "\n  the new result is in " + kept.string()};
   }
   if (replace) {
+    keep_recording();
     const auto result = old.files.find(kResult);
     replaced_another_ = result != old.files.end() && result->second != initial_result_hash_;
     for (const auto& [path, hash] : old.files)
@@ -269,6 +284,25 @@ void ResultDirectory::move_into_place(bool replace) {
   fs::rename(staging_, directory_ / kReady);
   published_ = true;
   install(directory_);
+  if (!recording_folder_.empty() && !read_json(directory_ / "run.json")["journal"]) fs::remove(directory_ / kJournal);
+}
+
+// A recording of `serve` cannot be made again, so a copy with its scenario stays. The caller holds the lock.
+void ResultDirectory::keep_recording() {
+  const fs::path journal = directory_ / kJournal, copy = staging_ / ".recording";
+  std::error_code error;
+  const auto is_journal = [&](const fs::path& input) { return fs::equivalent(journal, input, error); };
+  if (!read_json(directory_ / "run.json")["journal"] || !fs::is_regular_file(journal, error) ||
+      std::any_of(inputs_.begin(), inputs_.end(), is_journal))
+    return;
+  fs::create_directory(copy);
+  fs::copy(directory_ / "run.json", copy);
+  if (fs::exists(directory_ / "scenario"))
+    fs::copy(directory_ / "scenario", copy / "scenario", fs::copy_options::recursive);
+  fs::create_hard_link(journal, copy / kJournal, error);
+  if (error) fs::copy(journal, copy);
+  recording_folder_ = unused_name(directory_, "earlier");
+  fs::rename(copy, recording_folder_);
 }
 
 void ResultDirectory::move_legacy_files(const FileList& next, bool move_all) {

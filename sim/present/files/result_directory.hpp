@@ -23,10 +23,16 @@ class ResultDirectory {
   ResultDirectory& operator=(const ResultDirectory&) = delete;
   ~ResultDirectory();
 
+  /// Completes the result of a process that was killed while it moved its files into place. Call it before reading DIR.
+  static void recover(const std::filesystem::path& directory);
+
   /// The staging folder, to which the caller writes the new files.
   const std::filesystem::path& path() const { return staging_; }
   /// Creates a folder below the staging folder, including its parents, and returns its path.
   std::filesystem::path folder(const std::filesystem::path& relative) const;
+  /// Returns the path in the staging folder for a file that grows later, so that it has no hash. It is moved into place
+  /// with the others, and replaces any file of its name.
+  std::filesystem::path unlisted_file(const std::string& name) { return staging_ / (unlisted_ = name); }
   /// Names the files that the run reads. They are kept even if an earlier run wrote them.
   void set_inputs(std::vector<std::filesystem::path> inputs) { inputs_ = std::move(inputs); }
   /// Throws OutputError if one of `files` (relative paths) would overwrite a file that kafkasim did not write or that
@@ -44,6 +50,8 @@ class ResultDirectory {
   /// The folder in DIR to which the files of release 0.1.0 were moved, or an empty path if there were none. These files
   /// have no hashes and may have been modified, so they are not deleted.
   const std::filesystem::path& legacy_folder() const { return legacy_folder_; }
+  /// After publish(): the folder in DIR that now has the earlier recording of `serve`, or an empty path.
+  const std::filesystem::path& recording_folder() const { return recording_folder_; }
   /// After publish(): the files of the earlier result that were kept because they were modified, relative to DIR.
   const std::vector<std::string>& kept() const { return kept_; }
   /// After publish(): whether it replaced a result that another process wrote after this object was created.
@@ -59,14 +67,16 @@ class ResultDirectory {
   FileList with_hashes(const std::vector<std::string>& files) const;
   FileList listed() const;
   FileList staged() const;
+  void keep_recording();
   void move_legacy_files(const FileList& next, bool move_all);
 
-  std::filesystem::path directory_, staging_, legacy_folder_;
+  std::filesystem::path directory_, staging_, legacy_folder_, recording_folder_;
   std::vector<std::filesystem::path> inputs_;
   std::vector<std::filesystem::path>
       created_;                         // DIR and those of its parents that this object created, innermost first
   std::unique_ptr<Lock> staging_lock_;  // shows other processes that the staging folder is in use
   std::vector<std::string> kept_;
+  std::string unlisted_;
   std::string initial_result_hash_;  // hash of the result.json that DIR had at the start
   bool replaced_another_ = false;
   bool has_result_ = false;

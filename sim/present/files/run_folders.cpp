@@ -4,6 +4,7 @@
 
 #include "sim/common/util/files.hpp"
 #include "sim/common/util/json_value.hpp"
+#include "sim/present/files/result_directory.hpp"
 
 namespace kafkasim::sim {
 namespace {
@@ -27,6 +28,7 @@ std::vector<std::string> named_runs(const fs::path& directory) {
 
 void find_runs(const fs::path& directory, const fs::path& relative, int depth, std::vector<std::string>& found) {
   const fs::path current = relative.empty() ? directory : directory / relative;
+  ResultDirectory::recover(current);
   if (const std::vector<std::string> named = named_runs(current); !named.empty()) {
     for (const std::string& run : named) found.push_back(run.empty() ? relative.string() : (relative / run).string());
     return;

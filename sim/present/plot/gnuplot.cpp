@@ -41,6 +41,17 @@ int run_gnuplot(const fs::path& folder, const std::string& script, const std::st
   return WIFEXITED(status) ? WEXITSTATUS(status) : 128;
 }
 
+// gnuplot copies "&#x" and "]]>" into an SVG file, where they are markup. The data files have them in the octal form of
+// gnuplot_field(), and this function replaces one character of each with its character reference.
+std::string without_markup(std::string text) {
+  using Replacement = std::pair<std::string_view, std::string_view>;
+  for (const auto& [from, to] : {Replacement{R"(\046\043x)", R"(\046\043x26\073\043x)"},
+                                 Replacement{R"(\135\135\076)", R"(\135\135\046\043x3e\073)"}})
+    for (std::size_t at = text.find(from); at != std::string::npos; at = text.find(from, at + to.size()))
+      text.replace(at, from.size(), to);
+  return text;
+}
+
 bool is_complete_image(const fs::path& image, const std::string& format) {
   std::error_code error;
   if (!fs::is_regular_file(image, error)) return false;
@@ -63,7 +74,7 @@ bool is_complete_image(const fs::path& image, const std::string& format) {
 void draw(const Plot& plot, const std::string& format, const Glyphs& glyphs, const fs::path& scripts,
           const fs::path& work, const fs::path& file) {
   for (const auto& [name, text] : plot.data_files)
-    write_file(work / name, format == "png" ? glyphs.drawable(text) : text);
+    write_file(work / name, format == "png" ? glyphs.drawable(text) : without_markup(text));
   const std::string& script = plot.script.empty() ? plot.name : plot.script;
   const int status = run_gnuplot(work, (scripts / (script + ".gp")).string(), format, scripts.string());
   if (status == kNotFound) throw OutputError{"gnuplot is not installed, or not on the PATH"};

@@ -61,8 +61,8 @@ enum class WaitKind : std::uint8_t {
                       // retrying_record, between_polls, listener, committing, coordinator
   heartbeat,          // group, host, limit: heartbeat.interval.ms. It polls and has not heard of the rebalance.
   // The consumer protocol has the next four states in place of `rejoin`, `heartbeat` and `initial_delay`.
-  target_assignment,  // group, limit: the heartbeat interval. The group epoch is ahead of the target assignment
-                      // -> coordinator
+  target_assignment,  // group, limit: the heartbeat interval. The group epoch is ahead of the target assignment.
+                      // observed: 1 if the coordinator's clock is before the last assignment -> coordinator
   member_heartbeat,   // group, host, limit: the heartbeat interval. Its next heartbeat will change its assignment.
   revocation,         // group, host: it has to revoke partitions and acknowledge that -> as for `rejoin`
   reconciliation,     // group, host: it has to take over an assignment that it has received -> as for `rejoin`
@@ -140,8 +140,8 @@ enum class WaitKind : std::uint8_t {
   damaged_log,        // host: a broker, partition. A fetch has reached invalid bytes in its log -> impaired
 
   // Share groups. Their `consume` stands for the records that are not complete, and follows the first of them.
-  share_joining,      // group, partition, limit: the heartbeat interval. The group has not assigned the partition yet
-                      // -> an outage or replication of __consumer_offsets
+  share_joining,      // group, partition, limit: the heartbeat interval. The group has not assigned the partition yet.
+                      // observed: as for target_assignment -> an outage or replication of __consumer_offsets
   share_session,      // group, host, limit: the session timeout. The partition is assigned only to members that are
                       // gone, frozen or unreachable -> impaired
   share_state,        // group, partition: of __share_group_state, which the leader has to read or write

@@ -96,8 +96,8 @@ bool varies(const Term& term) {
 class Compiler {
  public:
   /// `shown`: a value is wanted, no condition.
-  Compiler(const Scenario& scenario, std::vector<ParseError>& warnings, bool shown)
-      : scenario_{scenario}, warnings_{warnings}, shown_{shown} {}
+  Compiler(const Scenario& scenario, const Place& place, std::vector<ParseError>& warnings, bool shown)
+      : scenario_{scenario}, place_{place}, warnings_{warnings}, shown_{shown} {}
 
   CompiledLine compile(const Line& line) {
     CompiledLine result;
@@ -217,6 +217,7 @@ class Compiler {
       if (!bound) throw Mistake{error};
       made.name = std::move(*bound);
       made.key = call_key(from);
+      made.name.origin = place_.file + ":" + std::to_string(place_.line) + ": " + made.key;
       if (from.text == "anomalies") check_anomaly(made.name.subject.word, from.column);
     }
     const bool counts = from.kind != Expression::Kind::list;  // differences, products and functions want measures
@@ -228,6 +229,7 @@ class Compiler {
   }
 
   const Scenario& scenario_;
+  const Place& place_;
   std::vector<ParseError>& warnings_;
   bool shown_;
 };
@@ -255,7 +257,7 @@ Condition compiled(const std::string& text, const Place& place, const Scenario& 
   if (line) {
     try {
       std::vector<ParseError> warnings;
-      auto made = std::make_shared<CompiledLine>(Compiler{scenario, warnings, shown}.compile(*line));
+      auto made = std::make_shared<CompiledLine>(Compiler{scenario, place, warnings, shown}.compile(*line));
       made->place = place;
       for (const ParseError& warning : warnings) report(Diagnostic::Severity::warning, warning);
       if (!in_timeline || !made->final) return Condition{std::move(made)};

@@ -426,11 +426,13 @@ Outcome evaluate_line(const CompiledLine& line, const View& view, const Verdict*
 std::vector<Shown> evaluate_shown(const View& view, const Verdict& verdict) {
   std::vector<Shown> values;
   std::vector<Diagnostic> none;
+  std::int64_t stored = 0;
   for (const ShowLine& line : view.scenario().show) {
     const Condition condition = compile_shown(line, view.scenario(), none);
     Shown& shown = values.emplace_back();
     if (!condition.line()) continue;
     shown.text = Evaluator{view, &verdict}.shown(*condition.line(), &shown.value);
+    count_stored(shown.value, line.place.file + ":" + std::to_string(line.place.line), stored);
     shown.dimension = dimension_of(condition.line()->test.left);
   }
   return values;

@@ -40,9 +40,16 @@ MetricHistory watch_metrics(const std::vector<Condition>& lines) {
 void record_changes(MetricHistory& history, const View& view) {
   if (!history.watched) return;
   const Domains touched = view.touched();
-  for (std::size_t i = 0; i < history.series.size(); ++i)
-    if ((touched & history.watched->names[i].name->domains) != 0)
-      history.series[i].set(view.now(), history.watched->names[i].evaluate(view, nullptr));
+  for (std::size_t i = 0; i < history.series.size(); ++i) {
+    const BoundName& watched = history.watched->names[i];
+    if ((touched & watched.name->domains) == 0) continue;
+    Series& series = history.series[i];
+    const std::size_t steps = series.steps().size();
+    series.set(view.now(), watched.evaluate(view, nullptr));
+    if (series.steps().size() > steps &&
+        (watched.name->past == Past::records || watched.name->past == Past::deliveries))
+      count_stored(series.steps().back().second, watched.origin, history.stored_items);
+  }
 }
 
 void record_growth(MetricHistory& history, const World& world) {

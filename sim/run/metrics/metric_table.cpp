@@ -2,11 +2,13 @@
 
 #include <algorithm>
 
+#include "sim/common/util/output_error.hpp"
 #include "sim/run/history/history.hpp"
 #include "sim/run/metrics/metrics_outside.hpp"
 #include "sim/run/progress/lag_sum.hpp"
 #include "sim/run/world/host.hpp"
 #include "sim/run/world/producer_driver.hpp"
+#include "sim/scenario/model/limits.hpp"
 
 namespace kafkasim::sim {
 
@@ -97,10 +99,36 @@ Value per_second(std::int64_t records, Instant from, Instant to) {
   return to > from ? Value::ratio(records * 1'000'000'000, nanoseconds(to - from)) : Value::none();
 }
 
+static void require_short(std::size_t items) {
+  require_within(InputLimit::list_items, static_cast<std::int64_t>(items), {});
+}
+
+Value BoundName::evaluate(const View& view, const Verdict* verdict) const {
+  try {
+    return name->evaluate({view, subject, verdict});
+  } catch (const InputTooLarge&) {
+    throw OutputError{origin + ": " + limit_problem(InputLimit::list_items)};
+  }
+}
+
+void count_stored(const Value& value, const std::string& origin, std::int64_t& stored) {
+  stored += std::ssize(value.items);
+  for (const Value& item : value.items) stored += std::ssize(item.items);
+  if (stored > limit_of(InputLimit::stored_items))
+    throw OutputError{origin + ": " + limit_problem(InputLimit::stored_items)};
+}
+
+void append_item(std::vector<Value>& list, Value item) {
+  require_short(list.size() + 1);
+  list.push_back(std::move(item));
+}
+
 Value per_partition(const Asked& asked, Value (*one)(const Asked&, TopicPartition)) {
   if (asked.subject.partition >= 0) return one(asked, partitions_of(asked).front());
   std::vector<Value> list;
-  for (const TopicPartition tp : partitions_of(asked)) list.push_back(one(asked, tp));
+  std::size_t items = 0;
+  for (const TopicPartition tp : partitions_of(asked))
+    require_short(items += list.emplace_back(one(asked, tp)).items.size());
   return Value::list(std::move(list));
 }
 

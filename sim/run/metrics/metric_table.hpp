@@ -120,7 +120,9 @@ std::string_view kind_of(const Name& row);
 struct BoundName {
   const Name* name = nullptr;
   Subject subject;
-  Value evaluate(const View& view, const Verdict* verdict) const { return name->evaluate({view, subject, verdict}); }
+  std::string origin{};  // the file, the line and the text, for errors
+  /// Throws OutputError if the value exceeds InputLimit::list_items.
+  Value evaluate(const View& view, const Verdict* verdict) const;
 };
 
 /// Looks the arguments up; on failure nothing and an error (column of the argument).
@@ -142,6 +144,10 @@ std::vector<HostIndex> producers_of(const Asked& asked);
 std::int64_t records_not_taken(const View& view, HostIndex producer);
 /// Records per second between two instants; none when no time passed.
 Value per_second(std::int64_t records, Instant from, Instant to);
+/// Adds the items of a value that the run keeps to `stored`. Throws OutputError above InputLimit::stored_items.
+void count_stored(const Value& value, const std::string& origin, std::int64_t& stored);
+/// Appends to a list that grows with the records of a run.
+void append_item(std::vector<Value>& list, Value item);
 /// One value for a partition, a list for a topic.
 Value per_partition(const Asked& asked, Value (*one)(const Asked&, TopicPartition));
 /// The value of a producer's record as it prints: as given ("a"; a tombstone: none), or "checkout#17".

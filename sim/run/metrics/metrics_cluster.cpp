@@ -75,8 +75,8 @@ Value epochs(const Asked&, const core::Log& log) {
 Value batches(const Asked&, const core::Log& log) {
   std::vector<Value> list;
   for (const Batch& batch : log.batches())
-    list.push_back(Value::list({Value::integer(batch.base_offset.value()), Value::integer(batch.last_offset().value()),
-                                Value::integer(batch.record_count)}));
+    append_item(list, Value::list({Value::integer(batch.base_offset.value()),
+                                   Value::integer(batch.last_offset().value()), Value::integer(batch.record_count)}));
   return Value::list(std::move(list));
 }
 template <class Use>
@@ -93,7 +93,7 @@ Value values(const Asked& asked, const core::Log& log) {
     const auto host = history.producer_of(batch.payload);
     each_record(batch, [&](std::int32_t delta) {
       const bool known = payload != nullptr && host;
-      list.push_back(known ? value_of(asked.view, *host, History::record(*payload, delta).first) : Value::none());
+      append_item(list, known ? value_of(asked.view, *host, History::record(*payload, delta).first) : Value::none());
     });
   }
   return Value::list(std::move(list));
@@ -102,7 +102,7 @@ Value offsets(const Asked&, const core::Log& log) {
   std::vector<Value> list;
   for (const Batch& batch : log.batches())
     each_record(batch,
-                [&](std::int32_t delta) { list.push_back(Value::integer((batch.base_offset + delta).value())); });
+                [&](std::int32_t delta) { append_item(list, Value::integer((batch.base_offset + delta).value())); });
   return Value::list(std::move(list));
 }
 
@@ -111,7 +111,7 @@ Value segment_count(const Asked&, const core::Log& log) {
   const auto& all = log.segments();
   for (std::size_t i = 0; i < all.size(); ++i) {
     const std::int64_t end = i + 1 < all.size() ? all[i + 1].position : log.end_position();
-    list.push_back(Value::list({Value::integer(all[i].base.value()), Value::integer(end - all[i].position)}));
+    append_item(list, Value::list({Value::integer(all[i].base.value()), Value::integer(end - all[i].position)}));
   }
   return Value::list(std::move(list));
 }
@@ -214,7 +214,7 @@ Value differing(const Asked& asked) {
         const bool differ = log->config().compacts ? a != nullptr && b != nullptr && !same_origin(*a, *b)
                                                    : (a == nullptr) != (b == nullptr) || (a != nullptr && !(*a == *b));
         if (differ) {
-          list.push_back(Value::integer(o));
+          append_item(list, Value::integer(o));
           break;
         }
       }

@@ -82,9 +82,9 @@ Value error_headers(const Asked& asked) {
       for (const OffsetRun& run : batch.runs())
         for (std::int32_t delta = run.first; delta < run.end(); ++delta)
           if (const RecordOrigin* origin = forwarded_origin(asked.view, batch, delta))
-            records.push_back(Value::list({Value::word(asked.view.names().name(origin->partition)),
-                                           Value::integer(origin->offset.value()), Value::integer(origin->failures),
-                                           Value::word("ListenerExecutionFailedException")}));
+            append_item(records, Value::list({Value::word(asked.view.names().name(origin->partition)),
+                                              Value::integer(origin->offset.value()), Value::integer(origin->failures),
+                                              Value::word("ListenerExecutionFailedException")}));
   }
   return Value::list(std::move(records));
 }

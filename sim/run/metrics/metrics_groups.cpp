@@ -160,7 +160,7 @@ Value read(const Asked& asked) {
     const auto host = asked.view.history().producer_of(one.payload);
     if (payload == nullptr || !host) continue;
     for (std::int32_t i = 0; i < one.count; ++i)
-      values.push_back(value_of(asked.view, *host, History::record(*payload, one.skip + i).first));
+      append_item(values, value_of(asked.view, *host, History::record(*payload, one.skip + i).first));
   }
   return Value::list(std::move(values));
 }

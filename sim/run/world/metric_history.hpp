@@ -30,12 +30,13 @@ struct MetricHistory {
   Domains domains = 0;           // the parts of the state that can change a watched metric
   bool grows = false;            // a watched metric, such as an age, grows between events
   Instant grown_until = kStart;  // the time up to which that growth is recorded
+  std::int64_t stored_items = 0;  // in the series that list records
 
   template <std::same_as<MetricHistory> Self>  // a template, so that only the tests that compare compile it
   friend bool operator==(const Self& a, const Self& b) {
     return a.series == b.series && a.before_entries == b.before_entries && a.grown_until == b.grown_until;
   }
-  FIELDS(series, before_entries, grown_until)
+  FIELDS(series, before_entries, grown_until, stored_items)
   NOT_STATE(watched, domains, grows)  // they follow from the scenario
 };
 

@@ -5,6 +5,7 @@
 #include "sim/scenario/expression/expression.hpp"
 #include "sim/scenario/expression/expression_hints.hpp"
 #include "sim/scenario/expression/lexer.hpp"
+#include "sim/scenario/literals/number_parser.hpp"
 
 namespace kafkasim::sim {
 namespace {
@@ -152,8 +153,8 @@ class Parser {
     // A deleted value is written as null where records are spelt out.
     if (token.text == "none" || token.text == "null") return literal(Value::none(), token.column);
     if (token.text == "_") return literal(Value::anything(), token.column);
-    if (token.text == "true" || token.text == "false")
-      return literal(Value::boolean(token.text == "true"), token.column);
+    if (const Read<bool> truth = read_boolean(token.text); truth.ok())
+      return literal(Value::boolean(truth.value), token.column);
     return literal(Value::word(token.text), token.column);
   }
 

@@ -16,17 +16,23 @@ using Samples = std::vector<std::int64_t>;
 
 bool begins_number(std::string_view text) { return text.find_first_of("0123456789+-.") == 0; }
 
-/// Splits the file into rows. A field that begins with a quote can contain line breaks.
-std::vector<std::string_view> rows_of(std::string_view csv, char line_end) {
+constexpr std::string_view kSeparators = ",;\t";
+
+/// Splits the file into rows at LF, CR LF or CR. A field that begins with a quote can contain line breaks.
+std::vector<std::string_view> rows_of(std::string_view csv, std::string_view separators) {
   std::vector<std::string_view> rows;
   std::size_t begin = 0;
+  bool may_quote = true;  // at the start of a field, or after a closing quote
   for (std::size_t at = 0; at <= csv.size(); ++at) {
-    if (at == csv.size() || csv[at] == line_end) {
+    if (at == csv.size() || csv[at] == '\n' || csv[at] == '\r') {
       rows.push_back(csv.substr(begin, at - begin));
+      if (csv.substr(at).starts_with("\r\n")) ++at;
       begin = at + 1;
-    } else if (csv[at] == '"' && csv[begin] != '#' &&
-               (at == begin || std::string_view{",;\t\""}.find(csv[at - 1]) != std::string_view::npos)) {
+      may_quote = true;
+    } else if (csv[at] == '"' && may_quote && csv[begin] != '#') {
       if (const std::size_t close = csv.find('"', at + 1); close != std::string_view::npos) at = close;
+    } else {
+      may_quote = separators.find(csv[at]) != std::string_view::npos || (may_quote && csv[at] == ' ');
     }
   }
   return rows;
@@ -34,14 +40,13 @@ std::vector<std::string_view> rows_of(std::string_view csv, char line_end) {
 
 /// The separator is the character that ends the first value. Files with decimal commas use a semicolon or a tab.
 char separator_of(const std::vector<std::string_view>& rows) {
-  constexpr std::string_view kSeparators = ",;\t";
   char of_header = 0;
   for (const std::string_view row : rows) {
     if (row.starts_with('#')) continue;
     const bool quoted = row.starts_with('"');
     const std::size_t end = row.find_first_of(kSeparators, quoted ? row.find('"', 1) : 0);
     if (end == std::string_view::npos) continue;
-    const std::size_t other = row.find_first_of(";\t", end);
+    const std::size_t other = row.substr(0, row.find(",\"", end)).find_first_of(";\t", end);
     const char unless_comma = other == std::string_view::npos ? ',' : row[other];
     if (!begins_number(trimmed(row.substr(quoted ? 1 : 0)))) {
       of_header = unless_comma;
@@ -102,15 +107,12 @@ Read<Samples> read_samples(std::string_view csv, Quantity quantity) {
   if (csv.starts_with("\xef\xbb\xbf")) csv.remove_prefix(3);  // byte order mark
   if (csv.find('\0') != std::string_view::npos || find_invalid_utf8(csv) != std::string_view::npos)
     return unreadable<Samples>("is not UTF-8 text; save it as CSV in UTF-8");
-  const char line_end = csv.find('\n') == std::string_view::npos ? '\r' : '\n';
-  const std::vector<std::string_view> rows = rows_of(csv, line_end);
-  const char separator = separator_of(rows);
+  const char separator = separator_of(rows_of(csv, kSeparators));
+  const std::vector<std::string_view> rows = rows_of(csv, {&separator, 1});
   Samples samples;
   std::ptrdiff_t next_line = 1;
-  for (std::string_view line : rows) {
-    const std::ptrdiff_t number =
-        std::exchange(next_line, next_line + 1 + std::count(line.begin(), line.end(), line_end));
-    if (line.ends_with('\r')) line.remove_suffix(1);
+  for (const std::string_view line : rows) {
+    const std::ptrdiff_t number = std::exchange(next_line, next_line + 1 + std::count(line.begin(), line.end(), '\n'));
     SampleRow row = sample_row(line, separator);
     if (row.first.empty() || row.first.starts_with('#')) continue;
     if (samples.empty() && !begins_number(row.first)) continue;  // a header line

@@ -1,19 +1,10 @@
 #include "sim/scenario/model/limits.hpp"
 
 #include <limits>
-#include <string_view>
 
 namespace kafkasim::sim {
 
 namespace {
-
-struct LimitRow {
-  InputLimit limit;
-  std::int64_t max;
-  std::int64_t bytes;  // measured memory of one unit when a run starts
-  std::string_view description;
-  std::string_view advice;
-};
 
 constexpr std::array<LimitRow, kInputLimits> kLimitRows{{
     {InputLimit::variants, 10'000, 0, "variants", "split the file"},
@@ -25,6 +16,7 @@ constexpr std::array<LimitRow, kInputLimits> kLimitRows{{
      "simplify the pattern, or list the topics"},
     {InputLimit::startup_bytes, 850'000'000, 0, "bytes of memory (estimated) to start the run",
      "use fewer partitions, clients or preloaded batches"},
+    {InputLimit::brokers, 100, 0, "brokers, including those that the timeline adds", "start with fewer brokers"},
     {InputLimit::topics, 10'000, 0, "topics", ""},
     {InputLimit::partitions, 50'000, 0, "partitions in all topics", ""},
     {InputLimit::replicas, 150'000, 4'000, "partition replicas in all topics", ""},
@@ -57,6 +49,10 @@ constexpr std::array<LimitRow, kInputLimits> kLimitRows{{
      "Kafka stores sizes as 32-bit integers"},
     // A quarter of the range of Duration, as for a single duration.
     {InputLimit::summed_days, 26'687, 0, "days in durations that add up", "use shorter durations"},
+    {InputLimit::list_items, 1'000'000, 0, "items in the list of a metric",
+     "use a number such as log_end() or delivered()"},
+    {InputLimit::stored_items, 4'000'000, 0, "items in the lists of records that a run shows or keeps over time",
+     "use a number such as log_end() or delivered()"},
     {InputLimit::expression_length, 100'000, 0, "characters in an expression", ""},
     {InputLimit::expression_depth, 32, 0, "levels of nested brackets in an expression", ""},
     {InputLimit::expression_operators, 200, 0, "operators '-' and '*' in an expression", ""},
@@ -84,6 +80,8 @@ std::string with_separators(std::int64_t amount) {
 }
 
 }  // namespace
+
+std::span<const LimitRow> limit_rows() { return kLimitRows; }
 
 std::int64_t limit_of(InputLimit limit) { return kLimitRows[limit_index(limit)].max; }
 

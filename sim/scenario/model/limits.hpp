@@ -1,10 +1,12 @@
-// The limits on the size of a scenario. The table is in limits.cpp, and docs/limits.md lists it for users.
+// The limits on the size of a scenario. The table is in limits.cpp, and docs/limits.md is generated from it.
 #pragma once
 
 #include <array>
 #include <cstddef>
 #include <cstdint>
+#include <span>
 #include <string>
+#include <string_view>
 
 #include "sim/scenario/model/values.hpp"
 
@@ -19,6 +21,7 @@ enum class InputLimit : std::uint8_t {
   pattern_work,
   // Sums over one variant.
   startup_bytes,
+  brokers,
   topics,
   partitions,
   replicas,
@@ -42,6 +45,8 @@ enum class InputLimit : std::uint8_t {
   keys,
   record_bytes,
   summed_days,
+  list_items,
+  stored_items,
   expression_length,
   expression_depth,
   expression_operators,
@@ -50,6 +55,21 @@ enum class InputLimit : std::uint8_t {
   pattern_size,
 };
 inline constexpr std::size_t kInputLimits = static_cast<std::size_t>(InputLimit::pattern_size) + 1;
+
+struct LimitRow {
+  InputLimit limit;
+  std::int64_t max;
+  std::int64_t bytes;  // measured memory of one unit when a run starts
+  std::string_view description;
+  std::string_view advice;
+};
+
+std::span<const LimitRow> limit_rows();
+
+/// The network keeps a latency and a state for each pair of machines.
+inline constexpr std::int64_t kMachinePairBytes = 10;
+/// The description of a scenario has fixed sizes instead of sizeof, so that every platform accepts the same files.
+inline constexpr std::int64_t kClientSpecBytes = 1'500, kEntrySpecBytes = 4'000;
 
 /// The largest accepted amount.
 std::int64_t limit_of(InputLimit limit);

@@ -4,6 +4,7 @@
 #include <cstdint>
 #include <optional>
 
+#include "sim/scenario/literals/number_parser.hpp"
 #include "sim/scenario/schema/kafka_settings.hpp"
 #include "sim/scenario/schema/librdkafka_settings.hpp"
 #include "sim/scenario/schema/option_table.hpp"
@@ -224,7 +225,8 @@ bool is_foreign_setting(const Node* group, std::string_view path) {
   if (group == nullptr || config == std::string_view::npos) return false;
   const Node* share = group->find("share");
   const std::string_view name = path.substr(config + 7);
-  return share != nullptr && share->text == "true" ? is_refused_by_share_consumers(name) : name.starts_with("share.");
+  return share != nullptr && read_boolean(share->text).value ? is_refused_by_share_consumers(name)
+                                                             : name.starts_with("share.");
 }
 
 void describe_variants(std::vector<Scenario>& scenarios, const std::vector<Node>& trees,

@@ -27,8 +27,7 @@ std::int64_t estimated_bytes(const std::vector<std::string>& texts) {
   return static_cast<std::int64_t>(bytes);
 }
 
-// Fixed sizes instead of sizeof, so that every platform accepts the same files.
-constexpr std::int64_t kClientSpecBytes = 1'500, kEntrySpecBytes = 4'000, kListItemBytes = 64;
+constexpr std::int64_t kListItemBytes = 64;
 
 std::int64_t estimated_bytes(const RecordSelection& selection) {
   return estimated_bytes(selection.keys) + kListItemBytes * std::ssize(selection.places);
@@ -72,6 +71,16 @@ std::int64_t largest_parameter(const DistributionSpec& size) {
   return std::max({size.first, size.second, size.samples.empty() ? std::int64_t{0} : size.samples.back()});
 }
 
+/// The largest value that a setting has anywhere in the tree, or 0.
+std::int64_t largest_setting(const Node& node, std::string_view name) {
+  std::int64_t largest = 0;
+  for (const Node& item : node.items) largest = std::max(largest, largest_setting(item, name));
+  for (const Field& field : node.fields)
+    largest = std::max(largest,
+                       field.key == name ? read_integer(field.value.text).value : largest_setting(field.value, name));
+  return largest;
+}
+
 void require_days(std::int64_t nanos, const Place& place) {
   constexpr std::int64_t kDay = 86'400'000'000'000;
   require_within(InputLimit::summed_days, nanos / kDay, place);
@@ -90,6 +99,10 @@ class ScenarioCounter {
     for (const TopicSpec& spec : scenario_.automatic_topics) topic(spec);
     internal_topics();
     for (const Entry& entry : scenario_.timeline) topic_change(entry);
+    for (const TopicSpec& spec : scenario_.automatic_topics) create_automatically(spec.name, spec.place);
+    for (const Entry& entry : scenario_.timeline)
+      if (entry.is<verbs::Reassign>()) reassignment(entry.get<verbs::Reassign>(), entry.place);
+    for (const TopicSpec& spec : scenario_.topics) preload(spec);
     for (const ProducerSpec& spec : scenario_.producers) producer(spec);
     for (const GroupSpec& spec : scenario_.consumers) group(spec);
     for (const SenderSpec& sender : scenario_.senders) {
@@ -114,32 +127,39 @@ class ScenarioCounter {
     std::int64_t partitions = 0, factor = 1;
   };
 
-  /// The network keeps a latency and a state for each pair of machines.
   void machines(std::int64_t more, const Place& place) {
-    constexpr std::int64_t kPairBytes = 10;
-    usage_.add(InputLimit::startup_bytes, kPairBytes * more * (2 * machines_ + more), place);
+    usage_.add(InputLimit::startup_bytes, kMachinePairBytes * more * (2 * machines_ + more), place);
     machines_ += more;
   }
 
-  /// Raises the topic's partition count to `partitions`. A topic that exists keeps its replication factor.
+  /// Raises the topic's partition count and replication factor to at least these values.
   void grow(const std::string& name, std::int64_t partitions, std::int64_t factor, const Place& place) {
-    const std::int64_t possible = std::min<std::int64_t>(factor, scenario_.cluster.brokers);
-    const auto [found, fresh] = shapes_.try_emplace(name, Shape{0, std::max<std::int64_t>(1, possible)});
+    const auto [found, fresh] = shapes_.try_emplace(name);
     if (fresh) usage_.add(InputLimit::topics, 1, place);
-    Shape& shape = found->second;
-    const std::int64_t more = std::max<std::int64_t>(0, partitions - shape.partitions);
-    shape.partitions += more;
+    const Shape old = found->second;
+    const std::int64_t brokers = scenario_.cluster.brokers + std::ssize(scenario_.cluster.added_brokers);
+    const Shape shape{std::max(old.partitions, partitions), std::max(old.factor, std::min(factor, brokers))};
+    found->second = shape;
     require_within(InputLimit::topic_partitions, shape.partitions, place);
-    usage_.add(InputLimit::partitions, more, place);
-    usage_.add(InputLimit::replicas, more * shape.factor, place);
+    usage_.add(InputLimit::partitions, shape.partitions - old.partitions, place);
+    usage_.add(InputLimit::replicas, shape.partitions * shape.factor - old.partitions * old.factor, place);
   }
 
-  void topic(const TopicSpec& spec) {
-    grow(spec.name, spec.partitions, spec.replication_factor, spec.place);
+  void topic(const TopicSpec& spec) { grow(spec.name, spec.partitions, spec.replication_factor, spec.place); }
+
+  /// Any broker may create the topic, with the defaults that it has at that time.
+  void create_automatically(const std::string& name, const Place& place) {
+    if (!largest_defaults_)
+      largest_defaults_ = {largest_setting(root_, "num.partitions"),
+                           largest_setting(root_, "default.replication.factor")};
+    grow(name, largest_defaults_->partitions, largest_defaults_->factor, place);
+  }
+
+  void preload(const TopicSpec& spec) {
     if (!spec.preload) return;
     const PreloadSpec& preload = *spec.preload;
     const Place place = place_of_path(root_, {"topics", spec.name, "preload", "records"});
-    const std::int64_t replicas = std::int64_t{spec.partitions} * spec.replication_factor;
+    const std::int64_t replicas = spec.partitions * shapes_.at(spec.name).factor;
     const std::int64_t batches = (preload.records + preload.batch - 1) / preload.batch;
     usage_.add(InputLimit::preloaded_batches, capped_product(batches, replicas), place);
     if (preload.key.kind != KeySpec::Kind::none)
@@ -163,9 +183,22 @@ class ScenarioCounter {
   }
 
   void topic_change(const Entry& entry) {
-    if (!entry.is<verbs::CreateTopic, verbs::AddPartitions>()) return;
+    if (!entry.is<verbs::CreateTopic, verbs::AddPartitions, verbs::DeleteTopic>()) return;
     const TopicSpec& spec = entry.get<verbs::TopicRequest>().topic;
-    grow(spec.name, spec.partitions, spec.replication_factor, entry.place);
+    if (entry.is<verbs::DeleteTopic>()) return create_automatically(spec.name, entry.place);
+    if (entry.is<verbs::AddPartitions>()) extended_.insert(spec.name);
+    const bool keeps_factor = entry.is<verbs::AddPartitions>() && shapes_.contains(spec.name);
+    grow(spec.name, spec.partitions, keeps_factor ? 1 : spec.replication_factor, entry.place);
+  }
+
+  /// New partitions get as many replicas as the first partition of their topic has.
+  void reassignment(const verbs::Reassign& action, const Place& place) {
+    for (const AssignedPartition& target : action.partitions)
+      if (target.partition < 0 || (target.partition == 0 && extended_.contains(target.topic)))
+        grow(target.topic, 0, std::ssize(action.replicas), place);
+      else if (const auto found = shapes_.find(target.topic); found != shapes_.end())
+        usage_.add(InputLimit::replicas, std::max<std::int64_t>(0, std::ssize(action.replicas) - found->second.factor),
+                   place);
   }
 
   std::int64_t partitions_in(const std::vector<std::string>& names) const {
@@ -214,6 +247,7 @@ class ScenarioCounter {
     for (const MemberSpec& member : spec.members) members(member, 1, spec.place);
     usage_.add(InputLimit::client_partitions, std::ssize(spec.assign) * std::ssize(spec.members), spec.place);
     prototypes_.try_emplace(spec.name, &spec.prototype);
+    group_sizes_[spec.name] = std::ssize(spec.members);
   }
 
   /// The number of producer instances that an entry targets.
@@ -247,14 +281,18 @@ class ScenarioCounter {
 
   void timeline() {
     const Duration end = traffic_end();
+    for (const Entry& entry : scenario_.timeline)
+      if (entry.is<verbs::Join>()) join(entry);
     for (const Entry& entry : scenario_.timeline) {
       usage_.add(InputLimit::description_bytes, kEntrySpecBytes, entry.place);
       const std::int64_t times = repetitions_of(entry.when, end);
-      if (entry.is<verbs::Join>()) {
-        join(entry);  // a join has its own, lower limit on repetitions
-        continue;
-      }
+      if (entry.is<verbs::Join>()) continue;  // a join has its own, lower limit on repetitions
       if (entry.when.kind == When::Kind::every) usage_.add(InputLimit::repetitions, times, entry.place);
+      if (const auto* subscribe = entry.get_if<verbs::Subscribe>())
+        for (const Target& target : entry.targets)
+          usage_.add(InputLimit::client_partitions,
+                     partitions_in(subscribe->topics) * std::max<std::int64_t>(1, group_sizes_[target.name]),
+                     entry.place);
       if (entry.is<verbs::Rate>()) rate(entry.get<verbs::Rate>().to, instances_of(entry), entry.place);
       const auto* send = entry.get_if<verbs::SendRecords>();
       const std::int64_t records = capped_product(send == nullptr ? 0 : send->record_count(), instances_of(entry));
@@ -264,10 +302,13 @@ class ScenarioCounter {
   }
 
   void join(const Entry& entry) {
-    for (const Target& target : entry.targets)
-      if (const auto found = prototypes_.find(target.name); found != prototypes_.end())
-        members(entry.targets.size() == 1 ? entry.get<verbs::Join>().member : *found->second,
-                joining_members(entry, scenario_.duration), entry.place);
+    const int copies = joining_members(entry, scenario_.duration);
+    for (const Target& target : entry.targets) {
+      const auto found = prototypes_.find(target.name);
+      if (found == prototypes_.end()) continue;
+      require_within(InputLimit::group_members, group_sizes_[target.name] += copies, entry.place);
+      members(entry.targets.size() == 1 ? entry.get<verbs::Join>().member : *found->second, copies, entry.place);
+    }
   }
 
   const Context& context_;
@@ -277,6 +318,9 @@ class ScenarioCounter {
   std::int64_t machines_ = 0;
   std::map<std::string, Shape> shapes_;
   std::map<std::string, const MemberSpec*> prototypes_;
+  std::map<std::string, std::int64_t> group_sizes_;
+  std::set<std::string> extended_;  // the topics of `add_partitions`
+  std::optional<Shape> largest_defaults_;
   std::set<std::array<std::int64_t, 3>> zipf_tables_;
 };
 

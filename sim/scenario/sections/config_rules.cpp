@@ -250,8 +250,13 @@ std::optional<Violation> topic_violation(const Context& context, const UserSetti
 }
 
 void warn_of_cluster_settings(Context& context, const UserSettings& user) {
-  for (const std::string_view name : {"num.partitions", "default.replication.factor", "auto.leader.rebalance.enable",
-                                      "leader.imbalance.check.interval.seconds", "unclean.leader.election.interval.ms"})
+  for (const std::string_view name : {"num.partitions", "default.replication.factor"})
+    if (user.has(name))
+      context.no_effect(user.place(name, {}), in_quotes(name) +
+                                                  " has no effect here, unless this broker creates a topic "
+                                                  "automatically: the controller uses the value in cluster.config");
+  for (const std::string_view name : {"auto.leader.rebalance.enable", "leader.imbalance.check.interval.seconds",
+                                      "unclean.leader.election.interval.ms"})
     if (user.has(name))
       context.no_effect(user.place(name, {}),
                         in_quotes(name) + " has no effect here: the controller uses the value in cluster.config");

@@ -30,7 +30,7 @@ void read_zookeeper(Context& context, const SectionReader& section, ClusterSpec&
   if (section.wrote("zookeeper") && context.release >= kFirstReleaseWithoutZooKeeper)
     return section.error("zookeeper",
                          release + " has no ZooKeeper mode; write 'kafka: \"3.9\"' or older, or remove 'zookeeper'");
-  if (const Field* field = section.field("zookeeper"); field != nullptr && field->value.text == "true") {
+  if (const Field* field = section.field("zookeeper"); field != nullptr && read_boolean(field->value.text).value) {
     section.error("zookeeper", "'zookeeper' is the number of ZooKeeper servers; write 'zookeeper: 3'");
     cluster.zookeeper = kDefaultZooKeeperServers;
   } else {

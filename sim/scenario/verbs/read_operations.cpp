@@ -4,6 +4,7 @@
 
 #include "sim/scenario/literals/number_parser.hpp"
 #include "sim/scenario/model/admin_verbs.hpp"
+#include "sim/scenario/model/limits.hpp"
 #include "sim/scenario/sections/config_rules.hpp"
 #include "sim/scenario/verbs/timeline_parts.hpp"
 
@@ -30,10 +31,7 @@ void declare_broker(Context& context, const Node& entry, const Node& value, Clus
                                           "; choose a new id, or write 'start: broker " + value.text + "'");
   if (cluster.is_voter(id))
     return context.error(value.place, "a controller has the node id " + value.text + "; choose another id");
-  constexpr int kMostBrokers = 100;
-  if (cluster.brokers + std::ssize(cluster.added_brokers) >= kMostBrokers)
-    return context.error(value.place, "too many brokers: the limit is " + std::to_string(kMostBrokers) +
-                                          ", including those that the timeline adds; start with fewer brokers");
+  require_within(InputLimit::brokers, cluster.brokers + std::ssize(cluster.added_brokers) + 1, value.place);
   cluster.added_brokers.insert(id);
   context.added_brokers.insert(id);
   declare_rack(context, entry, id, cluster);

@@ -8,8 +8,6 @@
 #include <csignal>
 #include <cstdlib>
 #include <cstring>
-#include <filesystem>
-#include <sstream>
 
 #include "sim/common/util/output_error.hpp"
 
@@ -41,20 +39,6 @@ ChildProcess::ChildProcess(const std::vector<std::string>& command, const std::m
                                  c_strings(environment).data());
   posix_spawn_file_actions_destroy(&actions);
   if (error != 0) throw OutputError{"cannot start '" + command.front() + "': " + std::strerror(error)};
-}
-
-void ChildProcess::require_program(const std::string& program) {
-  const char* const path = std::getenv("PATH");
-  const bool searches = program.find('/') == std::string::npos;
-  std::istringstream folders{!searches ? ":" : path == nullptr ? "/bin:/usr/bin" : std::string{path} + ":"};
-  int error = ENOENT;
-  for (std::string folder; std::getline(folders, folder, ':');) {
-    const std::filesystem::path file = std::filesystem::path{folder} / program;
-    std::error_code ignored;
-    if (std::filesystem::is_regular_file(file, ignored) && ::access(file.c_str(), X_OK) == 0) return;
-    if (std::filesystem::exists(file, ignored)) error = EACCES;
-  }
-  throw OutputError{"cannot start '" + program + "': " + std::strerror(error)};
 }
 
 ChildProcess::~ChildProcess() {

@@ -17,8 +17,6 @@ class ChildProcess {
   /// Throws OutputError if it cannot be started.
   ChildProcess(const std::vector<std::string>& command, const std::map<std::string, std::string>& variables,
                bool output_to_stderr);
-  /// Throws the same error without a start if there is no such program.
-  static void require_program(const std::string& program);
   ChildProcess(const ChildProcess&) = delete;
   ChildProcess& operator=(const ChildProcess&) = delete;
   ~ChildProcess();

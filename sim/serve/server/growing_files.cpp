@@ -26,9 +26,7 @@ void JournalFile::check_replaceable(const std::filesystem::path& path) {
 
 JournalFile::JournalFile(const std::filesystem::path& path) {
   if (path.empty()) return;
-  check_replaceable(path);
-  ::unlink(path.c_str());
-  file_ = ::open(path.c_str(), O_WRONLY | O_CREAT | O_EXCL | O_CLOEXEC, S_IRUSR | S_IWUSR);
+  file_ = ::open(path.c_str(), O_WRONLY | O_APPEND | O_CLOEXEC);
   if (file_ < 0) throw OutputError{path.string() + ": " + std::strerror(errno)};
 }
 

@@ -7,13 +7,12 @@
 
 namespace kafkasim::sim::wire {
 
-/// Only its owner can read the file, because it holds the records of the user's application.
 class JournalFile {
  public:
   /// Throws OutputError if a file is there that is no journal.
   static void check_replaceable(const std::filesystem::path& path);
 
-  /// An empty path writes nothing. Throws OutputError.
+  /// Appends to an existing file. An empty path writes nothing. Throws OutputError.
   explicit JournalFile(const std::filesystem::path& path);
   JournalFile(const JournalFile&) = delete;
   JournalFile& operator=(const JournalFile&) = delete;

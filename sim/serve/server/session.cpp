@@ -65,9 +65,6 @@ class Session final : public Outlet {
   Replay run() {
     open_ports();
     if (!settings_.witness.empty()) witness_.emplace(settings_.witness);
-    // The next step replaces an earlier journal, which cannot be recorded again.
-    if (!settings_.command.empty()) ChildProcess::require_program(settings_.command.front());
-    file_.emplace(hooks_.prepare_output());
     if (settings_.command.empty())
       prompt_.emplace();
     else
@@ -150,11 +147,11 @@ class Session final : public Outlet {
   }
 
   // A JVM needs seconds to start, so the clock waits for the first input.
-  void start_clock() {
+  void start_clock(const Input& first) {
     if (started_) return;
-    started_ = WallClock::now();
     journal_->start_ms = std::chrono::system_clock::now().time_since_epoch() / 1ms;
-    store(journal_header(*journal_));
+    file_.emplace(hooks_.begin_journal(journal_header(*journal_), first.kind == Input::Kind::end));
+    started_ = WallClock::now();
   }
 
   // --- the loop ---------------------------------------------------------------------------------------------------
@@ -192,7 +189,7 @@ class Session final : public Outlet {
   }
 
   void hand_in(Input input) {
-    start_clock();
+    start_clock(input);
     input.at = now_;
     store(journal_entry(journal_->inputs.emplace_back(std::move(input))));
     catch_up();

@@ -25,8 +25,9 @@ struct SessionSettings {
 };
 
 struct SessionHooks {
-  /// Runs when the ports are open. Returns the path for the journal, or an empty one.
-  std::function<std::filesystem::path()> prepare_output;
+  /// Runs at the first input. Writes a journal with this header and returns its path, or returns an empty path.
+  /// `is_empty` means that the run ends without any input.
+  std::function<std::filesystem::path(const std::string& header, bool is_empty)> begin_journal;
   /// Returns the scenario with these entries of `kafkasim tell`, or null and the `problem` with the last one.
   std::function<std::shared_ptr<const Scenario>(const std::vector<std::string>& told, std::string& problem)> load;
 };

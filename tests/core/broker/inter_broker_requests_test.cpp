@@ -175,7 +175,7 @@ TEST_CASE("a marker is resent immediately after a disconnect or a retriable erro
   sender.run(decided.coordinator, image, begin);
   connected(1);
   REQUIRE(sent<WriteTxnMarkersRequest>(steps).size() == 1);
-  CHECK_FALSE(sender.awake(decided.coordinator));
+  CHECK_FALSE(sender.awake(decided.coordinator, {}));
   SECTION("after a disconnect") {
     Turn lost = steps.at(2);
     sender.on_disconnected(kMarkerChannels + 2, false, lost);
@@ -186,7 +186,7 @@ TEST_CASE("a marker is resent immediately after a disconnect or a retriable erro
     Turn refused = steps.at(2);
     sender.on_response(kMarkerChannels + 2, correlation, &refusal, decided.coordinator, refused);
   }
-  CHECK(sender.awake(decided.coordinator));
+  CHECK(sender.awake(decided.coordinator, {}));
 }
 
 }  // namespace kafkasim::core::inter_broker_requests_test

@@ -155,6 +155,9 @@ class WaitReader {
   // wait_reconciliation.cpp
   const ConsumerGroup& consumer_group(Group& group);
   Duration heartbeat_interval(const Group& group) const;
+  /// Whether the wall clock of the group's coordinator shows an earlier time.
+  bool clock_is_before(std::int32_t group, Instant wall) const;
+  void add_target_assignment(std::int32_t group, const core::GroupDescription& description);
   void expand_moving_partition(const Wait& wait);
   void expand_unreconciled_group(const Wait& wait);
   void add_reconciling_member(std::int32_t group, const core::MemberDescription& member);

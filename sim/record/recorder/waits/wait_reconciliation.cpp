@@ -20,6 +20,18 @@ const WaitReader::ConsumerGroup& WaitReader::consumer_group(Group& group) {
   return state;
 }
 
+bool WaitReader::clock_is_before(std::int32_t group, Instant wall) const {
+  const Host* coordinator = leader_of(groups_[static_cast<std::size_t>(group)].offsets_partition);
+  return coordinator != nullptr && coordinator->wall(world_->now()) < wall;
+}
+
+void WaitReader::add_target_assignment(std::int32_t group, const core::GroupDescription& description) {
+  add(Wait{.kind = WaitKind::target_assignment,
+           .group = group,
+           .limit = heartbeat_interval(groups_[static_cast<std::size_t>(group)]).count(),
+           .observed = clock_is_before(group, description.assigned_at) ? 1 : 0});
+}
+
 Duration WaitReader::heartbeat_interval(const Group& group) const {
   const BrokerConfig& config = leader_of(group.offsets_partition)->broker()->replicas().config();
   return core::effective_config(config, group.id).heartbeat_interval;
@@ -36,9 +48,7 @@ void WaitReader::expand_moving_partition(const Wait& wait) {
   // A partition that has a target waits for that member, even if the next target assignment is due.
   if (const auto target = state.targets.find(wait.partition); target != state.targets.end())
     return add_reconciling_member(wait.group, description.member_descriptions[target->second]);
-  if (description.state == GroupStateChanged::State::assigning)
-    return add(
-        Wait{.kind = WaitKind::target_assignment, .group = wait.group, .limit = heartbeat_interval(group).count()});
+  if (description.state == GroupStateChanged::State::assigning) return add_target_assignment(wait.group, description);
   if (const std::optional<HostIndex> member = joining_member(group))
     return add(Wait{.kind = WaitKind::rejoin, .host = *member, .group = wait.group, .consumer_protocol = true});
   const auto subscribes = [&](std::size_t index) {
@@ -60,9 +70,7 @@ void WaitReader::expand_moving_partition(const Wait& wait) {
 void WaitReader::expand_unreconciled_group(const Wait& wait) {
   Group& group = groups_[static_cast<std::size_t>(wait.group)];
   const core::GroupDescription& description = consumer_group(group).description;
-  if (description.state == GroupStateChanged::State::assigning)
-    return add(
-        Wait{.kind = WaitKind::target_assignment, .group = wait.group, .limit = heartbeat_interval(group).count()});
+  if (description.state == GroupStateChanged::State::assigning) return add_target_assignment(wait.group, description);
   const auto is_behind = [&](const core::MemberDescription& member) {
     return member.epoch != description.assignment_epoch;
   };

@@ -111,9 +111,10 @@ void WaitReader::expand_share_unassigned(const Wait& wait) {
                             spec.prototype.share_group.session_timeout.value_or(broker.session_timeout).count()));
   }
   if (host_at(running->host).share_consumer()->member_epoch() == 0 && add_share_activity(wait, *running)) return;
-  if (!add_share_state(wait, running->host))
-    add(share_wait(WaitKind::share_joining, wait, running->host,
-                   spec.prototype.share_group.heartbeat_interval.value_or(broker.heartbeat_interval).count()));
+  Wait joining = share_wait(WaitKind::share_joining, wait, running->host,
+                            spec.prototype.share_group.heartbeat_interval.value_or(broker.heartbeat_interval).count());
+  joining.observed = state.assignment_epoch < state.epoch && clock_is_before(wait.group, state.assigned_at) ? 1 : 0;
+  if (joining.observed != 0 || !add_share_state(wait, running->host)) add(joining);
 }
 
 // The leader can serve the first waiting record.

@@ -245,7 +245,7 @@ class ProjectLoader {
       const Node* written = file->is_text() ? file : file->find("path");
       const std::string path = scope.resolve(scope.text(written));
       const auto variables = read_variables(path, scope.variables);
-      if (!variables && text_of(file->find("required")) != "false")
+      if (!variables && in_lower_case(text_of(file->find("required"))) != "false")
         draft.service.gaps.emplace_back("env_file " + text_of(written), "cannot read this file");
       for (const auto& [name, value] : variables.value_or(Variables{})) draft.from_files[name] = value;
     }

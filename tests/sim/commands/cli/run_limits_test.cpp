@@ -37,6 +37,37 @@ TEST_CASE("--max-events and --timeout stop each command with status 4", "[cli]")
   CHECK(testing::run_cli({"run", file, "--set", "duration=1s"}).code == exit_code::holds);  // no limit is left over
 }
 
+TEST_CASE("a list of records that would exhaust the memory ends the run with its place", "[cli]") {
+  const testing::Scratch scratch;
+  const std::string base =
+      "name: x\nduration: 2s\nproducers: { p: { topic: t, rate: 5/s } }\n"
+      "topics: { t: { preload: { records: 900000, batch: 5000 } }, u: { preload: { records: 2000000, batch: 5000 } } "
+      "}\n"
+      "show:\n  - log_end(t-0)\n";
+  for (const char* line : {"offsets(u)", "max(count(offsets(t)))"}) {
+    const std::string file = scratch.write(base + "  - " + line + "\n");
+    const testing::CliResult result = testing::run_cli({"run", file});
+    CHECK(result.code == exit_code::usage);
+    CHECK(result.err.find(file + ":7: offsets(") != std::string::npos);
+  }
+}
+
+TEST_CASE("a refused transaction marker causes few events", "[cli]") {
+  const testing::Scratch scratch;
+  const std::string file = scratch.write(R"(name: x
+duration: 60s
+topics: { t: { assignment: [[1, 2]], config: { min.insync.replicas: 2 } } }
+producers: { x: { topic: t, config: { transactional.id: x } } }
+timeline:
+  - { at: 1s, begin: x }
+  - { send: x, records: 1 }
+  - { at: 3s, shutdown: broker 2, for: 40s }
+  - { at: 5s, commit: x }
+expect: [log_end(t-0) == 1 at 40s, high_watermark(t-0) == 2 at 50s]
+)");
+  CHECK(testing::run_cli({"run", file, "--max-events", "15000"}).code == exit_code::holds);
+}
+
 TEST_CASE("a stopped command keeps the runs that it has finished", "[cli]") {
   const testing::Scratch scratch;
   const std::string file = scratch.write(kLongRun + "variants: { short: { duration: 1s }, long: {} }\n");

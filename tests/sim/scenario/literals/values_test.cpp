@@ -99,6 +99,11 @@ TEST_CASE("samples as spreadsheets save them", "[scenario]") {
   };
   const Row rows[] = {
       {"\"1.5ms\"\n\"2ms\"\n", {1500, 2000}, ""},
+      {"1ms,a;\"b\n2ms,c\n3ms,\"d\"\n", {1000, 2000, 3000}, ""},
+      {"1ms;a,\"b\n2ms;c\n3ms;\"d\"\n", {1000, 2000, 3000}, ""},
+      {"1ms,\"a\nb\"\r2ms,c\r", {1000, 2000}, ""},
+      {"1ms, \"a\n9ms,b\"\n2ms,c\n", {1000, 2000}, ""},
+      {"0,5,\"a;b\"\n2ms,c\n", {0, 2000}, ""},
       {"\xef\xbb\xbf"
        "0.5ms\r\n1ms\r\n",
        {500, 1000},
