@@ -14,7 +14,7 @@ endfunction()
 kafkasim_chaos_test(chaos 90 4000)
 add_test(NAME chaos_coverage COMMAND ${KAFKASIM_PYTHON} ${CMAKE_CURRENT_SOURCE_DIR}/coverage $<TARGET_FILE:kafkasim>)
 add_test(NAME chaos_truncation COMMAND kafkasim_chaos --truncation --seeds 1..100)  # fewer seeds miss the old bugs
-kafkasim_chaos_test(chaos_explanations 16 84 --explanations)
+kafkasim_chaos_test(chaos_explanations 16 80 --explanations)
 # `why` removes a named fault or setting that a rerun refutes. With overlapping faults, the summary can still name one.
 kafkasim_chaos_test(chaos_explanations_overlapping 20 1020 --explanations --overlapping --refuted 1)
 file(GLOB LESSON_FILES CONFIGURE_DEPENDS ${PROJECT_SOURCE_DIR}/scenarios/*/*.yaml)

@@ -5,6 +5,7 @@
 //   kafkasim_chaos --truncation ...          fast leader changes under several releases (failovers.hpp)
 //   kafkasim_chaos FILE...
 //   kafkasim_chaos --explanations ...        checks the properties of explanations.hpp instead, on seeds or files
+//   kafkasim_chaos --explanations --no-reruns ...     only the claims, on scenarios of the whole language
 //   kafkasim_chaos --explanations --overlapping ...   the same with two or three overlapping faults (scenario.hpp)
 #include <CLI/CLI.hpp>
 #include <algorithm>
@@ -67,6 +68,7 @@ bool has_missed_restart(const sim::View& view) {
 }
 
 // A consumer that commits the leader epoch of a deleted topic ignores the lower epochs of its successor, as in Kafka.
+// A static member that restarts while its topic is created again causes no rebalance, and so gets no partition.
 // A pipeline retries sendOffsetsToTransaction() for a deleted partition forever.
 bool concerns_deleted_topic(const sim::Scenario& scenario, const sim::Message& pending) {
   const auto is_deleted = [&](const std::string& topic) {
@@ -78,7 +80,9 @@ bool concerns_deleted_topic(const sim::Scenario& scenario, const sim::Message& p
     const std::string whole = pending.find(argument)->names.front();
     return whole.substr(0, whole.rfind(end));
   };
-  if (pending.id() == "summary.pending.behind") return is_deleted(name("partition", '-'));
+  if (pending.id() == "summary.pending.behind" || pending.id() == "summary.pending.not-committed" ||
+      pending.id() == "summary.pending.partition.no-owner")
+    return is_deleted(name("partition", '-'));
   if (pending.id() != "summary.pending.not-stable" && pending.id() != "summary.pending.busy") return false;
   const std::string client = name(pending.id() == "summary.pending.busy" ? "consumer" : "group", '/');
   return std::any_of(scenario.consumers.begin(), scenario.consumers.end(), [&](const sim::GroupSpec& group) {
@@ -86,6 +90,22 @@ bool concerns_deleted_topic(const sim::Scenario& scenario, const sim::Message& p
     return group.prototype.pipeline.on() && (group.name == client || group.prototype.pipeline.name == client) &&
            std::any_of(topics.begin(), topics.end(), is_deleted);
   });
+}
+
+// A transaction stays open forever if its coordinator or its partition has lost records.
+bool waits_for_forgotten_transaction(const sim::Simulation& simulation, const sim::Message& pending) {
+  if (pending.id() != "summary.pending.behind") return false;
+  const sim::View view = simulation.view();
+  const std::string& partition = pending.find("partition")->names.front();
+  bool is_open = false, has_lost = false;
+  for (const auto& [tp, registration] : view.metadata().partitions) {
+    const std::string name = view.names().name(tp);
+    const core::Partition* leader = name == partition ? view.leader_replica(tp) : nullptr;
+    is_open = is_open || (leader != nullptr && leader->last_stable_offset() < leader->high_watermark());
+    has_lost = has_lost || ((name == partition || name.starts_with("__transaction_state")) &&
+                            simulation.world().invariants.excused().contains(tp));
+  }
+  return is_open && has_lost;
 }
 
 void judge_run(const sim::Simulation& simulation, Outcome& outcome) {
@@ -105,7 +125,8 @@ void judge_run(const sim::Simulation& simulation, Outcome& outcome) {
     });
   };
   for (const sim::Message& pending : sim::unsettled_work(simulation.world()))
-    if (!has_missed_restart(view) && !given_up(pending) && !concerns_deleted_topic(view.scenario(), pending))
+    if (!has_missed_restart(view) && !given_up(pending) && !concerns_deleted_topic(view.scenario(), pending) &&
+        !waits_for_forgotten_transaction(simulation, pending))
       outcome.problems.push_back("not settled: " + pending.text());
   for (const sim::Outcome& one : sim::evaluate_expectations(view, sim::judge(view)))
     if (!one.holds && one.text != "lose_data")  // see erase_voter() in scenario.cpp
@@ -300,7 +321,9 @@ int main(int argc, char** argv) {
   std::vector<std::string> files;
   app.add_option("files", files, "Scenario files instead of seeds")->check(CLI::ExistingFile);
   CLI11_PARSE(app, argc, argv);
-  plan.scenario_of = overlapping ? chaos::overlapping_scenario : chaos::scenario_text;
+  plan.scenario_of = overlapping                  ? chaos::overlapping_scenario
+                     : explanations && !no_reruns ? chaos::single_feature_scenario
+                                                  : chaos::scenario_text;
   plan.reruns = no_reruns                       ? chaos::Reruns::none
                 : overlapping || !files.empty() ? chaos::Reruns::causes
                                                 : chaos::Reruns::all;

@@ -291,6 +291,20 @@ std::string overlapping_scenario(std::uint64_t seed) {
   return two_days ? on_the_second_day(std::move(draft)) : draft.scenario();
 }
 
+std::string single_feature_scenario(std::uint64_t seed) {
+  // Of eight seeds, two each are plain, have all clients and have features. One has a quorum, and one has ZooKeeper.
+  const std::uint64_t round = (seed - 1) / 8, place = (seed - 1) % 8;
+  const std::uint64_t kind = place < 6 ? place % 3 : place - 3,
+                      number = 1 + (place < 6 ? 2 * round + place / 3 : round);
+  const Options options{.clients = kind == 1 ? Clients::all : Clients::classic,
+                        .control = kind == 3   ? Control::quorum
+                                   : kind == 4 ? Control::zookeeper
+                                               : Control::single};
+  Draft draft = Writer{number, options}.draft();
+  if (kind == 2) add_features(draft, optional_features(), number);
+  return draft.scenario();
+}
+
 std::string scenario_text(std::uint64_t seed) {
   Draws draws{~seed};
   Options options;

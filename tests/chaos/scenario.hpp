@@ -24,6 +24,10 @@ struct Options {
 /// The scenario of that seed as a file's text. Its `expect` lines are what Kafka promises of it, nothing more.
 std::string scenario_text(std::uint64_t seed);
 
+/// A scenario with at most one of these: all clients, the optional features, a quorum, or ZooKeeper. The strictest
+/// properties of the explanations need a run that a small change does not send on another course.
+std::string single_feature_scenario(std::uint64_t seed);
+
 /// A scenario with overlapping faults and without the applications of features.hpp. In some, a group starts late.
 /// Some last for two days, and have their traffic and their faults on the second day.
 std::string overlapping_scenario(std::uint64_t seed);

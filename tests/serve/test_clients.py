@@ -120,7 +120,7 @@ def test_a_replaced_recording_stays(tmp_path):
     run = Served(tmp_path, PLAIN, "kafkasim tell 'crash: broker 2, for: 1s'")
     (tmp_path / "scenario.yaml").write_text(PLAIN + "\nseed: 2\n")
     kafkasim("serve", tmp_path / "scenario.yaml", "--out", run.out, "--", "kafkasim", "tell", "note: again")
-    (tmp_path / "plain.yaml").write_text("name: plain\nduration: 1s\n")
+    (tmp_path / "plain.yaml").write_text("name: plain\nduration: 1s\ntopics: { t: {} }\n")
     kafkasim("run", tmp_path / "plain.yaml", "--out", run.out)
     replays = [json.loads(kafkasim("run", run.out / f"earlier-{i}", "--json").stdout) for i in (1, 2)]
     assert [replay["seed"] for replay in replays] == [1, 2]

@@ -14,6 +14,7 @@
 #include "sim/record/result/reasons.hpp"
 #include "sim/run/history/history.hpp"
 #include "sim/run/world/consumer_driver.hpp"
+#include "sim/run/world/timeline.hpp"
 #include "sim/scenario/model/admin_verbs.hpp"
 #include "sim/scenario/model/client_verbs.hpp"
 #include "sim/scenario/model/scenario.hpp"

@@ -331,7 +331,8 @@ Instant skip_idle_time(World& world, std::shared_ptr<const IdleWatch>& watch, In
   const Instant activity = std::min(next_activity(world, events), limit);
   if (activity == kNever) return now + kIdleWindow;
   const bool short_run = !duration && activity < kStart + kShortestRun;
-  if (!watch && (short_run || activity - now < kShortestIdle)) return activity + kQuietTime;
+  const bool is_aligned = world.skipped % kCommonPeriod == Duration{};  // otherwise even a short period is of use
+  if (!watch && (short_run || (activity - now < kShortestIdle && is_aligned))) return activity + kQuietTime;
   if (!watch && !is_idle(world)) return now + kIdleWindow;
   IdleWatch next = watch ? *watch : IdleWatch{.began = now};
   if (!next.roles) {

@@ -34,7 +34,8 @@ struct MetricHistory {
 
   template <std::same_as<MetricHistory> Self>  // a template, so that only the tests that compare compile it
   friend bool operator==(const Self& a, const Self& b) {
-    return a.series == b.series && a.before_entries == b.before_entries && a.grown_until == b.grown_until;
+    return a.series == b.series && a.before_entries == b.before_entries && a.grown_until == b.grown_until &&
+           a.stored_items == b.stored_items;
   }
   FIELDS(series, before_entries, grown_until, stored_items)
   NOT_STATE(watched, domains, grows)  // they follow from the scenario

@@ -99,9 +99,8 @@ expect: [max(lag(g)) == 1008]
 }
 
 TEST_CASE("a record is removed or in the log, whichever replica or cluster has the log at the end", "[counts]") {
-  const std::string retention = "{ retention.ms: 3000, segment.ms: 1000 }";
-  const std::string compaction = "{ cleanup.policy: compact, segment.ms: 1000, min.cleanable.dirty.ratio: 0.01 }";
-  const std::string config = GENERATE_COPY(retention, compaction);
+  const std::string config = GENERATE("{ retention.ms: 3000, segment.ms: 1000 }",
+                                      "{ cleanup.policy: compact, segment.ms: 1000, min.cleanable.dirty.ratio: 0.01 }");
   const std::string faults = GENERATE("timeline: [{ at: 10s, crash: leader of t-0 }]",
                                       "timeline: [{ at: 15s, power_loss: leader of t-0, for: 14s }]",
                                       "mirror: {}\ntimeline: [{ at: 15s, fail_over: p }]");
