@@ -199,8 +199,9 @@ void CoordinatorHost::settle(ReplicaManager& replicas, Turn& turn) {
     for (const auto& [ticket, error] : marked) replicas.marker_written(ticket, error, turn);
     const bool sending = markers_.awake(transactions_.coordinator, replicas.image());
     if (sending) markers_.run(transactions_.coordinator, replicas.image(), turn);
-    if (touched.empty() && !of_groups && !of_transactions && marked.empty() && !sending) return;
+    if (touched.empty() && !of_groups && !of_transactions && marked.empty() && !sending) break;
   }
+  if (transactions_.coordinator.has_unlogged_completions()) markers_.retry_later(turn);
 }
 
 template <class Coordinator>

@@ -61,11 +61,15 @@ void MarkerSender::run(TransactionCoordinator& coordinator, const MetadataImage&
     in_flight_.emplace(tag, std::move(markers));
     sender_.submit(leader, std::move(request), tag, turn);
   }
-  const bool idle = waiting_.empty() && !coordinator.has_unlogged_completions();
-  const Instant next = idle ? kNever : later(turn.now, kLongestSleep);
-  if (next == wake_at_) return;
-  wake_at_ = next;
-  turn.out.timer(kSleep, next);
+  sleep_until(waiting_.empty() ? kNever : later(turn.now, kLongestSleep), turn);
+}
+
+void MarkerSender::retry_later(Turn& turn) {
+  if (wake_at_ == kNever) sleep_until(later(turn.now, kLongestSleep), turn);
+}
+
+void MarkerSender::sleep_until(Instant time, Turn& turn) {
+  if (std::exchange(wake_at_, time) != time) turn.out.timer(kSleep, time);
 }
 
 void MarkerSender::on_disconnected(ChannelId channel, bool refused, Turn& turn) {
@@ -111,9 +115,7 @@ void MarkerSender::on_response(ChannelId channel, Correlation correlation, const
   const Duration pause = wrote ? Duration{} : pause_after(turn.now - refused_since);
   awake_ = awake_ || pause == Duration{};
   paused_ = !awake_;
-  if (awake_ || wake_at_ <= turn.now + pause) return;
-  wake_at_ = turn.now + pause;
-  turn.out.timer(kSleep, wake_at_);
+  if (!awake_) sleep_until(std::min(wake_at_, turn.now + pause), turn);
 }
 
 }  // namespace kafkasim::core

@@ -26,6 +26,8 @@ class MarkerSender {
   }
   /// Runs one iteration of the thread: sends the markers that are due.
   void run(TransactionCoordinator& coordinator, const MetadataImage& image, Turn& turn);
+  /// Ensures that the thread wakes again. The failed write of a Complete record does not wake it.
+  void retry_later(Turn& turn);
 
   /// Whether this is one of the sender's connections. The broker passes only their events to the functions below.
   bool owns(ChannelId channel) const { return sender_.owns(channel); }
@@ -41,6 +43,7 @@ class MarkerSender {
 
  private:
   void requeue(const std::vector<std::int64_t>& tags);
+  void sleep_until(Instant time, Turn& turn);
 
   BrokerSender sender_;
   std::vector<PendingMarker> waiting_;  // not sent; each lists only the partitions that still need the marker
