@@ -145,11 +145,27 @@ void find_write_outages(Analyzer& analyzer) {
   }
 }
 
+// The stalls of a group. A share group without a start offset has none in its history, so its samples give them.
+std::vector<OutageWindow> stall_windows(const Analyzer& analyzer, std::int32_t group) {
+  const GroupSpec& spec = analyzer.index.group_spec(group);
+  std::vector<OutageWindow> windows = outage_windows(analyzer.index.view, spec.name);
+  if (!spec.share()) return windows;
+  const std::vector<Stamp>& samples = analyzer.facts.waits.samples;
+  for (const WaitRoot* root : analyzer.roots(WaitKind::consume, group)) {
+    const auto end =
+        std::find_if(root->backlog.begin(), root->backlog.end(), [](const Backlog& entry) { return entry.has_record; });
+    if (end == root->backlog.begin()) continue;
+    windows.push_back({0, analyzer.wait(root->wait).partition, samples[root->backlog.front().sample].at,
+                       samples[std::prev(end)->sample].at});
+  }
+  return windows;
+}
+
 void find_consumer_stalls(Analyzer& analyzer, std::int32_t group) {
   const std::string& name = analyzer.index.group_spec(group).name;
   std::size_t number = 0;
   const Instant start = group_start(analyzer, group);
-  for (OutageWindow& window : outage_windows(analyzer.index.view, name)) {
+  for (OutageWindow& window : stall_windows(analyzer, group)) {
     // The time before a group starts is no outage of the group.
     if (start > window.begin && start < window.end) window.begin = start;
     Finding finding = stall_finding(analyzer, SymptomKind::outage, name, WaitKind::consume, group, window);

@@ -8,6 +8,7 @@
 #include "sim/record/recorder/labels.hpp"
 #include "sim/record/result/result.hpp"
 #include "sim/scenario/model/admin_verbs.hpp"
+#include "sim/scenario/model/client_verbs.hpp"
 
 namespace kafkasim::sim {
 namespace {
@@ -70,6 +71,15 @@ std::shared_ptr<const Scenario> without_entries(const Scenario& scenario, const 
   auto changed = std::make_shared<Scenario>(scenario);
   for (const std::size_t index : entries) {
     Entry& entry = changed->timeline.at(index);
+    // The scenario lists the producers of the members that join, so these members must still exist.
+    if (entry.is<verbs::Join>()) {
+      const auto& original = scenario.timeline[index].get<verbs::Join>();
+      auto& join = entry.emplace<verbs::Join>();
+      join.members = original.members;
+      join.member = original.member;
+      join.skipped = true;
+      continue;
+    }
     Entry no_op;
     no_op.id = entry.id;
     no_op.stream_name = entry.stream_name;

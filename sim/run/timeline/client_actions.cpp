@@ -104,6 +104,7 @@ bool verbs::Join::apply(World& world, std::size_t index) const {
   const Entry& entry = world.scenario().timeline[index];
   EntryState& state = world.timeline.entries[index];
   state.hosts.clear();  // the entry applies to the new members, not to the existing ones
+  if (skipped) return true;
   for (const Target& target : entry.targets) join_group(world, entry, target, state);
   return true;
 }

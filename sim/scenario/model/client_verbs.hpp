@@ -168,6 +168,7 @@ struct Join final : Action {
 
   int members = 0;
   MemberSpec member;  // the group's settings with the overrides; used only if the entry names a single group
+  bool skipped = false;  // in a rerun without this entry: the members have their hosts, but never start
 
   void read(ActionReader& in);
   bool apply(World& world, std::size_t index) const;

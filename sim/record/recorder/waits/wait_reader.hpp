@@ -155,6 +155,7 @@ class WaitReader {
   // wait_reconciliation.cpp
   const ConsumerGroup& consumer_group(Group& group);
   Duration heartbeat_interval(const Group& group) const;
+  bool assignment_waits_for_clock(std::int32_t share_group) const;
   /// Whether the wall clock of the group's coordinator shows an earlier time.
   bool clock_is_before(std::int32_t group, Instant wall) const;
   void add_target_assignment(std::int32_t group, const core::GroupDescription& description);

@@ -6,7 +6,9 @@
 
 #include "sim/record/recorder/waits/wait_reader.hpp"
 #include "sim/run/kernel/event_kind.hpp"
+#include "sim/run/world/host.hpp"
 #include "sim/run/world/observer.hpp"
+#include "sim/run/world/world.hpp"
 
 namespace kafkasim::sim {
 namespace {
@@ -15,13 +17,19 @@ namespace {
 // and one more unit for each kEventsPerWork events. The extra samples after a change may spend as much again.
 constexpr std::int64_t kFreeWork = 60'000, kEventsPerWork = 16;
 constexpr std::int64_t kMaxBacklogs = 400'000, kMaxExtraBacklogs = 100'000, kMaxProgressPoints = 200'000;
-constexpr Duration kShortestTick = 20ms, kDistantTick = 100ms, kMinSampleDistance = 1ms;
+constexpr Duration kShortestTick = 20ms, kDistantTick = 100ms, kMinSampleDistance = 1ms, kLongPause = 1min;
 
 // The time over which the budgets are spread. Without a known end, their use grows with the logarithm of the time.
 Duration sampling_horizon(const World& world, Duration elapsed) {
   const std::optional<Duration>& duration = world.scenario().duration;
   return std::max<Duration>(
       {1s, elapsed, duration.value_or(std::max<Duration>(60s, std::min<Duration>(elapsed, 500'000h) * 4))});
+}
+
+// The work that a run with this many events may spend. It grows in large steps, so that a few more events, such as
+// those of a fault that affects nothing, move no sample.
+std::int64_t work_budget(std::int64_t events) {
+  return kFreeWork + (events / kEventsPerWork + kFreeWork / 2) / kFreeWork * kFreeWork;
 }
 
 // Returns between half a tick and one and a half, so that samples do not follow the period of the traffic.
@@ -67,6 +75,10 @@ void WaitSampler::before(const World& world, Stamp stamp, const Event& event) {
     if (next_extra_ == kNever && can_afford_extra(stamp))
       next_extra_ = later(stamp.at, jittered(kShortestTick, extra_noise_));
   }
+  // So can rare records. Background requests, such as heartbeats, hide them from the count of events.
+  if (event.kind == event_kind::application && world.hosts[event.target].role == Role::producer &&
+      stamp.at - std::exchange(last_send_, stamp.at) > kLongPause && tick_ > kDistantTick)
+    sample_densely(stamp);
   if (event.kind != event_kind::entry) return;
   sample_densely(stamp);
   // The next sample must not stand for the time before a fault.
@@ -89,8 +101,7 @@ void WaitSampler::finish(const World& world) {
 }
 
 bool WaitSampler::can_afford_extra(Stamp stamp) const {
-  return extra_work_ < kFreeWork + static_cast<std::int64_t>(stamp.event) / kEventsPerWork &&
-         extra_roots_ < kMaxExtraBacklogs;
+  return extra_work_ < work_budget(static_cast<std::int64_t>(stamp.event)) && extra_roots_ < kMaxExtraBacklogs;
 }
 
 // Schedules extra samples after a change, if the budget allows it.
@@ -135,8 +146,8 @@ void WaitSampler::plan_regular(const World& world, Stamp stamp) {
   const Duration horizon = sampling_horizon(world, elapsed);
   const std::int64_t events =
       static_cast<std::int64_t>(stamp.event) * std::min<std::int64_t>(horizon / elapsed, 1 << 20);
-  tick_ = std::max({kShortestTick, horizon / (16 * (kFreeWork + events / kEventsPerWork)) * mean_work_,
-                    horizon / (16 * kMaxBacklogs) * mean_roots_});
+  tick_ = std::max(
+      {kShortestTick, horizon / (16 * work_budget(events)) * mean_work_, horizon / (16 * kMaxBacklogs) * mean_roots_});
   next_regular_ = later(stamp.at, jittered(tick_, regular_noise_));
   if (facts_->samples.size() == 1 && tick_ > kDistantTick) sample_densely(stamp);  // the clients start
 }

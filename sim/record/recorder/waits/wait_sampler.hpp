@@ -64,7 +64,7 @@ class WaitSampler {
   std::vector<Vertex> vertices_;
   std::vector<Wait> targets_;  // of the vertices on the current path
 
-  Instant last_ = kStart, next_progress_ = kStart;
+  Instant last_ = kStart, next_progress_ = kStart, last_send_ = kStart;
   // Extra samples are added to the regular ones. A change therefore moves no sample that is far from it.
   Instant next_regular_ = kStart + 20ms, next_extra_ = kNever;
   Instant last_change_ = kNever;  // the latest change that gets extra samples

@@ -33,6 +33,11 @@ std::optional<core::ShareRecordsView> first_acquired(const View& view, const std
 
 }  // namespace
 
+bool WaitReader::assignment_waits_for_clock(std::int32_t share_group) const {
+  const auto state = share_group_of(View{*world_}, share_spec(*world_, share_group).name);
+  return state && state->assignment_epoch < state->epoch && clock_is_before(share_group, state->assigned_at);
+}
+
 void WaitReader::read_share_group(std::int32_t number) {
   const View view{*world_};
   Group& group = groups_[static_cast<std::size_t>(number)];
@@ -50,6 +55,9 @@ void WaitReader::read_share_group(std::int32_t number) {
     const std::int64_t records = consumption.first.known() ? backlog_of(group, tp) : 0;
     if (since != kNever)
       roots_.push_back({{.kind = WaitKind::consume, .group = number, .partition = tp}, since, records});
+    // Without a start offset no record waits, but the partition waits for its first assignment.
+    else if (!consumption.position.known() && assignment_waits_for_clock(number))
+      roots_.push_back({{.kind = WaitKind::consume, .group = number, .partition = tp}, world_->now(), 0, false});
   }
 }
 
@@ -113,7 +121,7 @@ void WaitReader::expand_share_unassigned(const Wait& wait) {
   if (host_at(running->host).share_consumer()->member_epoch() == 0 && add_share_activity(wait, *running)) return;
   Wait joining = share_wait(WaitKind::share_joining, wait, running->host,
                             spec.prototype.share_group.heartbeat_interval.value_or(broker.heartbeat_interval).count());
-  joining.observed = state.assignment_epoch < state.epoch && clock_is_before(wait.group, state.assigned_at) ? 1 : 0;
+  joining.observed = assignment_waits_for_clock(wait.group) ? 1 : 0;
   if (joining.observed != 0 || !add_share_state(wait, running->host)) add(joining);
 }
 

@@ -6,6 +6,7 @@
 
 #include "sim/commands/whatif/timeline_entries.hpp"
 #include "sim/present/files/result_json.hpp"
+#include "sim/run/world/host.hpp"
 #include "tests/support/catch.hpp"
 #include "tests/support/run.hpp"
 
@@ -33,6 +34,21 @@ std::string results_of(WhatIfRun run) {
 }
 
 std::shared_ptr<const Scenario> scenario() { return testing::load_text(kYaml).at(0); }
+
+TEST_CASE("a rerun without a join starts neither the member nor its producer", "[why]") {
+  for (const std::string consumer : {"consumers: { g: { topics: [t], on.failure: { then: dead_letter(out) } } }",
+                                     "pipelines: { copy: { from: [t], to: out, group: g } }"}) {
+    const auto joining = testing::load_text(
+                             "name: join\nduration: 20s\ntopics: { t: { partitions: 2 }, out: {} }\n"
+                             "timeline: [{ at: 8s, join: g }]\n" +
+                             consumer)
+                             .at(0);
+    Simulation run{without_entries(*joining, {0})};
+    run.run();
+    CHECK(run.view().find("g/1")->up());
+    CHECK_FALSE(run.view().find("g/2")->up());
+  }
+}
 
 TEST_CASE("a snapshot gives the same results for an entry at another time", "[why][prefix_snapshot]") {
   Symptom symptom;

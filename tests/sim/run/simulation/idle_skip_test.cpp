@@ -20,16 +20,14 @@ std::string idle_periods() {
 // What happened and why. Times are left out, because the two runs draw different random latencies.
 std::multiset<std::string> outcome_of(const Result& result) {
   std::multiset<std::string> outcome{result.pending.begin(), result.pending.end()};
-  for (const StoryLine& line : result.story) {
-    const std::string id{line.message.id()};
-    // Random latencies decide which request a crash interrupts, and whether two expansions share a line.
-    if (id == "story.disconnect" || id == "story.request-timeout") continue;
-    if (id != "story.isr-expands" || !outcome.contains(id)) outcome.insert(id);
-  }
+  // ISR expansions that are close in time share a line, so they are counted for each partition instead.
+  for (const StoryLine& line : result.story)
+    if (line.message.id() != "story.isr-expands") outcome.emplace(line.message.id());
   const auto add = [&](const char* name, std::int64_t count) { outcome.insert(name + (" " + std::to_string(count))); };
   // The other findings include single requests that a crash interrupts, which differ between seeds, too.
   for (const Finding& finding : result.findings)
     if (finding.weight > 0) outcome.emplace(finding.symptom.id());
+  for (const auto& [name, partition] : result.partitions) add(name.c_str(), partition.isr_expands);
   add("acked", result.total.acked);
   add("failed", result.total.failed);
   add("lost", result.total.lost);
