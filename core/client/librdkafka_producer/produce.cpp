@@ -235,7 +235,7 @@ std::int64_t LibrdkafkaProducer::records_until_event(const RecordRun& next, Topi
     if (known == topics_.end() || next.handed_over >= known->second.sticky_until) return 0;
     number = known->second.sticky_partition;
     if (!metadata_.leader({topic, *number}).id.known()) return 0;
-    silent = std::min(silent, (known->second.sticky_until - 1ns - next.handed_over) / next.spacing + 1);
+    silent = std::min<std::int64_t>(silent, (known->second.sticky_until - 1ns - next.handed_over) / next.spacing + 1);
   }
   const auto partition = partitions_.find({topic, *number});
   if (partition == partitions_.end() || partition->second.queue.empty()) return 0;

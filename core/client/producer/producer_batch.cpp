@@ -110,7 +110,8 @@ ProducerBatch::Fit ProducerBatch::fit_late(const RecordRun& run, std::int32_t be
     alike = 1;
   } else if (run.spacing > Duration::zero()) {
     const Duration left = Duration{(base + next_longer(later_by)) * 1'000'000} - (its_time - kStart);
-    if (run.spacing * run.count > left) alike = std::min(alike, (left + run.spacing - Duration{1}) / run.spacing);
+    if (run.spacing * run.count > left)
+      alike = std::min<std::int64_t>(alike, (left + run.spacing - Duration{1}) / run.spacing);
   }
   return {record_bytes_at(run.record_bytes, before, later_by),
           static_cast<std::int32_t>(std::clamp<std::int64_t>(alike, 1, run.count))};

@@ -284,7 +284,7 @@ Complexity complexity_of(const Node& root, const Scenario& scenario) {
   complexity.machines = scenario.cluster.brokers + std::ssize(scenario.producers) + std::ssize(scenario.queues) +
                         std::ssize(scenario.senders) + std::ssize(scenario.receivers);
   for (const GroupSpec& group : scenario.consumers) complexity.machines += std::ssize(group.members);
-  complexity.duration = scenario.duration.value_or(Duration::max());
+  complexity.duration = scenario.duration.value_or(Duration::max()).count();
   for (const TreeValue& value : values_of(root)) {
     if (!sample_file(*value.node).empty()) ++complexity.sample_files;
     if (value.section != "duration") ++complexity.values;

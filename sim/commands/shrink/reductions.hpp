@@ -20,7 +20,7 @@ struct Complexity {
   std::int64_t values = 0;    // YAML values, without `duration`
   std::int64_t decimals = 0;  // the decimal places of all times, in seconds
   std::int64_t numbers = 0;   // the sum of the counts, rates, broker ids and member numbers
-  Duration duration{};        // the maximum if the scenario has none
+  std::int64_t duration = 0;  // in nanoseconds; the maximum if the scenario has none
   std::int64_t times = 0;     // the sum of all times, in milliseconds
 
   friend auto operator<=>(const Complexity&, const Complexity&) = default;

@@ -181,7 +181,7 @@ std::string refuted_setting(const WhatIfPlan& plan, const Scenario& scenario, co
   const std::int64_t current = std::stoll(value);
   // A lower timeout can matter only if it is shorter than the wait.
   const bool is_timeout = path.ends_with(".ms") && is_time(finding.kind);
-  const std::int64_t lower = is_timeout ? std::min(current / 4, Duration{baseline} / 2ms) : current / 4;
+  const std::int64_t lower = is_timeout ? std::min<std::int64_t>(current / 4, Duration{baseline} / 2ms) : current / 4;
   // The broker's limits may forbid one of the values. The other one alone proves nothing.
   for (const std::int64_t other : {lower, current * 4}) {
     const std::optional<std::int64_t> after = measure_with(plan, before, symptom, path + "=" + std::to_string(other));

@@ -142,7 +142,7 @@ class LoadInterval {
   // The work that a meter has completed in this interval.
   Duration advance(std::int64_t& done, Duration queued, Instant busy_until) const {
     const std::int64_t before = done;
-    done = std::max(before, (queued - std::max(Duration{}, busy_until - now_)).count());
+    done = std::max<std::int64_t>(before, (queued - std::max(Duration{}, busy_until - now_)).count());
     return Duration{done - before};
   }
   Duration advance(Duration queued, Instant busy_until) {

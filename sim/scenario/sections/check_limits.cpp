@@ -274,7 +274,7 @@ class ScenarioCounter {
       previous = capped_sum(start, verbs::wait_duration(entry).high.count());
       require_days(previous, entry.place);
       const std::int64_t undone = capped_sum(start, entry.lasts.value_or(DurationRange{}).high.count());
-      latest = std::max({latest, previous, undone, when.until.count()});
+      latest = std::max<std::int64_t>({latest, previous, undone, when.until.count()});
     }
     return scenario_.duration.value_or(Duration{latest});
   }

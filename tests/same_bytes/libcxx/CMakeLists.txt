@@ -5,6 +5,7 @@ project(kafkasim_libcxx LANGUAGES CXX)
 
 add_compile_options(-stdlib=libc++)
 add_link_options(-stdlib=libc++)
+add_compile_definitions(BOOST_ASIO_HAS_STD_INVOKE_RESULT)  # Boost 1.74 uses std::result_of, which libc++ has removed
 add_subdirectory(../../.. kafkasim)
 
 set_target_properties(kafkasim PROPERTIES UNITY_BUILD OFF RUNTIME_OUTPUT_DIRECTORY ${CMAKE_BINARY_DIR}/bin CXX_STANDARD 20)

@@ -2,6 +2,7 @@
 //   a node: [line, column, null | {"text": T, "quoted": Q} | {"list": [node...]} | {"map": [[key, line, column,
 //   node]...]}]
 #include <nlohmann/json.hpp>
+#include <stdexcept>
 
 #include "sim/scenario/yaml/tree.hpp"
 
@@ -42,5 +43,9 @@ Node parse_yaml(const std::string& file, std::string_view text, Diagnostics& dia
     return {};
   }
 }
+
+// Only commands other than `run` call these two.
+ForeignYaml parse_foreign_yaml(const std::string&) { throw std::logic_error{"this build cannot read YAML"}; }
+std::string yaml_text(const Node&, YamlStyle) { throw std::logic_error{"this build cannot write YAML"}; }
 
 }  // namespace kafkasim::sim
