@@ -38,6 +38,15 @@ Duration jittered(Duration tick, std::uint64_t& noise) {
   return tick / 2 + tick / 4096 * static_cast<std::int64_t>(noise >> 52);
 }
 
+// Returns a time in the next multiple of `tick`. It depends on no earlier sample, so two runs that differ only for a
+// while have the same samples afterwards.
+Instant next_in_grid(Instant now, Duration tick) {
+  const std::int64_t slot = (now - kStart) / tick + 1;
+  auto noise = static_cast<std::uint64_t>(slot) * 0x9e37'79b9'7f4a'7c15;
+  noise ^= noise >> 29;
+  return later(kStart + tick * slot, jittered(tick, noise) - tick / 2);
+}
+
 }  // namespace
 
 std::size_t WaitSampler::Hash::operator()(const Wait& wait) const {
@@ -131,7 +140,8 @@ void WaitSampler::sample(const World& world, Stamp stamp) {
     reader_->add_progress(facts_->progress);
     const Duration horizon = sampling_horizon(world, stamp.at - kStart);
     const std::int64_t partitions = std::max<std::int64_t>(100, std::ssize(facts_->progress));
-    next_progress_ = later(stamp.at, std::max<Duration>(1s, horizon / kMaxProgressPoints * partitions));
+    const Duration period = std::max<Duration>(1s, horizon / kMaxProgressPoints * partitions);
+    next_progress_ = later(stamp.at, period - (stamp.at - kStart) % period);
   }
   last_ = stamp.at;
   if (tick_ > kDistantTick) busy_from_ = stamp.event + static_cast<std::uint64_t>(2 * kEventsPerWork * reader_->work());
@@ -146,9 +156,11 @@ void WaitSampler::plan_regular(const World& world, Stamp stamp) {
   const Duration horizon = sampling_horizon(world, elapsed);
   const std::int64_t events =
       static_cast<std::int64_t>(stamp.event) * std::min<std::int64_t>(horizon / elapsed, 1 << 20);
-  tick_ = std::max(
-      {kShortestTick, horizon / (16 * work_budget(events)) * mean_work_, horizon / (16 * kMaxBacklogs) * mean_roots_});
-  next_regular_ = later(stamp.at, jittered(tick_, regular_noise_));
+  const Duration affordable =
+      std::max(horizon / (16 * work_budget(events)) * mean_work_, horizon / (16 * kMaxBacklogs) * mean_roots_);
+  tick_ = kShortestTick;
+  while (tick_ + tick_ / 2 < affordable) tick_ *= 2;
+  next_regular_ = next_in_grid(stamp.at, tick_);
   if (facts_->samples.size() == 1 && tick_ > kDistantTick) sample_densely(stamp);  // the clients start
 }
 

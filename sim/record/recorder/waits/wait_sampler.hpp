@@ -70,7 +70,7 @@ class WaitSampler {
   Instant last_change_ = kNever;  // the latest change that gets extra samples
   Duration tick_ = 20ms;
   std::uint64_t busy_from_ = std::numeric_limits<std::uint64_t>::max();  // this event is due for an extra sample
-  std::uint64_t regular_noise_ = 0, extra_noise_ = 0;
+  std::uint64_t extra_noise_ = 0;
   std::int64_t last_roots_ = 0;
   std::int64_t mean_work_ = 0, mean_roots_ = 0;    // of recent samples, times 16
   std::int64_t extra_work_ = 0, extra_roots_ = 0;  // of all extra samples
