@@ -190,8 +190,8 @@ class Properties {
   void harmless_faults_change_nothing(const std::string& text) {
     std::string faulty =
         with_item(with_item(text, "topics", "unrelated: {}"), "producers", "bystander: { topic: unrelated }");
-    for (const char* entry : {"- { at: 1s, clock: bystander, by: +1ms }", "- { at: 2s, clock: broker 1, by: +1ms }",
-                              "- { at: 3s, freeze: bystander, for: 1s }"})
+    for (const char* entry : {"- { at: 4s, note: the freeze ends }", "- { at: 1s, clock: bystander, by: +1ms }",
+                              "- { at: 2s, clock: broker 1, by: +1ms }", "- { at: 3s, freeze: bystander, for: 1s }"})
       faulty = with_item(faulty, "timeline", entry);
     const ScenarioPtr scenario = valid_variants(sim::load_scenario("chaos.yaml", faulty)).front();
     const std::size_t first = scenario->timeline.size() - 3;

@@ -183,10 +183,16 @@ void explain_by_parts(const Analyzer& analyzer, HostIndex producer, Duration lat
       Cause::busy_broker, Cause::unknown,          Cause::isr_waits_for_the_slowest,
       Cause::unknown,     Cause::compression_time, Cause::quota_exceeded};
   const bool replicates = explanation.cause == Cause::isr_waits_for_the_slowest && explanation.impairments.empty();
-  if (explanation.cause != Cause::unknown && explanation.cause != Cause::far_away && !replicates) return;
   const SplitFigures* parts = find_figures(analyzer.result.latency_split, analyzer.index.host_fact(producer).name);
   if (parts == nullptr) return;
   const auto size = [&](const LatencyFigures& part) { return median ? part.p50 : part.p99; };
+  const LatencyFigures& network = (*parts)[static_cast<std::size_t>(LatencyPart::network)];
+  const bool travels = size(network) * 5 >= latency * 2;
+  // The oldest record of a batch lingers longest, and may be the only one that does.
+  if (explanation.cause == Cause::linger_for_a_full_batch && travels &&
+      size((*parts)[static_cast<std::size_t>(LatencyPart::client_queue)]) * 5 < latency)
+    explanation = {.cause = Cause::far_away, .reasons = {{"split.network", {{"time", network.mean}}}}};
+  if (explanation.cause != Cause::unknown && explanation.cause != Cause::far_away && !replicates) return;
   const LatencyFigures* longest = nullptr;
   for (const LatencyFigures& part : *parts)
     if (static_cast<LatencyPart>(&part - parts->data()) != LatencyPart::network &&
@@ -215,8 +221,7 @@ void explain_by_parts(const Analyzer& analyzer, HostIndex producer, Duration lat
     Analyzer::cite(measured, limit);
     if (limit) measured.cause = lingers ? Cause::linger_for_a_full_batch : Cause::one_round_trip_at_a_time;
   }
-  const LatencyFigures& network = (*parts)[static_cast<std::size_t>(LatencyPart::network)];
-  if (size(network) * 5 >= latency * 2) {
+  if (travels) {
     Analyzer::cite(measured, {"split.network", {{"time", network.mean}}});
     measured.lesser_causes = {Cause::far_away};
     if (measured.cause == Cause::unknown) return;
