@@ -1,6 +1,6 @@
 # Draws a grid of panels from the data files that sim/present/plot/layout.cpp writes. Positions outside the panels are
 # fractions of the picture.
-#   sizes   the picture's height as a fraction of a slide's, and the scale of the text
+#   sizes   the picture's height as a fraction of a slide's, the scale of the text and that of the picture
 #   panels  bottom, top, left and right edge; both ends of the x axis, and 1 if it is logarithmic; the same for the y
 #           axis; the first and the last curve; 1 if the panel has axes
 #   curves  kind and colour; the points (x, y) of each curve are one data set of `points`
@@ -13,7 +13,7 @@
 # The calling script defines wide(kind), dash(kind), sign(kind) and size(kind) for the curves. It may set
 # max_legend_size, which limits the size of the symbols in the legend.
 set datafile separator "\t"
-stats 'sizes' using (height = $1, zoom = $2, 1) nooutput
+stats 'sizes' using (height = $1, zoom = $2, scale = $3, 1) nooutput
 load scripts . '/style.gp'
 
 if (!exists('max_legend_size')) { max_legend_size = 3.2 }

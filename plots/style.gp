@@ -1,15 +1,21 @@
-# Shared by all plots. A script is called with the format ('svg' or 'png') and this folder's path, in a folder that holds
+# Shared by all plots. A script is called with the format (svg, png or pdf) and this folder's path, in a folder that holds
 # its columns (tab-separated, names and labels as data); the picture goes to the file 'picture' there.
-# `height`: share of a slide's height, and `zoom`: scale of the text; both set before.
+# `height`: share of a slide's height, `zoom`: scale of the text, and `scale`: that of the picture; all set before.
 set encoding utf8
 set datafile separator "\t"
 set datafile commentschars ''
-points = (format eq 'svg' ? 20 : 22.5) * zoom
+points = (format eq 'svg' ? 20 : 22.5) * zoom * scale
 font_of(size) = sprintf('DejaVu Sans,%.1f', size)
 if (format eq 'svg') {
-  set terminal svg size 1280,720 * height dynamic linewidth 0.7 font font_of(points) background rgb 'white' noenhanced
-} else {
-  set terminal pngcairo size 1920,1080 * height font font_of(points) background rgb 'white' noenhanced
+  set terminal svg size 1280 * scale,720 * height * scale dynamic linewidth 0.7 * scale font font_of(points) background rgb 'white' noenhanced
+}
+if (format eq 'png') {
+  set terminal pngcairo size floor(1920 * scale + 0.5),floor(1080 * height * scale + 0.5) linewidth scale \
+    font font_of(points) background rgb 'white' noenhanced
+}
+if (format eq 'pdf') {
+  set terminal pdfcairo size 13.333 * scale,7.5 * height * scale linewidth scale font font_of(points) \
+    background rgb 'white' noenhanced
 }
 set output 'picture'
 small = font_of(points * 0.85)

@@ -28,6 +28,7 @@ expect:
   - elapsed(nap.end, isr(t-0) == [1, 2, 3]) < 6s
   - lost() == 0
   - errors(careful) == 0
+labels: { careful: producer with acks=all, hasty: producer with acks=1 }
 ask:
   - question: >-
       A topic has three replicas and min.insync.replicas=2. One follower pauses for 20 s. How long does a producer with

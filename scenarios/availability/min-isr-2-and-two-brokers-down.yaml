@@ -33,6 +33,7 @@ expect:
   - lost(hasty) == 0
   - failed(careful) == 0
   - under_min_isr() == 0
+labels: { careful: producer with acks=all, hasty: producer with acks=1 }
 ask:
   - question: >-
       Two of three brokers crash, and min.insync.replicas is 2. What happens to records that are sent with acks=1?

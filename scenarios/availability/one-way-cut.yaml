@@ -35,6 +35,7 @@ expect:
   - lost() == 0
   - isr_expands(t-0) == 1                  # broker 3 rejoins after the link heals, at the next TCP SYN retry
   - identical(t)
+labels: { careful: producer with acks=all, hasty: producer with acks=1 }
 ask:
   - question: >-
       Packets from follower broker 3 to the leader are dropped. The other direction works. Which component detects the

@@ -33,6 +33,7 @@ expect:
   - gap(ph, hand-1) > 50s
   - lost() == 0
   - gap(pp) between 6.9s and 11.5s
+labels: { ph: producer to the manually assigned topic, pp: producer to the topic that Kafka placed }
 ask:
   - question: >-
       Racks a, b and c hold brokers 1-2, 3-4 and 5-6. Six partitions with min.insync.replicas=2 are assigned manually to

@@ -32,6 +32,11 @@ expect:
   - lost(patient) == 0
   - duplicated(patient) == 0
   - lost(hasty) < 20
+labels:
+  patient: producer with acks=all
+  hasty: producer with acks=1
+  quick: producer with a 10 s request timeout
+  late: producer that starts at 140 s
 ask:
   - question: >-
       The leader's network interface fails, and a new leader is elected after 7 to 10 s. How long does a producer with

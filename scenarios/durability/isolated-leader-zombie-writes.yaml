@@ -29,6 +29,7 @@ expect:
   - count(truncations(a-0 on broker 1)) == 1
   - identical(a)
   - identical(b)
+labels: { careful: producer with acks=all, hasty: producer with acks=1 }
 ask:
   - question: >-
       For 30 s the leader is isolated from the other brokers and the controller, but not from its clients. What happens

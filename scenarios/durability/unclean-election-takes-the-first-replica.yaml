@@ -41,6 +41,8 @@ expect:
   - forgotten: [lost(safe) between 370 and 430]                   # acks=all records are lost too
   - log_end(m1-0 on broker 2) between 50 and 70 at crash          # 3 s at 20 records/s
   - log_end(m1-0 on broker 3) between 450 and 470 at crash        # 23 s
+labels: { hasty: producer with acks=1, safe: producer with acks=all }
+plots: durability
 ask:
   - question: >-
       Partition m1-0 allows unclean leader election, and only its leader, broker 1, is in sync. Broker 2 has the first

@@ -39,6 +39,7 @@ expect:
   - kip-848: rebalances(billing) == 1 after kill
 show:
   - pause after the crash, summed over all partitions: paused_partition_seconds(billing) after kill
+plots: ownership
 ask:
   - question: >-
       A group uses eager rebalancing. One of its three consumers crashes and restarts after 10 s. How long do the other

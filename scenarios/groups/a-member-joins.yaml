@@ -42,6 +42,7 @@ expect:
   - kip-848: elapsed(newcomer, count(assignment(billing/3)) == 2) between 4.9s and 10.3s  # one or two heartbeats
 show:
   - pause after the join, summed over all partitions: paused_partition_seconds(billing) after newcomer
+plots: ownership
 ask:
   - question: A third consumer joins a cooperative group. How long are the partitions that move to it paused?
     until: newcomer

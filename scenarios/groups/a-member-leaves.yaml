@@ -36,6 +36,7 @@ expect:
   - kip-848: redelivered(billing) == 0
 show:
   - pause after the shutdown, summed over all partitions: paused_partition_seconds(billing) after goodbye
+plots: ownership
 ask:
   - question: A static member of a group is shut down permanently. When does another member take over its partitions?
     until: goodbye

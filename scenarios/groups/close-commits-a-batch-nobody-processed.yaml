@@ -36,6 +36,7 @@ expect:
   - committed(careful, t-0) == none
   - delivered(careful) == 12000
   - redelivered(careful) == 11900
+labels: { careful: group without auto-commit }
 ask:
   - question: >-
       The consumer of group "closed" uses auto-commit. It fails right after each poll, closes and restarts, 120 times.

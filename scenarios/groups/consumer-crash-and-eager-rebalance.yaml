@@ -30,6 +30,7 @@ expect:
   - skipped(billing) == 0
   - redelivered(billing) < 3000  # up to 5 s of the crashed member's traffic, plus its last poll
   - lag(billing) == 0
+plots: ownership
 ask:
   - question: One of three consumers crashes. When does the group coordinator notice?
     until: kill

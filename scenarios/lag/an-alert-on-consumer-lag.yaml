@@ -28,6 +28,7 @@ expect:
   - end_to_end(billing, p99) < 200ms
   - max(lag(refunds)) < 200
   - elapsed(stop, firing(RefundsBehind)) between 18s and 32s
+plots: lag
 ask:
   - question: Group billing keeps up with 400 records a second and commits every 30 s. Group refunds, with 2 records a second, is down for 45 s. Which lag exceeds 1,000?
     until: stop

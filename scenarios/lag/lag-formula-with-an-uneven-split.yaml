@@ -29,6 +29,7 @@ expect:
   - six: position_lag(g) between 70000 and 76000       # grows by 120/s
   - twelve: position_lag(g) < 2000
   - slower-traffic: position_lag(g) < 3000              # 98% utilization: the lag does not grow
+plots: lag
 ask:
   - question: >-
       A topic with 12 partitions receives 720 records/s. Eight consumers can each process 100 records/s. What is the lag

@@ -34,6 +34,12 @@ expect:
   - delivered(gb) == 0 from quiet to cut.end
   - lost() == 0
   - skipped(ga) == 0
+labels:
+  pa: producer with acks=1 to topic a
+  pb: producer with acks=1 to topic b
+  careful: producer with acks=all to topic a
+  ga: group that reads topic a
+  gb: group that reads topic b
 ask:
   - question: >-
       Both followers lose their connection to the leader. min.insync.replicas is 1, and the producer uses acks=1. When

@@ -33,6 +33,7 @@ expect:
   - near: end_to_end(watcher, p50) between 500ms and 506ms  # replica.fetch.wait.max.ms expires first
   - unread(reader) == 0
   - far: end_to_end(reader, p50) between 2.5ms and 4ms
+labels: { often: producer of 50 records/s, seldom: producer of 1 record/s }
 ask:
   - question: >-
       A topic receives 50 records/s. Its consumers switch from the leader in another rack to a follower in their own

@@ -31,6 +31,10 @@ expect:
   - elapsed(burst, acked(flood) > 800) < 100ms
   - elapsed(burst, acked(flood) == 1000) between 500ms and 600ms
   - batch_bytes(flood, max) between 16000 and 16384
+labels:
+  five: one record at a time with linger.ms=5000
+  half: one record at a time with linger.ms=500
+  fifty: 50 records at a time with linger.ms=500
 ask:
   - question: >-
       linger.ms is 5 s. An application sends ten records and waits for each acknowledgement before the next send. How

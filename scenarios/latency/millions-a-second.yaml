@@ -31,6 +31,7 @@ show:
   - throughput of producer pa, records/s: throughput(pa)
   - throughput of producer pb, records/s: throughput(pb)
   - throughput of producer pc, records/s: throughput(pc)
+labels: { pa: producer to topic a, pb: producer to topic b, pc: producer to topic c }
 ask:
   - question: >-
       Three producers send 100-byte records in batches of 128 KiB as fast as they can. Each writes to a different

@@ -36,6 +36,12 @@ expect:
   - minimum-2: ["end_to_end(gt, mean) > 1.9s", "end_to_end(gs, mean) > 1.9s"]
   - once-12s: latency(pt, p50) < 50ms
   - latency(pr, p99) < 50ms
+labels:
+  pt: producer with acks=all to topic t
+  ps: producer with acks=1 to topic s
+  pr: producer with acks=all to topic r2
+  gt: consumer of topic t
+  gs: consumer of topic s
 ask:
   - question: >-
       One of three replicas pauses for 5 s out of every 6 s. min.insync.replicas is 2. What latency does a producer with

@@ -28,6 +28,7 @@ expect:
   - committed(billing, orders-0) == 200
   - committed(loose, orders-0) == 150
   - redelivered(billing) == 200
+labels: { billing: consumers that use subscribe(), loose: consumers that use assign() }
 ask:
   - question: >-
       A consumer of group billing is paused for a minute. Another takes over its partition and commits 200. The first

@@ -38,6 +38,7 @@ expect:
   - position(whole/1, orders-0) == 1000
   - redelivered(whole) == 0
   - redelivered(bare) == 1000
+labels: { whole: group that commits the leader epoch, bare: group that commits no leader epoch }
 ask:
   - question: >-
       An application commits offset 1,100 without a leader epoch. The log is then truncated to 1,000. Where does the

@@ -35,6 +35,7 @@ expect:
   - five-under-way: reordered(checkout) > 0
   - one-under-way: reordered(checkout) == 0
   - idempotent: ["values(orders-0) == [first, a, b, c, d, e]", reordered(checkout) == 0]
+plots: ordering
 ask:
   - question: >-
       Idempotence is off, and five requests for one partition are in flight. The broker rejects them for a while, and

@@ -39,6 +39,7 @@ expect:
   - verified: read(careful) == [n]
   - own-epochs: values(t-0) == [n]
   - own-epochs: read(careful) == [n]
+labels: { careful: read_committed consumer, plain: producer without transactions }
 ask:
   - question: >-
       A record arrives after its transaction was aborted, and the broker does not check with the coordinator (as before

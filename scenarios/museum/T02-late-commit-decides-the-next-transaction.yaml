@@ -37,6 +37,7 @@ expect:
   - shared-epoch: read(careful) == [a, x]       # x from the aborted transaction, but not y
   - own-epochs: read(careful) == [a]
   - open_transactions(t-0) == 0
+labels: { careful: read_committed consumer }
 ask:
   - question: >-
       A commit request is delayed, and its retry succeeds. The original arrives during the next transaction, which the

@@ -31,6 +31,7 @@ expect:
   - read(hasty) == [first, second]
   - log_end(t-0) == 4                           # two records, an abort marker and a commit marker
   - last_stable_offset(t-0) == 4
+labels: { careful: read_committed consumer, hasty: read_uncommitted consumer }
 ask:
   - question: >-
       Two producers use the same transactional.id. The first has a record in an open transaction when the second starts.

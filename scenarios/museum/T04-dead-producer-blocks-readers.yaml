@@ -32,6 +32,7 @@ expect:
   - elapsed(opens, delivered(careful) >= 1) between 60s and 70.6s
   - delivered(careful) == 900
   - log_end(t-0) == 902                         # includes x and its abort marker
+labels: { careful: read_committed consumer, plain: producer without transactions }
 ask:
   - question: >-
       A producer crashes with an open transaction, and another writes non-transactional records to the same partition.

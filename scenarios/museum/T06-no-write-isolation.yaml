@@ -31,6 +31,7 @@ expect:
   - aborted_reads(careful) == 0
   - log_end(t-0) == 4
   - log_end(t-1) == 4
+labels: { careful: read_committed consumer }
 ask:
   - question: >-
       Transactions a and b write to the same two partitions concurrently. a writes first to partition 0, and b writes

@@ -32,6 +32,7 @@ expect:
       - leader(orders-3) == 1 at copied
       - leader(orders-3) == 4
       - replicas(orders-3) == [4, 1, 2]
+plots: offsets
 ask:
   - question: Three brokers lead four partitions. You start a fourth broker and do nothing else. What does it lead?
     until: added

@@ -26,6 +26,7 @@ expect:
   - low: ["adding(orders-0) == [4]", size(orders-0 on broker 4) < 5MB]
   - medium: ["adding(orders-0) == [4]"]
   - high: ["replicas(orders-0) == [1, 2, 4]"]
+plots: offsets
 ask:
   - question: >-
       A partition with three replicas holds 10 MB and gets 200 KB/s. You move one replica with a throttle of 300 KB/s.

@@ -28,6 +28,7 @@ expect:
   - librdkafka: reordered(checkout) > 0
   - one-in-flight: reordered(checkout) > 0
   - idempotent: reordered(checkout) == 0
+plots: ordering
 ask:
   - question: >-
       A Python producer (librdkafka) has max.in.flight=1 and otherwise default settings. The leader rejects one request,

@@ -30,6 +30,7 @@ show:
   - mean wait for the transaction commit: commit_wait(careful, mean)
   - mean end-to-end latency, read_committed: end_to_end(careful, mean)
   - mean end-to-end latency, read_uncommitted: end_to_end(hasty, mean)
+labels: { careful: read_committed consumer, hasty: read_uncommitted consumer }
 ask:
   - question: >-
       A producer aborts one transaction in ten. Which of the aborted records in the log does a consumer with default

@@ -30,6 +30,7 @@ expect:
   - aborted_reads(ledger) == 0
   - skipped(ledger) == 0
   - lost() == 0
+labels: { heir: restarted producer }
 ask:
   - question: >-
       A producer crashes in a transaction. Its replacement starts 2 s later with a different transactional.id. How long

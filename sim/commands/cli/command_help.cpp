@@ -133,13 +133,14 @@ std::span<const CommandText> command_texts() {
        {{"Combine two shards", "kafkasim merge part0 part1 --out study"}},
        "0 if all expectations hold in all runs, 1 if one fails."},
       {"plot",
-       "Draw the plots of a result directory",
-       "Draws an overview for one slide, and plots of durability, latency, consumer lag, throughput, delivery, "
-       "offsets, "
-       "availability and rebalance pauses. It writes SVG and PNG files into the result directory, and prints their "
-       "names, the overview first. For the directory of a sweep, it draws curves with confidence bands, latency over "
-       "throughput, heat maps and paired differences. It needs gnuplot.",
-       {{"Plot the output of run --out result", "kafkasim plot result"}},
+       "Draw consumer lag, latency and other plots",
+       "With `-o`, it draws one picture for a slide: consumer lag above end-to-end latency, with the faults shaded. "
+       "Without `-o`, it writes all plots of a result directory into that directory as SVG and PNG files, and prints "
+       "their names, the overview first. For the directory of a sweep, it draws curves with confidence bands, latency "
+       "over throughput, heat maps and paired differences. It needs gnuplot.",
+       {{"Draw consumer lag and end-to-end latency of a lesson", "kafkasim plot slow-consumer-and-drain -o lag.png"},
+        {"Draw the lost records for each acks", "kafkasim plot acks-and-a-leader-crash --plot durability -o lost.pdf"},
+        {"Plot the output of run --out result", "kafkasim plot result"}},
        "0 if the plots were written."},
       {"report",
        "Write the HTML report of a result directory",

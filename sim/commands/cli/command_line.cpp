@@ -44,6 +44,13 @@ bool wants_colours() {
   return (no_color == nullptr || *no_color == '\0') && (term == nullptr || std::string_view{term} != "dumb");
 }
 
+bool has_utf8_locale() {
+  for (const char* variable : {"LC_ALL", "LC_CTYPE", "LANG"})
+    if (const char* value = std::getenv(variable); value != nullptr && *value != '\0')
+      return std::string_view{value}.ends_with("UTF-8") || std::string_view{value}.ends_with("utf8");
+  return false;
+}
+
 Terminal terminal_of(std::ostream& out, std::ostream& err, std::istream* in) {
   const bool colours = wants_colours();
   return {out,
@@ -54,7 +61,9 @@ Terminal terminal_of(std::ostream& out, std::ostream& err, std::istream* in) {
           columns(out, STDOUT_FILENO, kColumns),
           columns(err, STDERR_FILENO, kErrColumns),
           in == nullptr ? &std::cin : in,
-          in == nullptr && isatty(STDIN_FILENO) != 0};
+          in == nullptr && isatty(STDIN_FILENO) != 0,
+          is_terminal(out),
+          has_utf8_locale()};
 }
 
 CommandHelp help_of(const CLI::App& command) {
@@ -107,7 +116,7 @@ int dispatch(const CLI::App& app, Arguments& arguments, const Terminal& terminal
   if (app.got_subcommand("drill")) return drill_command(arguments.drill, terminal);
   if (app.got_subcommand("import"))
     return import_command(arguments.import_files, arguments.import_cluster, arguments.import_profiles, terminal);
-  if (app.got_subcommand("plot")) return plot_command(arguments.plot_directory, terminal);
+  if (app.got_subcommand("plot")) return plot_command(arguments.plot, terminal);
   if (app.got_subcommand("report")) return report_command(arguments.report, terminal);
   if (app.got_subcommand("compare")) return compare_command(arguments.left, arguments.right, terminal);
   if (app.got_subcommand("assign")) return assign_command(arguments.assign, terminal);

@@ -32,11 +32,13 @@ struct RunOptions {
   bool stats = false;      // what each run cost, on standard error
   std::string story;       // "all": lesser events too
   std::string figures;     // "all": not only those that differ or matter
+  bool all = false;        // both of these, and all checks of a lesson
   std::string out;         // directory; "" = none
   std::string start_date;  // of the OpenMetrics file; "" = the default
   std::string report;      // file of the page; "" = none
   bool remedies = false;   // ... with what would have saved each loss
   std::string log = "error";
+  std::vector<std::string> curves;  // metrics that are sampled into series/curves.csv, each with an optional "LABEL: "
   std::string journal;                         // the file, if a directory of `serve` is run
   std::shared_ptr<const wire::Replay> replay;  // its content, once it is loaded
   EventObserver* observer = nullptr;  // for programs built on this one: sees every event of a run without --seeds
@@ -129,7 +131,16 @@ int drill_command(const DrillOptions& options, const Terminal& terminal);
 /// Kafka's own files as a scenario on standard output; what was left out on standard error.
 int import_command(const std::vector<std::string>& files, const std::string& cluster,
                    const std::vector<std::string>& profiles, const Terminal& terminal);
-int plot_command(const std::string& directory, const Terminal& terminal);
+struct PlotOptions {
+  std::string source;  // a result directory; with `output`, also a scenario
+  std::string output;  // one picture; "" = all plots, into the directory
+  std::vector<std::string> plots, metrics, variants, clients, sets;
+  std::optional<std::uint64_t> seed;
+  std::string from, to, size, title;
+};
+int plot_command(const PlotOptions& options, const Terminal& terminal);
+/// The form of `plot` that writes one picture.
+int picture_command(const PlotOptions& options, const Terminal& terminal);
 struct ReportOptions {
   std::string directory;
   bool live = false;      // with the engine, so that its scenario can be changed and run there

@@ -78,6 +78,16 @@ std::string page_engine() {
                     "), which is not installed" + kMend};
 }
 
+bool is_shipped_scenario(const std::string& file) {
+  std::error_code error;
+  const std::filesystem::path chapter = std::filesystem::canonical(file, error).parent_path();
+  try {
+    return !error && std::filesystem::equivalent(chapter.parent_path(), shipped("scenarios"), error);
+  } catch (const OutputError&) {
+    return false;
+  }
+}
+
 std::string short_name(const std::string& file) {
   const fs::path path{file};
   std::error_code error;

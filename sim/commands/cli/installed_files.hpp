@@ -18,6 +18,9 @@ std::string page_engine();
 /// ("scenarios/durability/..."); what is a file, or means none, stays as it is.
 std::string scenario_file(const std::string& name);
 
+/// Whether the file is in the folder of the shipped scenarios.
+bool is_shipped_scenario(const std::string& file);
+
 /// The inverse of scenario_file(): the name of a shipped scenario, or else the file itself.
 std::string short_name(const std::string& file);
 

@@ -25,20 +25,7 @@ PageOutput::PageOutput(fs::path file) : file_{std::move(file)} {
     throw OutputError{file_.string() + ": already exists and is not a kafkasim report; choose another file name"};
 }
 
-void PageOutput::write(const std::string& html) const {
-  std::error_code error;
-  if (fs::exists(file_, error) && !fs::is_regular_file(file_, error)) return write_file(file_, html);  // a pipe
-  const fs::path target = fs::is_symlink(file_, error) ? fs::canonical(file_) : file_;
-  const fs::path temporary = target.parent_path() / (".kafkasim-" + target.filename().string().substr(0, 200));
-  try {
-    write_file(temporary, html);
-    if (fs::exists(target, error)) fs::permissions(temporary, fs::status(target).permissions());
-    fs::rename(temporary, target);
-  } catch (...) {
-    fs::remove(temporary, error);
-    throw;
-  }
-}
+void PageOutput::write(const std::string& html) const { replace_file(file_, html); }
 
 std::vector<PageSource> page_sources(const RunOptions& options, const std::vector<std::string>& texts) {
   std::vector<PageSource> sources;

@@ -59,6 +59,8 @@ class Runner {
     std::vector<std::vector<ScenarioPtr>> files = load_run(options_, first_seed(), terminal_, failed, texts);
     if (failed) return exit_code::usage;
     for (std::vector<ScenarioPtr>& variants : files) keep_variants(variants, options_.variants);
+    for (std::vector<ScenarioPtr>& variants : files) add_curves(variants, options_.curves);
+    if (options_.all) options_.story = options_.figures = "all";
     if (options_.seeds && (options_.story == "all" || options_.figures == "all")) tell(say("run.single-run-options"));
     if (!options_.out.empty()) output_.emplace(options_, files, texts);
     if (!options_.report.empty()) page_.emplace(options_.report);
@@ -213,13 +215,30 @@ class Runner {
     };
     if (with_page) watched.page = &run.page;
     watched.story = !options_.quiet || output_ || with_page;
+    watched.charts = terminal_.out_is_terminal && !options_.quiet && !options_.json;
     run.result = recorded(scenario, watched);
     if (run.result && cost) run.log << cost->text();
   }
 
   TextOptions text_options(std::vector<SuggestedCommand> next) const {
-    return {terminal_.out_colours, static_cast<std::size_t>(terminal_.columns), std::move(next),
-            options_.story == "all", options_.figures == "all"};
+    return {terminal_.out_colours,     static_cast<std::size_t>(terminal_.columns),
+            std::move(next),           options_.story == "all",
+            options_.figures == "all", false,
+            terminal_.unicode};
+  }
+
+  // The answer of a lesson describes the lesson as it is shipped, so a changed or failed run does not end with it.
+  TextOptions summary_options(const Scenario& scenario, const std::vector<Result>& results) const {
+    TextOptions text = text_options(next(scenario, results));
+    text.lesson = !options_.all && options_.sets.empty() && !scenario.question.empty() && !scenario.about.empty() &&
+                  std::all_of(results.begin(), results.end(), [](const Result& one) { return one.holds(); }) &&
+                  is_shipped_scenario(scenario.file);
+    if (!text.lesson || output_) return text;
+    const std::string same = shell_word(short_name(scenario.file)) + variant_words() +
+                             (options_.seed ? " --seed " + std::to_string(scenario.seed) : "");
+    text.next = {{"kafkasim run " + same + " --all", {"summary.next.all"}},
+                 what_to_ask(results) ? text.next.back() : SuggestedCommand{"kafkasim plot " + same + " -o plot.png"}};
+    return text;
   }
 
   // Without a journal, nothing can be repeated.
@@ -325,7 +344,7 @@ class Runner {
       if (options_.quiet)
         for (const Result& result : results) terminal_.out << quiet_text(result, text_options({}));
       else
-        terminal_.out << summary_text(results, text_options(next(*scenarios.front(), results)));
+        terminal_.out << summary_text(results, summary_options(*scenarios.front(), results));
       terminal_.out.flush();
     }
     keep(results);

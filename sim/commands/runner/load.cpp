@@ -75,6 +75,26 @@ LoadedFiles read_files(const std::vector<std::string>& files, const LoadOptions&
   return all;
 }
 
+void add_curves(std::vector<ScenarioPtr>& variants, const std::vector<std::string>& metrics) {
+  if (metrics.empty()) return;
+  for (ScenarioPtr& variant : variants) {
+    auto scenario = std::make_shared<Scenario>(*variant);
+    for (const std::string& metric : metrics) {
+      const std::size_t colon = metric.find(": ");
+      const ShowLine line{metric.substr(0, colon), colon == std::string::npos ? metric : metric.substr(colon + 2), {}};
+      std::vector<Diagnostic> problems;
+      const Condition compiled = compile_curve(line, *scenario, problems);
+      const std::string option = "--metric '" + metric + "': ";
+      if (!compiled.line()) throw OutputError{option + (problems.empty() ? "write a metric" : problems.back().message)};
+      if (const Dimension dimension = compiled.dimension();
+          dimension == Dimension::word || dimension == Dimension::list || is_per_partition(dimension))
+        throw OutputError{option + "this is not a single number; name one partition, or use count() or sum()"};
+      scenario->curves.push_back(line);
+    }
+    variant = std::move(scenario);
+  }
+}
+
 void keep_variants(std::vector<ScenarioPtr>& variants, const std::vector<std::string>& wanted) {
   if (wanted.empty()) return;
   std::vector<std::string> names;

@@ -17,6 +17,7 @@
 #include "sim/record/openmetrics/metrics_recorder.hpp"
 #include "sim/record/recorder/fact_recorder.hpp"
 #include "sim/record/recorder/series.hpp"
+#include "sim/record/recorder/start_up_meter.hpp"
 #include "sim/record/replay/page_recorder.hpp"
 #include "sim/record/trace/trace_log.hpp"
 #include "sim/run/history/history.hpp"
@@ -90,13 +91,50 @@ void write_latencies(const View& view, const std::filesystem::path& folder) {
   write_file(folder / "latency" / "pauses.csv", pauses_csv(view));
 }
 
+// What the plots need beside the series.
+std::string plots_json(const Scenario& scenario, const std::vector<StartUpMeter::StartUp>& start_ups) {
+  JsonWriter json;
+  json.begin_object();
+  json.fields({{"format", 1}, {"plots", scenario.plots}});
+  json.key("labels").begin_object();
+  for (const Trait& label : scenario.labels) json.field(label.of, label.text);
+  json.end_object();
+  json.key("start_up_end_s").begin_object();
+  for (const auto& start_up : start_ups) json.field(start_up.group, JsonText{seconds_text(start_up.end - kStart)});
+  json.end_object();
+  json.end_object();
+  return json.take() + "\n";
+}
+
+void add_start_ups(const std::vector<StartUpMeter::StartUp>& start_ups, Result& result) {
+  for (const auto& start_up : start_ups) {
+    const auto after = [&](std::int64_t percent) { return start_up.rest.percentile(percent).value_or(Duration{}); };
+    result.start_up_latency.emplace_back(start_up.group, LatencyFigures{.count = 1, .max = start_up.longest});
+    result.latency_after_start_up.emplace_back(
+        start_up.group,
+        LatencyFigures{.count = start_up.rest.count(), .p50 = after(50), .p99 = after(99), .max = after(100)});
+  }
+}
+
+// A label replaces the list of settings by which the summary otherwise describes a client.
+void add_labels(const Scenario& scenario, Result& result) {
+  for (const Trait& label : scenario.labels) {
+    const auto described = std::find_if(result.traits.begin(), result.traits.end(),
+                                        [&](const Trait& trait) { return trait.of == label.of; });
+    if (described == result.traits.end() || label.of == scenario.variant)
+      result.traits.push_back(label);
+    else
+      *described = label;
+  }
+}
+
 }  // namespace
 
 std::vector<std::string> recorded_files(const Scenario& scenario) {
-  std::vector<std::string> files{"result.json", "events.ndjson.zst", "latency/split.csv", "latency/pauses.csv",
-                                 std::string{kPageData}};
-  for (const char* series :
-       {"lag", "throughput", "latency", "availability", "faults", "backlog", "records", "offsets", "changes"})
+  std::vector<std::string> files{"result.json",        "events.ndjson.zst",    "latency/split.csv",
+                                 "latency/pauses.csv", std::string{kPageData}, "series/plots.json"};
+  for (const char* series : {"lag", "throughput", "latency", "availability", "faults", "backlog", "records", "offsets",
+                             "changes", "end_to_end"})
     files.push_back("series/" + std::string{series} + ".csv");
   if (!scenario.topics.empty()) files.emplace_back(kMetricsFile);
   for (const ProducerSpec& producer : scenario.producers)
@@ -119,10 +157,11 @@ std::optional<Result> run_recorded(std::shared_ptr<const Scenario> scenario, con
   std::optional<MetricsRecorder> metrics;
   if (watch.folder && !scenario->topics.empty()) observers.add(metrics.emplace(simulation.world()));
   std::optional<PageRecorder> page;
-  if (watch.folder || watch.page != nullptr) {
-    observers.add(series.emplace(simulation.world(), watch.folder.has_value()));
-    observers.add(page.emplace(simulation.world()));
-  }
+  const bool with_page = watch.folder || watch.page != nullptr;
+  if (with_page || watch.charts) observers.add(series.emplace(simulation.world(), watch.folder.has_value()));
+  if (with_page) observers.add(page.emplace(simulation.world()));
+  StartUpMeter start_up{simulation.world()};
+  if (watch.story && !scenario->consumers.empty()) observers.add(start_up);
   std::optional<FactRecorder> recorder;
   if (watch.story) observers.add(recorder.emplace(simulation.world()));
   if (watch.observer != nullptr) observers.add(*watch.observer);
@@ -149,8 +188,15 @@ std::optional<Result> run_recorded(std::shared_ptr<const Scenario> scenario, con
     check_claims(view, facts, result);
     result.story = narrate(index, result, finding_lines(index, result.findings));
   }
+  const std::vector<StartUpMeter::StartUp> start_ups = start_up.finish(simulation.world());
+  add_start_ups(start_ups, result);
+  add_labels(*scenario, result);
+  if (series) series->finish(simulation.world(), verdict);
+  if (watch.charts) {
+    result.lag_series = series->lag.csv();
+    result.end_to_end_series = series->end_to_end.csv();
+  }
   if (page) {
-    series->finish(simulation.world(), verdict);
     const std::pair<std::string, std::string> causes =
         recorder && watch.causes ? watch.causes(*scenario, result) : std::pair<std::string, std::string>{"[]", "[]"};
     std::string data = page_data(simulation.world(), verdict, result, *page, *series, causes);
@@ -161,6 +207,8 @@ std::optional<Result> run_recorded(std::shared_ptr<const Scenario> scenario, con
     trace->close();
     std::filesystem::create_directory(*watch.folder / "series");
     for (const auto& [name, text] : series->files(view)) write_file(*watch.folder / "series" / name, text);
+    write_file(*watch.folder / "series" / "plots.json", plots_json(*scenario, start_ups));
+    if (!scenario->curves.empty()) write_file(*watch.folder / "series" / "curves.csv", series->curves.csv());
     if (metrics) write_file(*watch.folder / kMetricsFile, metrics->finish(simulation.world(), watch.start_date));
     write_latencies(view, *watch.folder);
     write_file(*watch.folder / "result.json", result_document({result}));

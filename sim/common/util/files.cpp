@@ -28,6 +28,22 @@ void write_file(const std::filesystem::path& path, std::string_view text) {
   if (!written || std::fflush(file.get()) != 0 || std::fclose(file.release()) != 0) file_error(path, "cannot write it");
 }
 
+void replace_file(const std::filesystem::path& path, std::string_view text) {
+  namespace fs = std::filesystem;
+  std::error_code error;
+  if (fs::exists(path, error) && !fs::is_regular_file(path, error)) return write_file(path, text);  // a pipe
+  const fs::path target = fs::is_symlink(path, error) ? fs::canonical(path) : path;
+  const fs::path temporary = target.parent_path() / (".kafkasim-" + target.filename().string().substr(0, 200));
+  try {
+    write_file(temporary, text);
+    if (fs::exists(target, error)) fs::permissions(temporary, fs::status(target).permissions());
+    fs::rename(temporary, target);
+  } catch (...) {
+    fs::remove(temporary, error);
+    throw;
+  }
+}
+
 std::string read_file(const std::filesystem::path& path) {
   const std::unique_ptr<std::FILE, CloseStream> file{std::fopen(path.c_str(), "rb")};
   if (!file) file_error(path, "cannot read it");

@@ -11,6 +11,8 @@ namespace kafkasim::sim {
 
 /// Throws OutputError with path and reason.
 void write_file(const std::filesystem::path& path, std::string_view text);
+/// The same, but an interruption leaves the old content whole.
+void replace_file(const std::filesystem::path& path, std::string_view text);
 /// Throws OutputError when it cannot be read.
 std::string read_file(const std::filesystem::path& path);
 /// The result is absent if the file is missing or is not valid JSON.

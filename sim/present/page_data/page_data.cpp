@@ -225,13 +225,15 @@ void write_series(JsonWriter& json, const Scenario& scenario, const SeriesRecord
   std::set<std::string> columns;
   for (const std::string& producer : producers)
     for (const char* column : {" p50_ms", " max_ms", " sent", " acked"}) columns.insert(producer + column);
-  for (const std::string& group : groups) columns.insert(group + " delivered");
+  for (const std::string& group : groups)
+    for (const char* column : {" delivered", " p50_ms", " p99_ms"}) columns.insert(group + column);
   json.key("series").begin_object();
   json.field("step", JsonText{seconds(sampling_interval(scenario.duration.value_or(40s)))});
   write_columns(json.key("lag"), series.lag, groups);
   write_columns(json.key("backlog"), series.report_backlog, groups);
   write_columns(json.key("throughput"), series.throughput, columns);
   write_columns(json.key("latency"), series.latency, columns);
+  write_columns(json.key("end_to_end"), series.end_to_end, columns);
   json.end_object();
 }
 

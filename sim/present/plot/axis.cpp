@@ -91,6 +91,15 @@ Axis time_axis(double last) {
   return axis;
 }
 
+Axis time_axis(double first, double last) {
+  if (first == 0) return time_axis(last);
+  Axis axis{first, last, false, {}};
+  const double step = time_step((last - first) / kMaxTicks), start = std::ceil(first / step - 1e-6);
+  for (int i = 0; (start + i) * step <= last + step * 1e-6; ++i)
+    axis.ticks.push_back({(start + i) * step, time_label((start + i) * step, step)});
+  return axis;
+}
+
 Axis duration_axis(double high) {
   Axis axis{0, std::max(high, 1e-6) * 1.12, false, {}};
   axis.ticks = time_ticks(axis.high);

@@ -27,6 +27,8 @@ std::string short_seconds(double seconds);
 
 /// A linear axis from 0 to `last` seconds.
 Axis time_axis(double last);
+/// The same from `first` seconds.
+Axis time_axis(double first, double last);
 /// A logarithmic axis that covers `low` to `high` seconds, both above 0. It has ticks at the powers of ten, and at 2
 /// and 5 times these if the range is small.
 Axis latency_axis(double low, double high);

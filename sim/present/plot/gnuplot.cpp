@@ -56,7 +56,7 @@ bool is_complete_image(const fs::path& image, const std::string& format) {
   std::error_code error;
   if (!fs::is_regular_file(image, error)) return false;
   const std::string bytes = read_file(image);
-  return bytes.find(format == "svg" ? "</svg>" : "IEND") != std::string::npos;
+  return bytes.find(format == "svg" ? "</svg>" : format == "pdf" ? "%%EOF" : "IEND") != std::string::npos;
 }
 
 [[noreturn]] void throw_plot_error(const std::string& file_name, const fs::path& work) {
@@ -74,7 +74,7 @@ bool is_complete_image(const fs::path& image, const std::string& format) {
 void draw(const Plot& plot, const std::string& format, const Glyphs& glyphs, const fs::path& scripts,
           const fs::path& work, const fs::path& file) {
   for (const auto& [name, text] : plot.data_files)
-    write_file(work / name, format == "png" ? glyphs.drawable(text) : without_markup(text));
+    write_file(work / name, format != "svg" ? glyphs.drawable(text) : without_markup(text));
   const std::string& script = plot.script.empty() ? plot.name : plot.script;
   const int status = run_gnuplot(work, (scripts / (script + ".gp")).string(), format, scripts.string());
   if (status == kNotFound) throw OutputError{"gnuplot is not installed, or not on the PATH"};

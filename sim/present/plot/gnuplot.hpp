@@ -9,8 +9,8 @@
 
 namespace kafkasim::sim {
 
-/// Draws the plot into `file` with its script in `scripts`. `format` is "svg" or "png", and `work` is an empty
-/// folder for temporary files. `glyphs` applies only to PNG, because the viewer renders the text of an SVG. Throws
+/// Draws the plot into `file` with its script in `scripts`. `format` is svg, png or pdf, and `work` is an empty
+/// folder for temporary files. `glyphs` does not apply to SVG, whose text the viewer renders. Throws
 /// OutputError if gnuplot is missing or writes no complete image.
 void draw(const Plot& plot, const std::string& format, const Glyphs& glyphs, const std::filesystem::path& scripts,
           const std::filesystem::path& work, const std::filesystem::path& file);

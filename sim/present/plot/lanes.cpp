@@ -75,7 +75,8 @@ std::vector<LaneEvent> rebalance_events(const RunData& run) {
                                 : std::isnan(end)           ? "unfinished"
                                                             : short_seconds(end - begin);
       if (begin <= run.last)
-        events.push_back({begin, std::isnan(end) ? run.last : end, names.size() > 1 ? group + ": " + label : label});
+        events.push_back(
+            {begin, std::isnan(end) ? run.last : end, names.size() > 1 ? run.label_of(group) + ": " + label : label});
     }
   }
   return events;
@@ -138,8 +139,8 @@ std::vector<LaneEvent> outage_events(const RunData& run, bool writes) {
   std::vector<LaneEvent> events;
   for (const ClientOutage& outage : outages) {
     const std::string length = short_seconds(outage.longest);
-    std::string label =
-        (several ? outage.client + ": " : "") + (short_seconds(outage.shortest) == length ? "" : "up to ") + length;
+    std::string label = (several ? run.label_of(outage.client) + ": " : "") +
+                        (short_seconds(outage.shortest) == length ? "" : "up to ") + length;
     if (!outage.partitions.empty() && outage.partitions.size() < partitions.keys().size())
       label += " (" + partitions_text(outage.partitions) + ")";
     events.push_back({outage.begin, outage.end, label});
@@ -221,6 +222,23 @@ std::vector<PlacedEvent> place_events(const EventLane& lane, double last, double
   if (rows_used(placed) <= lane.max_rows) return placed;
   stable_order(events, [](const LaneEvent& a, const LaneEvent& b) { return a.end - a.begin > b.end - b.begin; });
   return place_in_rows(events, lane.max_rows - 1, last, width);
+}
+
+Panel strip_of(EventLane lane, const Axis& x, double width) {
+  std::erase_if(lane.events, [&](const LaneEvent& event) { return event.end < x.low || event.begin > x.high; });
+  for (LaneEvent& event : lane.events)
+    event = {std::max(event.begin, x.low) - x.low, std::min(event.end, x.high) - x.low, event.label};
+  std::vector<PlacedEvent> placed = place_events(lane, x.high - x.low, width);
+  for (PlacedEvent& shifted : placed)
+    for (double* time : {&shifted.event.begin, &shifted.event.end, &shifted.label_at}) *time += x.low;
+  Panel strip;
+  draw_lane(lane, placed, strip);
+  // These events began before the axis.
+  std::erase_if(strip.bars, [&](const Bar& bar) { return x.low > 0 && bar.x <= x.low; });
+  strip.framed = false;
+  strip.rows.push_back({0, ""});
+  strip.height = std::max(0.1, kLaneHeight * static_cast<double>(rows_used(placed)));
+  return strip;
 }
 
 Panel empty_strip() {

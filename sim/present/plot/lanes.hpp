@@ -36,6 +36,8 @@ struct PlacedEvent {
 /// longest events get theirs, and the last row has the other events. The lane is `width` ems and `last` seconds wide.
 std::vector<PlacedEvent> place_events(const EventLane& lane, double last, double width);
 
+/// Returns a strip with the events of one lane that lie on the axis.
+Panel strip_of(EventLane lane, const Axis& x, double width);
 /// Returns a placeholder that gives a chart the same left margin as any strip does.
 Panel empty_strip();
 /// Returns a strip for each run. The strips have the same lanes and the same height, which is above 0.

@@ -43,6 +43,8 @@ struct Widths {
   double left_of(std::size_t column) const { return left + (panel + kColumnGap) * static_cast<double>(column); }
 };
 
+double slide_lines(const Chart& chart) { return kHeight * chart.shape / chart.zoom; }
+
 // Headings and labels must have exactly one line and must not be empty.
 std::string one_line(std::string text) {
   std::replace(text.begin(), text.end(), '\n', ' ');
@@ -134,7 +136,7 @@ class Placement {
 
   DataFiles files() {
     Columns sizes;
-    sizes.number(height_ * chart_.zoom / kHeight).number(chart_.zoom).end_row();
+    sizes.number(height_ * chart_.zoom / kHeight).number(chart_.zoom).number(chart_.scale).end_row();
     files_.insert({{"sizes", sizes.str()},
                    {"texts", texts_.str()},
                    {"panels", panels_.str()},
@@ -272,12 +274,17 @@ double note_width(const Chart& chart) { return Widths{chart}.panel; }
 
 double label_width(const Chart& chart) { return note_width(chart) / kSmall; }
 
-double spare_lines(const Chart& chart) { return kHeight / chart.zoom - Placement{chart, 1, kMinPanelHeight}.used(); }
+double spare_lines(const Chart& chart) { return slide_lines(chart) - Placement{chart, 1, kMinPanelHeight}.used(); }
+
+double flexible_lines(const Chart& chart) {
+  const double rows = Placement{chart, 1, kMinPanelHeight}.flexible_rows();
+  return kMinPanelHeight + std::max(0.0, spare_lines(chart)) / std::max(rows, 1.0);
+}
 
 DataFiles lay_out(const Chart& chart) {
   const Placement smallest{chart, 1, kMinPanelHeight};
   const double rows = smallest.flexible_rows();
-  const double height = rows > 0 || chart.slide ? std::max(kHeight / chart.zoom, smallest.used()) : smallest.used();
+  const double height = rows > 0 || chart.slide ? std::max(slide_lines(chart), smallest.used()) : smallest.used();
   return Placement{chart, height, kMinPanelHeight + (height - smallest.used()) / std::max(rows, 1.0)}.files();
 }
 

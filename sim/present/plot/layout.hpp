@@ -32,7 +32,7 @@ int palette_colour(std::size_t i);
 /// The kinds of curves that plots/run.gp draws.
 struct Stroke {
   static constexpr int thin = 1, thick = 2, dots = 3, dashed = 4, wide = 5, square = 6, dotted = 7, down_triangle = 8,
-                       triangle = 9, diamond = 10;
+                       triangle = 9, diamond = 10, bold = 11, bold_dashed = 12, bold_dotted = 13;
 };
 
 /// The coordinates of all shapes are in the units of the axes. The plot's script maps `kind` and `colour` (see Palette)
@@ -93,6 +93,8 @@ struct Chart {
   std::string subheading{};
   std::size_t columns = 1;  // only the first column has labels on its vertical axis
   double zoom = 1;          // scale of the text; smaller text leaves more lines on a slide
+  double shape = 1;         // the height of the slide, relative to one of 16:9 with the same width
+  double scale = 1;         // of the whole picture, relative to 1920 pixels
   bool slide = false;       // the picture is at least 16:9 high, even if all panels have a fixed height
 };
 
@@ -102,6 +104,9 @@ double label_width(const Chart& chart);
 double note_width(const Chart& chart);
 /// Returns the lines of text that remain free on a 16:9 slide. If this is negative, the picture is higher than a slide.
 double spare_lines(const Chart& chart);
+
+/// Returns the height in lines of each panel that has no height of its own.
+double flexible_lines(const Chart& chart);
 
 /// Returns the data files from which plots/panels.gp draws the chart.
 DataFiles lay_out(const Chart& chart);

@@ -16,7 +16,9 @@ std::vector<Mark> read_marks(const Csv& faults, double last) {
     if (std::isnan(from) || from > last) continue;
     std::string text = faults.text(row, label);
     // The label of a verb without words of its own ends with a blank.
-    if (text.ends_with(' ')) text += faults.text(row, faults.column("verb"));
+    std::string verb = faults.text(row, faults.column("verb"));
+    std::replace(verb.begin(), verb.end(), '_', ' ');
+    if (text.ends_with(' ')) text = text.size() > 1 ? text.substr(0, text.size() - 1) + ": " + verb : verb;
     std::replace(text.begin(), text.end(), '\n', ' ');
     text.erase(0, text.find_first_not_of(' '));
     marks.push_back({from, std::isnan(to) ? last : std::min(to, last), faults.text(row, fault) == "1", text});

@@ -7,6 +7,7 @@
 #include "sim/present/plot/lanes.hpp"
 #include "sim/present/plot/plots.hpp"
 #include "sim/present/plot/relevance.hpp"
+#include "sim/present/plot/slide.hpp"
 #include "sim/present/plot/value_rows.hpp"
 
 namespace kafkasim::sim {
@@ -115,6 +116,14 @@ Chart side_by_side(const std::vector<RunData>& runs, double zoom) {
   for (std::vector<std::string>& of_run : values)
     for (const ValueRow& row : drawn)
       std::erase_if(of_run, [&](const std::string& line) { return line.starts_with(row.label + ": "); });
+  // The lines of `expect` are expressions, so they appear only if there is nothing else to show.
+  for (std::size_t r = 0; r < runs.size() && !(quantities.empty() && drawn.empty()); ++r) {
+    const std::vector<std::string> labels = runs[r].result["shown"].keys();
+    std::erase_if(values[r], [&](const std::string& line) {
+      return std::none_of(labels.begin(), labels.end(),
+                          [&](const auto& label) { return line.starts_with(label + ": "); });
+    });
+  }
   std::size_t rows = 0;
   for (const QuantityPlot& quantity : quantities) {
     Chart larger = chart;
@@ -122,7 +131,7 @@ Chart side_by_side(const std::vector<RunData>& runs, double zoom) {
     Chart complete = larger;
     add_value_rows(drawn, complete);
     add_values(values, kMinValueLines, complete);
-    if (rows > 0 && spare_lines(complete) < 0) break;
+    if (rows > 0 && runs.front().plots.empty() && spare_lines(complete) < 0) break;
     chart = std::move(larger);
     ++rows;
   }
@@ -177,6 +186,8 @@ Chart bars(const std::vector<RunData>& runs, std::vector<ComparedMetric> metrics
 }  // namespace
 
 Chart overview_chart(const std::vector<RunData>& runs) {
+  if (const std::vector<std::string>& plots = runs.front().plots; !plots.empty() && runs.size() <= kMaxColumns)
+    if (std::optional<Chart> chart = whole_slide(plots.front(), runs, {})) return std::move(*chart);
   if (runs.size() > kMaxColumns) {
     if (std::vector<ComparedMetric> metrics = compared_metrics(runs); !metrics.empty())
       return bars(runs, std::move(metrics));

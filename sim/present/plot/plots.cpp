@@ -104,9 +104,9 @@ std::vector<LegendEntry> legend_of_parts(const Panel& panel, std::span<const cha
 std::vector<Plot> plots_of(const std::vector<RunData>& runs) {
   std::vector<Plot> plots{{"overview", lay_out(overview_chart(runs))}};
   std::vector<QuantityPlot> quantities;
-  for (const auto quantity :
-       {durability, produce_latency, consumer_lag, throughput, delivery, pipeline_output, log_offsets})
-    quantities.push_back(quantity(runs));
+  for (const auto quantity : {durability, produce_latency, consumer_lag, throughput, delivery, pipeline_output,
+                              log_offsets, end_to_end_latency})
+    quantities.push_back(with_labels(quantity(runs), runs.front()));
   const Axis x = time_chart(runs, "").x;
   for (std::size_t first = 0; first < runs.size(); first += kRunsPerPage) {
     const std::vector<RunData> page = page_of(runs, first);

@@ -4,6 +4,7 @@
 #include <cmath>
 #include <iterator>
 #include <set>
+#include <utility>
 
 namespace kafkasim::sim {
 
@@ -57,6 +58,43 @@ void add_curve(Panel& panel, Curve curve, const std::string& label) {
     return;
   panel.legend.push_back({curve.kind, curve.colour, label});
   panel.curves.push_back(std::move(curve));
+}
+
+Curve without_short_gaps(Curve curve) {
+  std::erase_if(curve.points, [](const Curve::Point& point) { return std::isnan(point.y); });
+  std::vector<double> distances;
+  for (std::size_t i = 1; i < curve.points.size(); ++i) distances.push_back(curve.points[i].x - curve.points[i - 1].x);
+  if (distances.empty()) return curve;
+  std::sort(distances.begin(), distances.end());
+  const double limit = 4.5 * distances[(distances.size() - 1) / 2];
+  for (const Curve::Point& point : std::exchange(curve.points, {})) {
+    if (!curve.points.empty() && point.x - curve.points.back().x > limit)
+      curve.points.push_back({point.x, std::nan("")});
+    curve.points.push_back(point);
+  }
+  return curve;
+}
+
+Curve isolated_points(const Curve& curve) {
+  Curve dots{Stroke::square, curve.colour, {}};
+  const auto is_gap = [&](std::size_t i) { return i >= curve.points.size() || std::isnan(curve.points[i].y); };
+  for (std::size_t i = 0; i < curve.points.size(); ++i)
+    if (!is_gap(i) && (i == 0 || is_gap(i - 1)) && is_gap(i + 1))
+      dots.points.insert(dots.points.end(), {curve.points[i], {curve.points[i].x, std::nan("")}});
+  return dots;
+}
+
+QuantityPlot with_labels(QuantityPlot quantity, const RunData& run) {
+  const auto replace = [&](std::string& text) {
+    const std::string name = text.substr(0, text.find_first_of(" :"));
+    const std::string label = run.label_of(name);
+    if (label != name) text.replace(0, name.size(), label + (text[name.size()] == ' ' ? ":" : ""));
+  };
+  for (Panel& panel : quantity.panels) {
+    for (LegendEntry& entry : panel.legend) replace(entry.text);
+    for (std::string& note : panel.notes) replace(note);
+  }
+  return quantity;
 }
 
 double highest(const Curve& curve) {

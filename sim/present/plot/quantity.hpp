@@ -30,6 +30,7 @@ QuantityPlot consumer_lag(const std::vector<RunData>& runs);
 QuantityPlot log_offsets(const std::vector<RunData>& runs);
 /// Defined in rate_quantities.cpp.
 QuantityPlot produce_latency(const std::vector<RunData>& runs);
+QuantityPlot end_to_end_latency(const std::vector<RunData>& runs);
 QuantityPlot throughput(const std::vector<RunData>& runs);
 /// Defined in distributions.cpp.
 QuantityPlot percentiles(const std::vector<RunData>& runs);
@@ -57,6 +58,12 @@ void add_curve(Panel& panel, Curve curve, const std::string& label);
 /// Returns the highest value of a curve or of all curves, and at least 0.
 double highest(const Curve& curve);
 double highest(const std::vector<Panel>& panels);
+/// Joins the samples of a curve with few records, and leaves a gap only where they pause for unusually long.
+Curve without_short_gaps(Curve curve);
+/// Returns the samples that have a gap on both sides, as dots. No line shows them.
+Curve isolated_points(const Curve& curve);
+/// Replaces the names of clients with their labels in the legends and notes.
+QuantityPlot with_labels(QuantityPlot quantity, const RunData& run);
 /// Removes the legends from the panels, and returns their distinct entries.
 std::vector<LegendEntry> take_legends(std::vector<Panel>& panels);
 /// Returns a remark such as "the first 4 of 9 producers", or "" if all are shown.

@@ -1,7 +1,8 @@
-// The quantities that describe each sampling interval: produce latency and throughput.
+// The quantities that describe each sampling interval: latencies and throughput.
 #include <algorithm>
 #include <cmath>
 #include <limits>
+#include <tuple>
 #include <utility>
 
 #include "sim/present/plot/quantity.hpp"
@@ -82,6 +83,39 @@ QuantityPlot produce_latency(const std::vector<RunData>& runs) {
   const double high = highest(quantity.panels);
   if (high == 0) return {};  // nothing was acknowledged
   quantity.y = latency_axis(std::min(low, high), high);
+  return quantity;
+}
+
+QuantityPlot end_to_end_latency(const std::vector<RunData>& runs) {
+  QuantityPlot quantity{"end-to-end", "End-to-end latency", "latency"};
+  quantity.footnote = "from send() until poll() returns the record";
+  double low = std::numeric_limits<double>::infinity();
+  Colours colours = client_colours(runs);
+  for (const RunData& run : runs) {
+    std::vector<std::string> groups = clients_with_column(run.end_to_end, " p99_ms");
+    if (groups.size() > kMaxProducers) quantity.remark = subset_remark(kMaxProducers, groups.size(), "groups");
+    groups.resize(std::min(groups.size(), kMaxProducers));
+    Panel& panel = quantity.panels.emplace_back();
+    for (const std::string& name : groups) {
+      const auto add = [&](const char* column, int kind, int colour, const std::string& label) {
+        const Curve curve = without_short_gaps(curve_of(run.end_to_end, name + column, kind, colour, 1e-3));
+        for (const Curve::Point& point : curve.points) low = point.y > 0 ? std::min(low, point.y) : low;
+        add_curve(panel, curve, label);
+        if (Curve dots = isolated_points(curve); !dots.points.empty()) panel.curves.push_back(std::move(dots));
+      };
+      add(" p99_ms", Stroke::thick, colours.of(name), groups.size() == 1 ? "p99" : name + " p99");
+      if (groups.size() == 1) add(" p50_ms", Stroke::thin, Palette::orange, "median");
+    }
+    if (const double end = start_up_end(run, groups); end > 0) {
+      panel.boxes.push_back({0, end, 1e-9, 1e9, Palette::pale_blue});
+      panel.legend.push_back({Stroke::square, Palette::pale_blue, "start-up"});
+    }
+  }
+  const double high = highest(quantity.panels);
+  if (high == 0) return {};
+  quantity.y = latency_axis(std::min(low, high), high);
+  for (Panel& panel : quantity.panels)
+    for (Box& box : panel.boxes) std::tie(box.bottom, box.top) = std::pair{quantity.y.low, quantity.y.high};
   return quantity;
 }
 

@@ -43,7 +43,8 @@ constexpr Topic kTopics[] = {
      "processed_out_of_order out_of_order",
      "", "duplicated reordered skipped passed aborted", kFindingOfRecords},
     {produce_latency, "latency batch_records batch_bytes", "latency", "", kFindingOfDelay, true},
-    {percentiles, "end_to_end", "", "latency", kFindingOfDelay, true},
+    {end_to_end_latency, "end_to_end", "", "latency", kFindingOfDelay, true},
+    {percentiles, "", "", "", kFindingOfDelay, true},
     {throughput, "gap unavailable throughput sent not_taken blocked", "outage blocked", "", kFindingOfDelay, true},
     {log_offsets,
      "log_end log_start high_watermark last_stable_offset truncations epochs segments size removed first_dirty "
@@ -121,14 +122,24 @@ std::vector<std::string> expressions_of(const RunData& run) {
   return expressions;
 }
 
+std::vector<QuantityPlot> named_quantities(const std::vector<RunData>& runs) {
+  std::vector<QuantityPlot> quantities;
+  for (const std::string& name : runs.front().plots)
+    for (const Topic& topic : kTopics)
+      if (QuantityPlot quantity = topic.quantity(runs); quantity.name == name && !quantity.panels.empty())
+        quantities.push_back(with_labels(std::move(quantity), runs.front()));
+  return quantities;
+}
+
 std::vector<QuantityPlot> relevant_quantities(const std::vector<RunData>& runs) {
   const bool traffic = std::any_of(runs.begin(), runs.end(), [](const RunData& run) {
     return number_of(run.result["records"]["total"]["sent"]) >= kMinRecordsForRates;
   });
+  if (std::vector<QuantityPlot> named = named_quantities(runs); !named.empty()) return named;
   std::vector<QuantityPlot> candidates;
   std::vector<std::pair<double, std::size_t>> scores;  // with the index of the candidate
   for (const Topic& topic : kTopics) {
-    QuantityPlot quantity = topic.quantity(runs);
+    QuantityPlot quantity = with_labels(topic.quantity(runs), runs.front());
     const double lines = score_of_lines(topic, runs);
     if (quantity.panels.empty() || (topic.needs_traffic && !traffic && lines < kShown)) continue;
     const bool found =

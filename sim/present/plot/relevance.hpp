@@ -12,8 +12,11 @@ namespace kafkasim::sim {
 /// Returns the expressions of the run's `show` and `expect` lines.
 std::vector<std::string> expressions_of(const RunData& run);
 
-/// Returns the quantities that have data, the most relevant first. It omits those that are far less relevant than the
-/// first one.
+/// Returns the quantities of RunData::plots that have data.
+std::vector<QuantityPlot> named_quantities(const std::vector<RunData>& runs);
+
+/// Returns those, or else the quantities that have data, the most relevant first. It omits those that are far less
+/// relevant than the first one.
 std::vector<QuantityPlot> relevant_quantities(const std::vector<RunData>& runs);
 
 }  // namespace kafkasim::sim

@@ -65,6 +65,19 @@ std::vector<LatencyCurve> read_distributions(const fs::path& folder, const Csv& 
 
 }  // namespace
 
+std::string RunData::label_of(const std::string& client) const {
+  const std::string words = presentation["labels"][client].string();
+  return words.empty() ? client : words;
+}
+
+double start_up_end(const RunData& run, const std::vector<std::string>& groups) {
+  double end = 0;
+  for (const std::string& group : groups) end = std::fmax(end, number_of(run.presentation["start_up_end_s"][group]));
+  for (std::size_t row = 0; end > 0 && row < run.end_to_end.rows.size(); ++row)
+    if (const double sample = run.end_to_end.number(row, 0); sample >= end) return sample;
+  return end;
+}
+
 double number_of(const JsonValue& value) { return Csv{{""}, {{value.text()}}}.number(0, 0); }
 
 RunData read_run(const fs::path& directory, const std::string& folder) {
@@ -84,6 +97,11 @@ RunData read_run(const fs::path& directory, const std::string& folder) {
   run.records = read_csv(from / "series" / "records.csv");
   run.offsets = read_csv(from / "series" / "offsets.csv");
   run.changes = read_csv(from / "series" / "changes.csv");
+  run.end_to_end = read_csv(from / "series" / "end_to_end.csv");
+  run.curves = read_csv(from / "series" / "curves.csv");
+  run.presentation = read_json(from / "series" / "plots.json");
+  run.plots = run.presentation["plots"].strings();
+  run.path = from;
   run.result = document;
   run.split = read_csv(from / "latency" / "split.csv");
   run.pauses = read_csv(from / "latency" / "pauses.csv");

@@ -32,11 +32,21 @@ struct RunData {
   std::vector<Mark> marks;
   Csv lag, throughput, latency, availability;  // series/NAME.csv; a missing file gives an empty table
   Csv backlog, records, offsets, changes;      // these series are missing from results of earlier releases
+  Csv end_to_end, curves;                      // so are these; `curves` has the metrics of `plot --metric`
   Csv split;                                   // latency/split.csv: the parts of the produce latency
   Csv pauses;                                  // latency/pauses.csv: the times in which a partition had no consumer
   std::vector<LatencyCurve> distributions;
   JsonValue result;  // result.json
+  JsonValue presentation;          // series/plots.json
+  std::vector<std::string> plots;  // those that the overview must show
+  std::filesystem::path path;      // of the run's folder
+
+  /// Returns the scenario's label of a client, or else its name.
+  std::string label_of(const std::string& client) const;
 };
+
+/// Returns the time of the last sample that covers a start-up of these groups, or 0 if none has one.
+double start_up_end(const RunData& run, const std::vector<std::string>& groups);
 
 /// Returns a JSON number, or NaN for any other value.
 double number_of(const JsonValue& value);

@@ -53,6 +53,16 @@ std::vector<ValueRow> list_rows(const std::vector<RunData>& runs) {
   return rows;
 }
 
+// "read(billing) at 5 s" becomes "read by billing at 5 s".
+std::string in_words(std::string label) {
+  using Words = std::pair<std::string_view, std::string_view>;
+  for (const auto& [call, words] :
+       {Words{"values(", "values in "}, Words{"read(", "read by "}, Words{"offsets(", "offsets of "}})
+    if (label.starts_with(call) && label.rfind(')') != std::string::npos)
+      return label.erase(label.rfind(')'), 1).replace(0, call.size(), words);
+  return label;
+}
+
 bool varies(const ValueRow& row) {
   return std::any_of(row.numbers.begin(), row.numbers.end(), [&](double number) {
     return value_text(number, row.unit) != value_text(row.numbers.front(), row.unit);
@@ -151,7 +161,8 @@ void add_value_rows(const std::vector<ValueRow>& rows, Chart& chart) {
   const double pitch = above + (rows.size() <= (single ? 4U : 2U) ? 2.1 : 1.5);
   const double max_label = single ? width * 0.55 : width * static_cast<double>(chart.columns);
   double left = 0;
-  for (const ValueRow& row : rows) left = single ? std::max(left, std::min(text_width(row.label), max_label) + 1) : 0;
+  for (const ValueRow& row : rows)
+    left = single ? std::max(left, std::min(text_width(in_words(row.label)), max_label) + 1) : 0;
   const std::size_t first = chart.panels.size();
   bool repeats = false;
   for (std::size_t run = 0; run < chart.columns; ++run) {
@@ -165,7 +176,8 @@ void add_value_rows(const std::vector<ValueRow>& rows, Chart& chart) {
       const ValueRow& row = rows[i];
       const double top = pitch * static_cast<double>(i);
       Box area{left, width, top + pitch - 0.2, top + above + 0.1};
-      if (run == 0) panel.labels.push_back({0, top + (single ? pitch : above) / 2, elide_middle(row.label, max_label)});
+      if (run == 0)
+        panel.labels.push_back({0, top + (single ? pitch : above) / 2, elide_middle(in_words(row.label), max_label)});
       if (row.lists.empty()) {
         area.colour = colours.of(row.scale);
         draw_number(row, run, rows, area, panel);

@@ -2,5 +2,6 @@
 kafkasim_module(terminal
   DEPENDS result
   SOURCES command_text.cpp drill_setup.cpp drill_text.cpp metric_rows.cpp outside_rows.cpp progress.cpp row_builder.cpp
-    schema_rows.cpp shell_text.cpp shown_rows.cpp summary_alerts.cpp summary_assignment.cpp summary_story.cpp
+    schema_rows.cpp shell_text.cpp shown_rows.cpp summary_alerts.cpp summary_assignment.cpp summary_charts.cpp
+    summary_story.cpp
     summary_table.cpp summary_text.cpp)

@@ -60,7 +60,7 @@ class SummaryRows : public RowBuilder {
                   {{"name", client.name}}};
       deliveries(client);
       add_schema_rows(variants_, client.name, subject_, rows_);
-      latencies("summary.row.end-to-end", &Result::end_to_end_latency, client, "end_to_end");
+      end_to_end(client);
       lag(client);
       add<GroupFigures>({"summary.row.rebalances"}, &Result::groups, client, {[](const GroupFigures& group) {
                           return std::max<std::int64_t>(0, std::ssize(group.rebalances) - 1);
@@ -329,9 +329,21 @@ class SummaryRows : public RowBuilder {
     row("summary.row.final-lag", {last}, 48, nullptr);
   }
 
+  // The start-up of a group dominates the high percentiles of a healthy run, so it gets its own row.
+  void end_to_end(const Client& client) {
+    const bool separate = std::all_of(variants_.begin(), variants_.end(), [&](const Result& result) {
+      return find_figures(result.start_up_latency, client.name) != nullptr;
+    });
+    latencies("summary.row.end-to-end", &Result::end_to_end_latency, client, "end_to_end", separate ? -45 : 0);
+    if (!separate) return;
+    latencies("summary.row.after-start-up", &Result::latency_after_start_up, client, "end_to_end");
+    add<LatencyFigures>({"summary.row.start-up"}, &Result::start_up_latency, client,
+                        {[](const LatencyFigures& latency) { return latency.max.count(); }}, {0, 45, {}, kTime});
+  }
+
   // A single run has one row. Variants have a row for each percentile, which keeps the columns narrow.
-  void latencies(const char* label, const Named<LatencyFigures> Result::*member, const Client& client,
-                 std::string_view name) {
+  void latencies(const char* label, const Named<LatencyFigures> Result::* member, const Client& client,
+                 std::string_view name, int bonus = 0) {
     const auto value = [](Duration LatencyFigures::*figure) {
       return [figure](const LatencyFigures& latency) {
         return latency.count == 0 ? kUnmeasured : (latency.*figure).count();
@@ -339,7 +351,8 @@ class SummaryRows : public RowBuilder {
     };
     const auto row = [&](const char* statistic,
                          const std::vector<std::function<std::int64_t(const LatencyFigures&)>>& figures, int weight) {
-      add<LatencyFigures>({label, {{"statistic", statistic}}}, member, client, figures, {0, weight, {name}, kTime});
+      add<LatencyFigures>({label, {{"statistic", statistic}}}, member, client, figures,
+                          {0, weight + bonus, {name}, kTime});
     };
     const auto p50 = value(&LatencyFigures::p50), p99 = value(&LatencyFigures::p99), max = value(&LatencyFigures::max);
     if (variants_.size() == 1 && client.instances.size() == 1) return row("p50 / p99 / max", {p50, p99, max}, 55);

@@ -87,6 +87,20 @@ class Printer {
     return text + "\n";
   }
 
+  // The reason is left out unless it fits the row or `explained` is set. `variants` is empty for a line of all.
+  std::string lesson_line(const StoryLine& line, const std::string& variants, bool explained) const {
+    std::string text = "  " + style_(Colour::dim, pad_left(time_column(line, digits_), clock_)) + "  ";
+    const bool act = line.kind == StoryKind::fault || line.kind == StoryKind::action;
+    const std::string words = (variants.empty() ? "" : variants + " ") + line.text();
+    std::size_t used = 0;
+    put(text, used, words, 0, line.kind == StoryKind::bad ? Colour::red : act ? Colour::bold : Colour::plain);
+    // The reason why an entry never happened is a condition, in the language of the checks.
+    if (!line.reason || line.message.id() == "story.never-happened") return text + "\n";
+    const std::string reason = "(" + reason_text(line.reason) + ")";
+    if (explained || used + 2 + width(reason) <= room_) put(text, used, reason, 2, Colour::dim);
+    return text + "\n";
+  }
+
   std::string note(const std::string& text) const {
     return std::string(indent_, ' ') + style_(Colour::dim, text) + "\n";
   }
@@ -116,6 +130,47 @@ class Printer {
   std::size_t clock_, indent_, room_;
 };
 
+// The few lines of a lesson, the most important first: the first faults, then the heaviest other lines. Lines of the
+// same kind stay together, because a variant without its line would seem unaffected.
+std::vector<const StoryLine*> lesson_lines(const std::vector<Chapter>& chapters) {
+  constexpr std::size_t kLines = 5, kMaxLines = 8, kFaults = 2;
+  std::vector<const StoryLine*> lines, kept;
+  for (const Chapter& chapter : chapters)
+    for (const StoryLine* line : chapter.lines)
+      if (line->message.id() != "story.condition-met") lines.push_back(line);
+  stable_order(lines, [](const StoryLine* a, const StoryLine* b) { return a->at < b->at; });
+  for (const StoryLine* line : lines)
+    if (line->kind == StoryKind::fault && kept.size() < kFaults) kept.push_back(line);
+  stable_order(lines, [](const StoryLine* a, const StoryLine* b) { return a->weight > b->weight; });
+  const auto is_kept = [&](const StoryLine* line) { return std::find(kept.begin(), kept.end(), line) != kept.end(); };
+  for (std::size_t i = 0; i < lines.size() && kept.size() < kLines; ++i) {
+    std::vector<const StoryLine*> similar;
+    for (const StoryLine* other : lines)
+      if (!is_kept(other) && (other == lines[i] || (other->variants != lines[i]->variants &&
+                                                    other->message.key() == lines[i]->message.key())))
+        similar.push_back(other);
+    if (kept.size() + similar.size() <= kMaxLines) kept.insert(kept.end(), similar.begin(), similar.end());
+  }
+  return kept;
+}
+
+std::string lesson_story(const std::vector<Chapter>& chapters, std::size_t variants, const Printer& printer) {
+  std::vector<const StoryLine*> lines = lesson_lines(chapters);
+  const auto worst = std::find_if(lines.begin(), lines.end(),
+                                  [](const StoryLine* line) { return line->kind == StoryKind::bad && line->reason; });
+  const StoryLine* explained = worst == lines.end() ? nullptr : *worst;
+  stable_order(lines, [](const StoryLine* a, const StoryLine* b) {
+    return std::pair{a->at, a->kind != StoryKind::fault} < std::pair{b->at, b->kind != StoryKind::fault};
+  });
+  std::string text;
+  for (const StoryLine* line : lines) {
+    const bool shared = variants == 1 || line->variants.size() == variants;
+    text += printer.lesson_line(*line, shared ? "" : say("story.heading", {{"variants", line->variants}}),
+                                line == explained);
+  }
+  return text;
+}
+
 }  // namespace
 
 std::string story_text(const std::vector<Result>& variants, const TextOptions& options) {
@@ -128,6 +183,7 @@ std::string story_text(const std::vector<Result>& variants, const TextOptions& o
   for (const Chapter& chapter : all)
     for (const StoryLine* line : chapter.lines) clock = std::max(clock, width(time_column(*line, digits)));
   const Printer printer{options, clock, digits};
+  if (options.lesson && !options.whole_story) return lesson_story(all, variants.size(), printer);
   std::string text;
   for (const Chapter& chapter : all) {
     const bool all_of_them = chapter.variants.size() == variants.size();

@@ -1,6 +1,8 @@
 // What it cost: one row per figure, one column per variant. Those that differ or matter are shown.
 #include <algorithm>
 #include <iterator>
+#include <numeric>
+#include <utility>
 
 #include "core/base/stable_order.hpp"
 #include "sim/common/text/number_format.hpp"
@@ -32,6 +34,31 @@ std::vector<MetricRow> chosen(std::vector<MetricRow> rows, std::size_t& left_out
   return kept;
 }
 
+// The rows of a lesson: those of `show`, then the heaviest others. Each names its subject, which saves the headings.
+std::vector<MetricRow> lesson_rows(std::vector<MetricRow> rows) {
+  constexpr std::size_t kRows = 4, kRowsWithProblems = 6;
+  std::vector<std::size_t> order(rows.size());
+  std::iota(order.begin(), order.end(), 0);
+  const auto rank = [&](std::size_t i) { return std::pair{!rows[i].subject, rows[i].weight}; };
+  stable_order(order, [&](std::size_t a, std::size_t b) { return rank(a) > rank(b); });
+  std::vector<bool> kept(rows.size());
+  std::size_t count = 0;
+  for (const std::size_t i : order) {
+    const bool is_problem = rows[i].problem && rows[i].weight >= kAlwaysShown;
+    kept[i] = !rows[i].subject || (rows[i].weight >= kDetail && count < (is_problem ? kRowsWithProblems : kRows));
+    count += kept[i] ? 1 : 0;
+  }
+  std::vector<MetricRow> result;
+  for (std::size_t i = 0; i < rows.size(); ++i) {
+    if (!kept[i]) continue;
+    MetricRow& row = result.emplace_back(std::move(rows[i]));
+    row.part = false;
+    if (row.subject)
+      row.label = {"summary.row.of", {{"subject", std::exchange(row.subject, {})}, {"label", row.label}}};
+  }
+  return result;
+}
+
 // Columns of one block: as many variants as fit beside the labels.
 struct Block {
   std::size_t first = 0, end = 0;
@@ -58,7 +85,8 @@ class TablePrinter {
   TablePrinter(const std::vector<Result>& variants, const std::vector<MetricRow>& rows, const TextOptions& options)
       : variants_{variants}, rows_{rows}, options_{options}, style_{options.coloured} {
     for (const MetricRow& row : rows)
-      label_ = std::max(label_, std::min(indent_of(row) + width(row.label.text()), options.columns / 2));
+      label_ = std::max(
+          label_, std::min(indent_of(row) + width(row.label.text()), options.columns * (options.lesson ? 6 : 5) / 10));
     for (const Result& result : variants) columns_.push_back(variants.size() > 1 ? width(result.variant) : 0);
     for (const MetricRow& row : rows)
       for (std::size_t i = 0; i < columns_.size(); ++i) columns_[i] = std::max(columns_[i], width(row.cells[i]));
@@ -126,7 +154,7 @@ class TablePrinter {
 std::string table_text(const std::vector<Result>& variants, const TextOptions& options) {
   std::size_t left_out = 0;
   std::vector<MetricRow> rows = metric_rows(variants);
-  if (!options.all_figures) rows = chosen(std::move(rows), left_out);
+  if (!options.all_figures) rows = options.lesson ? lesson_rows(std::move(rows)) : chosen(std::move(rows), left_out);
   std::string text = TablePrinter{variants, rows, options}.print();
   if (left_out > 0)
     text += "  " + Style{options.coloured}(Colour::dim, say("summary.row.more", {{"count", left_out}})) + "\n";

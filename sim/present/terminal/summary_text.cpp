@@ -13,6 +13,12 @@
 namespace kafkasim::sim {
 namespace {
 
+std::string paragraph(const std::string& words, const TextOptions& options) {
+  std::string text;
+  for (const std::string& line : wrap(words, options.columns - 2)) text += "  " + line + "\n";
+  return text;
+}
+
 std::string heading(const std::vector<Result>& variants, const TextOptions& options) {
   const Style style{options.coloured};
   // Variants can differ in their release and their mode.
@@ -34,9 +40,7 @@ std::string heading(const std::vector<Result>& variants, const TextOptions& opti
   if (!beside) text += '\n';
   text += std::string(options.columns - (beside ? used : 0) - std::min(options.columns, width(right)), ' ') +
           style(Colour::dim, right) + "\n";
-  for (const std::string* told : {&first.question, &first.about})
-    for (const std::string& line : wrap(*told, options.columns - 2)) text += "  " + line + "\n";
-  return text;
+  return text + paragraph(first.question, options) + (options.lesson ? "" : paragraph(first.about, options));
 }
 
 // Who is who: names alone say little to those who have not read the file.
@@ -173,7 +177,7 @@ std::string pending(const std::vector<Result>& variants, const TextOptions& opti
   const Style style{options.coloured};
   std::string text;
   for (const Result& result : variants) {
-    if (result.pending.empty()) continue;
+    if (result.pending.empty() || (options.lesson && result.cut_off)) continue;
     constexpr std::size_t kShown = 3;
     std::vector<std::string> work = result.pending;
     work.resize(std::min(kShown, work.size()));
@@ -367,6 +371,22 @@ Result shown_safely(Result result) {
 
 std::string after_empty_line(std::string text) { return text.empty() ? text : "\n" + std::move(text); }
 
+std::string lesson_text(const std::vector<Result>& variants, const TextOptions& options) {
+  const auto asks_for_assignment = [](const ExpectationResult& check) {
+    return check.text.find("assignment(") != std::string::npos;
+  };
+  const std::vector<ExpectationResult>& checks = variants.front().expectations;
+  const bool assignment = options.all_figures || (variants.front().shown.empty() &&
+                                                  std::any_of(checks.begin(), checks.end(), asks_for_assignment));
+  return heading(variants, options) + after_empty_line(traits_text(variants, options)) +
+         after_empty_line(story_text(variants, options)) + after_empty_line(charts_text(variants, options)) +
+         after_empty_line(alerts_text(variants, options)) +
+         after_empty_line(table_text(variants, options) + load_text(variants, options)) +
+         (assignment ? after_empty_line(assignment_table_text(variants, options)) : "") + pending(variants, options) +
+         closing(variants, options) +
+         after_empty_line(paragraph(say("summary.answer", {{"text", variants.front().about}}), options));
+}
+
 }  // namespace
 
 std::string commands_text(const Message& label, const std::vector<SuggestedCommand>& commands,
@@ -395,10 +415,11 @@ std::string finding_paragraph(const Finding& finding, std::size_t indent, std::s
 std::string summary_text(const std::vector<Result>& results, const TextOptions& options) {
   std::vector<Result> variants;
   for (const Result& result : results) variants.push_back(shown_safely(result));
+  if (options.lesson) return lesson_text(variants, options);
   return heading(variants, options) + after_empty_line(traits_text(variants, options)) +
-         after_empty_line(story_text(variants, options)) + after_empty_line(alerts_text(variants, options)) +
-         after_empty_line(table_text(variants, options)) + after_empty_line(load_text(variants, options)) +
-         after_empty_line(assignment_table_text(variants, options)) +
+         after_empty_line(story_text(variants, options)) + after_empty_line(charts_text(variants, options)) +
+         after_empty_line(alerts_text(variants, options)) + after_empty_line(table_text(variants, options)) +
+         after_empty_line(load_text(variants, options)) + after_empty_line(assignment_table_text(variants, options)) +
          after_empty_line(expectations_text(variants, options)) + pending(variants, options) +
          closing(variants, options);
 }

@@ -15,6 +15,8 @@ struct TextOptions {
   std::vector<SuggestedCommand> next{};
   bool whole_story = false;  // lesser events too
   bool all_figures = false;  // not only those that differ or matter
+  bool lesson = false;       // the short form, which ends with the answer; only for a lesson whose checks all hold
+  bool unicode = false;      // the charts may use block characters
 };
 
 /// Of one scenario: one result, or one for each of its variants (the story is told once, figures stand side by side).
@@ -37,6 +39,8 @@ std::string finding_paragraph(const Finding& finding, std::size_t indent, std::s
 
 /// summary_story.cpp
 std::string story_text(const std::vector<Result>& variants, const TextOptions& options);
+/// summary_charts.cpp: consumer lag and end-to-end latency over time, if the results have their series.
+std::string charts_text(const std::vector<Result>& variants, const TextOptions& options);
 /// summary_alerts.cpp
 std::string alerts_text(const std::vector<Result>& variants, const TextOptions& options);
 /// summary_assignment.cpp: who reads what at the end, where groups are the subject.

@@ -15,6 +15,8 @@ struct Terminal {
   int err_columns = 160;       // the width of `err`
   std::istream* in = nullptr;  // the user's answers in a drill; only a drill needs it
   bool in_is_terminal = false;
+  bool out_is_terminal = false;
+  bool unicode = false;  // the locale uses UTF-8
 };
 
 }  // namespace kafkasim::sim

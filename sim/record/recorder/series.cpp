@@ -101,6 +101,7 @@ SeriesRecorder::SeriesRecorder(const World& world, bool files)
       next_{kStart + interval_},
       next_count_{files ? kStart : kNever},
       delivered_(world.scenario().consumers.size()),
+      latencies_(world.scenario().consumers.size()),
       faults_{world} {
   for (const auto& [host, history] : world.history.producers()) producers_.push_back({host});
   add_report_columns(View{world});
@@ -113,6 +114,15 @@ void SeriesRecorder::add_report_columns(const View& view) {
       latency.add(
           view.host(producer.host).name + name,
           [&producer, rank = percent](const View&) { return nearest_rank(producer.latencies, rank); },
+          SeriesTable::Format::millis);
+  for (std::size_t group = 0; group < latencies_.size(); ++group)
+    for (const auto& [name, percent] : {std::pair{" p50_ms", 50}, {" p99_ms", 99}, {" max_ms", 100}})
+      end_to_end.add(
+          view.scenario().consumers[group].name + name,
+          [&window = latencies_[group], rank = percent](const View&) {
+            const std::optional<Duration> value = window.percentile(rank);
+            return value ? Count{value->count()} : Count{};
+          },
           SeriesTable::Format::millis);
   for (const GroupId group : all_groups(view)) {
     add_lag_columns(view, group, lag);
@@ -153,7 +163,7 @@ void SeriesRecorder::executing(const World& world, std::uint64_t, const Event& e
   faults_.observe(world, event.at);
   for (; next_ < event.at; next_ += interval_) sample_report(View{world, next_});
   for (; next_count_ < event.at; next_count_ += interval_after(world.scenario(), next_count_))
-    for (SeriesTable* table : {&backlog, &records, &offsets}) table->sample(View{world, next_count_});
+    for (SeriesTable* table : {&backlog, &records, &offsets, &curves}) table->sample(View{world, next_count_});
 }
 
 void SeriesRecorder::noted(const World& world, HostIndex who, const Note& note) {
@@ -183,7 +193,10 @@ void SeriesRecorder::count_sent(Producer& producer, const RecordRun& run) const 
 
 void SeriesRecorder::sample_report(const View& view) {
   serving_ = availability_levels(view, partitions_);
-  for (SeriesTable* table : {&lag, &report_backlog, &throughput, &latency, &availability}) table->sample(view);
+  for (std::size_t group = 0; group < latencies_.size(); ++group)
+    latencies_[group].advance(view.history().group(view.scenario().consumers[group].name)->end_to_end);
+  for (SeriesTable* table : {&lag, &report_backlog, &throughput, &latency, &end_to_end, &availability})
+    table->sample(view);
   for (Producer& producer : producers_) {
     producer.latencies.clear();
     producer.acked.push_back(view.history().producer(producer.host)->counts.acked);
@@ -197,7 +210,7 @@ void SeriesRecorder::finish(const World& world, const Verdict& verdict) {
   faults_.observe(world, world.now());
   if (world.now() > next_ - interval_) sample_report(view);
   records.verdict = &verdict;
-  for (SeriesTable* table : {&backlog, &records, &offsets}) table->sample(view);
+  for (SeriesTable* table : {&backlog, &records, &offsets, &curves}) table->sample(view);
   add_final_columns(view, verdict);
 }
 

@@ -10,6 +10,7 @@
 
 #include "core/base/time.hpp"
 #include "sim/record/recorder/fault_series.hpp"
+#include "sim/record/recorder/latency_window.hpp"
 #include "sim/run/world/observer.hpp"
 
 namespace kafkasim::sim {
@@ -64,9 +65,9 @@ class SeriesRecorder : public EventObserver {
   const FaultSeries& faults() const { return faults_; }
 
   // The first sample of these is one interval after time 0. `report_backlog` is in no file.
-  SeriesTable lag, throughput, latency, availability, report_backlog;
+  SeriesTable lag, throughput, latency, end_to_end, availability, report_backlog;
   // These start at time 0. Without a duration, their interval grows with the time.
-  SeriesTable backlog, records, offsets;
+  SeriesTable backlog, records, offsets, curves;
 
  private:
   struct Producer {
@@ -88,6 +89,7 @@ class SeriesRecorder : public EventObserver {
   Instant next_, next_count_;
   std::vector<Producer> producers_;                   // by ascending host
   std::vector<std::vector<std::int64_t>> delivered_;  // by group and row, since time 0
+  std::vector<LatencyWindow> latencies_;  // by group: of the records that were delivered since the last sample
   std::vector<TopicPartition> partitions_;
   std::vector<int> serving_;  // of `partitions_` at the current sample
   FaultSeries faults_;

@@ -6,6 +6,7 @@
 #include "sim/common/text/number_format.hpp"
 #include "sim/record/recorder/series.hpp"
 #include "sim/run/check/verdict.hpp"
+#include "sim/run/expect/condition.hpp"
 #include "sim/run/metrics/metric_table.hpp"
 #include "sim/run/world/world.hpp"
 #include "sim/scenario/model/admin_verbs.hpp"
@@ -113,6 +114,29 @@ void add_offset_columns(const View& view, SeriesTable& offsets) {
     }
 }
 
+// A column is named "LABEL [UNIT]". Times are in seconds.
+void add_curve_columns(const Scenario& scenario, SeriesTable& curves) {
+  for (const ShowLine& line : scenario.curves) {
+    std::vector<Diagnostic> unused;
+    const Condition metric = compile_curve(line, scenario, unused);
+    INVARIANT(metric.line() != nullptr, "the command has checked its metrics");
+    const Dimension dimension = metric.dimension();
+    const char* unit = dimension == Dimension::duration ? "s"
+                       : dimension == Dimension::size   ? "bytes"
+                       : dimension == Dimension::share  ? "%"
+                       : dimension == Dimension::rate   ? "records/s"
+                                                        : "";
+    const auto millionths = [metric](const View& view) -> SeriesTable::Count {
+      const Value value = metric.measure(view);
+      if (value.kind == Value::Kind::duration) return value.number / 1000;
+      if (!value.is_number() && value.kind != Value::Kind::boolean) return std::nullopt;
+      const double number = static_cast<double>(value.number) / static_cast<double>(value.divisor);
+      return static_cast<std::int64_t>(std::clamp(number * 1e6, -9e18, 9e18));
+    };
+    curves.add(line.label + " [" + unit + "]", millionths, SeriesTable::Format::millis);
+  }
+}
+
 void add_dated_column(SeriesTable& table, const std::string& name, const DatedCount& count) {
   auto date = count.dates().begin();
   std::int64_t sum = 0;
@@ -128,6 +152,7 @@ void SeriesRecorder::add_count_columns(const View& view) {
   add_kafka_clients(view, records, backlog);
   add_queue_clients(view.scenario(), records, backlog);
   add_offset_columns(view, offsets);
+  add_curve_columns(view.scenario(), curves);
 }
 
 // A record's send() is known when its batch is closed, which may be much later.
@@ -180,11 +205,16 @@ void SeriesRecorder::add_change(const View& view, const PartitionChanged& change
 }
 
 std::vector<std::pair<std::string, std::string>> SeriesRecorder::files(const View& view) const {
-  return {{"lag.csv", lag.csv()},           {"throughput.csv", throughput.csv()},
-          {"latency.csv", latency.csv()},   {"availability.csv", availability.csv()},
-          {"backlog.csv", backlog.csv()},   {"records.csv", records.csv()},
-          {"offsets.csv", offsets.csv()},   {"changes.csv", changes_},
-          {"faults.csv", faults_.csv(view)}};
+  return {{"lag.csv", lag.csv()},
+          {"throughput.csv", throughput.csv()},
+          {"latency.csv", latency.csv()},
+          {"availability.csv", availability.csv()},
+          {"backlog.csv", backlog.csv()},
+          {"records.csv", records.csv()},
+          {"offsets.csv", offsets.csv()},
+          {"changes.csv", changes_},
+          {"faults.csv", faults_.csv(view)},
+          {"end_to_end.csv", end_to_end.csv()}};
 }
 
 }  // namespace kafkasim::sim

@@ -279,6 +279,9 @@ struct Result {
   Named<DeliveryFigures> delivery;
   Named<EffectFigures> effects;  // by pipeline
   Named<LatencyFigures> produce_latency, end_to_end_latency;
+  // Of the groups that have a separate start-up (StartUpMeter); not in the document. They have p50, p99 and max.
+  Named<LatencyFigures> start_up_latency, latency_after_start_up;
+  std::string lag_series, end_to_end_series;  // as CSV, for the charts on a terminal; not in the document
   Named<SplitFigures> latency_split;  // by producer
   Named<LagFigures> lag;
   std::optional<MirrorFigures> mirror;

@@ -261,9 +261,9 @@ Condition compiled(const std::string& text, const Place& place, const Scenario& 
       made->place = place;
       for (const ParseError& warning : warnings) report(Diagnostic::Severity::warning, warning);
       if (!in_timeline || !made->final) return Condition{std::move(made)};
-      error = {
-          0,
-          "this condition uses a metric that is known only at the end of the run; move it to the top-level 'expect'"};
+      error = {0, shown ? "this metric is known only at the end of the run; --plot draws lost, duplicated and reordered"
+                        : "this condition uses a metric that is known only at the end of the run; move it to the "
+                          "top-level 'expect'"};
     } catch (const Mistake& failure) {
       error = failure.error;
     }
@@ -281,6 +281,10 @@ Condition compile_condition(const std::string& text, const Place& place, const S
 
 Condition compile_shown(const ShowLine& shown, const Scenario& scenario, std::vector<Diagnostic>& diagnostics) {
   return compiled(shown.text, shown.place, scenario, diagnostics, false, true);
+}
+
+Condition compile_curve(const ShowLine& line, const Scenario& scenario, std::vector<Diagnostic>& diagnostics) {
+  return compiled(line.text, line.place, scenario, diagnostics, true, true);
 }
 
 void check_conditions(const Scenario& scenario, std::vector<Diagnostic>& diagnostics,

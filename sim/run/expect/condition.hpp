@@ -5,6 +5,7 @@
 #include <string>
 #include <vector>
 
+#include "sim/run/metrics/dimension.hpp"
 #include "sim/run/world/domains.hpp"
 #include "sim/scenario/expression/value.hpp"
 #include "sim/scenario/model/scenario.hpp"
@@ -15,6 +16,7 @@ namespace kafkasim::sim {
 class InvalidDefinitions;
 class View;
 struct CompiledLine;
+struct Value;
 
 /// A cheap, immutable value.
 class Condition {
@@ -32,6 +34,9 @@ class Condition {
   Judged judge(const View& view) const;
   /// The left side's value now, as text; both sides when they are measured.
   std::string value(const View& view) const;
+  /// The left side's value now, and its type. The line must be compiled.
+  Value measure(const View& view) const;
+  Dimension dimension() const;
   /// What may change it.
   Domains domains() const;
   /// It can change while nothing happens: it asks for an age, an outage or another time that goes on.
@@ -63,6 +68,9 @@ Condition compile_condition(const std::string& text, const Place& place, const S
 
 /// A line of `show`: a value, no comparison.
 Condition compile_shown(const ShowLine& line, const Scenario& scenario, std::vector<Diagnostic>& diagnostics);
+
+/// The same for a metric that is sampled during the run.
+Condition compile_curve(const ShowLine& line, const Scenario& scenario, std::vector<Diagnostic>& diagnostics);
 
 /// All conditions of a scenario, for their mistakes: `when`, `wait`, timeline `expect`, `expect`, `show`.
 /// Lines that use a name in `faulty` get only a syntax check.

@@ -439,6 +439,12 @@ std::vector<Shown> evaluate_shown(const View& view, const Verdict& verdict) {
 }
 
 bool Condition::holds(const View& view) const { return line_ && Evaluator{view, nullptr}.holds(*line_); }
+Value Condition::measure(const View& view) const {
+  Value measured;
+  Evaluator{view, nullptr}.shown(*line_, &measured);
+  return measured;
+}
+Dimension Condition::dimension() const { return dimension_of(line_->test.left); }
 std::string Condition::value(const View& view) const { return line_ ? Evaluator{view, nullptr}.shown(*line_) : ""; }
 
 }  // namespace kafkasim::sim

@@ -51,6 +51,8 @@ std::vector<MetricUse> metric_uses(const Scenario& scenario) {
     for (const AnswerSpec& answer : ask.answers) collector.add_lines(answer.lines);
   std::vector<Diagnostic> unused;
   for (const ShowLine& shown : scenario.show) collector.add(compile_shown(shown, scenario, unused), shown.place, false);
+  for (const ShowLine& curve : scenario.curves)
+    collector.add(compile_curve(curve, scenario, unused), curve.place, true);
   return std::move(collector.found);
 }
 
@@ -67,6 +69,7 @@ std::vector<Condition> final_expressions(const Scenario& scenario) {
   for (const AskSpec& ask : scenario.ask)
     for (const AnswerSpec& answer : ask.answers) add(answer.lines, add);
   for (const ShowLine& line : scenario.show) lines.push_back(compile_shown(line, scenario, unused));
+  for (const ShowLine& line : scenario.curves) lines.push_back(compile_curve(line, scenario, unused));
   return lines;
 }
 

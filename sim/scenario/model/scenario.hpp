@@ -379,6 +379,9 @@ struct Scenario {
   std::shared_ptr<const MonitoringSpec> monitoring;  // null without that section
   std::vector<ExpectLine> expect;
   std::vector<ShowLine> show;
+  std::vector<ShowLine> curves;    // the metrics that `plot --metric` samples over time; no file has them
+  std::vector<std::string> plots;  // those that show the scenario's point
+  std::vector<Trait> labels;       // what the clients are, in words
   std::vector<AskSpec> ask;
   std::vector<Trait> traits;           // of the variant, then of clients
   bool sets_a_codec = false;           // compression.type is written somewhere

@@ -129,6 +129,7 @@ Scenario read_scenario(Context& context, const Node& root, const LoadOptions& op
   if (const Field* expect = top.field("expect")) scenario.expect = read_expect(context, expect->value);
   if (const Field* show = top.field("show")) scenario.show = read_show(context, show->value);
   if (const Field* ask = top.field("ask")) scenario.ask = read_ask(context, ask->value);
+  read_presentation(context, root, scenario);
   complete_mirror(context, scenario);
   check_timeline(context, scenario.timeline, scenario.duration);
   warn_of_idle_producers(context, scenario.producers, scenario.duration);

@@ -57,6 +57,12 @@ constexpr Option kRowsAfterVerbs[] = {
     {"show", K::lines, "",
      "Additional metrics for the run summary. An item is a metric, or `LABEL: METRIC`.",
      "[lag(billing), { elections: elections() }]"},
+    {"plots", K::names, "",
+     "The plots that the overview shows. Choose one or two of `lag`, `end-to-end`, `latency`, `latency-cdf`, "
+     "`durability`, `delivery`, `effects`, `throughput` and `offsets`, or one of `ownership` and `ordering`.",
+     "[lag, end-to-end]"},
+    {"labels", K::free_form, "", "Says in a few words what a client is. The summary and the plots show these words.",
+     "{ p: producer with acks=1 }", "a map from the name of a client to a text"},
     {"ask", K::entries, "",
      "A list of multiple-choice questions about the run. `kafkasim drill` and the HTML report ask them before they "
      "show the result."},

@@ -115,6 +115,9 @@ std::vector<ExpectLine> read_expect(Context& context, const Node& node);
 /// show: measured values for the verdict's table.
 std::vector<ShowLine> read_show(Context& context, const Node& node);
 
+/// Reads `plots` and `labels`.
+void read_presentation(Context& context, const Node& root, Scenario& scenario);
+
 /// ask: questions to bet on, with the answers that are offered.
 std::vector<AskSpec> read_ask(Context& context, const Node& node);
 

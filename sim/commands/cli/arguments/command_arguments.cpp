@@ -123,6 +123,7 @@ void describe_run(CLI::App& run, Arguments& arguments) {
       ->check(CLI::IsMember({"short", "all"}));
   add(run, "--metrics,--figures", "few|all", options.figures, "With `all`, the summary shows all its metrics.")
       ->check(CLI::IsMember({"few", "all"}));
+  run.add_flag("--all", options.all, "Show all events, metrics and checks.");
   CLI::Option* json = run.add_flag("--json", options.json, "Print the content of result.json instead of the summary.");
   run.add_flag("--quiet", options.quiet, "Print one line per run, and the expectations that fail.")->excludes(json);
   add(run, "--out", "DIR", options.out,
@@ -238,6 +239,29 @@ void describe_sweep(CLI::App& sweep, CLI::App& merge, Arguments& arguments) {
   add_sweep_output(merge, options.output);
 }
 
+void describe_plot(CLI::App& plot, PlotOptions& options) {
+  plot.add_option("SOURCE", options.source, "A result directory. With `-o`, also a scenario file or a lesson.")
+      ->required();
+  CLI::Option* output = add(plot, "-o,--output", "FILE", options.output,
+                            "Write one picture to this file (`-o`). Its extension is .png, .svg or .pdf.");
+  add(plot, "--plot", "NAME", options.plots,
+      "Draw this plot instead of lag and end-to-end latency: lag, backlog, end-to-end, latency, durability, lost, "
+      "duplicated, reordered, acknowledged, processed or redelivered. You can repeat this option. These fill the "
+      "picture alone: ownership, ordering, overview, delivery, effects, throughput, offsets and latency-cdf.");
+  add(plot, "--metric", "METRIC", options.metrics,
+      "Draw a metric over time, as in `count(isr(orders-0))` or `LABEL: METRIC`. You can repeat this option.");
+  add(plot, "--variant", "NAME", options.variants, "Draw only this variant. You can repeat this option.");
+  add(plot, "--client", "NAME", options.clients, "Draw only this producer or group. You can repeat this option.");
+  add(plot, "--from", "TIME", options.from, "The start of the time axis, such as 8s.");
+  add(plot, "--to", "TIME", options.to, "The end of the time axis.");
+  add(plot, "--size", "WxH", options.size, "The size in pixels. The default is 1920x1080.");
+  add(plot, "--title", "TEXT", options.title, "The title. The default is the scenario's name.");
+  add_sets(plot, options.sets);
+  add_seed(plot, options.seed);
+  for (CLI::Option* option : plot.get_options())
+    if (option != output && option != plot.get_help_ptr() && !option->get_positional()) option->needs(output);
+}
+
 void describe_drill(CLI::App& drill, DrillOptions& options) {
   drill.add_option("WORD", options.words, "Search words, the name of a lesson or folder, or scenario files.");
   drill.add_flag("--list", options.list, "Only list the questions.");
@@ -306,7 +330,7 @@ void describe(CLI::App& app, Arguments& arguments) {
   add(command("import"), "--profile", "NAME", arguments.import_profiles,
       "Activate this profile of Docker Compose, Spring Boot or Quarkus. You can repeat this option.");
   command("metrics").alias("names")->add_option("WORD", arguments.words, "List only metrics that mention these words.");
-  command("plot").add_option("DIR", arguments.plot_directory, kResultDirectory)->required();
+  describe_plot(command("plot"), arguments.plot);
   command("report").add_option("DIR", arguments.report.directory, kResultDirectory)->required();
   command("report").add_flag("--live", arguments.report.live,
                              "Include the simulator, so that you can change and rerun the scenario in the browser.");

@@ -20,7 +20,8 @@ struct Arguments {
   SweepOptions sweep;
   std::vector<std::string> shard_files;
   std::vector<std::string> check_files, check_sets, words, import_files, import_profiles;
-  std::string plot_directory, import_cluster;
+  std::string import_cluster;
+  PlotOptions plot;
   ReportOptions report;
   DrillOptions drill;
   ServeOptions serve;

@@ -14,7 +14,7 @@ complete -c kafkasim -n "not __fish_seen_subcommand_from $commands" -a drill -d 
 complete -c kafkasim -n "not __fish_seen_subcommand_from $commands" -a import -d 'Make a scenario from real configuration files'
 complete -c kafkasim -n "not __fish_seen_subcommand_from $commands" -a schema -d 'Print the JSON Schema of scenario files'
 complete -c kafkasim -n "not __fish_seen_subcommand_from $commands" -a metrics -d 'List the metrics for expect, show, when and wait'
-complete -c kafkasim -n "not __fish_seen_subcommand_from $commands" -a plot -d 'Draw the plots of a result directory'
+complete -c kafkasim -n "not __fish_seen_subcommand_from $commands" -a plot -d 'Draw consumer lag, latency and other plots'
 complete -c kafkasim -n "not __fish_seen_subcommand_from $commands" -a report -d 'Write the HTML report of a result directory'
 complete -c kafkasim -n "not __fish_seen_subcommand_from $commands" -a compare -d 'Show where two results diverge'
 complete -c kafkasim -n "not __fish_seen_subcommand_from $commands" -a assign -d 'Show the result of a partition assignor'
@@ -68,3 +68,15 @@ complete -c kafkasim -n "__fish_seen_subcommand_from state" -l group -x
 complete -c kafkasim -n "__fish_seen_subcommand_from rules" -a '0.10 0.11 1.0 1.1 2.0 2.1 2.2 2.3 2.4 2.5 2.6 2.7 2.8 3.0 3.1 3.2 3.3 3.4 3.5 3.6 3.7 3.8 3.9 4.0 4.1 4.2 4.3'
 complete -c kafkasim -n "__fish_seen_subcommand_from rules" -l json
 complete -c kafkasim -n "__fish_seen_subcommand_from assign" -a 'range roundrobin sticky cooperative-sticky uniform server-range'
+complete -c kafkasim -n "__fish_seen_subcommand_from run" -l all -d 'Show all events, metrics and checks'
+complete -c kafkasim -n "__fish_seen_subcommand_from plot" -l output -r
+complete -c kafkasim -n "__fish_seen_subcommand_from plot" -l plot -r
+complete -c kafkasim -n "__fish_seen_subcommand_from plot" -l metric -r
+complete -c kafkasim -n "__fish_seen_subcommand_from plot" -l variant -r
+complete -c kafkasim -n "__fish_seen_subcommand_from plot" -l client -r
+complete -c kafkasim -n "__fish_seen_subcommand_from plot" -l from -r
+complete -c kafkasim -n "__fish_seen_subcommand_from plot" -l to -r
+complete -c kafkasim -n "__fish_seen_subcommand_from plot" -l size -r
+complete -c kafkasim -n "__fish_seen_subcommand_from plot" -l title -r
+complete -c kafkasim -n "__fish_seen_subcommand_from plot" -l set -r
+complete -c kafkasim -n "__fish_seen_subcommand_from plot" -l seed -r

@@ -178,6 +178,19 @@ TEST_CASE("colours only when wanted", "[report]") {
   CHECK(summary_text({sample_result()}, coloured).find("\x1b[31mFAIL\x1b[0m") != std::string::npos);
 }
 
+TEST_CASE("a text chart rises with the lag, and marks the fault at its time", "[summary]") {
+  Result result;
+  result.simulated = 60s;
+  result.delivery.emplace_back("g", DeliveryFigures{});
+  result.story.push_back({kStart + 30s, StoryKind::fault, {}});
+  result.lag_series = "time_s,g\n";
+  for (int second = 0; second < 60; ++second)
+    result.lag_series += std::to_string(second) + ".5," + (second < 30 ? "0" : "700") + "\n";
+  const std::string text = charts_text({result}, {});
+  CHECK(text.find(std::string(30, '_') + std::string(30, '#')) != std::string::npos);
+  CHECK(text.find(" " + std::string(30, '-') + "^" + std::string(29, '-')) != std::string::npos);
+}
+
 TEST_CASE("a story too long keeps what weighs most, in order of time", "[report]") {
   std::vector<StoryLine> lines;
   for (int i = 0; i < 6; ++i)

@@ -1,4 +1,4 @@
-// Draws produce latency, throughput and consumer lag over time. All runs share the scales.
+// Draws latencies, throughput and consumer lag over time. All runs share the scales.
 import { make, svg } from "../common/dom.js";
 import { maxOf, consumerProgress, consumes, sum } from "../model/state.js";
 import { LEFT, RIGHT, drawTimeAxis, addChart, drawGrid } from "./frame.js";
@@ -10,9 +10,9 @@ import { formatCount, formatDuration } from "../model/text.js";
 const withoutNulls = values => /** @type {number[]} */ (values.filter(v => v !== null));
 /**
  * The largest value, over all runs, of the columns whose names end with `suffix`.
- * @param {Run[]} runs @param {"latency" | "throughput" | "lag"} table @param {string} suffix
+ * @param {Run[]} runs @param {"latency" | "end_to_end" | "throughput" | "lag"} table @param {string} suffix
  */
-const maxInColumns = (runs, table, suffix) => maxOf(runs.map(r => maxOf(Object.entries(r.series[table]).filter(([k]) => k.endsWith(suffix)).map(([, v]) => maxOf(withoutNulls(v))))));
+const maxInColumns = (runs, table, suffix) => maxOf(runs.map(r => maxOf(Object.entries(r.series[table] ?? {}).filter(([k]) => k.endsWith(suffix)).map(([, v]) => maxOf(withoutNulls(v))))));
 
 /** @param {import("./frame.js").Frame} frame @param {string} title @param {Scale} y @param {number[]} ticks @param {(v: number) => string} format @param {Series[]} lines */
 function drawSeries(frame, title, y, ticks, format, lines) {
@@ -43,6 +43,18 @@ export function drawLatency(frame) {
     ({ values: run.series.latency[`${name} ${key}`], kind: `${kind} n${n % 3}`, name: names.length > 1 ? `${name}, ${label}` : label })));
   const y = d3.scaleLog().domain([1, maxMs]).range([84, 8]).clamp(true);
   drawSeries(frame, "Produce latency", y, [1, 10, 100, 1000, 10000, 100000].filter(v => v <= maxMs * 1.5), v => formatDuration(v / 1000), lines);
+}
+
+/** @param {import("./frame.js").Frame} frame */
+export function drawEndToEnd(frame) {
+  const table = frame.run.series.end_to_end ?? {};
+  const names = Object.keys(frame.run.groups).filter(name => withoutNulls(table[name + " p99_ms"] ?? []).length).slice(0, 3);
+  if (!names.length) return;
+  const maxMs = Math.max(100, maxInColumns(frame.runs, "end_to_end", "p99_ms"));
+  const lines = names.flatMap((name, n) => [["p99_ms", "worst", "p99"], ["p50_ms", "typical", "median"]].map(([key, kind, label]) =>
+    ({ values: table[`${name} ${key}`], kind: `${kind} n${n}`, name: names.length > 1 ? `${name}, ${label}` : label })));
+  const y = d3.scaleLog().domain([1, maxMs]).range([84, 8]).clamp(true);
+  drawSeries(frame, "End-to-end latency", y, [1, 10, 100, 1000, 10000, 100000].filter(v => v <= maxMs * 1.5), v => formatDuration(v / 1000), lines);
 }
 
 /** @param {import("./frame.js").Frame} frame */

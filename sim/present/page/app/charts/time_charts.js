@@ -4,7 +4,7 @@ import { make, svg, fontScale } from "../common/dom.js";
 import { LEFT, RIGHT, addChart } from "./frame.js";
 import { drawQueues, drawLeaderLanes, drawAssignment } from "./lanes.js";
 import { drawLogOffsets } from "./log_offsets.js";
-import { drawLag, drawThroughput, drawLatency } from "./series.js";
+import { drawEndToEnd, drawLag, drawThroughput, drawLatency } from "./series.js";
 
 export class TimeCharts {
   /** @param {HTMLElement} root @param {Run} run @param {{seek: (t: number) => void, runs: Run[]}} options */
@@ -40,6 +40,7 @@ export class TimeCharts {
     drawLatency(frame);
     drawThroughput(frame);
     drawLag(frame);
+    drawEndToEnd(frame);
     drawQueues(frame);
     const playhead = this.playhead = make(this.root, "div", "playhead");
     make(playhead, "span", "", "now");

@@ -172,6 +172,8 @@ interface Run {
   series: {
     step: number;
     latency: Record<string, (number | null)[]>;
+    /** Absent in the data of earlier releases. */
+    end_to_end?: Record<string, (number | null)[]>;
     throughput: Record<string, (number | null)[]>;
     lag: Record<string, (number | null)[]>;
     /** Absent in the data of earlier releases, as are the peaks. */

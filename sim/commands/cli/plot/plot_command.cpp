@@ -117,7 +117,11 @@ int plot_sweep(const std::string& directory, const Terminal& terminal) {
 
 }  // namespace
 
-int plot_command(const std::string& directory, const Terminal& terminal) {
+int plot_command(const PlotOptions& options, const Terminal& terminal) {
+  if (!options.output.empty()) return picture_command(options, terminal);
+  const std::string& directory = options.source;
+  if (!fs::is_directory(directory) && fs::is_regular_file(scenario_file(directory)))
+    throw OutputError{directory + ": is not a result directory; to draw a scenario, add -o FILE.png"};
   if (is_sweep_directory(directory)) return plot_sweep(directory, terminal);
   const std::vector<std::string> runs =
       fs::is_directory(directory) ? run_folders(directory) : std::vector<std::string>{};

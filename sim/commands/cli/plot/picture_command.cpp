@@ -1,0 +1,151 @@
+// `kafkasim plot SOURCE -o FILE`: one picture of a scenario or of a result directory.
+#include <algorithm>
+#include <cerrno>
+#include <charconv>
+#include <cstdlib>
+#include <cstring>
+#include <filesystem>
+#include <sstream>
+
+#include "sim/commands/cli/command_line.hpp"
+#include "sim/commands/cli/installed_files.hpp"
+#include "sim/commands/sweepplot/sweep_pictures.hpp"
+#include "sim/common/text/number_format.hpp"
+#include "sim/common/util/files.hpp"
+#include "sim/common/util/output_error.hpp"
+#include "sim/present/files/run_folders.hpp"
+#include "sim/present/plot/gnuplot.hpp"
+#include "sim/present/plot/integrity_warnings.hpp"
+#include "sim/present/plot/slide.hpp"
+#include "sim/scenario/literals/number_parser.hpp"
+
+namespace kafkasim::sim {
+namespace {
+
+namespace fs = std::filesystem;
+
+class TemporaryFolder {
+ public:
+  TemporaryFolder() {
+    std::error_code error;
+    const fs::path parent = fs::temp_directory_path(error);
+    std::string name = ((error ? fs::path{"/tmp"} : parent) / "kafkasim-plot-XXXXXX").string();
+    if (mkdtemp(name.data()) == nullptr) throw OutputError{name + ": cannot create it: " + std::strerror(errno)};
+    path_ = name;
+  }
+  TemporaryFolder(const TemporaryFolder&) = delete;
+  TemporaryFolder& operator=(const TemporaryFolder&) = delete;
+  ~TemporaryFolder() {
+    std::error_code ignored;
+    fs::remove_all(path_, ignored);
+  }
+  const fs::path& path() const { return path_; }
+
+ private:
+  fs::path path_;
+};
+
+// Also checks that the file can be written, so that the command fails before it runs anything.
+std::string picture_format(const fs::path& file) {
+  std::string extension = file.extension().string();
+  for (char& c : extension) c = c >= 'A' && c <= 'Z' ? static_cast<char>(c - 'A' + 'a') : c;
+  if (extension != ".png" && extension != ".svg" && extension != ".pdf")
+    throw OutputError{file.string() + ": the name of the picture must end with .png, .svg or .pdf"};
+  std::error_code error;
+  if (fs::is_directory(file, error)) throw OutputError{file.string() + ": is a directory; -o needs a file name"};
+  if (file.has_parent_path() && !fs::is_directory(file.parent_path(), error))
+    throw OutputError{file.parent_path().string() + ": there is no such directory"};
+  return extension.substr(1);
+}
+
+std::optional<double> seconds_option(const std::string& name, const std::string& text) {
+  if (text.empty()) return std::nullopt;
+  const Read<Duration> time = read_duration(text);
+  if (!time.ok()) throw OutputError{name + ": '" + text + "' is not a time; write it as 8s or 2min"};
+  return static_cast<double>(time.value.count()) / 1e9;
+}
+
+SlideOptions slide_options(const PlotOptions& options) {
+  SlideOptions slide{.plots = options.plots,
+                     .clients = options.clients,
+                     .from = seconds_option("--from", options.from),
+                     .to = seconds_option("--to", options.to),
+                     .title = options.title};
+  if (!options.metrics.empty()) slide.plots.emplace_back(kMetricPlots);
+  check_slide_options(slide);
+  if (options.size.empty()) return slide;
+  int width = 0, height = 0;
+  const char* const end = options.size.data() + options.size.size();
+  const char* const cross = std::from_chars(options.size.data(), end, width).ptr;
+  const bool whole = cross != end && *cross == 'x' && std::from_chars(cross + 1, end, height).ptr == end;
+  if (!whole || width < 320 || width > 8000 || height < width / 3 || height > width * 2)
+    throw OutputError{
+        "--size: write it as 1600x900, with a width from 320 to 8000 and a height from a third of the "
+        "width to twice the width"};
+  slide.width = width;
+  slide.height = height;
+  return slide;
+}
+
+// Runs the scenario, or repeats the run of a result directory. A failed expectation does not prevent the picture.
+int record_runs(const PlotOptions& options, const fs::path& directory, const Terminal& terminal) {
+  RunOptions run;
+  run.files = {options.source};
+  run.variants = options.variants;
+  run.sets = options.sets;
+  run.seed = options.seed;
+  run.curves = options.metrics;
+  run.quiet = true;
+  run.out = directory.string();
+  std::ostringstream unused;
+  const int status = run_command(run, {.out = unused,
+                                       .err = terminal.err,
+                                       .err_colours = terminal.err_colours,
+                                       .err_is_terminal = terminal.err_is_terminal,
+                                       .err_columns = terminal.err_columns});
+  return status == exit_code::fails ? exit_code::holds : status;
+}
+
+std::vector<RunData> chosen_runs(const fs::path& directory, const std::vector<std::string>& variants,
+                                 const Terminal& terminal) {
+  std::vector<RunData> runs;
+  std::string known;
+  for (const std::string& folder : run_folders(directory)) {
+    for (const std::string& damage : integrity_warnings(directory / folder))
+      terminal.err << printable_line(damage) << "\n";
+    RunData run = read_run(directory, folder);
+    known += (known.empty() ? "" : ", ") + run.variant;
+    if (variants.empty() || std::count(variants.begin(), variants.end(), run.variant) > 0)
+      runs.push_back(std::move(run));
+  }
+  for (const std::string& variant : variants)
+    if (std::none_of(runs.begin(), runs.end(), [&](const RunData& run) { return run.variant == variant; }))
+      throw OutputError{"--variant: the result has no variant '" + variant + "'; it has " +
+                        (known.empty() ? "none" : known)};
+  if (runs.empty())
+    throw OutputError{directory.string() + ": contains no result to plot (write one with kafkasim run FILE --out DIR)"};
+  return runs;
+}
+
+}  // namespace
+
+int picture_command(const PlotOptions& options, const Terminal& terminal) {
+  const std::string format = picture_format(options.output);
+  const SlideOptions slide = slide_options(options);
+  if (is_sweep_directory(options.source))
+    throw OutputError{options.source + ": is the directory of a sweep; leave out -o to draw its plots"};
+  const TemporaryFolder work;
+  fs::path directory = options.source;
+  if (!fs::is_directory(directory) || !options.metrics.empty() || !options.sets.empty() || options.seed) {
+    directory = work.path() / "result";
+    if (const int status = record_runs(options, directory, terminal); status != exit_code::holds) return status;
+  }
+  const Chart chart = slide_chart(chosen_runs(directory, options.variants, terminal), slide);
+  const Plot plot{fs::path{options.output}.stem().string(), lay_out(chart), "run"};
+  draw(plot, format, Glyphs::installed(), fs::absolute(shipped("plots")), work.path(), work.path() / "drawn");
+  replace_file(options.output, read_file(work.path() / "drawn"));
+  terminal.out << printable_line(options.output) << "\n";
+  return exit_code::holds;
+}
+
+}  // namespace kafkasim::sim

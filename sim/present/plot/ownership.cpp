@@ -1,0 +1,143 @@
+// The plot `ownership`: a row for each partition of one group, with its owners and the times without consumption.
+#include <algorithm>
+#include <cmath>
+#include <map>
+
+#include "core/base/stable_order.hpp"
+#include "sim/common/util/files.hpp"
+#include "sim/present/plot/plots.hpp"
+#include "sim/present/plot/quantity.hpp"
+#include "sim/present/plot/slide.hpp"
+
+namespace kafkasim::sim {
+namespace {
+
+struct Period {
+  double begin = 0, end = 0;
+  std::string member;
+};
+using Owners = std::map<std::string, std::vector<Period>>;  // by partition
+
+// Each change is [time, member, its partitions from then on].
+Owners owners_of(const std::vector<JsonValue>& changes, double last) {
+  Owners owners;
+  for (const JsonValue& change : changes) {
+    const std::vector<JsonValue> fields = change.elements();
+    if (fields.size() < 3 || std::isnan(number_of(fields[0]))) continue;
+    const double at = number_of(fields[0]);
+    const std::string member = fields[1].string();
+    const std::vector<std::string> partitions = fields[2].strings();
+    for (const std::string& partition : partitions) owners[partition];
+    for (auto& [partition, periods] : owners) {
+      const bool open = !periods.empty() && periods.back().end == last, had = open && periods.back().member == member;
+      const bool has = std::count(partitions.begin(), partitions.end(), partition) > 0;
+      if (had == has) continue;
+      if (open) periods.back().end = at;
+      if (has) periods.push_back({at, last, member});
+    }
+  }
+  return owners;
+}
+
+// A pause ends when the partition has an owner again, without the time in which that one fetches and catches up.
+std::vector<Period> pauses_of(const Csv& pauses, const std::string& group, const std::string& partition) {
+  std::vector<Period> periods;
+  for (std::size_t row = 0; row < pauses.rows.size(); ++row) {
+    if (pauses.text(row, 0) != group || pauses.text(row, 1) != partition) continue;
+    const auto number = [&](const char* column) { return std::fmax(0, pauses.number(row, pauses.column(column))); };
+    periods.push_back({number("start_s"), number("end_s") - number("catch_up_s") - number("first_fetch_s"), ""});
+  }
+  return periods;
+}
+
+class OwnerRows {
+ public:
+  OwnerRows(const Axis& x, double width) : x_{x}, em_{(x.high - x.low) / width} {}
+
+  // The label of an owner goes into the part of its period before the first pause.
+  void draw(const std::vector<Period>& owned, const std::vector<Period>& pauses, double y, double pitch, Panel& panel) {
+    constexpr int kColours[] = {Palette::sky,  Palette::yellow, Palette::pale_blue,
+                                Palette::grey, Palette::purple, Palette::green};
+    for (const Period& period : owned) {
+      const std::size_t index = members_.try_emplace(period.member, members_.size()).first->second;
+      double free = period.end;
+      for (const Period& pause : pauses)
+        if (pause.begin > period.begin) free = std::min(free, pause.begin);
+      add(period, free, period.member, kColours[index % std::size(kColours)], y, pitch, panel);
+    }
+    for (const Period& pause : pauses)
+      add(pause, pause.end, short_seconds(pause.end - pause.begin), Palette::vermilion, y, pitch, panel);
+  }
+
+ private:
+  void add(const Period& period, double free, const std::string& label, int colour, double y, double pitch,
+           Panel& panel) const {
+    constexpr double kMinWidth = 0.15, kMinPitch = 1;  // ems, and lines
+    const double left = std::max(period.begin, x_.low), right = std::min(period.end, x_.high);
+    if (right <= left) return;
+    panel.boxes.push_back({left, std::max(right, left + kMinWidth * em_), y + 0.44 * pitch, y - 0.44 * pitch, colour});
+    if (pitch >= kMinPitch && (text_width(label) + 0.6) * em_ <= std::min(free, right) - left)
+      panel.labels.push_back({left + 0.4 * em_, y, label});
+  }
+
+  Axis x_;
+  double em_;
+  std::map<std::string, std::size_t> members_;
+};
+
+}  // namespace
+
+std::optional<Chart> ownership_slide(const std::vector<RunData>& runs, const SlideOptions& options) {
+  constexpr std::size_t kMaxRows = 26, kMaxRuns = 6;
+  const std::size_t shown = std::min(runs.size(), kMaxRuns);
+  std::vector<JsonValue> groups;
+  std::string group;  // the one with the most changes
+  std::size_t most = 0;
+  for (std::size_t r = 0; r < shown; ++r) {
+    const JsonValue& of_run = groups.emplace_back(read_json(runs[r].path / "page.json")["groups"]);
+    for (const std::string& name : of_run.keys()) {
+      const std::size_t changes = of_run[name]["owners"].elements().size();
+      // The members of a share group do not own their partitions.
+      if (changes <= most || !options.includes(name) || runs[r].result["share_groups"][name]) continue;
+      most = changes;
+      group = name;
+    }
+  }
+  if (group.empty()) return std::nullopt;
+  Chart chart = empty_slide(runs, options);
+  chart.legend = {{Stroke::square, Palette::sky, "owned (one colour for each member)"},
+                  {Stroke::square, Palette::vermilion, "pause: no member consumes the partition"}};
+  chart.x_label = "simulated time";
+  chart.remark = subset_remark(shown, runs.size(), "runs");
+  std::vector<Owners> owners;
+  for (std::size_t r = 0; r < shown; ++r) {
+    Panel& panel = chart.panels.emplace_back();
+    panel.title = name_of(runs, runs[r]);
+    for (const auto& [partition, periods] :
+         owners.emplace_back(owners_of(groups[r][group]["owners"].elements(), runs[r].last)))
+      panel.rows.push_back({0, partition});
+    // "orders-2" comes before "orders-10".
+    stable_order(panel.rows, [](const Tick& a, const Tick& b) { return a.label.size() < b.label.size(); });
+    if (panel.rows.size() > kMaxRows / shown)
+      chart.remark = subset_remark(kMaxRows / shown, panel.rows.size(), "partitions");
+    panel.rows.resize(std::clamp<std::size_t>(panel.rows.size(), 1, kMaxRows / shown));
+    panel.height = 1;
+  }
+  add_fault_strip(runs, chart);
+  const double height = std::max(2.0, 0.999 + spare_lines(chart) / static_cast<double>(shown));
+  OwnerRows rows{chart.x, label_width(chart)};
+  for (std::size_t r = 0; r < shown; ++r) {
+    Panel& panel = chart.panels[r + 1];
+    panel.height = height;
+    panel.marks = runs[r].marks;
+    const double pitch = height / static_cast<double>(panel.rows.size());
+    for (std::size_t i = 0; i < panel.rows.size(); ++i) {
+      Tick& row = panel.rows[i];
+      row.at = pitch * (static_cast<double>(i) + 0.5);
+      rows.draw(owners[r][row.label], pauses_of(runs[r].pauses, group, row.label), row.at, pitch, panel);
+    }
+  }
+  return chart;
+}
+
+}  // namespace kafkasim::sim

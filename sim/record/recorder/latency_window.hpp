@@ -1,0 +1,32 @@
+// The latencies that a growing histogram has gained between two points in time.
+#pragma once
+
+#include <cstdint>
+#include <optional>
+#include <utility>
+#include <vector>
+
+#include "core/base/time.hpp"
+
+namespace kafkasim::sim {
+
+class LatencyHistogram;
+
+class LatencyWindow {
+ public:
+  /// The window then has the values that were added since the previous call.
+  void advance(const LatencyHistogram& histogram);
+
+  std::int64_t count() const { return count_; }
+  /// The value at the nearest rank, with the precision of the histogram. An empty window has none.
+  std::optional<Duration> percentile(std::int64_t percent) const;
+
+ private:
+  using Buckets = std::vector<std::pair<Duration, std::int64_t>>;
+
+  Buckets all_, added_;
+  std::int64_t total_ = 0, count_ = 0;  // of the values in all_ and in added_
+  Duration max_{};
+};
+
+}  // namespace kafkasim::sim

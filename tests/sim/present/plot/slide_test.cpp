@@ -1,0 +1,154 @@
+// The single pictures of `plot -o`, and the series behind them.
+#include "sim/present/plot/slide.hpp"
+
+#include <algorithm>
+#include <cmath>
+#include <filesystem>
+
+#include "sim/commands/runner/recorded_run.hpp"
+#include "sim/common/util/files.hpp"
+#include "sim/present/files/run_folders.hpp"
+#include "sim/present/plot/quantity.hpp"
+#include "tests/support/catch.hpp"
+#include "tests/support/run.hpp"
+#include "tests/support/run_cli.hpp"
+#include "tests/support/scratch.hpp"
+
+namespace kafkasim::sim::slide_test {
+namespace {
+
+constexpr const char* kHealthy = R"(
+name: crash
+duration: 30s
+topics: { t: { partitions: 1 } }
+producers: { p: { topic: t, rate: 200/s } }
+consumers: { g: { topics: [t], config: { auto.offset.reset: earliest } } }
+)";
+
+const std::string kCrash = std::string{kHealthy} + R"(
+timeline: [{ at: 8s, freeze: followers of t-0, for: 3s }, { at: 10s, crash: leader of t-0 }]
+variants: { acks-1: { producers.p.config.acks: 1 }, acks-all: { producers.p.config.acks: all } }
+)";
+
+struct Recorded {
+  testing::Scratch folder;
+  std::vector<RunData> runs;
+
+  explicit Recorded(const std::string& scenario) {
+    REQUIRE(testing::run_cli({"run", folder.write(scenario), "--out", folder.path("out")}).code == 0);
+    for (const std::string& name : run_folders(folder.path("out"))) runs.push_back(read_run(folder.path("out"), name));
+  }
+};
+
+const Recorded& crash() {
+  static const Recorded recorded{kCrash};
+  return recorded;
+}
+
+std::size_t labels_with(const Chart& chart, const std::string& text) {
+  std::size_t count = 0;
+  for (const Panel& panel : chart.panels)
+    for (const TextLabel& label : panel.labels) count += label.text.find(text) == std::string::npos ? 0 : 1;
+  return count;
+}
+
+}  // namespace
+
+TEST_CASE("the series of the end-to-end latency has the maximum of the whole run", "[plot]") {
+  for (const RunData& run : crash().runs)
+    CHECK(highest(curve_of(run.end_to_end, "g max_ms", 1, 1)) ==
+          Approx(number_of(run.result["latency"]["end_to_end"]["g"]["max_ms"])).epsilon(0.001));
+}
+
+TEST_CASE("the start-up explains the high p99 of a healthy run, and a fault in it prevents the separation", "[plot]") {
+  const Result healthy = *run_recorded(testing::load_text(kHealthy).front(), {});
+  CHECK(healthy.end_to_end_latency.at(0).second.p99 > 3s);
+  CHECK(healthy.start_up_latency.at(0).second.max == healthy.end_to_end_latency.at(0).second.max);
+  CHECK(healthy.latency_after_start_up.at(0).second.max < 50ms);
+  const std::string early = std::string{kHealthy} + "timeline: [{ at: 2s, freeze: all brokers, for: 9s }]";
+  CHECK(run_recorded(testing::load_text(early).front(), {})->start_up_latency.empty());
+}
+
+TEST_CASE("the default picture names each fault once, and its data has two thirds of the area", "[plot]") {
+  const Chart chart = slide_chart(crash().runs, {});
+  REQUIRE(chart.panels.size() == 3);
+  CHECK(chart.panels[2].y->logarithmic);
+  CHECK(labels_with(chart, "crashes") == 1);
+  const double lines = 36 / chart.zoom, ems = 64 / chart.zoom;
+  CHECK(2 * flexible_lines(chart) * note_width(chart) >= lines * ems * 2 / 3);
+  CHECK(spare_lines(chart) >= 0);
+}
+
+TEST_CASE("the pictures of durability and ordering have the counts of result.json", "[plot]") {
+  const Chart lost = slide_chart(crash().runs, {.plots = {"durability"}});
+  const Chart order = slide_chart(crash().runs, {.plots = {"ordering"}});
+  for (std::size_t r = 0; r < crash().runs.size(); ++r) {
+    const JsonValue counts = crash().runs[r].result["records"]["p"];
+    CHECK(highest(lost.panels.back().curves[r]) == number_of(counts["lost"]));
+    const std::vector<Box>& boxes = order.panels[r].boxes;
+    CHECK(std::any_of(boxes.begin(), boxes.end(), [](const Box& box) {
+            return box.colour == Palette::pale_vermilion;
+          }) == (number_of(counts["reordered"]) > 0));
+  }
+}
+
+TEST_CASE("the partition of a crashed member pauses until the session expires", "[plot]") {
+  const Recorded group{R"(
+name: member
+duration: 30s
+topics: { t: { partitions: 2 } }
+producers: { p: { topic: t, rate: 20/s } }
+consumers: { g: { topics: [t], members: 2, config: { session.timeout.ms: 10000, heartbeat.interval.ms: 1000 } } }
+timeline: [{ at: 12s, crash: g/2 }]
+)"};
+  const Chart chart = slide_chart(group.runs, {.plots = {"ownership"}});
+  Box longest;
+  for (const Box& box : chart.panels.back().boxes)
+    if (box.colour == Palette::vermilion && box.right - box.left > longest.right - longest.left) longest = box;
+  CHECK(longest.left == Approx(12));
+  CHECK(longest.right == Approx(22).margin(1.1));
+  CHECK(labels_with(chart, "g/1") >= 2);
+}
+
+TEST_CASE("plot -o writes the format of the extension, and keeps the old picture after an error", "[plot]") {
+  const std::string result = crash().folder.path("out"), picture = crash().folder.path("old.png");
+  write_file(picture, "old");
+  for (std::vector<std::string> arguments :
+       std::vector<std::vector<std::string>>{{"--plot", "nothing"},
+                                             {"--plot", "ordering", "--plot", "lag"},
+                                             {"--client", "nobody"},
+                                             {"--variant", "none"},
+                                             {"--from", "soon"},
+                                             {"--from", "9s", "--to", "8s"},
+                                             {"--from", "1h"},
+                                             {"--size", "16x9"},
+                                             {"--metric", "lost(p)"},
+                                             {"--metric", "isr(t-0)"},
+                                             {"--metric", "lag("}}) {
+    INFO(arguments.front() << " " << arguments.back());
+    arguments.insert(arguments.begin(), {"plot", result, "-o", picture});
+    CHECK(testing::run_cli(arguments).code == 2);
+  }
+  CHECK(read_file(picture) == "old");
+  for (const auto& [name, start] : {std::pair{"a.png", "\x89PNG"}, {"a.pdf", "%PDF"}, {"a.svg", "<?xml"}}) {
+    const auto drawn = testing::run_cli({"plot", result, "--metric", "lag(g)", "-o", crash().folder.path(name)});
+    if (drawn.err.find("gnuplot is not installed") != std::string::npos) return;
+    REQUIRE(drawn.code == 0);
+    CHECK(read_file(crash().folder.path(name)).starts_with(start));
+  }
+}
+
+TEST_CASE("a lesson ends with its answer, unless it was changed", "[cli]") {
+  const auto summary = [](std::vector<std::string> options) {
+    options.insert(options.begin(), {"run", "where-a-consumer-goes-on"});
+    return testing::run_cli(options).out;
+  };
+  const std::string text = summary({});
+  CHECK(std::count(text.begin(), text.end(), '\n') <= 35);
+  CHECK(text.rfind("\n\n") == text.find("\n\n  Answer: "));
+  CHECK(text.find(" == ") == std::string::npos);
+  CHECK(summary({"--all"}).find(" == ") != std::string::npos);
+  CHECK(summary({"--set", "cluster.brokers=4"}).find("Answer: ") == std::string::npos);
+}
+
+}  // namespace kafkasim::sim::slide_test
