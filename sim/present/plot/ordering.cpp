@@ -149,8 +149,8 @@ std::optional<Chart> ordering_slide(const std::vector<RunData>& runs, const Slid
     panel.title += order.stretches.empty()
                        ? "the offsets of the records were not recorded"
                        : runs[r].label_of(order.producer) + " has " + value_text(order.reordered, "") + " reordered" +
-                             (lost > 0 ? " and " + value_text(lost, "") + " lost" : "") + " records; order within " +
-                             order.partition;
+                             (lost > 0 ? " and " + value_text(lost, "") + " lost" : "") +
+                             " records in total; order in " + order.partition;
     panel.framed = false;
     panel.rows = {{0, "stored"}};
     panel.height = 1;

@@ -17,6 +17,7 @@ struct Period {
   std::string member;
 };
 using Owners = std::map<std::string, std::vector<Period>>;  // by partition
+using MemberColours = std::map<std::string, int>;
 
 // Each change is [time, member, its partitions from then on].
 Owners owners_of(const std::vector<JsonValue>& changes, double last) {
@@ -50,20 +51,34 @@ std::vector<Period> pauses_of(const Csv& pauses, const std::string& group, const
   return periods;
 }
 
+// The legend names the members unless there are more of them than colours.
+MemberColours member_colours(const std::vector<Owners>& runs, std::vector<LegendEntry>& legend) {
+  constexpr int kColours[] = {Palette::sky,  Palette::yellow, Palette::pale_blue,
+                              Palette::grey, Palette::purple, Palette::green};
+  MemberColours colours;
+  for (const Owners& owners : runs)
+    for (const auto& [partition, periods] : owners)
+      for (const Period& period : periods) colours[period.member];
+  for (std::size_t i = 0; auto& [member, colour] : colours) {
+    colour = kColours[i++ % std::size(kColours)];
+    if (colours.size() <= std::size(kColours)) legend.push_back({Stroke::square, colour, member});
+  }
+  legend.push_back({Stroke::square, Palette::vermilion, "pause: no member consumes"});
+  return colours;
+}
+
 class OwnerRows {
  public:
-  OwnerRows(const Axis& x, double width) : x_{x}, em_{(x.high - x.low) / width} {}
+  OwnerRows(const Axis& x, double width, MemberColours colours)
+      : x_{x}, em_{(x.high - x.low) / width}, colours_{std::move(colours)} {}
 
   // The label of an owner goes into the part of its period before the first pause.
   void draw(const std::vector<Period>& owned, const std::vector<Period>& pauses, double y, double pitch, Panel& panel) {
-    constexpr int kColours[] = {Palette::sky,  Palette::yellow, Palette::pale_blue,
-                                Palette::grey, Palette::purple, Palette::green};
     for (const Period& period : owned) {
-      const std::size_t index = members_.try_emplace(period.member, members_.size()).first->second;
       double free = period.end;
       for (const Period& pause : pauses)
         if (pause.begin > period.begin) free = std::min(free, pause.begin);
-      add(period, free, period.member, kColours[index % std::size(kColours)], y, pitch, panel);
+      add(period, free, period.member, colours_.at(period.member), y, pitch, panel);
     }
     for (const Period& pause : pauses)
       add(pause, pause.end, short_seconds(pause.end - pause.begin), Palette::vermilion, y, pitch, panel);
@@ -82,7 +97,7 @@ class OwnerRows {
 
   Axis x_;
   double em_;
-  std::map<std::string, std::size_t> members_;
+  MemberColours colours_;
 };
 
 }  // namespace
@@ -105,8 +120,6 @@ std::optional<Chart> ownership_slide(const std::vector<RunData>& runs, const Sli
   }
   if (group.empty()) return std::nullopt;
   Chart chart = empty_slide(runs, options);
-  chart.legend = {{Stroke::square, Palette::sky, "owned (one colour for each member)"},
-                  {Stroke::square, Palette::vermilion, "pause: no member consumes the partition"}};
   chart.x_label = "simulated time";
   chart.remark = subset_remark(shown, runs.size(), "runs");
   std::vector<Owners> owners;
@@ -123,9 +136,10 @@ std::optional<Chart> ownership_slide(const std::vector<RunData>& runs, const Sli
     panel.rows.resize(std::clamp<std::size_t>(panel.rows.size(), 1, kMaxRows / shown));
     panel.height = 1;
   }
+  MemberColours colours = member_colours(owners, chart.legend);
   add_fault_strip(runs, chart);
   const double height = std::max(2.0, 0.999 + spare_lines(chart) / static_cast<double>(shown));
-  OwnerRows rows{chart.x, label_width(chart)};
+  OwnerRows rows{chart.x, label_width(chart), std::move(colours)};
   for (std::size_t r = 0; r < shown; ++r) {
     Panel& panel = chart.panels[r + 1];
     panel.height = height;
