@@ -1,6 +1,7 @@
 # Shared by all plots. A script is called with the format (svg, png or pdf) and this folder's path, in a folder that holds
 # its columns (tab-separated, names and labels as data); the picture goes to the file 'picture' there.
-# `height`: share of a slide's height, `zoom`: scale of the text, and `scale`: that of the picture; all set before.
+# `height`: share of a slide's height, `zoom`: scale of the text, and `scale`: that of the picture; the first two must be set.
+if (!exists('scale')) { scale = 1 }
 set encoding utf8
 set datafile separator "\t"
 set datafile commentschars ''
