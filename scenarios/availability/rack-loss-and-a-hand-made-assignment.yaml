@@ -48,3 +48,4 @@ ask:
           - under_min_isr(hand) == [false, false, false, false, false, false] at 25s
     overlooked: Kafka uses a manual assignment as given, even if two replicas of a partition are in the same rack.
     next: How can you find such partitions before a rack fails?
+plots: [throughput]

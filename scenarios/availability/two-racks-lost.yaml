@@ -46,3 +46,4 @@ ask:
     overlooked: >-
       min.insync.replicas applies only to new writes. The remaining replica still has all acknowledged records.
     next: How far can consumers read during the outage?
+labels: { p: producer, g: consumer group }

@@ -49,3 +49,4 @@ ask:
       - delays, its sends block until the restart: latency(shop, max) > 60s
     overlooked: A producer waits only for the brokers, never for a consumer.
     next: What would happen if the shop called the email service directly?
+plots: [backlog]

@@ -42,3 +42,4 @@ ask:
       - records 0 to 20: delivered(billing) == 39
     overlooked: The committed offset is the offset of the next record to read.
     next: Where does Kafka store committed offsets?
+plots: [values]

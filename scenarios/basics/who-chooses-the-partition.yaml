@@ -31,3 +31,4 @@ ask:
       - nowhere, because the broker rejects them: failed(pinning) == 30
     overlooked: The broker does not check that a key matches its partition.
     next: Where does a record without a key go?
+plots: [values]

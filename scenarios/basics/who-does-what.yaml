@@ -35,3 +35,4 @@ ask:
       - all three in every partition: values(orders-2) == [created, paid, shipped]
     overlooked: The hash of the key selects the partition, so records with the same key go to the same partition.
     next: Which partition does a record without a key go to?
+plots: [values]

@@ -40,3 +40,4 @@ ask:
       - all but the last record: lost_unacked(exits) == 1
     overlooked: send() returns as soon as the record is in the producer's buffer.
     next: How can a program find out whether a record was stored?
+plots: [values]

@@ -37,3 +37,4 @@ ask:
       Idempotence deduplicates only the producer's internal retries. A record that the application resends is a new
       record.
     next: How could a consumer recognize the duplicate?
+labels: { p: producer }

@@ -38,3 +38,4 @@ ask:
     overlooked: >-
       A record is acknowledged once it is in the page cache of the in-sync replicas. No broker waits for its disk.
     next: What changes if one replica has an independent power supply?
+labels: { p: producer }

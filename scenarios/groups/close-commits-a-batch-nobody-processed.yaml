@@ -52,3 +52,4 @@ show:
   - ... a crash: committed(killed, t-0)
   - ... close() without auto-commit: committed(careful, t-0)
   - records processed by the first group: processed(closed)
+plots: [values]

@@ -53,3 +53,4 @@ ask:
       - 20, one per consumed record: log_end(__consumer_offsets-0) == 20
     overlooked: A commit appends a record for each of its partitions. Compaction removes the older records later.
     next: What happens to commits while the group's partition of __consumer_offsets has no leader?
+plots: [values]

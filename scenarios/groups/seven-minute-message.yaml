@@ -42,3 +42,4 @@ ask:
       - once, and the first consumer commits it: delivered(g) == 1
     overlooked: Each consumer leaves the group before it can commit, and the other one starts over.
     next: What would you change?
+labels: { p: producer, g: consumer group }

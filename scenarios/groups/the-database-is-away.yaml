@@ -50,3 +50,4 @@ ask:
 show:
   - valid records skipped: given_up(billing)
   - valid records in the dead letter topic: dead_lettered(billing)
+plots: [delivery]

@@ -38,3 +38,4 @@ ask:
       - undefined, because the consumer left the group: rebalances(billing) > 0
     overlooked: The records wait in the consumer's memory, and auto-commit has already committed them.
     next: How do you keep the backlog in the log?
+plots: [lag]

@@ -39,3 +39,4 @@ ask:
           - exceptions(g, CommitFailedException) >= 1
     overlooked: Its partitions were reassigned when its session expired. Fencing protects offsets, not your database.
     next: How do you protect the database from a zombie consumer?
+labels: { p: producer, g: consumer group }

@@ -43,3 +43,4 @@ ask:
       - fewer than 30,000: processed(g) < 30000
     overlooked: Each commit is a replicated write, and commitSync() blocks until it is acknowledged.
     next: What does a commit per record prevent after a crash?
+labels: { p: producer, g: consumer group }

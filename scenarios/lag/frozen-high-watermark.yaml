@@ -41,3 +41,4 @@ ask:
       - not at all, until the follower catches up: delivered(reader) < 6000
     overlooked: Below min.insync.replicas the high watermark stops. It advances only after the follower rejoins the ISR.
     next: What changes with min.insync.replicas=1?
+labels: { p: producer }

@@ -37,3 +37,5 @@ ask:
       - the lag disappears: position_lag(g) < 1000
     overlooked: Only one member of a group reads a partition. The four new consumers are assigned no partitions.
     next: What would reduce the lag?
+plots: [lag]
+labels: { p: producer, g: consumer group }

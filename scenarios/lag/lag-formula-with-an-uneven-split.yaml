@@ -40,3 +40,4 @@ ask:
       - near 50,000, because some members fall behind: position_lag(g) between 46800 and 50600
     overlooked: Four consumers own two partitions each and are overloaded. The other four cannot take any of that load.
     next: How many consumers would be enough?
+labels: { p: producer, g: consumer group }

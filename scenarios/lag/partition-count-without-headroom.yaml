@@ -44,3 +44,4 @@ ask:
       - yes, the capacity is exactly enough: position_lag(g) < 3000
     overlooked: Keys do not hash evenly over partitions, and the formula leaves no headroom for that.
     next: How many partitions would you choose?
+labels: { p: producer, g: consumer group }

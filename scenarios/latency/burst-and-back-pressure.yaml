@@ -48,3 +48,4 @@ ask:
 show:
   - longest time that send() blocks: blocked(p, max)
   - max produce latency: latency(p, max)
+labels: { p: producer }

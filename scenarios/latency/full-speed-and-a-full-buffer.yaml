@@ -41,3 +41,4 @@ ask:
       - it falls considerably: latency(p, p50) < 0.0157 * last(acked(p))
     overlooked: Such a producer keeps its buffer full. Each record waits until all earlier records have been sent.
     next: How would you measure the latency of the brokers?
+labels: { p: producer }

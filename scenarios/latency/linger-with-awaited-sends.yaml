@@ -51,3 +51,4 @@ show:
   - ... linger.ms=500, one thread: last(acked(half))
   - ... fifty threads: last(acked(fifty))
   - ... asynchronous sends: elapsed(burst, acked(flood) == 1000)
+plots: [values]

@@ -56,3 +56,4 @@ ask:
     overlooked: >-
       The follower catches up whenever it runs, so it stays in the ISR. acks=all waits for all in-sync replicas.
     next: What would remove the follower from the ISR?
+plots: [latency]

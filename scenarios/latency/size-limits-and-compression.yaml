@@ -40,3 +40,4 @@ ask:
 show:
   - batches that the leader rewrote: recompressed(app)
   - time in the leader's I/O thread: latency(app, append, mean)
+plots: [durability]

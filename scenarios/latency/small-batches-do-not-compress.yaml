@@ -35,3 +35,4 @@ show:
   - records per batch: batch_records(app, mean)
   - compressed size: compression_ratio(app)
   - bytes sent: produced_bytes(app)
+plots: [values]

@@ -44,3 +44,4 @@ ask:
       - the network thread is saturated, and the throughput falls: bottleneck() == network_thread
     overlooked: With TLS, the broker reads each byte into its own memory and encrypts it for each consumer.
     next: Would more network threads help, and how many of them can one connection use?
+plots: [values]

@@ -41,3 +41,4 @@ ask:
       - it keeps the request until broker 4 gives up: elapsed(split.end, leader(orders-0) == 3) > 20s
     overlooked: The controller epoch protects the brokers. In Kafka 1.0, ZooKeeper does not check it.
     next: Why can a replaced KRaft controller not commit a change?
+plots: [values]

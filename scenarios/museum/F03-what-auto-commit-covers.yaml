@@ -34,3 +34,4 @@ ask:
       - 500, all that poll() returned: committed(closed, orders-0) == 500
     overlooked: close() commits the consumer's position, which is after all records that poll() returned.
     next: What happens if the consumer is killed instead?
+plots: [delivery]

@@ -40,3 +40,4 @@ ask:
       - a few milliseconds, they keep their partitions: rebalance_pause(billing) < 1s
     overlooked: With the eager protocol, members revoke all their partitions and wait for the last member to rejoin.
     next: What does cooperative rebalancing change?
+plots: [ownership]

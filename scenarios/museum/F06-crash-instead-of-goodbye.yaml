@@ -34,3 +34,4 @@ ask:
       - up to 3 s, during one eager rebalance: rebalance_pause(billing, orders-0) < 3.2s
     overlooked: The others keep consuming until the session times out. They pause only for the rebalance that follows.
     next: How long do the partitions of the crashed consumer pause?
+plots: [ownership]

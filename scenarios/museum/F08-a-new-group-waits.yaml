@@ -35,3 +35,4 @@ ask:
     overlooked: >-
       The coordinator extends the first rebalance of an empty group as long as a new member joins in each 3 s window.
     next: How does this delay affect the startup time of a service?
+plots: [ownership]

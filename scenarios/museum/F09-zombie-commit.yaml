@@ -41,3 +41,4 @@ ask:
 show:
   - committed offset after the late commit, with subscribe(): committed(billing, orders-0)
   - ... with assign(): committed(loose, orders-0)
+plots: [values]

@@ -42,3 +42,4 @@ ask:
 show:
   - position of the consumer at the end: position(billing/1, orders-0)
   - exceptions from poll(): exceptions(billing, NoOffsetForPartitionException)
+plots: [values]

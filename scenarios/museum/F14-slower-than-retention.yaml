@@ -33,3 +33,4 @@ ask:
       - after about five minutes: time(errors(billing, OFFSET_OUT_OF_RANGE) >= 1) < 10min
     overlooked: The consumer falls behind by 0.2 s per second, so it takes five times the retention period.
     next: Which alert would warn you in time?
+plots: [delivery, lag]

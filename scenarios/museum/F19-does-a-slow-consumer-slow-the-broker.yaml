@@ -36,3 +36,4 @@ ask:
       - it is throttled until the consumer catches up: latency(checkout, p99) > 100ms
     overlooked: Consumers pull records, so a slow consumer only falls behind.
     next: When does a lagging consumer affect other clients?
+plots: [latency]

@@ -33,3 +33,4 @@ ask:
       - no record: "values(orders-0) == []"
     overlooked: Without a sequence number, the broker cannot distinguish a retry from a new record.
     next: What does enable.idempotence=true change?
+plots: [values]

@@ -34,3 +34,4 @@ ask:
     next: What does a transactional.id change?
 show:
   - records in the log: values(orders-0)
+plots: [values]

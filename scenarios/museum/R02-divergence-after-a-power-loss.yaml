@@ -41,3 +41,6 @@ ask:
       - the same records, because the ISR is complete: diverged(orders-0) == 0
     overlooked: The leader compares only the offset of a follower, not its records.
     next: Which setting would have saved the two acknowledged records?
+plots: [values]
+show:
+  - offsets at which the replicas differ: diverged(orders-0)

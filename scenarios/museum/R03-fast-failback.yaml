@@ -47,3 +47,7 @@ ask:
       - yes, it truncates by its leader epoch: diverged(orders-0) == 0
     overlooked: The leader never had the follower's epoch, and its response does not say so.
     next: What does the response contain from Kafka 2.0 on?
+plots: [values]
+show:
+  - log of the leader: values(orders-0)
+  - log of the follower, broker 3: values(orders-0 on broker 3)

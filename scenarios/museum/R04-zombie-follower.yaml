@@ -49,3 +49,7 @@ ask:
       - yes, it truncates when it learns of the elections: diverged(orders-0) == 0
     overlooked: It has appended a record of the newer epoch, so the ends of both logs match.
     next: Which error does its fetch get in Kafka 2.1?
+plots: [values]
+show:
+  - log of the leader: values(orders-0)
+  - log of the follower, broker 3: values(orders-0 on broker 3)

@@ -46,3 +46,4 @@ ask:
       - none: delivered(billing) == 60
     overlooked: An offset alone does not show that the records below it have changed.
     next: What does the consumer of Kafka 2.3 store with its position?
+plots: [delivery]

@@ -33,3 +33,7 @@ ask:
       - no, its time is over: "isr(orders-0) == [1, 2] at 25s"
     overlooked: The time counts only for a follower that is behind the leader's log end.
     next: How long does the first record wait?
+plots: [values]
+show:
+  - ISR at 25 s, before the record arrives: isr(orders-0) at 25s
+  - produce latency of the record: latency(checkout, max)

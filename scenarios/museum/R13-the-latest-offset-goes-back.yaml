@@ -44,3 +44,4 @@ ask:
       - no, m1 was committed before the consumer started: delivered(audit) == 0
     overlooked: A new leader starts with the high watermark that it knew as a follower.
     next: What does such an offset do to a calculation of consumer lag?
+plots: [values]

@@ -32,3 +32,7 @@ ask:
       - all of them: under_min_isr() == 90
     overlooked: The controller spreads replicas over racks only if each broker reports its rack.
     next: Does setting broker.rack later move the existing replicas?
+plots: [values]
+show:
+  - under-replicated partitions: under_replicated()
+  - partitions below min.insync.replicas: under_min_isr()

@@ -47,3 +47,4 @@ ask:
 show:
   - value of the deleted key for the paused consumer: table(slow, anna)
   - ... for a new consumer: table(fresh, anna)
+plots: [values]

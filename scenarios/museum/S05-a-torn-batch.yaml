@@ -55,3 +55,4 @@ ask:
       - 19, only those before the torn one: delivered(billing) == 19
     overlooked: A broker checks its logs only if the clean shutdown marker is missing.
     next: What changes with three replicas?
+plots: [values]

@@ -53,3 +53,4 @@ ask:
       - no value: table(cache, anna) == none
     overlooked: Compaction has already removed the old value, and the follower fetches only from its log end offset.
     next: Why does the other replica still have the old value?
+plots: [values]

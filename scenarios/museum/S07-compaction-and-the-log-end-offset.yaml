@@ -43,3 +43,4 @@ ask:
       - at offset 0: log_end(events-0 on broker 2) == 0
     overlooked: A follower takes its log end offset from the batches that it fetches.
     next: What happens to the new replica when a producer writes the next record?
+plots: [offsets]

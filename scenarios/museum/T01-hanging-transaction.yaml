@@ -39,7 +39,7 @@ expect:
   - verified: read(careful) == [n]
   - own-epochs: values(t-0) == [n]
   - own-epochs: read(careful) == [n]
-labels: { careful: read_committed consumer, plain: producer without transactions }
+labels: { p: transactional producer, careful: read_committed consumer, plain: producer without transactions }
 ask:
   - question: >-
       A record arrives after its transaction was aborted, and the broker does not check with the coordinator (as before
@@ -52,3 +52,4 @@ ask:
       - the late record and the next one: read(careful) == [x, n]
     overlooked: The late record opens a transaction that the coordinator does not know about, so it never ends.
     next: What does a Kafka 4.3 broker do by default?
+plots: [values]

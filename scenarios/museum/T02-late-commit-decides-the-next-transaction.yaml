@@ -37,7 +37,7 @@ expect:
   - shared-epoch: read(careful) == [a, x]       # x from the aborted transaction, but not y
   - own-epochs: read(careful) == [a]
   - open_transactions(t-0) == 0
-labels: { careful: read_committed consumer }
+labels: { p: transactional producer, careful: read_committed consumer }
 ask:
   - question: >-
       A commit request is delayed, and its retry succeeds. The original arrives during the next transaction, which the
@@ -50,3 +50,4 @@ ask:
       - the first transaction and none of the second: read(careful) == [a]
     overlooked: All transactions of the producer share one epoch, so the late commit ends the wrong transaction.
     next: What does transaction.version 2 change?
+plots: [values]

@@ -44,3 +44,4 @@ ask:
           - read(careful) == [second]
     overlooked: The second producer aborts the transaction, but an abort removes nothing from the log.
     next: What happens to the first producer?
+plots: [values]

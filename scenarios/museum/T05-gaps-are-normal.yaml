@@ -29,7 +29,7 @@ expect:
   - lag(careful) == 0
   - lost() == 0
   - offsets(t-0) == [0, 1, 2, 3, 4, 5, 6, 7, 8]   # a, b, c and d are at offsets 0, 1, 3 and 7
-labels: { careful: read_committed consumer }
+labels: { p: transactional producer, careful: read_committed consumer }
 ask:
   - question: >-
       A producer sends five records in four transactions and aborts one of the transactions. What is the log end offset?
@@ -43,3 +43,4 @@ show:
   - records in the log, without the markers: values(t-0)
   - records that a read_committed consumer reads: read(careful)
   - offsets of the records and the markers: offsets(t-0)
+plots: [values]

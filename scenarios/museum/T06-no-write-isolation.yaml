@@ -31,7 +31,7 @@ expect:
   - aborted_reads(careful) == 0
   - log_end(t-0) == 4
   - log_end(t-1) == 4
-labels: { careful: read_committed consumer }
+labels: { a: first producer, b: second producer, careful: read_committed consumer }
 ask:
   - question: >-
       Transactions a and b write to the same two partitions concurrently. a writes first to partition 0, and b writes
@@ -42,3 +42,4 @@ ask:
       - only one of them: delivered(careful) == 2
     overlooked: Kafka transactions are atomic, but their writes are not isolated from each other.
     next: How can you get the same order in all partitions?
+plots: [values]

@@ -49,3 +49,4 @@ ask:
       - a, then a again, then b: read(biller) == [a, a, b]
     overlooked: The abort discards the offsets in the transaction. It does not reset the consumer's position.
     next: What should the application do after an abort?
+plots: [values]

@@ -29,7 +29,7 @@ expect:
   - open_transactions(t-0) == 0
   - aborted_reads(careful) == 0
   - offsets(t-0) == [0, 1, 3, 4, 5, 6, 7, 8]      # markers at 1, 3, 6 and 8; only the aborted record is removed
-labels: { careful: read_committed consumer }
+labels: { p: transactional producer, careful: read_committed consumer }
 ask:
   - question: >-
       A compacted topic has four committed records and one aborted record. Two of the committed records have the same
@@ -40,3 +40,4 @@ ask:
       - the first three committed records: read(careful) == [kept, like-a-commit, like-an-abort]
     overlooked: Markers are stored in control batches, and the log cleaner does not compare their keys with record keys.
     next: What went wrong before Kafka 3.3.0?
+plots: [values]

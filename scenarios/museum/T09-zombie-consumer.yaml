@@ -51,3 +51,4 @@ ask:
 show:
   - input that the two consumers read: read(biller)
   - committed output: read(books)
+plots: [values]

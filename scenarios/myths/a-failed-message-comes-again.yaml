@@ -44,3 +44,4 @@ ask:
       - a, bad, c, bad: read(naive) == [a, bad, c, bad]
     overlooked: poll() continues from the consumer's position, and a commit covers all earlier offsets.
     next: What are three ways to process the failed record again?
+plots: [values]

@@ -34,3 +34,4 @@ ask:
       - 1,000, all by the first consumer: [delivered(billing) == 1000, count(assignment(billing/2)) == 0]
     overlooked: Every group reads each partition, but only one member of the group does so.
     next: The topic has four partitions. What does a fifth consumer in the group receive?
+plots: [delivery]

@@ -36,3 +36,4 @@ ask:
       - it grows much larger: position_lag(alarm) > 5000
     overlooked: The producer hashes the key again, and twelve keys do not map to twelve different partitions.
     next: What is the drawback of a composite key?
+plots: [lag]

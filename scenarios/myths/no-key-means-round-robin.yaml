@@ -34,3 +34,4 @@ ask:
       - between 2 and 20: runs(web, mean) between 2 and 20
     overlooked: The sticky partitioner stays on one partition until it has sent about batch.size bytes to it.
     next: What is the benefit of sticky partitioning?
+plots: [values]

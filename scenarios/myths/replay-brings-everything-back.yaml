@@ -32,3 +32,4 @@ ask:
       - none of them: delivered(rebuild) == 0
     overlooked: retention.ms defaults to seven days.
     next: Which data would you keep forever, and how?
+plots: [values]

@@ -22,8 +22,8 @@ variants:
   no-quota: { timeline.limit: { producer_byte_rate: none } }
   quota: {}
 show:
-  - latency(checkout, p50)
-  - throttled(backfill, max)
+  - median produce latency of checkout: latency(checkout, p50)
+  - longest throttle time of backfill: throttled(backfill, max)
 expect:
   - failed() == 0
   - throttled(checkout, max) == 0s
@@ -39,3 +39,4 @@ ask:
       - nothing, because the broker drops the excess records: lost(backfill) > 0
     overlooked: A byte rate quota only delays a client. An error follows only if one of the client's timeouts expires.
     next: The quota applies to each broker. How much can the producer send to a topic with leaders on three brokers?
+plots: [latency]

@@ -20,7 +20,7 @@ variants:
   large-fetches: {}
   small-fetches: { consumers.reports.config.max.partition.fetch.bytes: 50000 }
 show:
-  - throttled(reports, max)
+  - longest throttle time: throttled(reports, max)
 expect:
   - large-fetches: [delivered(reports) between 2800 and 3000, gap(reports) between 19.8s and 20.4s]
   - small-fetches: [delivered(reports) > 4500, "throttled(reports, max) < 3s"]

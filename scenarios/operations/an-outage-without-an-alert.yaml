@@ -35,3 +35,4 @@ ask:
       - none: alerts_fired() == 0
     overlooked: Each rule needs its condition for at least 10 s, and the metrics show what the brokers believe.
     next: Which metrics of the Java producer would show this outage?
+plots: [throughput]

@@ -46,3 +46,4 @@ ask:
           - read(table) == [d1, b2, c2, e1]
     overlooked: Compaction never changes an offset. A fetch at a removed offset starts at the next record that exists.
     next: Why does a topic with transactions have gaps in its offsets, even without compaction?
+plots: [values]

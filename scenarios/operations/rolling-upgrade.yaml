@@ -42,3 +42,7 @@ ask:
       - the cluster loses records: lost() > 0
     overlooked: Finalizing metadata.version, and not the restart, is the step that cannot be undone.
     next: How long would you run the new software before you finalize?
+plots: [values]
+show:
+  - under-replicated partitions after the rollback: under_replicated() at 79s
+  - UNSUPPORTED_VERSION errors of broker 3: errors(broker 3, UNSUPPORTED_VERSION)

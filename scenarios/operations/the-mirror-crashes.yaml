@@ -38,3 +38,4 @@ ask:
       - a gap of 5 s: mirrored(orders) < acked(checkout)
     overlooked: The mirror resumes from its last saved position, so its delivery is at least once.
     next: Why can a group not reuse its committed offsets in the second cluster?
+plots: [values]

@@ -41,3 +41,4 @@ ask:
       - it skips records: skipped(billing) > 0
     overlooked: A checkpoint is up to 60 s old, and the translation of an offset always rounds down.
     next: What must the application do to make these redeliveries harmless?
+plots: [delivery]

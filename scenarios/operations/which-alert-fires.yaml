@@ -31,3 +31,4 @@ ask:
       - no alert fires: alerts_fired() == 0
     overlooked: The partition becomes under-replicated only with the election of a new leader, which ends the outage.
     next: Which metric shows the crash at the very next scrape?
+plots: [throughput]

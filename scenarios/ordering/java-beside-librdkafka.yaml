@@ -30,3 +30,6 @@ ask:
       - most of them: split_keys(support) > 20
     overlooked: The client computes the partition, and the two libraries use different hash functions.
     next: What happens to the existing keys if you change the partitioner of a running service?
+plots: [values]
+show:
+  - keys that are in two partitions: split_keys(support)

@@ -50,3 +50,5 @@ ask:
       - a, a, b: values(t-0) == [a, a, b]
     overlooked: Closing a connection does not cancel a request that is already in flight.
     next: What changes with enable.idempotence=true?
+plots: [values]
+labels: { p: producer }

@@ -33,3 +33,4 @@ ask:
       - yes, but some events arrive twice: redelivered(mail) > 0
     overlooked: A consumer reads each partition independently of the others.
     next: What would you use as the key?
+plots: [values]

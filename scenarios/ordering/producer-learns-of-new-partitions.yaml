@@ -46,3 +46,4 @@ ask:
     next: What happens to the order of a key's records in the meantime?
 show:
   - time until the running producer uses a new partition: elapsed(growth, sent(old, t-3) > 0)
+plots: [values]

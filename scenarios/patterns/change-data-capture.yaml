@@ -52,3 +52,4 @@ ask:
       The log holds only changes. An unchanged row was last logged when it was written, and that part of the log was
       deleted long ago.
     next: The connector takes a snapshot first and crashes during it. Where does it start after the restart?
+plots: [values]

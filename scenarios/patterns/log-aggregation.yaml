@@ -40,3 +40,4 @@ ask:
       - only the indexer falls behind: ["end_to_end(indexer, max) > 10s", "end_to_end(alerting, max) < 1s"]
     overlooked: Consumers pull from a log on disk, and each group has its own offsets.
     next: How long may the indexer be down before it loses lines?
+plots: [backlog, end-to-end]

@@ -40,3 +40,4 @@ show:
   - batch size without headers: batch_bytes(plain, mode)
   - batch size with traceparent: batch_bytes(traced, mode)
   - origin, offset, attempts, error: error_headers(orders-dlt-0)
+plots: [values]

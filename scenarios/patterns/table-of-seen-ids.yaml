@@ -50,3 +50,4 @@ ask:
       - all of the prices: processed(billing) > 100
     overlooked: A duplicate is a separate record with its own offset. Only an ID inside the record identifies it.
     next: Which service must choose that ID, and when?
+plots: [values]

@@ -57,3 +57,4 @@ ask:
     overlooked: >-
       The outbox ties the event to the row. Sending the event and saving the position are still separate steps.
     next: How does a consumer recognize an event that it has already processed?
+plots: [values]

@@ -43,3 +43,4 @@ ask:
       - all 100,000: restored_records(counter) == 100000
     overlooked: The log cleaner keeps one record for each key, but it never compacts the active segment.
     next: What happens to a restore while the changelog partition has no leader?
+plots: [values]

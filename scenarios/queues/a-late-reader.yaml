@@ -62,3 +62,4 @@ ask:
       - none of them: delivered(rabbit-audit) == 0
     overlooked: A queue deletes each message once it is acknowledged.
     next: How many does a new consumer group receive in Kafka?
+plots: [values]

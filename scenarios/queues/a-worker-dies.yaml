@@ -55,3 +55,4 @@ ask:
       - never: redelivered(stream-work) == 0
     overlooked: Redis records which consumer has the pending entries, but it never reassigns them by itself.
     next: What triggers the redelivery in RabbitMQ, SQS and Kafka, and when?
+plots: [values]

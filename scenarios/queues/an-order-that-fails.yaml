@@ -60,3 +60,4 @@ ask:
       - 1,000: processed(alone-work) == 1000
     overlooked: A requeued message returns to its original position, which is the head of the queue.
     next: What does a quorum queue do differently?
+plots: [values]

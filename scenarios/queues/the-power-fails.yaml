@@ -52,3 +52,4 @@ ask:
       - none of the orders: lost(shop-alone) == 1000
     overlooked: Kafka acknowledges records that are in the page cache and leaves flushing to the operating system.
     next: Why is that usually safe with three replicas?
+plots: [values]

@@ -62,3 +62,4 @@ ask:
       - none of them: delivered(half-billing) == 0
     overlooked: A queue delivers each message to only one of its consumers.
     next: What is the correct setup in RabbitMQ, and what is it in Kafka?
+plots: [values]

@@ -56,3 +56,4 @@ ask:
       - about fifty: processed_out_of_order(no-limit) between 40 and 60
     overlooked: The queue keeps sending every second order to the busy worker. Those orders wait behind the slow one.
     next: Which two options keep the order, and what does each cost?
+plots: [values]

@@ -56,3 +56,4 @@ ask:
           - delivered(books) == 1
     overlooked: A transaction covers only writes to Kafka. An email is not part of it.
     next: How do you prevent the second email?
+plots: [values]

@@ -49,3 +49,4 @@ ask:
       - each of the two debits: read(books) == [debit-1, debit-2]
     overlooked: Idempotence only deduplicates retries. It does not make several records atomic.
     next: What happens to the other debit?
+plots: [values]

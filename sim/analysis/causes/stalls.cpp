@@ -189,6 +189,27 @@ bool is_contained(const PausesByPartition& pauses, std::size_t rebalance, const 
   });
 }
 
+// Counts the partitions with a similar pause, and names those apart whose pause begins noticeably later.
+void count_paused_partitions(const std::vector<Rebalance::Pause>& pauses, const OutageWindow& longest,
+                             Finding& finding) {
+  const Duration tolerance = std::min<Duration>(longest.length() / 4, 1s);
+  std::set<TopicPartition> paused, later;
+  Instant from = kNever;
+  for (const Rebalance::Pause& pause : pauses) {
+    if ((pause.end - pause.begin) * 2 < longest.length()) continue;
+    if (std::chrono::abs(pause.begin - longest.begin) <= tolerance) {
+      paused.insert(pause.partition);
+    } else if (pause.begin > longest.begin && pause.begin < longest.end) {
+      later.insert(pause.partition);
+      from = std::min(from, pause.begin);
+    }
+  }
+  finding.part = std::ssize(paused);
+  if (later.empty()) return;
+  finding.symptom.set({"later", later.size()});
+  finding.symptom.set({"from", from});
+}
+
 // Adds one finding for each rebalance: its longest pause.
 void find_pauses(Analyzer& analyzer, std::int32_t group) {
   const std::string& name = analyzer.index.group_spec(group).name;
@@ -214,12 +235,7 @@ void find_pauses(Analyzer& analyzer, std::int32_t group) {
       Finding finding = stall_finding(analyzer, SymptomKind::pause, name, WaitKind::consume, group, longest);
       finding.symptom = {"finding.pause", {{"group", name}}};
       finding.number = i + 1;
-      std::set<TopicPartition> paused;
-      for (const Rebalance::Pause& pause : pauses)
-        if ((pause.end - pause.begin) * 2 >= longest.length() &&
-            std::chrono::abs(pause.begin - longest.begin) * 4 <= longest.length())
-          paused.insert(pause.partition);
-      finding.part = std::ssize(paused);
+      count_paused_partitions(pauses, longest, finding);
       finding.weight = longest.length() >= kLongStall ? 91 : longest.length() >= 1s ? 73 : 0;
       // A pause can last through several rebalances. The key events show it once.
       const auto is_repeated = [&](const Rebalance::Pause& pause) { return is_contained(by_partition, i, pause); };

@@ -258,7 +258,7 @@ class Runner {
     if (options_.seed || !holds) same += " --seed " + std::to_string(scenario.seed);
     const std::string file = shell_word(short_name(scenario.file));
     const std::string again = "kafkasim run " + file + same + variant_words();
-    std::vector<SuggestedCommand> commands{{again + " --out DIR; kafkasim plot DIR"}};
+    std::vector<SuggestedCommand> commands{{"kafkasim plot " + file + same + variant_words() + " -o plot.png"}};
     if (holds && !options_.seed) commands.push_back({again + " --seeds 1..20"});
     // Where something is expected in vain its reason comes first.
     if (options_.variants.size() == 1 && what_to_ask(results) == "") same += variant_words();

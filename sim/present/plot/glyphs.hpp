@@ -21,6 +21,7 @@ class Glyphs {
 
   /// Returns the text with a small box in place of each character that no font has.
   std::string drawable(std::string_view text) const;
+  bool covers(std::string_view text) const { return drawable(text) == text; }
 
  private:
   bool has(char32_t character) const;

@@ -5,7 +5,9 @@
 #include <set>
 #include <utility>
 
+#include "core/base/invariant.hpp"
 #include "core/base/stable_order.hpp"
+#include "sim/present/plot/relevance.hpp"
 
 namespace kafkasim::sim {
 namespace {
@@ -14,6 +16,7 @@ constexpr double kLaneHeight = 1.25;  // lines of text
 constexpr double kLabelGap = 0.35;    // ems between a tick and its label
 constexpr double kSameTime = 0.005;   // changes closer than this fraction of the run count as one event
 constexpr const char* kLongestLaneName = "write outages";
+constexpr const char* kFirstJoin = "first join";
 
 std::string partitions_text(const std::set<std::string>& partitions) {
   return partitions.size() == 1 ? *partitions.begin() : std::to_string(partitions.size()) + " partitions";
@@ -63,6 +66,14 @@ std::vector<LaneEvent> controller_events(const RunData& run) {
   return events;
 }
 
+std::vector<LaneEvent> alert_events(const RunData& run) {
+  std::vector<LaneEvent> events;
+  for (const JsonValue& alert : run.result["alerts"].elements())
+    if (const double begin = number_of(alert["firing_s"]); begin <= run.last)
+      events.push_back({begin, std::fmin(number_of(alert["end_s"]), run.last), alert["name"].string() + " fires"});
+  return events;
+}
+
 std::vector<LaneEvent> rebalance_events(const RunData& run) {
   const JsonValue groups = run.result["groups"];
   const std::vector<std::string> names = groups.keys();
@@ -71,7 +82,7 @@ std::vector<LaneEvent> rebalance_events(const RunData& run) {
     bool first = true;
     for (const JsonValue& rebalance : groups[group]["rebalances"].elements()) {
       const double begin = number_of(rebalance["start_s"]), end = number_of(rebalance["end_s"]);
-      const std::string label = std::exchange(first, false) ? "first join"
+      const std::string label = std::exchange(first, false) ? kFirstJoin
                                 : std::isnan(end)           ? "unfinished"
                                                             : short_seconds(end - begin);
       if (begin <= run.last)
@@ -198,6 +209,35 @@ void draw_lane(const EventLane& lane, const std::vector<PlacedEvent>& placed, Pa
   }
 }
 
+// Empties the lanes that do not fit. Those that the scenario's checks measure come first, and then the outages, the
+// elections and the actions.
+void limit_lanes(const RunData& run, double last, double width, double height,
+                 std::vector<std::vector<EventLane>>& lanes) {
+  std::vector<std::size_t> order{8, 6, 3, 2, 1, 7, 5, 4};
+  INVARIANT(order.size() + 1 == lanes.front().size(), "each lane but the faults has a priority");
+  std::string checks;
+  for (const std::string& expression : expressions_of(run)) checks += expression + "\n";
+  const auto is_measured = [&](std::size_t lane) {
+    const std::string_view metric = lanes.front()[lane].metric;
+    return !metric.empty() && checks.find(metric) != std::string::npos;
+  };
+  stable_order(order, [&](std::size_t a, std::size_t b) { return is_measured(a) && !is_measured(b); });
+  order.insert(order.begin(), 0);
+  for (const std::size_t lane : order) {
+    std::size_t rows = 0;
+    bool only_start = true;
+    for (const std::vector<EventLane>& of_run : lanes) {
+      rows = std::max(rows, rows_used(place_events(of_run[lane], last, width)));
+      for (const LaneEvent& event : of_run[lane].events) only_start = only_start && event.label.ends_with(kFirstJoin);
+    }
+    const double needed = kLaneHeight * static_cast<double>(rows);
+    if (lane == 0 || (needed <= height && (!only_start || is_measured(lane))))
+      height -= needed;
+    else
+      for (std::vector<EventLane>& of_run : lanes) of_run[lane].events.clear();
+  }
+}
+
 }  // namespace
 
 std::vector<EventLane> lanes_of(const RunData& run) {
@@ -207,12 +247,13 @@ std::vector<EventLane> lanes_of(const RunData& run) {
     (mark.fault ? faults : actions).events.push_back({mark.begin, mark.fault ? mark.end : mark.begin, mark.label});
   return {std::move(faults),
           std::move(actions),
-          {"controller", Palette::black, Palette::black, 2, controller_events(run)},
-          {"new leader", Palette::purple, Palette::purple, 2, change_events(run, false)},
-          {"new ISR", Palette::green, Palette::green, 2, change_events(run, true)},
-          {"rebalances", Palette::blue, Palette::pale_blue, 2, rebalance_events(run)},
-          {kLongestLaneName, Palette::vermilion, Palette::pale_vermilion, 3, outage_events(run, true)},
-          {"read outages", Palette::vermilion, Palette::pale_vermilion, 3, outage_events(run, false)}};
+          {"controller", Palette::black, Palette::black, 2, controller_events(run), "controller"},
+          {"new leader", Palette::purple, Palette::purple, 2, change_events(run, false), "leader("},
+          {"new ISR", Palette::green, Palette::green, 2, change_events(run, true), "isr"},
+          {"rebalances", Palette::blue, Palette::pale_blue, 2, rebalance_events(run), "rebalance"},
+          {kLongestLaneName, Palette::vermilion, Palette::pale_vermilion, 3, outage_events(run, true), "gap("},
+          {"read outages", Palette::vermilion, Palette::pale_vermilion, 3, outage_events(run, false), "pause"},
+          {"alerts", Palette::black, Palette::yellow, 2, alert_events(run), "firing("}};
 }
 
 std::vector<PlacedEvent> place_events(const EventLane& lane, double last, double width) {
@@ -248,9 +289,11 @@ Panel empty_strip() {
   return strip;
 }
 
-std::vector<Panel> strips_of(std::span<const RunData> runs, double last, double width) {
+std::vector<Panel> strips_of(std::span<const RunData> runs, double last, double width,
+                             std::optional<double> max_height) {
   std::vector<std::vector<EventLane>> lanes;
   for (const RunData& run : runs) lanes.push_back(lanes_of(run));
+  if (max_height) limit_lanes(runs.front(), last, width, *max_height, lanes);
   std::vector<Panel> strips(runs.size());
   for (std::size_t lane = 0; lane < lanes.front().size(); ++lane) {
     std::size_t rows = 0;

@@ -4,6 +4,7 @@
 
 #include <span>
 #include <string>
+#include <string_view>
 #include <vector>
 
 #include "sim/present/plot/layout.hpp"
@@ -21,6 +22,7 @@ struct EventLane {
   int colour = 1, bar_colour = 1;  // of the tick at an event's start, and of the bar over its duration
   std::size_t max_rows = 2;
   std::vector<LaneEvent> events{};
+  std::string_view metric{};  // a part of the names of the metrics that measure these events
 };
 
 /// Returns all lanes of a run, including the empty ones, in a fixed order.
@@ -41,6 +43,8 @@ Panel strip_of(EventLane lane, const Axis& x, double width);
 /// Returns a placeholder that gives a chart the same left margin as any strip does.
 Panel empty_strip();
 /// Returns a strip for each run. The strips have the same lanes and the same height, which is above 0.
-std::vector<Panel> strips_of(std::span<const RunData> runs, double last, double width);
+/// To keep them within `max_height` lines, it leaves out lanes other than the faults, the least important first.
+std::vector<Panel> strips_of(std::span<const RunData> runs, double last, double width,
+                             std::optional<double> max_height = {});
 
 }  // namespace kafkasim::sim

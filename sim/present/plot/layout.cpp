@@ -132,6 +132,7 @@ class Placement {
   }
 
   double used() const { return used_; }
+  double in_panels() const { return in_panels_; }  // with their axes
   double flexible_rows() const { return flexible_rows_; }
 
   DataFiles files() {
@@ -211,7 +212,7 @@ class Placement {
   void add_row(std::span<const Panel> row, bool lowest) {
     add_row_texts(row);
     const Panel& first = row.front();
-    const double lines = first.height > 0 ? first.height : flexible_;
+    const double top = used_, lines = first.height > 0 ? first.height : flexible_;
     if (first.height == 0) ++flexible_rows_;
     const bool labelled = first.framed && (lowest || first.x);
     for (std::size_t column = 0; column < row.size(); ++column) add_panel(row[column], column, lines, labelled);
@@ -220,6 +221,7 @@ class Placement {
     const std::string& axis_name = first.x_label.empty() ? chart_.x_label : first.x_label;
     named_axis_ = labelled && !axis_name.empty();
     if (named_axis_) line(TextStyle::axis_name, (widths_.left + widths_.right()) / 2, kAxisName, axis_name);
+    in_panels_ += used_ - top;
   }
 
   void add_ticks(int axis, const std::vector<Tick>& ticks, bool labelled) {
@@ -260,7 +262,7 @@ class Placement {
   const Chart& chart_;
   Widths widths_;
   double height_, flexible_;
-  double used_ = 0, flexible_rows_ = 0, panel_count_ = 0, curve_count_ = 0;
+  double used_ = 0, in_panels_ = 0, flexible_rows_ = 0, panel_count_ = 0, curve_count_ = 0;
   bool named_axis_ = false;  // the last line so far is the name of a horizontal axis
   DataFiles files_;
   Columns panels_, curves_, points_, words_, ticks_, texts_, legend_;
@@ -275,6 +277,12 @@ double note_width(const Chart& chart) { return Widths{chart}.panel; }
 double label_width(const Chart& chart) { return note_width(chart) / kSmall; }
 
 double spare_lines(const Chart& chart) { return slide_lines(chart) - Placement{chart, 1, kMinPanelHeight}.used(); }
+
+double spare_annotation_lines(const Chart& chart, std::size_t strips) {
+  const Placement placement{chart, 1, kMinPanelHeight};
+  const double events = strips > 0 ? chart.panels.front().height : 0;
+  return std::max(slide_lines(chart), placement.used()) / 3 - (placement.used() - placement.in_panels() + events);
+}
 
 double flexible_lines(const Chart& chart) {
   const double rows = Placement{chart, 1, kMinPanelHeight}.flexible_rows();

@@ -105,6 +105,10 @@ double note_width(const Chart& chart);
 /// Returns the lines of text that remain free on a 16:9 slide. If this is negative, the picture is higher than a slide.
 double spare_lines(const Chart& chart);
 
+/// Returns the lines that headings, legends, notes and events may take in addition, before the panels with their axes
+/// have less than two thirds of the picture. The first `strips` panels show events.
+double spare_annotation_lines(const Chart& chart, std::size_t strips);
+
 /// Returns the height in lines of each panel that has no height of its own.
 double flexible_lines(const Chart& chart);
 

@@ -96,21 +96,26 @@ double last_activity(const std::vector<RunData>& runs, const std::vector<Quantit
   return last;
 }
 
-Chart side_by_side(const std::vector<RunData>& runs, double zoom) {
-  std::vector<QuantityPlot> quantities = relevant_quantities(runs);
-  quantities.resize(std::min(quantities.size(), kMaxQuantities));
-  Chart chart = time_chart(runs, heading_of(runs));
-  chart.subheading.clear();
+// Replaces the first row with the events of each run.
+void set_strips(const std::vector<RunData>& runs, std::optional<double> max_height, Chart& chart) {
+  std::vector<Panel> strips = strips_of(runs, chart.x.high, label_width(chart), max_height);
+  for (std::size_t r = 0; r < runs.size(); ++r) {
+    chart.panels[r] = std::move(strips[r]);
+    chart.panels[r].title = name_of(runs, runs[r]);
+  }
+}
+
+Chart side_by_side(const std::vector<RunData>& runs, const std::vector<QuantityPlot>& quantities, Chart chart) {
+  constexpr double kEventLines = 2.5;  // a second quantity must leave these for other lanes than the faults
+  chart.x = time_chart(runs, "").x;
+  chart.x_label = "simulated time";
   chart.columns = runs.size();
-  chart.zoom = zoom;
-  chart.slide = true;
   if (const double active = last_activity(runs, quantities); active > 0 && active < chart.x.high / 2) {
     chart.remark = "unchanged until the end at " + short_seconds(chart.x.high);
     chart.x = time_axis(std::max(active * 1.3, chart.x.high / 20));
   }
-  chart.panels = {empty_strip()};
-  chart.panels = strips_of(runs, chart.x.high, label_width(chart));
-  for (std::size_t r = 0; r < runs.size(); ++r) chart.panels[r].title = name_of(runs, runs[r]);
+  chart.panels.assign(runs.size(), empty_strip());
+  set_strips(runs, quantities.empty() ? std::nullopt : std::optional{0.0}, chart);
   const std::vector<ValueRow> drawn = value_rows(runs);
   std::vector<std::vector<std::string>> values = measured_lines(runs);
   for (std::vector<std::string>& of_run : values)
@@ -131,14 +136,21 @@ Chart side_by_side(const std::vector<RunData>& runs, double zoom) {
     Chart complete = larger;
     add_value_rows(drawn, complete);
     add_values(values, kMinValueLines, complete);
-    if (rows > 0 && runs.front().plots.empty() && spare_lines(complete) < 0) break;
+    if (rows > 0 && runs.front().plots.empty() &&
+        (spare_lines(complete) < kEventLines || spare_annotation_lines(complete, runs.size()) < kEventLines))
+      break;
     chart = std::move(larger);
     ++rows;
   }
+  add_value_rows(drawn, chart);
+  for (Panel& panel : chart.panels)
+    if (panel.notes.size() > 2 && spare_annotation_lines(chart, runs.size()) < 0) panel.notes.clear();
+  const double free =
+      std::min(spare_annotation_lines(chart, runs.size()), spare_lines(chart) - kMinValueLines * kValueLine - 1);
+  if (rows > 0) set_strips(runs, chart.panels.front().height + free - 0.1, chart);
   // Without curves over time, the events need their own time axis.
   if (rows == 0 || (chart.panels[runs.size()].x && !chart.panels.front().bars.empty()))
     for (std::size_t r = 0; r < runs.size(); ++r) chart.panels[r].framed = true;
-  add_value_rows(drawn, chart);
   const double free_lines = (spare_lines(chart) - 0.5) / kValueLine;
   add_values(values,
              rows == 0 ? free_lines
@@ -148,58 +160,28 @@ Chart side_by_side(const std::vector<RunData>& runs, double zoom) {
   return chart;
 }
 
-// Each metric is a column, and each run a row. With very many runs, only some rows have labels.
-Chart bars(const std::vector<RunData>& runs, std::vector<ComparedMetric> metrics) {
-  constexpr double kBarsHeight = 35, kMaxPitch = 6, kMinLabelPitch = 1.15;  // lines of text
-  if (metrics.front().differs) std::erase_if(metrics, [](const ComparedMetric& metric) { return !metric.differs; });
-  metrics.resize(std::min(metrics.size(), kMaxColumns));
-  Chart chart;
-  chart.heading = heading_of(runs);
-  chart.columns = metrics.size();
-  chart.zoom = 0.8;
-  chart.slide = true;
-  const double pitch = std::min(kMaxPitch, kBarsHeight / static_cast<double>(runs.size()));
-  std::vector<Tick> rows;
-  for (const RunData& run : runs)
-    rows.push_back({pitch * (static_cast<double>(rows.size()) + 0.5), name_of(runs, run)});
-  for (const ComparedMetric& metric : metrics) {
-    Panel& panel = chart.panels.emplace_back();
-    panel.title = metric.label;
-    panel.notes = {metric.unit == "s"    ? "time"
-                   : metric.unit == "B"  ? "bytes"
-                   : metric.unit.empty() ? "count"
-                                         : metric.unit};
-    panel.rows = rows;
-    panel.height = pitch * static_cast<double>(runs.size());
-    double high = 0;
-    for (std::size_t r = 0; r < runs.size(); ++r) {
-      const double value = metric.values[r], length = std::fmax(value, 0), y = rows[r].at;
-      high = std::max(high, length);
-      if (length > 0) panel.boxes.push_back({0, length, y + 0.35 * pitch, y - 0.35 * pitch, Palette::blue});
-      if (pitch >= kMinLabelPitch) panel.labels.push_back({length, y, " " + value_text(value, metric.unit)});
-    }
-    panel.x = metric.unit == "s" ? duration_axis(high * 1.25) : count_axis(high * 1.35);
-  }
-  return chart;
-}
-
 }  // namespace
 
-Chart overview_chart(const std::vector<RunData>& runs) {
-  if (const std::vector<std::string>& plots = runs.front().plots; !plots.empty() && runs.size() <= kMaxColumns)
-    if (std::optional<Chart> chart = whole_slide(plots.front(), runs, {})) return std::move(*chart);
+Chart overview_chart(const std::vector<RunData>& runs, const SlideOptions& options) {
   if (runs.size() > kMaxColumns) {
-    if (std::vector<ComparedMetric> metrics = compared_metrics(runs); !metrics.empty())
-      return bars(runs, std::move(metrics));
-    Chart chart = overview_chart({runs.begin(), runs.begin() + kMaxColumns});
-    chart.heading = heading_of(runs) + " (" + subset_remark(kMaxColumns, runs.size(), "runs") + ")";
+    if (std::optional<Chart> chart = bars_slide(runs, options)) return std::move(*chart);
+    Chart chart = overview_chart({runs.begin(), runs.begin() + kMaxColumns}, options);
+    chart.heading = empty_slide(runs, options).heading + " (" + subset_remark(kMaxColumns, runs.size(), "runs") + ")";
     return chart;
   }
-  // The text shrinks only if the events and one quantity do not fit otherwise.
-  double zoom = runs.size() > 2 ? 0.72 : 0.8;
-  Chart chart = side_by_side(runs, zoom);
-  while (spare_lines(chart) < 0 && zoom > 0.5) chart = side_by_side(runs, zoom -= 0.08);
-  return chart;
+  if (std::optional<Chart> chart = named_slide(runs, options)) return std::move(*chart);
+  std::vector<QuantityPlot> quantities = relevant_quantities(runs);
+  quantities.resize(std::min(quantities.size(), kMaxQuantities));
+  if (quantities.empty())
+    if (std::optional<Chart> chart = values_slide(runs, options)) return std::move(*chart);
+  // The text shrinks only if the faults and one quantity do not fit otherwise.
+  Chart frame = empty_slide(runs, options);
+  const double smallest = frame.zoom * 0.6;
+  frame.zoom *= runs.size() > 2 ? 0.8 : 0.89;
+  for (;; frame.zoom *= 0.9)
+    if (Chart chart = side_by_side(runs, quantities, frame);
+        frame.zoom < smallest || (spare_lines(chart) >= 0 && spare_annotation_lines(chart, runs.size()) >= 0))
+      return chart;
 }
 
 }  // namespace kafkasim::sim

@@ -5,6 +5,7 @@
 
 #include "sim/present/plot/lanes.hpp"
 #include "sim/present/plot/quantity.hpp"
+#include "sim/present/plot/slide.hpp"
 
 namespace kafkasim::sim {
 namespace {

@@ -14,8 +14,6 @@ namespace kafkasim::sim {
 /// on.
 std::vector<Plot> plots_of(const std::vector<RunData>& runs);
 
-/// Returns the chart that sums up the runs on one slide. Defined in overview.cpp.
-Chart overview_chart(const std::vector<RunData>& runs);
 
 // --- Helpers of the individual plots ---
 

@@ -13,7 +13,7 @@ namespace {
 constexpr double kShown = 4, kExpected = 2, kExpectedZero = 0.5, kMaxForLines = 7, kDiffers = 2;
 constexpr double kShownWinsTies = 0.25;
 constexpr double kFindingOfRecords = 5, kFindingOfDelay = 3;
-constexpr double kMinShare = 0.3;            // of the highest score
+constexpr double kMinShare = 0.6;            // of the highest score
 constexpr double kMinRecordsForRates = 200;  // with fewer records, rates and latencies are noise
 
 // The lists of words are separated by blanks.

@@ -20,7 +20,7 @@ constexpr std::array<std::string_view, 6> kOverviews = {"overview",   "delivery"
                                                         "throughput", "offsets",  "latency-cdf"};
 
 bool is_overview(const std::string& name) { return std::count(kOverviews.begin(), kOverviews.end(), name) > 0; }
-bool is_whole_slide(const std::string& name) { return name == "ownership" || name == "ordering"; }
+bool is_whole_slide(const std::string& name) { return name == "ownership" || name == "ordering" || name == "values"; }
 
 void check_clients(const std::vector<RunData>& runs, const SlideOptions& options) {
   std::vector<std::string> known;
@@ -93,6 +93,13 @@ Chart line_slide(const std::vector<RunData>& runs, const SlideOptions& options) 
   return chart;
 }
 
+std::optional<Chart> whole_slide(const std::string& name, const std::vector<RunData>& runs,
+                                 const SlideOptions& options) {
+  if (name == "ownership") return ownership_slide(runs, options);
+  if (name == "values") return values_slide(runs, options);
+  return name == "ordering" ? ordering_slide(runs, options) : std::nullopt;
+}
+
 }  // namespace
 
 bool SlideOptions::includes(const std::string& client) const {
@@ -110,9 +117,9 @@ void check_slide_options(const SlideOptions& options) {
       throw OutputError{"--plot: there is no plot '" + name + "'; kafkasim plot --help lists them"};
     if (alone && options.plots.size() > 1)
       throw OutputError{"--plot: '" + name + "' fills the whole picture; draw the others into another file"};
-    if ((is_overview(name) || name == "ordering") && (options.from || options.to))
+    if (alone && name != "ownership" && (options.from || options.to))
       throw OutputError{"--plot: '" + name + "' chooses its own range; leave out --from and --to"};
-    if (is_overview(name) && !options.clients.empty())
+    if ((is_overview(name) || name == "values") && !options.clients.empty())
       throw OutputError{"--plot: '" + name + "' chooses its own clients; leave out --client"};
   }
 }
@@ -164,10 +171,16 @@ void add_fault_strip(const std::vector<RunData>& runs, Chart& chart) {
   chart.panels.insert(chart.panels.begin(), strip_of(std::move(lane), chart.x, label_width(chart)));
 }
 
-std::optional<Chart> whole_slide(const std::string& name, const std::vector<RunData>& runs,
-                                 const SlideOptions& options) {
-  if (name == "ownership") return ownership_slide(runs, options);
-  return name == "ordering" ? ordering_slide(runs, options) : std::nullopt;
+std::optional<Chart> named_slide(const std::vector<RunData>& runs, SlideOptions options) {
+  options.plots = runs.front().plots;
+  if (options.plots.empty()) return std::nullopt;
+  if (is_whole_slide(options.plots.front())) return whole_slide(options.plots.front(), runs, options);
+  const Axis x = empty_slide(runs, options).x;
+  const bool has_lines = std::all_of(options.plots.begin(), options.plots.end(), [&](const std::string& name) {
+    return !lines_of(name, runs, options, x).empty();
+  });
+  if (!has_lines || named_quantities(runs).size() == options.plots.size()) return std::nullopt;
+  return line_slide(runs, options);
 }
 
 Chart slide_chart(std::vector<RunData> runs, const SlideOptions& options) {
@@ -184,13 +197,7 @@ Chart slide_chart(std::vector<RunData> runs, const SlideOptions& options) {
     runs.front().plots = {name};
     if (named_quantities(runs).empty()) throw no_data();
   }
-  Chart chart = overview_chart(runs);
-  const Chart frame = empty_slide(runs, options);
-  if (!options.title.empty()) chart.heading = options.title;
-  chart.shape = frame.shape;
-  chart.scale = frame.scale;
-  chart.zoom *= std::min(1.0, frame.shape);
-  return chart;
+  return overview_chart(runs, options);
 }
 
 }  // namespace kafkasim::sim

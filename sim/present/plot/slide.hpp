@@ -30,9 +30,10 @@ void check_slide_options(const SlideOptions& options);
 /// Throws OutputError if the runs have no data for the options.
 Chart slide_chart(std::vector<RunData> runs, const SlideOptions& options);
 
-/// Returns the plot `ownership` or `ordering`. There is none for any other name, or without data.
-std::optional<Chart> whole_slide(const std::string& name, const std::vector<RunData>& runs,
-                                 const SlideOptions& options);
+/// Defined in overview.cpp: one slide for a whole result.
+Chart overview_chart(const std::vector<RunData>& runs, const SlideOptions& options = {});
+/// Returns the plots that the scenario names, unless they have no data or have a column for each run.
+std::optional<Chart> named_slide(const std::vector<RunData>& runs, SlideOptions options);
 
 // --- Parts ---
 
@@ -44,5 +45,9 @@ void add_fault_strip(const std::vector<RunData>& runs, Chart& chart);
 std::optional<Chart> ownership_slide(const std::vector<RunData>& runs, const SlideOptions& options);
 /// Defined in ordering.cpp: the order in which records were sent, above the order of their offsets.
 std::optional<Chart> ordering_slide(const std::vector<RunData>& runs, const SlideOptions& options);
+/// Defined in values_slide.cpp: the values of `show`.
+std::optional<Chart> values_slide(const std::vector<RunData>& runs, const SlideOptions& options);
+/// Defined in values_slide.cpp: a row for each run, and a column for each of the metrics that differ the most.
+std::optional<Chart> bars_slide(const std::vector<RunData>& runs, const SlideOptions& options);
 
 }  // namespace kafkasim::sim

@@ -87,7 +87,7 @@ std::vector<ClientLine> client_lines(const Source& source, const std::vector<Run
   return lines;
 }
 
-// With few lines, there is room for the median of each latency, or for the backlog beside the lag.
+// One or two lines get a second line each: the median of a latency, or the backlog beside the lag.
 void add_second_lines(const Source& source, const Axis& x, std::vector<ClientLine>& lines) {
   const std::size_t count = lines.size();
   // Otherwise the backlog replaces a lag that is undefined for much of the time.

@@ -37,6 +37,8 @@ std::vector<ValueRow> list_rows(const std::vector<RunData>& runs) {
     ValueRow row{line.substr(0, line.rfind(": ["))};
     const bool records =
         row.label.starts_with("values(") || row.label.starts_with("read(") || row.label.starts_with("offsets(");
+    const std::string expression = runs.front().result["shown_values"][row.label]["expression"].string();
+    row.records = records || expression.starts_with("values(") || expression.starts_with("read(");
     if (!records && !runs.front().result["shown"][row.label]) continue;
     for (std::size_t r = 0; r < runs.size(); ++r) {
       std::optional<std::vector<std::string>> items = items_in_lines(lines[r], row.label);
@@ -53,8 +55,28 @@ std::vector<ValueRow> list_rows(const std::vector<RunData>& runs) {
   return rows;
 }
 
+// Returns the lines of `show` whose values are words, such as the value of a key.
+std::vector<ValueRow> word_rows(const std::vector<RunData>& runs) {
+  std::vector<ValueRow> rows;
+  for (const std::string& label : runs.front().result["shown_values"].keys()) {
+    ValueRow row{label};
+    bool other = false;
+    for (const RunData& run : runs) {
+      const JsonValue line = run.result["shown_values"][label];
+      const std::string text = run.result["shown"][label].text();
+      other =
+          other || text.starts_with("[") || (line["value"].string().empty() && !std::isnan(number_of(line["value"])));
+      row.lists.push_back({text});
+    }
+    if (!other) rows.push_back(std::move(row));
+  }
+  return rows;
+}
+
 // "read(billing) at 5 s" becomes "read by billing at 5 s".
-std::string in_words(std::string label) {
+std::string in_words(std::string label, const RunData& run) {
+  if (const std::size_t end = label.find(')'); label.starts_with("read(") && end != std::string::npos)
+    label.replace(5, end - 5, run.label_of(label.substr(5, end - 5)));
   using Words = std::pair<std::string_view, std::string_view>;
   for (const auto& [call, words] :
        {Words{"values(", "values in "}, Words{"read(", "read by "}, Words{"offsets(", "offsets of "}})
@@ -85,7 +107,7 @@ void assign_scales(std::vector<ValueRow>& rows) {
     row.scale = varies(row) && longest_bar(row) < kMinLength * longest[row.unit] ? "row " + row.label : row.unit;
 }
 
-std::vector<ValueRow> number_rows(const std::vector<RunData>& runs) {
+std::vector<ValueRow> number_rows(const std::vector<RunData>& runs, bool every_number) {
   std::vector<ValueRow> rows;
   const JsonValue shown = runs.front().result["shown_values"];
   for (const std::string& label : shown.keys()) {
@@ -103,28 +125,29 @@ std::vector<ValueRow> number_rows(const std::vector<RunData>& runs) {
   assign_scales(rows);
   std::map<std::string, std::size_t> rows_of_scale;
   for (const ValueRow& row : rows) ++rows_of_scale[row.scale];
-  std::erase_if(rows, [&](const ValueRow& row) { return !varies(row) && rows_of_scale[row.scale] < 2; });
+  std::erase_if(rows,
+                [&](const ValueRow& row) { return !every_number && !varies(row) && rows_of_scale[row.scale] < 2; });
   return rows;
 }
 
 // Draws the items from left to right in `area`, and counts those that do not fit. Returns whether a value repeats.
-bool draw_items(const std::vector<std::string>& items, const Box& area, Panel& panel) {
-  constexpr double kPadding = 0.6, kGap = 0.3, kMaxItemWidth = 12, kRestWidth = 5.5;  // ems
+bool draw_items(const std::vector<std::string>& items, bool records, double min_width, const Box& area, Panel& panel) {
+  constexpr double kPadding = 0.6, kGap = 0.3, kMaxItemWidth = 14, kRestWidth = 5.5;  // ems
   const double y = (area.top + area.bottom) / 2;
   if (items.empty()) panel.labels.push_back({area.left, y, "(empty)"});
   bool repeats = false;
   double x = area.left;
   for (auto item = items.begin(); item != items.end(); ++item) {
     const std::string text = elide_middle(*item, kMaxItemWidth);
-    const double right = x + text_width(text) + 2 * kPadding;
+    const double right = x + std::max(text_width(text) + 2 * kPadding, min_width);
     if (right > area.right - (item + 1 == items.end() ? 0 : kRestWidth)) {
       panel.labels.push_back({x, y, std::to_string(items.end() - item) + " more"});
       break;
     }
-    const bool repeated = std::find(items.begin(), item, *item) != item;
+    const bool repeated = records && std::find(items.begin(), item, *item) != item;
     repeats = repeats || repeated;
     panel.boxes.push_back({x, right, area.bottom, area.top, repeated ? Palette::pale_vermilion : Palette::pale_blue});
-    panel.labels.push_back({x + kPadding, y, text});
+    panel.labels.push_back({(x + right - text_width(text)) / 2, y, text});
     x = right + kGap;
   }
   return repeats;
@@ -146,23 +169,33 @@ void draw_number(const ValueRow& row, std::size_t run, const std::vector<ValueRo
 
 }  // namespace
 
-std::vector<ValueRow> value_rows(const std::vector<RunData>& runs) {
-  std::vector<ValueRow> rows = number_rows(runs);
+std::vector<ValueRow> value_rows(const std::vector<RunData>& runs, bool alone) {
+  std::vector<ValueRow> rows = number_rows(runs, alone);
+  for (ValueRow& row : word_rows(runs))
+    if (std::none_of(rows.begin(), rows.end(), [&](const ValueRow& other) { return other.label == row.label; }))
+      rows.push_back(std::move(row));
   for (ValueRow& row : list_rows(runs)) rows.push_back(std::move(row));
-  rows.resize(std::min(rows.size(), runs.size() == 1 ? kMaxRowsOfOneRun : kMaxRowsOfSeveralRuns));
+  for (ValueRow& row : rows) row.words = in_words(row.label, runs.front());
+  rows.resize(std::min(rows.size(), runs.size() == 1 || alone ? kMaxRowsOfOneRun : kMaxRowsOfSeveralRuns));
   return rows;
 }
 
 // A single run has each label to the left of its row. Several runs share one label above the row.
-void add_value_rows(const std::vector<ValueRow>& rows, Chart& chart) {
+void add_value_rows(const std::vector<ValueRow>& rows, Chart& chart, double pitch) {
+  constexpr double kMaxThickness = 6;  // lines of text
   if (rows.empty()) return;
   const bool single = chart.columns == 1;
   const double width = label_width(chart), above = single ? 0 : kRowLabelLine;
-  const double pitch = above + (rows.size() <= (single ? 4U : 2U) ? 2.1 : 1.5);
+  const bool fills = pitch > 0;
+  if (!fills) pitch = above + (rows.size() <= (single ? 4U : 2U) ? 2.1 : 1.5);
   const double max_label = single ? width * 0.55 : width * static_cast<double>(chart.columns);
   double left = 0;
+  for (const ValueRow& row : rows) left = single ? std::max(left, std::min(text_width(row.words), max_label) + 1) : 0;
+  double most_items = 3;
   for (const ValueRow& row : rows)
-    left = single ? std::max(left, std::min(text_width(in_words(row.label)), max_label) + 1) : 0;
+    for (const std::vector<std::string>& list : row.lists)
+      most_items = std::max(most_items, static_cast<double>(list.size()));
+  const double item_width = fills ? (width - left) / (most_items + 2) - 0.3 : 0;
   const std::size_t first = chart.panels.size();
   bool repeats = false;
   for (std::size_t run = 0; run < chart.columns; ++run) {
@@ -174,15 +207,16 @@ void add_value_rows(const std::vector<ValueRow>& rows, Chart& chart) {
     Colours colours;
     for (std::size_t i = 0; i < rows.size(); ++i) {
       const ValueRow& row = rows[i];
-      const double top = pitch * static_cast<double>(i);
-      Box area{left, width, top + pitch - 0.2, top + above + 0.1};
+      const double height = std::min(pitch, above + kMaxThickness);
+      const double top = pitch * static_cast<double>(i) + (pitch - height) / 2;
+      Box area{left, width, top + height - 0.2, top + above + 0.1};
       if (run == 0)
-        panel.labels.push_back({0, top + (single ? pitch : above) / 2, elide_middle(in_words(row.label), max_label)});
+        panel.labels.push_back({0, top + (single ? height : above) / 2, elide_middle(row.words, max_label)});
       if (row.lists.empty()) {
         area.colour = colours.of(row.scale);
         draw_number(row, run, rows, area, panel);
       } else {
-        repeats = draw_items(row.lists[run], area, panel) || repeats;
+        repeats = draw_items(row.lists[run], row.records, item_width, area, panel) || repeats;
       }
     }
   }

@@ -18,14 +18,16 @@ struct Chapter {
   std::vector<const StoryLine*> lines;
 };
 
+bool is_failover(const StoryLine* line) { return line->kind == StoryKind::election && line->weight >= 80; }
+
 // A shared line is taken from the first variant that has it.
-std::vector<Chapter> chapters(const std::vector<Result>& variants, bool everything, std::size_t& left_out) {
+std::vector<Chapter> chapters(const std::vector<Result>& variants, const TextOptions& options, std::size_t& left_out) {
   std::vector<Chapter> all;
   left_out = 0;
   for (const Result& result : variants)
     for (const StoryLine& line : result.story) {
       if (variants.size() > 1 && !line.variants.empty() && line.variants.front() != result.variant) continue;
-      if (line.minor && !everything) {
+      if (line.minor && !options.whole_story && !(options.lesson && is_failover(&line))) {
         ++left_out;
         continue;
       }
@@ -151,6 +153,10 @@ std::vector<const StoryLine*> lesson_lines(const std::vector<Chapter>& chapters)
         similar.push_back(other);
     if (kept.size() + similar.size() <= kMaxLines) kept.insert(kept.end(), similar.begin(), similar.end());
   }
+  // The election explains why the harm of a fault ends, or why records are lost.
+  if (const auto election = std::find_if(lines.begin(), lines.end(), is_failover);
+      election != lines.end() && kept.size() < kMaxLines && std::none_of(kept.begin(), kept.end(), is_failover))
+    kept.push_back(*election);
   return kept;
 }
 
@@ -176,7 +182,7 @@ std::string lesson_story(const std::vector<Chapter>& chapters, std::size_t varia
 std::string story_text(const std::vector<Result>& variants, const TextOptions& options) {
   const Style style{options.coloured};
   std::size_t left_out = 0;
-  const std::vector<Chapter> all = chapters(variants, options.whole_story, left_out);
+  const std::vector<Chapter> all = chapters(variants, options, left_out);
   if (all.empty()) return "";
   const int digits = digits_of(all);
   auto clock = static_cast<std::size_t>(5 + digits);

@@ -75,19 +75,21 @@ void SeriesTable::add(const std::string& name, Probe probe, Format format) {
 void SeriesTable::sample(const View& view) {
   times_.push_back(view.now());
   std::string& row = rows_.emplace_back(seconds_text(view.now() - kStart));
-  for (const auto& [probe, format] : columns_) {
-    const Count value = probe(view);
-    row += ',';
-    if (value)
-      row += format == Format::millis ? millis_text(Duration{*value}) : std::to_string(*value);
-    else if (format != Format::blank)
-      row += "NaN";
-  }
+  for (const auto& [probe, format] : columns_) append_cell(row, probe(view), format);
 }
 
-void SeriesTable::add_afterwards(const std::string& name, const std::function<std::int64_t(std::size_t)>& value) {
+void SeriesTable::append_cell(std::string& row, Count value, Format format) {
+  row += ',';
+  if (value)
+    row += format == Format::millis ? millis_text(Duration{*value}) : std::to_string(*value);
+  else if (format != Format::blank)
+    row += "NaN";
+}
+
+void SeriesTable::add_afterwards(const std::string& name, const std::function<Count(std::size_t)>& value,
+                                 Format format) {
   header_ += "," + csv_field(name);
-  for (std::size_t row = 0; row < rows_.size(); ++row) rows_[row].append(",").append(std::to_string(value(row)));
+  for (std::size_t row = 0; row < rows_.size(); ++row) append_cell(rows_[row], value(row), format);
 }
 
 std::string SeriesTable::csv() const {

@@ -32,13 +32,16 @@ class SeriesTable {
   void add(const std::string& name, Probe probe, Format format = Format::count);
   void sample(const View& view);
   /// Adds a column whose values are known only after the last sample.
-  void add_afterwards(const std::string& name, const std::function<std::int64_t(std::size_t row)>& value);
+  void add_afterwards(const std::string& name, const std::function<Count(std::size_t row)>& value,
+                      Format format = Format::count);
   const std::vector<Instant>& times() const { return times_; }
   std::string csv() const;
 
   const Verdict* verdict = nullptr;  // for the probes, during the last sample
 
  private:
+  static void append_cell(std::string& row, Count value, Format format);
+
   std::string header_ = "time_s";
   std::vector<std::pair<Probe, Format>> columns_;
   std::vector<Instant> times_;

@@ -114,26 +114,35 @@ void add_offset_columns(const View& view, SeriesTable& offsets) {
     }
 }
 
-// A column is named "LABEL [UNIT]". Times are in seconds.
-void add_curve_columns(const Scenario& scenario, SeriesTable& curves) {
-  for (const ShowLine& line : scenario.curves) {
+SeriesTable::Count millionths(const Value& value) {
+  if (value.kind == Value::Kind::duration) return value.number / 1000;
+  if (!value.is_number() && value.kind != Value::Kind::boolean) return std::nullopt;
+  const double number = static_cast<double>(value.number) / static_cast<double>(value.divisor);
+  return static_cast<std::int64_t>(std::clamp(number * 1e6, -9e18, 9e18));
+}
+
+// A column is named "LABEL [UNIT]". Times are in seconds. The columns of final metrics are added with the verdict.
+void add_curve_columns(const View& view, const Verdict* verdict, SeriesTable& curves) {
+  for (const ShowLine& line : view.scenario().curves) {
     std::vector<Diagnostic> unused;
-    const Condition metric = compile_curve(line, scenario, unused);
+    const Condition metric = compile_curve(line, view.scenario(), unused);
     INVARIANT(metric.line() != nullptr, "the command has checked its metrics");
+    if (metric.is_final() != (verdict != nullptr)) continue;
     const Dimension dimension = metric.dimension();
     const char* unit = dimension == Dimension::duration ? "s"
                        : dimension == Dimension::size   ? "bytes"
                        : dimension == Dimension::share  ? "%"
                        : dimension == Dimension::rate   ? "records/s"
                                                         : "";
-    const auto millionths = [metric](const View& view) -> SeriesTable::Count {
-      const Value value = metric.measure(view);
-      if (value.kind == Value::Kind::duration) return value.number / 1000;
-      if (!value.is_number() && value.kind != Value::Kind::boolean) return std::nullopt;
-      const double number = static_cast<double>(value.number) / static_cast<double>(value.divisor);
-      return static_cast<std::int64_t>(std::clamp(number * 1e6, -9e18, 9e18));
-    };
-    curves.add(line.label + " [" + unit + "]", millionths, SeriesTable::Format::millis);
+    const std::string name = line.label + " [" + unit + "]";
+    if (verdict == nullptr) {
+      curves.add(
+          name, [metric](const View& now) { return millionths(metric.measure(now)); }, SeriesTable::Format::millis);
+      continue;
+    }
+    const std::vector<Value> values =
+        metric.measure_afterwards(view, *verdict, std::span{curves.times()}.first(curves.times().size() - 1));
+    curves.add_afterwards(name, [&](std::size_t row) { return millionths(values[row]); }, SeriesTable::Format::millis);
   }
 }
 
@@ -152,7 +161,7 @@ void SeriesRecorder::add_count_columns(const View& view) {
   add_kafka_clients(view, records, backlog);
   add_queue_clients(view.scenario(), records, backlog);
   add_offset_columns(view, offsets);
-  add_curve_columns(view.scenario(), curves);
+  add_curve_columns(view, nullptr, curves);
 }
 
 // A record's send() is known when its batch is closed, which may be much later.
@@ -170,6 +179,7 @@ void SeriesRecorder::add_final_columns(const View& view, const Verdict& verdict)
   }
   for (std::size_t group = 0; group < delivered_.size(); ++group)
     add_rate(view.scenario().consumers[group].name + " delivered", delivered_[group], true);
+  add_curve_columns(view, &verdict, curves);
   for (const auto& [host, producer] : verdict.producers) {
     const std::string& name = view.host(host).name;
     add_dated_column(records, name + " lost", producer.all.lost);

@@ -260,8 +260,11 @@ Condition compiled(const std::string& text, const Place& place, const Scenario& 
       auto made = std::make_shared<CompiledLine>(Compiler{scenario, place, warnings, shown}.compile(*line));
       made->place = place;
       for (const ParseError& warning : warnings) report(Diagnostic::Severity::warning, warning);
-      if (!in_timeline || !made->final) return Condition{std::move(made)};
-      error = {0, shown ? "this metric is known only at the end of the run; --plot draws lost, duplicated and reordered"
+      // The scope makes the run keep the history from which the curve is computed at its end.
+      const bool dated_curve = in_timeline && shown && made->final && made->scope.kind == TimeScope::Kind::plain;
+      if (dated_curve) made->scope.kind = TimeScope::Kind::ever;
+      if (!in_timeline || !made->final || dated_curve) return Condition{std::move(made)};
+      error = {0, shown ? "remove the time scope; --from and --to choose the range"
                         : "this condition uses a metric that is known only at the end of the run; move it to the "
                           "top-level 'expect'"};
     } catch (const Mistake& failure) {

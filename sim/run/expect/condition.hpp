@@ -2,6 +2,7 @@
 #pragma once
 
 #include <memory>
+#include <span>
 #include <string>
 #include <vector>
 
@@ -17,6 +18,7 @@ class InvalidDefinitions;
 class View;
 struct CompiledLine;
 struct Value;
+struct Verdict;
 
 /// A cheap, immutable value.
 class Condition {
@@ -37,6 +39,10 @@ class Condition {
   /// The left side's value now, and its type. The line must be compiled.
   Value measure(const View& view) const;
   Dimension dimension() const;
+  /// Whether it names a metric that is known only at the end of the run.
+  bool is_final() const;
+  /// The left side of such a curve at each of the times, and last at the end of the run.
+  std::vector<Value> measure_afterwards(const View& view, const Verdict& verdict, std::span<const Instant> times) const;
   /// What may change it.
   Domains domains() const;
   /// It can change while nothing happens: it asks for an age, an outage or another time that goes on.

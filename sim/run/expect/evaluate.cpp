@@ -81,6 +81,8 @@ class Evaluator {
     return text + when;
   }
 
+  Value left_side(const CompiledLine& line, const Moment& moment) { return value(line.test.left, moment); }
+
   static bool is_extreme(const Term& node) {
     return node.kind == Expression::Kind::function && (node.function == "max" || node.function == "min");
   }
@@ -443,6 +445,15 @@ Value Condition::measure(const View& view) const {
   Value measured;
   Evaluator{view, nullptr}.shown(*line_, &measured);
   return measured;
+}
+bool Condition::is_final() const { return line_->final; }
+std::vector<Value> Condition::measure_afterwards(const View& view, const Verdict& verdict,
+                                                 std::span<const Instant> times) const {
+  Evaluator evaluator{view, &verdict};
+  std::vector<Value> values;
+  for (const Instant at : times) values.push_back(evaluator.left_side(*line_, {Moment::Kind::at, at}));
+  values.push_back(evaluator.left_side(*line_, {}));
+  return values;
 }
 Dimension Condition::dimension() const { return dimension_of(line_->test.left); }
 std::string Condition::value(const View& view) const { return line_ ? Evaluator{view, nullptr}.shown(*line_) : ""; }

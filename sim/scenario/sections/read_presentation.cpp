@@ -1,6 +1,7 @@
 // Reads the keys `plots` and `labels`, which change only how a result is shown.
 #include <algorithm>
-#include <array>
+#include <cstdint>
+#include <utility>
 
 #include "sim/scenario/sections/section_readers.hpp"
 
@@ -8,22 +9,36 @@ namespace kafkasim::sim {
 namespace {
 
 void read_plots(Context& context, const Node& node, Scenario& scenario) {
-  constexpr std::array<std::string_view, 11> kNames = {"lag",        "end-to-end", "latency", "latency-cdf",
-                                                       "durability", "delivery",   "effects", "throughput",
-                                                       "offsets",    "ownership",  "ordering"};
+  // The overview cannot combine a plot of lines with a plot that has a column for each run.
+  enum Layout : std::uint8_t { alone = 0, lines = 1, columns = 2, both = 3 };
+  constexpr std::pair<std::string_view, Layout> kPlots[] = {
+      {"lag", both},          {"end-to-end", both},     {"latency", both},
+      {"durability", both},   {"latency-cdf", columns}, {"delivery", columns},
+      {"effects", columns},   {"throughput", columns},  {"offsets", columns},
+      {"backlog", lines},     {"acknowledged", lines},  {"lost", lines},
+      {"duplicated", lines},  {"reordered", lines},     {"processed", lines},
+      {"redelivered", lines}, {"ownership", alone},     {"ordering", alone},
+      {"values", alone}};
   std::string known;
-  for (const std::string_view name : kNames) known.append(known.empty() ? "" : ", ").append(name);
+  for (const auto& [name, layout] : kPlots) known.append(known.empty() ? "" : ", ").append(name);
   const std::vector<const Node*> items = node.is_list() ? sound_items(context, node) : std::vector{&node};
+  Layout first = both;
   for (const Node* item : items) {
-    const bool alone = item->text == "ownership" || item->text == "ordering";
-    if (!item->is_text() || std::find(kNames.begin(), kNames.end(), item->text) == kNames.end())
+    const auto* plot =
+        std::find_if(std::begin(kPlots), std::end(kPlots), [&](const auto& row) { return row.first == item->text; });
+    if (!item->is_text() || plot == std::end(kPlots)) {
       context.error(item->place, "an item of 'plots' must be one of: " + known);
-    else if (alone && items.size() > 1)
+    } else if (plot->second == alone && items.size() > 1) {
       context.error(item->place, "'" + item->text + "' fills the whole overview; remove the other plots");
-    else if (scenario.plots.size() == 2)
-      context.error(item->place, "the overview has room for two plots; remove this one");
-    else
+    } else if (scenario.plots.size() == 2) {
+      context.error(item->place, "the overview shows at most two plots; remove this one");
+    } else if (!scenario.plots.empty() && (first & plot->second) == 0) {
+      context.error(item->place, "the overview cannot combine '" + scenario.plots.front() + "' and '" + item->text +
+                                     "'; remove one of them");
+    } else {
       scenario.plots.push_back(item->text);
+      first = plot->second;
+    }
   }
 }
 

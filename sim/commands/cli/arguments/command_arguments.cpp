@@ -247,7 +247,7 @@ void describe_plot(CLI::App& plot, PlotOptions& options) {
   add(plot, "--plot", "NAME", options.plots,
       "Draw this plot instead of lag and end-to-end latency: lag, backlog, end-to-end, latency, durability, lost, "
       "duplicated, reordered, acknowledged, processed or redelivered. You can repeat this option. These fill the "
-      "picture alone: ownership, ordering, overview, delivery, effects, throughput, offsets and latency-cdf.");
+      "picture alone: ownership, ordering, values, overview, delivery, effects, throughput, offsets and latency-cdf.");
   add(plot, "--metric", "METRIC", options.metrics,
       "Draw a metric over time, as in `count(isr(orders-0))` or `LABEL: METRIC`. You can repeat this option.");
   add(plot, "--variant", "NAME", options.variants, "Draw only this variant. You can repeat this option.");

@@ -142,7 +142,12 @@ int picture_command(const PlotOptions& options, const Terminal& terminal) {
   }
   const Chart chart = slide_chart(chosen_runs(directory, options.variants, terminal), slide);
   const Plot plot{fs::path{options.output}.stem().string(), lay_out(chart), "run"};
-  draw(plot, format, Glyphs::installed(), fs::absolute(shipped("plots")), work.path(), work.path() / "drawn");
+  const Glyphs glyphs = Glyphs::installed();
+  if (format != "svg" && std::any_of(plot.data_files.begin(), plot.data_files.end(),
+                                     [&](const auto& file) { return !glyphs.covers(file.second); }))
+    terminal.err << "kafkasim: warning: the installed fonts lack some characters, so the picture has boxes in their "
+                    "place; install a font with them, or write an SVG file\n";
+  draw(plot, format, glyphs, fs::absolute(shipped("plots")), work.path(), work.path() / "drawn");
   replace_file(options.output, read_file(work.path() / "drawn"));
   terminal.out << printable_line(options.output) << "\n";
   return exit_code::holds;

@@ -10,6 +10,7 @@
 #include "sim/present/plot/key_metrics.hpp"
 #include "sim/present/plot/lanes.hpp"
 #include "sim/present/plot/relevance.hpp"
+#include "sim/present/plot/slide.hpp"
 #include "sim/present/plot/value_rows.hpp"
 #include "tests/support/catch.hpp"
 #include "tests/support/run_cli.hpp"

@@ -79,6 +79,47 @@ TEST_CASE("the default picture names each fault once, and its data has two third
   CHECK(spare_lines(chart) >= 0);
 }
 
+TEST_CASE("the overview leaves out events until its data has two thirds of the area", "[plot]") {
+  const Chart chart = overview_chart(crash().runs);
+  CHECK(spare_annotation_lines(chart, chart.columns) >= 0);
+  CHECK(labels_with(chart, "crashes") == crash().runs.size());
+}
+
+TEST_CASE("the curve of a final metric is its running total", "[plot]") {
+  const testing::Scratch folder;
+  auto scenario = std::make_shared<Scenario>(*testing::load_text(kCrash).front());
+  scenario->curves = {{"lost", "lost(p)", {}}, {"kept", "acked(p) - lost(p)", {}}};
+  std::filesystem::create_directory(folder.path("out"));
+  RunWatch watch;
+  watch.folder = folder.path("out");
+  run_recorded(scenario, watch);
+  const RunData run = read_run(folder.path("out"), "");
+  REQUIRE(highest(curve_of(run.curves, "lost []", 1, 1)) > 100);
+  for (std::size_t row = 0; row < run.records.rows.size(); ++row) {
+    const double lost = run.records.number(row, run.records.column("p lost"));
+    CHECK(run.curves.number(row, 1) == lost);
+    CHECK(run.curves.number(row, 2) == run.records.number(row, run.records.column("p acked")) - lost);
+  }
+}
+
+TEST_CASE("a pause names the partitions apart that stop only when the restarted member joins", "[plot]") {
+  const Result result = *run_recorded(testing::load_text(R"(
+name: restart
+duration: 70s
+topics: { t: { partitions: 6 } }
+producers: { p: { topic: t, rate: 20/s } }
+consumers: { g: { topics: [t], members: 3, config: { partition.assignment.strategy: range } } }
+timeline: [{ at: 20s, crash: g/3, for: 10s }]
+)")
+                                          .front(),
+                                      {});
+  const auto pause = std::find_if(result.findings.begin(), result.findings.end(),
+                                  [](const Finding& finding) { return finding.symptom.id() == "finding.pause"; });
+  REQUIRE(pause != result.findings.end());
+  CHECK(pause->part == 2);
+  CHECK(pause->symptom.text().find("4 more") != std::string::npos);
+}
+
 TEST_CASE("the pictures of durability and ordering have the counts of result.json", "[plot]") {
   const Chart lost = slide_chart(crash().runs, {.plots = {"durability"}});
   const Chart order = slide_chart(crash().runs, {.plots = {"ordering"}});
@@ -122,7 +163,7 @@ TEST_CASE("plot -o writes the format of the extension, and keeps the old picture
                                              {"--from", "9s", "--to", "8s"},
                                              {"--from", "1h"},
                                              {"--size", "16x9"},
-                                             {"--metric", "lost(p)"},
+                                             {"--metric", "lost(p) after 5s"},
                                              {"--metric", "isr(t-0)"},
                                              {"--metric", "lag("}}) {
     INFO(arguments.front() << " " << arguments.back());

@@ -1,0 +1,86 @@
+// Slides without a time axis: measured values as bars and boxes.
+#include <algorithm>
+#include <cmath>
+
+#include "sim/present/plot/key_metrics.hpp"
+#include "sim/present/plot/plots.hpp"
+#include "sim/present/plot/slide.hpp"
+#include "sim/present/plot/value_rows.hpp"
+
+namespace kafkasim::sim {
+namespace {
+
+constexpr std::size_t kMaxMetrics = 4, kMaxRunsInColumns = 4;
+
+void add_bars(const ComparedMetric& metric, Panel& panel) {
+  constexpr double kMinLabelPitch = 1.15, kMaxThickness = 7;  // lines of text
+  const double pitch = panel.height / static_cast<double>(metric.values.size());
+  const double half = std::min(0.7 * pitch, kMaxThickness) / 2;
+  double high = 0;
+  for (std::size_t r = 0; r < metric.values.size(); ++r) {
+    const double value = metric.values[r], length = std::fmax(value, 0);
+    const double y = panel.rows[r].at = pitch * (static_cast<double>(r) + 0.5);
+    high = std::max(high, length);
+    if (length > 0) panel.boxes.push_back({0, length, y + half, y - half, Palette::blue});
+    if (pitch >= kMinLabelPitch) panel.labels.push_back({length, y, " " + value_text(value, metric.unit)});
+  }
+  panel.x = metric.unit == "s" ? duration_axis(high * 1.25) : count_axis(high * 1.35);
+}
+
+// With very many runs, only some rows have labels.
+Chart bars(const std::vector<RunData>& runs, const std::vector<ComparedMetric>& metrics, Chart chart) {
+  chart.columns = metrics.size();
+  if (metrics.size() > 2 || runs.size() > kMaxRunsInColumns) chart.zoom *= 0.89;
+  for (const ComparedMetric& metric : metrics) {
+    Panel& panel = chart.panels.emplace_back();
+    panel.title = metric.label;
+    if (metric.unit == "B" || metric.unit == "%" || metric.unit.starts_with("records"))
+      panel.notes = {metric.unit == "B" ? "bytes" : metric.unit};
+    for (const RunData& run : runs) panel.rows.push_back({0, name_of(runs, run)});
+    panel.height = 1;
+    panel.x = count_axis(1);
+  }
+  const double height = std::max(3.0, 0.999 + spare_lines(chart));
+  for (std::size_t i = 0; i < metrics.size(); ++i) {
+    chart.panels[i].height = height;
+    add_bars(metrics[i], chart.panels[i]);
+  }
+  return chart;
+}
+
+}  // namespace
+
+std::optional<Chart> bars_slide(const std::vector<RunData>& runs, const SlideOptions& options) {
+  std::vector<ComparedMetric> metrics = compared_metrics(runs);
+  if (metrics.empty()) return std::nullopt;
+  if (metrics.front().differs) std::erase_if(metrics, [](const ComparedMetric& metric) { return !metric.differs; });
+  metrics.resize(std::min(metrics.size(), kMaxMetrics));
+  return bars(runs, metrics, empty_slide(runs, options));
+}
+
+std::optional<Chart> values_slide(const std::vector<RunData>& runs, const SlideOptions& options) {
+  if (runs.size() > kMaxRunsInColumns) return bars_slide(runs, options);
+  const std::vector<ValueRow> rows = value_rows(runs, true);
+  if (rows.empty()) return std::nullopt;
+  Chart chart = empty_slide(runs, options);
+  double label = 0;
+  for (const ValueRow& row : rows) label = std::max(label, text_width(row.words));
+  if (runs.size() > 1 && rows.size() <= 2 && label * static_cast<double>(rows.size()) < 50 &&
+      rows.back().lists.empty()) {
+    std::vector<ComparedMetric> metrics;
+    for (const ValueRow& row : rows) metrics.push_back({row.label, row.unit, row.numbers});
+    return bars(runs, metrics, std::move(chart));
+  }
+  chart.columns = runs.size();
+  if (rows.size() <= 4 && runs.size() <= 2 && label < 28 && text_width(chart.heading) < 44) chart.zoom *= 1.3;
+  const auto drawn = [&](double pitch) {
+    Chart filled = chart;
+    add_value_rows(rows, filled, pitch);
+    filled.panels.front().caption = filled.panels.front().legend.empty() ? "" : " ";
+    for (std::size_t r = 0; r < runs.size(); ++r) filled.panels[r].title = name_of(runs, runs[r]);
+    return filled;
+  };
+  return drawn(std::max(2.0, 1.999 + spare_lines(drawn(2)) / static_cast<double>(rows.size())));
+}
+
+}  // namespace kafkasim::sim
