@@ -131,6 +131,7 @@ add_test(NAME determinism COMMAND ${KAFKASIM_PYTHON} ${here}/determinism release
 add_test(NAME packages COMMAND ${here}/packages/check ${PROJECT_BINARY_DIR} --install-only)
 add_test(NAME cluster_arguments COMMAND ${KAFKASIM_PYTHON} -B ${here}/cluster/arguments.py ${program})
 add_test(NAME kills COMMAND ${KAFKASIM_PYTHON} ${here}/files/kills ${program} --sample 3)
+add_test(NAME course COMMAND ${KAFKASIM_PYTHON} ${here}/docs/course.py ${program})
 add_test(NAME file_names COMMAND ${KAFKASIM_PYTHON} ${here}/files/names ${program})
 add_test(NAME setup COMMAND ${here}/packages/setup_check)
 set(pytest ${KAFKASIM_PYTHON} -B -m pytest -q -p no:cacheprovider)

@@ -42,3 +42,6 @@ ask:
     overlooked: >-
       acks=all waits for all in-sync replicas. min.insync.replicas only sets the smallest ISR that accepts such writes.
     next: Does the pause affect consumers?
+    next.answer: >-
+      Yes. The high watermark cannot advance while the paused follower is in the ISR. Consumers receive no new records
+      for the same 7 to 10 s, even records that were written with acks=1.

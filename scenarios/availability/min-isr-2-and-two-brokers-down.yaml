@@ -47,3 +47,7 @@ ask:
     overlooked: >-
       The high watermark does not advance while the ISR is below min.insync.replicas. Consumers cannot read past it.
     next: Which error does the producer with acks=all get, and when?
+    next.answer: >-
+      The producer gets NOT_ENOUGH_REPLICAS about 30 s after the crash, because the request in flight must first time
+      out (request.timeout.ms). It retries for up to delivery.timeout.ms (2 min) and succeeds when a second replica is
+      back in the ISR.

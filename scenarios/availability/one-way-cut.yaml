@@ -51,3 +51,6 @@ ask:
     overlooked: >-
       The controller still receives heartbeats from all brokers. Only the leader sees that the follower's fetches stop.
     next: Does it matter which direction fails?
+    next.answer: >-
+      No. A fetch needs both a request and a response, so replication stops in either case. The leader removes the
+      follower from the ISR after 10 to 15 s here.

@@ -48,4 +48,7 @@ ask:
           - under_min_isr(hand) == [false, false, false, false, false, false] at 25s
     overlooked: Kafka uses a manual assignment as given, even if two replicas of a partition are in the same rack.
     next: How can you find such partitions before a rack fails?
+    next.answer: >-
+      List the replicas of each partition with kafka-topics.sh --describe, and compare them with the broker.rack of each
+      broker. Reassign every partition that has two replicas in one rack. Kafka does not warn about such an assignment.
 plots: [throughput]

@@ -49,6 +49,9 @@ ask:
     overlooked: >-
       Without a response or a TCP reset, the producer waits for request.timeout.ms before it asks another broker.
     next: What changes if the broker process is killed instead?
+    next.answer: >-
+      The operating system resets the connections, so clients notice the failure immediately. They wait only for the
+      leader election (7 to 10 s) and up to 1 s for new metadata, instead of 30 s.
 show:
   - write outage, host unreachable, acks=all: gap(patient)
   - ... acks=1: gap(hasty)

@@ -40,3 +40,6 @@ ask:
       - its writes stall until the old controller is back: gap(shop) > 10s
     overlooked: Producers talk only to partition leaders. The controller is needed only to change the metadata.
     next: What changes if a partition leader crashes at the same time?
+    next.answer: >-
+      The failover of that partition takes longer. A new controller must be elected first, and it then waits a full
+      broker.session.timeout.ms (9 s) before it fences the crashed broker. The partition accepts no writes until then.

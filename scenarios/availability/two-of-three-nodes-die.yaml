@@ -42,3 +42,6 @@ ask:
       - only after a second node is back: gap(shop) > 30s
     overlooked: Fencing and leader elections are metadata changes. They need two of the three controllers.
     next: How many combined nodes do you need to tolerate two failures?
+    next.answer: >-
+      You need five, because the three remaining controllers are then still a majority. Each partition must also keep
+      enough replicas: three replicas tolerate two failures for acks=all writes only with min.insync.replicas=1.

@@ -46,4 +46,7 @@ ask:
     overlooked: >-
       min.insync.replicas applies only to new writes. The remaining replica still has all acknowledged records.
     next: How far can consumers read during the outage?
+    next.answer: >-
+      Consumers can read up to the high watermark, which covers every record that was acknowledged with acks=all. The
+      high watermark does not advance while the ISR is below min.insync.replicas, so consumers receive nothing newer.
 labels: { p: producer, g: consumer group }

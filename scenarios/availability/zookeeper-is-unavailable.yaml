@@ -37,3 +37,7 @@ ask:
       - its writes stopped at once: acked(shop) < 100 at kill
     overlooked: Only ZooKeeper can end a session. Brokers keep their roles while they cannot reach it.
     next: What happens if the leader crashes now?
+    next.answer: >-
+      There is no failover, because ZooKeeper cannot expire the leader's session without a majority. The partition is
+      unavailable. When the majority is back, the session gets its full 18 s again, and only then does the controller
+      elect a new leader.

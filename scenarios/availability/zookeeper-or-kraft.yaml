@@ -40,3 +40,7 @@ ask:
       - the broker runs and still leads: leader(orders-0) == 2 at 39s
     overlooked: A crash does not end the ZooKeeper session. The broker's znode exists until that session expires.
     next: What changes with thousands of partitions?
+    next.answer: >-
+      In ZooKeeper mode, a new controller must first load the state of every partition, so a controller failover gets
+      slower. A KRaft standby already has that state in memory. In both modes, brokers need longer to apply leader
+      changes and to load their logs.

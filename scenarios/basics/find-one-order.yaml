@@ -35,3 +35,6 @@ ask:
       - up to a million, with a scan: delivered(search) == 1000000
     overlooked: Kafka has no index by key or value.
     next: Which two kinds of lookup does a partition support?
+    next.answer: >-
+      A partition supports lookup by offset and by timestamp. A consumer calls seek() to go to an offset. It calls
+      offsetsForTimes() to find the first offset whose timestamp is at or after a given time.

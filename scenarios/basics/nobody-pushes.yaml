@@ -35,3 +35,6 @@ ask:
       - some never, because they expire first: skipped(seldom) > 0
     overlooked: A broker sends records only in response to a fetch request. Until then they stay in the log.
     next: What happens to a consumer that does not call poll() for five minutes?
+    next.answer: >-
+      The consumer exceeds max.poll.interval.ms (5 min by default) and leaves its group. Its partitions are assigned to
+      the other members, if there are any. The consumer rejoins at its next poll().

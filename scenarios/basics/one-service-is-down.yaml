@@ -49,4 +49,7 @@ ask:
       - delays, its sends block until the restart: latency(shop, max) > 60s
     overlooked: A producer waits only for the brokers, never for a consumer.
     next: What would happen if the shop called the email service directly?
+    next.answer: >-
+      Nearly all sales would fail during those two minutes, because each sale depends on a response from the email
+      service. To avoid that, the shop would have to store the requests and retry them itself.
 plots: [backlog]

@@ -45,3 +45,6 @@ ask:
       - only the most recent orders: delivered(analytics) between 1 and 99
     overlooked: Reading deletes nothing. Each consumer group has its own offsets.
     next: What does it receive with the default, auto.offset.reset=latest?
+    next.answer: >-
+      The service receives none of the 100 orders. A group without committed offsets then starts at the end of the log
+      and receives only records that are written later.

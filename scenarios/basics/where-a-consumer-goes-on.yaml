@@ -42,4 +42,7 @@ ask:
       - records 0 to 20: delivered(billing) == 39
     overlooked: The committed offset is the offset of the next record to read.
     next: Where does Kafka store committed offsets?
+    next.answer: >-
+      Kafka stores them as records in the internal, compacted topic __consumer_offsets. The key of each record is the
+      group, topic and partition, and the value contains the offset.
 plots: [values]

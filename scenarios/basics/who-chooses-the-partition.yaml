@@ -31,4 +31,7 @@ ask:
       - nowhere, because the broker rejects them: failed(pinning) == 30
     overlooked: The broker does not check that a key matches its partition.
     next: Where does a record without a key go?
+    next.answer: >-
+      The producer still chooses. By default, the Java producer sends about batch.size bytes to one partition and then
+      picks the next partition at random (sticky partitioning). An explicit partition number overrides this.
 plots: [values]

@@ -35,4 +35,7 @@ ask:
       - all three in every partition: values(orders-2) == [created, paid, shipped]
     overlooked: The hash of the key selects the partition, so records with the same key go to the same partition.
     next: Which partition does a record without a key go to?
+    next.answer: >-
+      The record can go to any partition. By default, the Java producer sends about batch.size bytes to one partition
+      and then picks the next one at random. Records without a key therefore have no common order.
 plots: [values]

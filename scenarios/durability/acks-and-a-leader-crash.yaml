@@ -47,6 +47,9 @@ ask:
       - the records of the last 2 s are lost: lost(checkout) between 3900 and 4300
     overlooked: Only the leader had those records. The followers had fetched nothing for 2 s.
     next: What happens with acks=all?
+    next.answer: >-
+      No acknowledged record is lost. The leader never acknowledges the records of those 2 s, because the followers do
+      not have them. The producer retries them at the new leader.
   - question: >-
       The followers stall, then the leader crashes. With acks=all no acknowledged record is lost. What is the trade-off?
     until: kill
@@ -59,3 +62,6 @@ ask:
       No record can be acknowledged until a new leader is elected. The controller first waits broker.session.timeout.ms
       for a heartbeat from the old leader.
     next: Which setting shortens the failover, and what is the risk of lowering it?
+    next.answer: >-
+      A lower broker.session.timeout.ms (9 s by default) makes the controller fence a crashed leader sooner. The risk is
+      that a short GC pause or network delay also gets a healthy broker fenced, which causes unnecessary failovers.

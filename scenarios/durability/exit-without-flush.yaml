@@ -40,4 +40,7 @@ ask:
       - all but the last record: lost_unacked(exits) == 1
     overlooked: send() returns as soon as the record is in the producer's buffer.
     next: How can a program find out whether a record was stored?
+    next.answer: >-
+      The program can pass a callback to send() or call get() on the returned Future. Both report either the partition
+      and offset or an exception. flush() waits for all results, but the program must still check them for errors.
 plots: [values]

@@ -37,4 +37,7 @@ ask:
       Idempotence deduplicates only the producer's internal retries. A record that the application resends is a new
       record.
     next: How could a consumer recognize the duplicate?
+    next.answer: >-
+      The application must put a unique ID into each record and keep that ID when it resends. The consumer stores the
+      IDs that it has processed and skips repeated ones. Offsets do not help, because the duplicate has its own offset.
 labels: { p: producer }

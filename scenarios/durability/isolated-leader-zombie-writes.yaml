@@ -42,3 +42,7 @@ ask:
     overlooked: >-
       No broker fences itself. When the network heals, the old leader truncates its log to match the new leader.
     next: What does a producer with acks=all notice?
+    next.answer: >-
+      The producer gets no acknowledgements, because the isolated leader cannot replicate the records. After
+      request.timeout.ms (30 s), it refreshes its metadata and retries at the new leader. No acknowledged record is
+      lost.

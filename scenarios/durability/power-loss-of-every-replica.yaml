@@ -38,4 +38,7 @@ ask:
     overlooked: >-
       A record is acknowledged once it is in the page cache of the in-sync replicas. No broker waits for its disk.
     next: What changes if one replica has an independent power supply?
+    next.answer: >-
+      No acknowledged record is lost, provided that this replica is in the ISR. It keeps all records in its page cache
+      and becomes the leader. The other brokers fetch their missing records from it after they restart.
 labels: { p: producer }

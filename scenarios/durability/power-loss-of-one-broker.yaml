@@ -38,3 +38,6 @@ ask:
       - those of the last 30 s: lost(checkout) > 1000
     overlooked: The followers have every acknowledged record, and one of them becomes the leader.
     next: What happens if the followers lose power at the same moment?
+    next.answer: >-
+      Acknowledged records can then be lost, because no replica keeps its page cache. Only the records on the new
+      leader's disk survive. With Linux defaults, up to about 35 s of records are lost.

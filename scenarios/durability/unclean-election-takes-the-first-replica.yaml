@@ -55,3 +55,7 @@ ask:
       - neither, because the partition waits for broker 1: leader(m1-0) == none at back
     overlooked: An unclean election picks the first live replica in the assignment. It does not compare log lengths.
     next: What changes with min.insync.replicas=2?
+    next.answer: >-
+      Broker 3 becomes an eligible leader replica (ELR) when its removal takes the ISR below 2. The controller elects it
+      cleanly, and no record acknowledged with acks=all is lost. The acks=1 records that only broker 1 had are still
+      lost.

@@ -52,3 +52,6 @@ ask:
       - about 30 s, until the old session has expired: rebalance_pause(billing, orders-0) between 28s and 36s
     overlooked: The restarted consumer joins as a new member, and the rebalance waits for the old session to expire.
     next: What does group.instance.id change?
+    next.answer: >-
+      The restarted consumer gets its old assignment back without a rebalance, if it returns within session.timeout.ms.
+      Its partitions pause only for the 10 s of the restart. The other two consumers are not affected.

@@ -50,3 +50,6 @@ ask:
       - they keep consuming their partitions: rebalance_pause(billing, orders-0) < 1s
     overlooked: A rebalance completes when the last member has polled. Eager members revoke all partitions first.
     next: What changes with cooperative rebalancing?
+    next.answer: >-
+      The other members keep consuming, but the rebalance still waits for the busy member. They cannot commit during
+      that wait. A partition that then moves is redelivered from its last committed offset, here almost 3,000 records.

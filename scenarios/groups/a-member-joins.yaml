@@ -53,3 +53,6 @@ ask:
       - a few milliseconds, one round trip: rebalance_pause(billing) < 1s
     overlooked: The first round revokes the partitions. The second round assigns them, one heartbeat interval later.
     next: What does a new consumer cost an eager group?
+    next.answer: >-
+      Every member revokes all its partitions, so the whole group pauses until all members have rejoined. Here that
+      takes less than a second, because the heartbeats are aligned. One busy member would delay the whole group.

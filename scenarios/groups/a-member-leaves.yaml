@@ -47,3 +47,6 @@ ask:
       - after about 45 s, at the session timeout: rebalance_pause(billing, orders-5) between 42s and 48.5s
     overlooked: A static member sends no LeaveGroup request, because it is expected to return.
     next: When is static membership worth this delay?
+    next.answer: >-
+      Static membership pays off when consumers usually return within session.timeout.ms, as in a rolling restart. It
+      also pays off when moving a partition is expensive, for example because of a large cache or state store.

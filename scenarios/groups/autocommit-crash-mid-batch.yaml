@@ -38,3 +38,7 @@ ask:
       - at 500, so 50 records are never processed: first_offset(billing/2, t-0) == 500
     overlooked: poll() makes the commit, and the commit covers only records that earlier polls returned.
     next: When does auto-commit lose records?
+    next.answer: >-
+      Auto-commit loses records when it commits them before they are processed. This happens if the application passes
+      records to other threads, keeps polling and crashes. It also happens if the application calls close() in the
+      middle of a batch.

@@ -43,5 +43,8 @@ ask:
       - it is accepted, and the group switches later: exceptions(billing/1, InconsistentGroupProtocolException) == 0
     overlooked: A group can use only an assignor that all its members support.
     next: How do you switch without downtime?
+    next.answer: >-
+      Use two rolling restarts. In the first, list both cooperative-sticky and range in partition.assignment.strategy,
+      so that all members share an assignor. In the second, remove range.
 show:
   - errors of the first restarted member: exceptions(billing/1, InconsistentGroupProtocolException)

@@ -47,6 +47,9 @@ ask:
       - no records at all: committed(closed, t-0) == none
     overlooked: close() commits the position, which advanced when poll() returned.
     next: Would a crash lose these records too?
+    next.answer: >-
+      No. A crash commits nothing, so the same 100 records are redelivered after each restart. The group makes no
+      progress, but it skips no record.
 show:
   - committed offset, close() with auto-commit: committed(closed, t-0)
   - ... a crash: committed(killed, t-0)

@@ -53,4 +53,8 @@ ask:
       - 20, one per consumed record: log_end(__consumer_offsets-0) == 20
     overlooked: A commit appends a record for each of its partitions. Compaction removes the older records later.
     next: What happens to commits while the group's partition of __consumer_offsets has no leader?
+    next.answer: >-
+      No commit succeeds, because the group has no coordinator. commitSync() retries until there is a new coordinator or
+      default.api.timeout.ms (60 s) expires, and commitAsync() can fail with a retriable error. The consumer can still
+      fetch records from other leaders.
 plots: [values]

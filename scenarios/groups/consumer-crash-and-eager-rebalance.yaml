@@ -42,3 +42,6 @@ ask:
           - elapsed(kill, state(billing) == PreparingRebalance) between 2s and 10s
     overlooked: A closed connection or one missed heartbeat does not remove a member. Only session.timeout.ms does.
     next: Which other consumers stop then, and for how long?
+    next.answer: >-
+      Both other consumers stop, because an eager rebalance revokes all partitions. They pause for at most about one
+      heartbeat.interval.ms (3 s) plus one poll. They keep consuming during the 45 s before the rebalance.

@@ -41,5 +41,8 @@ ask:
       The send and the commit are separate steps. The restarted consumer resumes from the last commit and fails on the
       record again.
     next: What happens if the consumer commits first?
+    next.answer: >-
+      A crash between the commit and the send then loses the record. The restarted consumer resumes after it, so the
+      record is neither processed nor in the dead letter topic. The rest of the committed batch is skipped too.
 show:
   - copies in the dead letter topic: dead_lettered(billing)

@@ -41,5 +41,8 @@ ask:
           - processed_again(billing) == duplicated(checkout)
     overlooked: A duplicate in the log has its own offset.
     next: How can the consumer recognize such a duplicate?
+    next.answer: >-
+      The producer must put a unique ID into each record. The consumer stores that ID in the same transaction as the
+      result and skips IDs that it already has. This covers both producer duplicates and redeliveries.
 show:
   - records processed twice: processed_again(billing)

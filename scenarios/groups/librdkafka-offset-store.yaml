@@ -49,6 +49,10 @@ ask:
       - they are never processed: never_processed(billing) == 100
     overlooked: librdkafka stores offsets when it returns the records, and a timer commits them without a poll().
     next: How many records can a crash skip if the application calls poll() for each record?
+    next.answer: >-
+      A crash skips at most one record: the one that was being processed. poll() stores its offset when it returns the
+      record, and the timer can commit that offset before the processing ends. This assumes that there are no worker
+      threads.
 show:
   - committed offset at the crash: committed(billing, orders-0) at kill
   - records never processed: never_processed(billing)

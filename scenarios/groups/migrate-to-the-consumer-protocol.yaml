@@ -62,3 +62,7 @@ ask:
       - never, because the new consumers are rejected: exceptions(billing) > 0
     overlooked: A group of the consumer protocol can have classic members. The coordinator translates their requests.
     next: What happens if you roll the deployment back?
+    next.answer: >-
+      A rollback is one more rolling restart, with group.protocol=classic. With the default migration policy, the
+      coordinator converts the group back when the last member of the consumer protocol leaves. The committed offsets
+      stay.

@@ -39,3 +39,6 @@ ask:
       - the same as before: processed(billing) between 28000 and 31500
     overlooked: Only one member of a group consumes a partition, so three members get no partition.
     next: What must change so that the other three get work, and what does that mean for keys?
+    next.answer: >-
+      The topic needs at least six partitions. After you add partitions, many keys map to a different partition, so new
+      records of a key can be processed before its older ones. The existing backlog stays in the old partitions.

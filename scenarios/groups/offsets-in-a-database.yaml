@@ -42,3 +42,6 @@ ask:
       - the records of the last poll: redelivered(database) == 100
     overlooked: A consumer can seek to any offset. A commit to Kafka is only one way to store the position.
     next: What if the result is an email?
+    next.answer: >-
+      An email cannot be part of the database transaction, so a crash can repeat or omit it. Write the email to an
+      outbox table in that transaction. Then send it with an idempotency key that the mail service checks.

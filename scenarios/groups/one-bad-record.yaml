@@ -56,3 +56,6 @@ ask:
       A consumer that does not poll for max.poll.interval.ms leaves the group, and the next owner fails on the same
       record.
     next: What else could the consumers do with the record?
+    next.answer: >-
+      The consumers could retry a few times and then send the record to a dead letter topic, or skip it and lose it.
+      They could also keep polling between retries, so that they stay in the group and only that partition is blocked.

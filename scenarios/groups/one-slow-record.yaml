@@ -50,3 +50,7 @@ ask:
       - all four partitions: max(lag(billing, orders-2)) > 500
     overlooked: One thread processes the records of all partitions that a consumer owns.
     next: What do worker threads change, and what do they cost?
+    next.answer: >-
+      Worker threads process the other records while the slow one is still running. The cost is that records are no
+      longer processed in order. The committed offset also cannot pass the slow record, so a crash redelivers all later
+      records of that partition.

@@ -47,3 +47,6 @@ ask:
       - some records are processed out of order: processed_out_of_order(billing) > 20
     overlooked: Later records with the same key do not wait for the failed record.
     next: How do you retry when order matters?
+    next.answer: >-
+      Retry in place, and accept that the later records of the partition wait. Alternatively, send all later records of
+      the same key through the retry topic too, until the failed record has succeeded.

@@ -47,6 +47,9 @@ ask:
       - 0 times: rebalances(billing) == 0
     overlooked: A static member that returns within its session timeout gets its old assignment back.
     next: Which partitions pause instead?
+    next.answer: >-
+      Only the partitions of the consumer that is restarting pause, each for about 5 s. No other member takes them over.
+      For 20 partitions, that adds up to about 100 partition-seconds.
 show:
   - rebalances: rebalances(billing) after deploy
   - pause, summed over all partitions: paused_partition_seconds(billing) after deploy

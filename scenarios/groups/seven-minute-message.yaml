@@ -42,4 +42,7 @@ ask:
       - once, and the first consumer commits it: delivered(g) == 1
     overlooked: Each consumer leaves the group before it can commit, and the other one starts over.
     next: What would you change?
+    next.answer: >-
+      Raise max.poll.interval.ms above the longest processing time, for example to 10 minutes. Alternatively, process
+      the record in a worker thread, pause() the partition and keep calling poll(). Commit when the worker has finished.
 labels: { p: producer, g: consumer group }

@@ -47,6 +47,10 @@ ask:
       - hundreds, because valid records fail too: dead_lettered(billing) > 20
     overlooked: The error does not depend on the record, so every record fails during the outage.
     next: How does an application tell a bad record from an unavailable database?
+    next.answer: >-
+      The application checks the exception type. A connection error or timeout is transient, so the consumer retries in
+      place with backoff. A validation error or constraint violation is permanent, so the record goes to the dead letter
+      topic.
 show:
   - valid records skipped: given_up(billing)
   - valid records in the dead letter topic: dead_lettered(billing)

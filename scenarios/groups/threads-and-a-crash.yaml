@@ -38,3 +38,6 @@ ask:
       - only the one record that each thread was processing: never_processed(billing) between 1 and 4
     overlooked: Auto-commit treats every record that poll() returned as processed.
     next: Which offset can the application safely commit?
+    next.answer: >-
+      For each partition, the application can commit the offset of the oldest record that is not yet processed. All
+      records below that offset are complete. After a crash, some later records are processed twice, but none is lost.

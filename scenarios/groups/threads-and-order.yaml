@@ -41,3 +41,6 @@ ask:
       - no, the threads run at different speeds: processed_out_of_order(billing) > 100
     overlooked: Kafka guarantees the order only until poll() returns. After that, each thread runs at its own speed.
     next: How do you keep the order and still use eight threads?
+    next.answer: >-
+      Choose the thread by the hash of the key, so that all records of a key go to the same thread. This keeps the order
+      per key. A hot key is still limited to the speed of one thread.

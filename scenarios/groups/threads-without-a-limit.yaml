@@ -38,4 +38,7 @@ ask:
       - undefined, because the consumer left the group: rebalances(billing) > 0
     overlooked: The records wait in the consumer's memory, and auto-commit has already committed them.
     next: How do you keep the backlog in the log?
+    next.answer: >-
+      Call pause() when too many records wait for a thread, and resume() when that number has fallen. Keep calling
+      poll(), so that the consumer stays in its group. The backlog then stays in the log and shows as consumer lag.
 plots: [lag]

@@ -39,4 +39,8 @@ ask:
           - exceptions(g, CommitFailedException) >= 1
     overlooked: Its partitions were reassigned when its session expired. Fencing protects offsets, not your database.
     next: How do you protect the database from a zombie consumer?
+    next.answer: >-
+      Make the database reject stale writes. For example, store each partition's offset in the same transaction as the
+      result, and update it only if it still has the expected value. Idempotent writes with a record ID also make
+      duplicates harmless.
 labels: { p: producer, g: consumer group }

@@ -40,3 +40,7 @@ ask:
       - no, the lag is below the threshold: max(lag(stuck)) < 1000
     overlooked: Lag in records depends on the traffic. It does not show how long the consumer has been stuck.
     next: What would you alert on instead?
+    next.answer: >-
+      Alert when the committed offset stops advancing although there is lag, or when the lag keeps growing. Burrow
+      evaluates both conditions. You can also alert on lag in seconds, which is the age of the oldest unprocessed
+      record.

@@ -39,3 +39,6 @@ ask:
       - neither: [max(lag(billing)) <= 1000, max(lag(refunds)) <= 1000]
     overlooked: Consumer lag counts records since the last commit, so it depends on the rate and the commit interval.
     next: How does Burrow detect a stopped consumer without a threshold?
+    next.answer: >-
+      Burrow evaluates a window of recent commits for each partition. It reports an error if commits have stopped, or if
+      the committed offset does not advance, while there is lag. It reports a warning if the lag keeps growing.

@@ -37,4 +37,6 @@ ask:
       - a little over 30 s, at 2,000 records/s: elapsed(back, position_lag(g) < 1000) between 30s and 36s
     overlooked: New records keep arriving. Only the capacity above the incoming rate reduces the backlog.
     next: How long would it take with a capacity of 1,100 records/s?
+    next.answer: >-
+      The consumer would need at least 10 minutes. It gains only 100 records/s, and the backlog is 60,000 records.
 labels: { p: producer, g: consumer group }

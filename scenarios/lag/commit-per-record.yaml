@@ -43,4 +43,7 @@ ask:
       - fewer than 30,000: processed(g) < 30000
     overlooked: Each commit is a replicated write, and commitSync() blocks until it is acknowledged.
     next: What does a commit per record prevent after a crash?
+    next.answer: >-
+      A commit per record prevents the reprocessing of a whole poll, which is up to 500 records by default. At most one
+      record is processed twice. The guarantee is still at-least-once.
 labels: { p: producer, g: consumer group }

@@ -38,3 +38,7 @@ ask:
       - nothing, because Kafka keeps unread records: skipped(billing) == 0
     overlooked: Retention deletes records whether or not a group has read them.
     next: How can you detect that records were skipped?
+    next.answer: >-
+      Compare the group's committed offset with the log start offset before the consumer resumes. With
+      auto.offset.reset=none, poll() throws OffsetOutOfRangeException instead of skipping. Otherwise the consumer only
+      logs the offset reset, and consumer lag does not show the loss.

@@ -41,4 +41,7 @@ ask:
       - not at all, until the follower catches up: delivered(reader) < 6000
     overlooked: Below min.insync.replicas the high watermark stops. It advances only after the follower rejoins the ISR.
     next: What changes with min.insync.replicas=1?
+    next.answer: >-
+      After the follower leaves the ISR, the leader advances the high watermark alone, and consumers keep up. The ISR no
+      longer flaps. The cost is that consumers read records that exist on only one broker.
 labels: { p: producer }

@@ -37,5 +37,8 @@ ask:
       - the lag disappears: position_lag(g) < 1000
     overlooked: Only one member of a group reads a partition. The four new consumers are assigned no partitions.
     next: What would reduce the lag?
+    next.answer: >-
+      Spread the hot key over several partitions with a salt, or send the records without a key. Both options lose the
+      order of that key. To keep the order, make the consumer of the hot partition faster.
 plots: [lag]
 labels: { p: producer, g: consumer group }

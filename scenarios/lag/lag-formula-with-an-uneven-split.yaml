@@ -40,4 +40,7 @@ ask:
       - near 50,000, because some members fall behind: position_lag(g) between 46800 and 50600
     overlooked: Four consumers own two partitions each and are overloaded. The other four cannot take any of that load.
     next: How many consumers would be enough?
+    next.answer: >-
+      The group needs twelve consumers, one per partition, so that each receives 60 records/s. With eleven or fewer, at
+      least one consumer owns two or more partitions and receives more than its 100 records/s.
 labels: { p: producer, g: consumer group }

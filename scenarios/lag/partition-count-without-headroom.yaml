@@ -44,4 +44,7 @@ ask:
       - yes, the capacity is exactly enough: position_lag(g) < 3000
     overlooked: Keys do not hash evenly over partitions, and the formula leaves no headroom for that.
     next: How many partitions would you choose?
+    next.answer: >-
+      Choose about 15 here, with one consumer each. The busiest partition then receives 78 records/s, while with 12
+      partitions it still receives 105. Add more if you expect growth, because adding partitions later moves keys.
 labels: { p: producer, g: consumer group }

@@ -38,3 +38,7 @@ ask:
       - the group keeps up, and the order is lost: ["position_lag(stats) < 200", "out_of_order(stats, key) > 0"]
     overlooked: Kafka orders records within a partition. A key keeps its order only while it stays in one partition.
     next: Which applications can accept that?
+    next.answer: >-
+      Applications whose result does not depend on the order can accept it, such as click counts, sums and log
+      collection. They must merge the partial results of the four partitions. Applications that apply state changes in
+      sequence cannot accept it.

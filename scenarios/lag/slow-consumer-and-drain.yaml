@@ -42,3 +42,5 @@ ask:
           - position_lag(billing) < 1000 at 50s
     overlooked: Lag grows and shrinks by the difference between the produce rate and the consume rate.
     next: How long would it take if the consumer could process at most 1,100 records/s?
+    next.answer: >-
+      The consumer would need about 100 s. The lag of 10,000 records then shrinks by only 100 records/s.

@@ -49,3 +49,6 @@ ask:
       - its sends fail when the partition's backlog is too large: failed(checkout) > 0
     overlooked: A broker does not consider consumer lag when it accepts a write.
     next: You set a producer quota below the consumer's rate. Where does the backlog grow then?
+    next.answer: >-
+      The backlog grows in the producer. Its buffer (buffer.memory) fills, and then send() blocks. The application must
+      be able to wait or to send less.

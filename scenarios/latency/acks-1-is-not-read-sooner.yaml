@@ -51,3 +51,7 @@ ask:
       - after 30 s or more, when the ISR has shrunk: end_to_end(ga, max) between 29s and 46.5s
     overlooked: Consumers cannot read past the high watermark, whichever acks setting the producer uses.
     next: What does acks=1 improve, then?
+    next.answer: >-
+      acks=1 lowers the produce latency, because the leader responds without waiting for the followers. The producer can
+      also keep writing while followers are slow or down. The cost is that a leader failure can lose acknowledged
+      records.

@@ -59,3 +59,6 @@ ask:
       - over thirty times lower: throughput(bulk) < 10000/s
     overlooked: Each request costs a round trip to the broker, whether it carries one record or hundreds.
     next: What is the cost of larger batches?
+    next.answer: >-
+      Larger batches need more producer memory, because each partition has its own batch. At low traffic, they fill only
+      with a higher linger.ms, which adds latency. A producer crash also loses more unsent records.

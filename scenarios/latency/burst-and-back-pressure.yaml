@@ -45,6 +45,9 @@ ask:
       - send() fails with a TimeoutException: failed(p) > 0
     overlooked: send() returns immediately only while the buffer has free space.
     next: Where do the records wait with a buffer of 64 MiB?
+    next.answer: >-
+      The records wait in the producer's buffer, which holds the whole backlog of about 8 MB. send() does not block, but
+      the produce latency rises to more than 5 s. A producer crash would lose those records.
 show:
   - longest time that send() blocks: blocked(p, max)
   - max produce latency: latency(p, max)

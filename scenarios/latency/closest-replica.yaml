@@ -46,6 +46,10 @@ ask:
     overlooked: >-
       A follower learns the new high watermark from its next fetch response, which arrives with the next record.
     next: What does fetching from a follower save?
+    next.answer: >-
+      Fetching from a follower saves the consumer's cross-rack traffic, which cloud providers often charge for between
+      availability zones. It also moves read load away from the leader. Produce requests and replication still cross
+      racks.
 show:
   - bytes that the consumer fetches across racks: bytes_between_racks(reader)
   - median end-to-end latency, busy topic: end_to_end(reader, p50)

@@ -43,3 +43,7 @@ ask:
       - the requests that each producer may have in flight: bottleneck() == requests_in_flight
     overlooked: A producer sends at most five requests to a broker in one round trip, however idle the broker is.
     next: Which settings put more bytes in flight?
+    next.answer: >-
+      A larger batch.size puts more bytes into each request, up to max.request.size and the topic's max.message.bytes.
+      The socket buffers (send.buffer.bytes, socket.receive.buffer.bytes) must be large enough too.
+      max.in.flight.requests.per.connection cannot exceed 5 with idempotence.

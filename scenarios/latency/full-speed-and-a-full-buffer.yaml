@@ -41,4 +41,8 @@ ask:
       - it falls considerably: latency(p, p50) < 0.0157 * last(acked(p))
     overlooked: Such a producer keeps its buffer full. Each record waits until all earlier records have been sent.
     next: How would you measure the latency of the brokers?
+    next.answer: >-
+      Send at a fixed rate well below the maximum, so that the buffer stays almost empty. Here the latency at 2,000
+      records/s is a few milliseconds. You can also read the producer metric request-latency-avg, which excludes the
+      wait in the buffer.
 labels: { p: producer }

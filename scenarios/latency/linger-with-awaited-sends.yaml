@@ -46,6 +46,9 @@ ask:
     overlooked: >-
       A batch is sent when it is full or when linger.ms has passed. The waiting application never adds a second record.
     next: What changes if fifty such threads share one producer?
+    next.answer: >-
+      The fifty threads share each batch, so the producer sends 50 records per linger.ms instead of one. The throughput
+      is fifty times as high. Each thread still waits about linger.ms for each record, unless the batch fills first.
 show:
   - time until the last acknowledgement, linger.ms=5000, one thread: last(acked(five))
   - ... linger.ms=500, one thread: last(acked(half))

@@ -42,3 +42,7 @@ ask:
       - more than 100,000 records/s: throughput(pa) > 100000/s
     overlooked: A batch of 128 KiB holds more than a thousand of these records.
     next: What limits the throughput with records of 10 KB?
+    next.answer: >-
+      The limit is bytes per second, not records. A batch holds only 13 such records, and at most five requests are in
+      flight, so each producer reaches about 12,000 records/s here. With larger batches, the network or the disks become
+      the limit.

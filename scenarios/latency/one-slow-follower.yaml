@@ -56,4 +56,8 @@ ask:
     overlooked: >-
       The follower catches up whenever it runs, so it stays in the ISR. acks=all waits for all in-sync replicas.
     next: What would remove the follower from the ISR?
+    next.answer: >-
+      The controller removes it if it sends no heartbeat for broker.session.timeout.ms (9 s). The leader removes it if
+      it has not caught up for replica.lag.time.max.ms (30 s). Pauses of 5 s reach neither limit, so an operator must
+      stop the broker or lower a timeout.
 plots: [latency]

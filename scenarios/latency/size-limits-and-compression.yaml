@@ -37,6 +37,9 @@ ask:
       - the producer rejects it and sends nothing: batches(app) == 0
     overlooked: send() checks max.request.size before the record is compressed.
     next: Which setting of the topic makes the record fail again after you raise max.request.size?
+    next.answer: >-
+      compression.type=uncompressed makes it fail. The leader decompresses the batch to 2 MB, which exceeds
+      max.message.bytes (about 1 MiB by default). It rejects the batch with MESSAGE_TOO_LARGE.
 show:
   - batches that the leader rewrote: recompressed(app)
   - time in the leader's I/O thread: latency(app, append, mean)

@@ -31,6 +31,9 @@ ask:
       - more than 80%: compression_ratio(app) > 80%
     overlooked: The codec sees one batch at a time. Records arrive 10 ms apart, so each batch holds only one record.
     next: What does a higher linger.ms cost?
+    next.answer: >-
+      A higher linger.ms adds latency. With 500 ms, a record waits up to 500 ms for its batch, and about half of that on
+      average. A producer crash also loses more unsent records.
 show:
   - records per batch: batch_records(app, mean)
   - compressed size: compression_ratio(app)

@@ -44,4 +44,7 @@ ask:
       - the network thread is saturated, and the throughput falls: bottleneck() == network_thread
     overlooked: With TLS, the broker reads each byte into its own memory and encrypts it for each consumer.
     next: Would more network threads help, and how many of them can one connection use?
+    next.answer: >-
+      Yes, if the load comes from several connections, as with these three consumers. Each connection is handled by
+      exactly one network thread. More threads (num.network.threads) therefore do not make a single connection faster.
 plots: [values]

@@ -43,6 +43,9 @@ ask:
       - it takes even more CPU time: cpu(app) > 250ms
     overlooked: A better compression ratio does not always cost more CPU time. zstd is a newer algorithm than gzip.
     next: What remains of the saving if the values are encrypted (payload random)?
+    next.answer: >-
+      Almost nothing remains. Encrypted values have no repetition, so the zstd batches keep about 99% of their size
+      here, and the producer still spends CPU time. To save space, compress the values before you encrypt them.
 show:
   - bytes sent: produced_bytes(app)
   - compressed size: compression_ratio(app)

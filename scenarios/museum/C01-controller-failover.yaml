@@ -35,3 +35,6 @@ ask:
       - 9 s after the new controller has become active: elapsed(kill, leader(orders-0) == 2) > 10.2s
     overlooked: The new controller does not know the time of the last heartbeat, so it starts each session again.
     next: Why does a combined node make this case more likely?
+    next.answer: >-
+      A combined node is both a broker and a controller. If the node of the active controller fails, that one failure
+      also takes down all partition leaders on it. With dedicated controllers, two separate nodes must fail together.

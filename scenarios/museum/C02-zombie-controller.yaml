@@ -41,4 +41,7 @@ ask:
       - it keeps the request until broker 4 gives up: elapsed(split.end, leader(orders-0) == 3) > 20s
     overlooked: The controller epoch protects the brokers. In Kafka 1.0, ZooKeeper does not check it.
     next: Why can a replaced KRaft controller not commit a change?
+    next.answer: >-
+      A change is committed only when a majority of the controllers has it in the metadata log. A majority has moved to
+      the newer epoch and no longer replicates from the old controller. Brokers apply only committed changes.
 plots: [values]

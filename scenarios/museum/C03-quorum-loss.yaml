@@ -43,3 +43,6 @@ ask:
       - until the quorum is back: gap(shop) > 46s
     overlooked: acks=all waits for every member of the ISR, and only the controller can commit a smaller ISR.
     next: Can consumers read the acks=1 records that were written during the stall?
+    next.answer: >-
+      Not during the stall. The crashed follower is still in the ISR, so the high watermark cannot advance. Consumers
+      receive those records when the quorum is back and the ISR has shrunk.

@@ -32,3 +32,7 @@ ask:
       - until the broker is started again: gap(checkout, orders-0) > 20s
     overlooked: The broker asks the controller to move its leaderships, and it stops only after that.
     next: What must you wait for before you stop the next broker?
+    next.answer: >-
+      Wait until the restarted broker is back in the ISR of all its partitions, so that no partition is
+      under-replicated. A running process is not enough. Otherwise the next stop can take partitions below
+      min.insync.replicas.

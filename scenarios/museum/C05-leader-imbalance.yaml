@@ -34,3 +34,6 @@ ask:
       - all six partitions: leads(broker 3) == 6 at done
     overlooked: Rejoining the ISR does not start a leader election.
     next: Why does Kafka not move the leadership back at once?
+    next.answer: >-
+      Rejoining the ISR does not trigger an election. The controller moves leadership back in a periodic check, every
+      300 s by default. Each leader change briefly interrupts clients, and the current leader is still working.

@@ -37,3 +37,7 @@ ask:
       - three times, because the follower rejoins after each slow period: isr_shrinks(orders-0) == 3
     overlooked: A follower rejoins the ISR as soon as it reaches the high watermark. Its history does not count.
     next: What happens to the writes if min.insync.replicas is 3?
+    next.answer: >-
+      Each ISR shrink then takes the partition below min.insync.replicas, so the writes do not get fast again. acks=all
+      writes wait, or are rejected with NOT_ENOUGH_REPLICAS and retried, until the follower rejoins. They stay slow
+      during each whole slow period.

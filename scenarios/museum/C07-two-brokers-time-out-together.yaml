@@ -31,3 +31,6 @@ ask:
       - four, because both partitions first get a dead leader: elections(orders) == 4
     overlooked: The controller treats a broker as alive until it has fenced that broker.
     next: What would change if the replicas of both partitions had broker 3 in second place?
+    next.answer: >-
+      There would be only two elections, one per partition. The controller picks the first unfenced in-sync replica in
+      the assignment, which is then broker 3. No dead broker is elected.

@@ -36,3 +36,7 @@ ask:
       - 30 to 45 s, until the leader removes it from the ISR: gap(shop) > 12s
     overlooked: The controller sees only heartbeats. Only the leader notices that a follower has stopped fetching.
     next: Which setting shortens the stall, and what does a lower value cost?
+    next.answer: >-
+      A lower replica.lag.time.max.ms (30 s by default) makes the leader remove the follower sooner. The cost is that
+      short pauses or traffic bursts also remove healthy followers. The ISR then flaps and falls below
+      min.insync.replicas more often.

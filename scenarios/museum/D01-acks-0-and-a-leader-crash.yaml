@@ -33,3 +33,6 @@ ask:
       - the producer retries them at the new leader: retries(tracker) > 0
     overlooked: With acks=0 the broker never responds, so the producer cannot know which records arrived.
     next: Does acks=1 prevent every loss?
+    next.answer: >-
+      No, because with acks=1 the leader acknowledges a record before the followers have it. If the leader crashes in
+      that window, the new leader lacks the record. Use acks=all with min.insync.replicas=2 to prevent this.

@@ -35,3 +35,6 @@ ask:
       - no, because the followers are in the ISR: lost(checkout) == 0
     overlooked: The default was acks=1 before Kafka 3.0. A follower in the ISR can be behind the leader.
     next: Which defaults changed in Kafka 3.0?
+    next.answer: >-
+      The producer's acks changed from 1 to all, and enable.idempotence changed from false to true (KIP-679). The
+      consumer's session.timeout.ms also rose from 10 s to 45 s. min.insync.replicas stayed at 1.

@@ -32,3 +32,6 @@ ask:
       - no, the former leader forwards them: lost(tracker) == 0
     overlooked: Brokers never forward records, and acks=0 has no response that could carry an error.
     next: What does each rolling restart cost such a producer?
+    next.answer: >-
+      The producer can lose a few records at each leader change, without any error. A rolling restart moves the
+      leadership of every partition at least once. The preferred leader election afterwards moves many of them again.

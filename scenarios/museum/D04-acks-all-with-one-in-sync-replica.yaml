@@ -39,3 +39,7 @@ ask:
       - no, acks=all waits for all three replicas: lost(checkout) == 0
     overlooked: acks=all waits only for the current ISR, which can be the leader alone.
     next: Which two settings prevent this loss?
+    next.answer: >-
+      Either setting is enough here. unclean.leader.election.enable=false keeps the partition offline until the old
+      leader returns. min.insync.replicas=2 makes the leader reject acks=all writes while it is the only in-sync
+      replica.

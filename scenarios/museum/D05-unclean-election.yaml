@@ -36,3 +36,7 @@ ask:
       - the partition waits for the old leader, and nothing is lost: lost(checkout) == 0
     overlooked: The new leader's log is the truth. The old leader truncates its own log when it returns.
     next: For which data is that the right choice?
+    next.answer: >-
+      An unclean election suits data for which availability matters more than completeness, such as metrics, logs or
+      click events. It also suits data that you can reload from its source. Keep it disabled for orders, payments and
+      similar records.

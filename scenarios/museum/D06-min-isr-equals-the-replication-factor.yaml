@@ -35,3 +35,6 @@ ask:
       - it continues, because the shutdown was clean: gap(checkout) < 1s
     overlooked: A broker that shuts down leaves the ISR, which is then smaller than the minimum.
     next: How many failures does min.insync.replicas=2 tolerate with three replicas?
+    next.answer: >-
+      The partition tolerates one failure. With two in-sync replicas left, acks=all writes continue. After a second
+      failure, the leader rejects them, but the remaining in-sync replica still has every acknowledged record.

@@ -38,3 +38,6 @@ ask:
       - twice: duplicated(checkout) == 1
     overlooked: A leader never removes a record that it has appended.
     next: Which setting prevents the duplicate?
+    next.answer: >-
+      enable.idempotence=true prevents it, and it is the default since Kafka 3.0. The leader recognizes the retry by its
+      producer ID and sequence number and does not append it again.

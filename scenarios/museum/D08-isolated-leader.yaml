@@ -38,3 +38,6 @@ ask:
       - none: lost(checkout) == 0
     overlooked: The old leader does not learn of the election, and the producer has no reason to refresh its metadata.
     next: Why does acks=all lose nothing?
+    next.answer: >-
+      The isolated leader cannot replicate to its followers, and it cannot shrink the ISR without the controller. It
+      therefore acknowledges no acks=all record. The producer times out and retries at the new leader.

@@ -37,3 +37,6 @@ ask:
       - it rejects them, and the producer retries: lost(checkout) == 0
     overlooked: A broker that resumes does not know that it was replaced until it has fetched the metadata.
     next: Which setting protects the producer?
+    next.answer: >-
+      acks=all protects it. The old leader cannot acknowledge those records, because its followers now fetch from the
+      new leader. The producer gets NOT_LEADER_OR_FOLLOWER and retries at the new leader.

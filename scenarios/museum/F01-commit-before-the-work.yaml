@@ -30,3 +30,6 @@ ask:
       - the restarted consumer, from the fifth: processed(billing) == 10
     overlooked: The restarted consumer resumes from the committed offset, which is after all ten records.
     next: How would you detect this loss?
+    next.answer: >-
+      Kafka does not report this loss, and consumer lag is 0. Compare the IDs or counts of the records in the topic with
+      the application's results. To prevent the loss, commit after processing.

@@ -30,3 +30,6 @@ ask:
       - it resumes after the ten records: redelivered(billing) == 0
     overlooked: A later poll() would have committed the offsets, but the consumer crashed first.
     next: How must you design the processing to tolerate this?
+    next.answer: >-
+      Make the processing idempotent, so that a repeated record has no further effect. For example, use an upsert, or
+      store each record's ID in the same transaction as the result and skip known IDs.

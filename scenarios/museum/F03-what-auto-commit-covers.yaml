@@ -34,4 +34,7 @@ ask:
       - 500, all that poll() returned: committed(closed, orders-0) == 500
     overlooked: close() commits the consumer's position, which is after all records that poll() returned.
     next: What happens if the consumer is killed instead?
+    next.answer: >-
+      The consumer commits nothing for that batch. The restarted consumer begins at offset 0 again, so 120 records are
+      processed twice and none is lost.
 plots: [delivery]

@@ -38,3 +38,6 @@ ask:
       - after a rebalance, but only in part: committed(billing, orders-0) between 1 and 499
     overlooked: Each consumer is removed from the group before it commits, and the next one starts at the first record.
     next: Which settings break the loop?
+    next.answer: >-
+      Lower max.poll.records so that a batch takes less than 300 s, here to at most 428. Alternatively, raise
+      max.poll.interval.ms above the 350 s that a batch takes. A higher session.timeout.ms does not help.

@@ -40,4 +40,7 @@ ask:
       - a few milliseconds, they keep their partitions: rebalance_pause(billing) < 1s
     overlooked: With the eager protocol, members revoke all their partitions and wait for the last member to rejoin.
     next: What does cooperative rebalancing change?
+    next.answer: >-
+      The remaining members keep their partitions and continue to consume during the rebalance. Only the partitions of
+      the leaving member pause. They still wait until the busy member has rejoined.
 plots: [ownership]

@@ -34,4 +34,7 @@ ask:
       - up to 3 s, during one eager rebalance: rebalance_pause(billing, orders-0) < 3.2s
     overlooked: The others keep consuming until the session times out. They pause only for the rebalance that follows.
     next: How long do the partitions of the crashed consumer pause?
+    next.answer: >-
+      They pause for about 45 s. The coordinator waits until session.timeout.ms has passed since the last heartbeat. The
+      rebalance then takes up to 3 s more.
 plots: [ownership]

@@ -41,6 +41,9 @@ ask:
       - once: rebalances(billing) == 1
     overlooked: Each restart is one leave and one join, and both trigger a rebalance.
     next: How can you avoid these rebalances completely?
+    next.answer: >-
+      Use static membership: give each consumer its own stable group.instance.id. A consumer that returns within
+      session.timeout.ms gets its old partitions back without a rebalance. Those partitions pause during the restart.
 show:
   - rebalances: rebalances(billing)
   - longest pause of a partition: rebalance_pause(billing)

@@ -35,4 +35,8 @@ ask:
     overlooked: >-
       The coordinator extends the first rebalance of an empty group as long as a new member joins in each 3 s window.
     next: How does this delay affect the startup time of a service?
+    next.answer: >-
+      A classic group that was empty starts consuming at least 3 s after its first member joins, and here after 12 s. A
+      consumer that joins a running group has no such delay. For tests, set group.initial.rebalance.delay.ms=0 on the
+      broker.
 plots: [ownership]

@@ -38,6 +38,9 @@ ask:
       - 200, the earlier commit: committed(billing, orders-0) == 200
     overlooked: The commit carries an outdated group generation.
     next: What happens with assign() instead of subscribe()?
+    next.answer: >-
+      The late commit is accepted, and the committed offset goes back to 150. Consumers that use assign() are not group
+      members and have no generation, so the coordinator cannot fence them.
 show:
   - committed offset after the late commit, with subscribe(): committed(billing, orders-0)
   - ... with assign(): committed(loose, orders-0)

@@ -47,3 +47,6 @@ ask:
     overlooked: >-
       Consumers fetch from the partition leaders. The coordinator manages only membership and committed offsets.
     next: What does not work until there is a new coordinator?
+    next.answer: >-
+      Offset commits, heartbeats and rebalances do not work, here for about ten seconds. A consumer that starts during
+      that time cannot join the group or fetch its committed offsets. Running consumers keep fetching records.

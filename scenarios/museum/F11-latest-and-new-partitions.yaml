@@ -37,3 +37,6 @@ ask:
       - those of several minutes: skipped(billing, orders-1) between 2000 and 3100
     overlooked: Consumers refresh their metadata every five minutes and then start at the end of the new partition.
     next: What changes with auto.offset.reset=earliest?
+    next.answer: >-
+      No record is skipped, because the consumers start at the beginning of the new partition. They still discover it
+      only at their next metadata refresh, so its first records arrive up to five minutes late.

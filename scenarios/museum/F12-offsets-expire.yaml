@@ -41,3 +41,6 @@ ask:
       - at the beginning of the log: redelivered(billing) between 5900 and 6000
     overlooked: The coordinator has deleted the committed offsets, so the group starts like a new one.
     next: What is the default retention for offsets, and which applications does it affect?
+    next.answer: >-
+      The default is seven days (offsets.retention.minutes=10080), counted from the time at which the group becomes
+      empty. It affects applications that are stopped for longer than that, such as monthly batch jobs.

@@ -33,4 +33,8 @@ ask:
       - after about five minutes: time(errors(billing, OFFSET_OUT_OF_RANGE) >= 1) < 10min
     overlooked: The consumer falls behind by 0.2 s per second, so it takes five times the retention period.
     next: Which alert would warn you in time?
+    next.answer: >-
+      Alert when the age of the oldest unprocessed record reaches a share of retention.ms, for example half. Lag that
+      grows steadily warns even earlier. The consumer metric records-lead-min shows how close the position is to the log
+      start offset.
 plots: [delivery, lag]

@@ -35,3 +35,6 @@ ask:
       - it stays in the thousands: position_lag(billing) between 2500 and 4500
     overlooked: A key maps to one partition, and only one consumer in the group reads that partition.
     next: How can you split the load of a single key?
+    next.answer: >-
+      Add a salt or a second field to the key, so that its records spread over several partitions. The records of that
+      key then lose their common order. Consumers must also merge any results per key.

@@ -43,3 +43,6 @@ ask:
       - the log end, after all valid records: committed(billing, orders-0) > 2500
     overlooked: A partition is processed in order, so valid records wait behind the failing one.
     next: Does restarting the consumer help?
+    next.answer: >-
+      No. The restarted consumer, or the next owner of the partition, resumes at committed offset 37 and fails on the
+      same record. The application must skip the record, send it to a dead letter topic, or be fixed.

@@ -50,6 +50,9 @@ ask:
       Without the leader epoch, the consumer cannot detect the truncation. The offset is out of range, so
       auto.offset.reset applies.
     next: What do auto-commit and commitSync() without arguments do differently?
+    next.answer: >-
+      They commit the leader epoch together with the offset. The restarted consumer asks the new leader where that epoch
+      ends and detects the truncation. It then resumes at offset 1,000 instead of the log start.
 show:
   - records redelivered after a commit with the leader epoch: redelivered(whole)
   - ... without the leader epoch: redelivered(bare)

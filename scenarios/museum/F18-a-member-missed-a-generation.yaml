@@ -6,7 +6,7 @@ name: A consumer that missed a rebalance reads duplicates briefly and then rejoi
 about: |
   Only briefly. The consumer resumes from its old position until its next heartbeat or commit shows that the group has a
   newer generation. Here it reads about 2,400 duplicates in that time. It then treats its partitions as lost and rejoins
-  without owning any. Before the fixes in Kafka 3.1 (KAFKA-12984) and 3.6 (KAFKA-14639), the assignor could trust its
+  without owning any. Before the fixes of KAFKA-12984 and KAFKA-14639, the assignor could trust its
   outdated ownership claims. A partition could then have two owners in one generation, and both consumed it.
 duration: 3min
 topics:
@@ -36,4 +36,8 @@ ask:
     overlooked: >-
       The consumer continues from its old position until a heartbeat or commit shows that the group has a newer
       generation.
-    next: What was different before Kafka 3.1?
+    next: What was different before KAFKA-12984 was fixed?
+    next.answer: >-
+      In old releases, the cooperative assignor could trust the outdated ownership claims of a member that had missed a
+      rebalance (KAFKA-12984). Two members could then claim the same partition. The fixed assignor compares generations
+      and ignores the older claim.

@@ -36,4 +36,7 @@ ask:
       - it is throttled until the consumer catches up: latency(checkout, p99) > 100ms
     overlooked: Consumers pull records, so a slow consumer only falls behind.
     next: When does a lagging consumer affect other clients?
+    next.answer: >-
+      A lagging consumer affects other clients when it reads old data that is no longer in the page cache. Its fetches
+      then occupy the disk and a network thread, so other requests wait. A consumer quota limits this effect.
 plots: [latency]

@@ -41,5 +41,8 @@ ask:
       - it never receives some records: skipped(billing) > 0
     overlooked: Offsets are the same on every replica.
     next: What happens if the other replica is behind the consumer's position?
+    next.answer: >-
+      That replica responds with OFFSET_NOT_AVAILABLE or OFFSET_OUT_OF_RANGE. The consumer retries, or checks with the
+      leader before it would reset its position. It skips no record and reads none twice.
 show:
   - median end-to-end latency: end_to_end(billing, p50)

@@ -33,4 +33,7 @@ ask:
       - no record: "values(orders-0) == []"
     overlooked: Without a sequence number, the broker cannot distinguish a retry from a new record.
     next: What does enable.idempotence=true change?
+    next.answer: >-
+      The record is in the log only once. The retry has the same producer ID and sequence number as the original. The
+      broker detects the duplicate and returns the original offset without appending the record again.
 plots: [values]

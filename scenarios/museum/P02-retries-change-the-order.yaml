@@ -47,3 +47,7 @@ ask:
       - in the order of the successful retries: reordered(checkout) > 0
     overlooked: Each rejected batch is retried independently, so a later batch can succeed first.
     next: How can you keep the order with five requests in flight?
+    next.answer: >-
+      Set enable.idempotence=true, which is the Java default since Kafka 3.0. The broker then accepts only the next
+      sequence number of that producer in the partition. It rejects a batch that arrives too early, and the producer
+      retries in order.

@@ -37,3 +37,6 @@ ask:
           - lost(checkout) == 0
     overlooked: The broker had already written the batch. Without sequence numbers, it treats the retry as new records.
     next: Why is idempotence limited to five in-flight requests?
+    next.answer: >-
+      The broker keeps the sequence numbers of only the last five batches per producer and partition. With more requests
+      in flight, it could not recognize the retry of an older batch as a duplicate.

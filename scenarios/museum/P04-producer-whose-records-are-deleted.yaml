@@ -37,3 +37,7 @@ ask:
           - producer_epoch(checkout) == 0
     overlooked: The broker keeps the producer state for one day after the last write, even if the records are deleted.
     next: What happened before Kafka 2.5?
+    next.answer: >-
+      The broker deleted the producer state together with the records and rejected the next write with
+      UNKNOWN_PRODUCER_ID. The client then reset its sequence numbers, which could cause a duplicate. KIP-360 fixed
+      this.

@@ -36,6 +36,9 @@ ask:
       - some, a few of them twice: duplicated(checkout) > 0
     overlooked: A timeout means that no response arrived. It does not mean that the record was not written.
     next: What can the application safely do with a record that failed this way?
+    next.answer: >-
+      The application must treat the outcome as unknown. It can resend the record with the same unique ID, if consumers
+      deduplicate by that ID. Otherwise a resend risks a duplicate, and no resend risks a loss.
 show:
   - records reported as failed: failed(checkout)
   - ... and stored in the log anyway: failed_in_log(checkout)

@@ -32,6 +32,10 @@ ask:
       - the record twice: "values(orders-0) == [r0, r0]"
     overlooked: The restarted producer has a new producer id, so the broker cannot recognize the record as a duplicate.
     next: What does a transactional.id change?
+    next.answer: >-
+      The restarted producer aborts the open transaction in initTransactions(), so read_committed consumers see only the
+      resent record. If the first transaction had already committed, a resend is still a duplicate. To prevent that,
+      commit the progress through the source in the same transaction.
 show:
   - records in the log: values(orders-0)
 plots: [values]

@@ -39,5 +39,8 @@ ask:
       - yes, except for a few in-flight records: "out_of_order(billing, key) between 1 and 5"
     overlooked: A key can now map to a different partition while its older records still wait in the old one.
     next: How do you add partitions safely?
+    next.answer: >-
+      Stop the producers, and let the consumers catch up. Then add the partitions and start the producers again.
+      Consumers need auto.offset.reset=earliest, so that they do not skip the first records of the new partitions.
 show:
   - records delivered after a later record of the same key: out_of_order(billing, key)

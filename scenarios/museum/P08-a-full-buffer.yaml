@@ -38,3 +38,6 @@ ask:
           - exceptions(checkout, TimeoutException) > 0
     overlooked: The buffer holds 32 MiB, and max.block.ms limits how long send() waits for free space.
     next: How large must the buffer be for this outage, and which other setting must cover it?
+    next.answer: >-
+      buffer.memory must hold the rate times the duration, here a little over 100 MB, so 128 MiB is enough.
+      delivery.timeout.ms (2 min by default) must also be longer than the outage. Otherwise the buffered records expire.

@@ -41,3 +41,6 @@ ask:
       - yes, an in-sync replica has every committed record: lost(checkout) == 0
     overlooked: A follower's high watermark is behind the leader's, and the follower truncated to it.
     next: What does a follower of Kafka 0.11 use instead of its high watermark?
+    next.answer: >-
+      The follower uses leader epochs (KIP-101). It asks the leader for the end offset of its own last epoch and
+      truncates only the records from that offset on. Here it keeps m1.

@@ -41,6 +41,9 @@ ask:
       - the same records, because the ISR is complete: diverged(orders-0) == 0
     overlooked: The leader compares only the offset of a follower, not its records.
     next: Which setting would have saved the two acknowledged records?
+    next.answer: >-
+      flush.messages=1 would have saved them. Each replica then calls fsync after every append, so the power loss cannot
+      erase acknowledged records. The cost is higher latency and lower throughput.
 plots: [values]
 show:
   - offsets at which the replicas differ: diverged(orders-0)

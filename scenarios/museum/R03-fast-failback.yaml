@@ -47,6 +47,10 @@ ask:
       - yes, it truncates by its leader epoch: diverged(orders-0) == 0
     overlooked: The leader never had the follower's epoch, and its response does not say so.
     next: What does the response contain from Kafka 2.0 on?
+    next.answer: >-
+      The response contains the leader's largest epoch that is not above the requested one, and the end offset of that
+      epoch (KIP-279). The follower truncates to that offset or to the end of that epoch in its own log, whichever is
+      lower.
 plots: [values]
 show:
   - log of the leader: values(orders-0)

@@ -49,6 +49,9 @@ ask:
       - yes, it truncates when it learns of the elections: diverged(orders-0) == 0
     overlooked: It has appended a record of the newer epoch, so the ends of both logs match.
     next: Which error does its fetch get in Kafka 2.1?
+    next.answer: >-
+      The fetch gets FENCED_LEADER_EPOCH, because it carries an outdated leader epoch. The follower must first learn the
+      current epoch and truncate its log. Only then can it fetch again.
 plots: [values]
 show:
   - log of the leader: values(orders-0)

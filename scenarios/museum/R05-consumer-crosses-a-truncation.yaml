@@ -46,4 +46,7 @@ ask:
       - none: delivered(billing) == 60
     overlooked: An offset alone does not show that the records below it have changed.
     next: What does the consumer of Kafka 2.3 store with its position?
+    next.answer: >-
+      The consumer stores the leader epoch of the last record that it consumed (KIP-320). After a leader change, it asks
+      the new leader where that epoch ends. Here it detects the truncation and moves back to offset 40.
 plots: [delivery]

@@ -44,3 +44,6 @@ ask:
       - no, only a replica with m1 can be elected: lost(checkout) == 0
     overlooked: A new leader's high watermark can be below records that its predecessor committed.
     next: Which second condition did Kafka 2.0.1 add?
+    next.answer: >-
+      The follower must also have reached the offset at which the current leader's epoch began (KAFKA-7128). It then has
+      every record that an earlier leader could have committed.

@@ -38,3 +38,6 @@ ask:
       - as soon as brokers 1 and 2 have it: latency(checkout, max) < 1s
     overlooked: The controller may already count broker 3 as in sync.
     next: For how long does the leader count a replica that it wants to remove?
+    next.answer: >-
+      The leader counts it until the controller has confirmed the smaller ISR. Before that, the controller could still
+      elect the replica, so the high watermark must keep waiting for it.

@@ -48,3 +48,6 @@ ask:
       - the partition waits for the old leader: lost(checkout) == 0
     overlooked: The request names only the broker id, which is the same after a restart.
     next: What does the request contain from Kafka 3.5 on?
+    next.answer: >-
+      The request contains the broker epoch of each proposed replica (KIP-903). A broker gets a new epoch when it
+      restarts and registers again. The KRaft controller therefore rejects the delayed request with INELIGIBLE_REPLICA.

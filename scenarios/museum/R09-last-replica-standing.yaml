@@ -45,3 +45,6 @@ ask:
       - yes, two replicas still have them: lost(checkout) == 0
     overlooked: Only the last member of the ISR can be elected, whatever its log contains.
     next: How many unclean shutdowns can ELR tolerate with min.insync.replicas=2?
+    next.answer: >-
+      ELR tolerates one unclean shutdown with data loss. In general, it tolerates min.insync.replicas minus one. At
+      least two replicas in the ISR or the ELR have every committed record, so one complete replica remains.

@@ -37,3 +37,7 @@ ask:
       - never, because the leader rejects them: failed(checkout) > 0
     overlooked: min.insync.replicas also limits the high watermark, whatever acks is.
     next: Why do eligible leader replicas need this rule?
+    next.answer: >-
+      An eligible leader replica is outside the ISR, but it must have every committed record. That holds only if the
+      high watermark stops when the ISR falls below min.insync.replicas. Otherwise its election could lose records that
+      consumers have read.

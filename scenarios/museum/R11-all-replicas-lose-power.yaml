@@ -36,3 +36,7 @@ ask:
       - all records, because three replicas had them: lost(checkout) == 0
     overlooked: An acknowledgement does not wait for an fsync.
     next: What do racks with separate power change?
+    next.answer: >-
+      With replicas spread over such racks (broker.rack), one power failure affects only one replica of each partition.
+      Another in-sync replica keeps the acknowledged records and leads the partition. No record acknowledged with
+      acks=all is lost, even without fsync.

@@ -33,6 +33,9 @@ ask:
       - no, its time is over: "isr(orders-0) == [1, 2] at 25s"
     overlooked: The time counts only for a follower that is behind the leader's log end.
     next: How long does the first record wait?
+    next.answer: >-
+      The record waits until the leader's next ISR check, at most 5 s here (half of replica.lag.time.max.ms). The
+      follower has already exceeded the 10 s, so that check removes it.
 plots: [values]
 show:
   - ISR at 25 s, before the record arrives: isr(orders-0) at 25s

@@ -44,4 +44,7 @@ ask:
       - no, m1 was committed before the consumer started: delivered(audit) == 0
     overlooked: A new leader starts with the high watermark that it knew as a follower.
     next: What does such an offset do to a calculation of consumer lag?
+    next.answer: >-
+      The calculated lag is too low and can be negative. Lag is the latest offset minus the committed offset, and a
+      group may already have committed an offset above the outdated value.
 plots: [values]

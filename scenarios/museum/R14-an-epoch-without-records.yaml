@@ -48,3 +48,6 @@ ask:
       - no, it truncated only its own uncommitted record: lost(checkout) == 0
     overlooked: A leader that has not written yet has no entry for its epoch.
     next: When does a leader of Kafka 2.0.1 record its epoch?
+    next.answer: >-
+      The leader records its epoch as soon as it becomes the leader, with its log end offset as the start offset
+      (KAFKA-7415). It can then tell a follower where the previous epoch ends, even before the first write.

@@ -32,6 +32,9 @@ ask:
       - all of them: under_min_isr() == 90
     overlooked: The controller spreads replicas over racks only if each broker reports its rack.
     next: Does setting broker.rack later move the existing replicas?
+    next.answer: >-
+      No. The controller uses broker.rack only when it places new partitions. You must move the existing replicas with a
+      reassignment, for example with kafka-reassign-partitions.sh.
 plots: [values]
 show:
   - under-replicated partitions: under_replicated()

@@ -44,6 +44,9 @@ ask:
       - yes, the consumer keeps it: table(slow, anna) == here
     overlooked: A tombstone is a record too, and the log cleaner removes it after delete.retention.ms.
     next: How can such a consumer repair its table?
+    next.answer: >-
+      The consumer must discard its table and rebuild it from the beginning of the topic. A replay into the old table is
+      not enough, because the tombstone is gone. The rebuild must finish within delete.retention.ms.
 show:
   - value of the deleted key for the paused consumer: table(slow, anna)
   - ... for a new consumer: table(fresh, anna)

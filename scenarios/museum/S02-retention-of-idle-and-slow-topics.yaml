@@ -33,3 +33,7 @@ ask:
       - none: log_start(idle-0) == 14
     overlooked: The broker rolls an active segment whose newest record has expired, and then deletes it.
     next: Why does the slow topic keep its first record?
+    next.answer: >-
+      Retention deletes only whole segments, based on their newest record. The slow topic's active segment gets a record
+      every 30 s, so it never expires. The first record stays at least until that segment rolls, after up to segment.ms
+      (7 days).

@@ -38,3 +38,6 @@ ask:
       - only the segments before that record: log_start(events-0) < 150
     overlooked: Retention deletes only from the start of the log, and stops at a segment that has not expired.
     next: Which topic setting makes retention independent of the clocks of producers?
+    next.answer: >-
+      message.timestamp.type=LogAppendTime does that. The broker then stamps each batch with its own time, and retention
+      uses that time. Consumers no longer see the producer's timestamp.

@@ -38,3 +38,6 @@ ask:
       - it is still offline: under_replicated() == 1 at later
     overlooked: A broker never brings an offline log directory back while it runs.
     next: What happens if the failed directory is the one that holds the metadata log?
+    next.answer: >-
+      The whole broker halts, even if its other directories work. The controller fences it when its session expires and
+      elects new leaders for all its partitions that have another in-sync replica.

@@ -55,4 +55,8 @@ ask:
       - 19, only those before the torn one: delivered(billing) == 19
     overlooked: A broker checks its logs only if the clean shutdown marker is missing.
     next: What changes with three replicas?
+    next.answer: >-
+      No record is lost: another replica has all 20 records and takes over, so the consumer gets all 25. The damaged
+      broker rejoins the ISR with the torn bytes still in its log. Consumers can fail there if it becomes the leader
+      again.
 plots: [values]

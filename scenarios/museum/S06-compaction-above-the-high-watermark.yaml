@@ -53,4 +53,7 @@ ask:
       - no value: table(cache, anna) == none
     overlooked: Compaction has already removed the old value, and the follower fetches only from its log end offset.
     next: Why does the other replica still have the old value?
+    next.answer: >-
+      The other replica never received the new value, so the old value is still the latest one in its log. Each broker
+      compacts its own replica, and removals by the log cleaner are not replicated.
 plots: [values]

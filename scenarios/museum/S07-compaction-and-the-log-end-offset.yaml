@@ -43,4 +43,7 @@ ask:
       - at offset 0: log_end(events-0 on broker 2) == 0
     overlooked: A follower takes its log end offset from the batches that it fetches.
     next: What happens to the new replica when a producer writes the next record?
+    next.answer: >-
+      The new replica fetches that batch, which has offset 10, so its log end offset jumps to 11. It has then caught up
+      and joins the ISR, and the reassignment completes.
 plots: [offsets]

@@ -52,4 +52,8 @@ ask:
       - the late record and the next one: read(careful) == [x, n]
     overlooked: The late record opens a transaction that the coordinator does not know about, so it never ends.
     next: What does a Kafka 4.3 broker do by default?
+    next.answer: >-
+      The broker rejects the late record, so no transaction hangs. With transaction.version 2, the abort increments the
+      producer epoch, and the late record has the old one. For older clients, the leader verifies the transaction with
+      the coordinator first.
 plots: [values]

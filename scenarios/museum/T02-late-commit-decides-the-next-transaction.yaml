@@ -50,4 +50,7 @@ ask:
       - the first transaction and none of the second: read(careful) == [a]
     overlooked: All transactions of the producer share one epoch, so the late commit ends the wrong transaction.
     next: What does transaction.version 2 change?
+    next.answer: >-
+      Each commit or abort increments the producer epoch, so each transaction has its own epoch. The delayed request
+      carries the old epoch and cannot end the next transaction. Consumers receive only the first transaction.
 plots: [values]

@@ -44,4 +44,7 @@ ask:
           - read(careful) == [second]
     overlooked: The second producer aborts the transaction, but an abort removes nothing from the log.
     next: What happens to the first producer?
+    next.answer: >-
+      The first producer is fenced, because its producer epoch is outdated. Its commit fails with
+      ProducerFencedException. That error is fatal, so the application can only close the producer.
 plots: [values]

@@ -44,3 +44,7 @@ ask:
       - only after the producer restarts: delivered(careful) == 0
     overlooked: read_committed consumers cannot read past the first record of an open transaction.
     next: How can you unblock the consumers sooner?
+    next.answer: >-
+      Start a producer with the same transactional.id, because initTransactions() aborts the open transaction
+      immediately. An operator can also abort it with Admin.fenceProducers(). A lower transaction.timeout.ms shortens
+      the wait for future crashes.

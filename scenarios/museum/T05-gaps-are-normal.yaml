@@ -39,6 +39,9 @@ ask:
       - "9": log_end(t-0) == 9
     overlooked: Each commit or abort writes a marker, and each marker uses one offset.
     next: What does this mean for a check that counts records by their offsets?
+    next.answer: >-
+      The check counts too many records and reports losses that did not happen. Here the log ends at offset 9, but a
+      read_committed consumer receives only four records. Count the records themselves, or compare their IDs.
 show:
   - records in the log, without the markers: values(t-0)
   - records that a read_committed consumer reads: read(careful)

@@ -42,4 +42,7 @@ ask:
       - only one of them: delivered(careful) == 2
     overlooked: Kafka transactions are atomic, but their writes are not isolated from each other.
     next: How can you get the same order in all partitions?
+    next.answer: >-
+      Use a single writer that runs its transactions one after another. Alternatively, give related records the same
+      key, so that they are in one partition. Kafka defines no order across partitions.
 plots: [values]

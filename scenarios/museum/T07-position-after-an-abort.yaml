@@ -49,4 +49,7 @@ ask:
       - a, then a again, then b: read(biller) == [a, a, b]
     overlooked: The abort discards the offsets in the transaction. It does not reset the consumer's position.
     next: What should the application do after an abort?
+    next.answer: >-
+      The application should seek() each assigned partition back to its committed offset, or to its starting offset if
+      there is no commit. The next poll() then returns the input of the aborted transaction again.
 plots: [values]

@@ -40,4 +40,8 @@ ask:
       - the first three committed records: read(careful) == [kept, like-a-commit, like-an-abort]
     overlooked: Markers are stored in control batches, and the log cleaner does not compare their keys with record keys.
     next: What went wrong before Kafka 3.3.0?
+    next.answer: >-
+      The log cleaner compared the keys of markers with the keys of ordinary records, so a matching record could remove
+      a marker (KAFKA-14055). The records of that transaction then became part of the producer's next transaction, or of
+      one that never ended.
 plots: [values]

@@ -48,6 +48,10 @@ ask:
       - once, by the old owner: read(books) == [by-old]
     overlooked: The offsets carry the consumer's generation, and the group has a newer one.
     next: What happened before Kafka 2.5?
+    next.answer: >-
+      sendOffsetsToTransaction() sent only the group ID, so the coordinator could not reject the old owner. Both
+      transactions committed, and the output was duplicated. Applications avoided this with one transactional.id per
+      input partition.
 show:
   - input that the two consumers read: read(biller)
   - committed output: read(books)

@@ -44,4 +44,7 @@ ask:
       - a, bad, c, bad: read(naive) == [a, bad, c, bad]
     overlooked: poll() continues from the consumer's position, and a commit covers all earlier offsets.
     next: What are three ways to process the failed record again?
+    next.answer: >-
+      The consumer can retry the record in place before it continues. It can seek() back to the record's offset, so that
+      poll() returns it again. Or it can send the record to a retry topic and then commit.
 plots: [values]

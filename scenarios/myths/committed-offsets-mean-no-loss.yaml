@@ -37,3 +37,6 @@ ask:
       - it remains as consumer lag: lag(billing) > 0
     overlooked: The restarted consumer resumes from the committed offset, which is after the whole batch.
     next: What changes if the consumer commits after processing?
+    next.answer: >-
+      No record is lost. The restarted consumer receives the whole batch again, so the records that it processed before
+      the crash are processed twice. This is at-least-once delivery.

@@ -29,3 +29,6 @@ ask:
       - all 5,000, one per price: delivered(table) == 5000
     overlooked: The log cleaner never compacts the active segment.
     next: How is a key deleted from a compacted topic?
+    next.answer: >-
+      A producer writes a tombstone: a record with that key and a null value. The log cleaner removes the older values
+      of the key. It removes the tombstone too after delete.retention.ms (24 hours by default).

@@ -37,3 +37,7 @@ ask:
     overlooked: >-
       Retention deletes only whole segments. With steady traffic, the active segment rolls only after 7 days or 1 GiB.
     next: Which setting makes the broker delete the records sooner?
+    next.answer: >-
+      A lower segment.ms or segment.bytes makes the broker roll segments sooner, so that they can expire. With
+      segment.ms=30000, a segment expires one minute after its last record. The broker deletes it at the next check, up
+      to five minutes later.

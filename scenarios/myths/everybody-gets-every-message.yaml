@@ -34,4 +34,7 @@ ask:
       - 1,000, all by the first consumer: [delivered(billing) == 1000, count(assignment(billing/2)) == 0]
     overlooked: Every group reads each partition, but only one member of the group does so.
     next: The topic has four partitions. What does a fifth consumer in the group receive?
+    next.answer: >-
+      One of the five consumers receives nothing, because each partition is assigned to only one member. That consumer
+      stays idle until another member leaves or the topic gets more partitions.
 plots: [delivery]

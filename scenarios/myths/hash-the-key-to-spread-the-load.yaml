@@ -36,4 +36,7 @@ ask:
       - it grows much larger: position_lag(alarm) > 5000
     overlooked: The producer hashes the key again, and twelve keys do not map to twelve different partitions.
     next: What is the drawback of a composite key?
+    next.answer: >-
+      The records of one device are spread over several partitions, so they are no longer in order. Different consumers
+      receive them, so any state per device must be merged.
 plots: [lag]

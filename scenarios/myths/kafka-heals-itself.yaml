@@ -43,3 +43,6 @@ ask:
     overlooked: >-
       Kafka elects new leaders automatically. It creates new replicas only when an operator reassigns the partition.
     next: What happens at the next broker crash with min.insync.replicas=2?
+    next.answer: >-
+      Only one in-sync replica remains, so the leader rejects acks=all writes with NOT_ENOUGH_REPLICAS. Writes resume
+      when a crashed broker returns or an operator reassigns the partition, and a second replica has caught up.

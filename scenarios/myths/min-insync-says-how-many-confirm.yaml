@@ -34,3 +34,6 @@ ask:
       - more than 50 ms: latency(shop, p50) > 50ms
     overlooked: The distant replica is in the ISR, and acks=all waits for all in-sync replicas.
     next: What does min.insync.replicas control, then?
+    next.answer: >-
+      It sets the smallest ISR with which the leader accepts acks=all writes. Below that size, the leader rejects them
+      with NOT_ENOUGH_REPLICAS. Since Kafka 3.7, the high watermark also stops advancing below that size.

@@ -43,3 +43,6 @@ ask:
       - nothing until they restart: processed(billing, orders-3) == 0
     overlooked: A record stays in the partition to which it was written.
     next: What happens to per-key ordering?
+    next.answer: >-
+      The order breaks for about half of the keys, because they now map to a new partition. Their new records are
+      consumed immediately, while their older records still wait in the backlog of the old partition.

@@ -39,3 +39,6 @@ ask:
       - about as many as before: processed(billing) between 15000 and 20000 at kill
     overlooked: The processing time per record does not depend on the batch size.
     next: How many records are redelivered after the crash with 50, and how many with 5,000?
+    next.answer: >-
+      The whole uncommitted batch is redelivered, so the limits are 50 and 5,000 records. In this run, 50 and 4,500
+      records are redelivered, because a poll() can return fewer records than max.poll.records.

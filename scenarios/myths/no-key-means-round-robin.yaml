@@ -34,4 +34,7 @@ ask:
       - between 2 and 20: runs(web, mean) between 2 and 20
     overlooked: The sticky partitioner stays on one partition until it has sent about batch.size bytes to it.
     next: What is the benefit of sticky partitioning?
+    next.answer: >-
+      Consecutive records fill the same batch, so the producer sends fewer, larger batches. This reduces the load on the
+      brokers and improves compression. Here round-robin partitioning needs about ten times as many batches.
 plots: [values]

@@ -32,4 +32,7 @@ ask:
       - none of them: delivered(rebuild) == 0
     overlooked: retention.ms defaults to seven days.
     next: Which data would you keep forever, and how?
+    next.answer: >-
+      Keep data that is your source of truth, such as the events from which you rebuild state. Use retention.ms=-1 and
+      no size limit for the full history. Use cleanup.policy=compact if you need only the latest value of each key.
 plots: [values]

@@ -35,3 +35,6 @@ ask:
       - 1 to 2 ms, after the distant follower leaves the ISR: isr_shrinks(orders-0) > 0
     overlooked: The default is acks=all, which waits for all in-sync replicas.
     next: Would min.insync.replicas=2 reduce the latency?
+    next.answer: >-
+      No. acks=all waits for all in-sync replicas, including the distant follower. min.insync.replicas only sets the
+      smallest ISR with which the leader accepts such writes.

@@ -35,3 +35,6 @@ ask:
       - about 90 s: gap(shop) > 85s
     overlooked: default.replication.factor is 1.
     next: How do you find such topics before a broker fails?
+    next.answer: >-
+      Run kafka-topics.sh --describe, and look for topics with a replication factor of 1. An alert on under-replicated
+      partitions does not find them, because their only replica is in sync. Add replicas with a partition reassignment.

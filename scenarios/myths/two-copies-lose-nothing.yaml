@@ -34,3 +34,7 @@ ask:
       - many of them are lost: lost(shop) > 1000
     overlooked: acks=all waits only for the in-sync replicas, and min.insync.replicas defaults to 1.
     next: Which setting makes the leader reject these writes, and what does the producer see?
+    next.answer: >-
+      min.insync.replicas=2 makes the leader reject them. The producer gets NOT_ENOUGH_REPLICAS and retries until a
+      follower is back in the ISR. The application sees an error only if that takes longer than delivery.timeout.ms (2
+      min) or the buffer stays full.

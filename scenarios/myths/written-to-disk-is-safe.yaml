@@ -39,3 +39,7 @@ ask:
       - thousands of them are lost: lost(shop) > 500
     overlooked: A write goes to the page cache first, and Kafka does not wait for the disk.
     next: Why is this not a problem with three replicas?
+    next.answer: >-
+      With acks=all, every in-sync replica has the record before it is acknowledged. If one machine loses power, another
+      replica becomes the leader and still has the record. Records can still be lost if all replicas lose power
+      together.

@@ -36,3 +36,6 @@ ask:
       - writes have stopped: acked(shop) < 1100 at quiet
     overlooked: Brokers already know the partition leaders. They need the controller only to change a leader or an ISR.
     next: What happens if a leader crashes now?
+    next.answer: >-
+      There is no failover, because only the controller can elect a new leader. The partitions of the crashed broker are
+      unavailable until the controller is back, fences that broker and elects new leaders.

@@ -37,3 +37,6 @@ ask:
       - the topic stays deleted, and every send fails: leader(orders-0) == none
     overlooked: A metadata request for a missing topic creates it, with num.partitions and default.replication.factor.
     next: Which setting keeps a consumer from creating the topic?
+    next.answer: >-
+      Set allow.auto.create.topics=false in the consumer; the Java default is true. The Java producer has no such
+      setting. auto.create.topics.enable=false on the brokers prevents automatic creation for all clients.

@@ -39,4 +39,7 @@ ask:
       - nothing, because the broker drops the excess records: lost(backfill) > 0
     overlooked: A byte rate quota only delays a client. An error follows only if one of the client's timeouts expires.
     next: The quota applies to each broker. How much can the producer send to a topic with leaders on three brokers?
+    next.answer: >-
+      The producer can send up to 3 MB/s in total, if its records are spread evenly over the three leaders. Each broker
+      measures and enforces the 1 MB/s independently.
 plots: [latency]

@@ -35,3 +35,6 @@ ask:
       - at full speed, because quotas only limit producers: delivered(reports) == 10000
     overlooked: A throttled fetch returns no records, and the next fetch of the same size can be throttled again.
     next: Which fetch size lets the consumer use its whole quota?
+    next.answer: >-
+      Use a fetch size of about one second of the quota, here max.partition.fetch.bytes=50000. The broker then throttles
+      the consumer only briefly, and the consumer receives about 50 KB/s.

@@ -43,3 +43,7 @@ ask:
       - most partitions, because it has the least load: leads(broker 4) > 1
     overlooked: The controller chooses replicas only when a partition is created. It never moves them by itself.
     next: How do you keep the copying from slowing down the clients?
+    next.answer: >-
+      Set a replication throttle with kafka-reassign-partitions.sh --throttle, and move only a few partitions at a time.
+      The throttle must exceed the live replication traffic, or the reassignment never completes. Remove the throttle
+      afterwards.

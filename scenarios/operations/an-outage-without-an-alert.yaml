@@ -35,4 +35,7 @@ ask:
       - none: alerts_fired() == 0
     overlooked: Each rule needs its condition for at least 10 s, and the metrics show what the brokers believe.
     next: Which metrics of the Java producer would show this outage?
+    next.answer: >-
+      record-send-rate and buffer-available-bytes fall during the outage. record-queue-time-max rises to about 10 s when
+      the waiting records are sent. record-error-rate stays at 0, because no record fails.
 plots: [throughput]

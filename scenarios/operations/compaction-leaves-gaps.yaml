@@ -46,4 +46,7 @@ ask:
           - read(table) == [d1, b2, c2, e1]
     overlooked: Compaction never changes an offset. A fetch at a removed offset starts at the next record that exists.
     next: Why does a topic with transactions have gaps in its offsets, even without compaction?
+    next.answer: >-
+      Each commit or abort writes a marker to every partition of the transaction. A marker uses one offset, but poll()
+      never returns it. read_committed consumers also skip the offsets of aborted records.
 plots: [values]

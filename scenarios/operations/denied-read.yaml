@@ -45,3 +45,7 @@ ask:
       - poll() throws, and the consumer misses the records of those 5 s: skipped(billing) > 0
     overlooked: A broker checks its ACLs for every fetch. A denied fetch does not move the consumer's position.
     next: What happens if the ACL stays for longer than the retention time of the topic?
+    next.answer: >-
+      Retention deletes records that the consumer has not read. When the ACL is removed, the consumer's position is out
+      of range, and auto.offset.reset applies. With earliest, it resumes at the log start offset and never receives the
+      deleted records.

@@ -34,3 +34,6 @@ ask:
       - they are lost, and the producer reports no error: lost(checkout) > 400
     overlooked: With acks=0 a broker sends no response. It can only close the connection.
     next: What does the producer see with acks=all?
+    next.answer: >-
+      Each record of those 5 s fails with TopicAuthorizationException, and the producer does not retry it. The
+      application can therefore handle the failure. The same producer works again when the ACL is deleted.

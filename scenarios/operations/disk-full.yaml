@@ -34,3 +34,7 @@ ask:
       - it becomes read-only, and clients can still fetch: alive(broker 1) at later
     overlooked: Kafka has no read-only mode. A broker halts when all of its log directories are offline.
     next: What changes if the broker has a second disk?
+    next.answer: >-
+      The broker keeps running and takes only the full log directory offline. It reports the failure to the controller,
+      which elects new leaders for the affected partitions, here within milliseconds. The broker still halts if that
+      directory holds its metadata log.

@@ -40,3 +40,6 @@ ask:
       - at the restart, and it recovers only with a new certificate: gap(checkout) > 20s
     overlooked: The follower's old connection was never checked again. Its new connection needs a TLS handshake.
     next: Which alert warns of this before the certificate expires?
+    next.answer: >-
+      You need an alert on the expiry date of the certificate. Strimzi's rule CertificateExpiration fires when less than
+      30 days remain. Alerts on replication or client errors fire only after connections have started to fail.

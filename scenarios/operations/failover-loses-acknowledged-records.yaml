@@ -37,3 +37,6 @@ ask:
       - the acknowledged records of several seconds: lost() >= 1000
     overlooked: Replication between clusters is asynchronous. acks=all does not wait for the second cluster.
     next: How would you notice that the mirror has stopped?
+    next.answer: >-
+      Alert on the mirror's lag, for example on the age of the newest replicated record or heartbeat in the second
+      cluster. Also monitor the state of the MirrorMaker 2 tasks. Producers see no error when the mirror stops.

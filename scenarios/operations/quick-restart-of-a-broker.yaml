@@ -53,6 +53,9 @@ ask:
       The controller keeps the old process's session for 9 s after its last heartbeat. It rejects a new registration
       until then.
     next: Does the wait affect clients?
+    next.answer: >-
+      Hardly. After a clean shutdown, other replicas already lead the broker's partitions, and the producer here pauses
+      for less than 1.5 s. The partitions stay under-replicated during the wait, so do not stop another broker yet.
 show:
   - time until the broker is back, after a clean shutdown: elapsed(clean_again, not fenced(broker 2))
   - ... after a kill during shutdown: elapsed(short_again, isr(t-1) == [1, 3])

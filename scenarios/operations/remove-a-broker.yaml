@@ -42,3 +42,7 @@ ask:
       - the controller refuses to unregister the broker: registered(broker 4)
     overlooked: Only a reassignment changes the replicas of a partition.
     next: How do you repair such a partition after the broker is gone?
+    next.answer: >-
+      Reassign the partition to running brokers, for example to 3, 1 and 2, with kafka-reassign-partitions.sh. The new
+      replica copies the log from the current leader. A partition whose only replica was on the removed broker cannot be
+      recovered this way.

@@ -40,3 +40,6 @@ ask:
       - never: failed(checkout) == 0
     overlooked: A broker authenticates a connection once. It does not check the credential for each request.
     next: Which broker setting limits the time for which a revoked credential works?
+    next.answer: >-
+      connections.max.reauth.ms limits it. SASL clients must authenticate again within that time, or the broker closes
+      the connection. The default is 0, which means that an open connection is never checked again.

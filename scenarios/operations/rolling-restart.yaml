@@ -45,3 +45,6 @@ ask:
       - writes continue on the other two brokers: max(under_min_isr()) == 0
     overlooked: A running broker is not yet in sync. After a restart it is out of every ISR for 10 s or more.
     next: Which condition should the next restart wait for?
+    next.answer: >-
+      The next restart should wait until no partition is under-replicated. The restarted broker is then back in the ISR
+      of all its partitions, so stopping the next broker leaves two in-sync replicas.

@@ -42,6 +42,9 @@ ask:
       - the cluster loses records: lost() > 0
     overlooked: Finalizing metadata.version, and not the restart, is the step that cannot be undone.
     next: How long would you run the new software before you finalize?
+    next.answer: >-
+      Kafka sets no limit, so wait until you are sure that you will not roll back. A common choice is several days that
+      include peak load. Features that need the new metadata.version are unavailable until you finalize.
 plots: [values]
 show:
   - under-replicated partitions after the rollback: under_replicated() at 79s

@@ -41,3 +41,6 @@ ask:
       - it is consumed after new records: skipped(billing) == 0
     overlooked: A group resumes from its committed offsets, whether a consumer or an operator wrote them.
     next: Are the skipped records lost?
+    next.answer: >-
+      No. A reset changes only the group's committed offsets, and the records stay in the log until retention deletes
+      them. Other groups can read them, and another reset lets this group read them too.

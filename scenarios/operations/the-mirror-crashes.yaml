@@ -38,4 +38,7 @@ ask:
       - a gap of 5 s: mirrored(orders) < acked(checkout)
     overlooked: The mirror resumes from its last saved position, so its delivery is at least once.
     next: Why can a group not reuse its committed offsets in the second cluster?
+    next.answer: >-
+      The same record can have different offsets in the two clusters, here because the mirror wrote duplicates. An old
+      offset then points to another record. The group must use translated offsets from the checkpoints of MirrorMaker 2.
 plots: [values]

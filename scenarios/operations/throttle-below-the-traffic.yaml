@@ -39,3 +39,6 @@ ask:
       - the in-sync followers fall behind and leave the ISR: isr_shrinks(orders-0) > 0
     overlooked: The fetches of in-sync followers count against the leader's throttle.
     next: Which throttle does a partition with this traffic need at least?
+    next.answer: >-
+      The throttle must be above 600 KB/s: 400 KB/s for the two in-sync followers and 200 KB/s for the new replica to
+      keep up. Only the rate above that reduces the 10 MB backlog. With 1.5 MB/s, the reassignment completes here.

@@ -33,3 +33,6 @@ ask:
       - more than 5 MiB: size(orders-0) > 5242880B
     overlooked: Retention deletes only whole segments, and only if at least retention.bytes remain afterwards.
     next: How much disk space does the same setting allow for a topic with 100 partitions?
+    next.answer: >-
+      retention.bytes applies to each partition, so the topic keeps about 500 MiB, or 1,500 MiB with three replicas.
+      Each replica can also exceed its limit by one segment plus the data written between two retention checks.

@@ -41,4 +41,7 @@ ask:
       - it skips records: skipped(billing) > 0
     overlooked: A checkpoint is up to 60 s old, and the translation of an offset always rounds down.
     next: What must the application do to make these redeliveries harmless?
+    next.answer: >-
+      The application must process records idempotently, for example by storing a unique ID from each record together
+      with the result. It cannot deduplicate by offset, because offsets can differ between the two clusters.
 plots: [delivery]

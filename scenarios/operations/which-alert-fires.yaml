@@ -31,4 +31,8 @@ ask:
       - no alert fires: alerts_fired() == 0
     overlooked: The partition becomes under-replicated only with the election of a new leader, which ends the outage.
     next: Which metric shows the crash at the very next scrape?
+    next.answer: >-
+      Prometheus's own metric up is 0 for the crashed broker at the next scrape, because that scrape fails. Strimzi's
+      rule ScrapeProblem uses it but waits 3 minutes. UnderReplicatedPartitions rises only after the controller has
+      fenced the broker.
 plots: [throughput]

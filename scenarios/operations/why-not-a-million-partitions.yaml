@@ -50,3 +50,7 @@ ask:
       - about half a minute: elapsed(back, under_replicated() == 0) between 20s and 40s
     overlooked: A broker loads every log before it serves requests, in both modes.
     next: How does num.recovery.threads.per.data.dir change this time?
+    next.answer: >-
+      The broker loads that many logs in parallel in each log directory, so more threads shorten the start. In this
+      simulation, 8 threads instead of 2 reduce the time to about 11 s. On real machines, the disk and CPU limit the
+      gain.

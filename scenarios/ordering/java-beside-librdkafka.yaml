@@ -30,6 +30,9 @@ ask:
       - most of them: split_keys(support) > 20
     overlooked: The client computes the partition, and the two libraries use different hash functions.
     next: What happens to the existing keys if you change the partitioner of a running service?
+    next.answer: >-
+      Most keys move to a different partition, while their existing records stay in the old one. New records of a key
+      can then be consumed before its older ones. Stop the producer and let the consumers catch up before the change.
 plots: [values]
 show:
   - keys that are in two partitions: split_keys(support)

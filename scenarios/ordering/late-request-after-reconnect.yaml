@@ -50,5 +50,8 @@ ask:
       - a, a, b: values(t-0) == [a, a, b]
     overlooked: Closing a connection does not cancel a request that is already in flight.
     next: What changes with enable.idempotence=true?
+    next.answer: >-
+      The log contains only a, b. The broker finds the sequence number of the late request among the producer's last
+      five batches and does not append the record again.
 plots: [values]
 labels: { p: producer }

@@ -41,3 +41,7 @@ ask:
       - all but the rejected records: failed(checkout) > 0
     overlooked: max.in.flight limits the requests that are sent, not those that are built and wait for the connection.
     next: What does idempotence cost librdkafka on a link with a long round trip?
+    next.answer: >-
+      Idempotence costs latency, because librdkafka then usually sends only one batch per partition and round trip.
+      Records wait for the previous response, and the batches get larger. The throughput of a partition is limited to
+      about one batch per round trip.

@@ -33,4 +33,7 @@ ask:
       - yes, but some events arrive twice: redelivered(mail) > 0
     overlooked: A consumer reads each partition independently of the others.
     next: What would you use as the key?
+    next.answer: >-
+      Use the order ID. All events of one order then go to the same partition and stay in sequence, while different
+      orders spread over all partitions.
 plots: [values]

@@ -44,6 +44,9 @@ ask:
       - immediately, when the brokers notify it: elapsed(growth, sent(old, t-3) > 0) < 2s
     overlooked: The producer uses its cached partition count until metadata.max.age.ms triggers a refresh.
     next: What happens to the order of a key's records in the meantime?
+    next.answer: >-
+      The order is lost for about half of the keys. The running producer hashes them over three partitions, and a newer
+      producer hashes them over six. Such a key is written to two partitions at the same time.
 show:
   - time until the running producer uses a new partition: elapsed(growth, sent(old, t-3) > 0)
 plots: [values]

@@ -52,4 +52,7 @@ ask:
       The log holds only changes. An unchanged row was last logged when it was written, and that part of the log was
       deleted long ago.
     next: The connector takes a snapshot first and crashes during it. Where does it start after the restart?
+    next.answer: >-
+      The connector starts the snapshot again from the first row, because this snapshot cannot be resumed. Some rows are
+      therefore sent twice. Consumers that keep the latest row per key still end up with the current table.
 plots: [values]

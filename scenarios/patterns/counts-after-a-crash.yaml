@@ -43,3 +43,6 @@ ask:
       - too low: undercounted(counter) > 0
     overlooked: The changelog has the updates of records whose offsets were not committed, and those are redelivered.
     next: What does exactly-once cost after a crash?
+    next.answer: >-
+      Recovery takes longer. The local store may hold uncommitted updates, so the task wipes it and restores the whole
+      changelog. It then reprocesses the input of the aborted transaction.

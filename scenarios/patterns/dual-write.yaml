@@ -53,3 +53,6 @@ ask:
       - the events of most orders: effects(shop, missing) > 30
     overlooked: The database and Kafka have no common transaction, so a row does not prove that its event was sent.
     next: Would it help to send the events in a Kafka transaction?
+    next.answer: >-
+      No, because a Kafka transaction does not include the database. A crash aborts the events while the rows remain, so
+      those events are still missing. Use a transactional outbox or change data capture instead.

@@ -39,3 +39,6 @@ ask:
       - no events until the offsets are reset: delivered(balances) == 0 after dies
     overlooked: A committed offset assumes that the results are stored. In-memory state is lost in a crash.
     next: A full replay takes longer every year. What can you do?
+    next.answer: >-
+      Save a snapshot of the state regularly, together with the offsets that it covers. After a restart, load the
+      snapshot and replay only the later events. Do not compact the event topic, because the balances need every event.

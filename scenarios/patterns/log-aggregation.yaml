@@ -40,4 +40,8 @@ ask:
       - only the indexer falls behind: ["end_to_end(indexer, max) > 10s", "end_to_end(alerting, max) < 1s"]
     overlooked: Consumers pull from a log on disk, and each group has its own offsets.
     next: How long may the indexer be down before it loses lines?
+    next.answer: >-
+      The indexer may be down for almost the retention time, which is seven days by default, minus any lag that it
+      already had. A retention.bytes limit can shorten that. After its restart, it must read faster than retention
+      deletes.
 plots: [backlog, end-to-end]

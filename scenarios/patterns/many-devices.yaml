@@ -43,3 +43,6 @@ ask:
       - it keeps growing: position_lag(storage) > 8000
     overlooked: Three keys use at most three partitions, and a partition has one consumer in a group.
     next: What do you do if one device sends more than one consumer can process?
+    next.answer: >-
+      Spread that device over several partitions with a composite key, and accept that its readings lose their order. If
+      the order matters, make the consumer faster, or aggregate or limit the device's readings at the gateway.

@@ -57,3 +57,7 @@ ask:
           - effects(biller, twice) > 0
     overlooked: An abort rolls back only writes to Kafka, not external side effects.
     next: Where would you send the emails instead?
+    next.answer: >-
+      Send them from a separate read_committed consumer of the invoices, which never sees aborted invoices. That
+      consumer can also crash and repeat a record. It therefore passes the invoice ID to the mail service as an
+      idempotency key.

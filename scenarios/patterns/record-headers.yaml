@@ -36,6 +36,9 @@ ask:
     overlooked: >-
       Kafka has no dictionary of header keys. Each record repeats them, and only compression removes that cost.
     next: How much of that cost remains with zstd and large batches?
+    next.answer: >-
+      Only a part remains. The header key is the same in every record, so it compresses to almost nothing. A random
+      trace ID differs in each record, and its random bytes cannot be compressed away.
 show:
   - batch size without headers: batch_bytes(plain, mode)
   - batch size with traceparent: batch_bytes(traced, mode)

@@ -57,3 +57,6 @@ ask:
       - about 15 s, for the whole changelog: restore_time(counter) > 10s
     overlooked: The local store may hold updates of an aborted transaction, so the task wipes it.
     next: What does a standby replica cost?
+    next.answer: >-
+      A standby replica needs another instance with disk space and memory for a full copy of the store. That instance
+      reads the changelog continuously, which adds network traffic and broker load. It processes no input for that task.

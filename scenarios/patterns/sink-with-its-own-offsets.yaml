@@ -42,3 +42,6 @@ ask:
       - two rows for each record of the last poll: processed(warehouse) between 61 and 70
     overlooked: The consumer decides where it resumes. The offset committed to Kafka is only the default.
     next: The producer wrote a record twice. Does this consumer notice?
+    next.answer: >-
+      No. The duplicate has its own offset, so the consumer treats it as a new record and writes a second row. Only a
+      unique ID inside the record lets the consumer detect it.

@@ -50,4 +50,7 @@ ask:
       - all of the prices: processed(billing) > 100
     overlooked: A duplicate is a separate record with its own offset. Only an ID inside the record identifies it.
     next: Which service must choose that ID, and when?
+    next.answer: >-
+      The original sender must choose the ID before the first send, and every resend must keep it. Here the pricing
+      service should derive it from the order. A new random ID for each attempt would not identify duplicates.
 plots: [values]

@@ -39,3 +39,7 @@ ask:
       - no errors: ["failed(checkout) == 0", "exceptions(billing) == 0"]
     overlooked: A record carries only the id of its schema, and both clients have that schema in their caches.
     next: What happens if you deploy the producer during the outage?
+    next.answer: >-
+      The new process has an empty schema cache, so it cannot serialize any record. Each send() throws
+      SerializationException after its retries, until the registry is back. Those records never reach Kafka unless the
+      application sends them again.

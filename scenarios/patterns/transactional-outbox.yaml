@@ -57,4 +57,7 @@ ask:
     overlooked: >-
       The outbox ties the event to the row. Sending the event and saving the position are still separate steps.
     next: How does a consumer recognize an event that it has already processed?
+    next.answer: >-
+      The consumer uses the event ID, which the shop stores in the outbox row and the relay keeps on every resend. It
+      saves each ID in the same database transaction as the result and skips IDs that it already has.
 plots: [values]

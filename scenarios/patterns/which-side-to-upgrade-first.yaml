@@ -43,3 +43,6 @@ ask:
       - the consumer is stuck at the first new record: exceptions(billing, RecordDeserializationException) > 0
     overlooked: BACKWARD guarantees that new consumers can read old records. It does not protect old consumers.
     next: Which side do you upgrade first if the new schema adds a required field?
+    next.answer: >-
+      Upgrade the producer first. Old consumers ignore the new field, but new consumers cannot read old records that
+      lack it. This change needs FORWARD compatibility, because BACKWARD rejects a new field without a default value.

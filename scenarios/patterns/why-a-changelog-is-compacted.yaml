@@ -43,4 +43,7 @@ ask:
       - all 100,000: restored_records(counter) == 100000
     overlooked: The log cleaner keeps one record for each key, but it never compacts the active segment.
     next: What happens to a restore while the changelog partition has no leader?
+    next.answer: >-
+      The restore waits until the partition has a leader again, because it needs the end offset and the records from
+      that leader. The task processes no input during that time, so its consumer lag grows.
 plots: [values]

@@ -62,4 +62,7 @@ ask:
       - none of them: delivered(rabbit-audit) == 0
     overlooked: A queue deletes each message once it is acknowledged.
     next: How many does a new consumer group receive in Kafka?
+    next.answer: >-
+      A new consumer group receives all 1,000 orders with auto.offset.reset=earliest, because reading deletes nothing.
+      With the default, latest, it receives none of them and starts with the next new order.
 plots: [values]

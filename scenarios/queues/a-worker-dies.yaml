@@ -55,4 +55,8 @@ ask:
       - never: redelivered(stream-work) == 0
     overlooked: Redis records which consumer has the pending entries, but it never reassigns them by itself.
     next: What triggers the redelivery in RabbitMQ, SQS and Kafka, and when?
+    next.answer: >-
+      RabbitMQ requeues the orders as soon as the connection closes, and so does a Kafka share group. SQS redelivers
+      them when the visibility timeout (30 s) expires. A Kafka consumer group reassigns the partition after
+      session.timeout.ms (45 s).
 plots: [values]

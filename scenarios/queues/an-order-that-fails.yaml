@@ -60,4 +60,7 @@ ask:
       - 1,000: processed(alone-work) == 1000
     overlooked: A requeued message returns to its original position, which is the head of the queue.
     next: What does a quorum queue do differently?
+    next.answer: >-
+      A quorum queue counts the deliveries of each message. With a delivery limit of 20, it removes the order after 21
+      deliveries and dead-letters it, if a dead letter exchange is configured. The other 999 orders are processed.
 plots: [values]

@@ -41,3 +41,7 @@ ask:
       - all four, and the order is lost: [delivered(workers/4) > 500, processed_out_of_order(workers) > 0]
     overlooked: A share group locks single records instead of assigning a partition to one consumer.
     next: What happens if a worker needs longer than its acquisition lock?
+    next.answer: >-
+      The lock expires, after 30 s by default, and the job is redelivered while the first worker still processes it. The
+      job can therefore run twice, and it is archived after five deliveries. A worker can prevent this by renewing its
+      lock.

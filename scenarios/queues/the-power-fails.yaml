@@ -52,4 +52,8 @@ ask:
       - none of the orders: lost(shop-alone) == 1000
     overlooked: Kafka acknowledges records that are in the page cache and leaves flushing to the operating system.
     next: Why is that usually safe with three replicas?
+    next.answer: >-
+      With acks=all, the other in-sync replicas also have each acknowledged order, and separate machines rarely lose
+      power together. One of those replicas becomes the leader. If all three lose power at once, the unflushed orders
+      are still lost.
 plots: [values]

@@ -62,4 +62,7 @@ ask:
       - none of them: delivered(half-billing) == 0
     overlooked: A queue delivers each message to only one of its consumers.
     next: What is the correct setup in RabbitMQ, and what is it in Kafka?
+    next.answer: >-
+      In RabbitMQ, give each application its own queue, and bind both queues to the same exchange, such as a fanout
+      exchange. In Kafka, use one topic and give each application its own group.id.
 plots: [values]

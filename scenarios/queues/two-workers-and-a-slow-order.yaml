@@ -56,4 +56,8 @@ ask:
       - about fifty: processed_out_of_order(no-limit) between 40 and 60
     overlooked: The queue keeps sending every second order to the busy worker. Those orders wait behind the slow one.
     next: Which two options keep the order, and what does each cost?
+    next.answer: >-
+      A single active consumer keeps all orders in sequence, but the second worker is idle. Grouping by customer, with
+      Kafka keys or SQS FIFO message groups, keeps each customer's orders in sequence. A slow order then delays its
+      partition or message group.
 plots: [values]

@@ -53,3 +53,7 @@ ask:
       - more than 60, because some output is written twice: delivered(books) > 60
     overlooked: Exactly-once applies to each record that a service reads, and a duplicate is a separate record.
     next: What does each service need for end-to-end exactly-once?
+    next.answer: >-
+      Each service must write its output and commit its input offsets in one transaction. It must also read with
+      isolation.level=read_committed, as must the final consumer. In Kafka Streams, processing.guarantee=exactly_once_v2
+      does both.

@@ -40,3 +40,7 @@ ask:
       - none, because they were rolled back: aborted_reads(hasty) == 0
     overlooked: An abort deletes nothing from the log. Only isolation.level=read_committed filters out aborted records.
     next: What does read_committed cost?
+    next.answer: >-
+      read_committed adds latency, because the consumer receives a record only after its transaction commits. Here that
+      is about 0.5 s on average for transactions of 1 s. An open transaction also delays all later records of the
+      partition.

@@ -51,3 +51,6 @@ ask:
     overlooked: >-
       The output and the offset commit are separate steps. After a crash between them, the whole batch is redelivered.
     next: Does a shorter time between the two steps solve the problem?
+    next.answer: >-
+      No. A shorter time makes duplicates less likely, but a crash can still occur between the two steps. To remove the
+      window, commit the output and the offsets in one transaction.

@@ -56,4 +56,7 @@ ask:
           - delivered(books) == 1
     overlooked: A transaction covers only writes to Kafka. An email is not part of it.
     next: How do you prevent the second email?
+    next.answer: >-
+      Pass an idempotency key, such as the order ID, to the mail service, which must drop requests with a key that it
+      has already seen. Kafka alone cannot prevent the second email. Sending after the commit risks no email instead.
 plots: [values]

@@ -49,3 +49,7 @@ ask:
       - it loses records that were acknowledged: lost() > 0
     overlooked: Fencing increments the producer epoch, and brokers reject the old epoch from then on.
     next: Why can the producer recover with transaction.version 2?
+    next.answer: >-
+      Fencing first aborts the open transaction and increments the epoch. With version 2, the coordinator treats the
+      producer's own abort as a retry and returns the new epoch. A busy producer then opens a new transaction before the
+      admin client retries.

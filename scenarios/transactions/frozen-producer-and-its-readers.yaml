@@ -49,3 +49,7 @@ ask:
       read_committed consumers stop at the first record of an open transaction, whichever producer wrote the later
       records.
     next: Which setting shortens the stall?
+    next.answer: >-
+      A lower transaction.timeout.ms (60 s by default) in the producer that freezes shortens it. With 10 s, the stall
+      lasts about 10 to 20 s, because the coordinator checks every 10 s. The timeout must still exceed the longest
+      normal transaction.

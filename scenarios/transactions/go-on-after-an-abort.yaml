@@ -52,3 +52,6 @@ ask:
       - twice, because the aborted bills also count: effects(biller, twice) > 0
     overlooked: An abort rolls back the output and the offset commit, but not the consumer's position.
     next: What must the application do after an abort?
+    next.answer: >-
+      The application must seek() the consumer back to its committed offsets, or close the consumer and create a new
+      one. poll() then returns the ten orders again, and the next transaction bills them.

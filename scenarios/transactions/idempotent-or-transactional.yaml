@@ -49,4 +49,7 @@ ask:
       - each of the two debits: read(books) == [debit-1, debit-2]
     overlooked: Idempotence only deduplicates retries. It does not make several records atomic.
     next: What happens to the other debit?
+    next.answer: >-
+      The transaction coordinator aborts its transaction after transaction.timeout.ms (60 s). The debit stays in the
+      log. read_committed consumers skip it, but read_uncommitted consumers receive it.
 plots: [values]

@@ -55,3 +55,6 @@ ask:
       - some are not billed, and none is billed twice: effects(biller, missing) > 0
     overlooked: The restarted service resumes from the last committed offset and writes all later output again.
     next: What happens if the service commits first?
+    next.answer: >-
+      The restarted service resumes after the batch, so the orders that it had not billed before the crash are never
+      billed. No order is billed twice. This is at-most-once delivery.

@@ -45,3 +45,7 @@ ask:
       Only a producer with the same transactional.id aborts the old transaction. Otherwise it stays open until
       transaction.timeout.ms.
     next: Why is a transactional.id with a random part a problem?
+    next.answer: >-
+      Each restart gets a new ID, so the new process cannot abort the old transaction or fence the old producer.
+      read_committed consumers stall until transaction.timeout.ms expires. A zombie of the old process could also keep
+      writing.

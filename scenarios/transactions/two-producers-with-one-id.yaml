@@ -51,3 +51,6 @@ ask:
     overlooked: >-
       The second instance aborts the first one's transaction, but the first opens a new one before the second retries.
     next: How do you choose the IDs for ten instances?
+    next.answer: >-
+      Give each instance an ID that is unique and stays the same across its restarts, such as shop-0 to shop-9. The pod
+      name in a Kubernetes StatefulSet works well. Do not use a random suffix.

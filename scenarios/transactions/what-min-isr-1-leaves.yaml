@@ -54,3 +54,6 @@ ask:
       - one record, because the other was not replicated: read(auditor) == [credit]
     overlooked: A transaction controls only visibility. Durability depends on the replicas of each partition.
     next: What happens with min.insync.replicas=2?
+    next.answer: >-
+      The leader rejects the debit with NOT_ENOUGH_REPLICAS, so the transaction cannot commit and is aborted.
+      read_committed consumers receive neither record. The transfer fails, but it stays atomic.

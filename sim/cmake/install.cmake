@@ -8,6 +8,7 @@ set_target_properties(kafkasim PROPERTIES INSTALL_RPATH_USE_LINK_PATH ON)
 install(TARGETS kafkasim RUNTIME DESTINATION ${CMAKE_INSTALL_BINDIR})
 install(DIRECTORY scenarios plots DESTINATION ${CMAKE_INSTALL_DATADIR}/kafkasim
         FILES_MATCHING PATTERN "*.yaml" PATTERN "*.json" PATTERN "*.md" PATTERN "*.txt" PATTERN "*.gp")
+install(FILES docs/glossary.md docs/errors.md DESTINATION ${CMAKE_INSTALL_DATADIR}/kafkasim/docs)  # for `explain`
 install(PROGRAMS scenarios/cluster/sweep-ssh scenarios/cluster/sweep-slurm
         DESTINATION ${CMAKE_INSTALL_DATADIR}/kafkasim/scenarios/cluster)
 install(FILES scenarios/cluster/common.sh DESTINATION ${CMAKE_INSTALL_DATADIR}/kafkasim/scenarios/cluster)

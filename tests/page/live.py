@@ -87,6 +87,37 @@ def check_lessons(browser: Browser, program: Program) -> list[str]:
     return errors
 
 
+def check_course(browser: Browser) -> list[str]:
+    """Takes a step with the keyboard on a narrow screen, and crashes a broker with a click."""
+    def key(name: str) -> None:
+        browser.run("document.dispatchEvent(new KeyboardEvent('keydown', {key: arguments[0]}))", name)
+
+    def has_boxes(row: str, count: int) -> bool:
+        return wait(browser, f"document.querySelectorAll('#course .record[data-row=\"{row}\"]').length === {count}")
+
+    browser.size(400)
+    browser.open(PLAYGROUND)
+    browser.run("const s = document.querySelector('#course select'); "
+                "s.selectedIndex = [...s.options].findIndex(o => o.text.startsWith('5.1')); s.onchange()")
+    facts = {"the question": has_boxes("broker 3", 2)}
+    key("3")
+    facts["the answer"] = has_boxes("broker 3", 3) and browser.text("#course .verdict").startswith("Yes")
+    facts["the width"] = browser.run("return document.documentElement.scrollWidth <= innerWidth")
+    key("Home")
+    facts["the first picture"] = has_boxes("broker 1", 0)
+    key("ArrowRight")
+    facts["the second picture"] = has_boxes("shop", 1)
+    press(browser, "#course [data-machine='broker 1']")
+    facts["the failover"] = wait(browser, "document.querySelector('#course h3').textContent.includes('broker 2')")
+    key("t")
+    facts["the change"] = has_boxes("broker 2", 0)
+    key("n")
+    facts["the next step"] = wait(browser, "document.querySelector('#course [data-do=answer]')")
+    browser.open(PLAYGROUND)
+    facts["the stored step"] = browser.run("return document.querySelector('#course select').value").startswith("5.2")
+    return [f"course: {name} is wrong" for name, holds in facts.items() if not holds] + browser.console_messages()
+
+
 def check_searches(browser: Browser, program: Program) -> list[str]:
     """The playground ranks lessons as `kafkasim list` does."""
     errors = []
@@ -164,7 +195,7 @@ def main() -> int:
         subprocess.run([program.path, "run", FLAGSHIP, "--quiet", "--out", str(result)],
                        check=True, capture_output=True)
         subprocess.run([program.path, "report", str(result), "--live"], check=True, capture_output=True)
-        errors = check_lessons(browser, program) + check_searches(browser, program)
+        errors = check_lessons(browser, program) + check_searches(browser, program) + check_course(browser)
         errors += check_reruns(browser, program, result / "report.html")
     print(*errors, f"{len(LESSONS)} lessons run in the page, {len(errors)} errors", sep="\n")
     return 1 if errors else 0

@@ -59,7 +59,7 @@ std::string wrong_answers(const Seeds& seeds) {
   std::vector<QuizLesson> lessons;
   for (const std::string& file : testing::shipped_scenarios())
     if (const auto variants = testing::load(file);
-        !variants.front()->ask.empty() && testing::in_sample(file, seeds.one_in))
+        !variants.front()->ask.empty() && (file.starts_with("course/") || testing::in_sample(file, seeds.one_in)))
       lessons.push_back({file, variants, ""});
   std::string wrong;
   OrderedWork pieces;
@@ -78,13 +78,15 @@ std::string wrong_answers(const Seeds& seeds) {
 
 }  // namespace
 
-TEST_CASE("every lesson has a question, and each question has an explanation and a follow-up", "[scenarios]") {
+TEST_CASE("every lesson has a question, and each question has an explanation and a follow-up with its answer",
+          "[scenarios]") {
   for (const std::string& file : testing::shipped_scenarios()) {
-    if (file.starts_with("reality/")) continue;
+    if (file.starts_with("reality/") || file.starts_with("course/")) continue;
     INFO(file);
     const std::vector<AskSpec> asks = testing::load(file).front()->ask;
     CHECK_FALSE(asks.empty());
-    for (const AskSpec& ask : asks) CHECK_FALSE((ask.overlooked.empty() || ask.next.empty()));
+    for (const AskSpec& ask : asks)
+      CHECK_FALSE((ask.overlooked.empty() || ask.next.empty() || ask.next_answer.empty()));
   }
 }
 

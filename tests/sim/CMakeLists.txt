@@ -1,6 +1,7 @@
 kafkasim_unit_tests(sim
   analysis/causes/causes_test.cpp analysis/claims/checker_test.cpp analysis/story/story_test.cpp
   commands/cli/command_line_test.cpp commands/cli/compare_command_test.cpp commands/cli/drill_command_test.cpp
+  commands/cli/learn_command_test.cpp
   commands/cli/explore_command_test.cpp commands/cli/help_and_hints_test.cpp commands/cli/output_errors_test.cpp
   commands/cli/run_limits_test.cpp commands/cli/state_command_test.cpp commands/explore/exploration_test.cpp
   commands/search/search_test.cpp commands/shrink/shrink_test.cpp commands/state/described_group_test.cpp

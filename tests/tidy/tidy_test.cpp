@@ -251,7 +251,7 @@ TEST_CASE("scenario files are lessons: short, a question, an answer, in the inde
     const std::string below = file.path.substr(std::string{"scenarios/"}.size());
     CHECK(holds(file, "# yaml-language-server: $schema="));
     CHECK(holds(file, "name: "));
-    if (below.starts_with("reality/") || below.starts_with("studies/")) continue;
+    if (below.starts_with("reality/") || below.starts_with("studies/") || below.starts_with("course/")) continue;
     ++lessons;
     CHECK(holds(file, "# keywords: "));
     CHECK(holds(file, "about: "));
@@ -272,7 +272,7 @@ TEST_CASE("the index names no file that is not there", "[tidy][scenarios]") {
     INFO(line);
     if (line.starts_with('['))
       folder = line.substr(1, line.find(']') - 1);
-    else if (!line.empty() && !line.starts_with('#'))
+    else if (!line.empty() && !line.starts_with('#') && !line.starts_with("level: "))
       CHECK(fs::exists(root() / "scenarios" / folder / (line + ".yaml")));
   }
 }

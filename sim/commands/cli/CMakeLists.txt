@@ -7,7 +7,8 @@ kafkasim_module(cli
     lessons.cpp list_command.cpp page_output.cpp plot/picture_command.cpp
     plot/plot_command.cpp report_command.cpp rules_command.cpp run_command.cpp
     run_output.cpp saved_run.cpp serve_command.cpp served_run.cpp shrink_command.cpp start_date.cpp state_command.cpp
-    sweep_command.cpp why_command.cpp arguments/command_arguments.cpp)
+    sweep_command.cpp why_command.cpp arguments/command_arguments.cpp learn/course.cpp learn/definitions.cpp
+    learn/explain_command.cpp learn/learn_command.cpp learn/prompt.cpp learn/student_progress.cpp)
 
 # The program looks for scenarios and plot scripts relative to itself first, and then in these two folders.
 include(GNUInstallDirs)

@@ -59,11 +59,25 @@ std::span<const CommandText> command_texts() {
        "column. It also warns you if a run will need much memory.",
        {{"Check a scenario with a changed value", "kafkasim check hot-key --set duration=5min"}},
        "0 if there are no errors, 2 if there are."},
+      {"learn",
+       "Learn Kafka in a course of short steps",
+       "Each step states one idea, draws the records of a run, asks for a prediction, and ends with an answer for an "
+       "interview. Without arguments, the course continues where you stopped.\n\nWithout a terminal, it prints one "
+       "step with its answer, and does not change your progress.",
+       {{"List the steps", "kafkasim learn --list"}, {"Open one step", "kafkasim learn 3.2"}},
+       "0, also after a wrong answer."},
+      {"explain",
+       "Explain a term, setting, error or metric",
+       "Explains a term of Kafka, a setting with its defaults, an error code or exception, a scenario key, a verb or a "
+       "metric. It accepts plurals, abbreviations and typos, and names related lessons.",
+       {{"Explain a term", "kafkasim explain ISR"}, {"Explain a setting", "kafkasim explain linger.ms"}},
+       "0 if the word is known, 2 if not."},
       {"list",
        "Search the lessons",
        "Lists the lessons that are relevant to your words, the best first. The search covers questions, titles, "
        "keywords and text. It knows Kafka's synonyms and abbreviations, and it tolerates typos. Each hit shows the "
-       "name that `kafkasim run` takes.\n\nWithout words, it lists all lessons by chapter. The name of a folder lists "
+       "name that `kafkasim run` takes.\n\nA question such as `what is an offset` gets the definition first. Without "
+       "words, it lists the subjects on a terminal, and otherwise all lessons. The name of a folder lists "
        "that chapter. The word `reality` lists the experiments that were recorded on a real cluster.",
        {{"Search by topic", "kafkasim list dead letter queue"},
         {"Ask a question", "kafkasim list \"why is my consumer lagging\""},
@@ -74,7 +88,7 @@ std::span<const CommandText> command_texts() {
        "Describes a situation and asks you to predict the result. Then it shows what the simulation did. Words select "
        "lessons as they do for `kafkasim list`. You can also give your own scenario files that have an `ask` "
        "section.\n\nType the number of an answer, Enter to skip a question, or q to quit. Without a terminal, each "
-       "line of standard input is one answer.",
+       "line of standard input is one answer. On a terminal, questions that you missed earlier come first.",
        {{"Answer questions about rebalancing", "kafkasim drill rebalance"},
         {"List the questions about common myths", "kafkasim drill myths --list"}},
        "0 if all answers were right, 1 if one was wrong or skipped."},

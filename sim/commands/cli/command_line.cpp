@@ -113,6 +113,8 @@ int dispatch(const CLI::App& app, Arguments& arguments, const Terminal& terminal
   if (app.got_subcommand("check")) return check_command(arguments.check_files, arguments.check_sets, terminal);
   if (app.got_subcommand("list")) return list_command(arguments.words, arguments.all_hits, terminal);
   if (app.got_subcommand("metrics")) return metrics_command(arguments.words, terminal);
+  if (app.got_subcommand("learn")) return learn_command(arguments.learn, terminal);
+  if (app.got_subcommand("explain")) return explain_command(arguments.words, terminal);
   if (app.got_subcommand("drill")) return drill_command(arguments.drill, terminal);
   if (app.got_subcommand("import"))
     return import_command(arguments.import_files, arguments.import_cluster, arguments.import_profiles, terminal);
@@ -155,6 +157,7 @@ std::string unknown_command(const CLI::App& app, int argc, const char* const* ar
 
 constexpr const char* kGreeting =
     "kafkasim simulates an Apache Kafka cluster under faults.\n\n"
+    "  kafkasim learn                          Learn Kafka from the beginning\n"
     "  kafkasim run acks-and-a-leader-crash    Run a first lesson\n"
     "  kafkasim list consumer crash            Search the lessons\n"
     "  kafkasim drill                          Practise with interview questions\n"

@@ -107,6 +107,15 @@ struct DrillOptions {
   std::optional<std::uint64_t> seed;
   std::size_t from = 1;  // number of the first question
   bool list = false;     // the questions alone
+  bool in_order = false;  // `from` was given, so missed questions keep their place
+  bool shuffle = false, interview = false;
+  std::optional<std::size_t> limit;
+  std::string anki;  // a file
+};
+
+struct LearnOptions {
+  std::string step;  // empty: where the student stopped
+  bool list = false, reset = false;
 };
 
 int run_command(const RunOptions& options, const Terminal& terminal);
@@ -126,6 +135,8 @@ int check_command(const std::vector<std::string>& files, const std::vector<std::
 int list_command(const std::vector<std::string>& words, bool all, const Terminal& terminal);
 /// The metrics whose name or description has all the words.
 int metrics_command(const std::vector<std::string>& words, const Terminal& terminal);
+int learn_command(const LearnOptions& options, const Terminal& terminal);
+int explain_command(const std::vector<std::string>& words, const Terminal& terminal);
 /// Asks the questions of lessons, runs them and says who was right. Code 1 when a bet was wrong.
 int drill_command(const DrillOptions& options, const Terminal& terminal);
 /// Kafka's own files as a scenario on standard output; what was left out on standard error.

@@ -1,33 +1,36 @@
 // `kafkasim drill`: a quiz whose answers are decided by simulation runs.
-#include <poll.h>
-#include <unistd.h>
-
 #include <algorithm>
+#include <boost/random/mersenne_twister.hpp>
+#include <chrono>
 #include <cstdint>
 #include <filesystem>
-#include <istream>
 #include <optional>
 #include <ostream>
+#include <set>
 #include <string>
 #include <utility>
 #include <vector>
 
 #include "core/base/invariant.hpp"
+#include "core/base/stable_order.hpp"
 #include "sim/analysis/story/story.hpp"
 #include "sim/commands/cli/command_line.hpp"
 #include "sim/commands/cli/installed_files.hpp"
 #include "sim/commands/cli/interrupt.hpp"
+#include "sim/commands/cli/learn/course.hpp"
+#include "sim/commands/cli/learn/prompt.hpp"
+#include "sim/commands/cli/learn/student_progress.hpp"
 #include "sim/commands/cli/lessons.hpp"
 #include "sim/commands/runner/load.hpp"
 #include "sim/commands/runner/recorded_run.hpp"
 #include "sim/common/text/number_format.hpp"
+#include "sim/common/util/files.hpp"
 #include "sim/common/util/output_error.hpp"
 #include "sim/common/util/parallel.hpp"
+#include "sim/present/terminal/anki_cards.hpp"
 #include "sim/present/terminal/drill_text.hpp"
 #include "sim/present/terminal/progress.hpp"
 #include "sim/present/terminal/shell_text.hpp"
-#include "sim/scenario/literals/number_parser.hpp"
-#include "sim/scenario/yaml/diagnostics.hpp"
 
 namespace kafkasim::sim {
 namespace {
@@ -39,32 +42,17 @@ struct DrillScenario {
   std::string chapter;   // the heading in the list of questions
   std::vector<ScenarioPtr> variants;
   std::string text{};
+  std::size_t course_chapter = 0;  // an index; only in an interview
 };
 
 // One question of a scenario.
 struct QuestionRef {
   const DrillScenario* scenario = nullptr;
   std::size_t number = 0;
-};
+  std::size_t place = 0;  // among all questions before they are reordered, from 1
 
-// The user's reply to one question.
-struct Reply {
-  enum class Kind : std::uint8_t { answer, skip, quit };
-  Kind kind = Kind::quit;
-  std::size_t answer = 0;
+  std::string id() const { return scenario->run_name + "#" + std::to_string(number + 1); }
 };
-
-// Returns a trimmed line, or nothing at the end of the input or after an interrupt.
-std::optional<std::string> read_line(const Terminal& terminal) {
-  if (terminal.in_is_terminal && terminal.in->rdbuf()->in_avail() <= 0) {
-    pollfd keyboard{STDIN_FILENO, POLLIN, 0};
-    while (poll(&keyboard, 1, 300) <= 0)  // notices Ctrl-C while it waits
-      if (interrupted()) return std::nullopt;
-  }
-  std::string line;
-  if (!std::getline(*terminal.in, line)) return std::nullopt;
-  return std::string{trimmed(line)};
-}
 
 class Drill {
  public:
@@ -78,15 +66,27 @@ class Drill {
     const std::size_t total = questions_.size();
     if (options_.from > total)
       throw OutputError{say("drill.from-too-large", {{"from", std::to_string(options_.from)}, {"count", total}})};
-    if (options_.list) return list();
-    std::size_t next = options_.from;
-    for (bool proceed = true; proceed && next <= total; next += proceed ? 1 : 0) {
-      terminal_.out << text_.paragraph(say("drill.number", {{"number", next}, {"count", total}}), 0, Colour::dim);
-      proceed = ask(*questions_[next - 1].scenario, questions_[next - 1].number);
+    questions_.erase(questions_.begin(), questions_.begin() + static_cast<std::ptrdiff_t>(options_.from - 1));
+    const bool asks = !options_.list && options_.anki.empty();
+    if (asks && terminal_.in_is_terminal && from_lessons_) progress_.emplace(terminal_);
+    const std::vector<QuestionRef> chosen = chosen_questions();
+    if (options_.list) return list(chosen);
+    if (!asks) return export_cards(chosen);
+    std::size_t answered = 0;
+    for (; answered < chosen.size(); ++answered) {
+      const Message heading{"drill.number",
+                            {{"number", answered + options_.from}, {"count", chosen.size() + options_.from - 1}}};
+      terminal_.out << text_.paragraph(heading.text(), 0, Colour::dim);
+      if (!ask(chosen[answered])) break;
+      std::erase_if(questions_, [&](const QuestionRef& question) { return question.place == chosen[answered].place; });
     }
     terminal_.out << text_.summary(asked_, missed_);
+    for (const std::size_t chapter : weak_chapters_)
+      terminal_.out << (chapter == *weak_chapters_.begin() ? "\nChapters to repeat:\n" : "") << "  kafkasim learn "
+                    << pad_right(std::to_string(chapter + 1), 4) << shipped_course().chapters[chapter].title << "\n";
     stop_if_interrupted();
-    if (next > 1 && next <= total) terminal_.out << text_.pasteable_command(resume_command(next), 0);
+    if (!options_.shuffle && !options_.interview && !questions_.empty() && questions_.front().place > 1)
+      terminal_.out << text_.pasteable_command(resume_command(questions_.front().place), 0);
     return missed_.empty() ? exit_code::holds : exit_code::fails;
   }
 
@@ -97,7 +97,10 @@ class Drill {
     const bool are_files = !options_.words.empty() &&
                            std::all_of(options_.words.begin(), options_.words.end(),
                                        [&](const auto& word) { return std::filesystem::is_regular_file(word, error); });
-    if (are_files)
+    from_lessons_ = !are_files;
+    if (options_.interview)
+      choose_interview();
+    else if (are_files)
       for (const std::string& file : options_.words) scenarios_.push_back({file, file, "", {}});
     else
       for (const Lesson& lesson : search_lessons(shipped_lessons(), options_.words))
@@ -116,9 +119,55 @@ class Drill {
       scenarios_[i].text = std::move(texts[i]);
     }
     for (const DrillScenario& scenario : scenarios_)
-      for (std::size_t i = 0; i < scenario.variants.front()->ask.size(); ++i) questions_.push_back({&scenario, i});
+      for (std::size_t i = 0; i < scenario.variants.front()->ask.size(); ++i)
+        questions_.push_back({&scenario, i, questions_.size() + 1});
     if (questions_.empty()) terminal_.err << say(are_files ? "drill.no-questions" : "drill.no-lesson") << "\n";
     return !questions_.empty();
+  }
+
+  template <class Item>
+  void shuffle(std::vector<Item>& items) {  // the standard function differs between libraries
+    for (std::size_t i = items.size(); i > 1; --i) std::swap(items[i - 1], items[random_() % i]);
+  }
+
+  // One lesson from each of ten chapters of the course.
+  void choose_interview() {
+    const Course course = shipped_course();
+    for (std::size_t i = 0; i < course.chapters.size(); ++i) {
+      const std::string& name = course.chapters[i].practice[random_() % course.chapters[i].practice.size()];
+      scenarios_.push_back({scenario_file(name), name, course.chapters[i].title, {}, "", i});
+    }
+    shuffle(scenarios_);
+    scenarios_.resize(std::min<std::size_t>(scenarios_.size(), 10));
+  }
+
+  std::vector<QuestionRef> chosen_questions() {
+    std::vector<QuestionRef> chosen = questions_;
+    if (options_.interview) std::erase_if(chosen, [](const QuestionRef& question) { return question.number > 0; });
+    if (options_.shuffle) shuffle(chosen);
+    const auto was_missed = [&](const QuestionRef& question) {
+      return std::count(progress_->missed.begin(), progress_->missed.end(), question.id()) > 0;
+    };
+    if (progress_ && !options_.in_order)
+      stable_order(chosen, [&](const QuestionRef& a, const QuestionRef& b) { return was_missed(a) && !was_missed(b); });
+    chosen.resize(std::min(chosen.size(), options_.limit.value_or(chosen.size())));
+    return chosen;
+  }
+
+  int export_cards(const std::vector<QuestionRef>& chosen) {
+    std::error_code error;
+    if (const auto folder = std::filesystem::path{options_.anki}.parent_path();
+        !folder.empty() && !std::filesystem::is_directory(folder, error))
+      throw OutputError{"--anki: there is no directory " + folder.string()};
+    std::string cards = kAnkiHeader;
+    for (const QuestionRef& ref : chosen) {
+      const std::optional<DrillQuestion> question = simulate(ref);
+      stop_if_interrupted();
+      if (question) cards += anki_cards(*question, from_lessons_ ? ref.scenario->run_name : "");
+    }
+    replace_file(options_.anki, cards);
+    terminal_.out << printable_line(options_.anki) << "\n";
+    return exit_code::holds;
   }
 
   SuggestedCommand resume_command(std::size_t from) const {
@@ -128,49 +177,61 @@ class Drill {
     return {command, {"drill.next.resume"}};
   }
 
-  int list() {
+  int list(const std::vector<QuestionRef>& chosen) {
     std::string chapter;
-    for (std::size_t i = options_.from - 1; i < questions_.size(); ++i) {
-      const auto& [scenario, number] = questions_[i];
+    for (const auto& [scenario, number, place] : chosen) {
       if (scenario->chapter != chapter) terminal_.out << text_.paragraph(scenario->chapter, 0, Colour::bold);
       chapter = scenario->chapter;
-      terminal_.out << text_.item(i + 1, scenario->variants.front()->ask[number].question);
+      terminal_.out << text_.item(place, scenario->variants.front()->ask[number].question);
     }
     return exit_code::holds;
   }
 
   // Returns false if the user quits.
-  bool ask(const DrillScenario& scenario, std::size_t number) {
-    DrillQuestion question;
-    question.number = number;
-    question.source = scenario.text;
-    for (const ScenarioPtr& variant : scenario.variants)
-      if (variant->ask[number].concerns(variant->variant)) question.variants.push_back(variant);
-    if (!simulate(question)) return false;
-    terminal_.out << text_.question(question);
-    const Reply reply = read_reply(question.asked().answers.size());
-    if (reply.kind == Reply::Kind::quit) return false;
-    const std::optional<std::size_t> given =
-        reply.kind == Reply::Kind::answer ? std::optional{reply.answer} : std::nullopt;
+  bool ask(const QuestionRef& ref) {
+    const std::optional<DrillQuestion> question = simulate(ref);
+    if (!question) return false;
+    terminal_.out << text_.question(*question);
+    const StudentReply reply = read_reply(question->asked().answers.size(), terminal_);
+    if (reply.kind == StudentReply::Kind::quit) return false;
     const std::string seed = options_.seed ? " --seed " + std::to_string(*options_.seed) : "";
-    const SuggestedCommand command{"kafkasim run " + shell_word(scenario.run_name) + seed, {"drill.next.run"}};
-    terminal_.out << text_.outcome(question, given, command) << std::flush;
-    record_answer(question, given, command);
-    return true;
+    const SuggestedCommand command{"kafkasim run " + shell_word(ref.scenario->run_name) + seed, {"drill.next.run"}};
+    terminal_.out << text_.outcome(*question, reply.answer) << std::flush;
+    record_answer(ref, *question, reply.answer, command);
+    // A person gets time to think about the follow-up question.
+    std::optional<std::string> line{""};
+    if (terminal_.in_is_terminal && !question->asked().next_answer.empty()) {
+      terminal_.out << "  Enter shows its answer. " << std::flush;
+      line = read_line(terminal_);
+    }
+    terminal_.out << text_.follow_up_answer(*question, command);
+    return line && *line != "q";
   }
 
-  void record_answer(const DrillQuestion& question, std::optional<std::size_t> given, const SuggestedCommand& command) {
+  void record_answer(const QuestionRef& ref, const DrillQuestion& question, std::optional<std::size_t> given,
+                     const SuggestedCommand& command) {
     const std::vector<std::size_t> right = question.right();
     if (right.size() != 1) return;  // the question does not count
     ++asked_;
+    if (progress_) {
+      std::erase(progress_->missed, ref.id());
+      if (given != right.front()) progress_->missed.push_back(ref.id());
+      progress_->save();
+    }
     if (given == right.front()) return;
+    if (options_.interview) weak_chapters_.insert(ref.scenario->course_chapter);
     const AskedResult& asked = question.asked();
     missed_.push_back({asked.question, given ? asked.answers[*given].text : "", asked.answers[right.front()].text,
                        asked.overlooked, command});
   }
 
   // The run precedes the question, because the question shows its first events.
-  bool simulate(DrillQuestion& question) {
+  std::optional<DrillQuestion> simulate(const QuestionRef& ref) {
+    DrillQuestion question;
+    question.number = ref.number;
+    question.source = ref.scenario->text;
+    for (const ScenarioPtr& variant : ref.scenario->variants)
+      if (variant->ask[ref.number].concerns(variant->variant)) question.variants.push_back(variant);
     std::vector<std::optional<Result>> runs(question.variants.size());
     std::size_t done = 0;
     Progress progress{terminal_};
@@ -190,39 +251,24 @@ class Drill {
       return !interrupted();
     };
     const ProgressLine line{progress};
-    if (!run_ordered(runs.size(), all_cores(), tasks)) return false;
+    if (!run_ordered(runs.size(), all_cores(), tasks)) return std::nullopt;
     for (std::optional<Result>& result : runs) question.results.push_back(std::move(*result));
     std::vector<std::vector<StoryLine>*> stories;
     for (Result& result : question.results) stories.push_back(&result.story);
     if (stories.size() > 1) merge_variant_stories(std::move(stories));
-    return true;
-  }
-
-  // On a terminal, an invalid reply repeats the prompt. From a file, it is an error.
-  Reply read_reply(std::size_t answers) {
-    for (;;) {
-      terminal_.out << say("drill.prompt", {{"count", answers}}) << " " << std::flush;
-      const std::optional<std::string> line = read_line(terminal_);
-      if (!terminal_.in_is_terminal) terminal_.out << printable(line.value_or("")) << "\n";
-      if (!line || *line == "q") {
-        terminal_.out << "\n";
-        return {};
-      }
-      if (line->empty()) return {Reply::Kind::skip, 0};
-      const Read<std::int64_t> number = read_integer(*line);
-      if (number.ok() && number.value >= 1 && number.value <= static_cast<std::int64_t>(answers))
-        return {Reply::Kind::answer, static_cast<std::size_t>(number.value) - 1};
-      const std::string problem = say("drill.invalid-answer", {{"input", in_quotes(*line)}, {"count", answers}});
-      if (!terminal_.in_is_terminal) throw OutputError{problem};
-      terminal_.out << text_.paragraph(problem, 0);
-    }
+    return question;
   }
 
   const DrillOptions& options_;
   const Terminal& terminal_;
   DrillText text_;
   std::vector<DrillScenario> scenarios_;
-  std::vector<QuestionRef> questions_;  // in the order in which they are asked
+  std::vector<QuestionRef> questions_;  // those that are not answered yet, in the order of the lessons
+  bool from_lessons_ = true;
+  boost::random::mt19937_64 random_{
+      options_.seed.value_or(static_cast<std::uint64_t>(std::chrono::system_clock::now().time_since_epoch().count()))};
+  std::optional<StudentProgress> progress_;
+  std::set<std::size_t> weak_chapters_;
   std::size_t asked_ = 0;
   std::vector<MissedQuestion> missed_;
 };

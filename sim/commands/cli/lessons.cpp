@@ -19,7 +19,7 @@ constexpr std::string_view kStudies = "studies";  // the folder of the shipped s
 std::set<fs::path> files_of(const fs::path& root, bool recordings) {
   std::set<fs::path> files;
   for (const auto& folder : fs::directory_iterator{root})
-    if (folder.is_directory() && folder.path().filename() != kStudies &&
+    if (folder.is_directory() && folder.path().filename() != kStudies && folder.path().filename() != "course" &&
         (folder.path().filename() == kRecordings) == recordings)
       for (const auto& file : fs::directory_iterator{folder})
         if (file.is_regular_file() && file.path().extension() == ".yaml") files.insert(file.path());
@@ -44,12 +44,18 @@ std::vector<Lesson> shipped_lessons() {
   std::vector<Lesson> lessons;
   std::ifstream chapters{root / "chapters.txt"};
   std::string folder, chapter;
+  Level level = Level::basic;
   for (std::string line; std::getline(chapters, line);) {
     if (const std::size_t end = line.find("] "); line.starts_with('[') && end != std::string::npos) {
       folder = line.substr(1, end - 1);
       chapter = line.substr(end + 2);
+    } else if (line.starts_with("level: ")) {
+      level = line.ends_with("basic")      ? Level::basic
+              : line.ends_with("advanced") ? Level::advanced
+                                           : Level::intermediate;
     } else if (const fs::path file = root / folder / (line + ".yaml"); unlisted.erase(file) > 0) {
       lessons.push_back(read_lesson(file, chapter));
+      lessons.back().level = level;
     }
   }
   for (const fs::path& file : unlisted) lessons.push_back(read_lesson(file, file.parent_path().filename().string()));

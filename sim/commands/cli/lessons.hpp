@@ -1,6 +1,7 @@
 // The scenarios that come with the program.
 #pragma once
 
+#include <cstdint>
 #include <string>
 #include <string_view>
 #include <vector>
@@ -12,9 +13,13 @@ namespace kafkasim::sim {
 /// The folder of the experiments that were recorded on a real cluster. They are not lessons.
 inline constexpr std::string_view kRecordings = "reality";
 
+enum class Level : std::uint8_t { basic, intermediate, advanced };
+inline constexpr std::string_view kLevels[] = {"basic", "intermediate", "advanced"};
+
 struct Lesson {
   LessonFile file;
   std::string chapter;
+  Level level = Level::advanced;
 
   /// Relative to the folder of the shipped scenarios.
   std::string path() const { return file.folder + "/" + file.name + ".yaml"; }

@@ -3,6 +3,7 @@
 #include <ostream>
 
 #include "sim/commands/cli/command_line.hpp"
+#include "sim/commands/cli/learn/explain_command.hpp"
 #include "sim/commands/cli/lessons.hpp"
 #include "sim/commands/search/words.hpp"
 #include "sim/common/text/number_format.hpp"
@@ -29,15 +30,46 @@ bool mentions_all(const std::string& text, const std::vector<std::string>& words
   return true;
 }
 
+void print_subjects(const Terminal& terminal) {
+  const std::vector<Lesson> lessons = shipped_lessons();
+  const Style style{terminal.out_colours};
+  terminal.out << style(Colour::bold, pad_right("Subject", 42) + "lessons   basic") << "\n";
+  for (auto first = lessons.begin(); first != lessons.end();) {
+    const auto end =
+        std::find_if(first, lessons.end(), [&](const Lesson& other) { return other.chapter != first->chapter; });
+    const auto basic = std::count_if(first, end, [](const Lesson& lesson) { return lesson.level == Level::basic; });
+    terminal.out << style(Colour::cyan, pad_right(printable_line(first->file.folder), 14))
+                 << pad_right(printable_line(first->chapter), 28) << pad_left(std::to_string(end - first), 7)
+                 << pad_left(std::to_string(basic), 8) << "\n";
+    first = end;
+  }
+  terminal.out << "\nkafkasim learn         starts the course for beginners\n"
+                  "kafkasim list groups   lists one subject\n"
+                  "kafkasim list WORD     searches the lessons\n"
+                  "kafkasim list --all    lists all lessons\n";
+}
+
 }  // namespace
 
 int list_command(const std::vector<std::string>& words, bool all, const Terminal& terminal) {
+  if (words.empty() && !all && terminal.out_is_terminal) {
+    print_subjects(terminal);
+    return exit_code::holds;
+  }
+  std::string question;
+  for (const std::string& word : words) question += word + " ";
+  const std::string term = asked_term(question);
+  const std::vector<Definition> meanings =
+      term.empty() ? std::vector<Definition>{} : find_definitions(all_definitions(), term, false);
+  if (!meanings.empty()) print_definition(meanings.front(), terminal);
   std::vector<std::string> query = words;
   const bool recordings =
       std::erase(query, kRecordings) > 0 || std::any_of(query.begin(), query.end(), [](const std::string& word) {
         return word.find(std::string{kRecordings} + "/") != std::string::npos;
       });
-  const std::vector<Lesson> hits = search_lessons(recordings ? shipped_recordings() : shipped_lessons(), query);
+  const std::vector<Lesson> hits = !meanings.empty() && !recordings
+                                       ? lessons_on(meanings.front())
+                                       : search_lessons(recordings ? shipped_recordings() : shipped_lessons(), query);
   const bool by_chapter = query.empty() || (!hits.empty() && query == std::vector{hits.front().file.folder});
   const std::size_t shown = all || by_chapter ? hits.size() : std::min(hits.size(), kUsualHits);
   const Style style{terminal.out_colours};
@@ -45,7 +77,9 @@ int list_command(const std::vector<std::string>& words, bool all, const Terminal
     if (by_chapter && (i == 0 || hits[i].chapter != hits[i - 1].chapter))
       terminal.out << (i == 0 ? "" : "\n") << style(Colour::bold, hits[i].chapter) << "\n";
     terminal.out << "  " << style(Colour::cyan, printable_line(hits[i].file.name)) << "\n";
-    print_indented(hits[i].question(), 6, terminal);
+    print_indented(hits[i].question() +
+                       (recordings ? "" : " (" + std::string{kLevels[static_cast<std::size_t>(hits[i].level)]} + ")"),
+                   6, terminal);
     terminal.out << "      " << style(Colour::dim, "scenarios/" + printable_line(hits[i].path())) << "\n";
   }
   if (hits.empty()) {

@@ -10,6 +10,9 @@
 #include "sim/commands/state/beliefs.hpp"
 #include "sim/commands/state/described_group.hpp"
 #include "sim/common/text/number_format.hpp"
+#include "sim/present/terminal/record_boxes.hpp"
+#include "sim/run/simulation/simulation.hpp"
+#include "sim/run/world/observers.hpp"
 #include "sim/scenario/literals/number_parser.hpp"
 #include "sim/scenario/yaml/diagnostics.hpp"
 
@@ -51,6 +54,20 @@ std::vector<Finding> findings_at(const ScenarioPtr& scenario, Instant at, const 
   }
 }
 
+// Empty unless the run has few records up to that time.
+std::string records_at(const ScenarioPtr& scenario, Instant at, std::size_t columns) {
+  Simulation simulation{scenario};
+  RecordPictures pictures;
+  ObserverList observers;
+  observers.add(pictures);
+  simulation.inspect_at(at);
+  simulation.observe(&observers);
+  while (!pictures.has_given_up() && simulation.next_at() <= at && simulation.step()) {
+  }
+  const std::vector<RecordPicture>& taken = pictures.finish(View{simulation.world(), at});
+  return taken.empty() ? "" : "\n" + record_boxes(taken.back(), columns);
+}
+
 int show_state(const WhyOptions& options, const ScenarioPtr& scenario, Instant at, const Terminal& terminal) {
   std::optional<Beliefs> beliefs = beliefs_at(scenario, at);
   if (!beliefs) return reject_state(terminal, say("state.too-late", {{"time", options.at}}));
@@ -74,6 +91,7 @@ int show_state(const WhyOptions& options, const ScenarioPtr& scenario, Instant a
                          {"seed", std::to_string(scenario->seed)}}};
   terminal.out << printable_line(heading.text()) << "\n"
                << printable(beliefs_text(*beliefs, static_cast<std::size_t>(terminal.columns)));
+  if (options.group.empty()) terminal.out << records_at(scenario, at, static_cast<std::size_t>(terminal.columns));
   return exit_code::holds;
 }
 

@@ -19,6 +19,7 @@
 #include "sim/record/recorder/series.hpp"
 #include "sim/record/recorder/start_up_meter.hpp"
 #include "sim/record/replay/page_recorder.hpp"
+#include "sim/record/replay/record_picture.hpp"
 #include "sim/record/trace/trace_log.hpp"
 #include "sim/run/history/history.hpp"
 #include "sim/run/history/pause_parts.hpp"
@@ -160,6 +161,8 @@ std::optional<Result> run_recorded(std::shared_ptr<const Scenario> scenario, con
   const bool with_page = watch.folder || watch.page != nullptr;
   if (with_page || watch.charts) observers.add(series.emplace(simulation.world(), watch.folder.has_value()));
   if (with_page) observers.add(page.emplace(simulation.world()));
+  RecordPictures pictures;
+  if (with_page || watch.pictures != nullptr) observers.add(pictures);
   StartUpMeter start_up{simulation.world()};
   if (watch.story && !scenario->consumers.empty()) observers.add(start_up);
   std::optional<FactRecorder> recorder;
@@ -196,10 +199,11 @@ std::optional<Result> run_recorded(std::shared_ptr<const Scenario> scenario, con
     result.lag_series = series->lag.csv();
     result.end_to_end_series = series->end_to_end.csv();
   }
+  if (watch.pictures != nullptr) *watch.pictures = pictures.finish(view);
   if (page) {
     const std::pair<std::string, std::string> causes =
         recorder && watch.causes ? watch.causes(*scenario, result) : std::pair<std::string, std::string>{"[]", "[]"};
-    std::string data = page_data(simulation.world(), verdict, result, *page, *series, causes);
+    std::string data = page_data(simulation.world(), verdict, result, *page, *series, pictures.finish(view), causes);
     if (watch.folder) write_file(*watch.folder / kPageData, data);
     if (watch.page != nullptr) *watch.page = std::move(data);
   }

@@ -16,6 +16,7 @@
 namespace kafkasim::sim {
 
 class EventObserver;
+struct RecordPicture;
 
 /// The Unix time of 2026-01-01T00:00:00Z. The date is fixed, so that equal runs write equal files.
 inline constexpr std::int64_t kDefaultStartDate = 1'767'225'600;
@@ -32,6 +33,7 @@ struct RunWatch {
   bool story = true;  // false: nobody will read it; without files and page, parts of latency are left out, too
   bool charts = false;          // the result gets the series that the summary draws
   std::string* page = nullptr;  // gets what the run's page is drawn from
+  std::vector<RecordPicture>* pictures = nullptr;  // gets those of a run with few records
   /// What went wrong in a run and why, for its page: JSON. Whoever has no story to tell is not asked.
   std::function<std::pair<std::string, std::string>(const Scenario&, const Result&)> causes;
   /// Called between the analysis and the checker of its claims, so that a test can add a false one.

@@ -26,11 +26,25 @@ def lessons(root: pathlib.Path) -> list[dict[str, str]]:
     for folder, topic, names in re.findall(
         r"^\[(\w+)\] (.+)\n([^[]*)", (root / "chapters.txt").read_text(), re.MULTILINE
     ):
-        for name in names.split():
+        for name in re.findall(r"^\S+$", names, re.MULTILINE):
             text = (root / folder / f"{name}.yaml").read_text()
             question = text.split("\n", 1)[0].lstrip("# ")
             found.append({"topic": topic, "folder": folder, "file": f"{name}.yaml", "question": question, "text": text})
     return found
+
+
+def course(root: pathlib.Path) -> list[dict[str, object]]:
+    """The steps in the order of course.txt."""
+    steps: list[dict[str, object]] = []
+    chapters = re.findall(r"^\[(.+)\].*\n([^[]*)", (root / "course.txt").read_text(), re.MULTILINE)
+    for chapter, (heading, lines) in enumerate(chapters, 1):
+        for step, line in enumerate(lines.strip().splitlines(), 1):
+            name, _, terms = line.partition(": ")
+            text = (root / "course" / f"{name}.yaml").read_text()
+            title = text.split("\nname: ")[1].split("\n")[0]
+            steps.append({"number": f"{chapter}.{step}", "chapter": heading, "title": title, "file": f"{name}.yaml",
+                          "text": text, "terms": terms.split(", ")})
+    return steps
 
 
 def script_json(document: object) -> str:
@@ -50,6 +64,7 @@ def main() -> None:
         "live": {"sets": [], "data": []},
         "runs": [],
         "lessons": lessons(scenarios),
+        "course": course(scenarios),
         "synonyms": (scenarios / "synonyms.txt").read_text(),
     }
     placeholders = {

@@ -11,10 +11,10 @@ set(MODULES
     charts/latency
     panels/quiz panels/findings panels/player panels/legend panels/headline panels/why_panel panels/results_table
     panels/event_list panels/scenario panels/poster panels/summary
-    snapshot/machines snapshot/producers snapshot/snapshot
-    live/url_fragment live/engine live/switches live/editor live/controls live/lessons live/rerun
+    snapshot/machines snapshot/producers snapshot/snapshot snapshot/record_boxes
+    live/url_fragment live/engine live/switches live/editor live/controls live/lessons live/course live/rerun
     main)
-set(STYLES page snapshot charts live quiz)
+set(STYLES page snapshot charts live quiz course)
 
 set(program "")
 foreach(module ${MODULES})

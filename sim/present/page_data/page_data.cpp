@@ -10,6 +10,7 @@
 #include "sim/record/recorder/series.hpp"
 #include "sim/record/replay/json_helpers.hpp"
 #include "sim/record/replay/page_recorder.hpp"
+#include "sim/record/replay/record_picture.hpp"
 #include "sim/record/result/reasons.hpp"
 #include "sim/record/result/result.hpp"
 #include "sim/run/history/history.hpp"
@@ -56,7 +57,7 @@ void write_asked(JsonWriter& json, const Result& result) {
       json.end_object();
     }
     json.end_array();
-    json.fields({{"overlooked", asked.overlooked}, {"next", asked.next}});
+    json.fields({{"overlooked", asked.overlooked}, {"next", asked.next}, {"next_answer", asked.next_answer}});
     json.end_object();
   }
   json.end_array();
@@ -258,7 +259,8 @@ std::vector<std::size_t> shown_story_lines(const std::vector<StoryLine>& story) 
 namespace kafkasim::sim {
 
 std::string page_data(const World& world, const Verdict& verdict, const Result& result, PageRecorder& replay,
-                      const SeriesRecorder& series, const std::pair<std::string, std::string>& explanations) {
+                      const SeriesRecorder& series, const std::vector<RecordPicture>& pictures,
+                      const std::pair<std::string, std::string>& explanations) {
   const View view{world};
   replay.finish(world, verdict, [&](const std::string& producer, TopicPartition tp, Instant acked) {
     for (const Finding& finding : result.findings)
@@ -287,6 +289,13 @@ std::string page_data(const World& world, const Verdict& verdict, const Result& 
     }
     json.end_object();
     page::write_series(json, view.scenario(), series);
+    if (!pictures.empty()) write_pictures(json.key("pictures"), pictures);
+    if (const StepTexts& step = view.scenario().step; !step.idea.empty())
+      json.key("step").record({{"idea", step.idea},
+                               {"about", view.scenario().about},
+                               {"interview", step.interview},
+                               {"change", step.change},
+                               {"outcome", step.outcome}});
     json.end_object();
     text = json.take();
     if (text.size() <= page::kMaxBytes) break;

@@ -11,6 +11,7 @@ namespace kafkasim::sim {
 
 class PageRecorder;
 class SeriesRecorder;
+struct RecordPicture;
 struct Result;
 struct StoryLine;
 struct Verdict;
@@ -21,7 +22,8 @@ inline constexpr std::string_view kPageData = "page.json";
 
 /// `series` has finished. `explanations` has the values of the keys `causes` and `findings` as JSON.
 std::string page_data(const World& world, const Verdict& verdict, const Result& result, PageRecorder& replay,
-                      const SeriesRecorder& series, const std::pair<std::string, std::string>& explanations);
+                      const SeriesRecorder& series, const std::vector<RecordPicture>& pictures,
+                      const std::pair<std::string, std::string>& explanations);
 
 namespace page {
 

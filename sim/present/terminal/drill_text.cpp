@@ -103,15 +103,14 @@ std::string DrillText::figures(const DrillQuestion& question, std::size_t answer
   return text;
 }
 
-std::string DrillText::outcome(const DrillQuestion& question, std::optional<std::size_t> given,
-                               const SuggestedCommand& command) const {
+std::string DrillText::outcome(const DrillQuestion& question, std::optional<std::size_t> given) const {
   const AskedResult& asked = question.asked();
   const std::vector<std::size_t> right = question.right();
   std::string text;
   if (right.size() != 1) {  // this can happen with a seed other than those that the question was tested with
     text = paragraph(say("drill.ambiguous"), 2, Colour::yellow);
     for (std::size_t i = 0; i < asked.answers.size(); ++i) text += figures(question, i);
-    return text + "\n";
+    return text;
   }
   const std::string& answer = asked.answers[right.front()].text;
   if (given == right.front())
@@ -122,7 +121,12 @@ std::string DrillText::outcome(const DrillQuestion& question, std::optional<std:
   text += figures(question, right.front());
   if (!asked.overlooked.empty()) text += paragraph(asked.overlooked, 2);
   if (!asked.next.empty()) text += paragraph(say("drill.follow-up", {{"question", asked.next}}), 2, Colour::cyan);
-  return text + pasteable_command(command, 2) + "\n";
+  return text;
+}
+
+std::string DrillText::follow_up_answer(const DrillQuestion& question, const SuggestedCommand& command) const {
+  const std::string answer = question.right().size() == 1 ? question.asked().next_answer : "";
+  return (answer.empty() ? "" : paragraph(answer, 4)) + pasteable_command(command, 2) + "\n";
 }
 
 std::string DrillText::summary(std::size_t asked, const std::vector<MissedQuestion>& missed_questions) const {

@@ -38,8 +38,9 @@ class DrillText {
   /// The setup, the events up to the fault, the question and its answers.
   std::string question(const DrillQuestion& question) const;
   /// The correct answer, the metrics that decide it and the explanation. `given` is empty for a skipped question.
-  std::string outcome(const DrillQuestion& question, std::optional<std::size_t> given,
-                      const SuggestedCommand& command) const;
+  std::string outcome(const DrillQuestion& question, std::optional<std::size_t> given) const;
+  /// It follows the outcome, which ends with the follow-up question.
+  std::string follow_up_answer(const DrillQuestion& question, const SuggestedCommand& command) const;
   /// The score and the review of the missed questions. `asked` is the number of questions; 0 gives an empty text.
   std::string summary(std::size_t asked, const std::vector<MissedQuestion>& missed_questions) const;
   /// Wraps and indents a text, and escapes its control characters.

@@ -3,4 +3,4 @@ kafkasim_module(replay
   DEPENDS recorder
   HOT ack_tracker.cpp curve.cpp page_recorder.cpp sequence_diagrams.cpp
   SOURCES control_tracker.cpp editable_settings.cpp group_tracker.cpp host_tracker.cpp json_helpers.cpp log_tracker.cpp
-    open_transaction_tracker.cpp queue_tracker.cpp settings.cpp)
+    open_transaction_tracker.cpp queue_tracker.cpp record_picture.cpp settings.cpp)

@@ -81,6 +81,7 @@ class Filler {
       one.question = ask.question;
       one.overlooked = ask.overlooked;
       one.next = ask.next;
+      one.next_answer = ask.next_answer;
       one.concerned = ask.concerns(view_.scenario().variant);
       one.until = applied_at(ask.until);
       for (const AnswerSpec& offered : ask.answers) {

@@ -70,7 +70,7 @@ struct AnswerResult {
 
 /// A question of the scenario.
 struct AskedResult {
-  std::string question, overlooked, next;
+  std::string question, overlooked, next, next_answer;
   bool concerned = true;           // this variant's run has a say in it
   std::optional<Instant> until{};  // the story is told up to there first; none: nothing of it
   std::vector<AnswerResult> answers{};

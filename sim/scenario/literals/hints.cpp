@@ -6,7 +6,7 @@
 namespace kafkasim::sim {
 namespace {
 
-constexpr std::size_t kListedCandidates = 27;  // enough for the top-level keys
+constexpr std::size_t kListedCandidates = 28;  // enough for the top-level keys
 
 /// The number of insertions, deletions, replacements and swaps of adjacent characters that turn `a` into `b`.
 std::size_t edit_distance(std::string_view a, std::string_view b) {

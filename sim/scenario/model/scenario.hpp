@@ -242,8 +242,14 @@ struct AskSpec {
   std::vector<AnswerSpec> answers;
   std::string overlooked;  // by whoever bet on a wrong one
   std::string next;        // what one would be asked then
+  std::string next_answer;
   /// The run of that variant has a say in it.
   bool concerns(const std::string& run) const { return variant.empty() || variant == run; }
+};
+
+/// The texts of a step of the course. Its second variant is the change that the student can try.
+struct StepTexts {
+  std::string idea, interview, change, outcome;
 };
 
 /// A Kafka setting by name, as written.
@@ -383,6 +389,7 @@ struct Scenario {
   std::vector<std::string> plots;  // those that show the scenario's point
   std::vector<Trait> labels;       // what the clients are, in words
   std::vector<AskSpec> ask;
+  StepTexts step;
   std::vector<Trait> traits;           // of the variant, then of clients
   bool sets_a_codec = false;           // compression.type is written somewhere
   bool wakes_for_each_record = false;  // applications do, as somebody looks at each of their steps; no file says it

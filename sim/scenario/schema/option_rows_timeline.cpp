@@ -80,6 +80,12 @@ constexpr Option kRowsAfterVerbs[] = {
      "One sentence that explains what a wrong answer overlooks.",
      "With acks=1 the leader does not wait for its followers."},
     {"ask/*/next", K::text, "", "A follow-up question that an interviewer might ask.", "What does acks=all cost?"},
+    {"ask/*/next.answer", K::text, "", "The answer to the follow-up question. No run checks it.", "It waits for the slowest in-sync replica."},
+    {"step", K::section, "", "The texts of a step of `kafkasim learn`. They do not change the run."},
+    {"step/idea", K::text, "", "The idea that the step states before its question.", "A consumer commits an offset."},
+    {"step/interview", K::text, "", "The answer to give in an interview.", "A consumer resumes at its committed offset."},
+    {"step/try", K::text, "", "What the second variant changes.", "with a commit after each record"},
+    {"step/tried", K::text, "", "What happens in the second variant.", "No record is delivered twice."},
 };
 
 void append(std::vector<Option>& rows, std::span<const Option> more) {

@@ -50,6 +50,8 @@ AskSpec read_question(Context& context, const Node& node) {
   section.read("variant", ask.variant);
   section.read("overlooked", ask.overlooked);
   section.read("next", ask.next);
+  if (section.read("next.answer", ask.next_answer) && !section.wrote("next"))
+    section.error("next.answer", "'next.answer' needs the question 'next'");
   check_names(context, section, ask);
   for (const char* required : {"question", "answers"})
     if (!section.wrote(required)) section.error(required, "a question needs " + in_quotes(required));

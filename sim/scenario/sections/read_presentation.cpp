@@ -1,4 +1,4 @@
-// Reads the keys `plots` and `labels`, which change only how a result is shown.
+// Reads the keys `plots`, `labels` and `step`, which change only how a result is shown.
 #include <algorithm>
 #include <cstdint>
 #include <utility>
@@ -64,6 +64,14 @@ void read_labels(Context& context, const Node& root, const Node& node, Scenario&
 void read_presentation(Context& context, const Node& root, Scenario& scenario) {
   if (const Node* plots = root.find("plots")) read_plots(context, *plots, scenario);
   if (const Node* labels = root.find("labels")) read_labels(context, root, *labels, scenario);
+  const Node* step = root.find("step");
+  if (step == nullptr) return;
+  if (!step->is_map()) return context.error(step->place, "'step' must be a map, such as { idea: TEXT }");
+  const SectionReader section{context, *step, "step", "step"};
+  section.read("idea", scenario.step.idea);
+  section.read("interview", scenario.step.interview);
+  section.read("try", scenario.step.change);
+  section.read("tried", scenario.step.outcome);
 }
 
 }  // namespace kafkasim::sim

@@ -265,8 +265,30 @@ void describe_plot(CLI::App& plot, PlotOptions& options) {
 void describe_drill(CLI::App& drill, DrillOptions& options) {
   drill.add_option("WORD", options.words, "Search words, the name of a lesson or folder, or scenario files.");
   drill.add_flag("--list", options.list, "Only list the questions.");
-  add(drill, "--from", "N", options.from, "Start with question N.")->check(check_number)->check(CLI::Range(1, 100'000));
+  add(drill, "--from", "N", options.from, "Start with question N.")
+      ->check(check_number)
+      ->check(CLI::Range(1, 100'000))
+      ->each([&options](const std::string&) { options.in_order = true; });
+  drill.add_flag("--shuffle", options.shuffle, "Ask in a random order. With `--seed`, the order is always the same.")
+      ->excludes("--from");
+  add(drill, "--limit", "N", options.limit, "Ask at most N questions.")
+      ->check(check_number)
+      ->check(CLI::Range(1, 100'000));
+  drill
+      .add_flag("--interview", options.interview,
+                "Ask ten questions from different chapters of the course, and name the chapters to repeat.")
+      ->excludes("WORD", "--from");
+  add(drill, "--anki", "FILE", options.anki, "Write the questions with their answers to a file that Anki imports.")
+      ->excludes("--list")
+      ->check([](const std::string& text) -> std::string { return text.empty() ? "needs a file name" : ""; });
   add_seed(drill, options.seed);
+}
+
+void describe_learn(CLI::App& learn, LearnOptions& options) {
+  learn.add_option("STEP", options.step, "The number of a step or a chapter, such as 3.2 or 3.");
+  learn.add_flag("--list", options.list, "List the steps.")->excludes("STEP");
+  learn.add_flag("--reset", options.reset, "Remove the file with your progress in the course and the drill.")
+      ->excludes("STEP", "--list");
 }
 
 void describe_assign(CLI::App& assign, AssignOptions& options) {
@@ -318,12 +340,17 @@ void describe(CLI::App& app, Arguments& arguments) {
   describe_shrink(command("shrink"), arguments);
   describe_sweep(command("sweep"), command("merge"), arguments);
   describe_drill(command("drill"), arguments.drill);
+  describe_learn(command("learn"), arguments.learn);
+  command("explain")
+      .add_option("WORD", arguments.words, "A term, setting, error, scenario key, verb or metric.")
+      ->required();
   describe_assign(command("assign"), arguments.assign);
   describe_rules(command("rules"), arguments.rules);
   command("check").add_option("FILE", arguments.check_files, "Scenario files or names of lessons.")->required();
   add_sets(command("check"), arguments.check_sets);
   command("list").add_option("WORD", arguments.words, "Search words, or the name of a lesson or folder.");
-  command("list").add_flag("--all", arguments.all_hits, "Show all hits instead of the best ten.");
+  command("list").add_flag("--all", arguments.all_hits,
+                           "Show all hits instead of the best ten, or all lessons instead of the subjects.");
   command("import").add_option("FILE", arguments.import_files, "Configuration files of one system.")->required();
   add(command("import"), "--cluster", "NAME", arguments.import_cluster,
       "The cluster to import, if the files have several.");

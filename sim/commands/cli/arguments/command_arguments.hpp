@@ -24,6 +24,7 @@ struct Arguments {
   PlotOptions plot;
   ReportOptions report;
   DrillOptions drill;
+  LearnOptions learn;
   ServeOptions serve;
   std::optional<std::int32_t> tell_port;
   std::string left, right;  // of compare

@@ -3,7 +3,7 @@ _kafkasim() {
   local current=${COMP_WORDS[COMP_CWORD]} before=${COMP_WORDS[COMP_CWORD-1]} command=${COMP_WORDS[1]}
   COMPREPLY=()
   if [ "$COMP_CWORD" -eq 1 ]; then
-    COMPREPLY=($(compgen -W "run why state explore shrink sweep merge check list drill import schema metrics plot report compare assign serve tell rules --help --version" -- "$current"))
+    COMPREPLY=($(compgen -W "run why state explore shrink sweep merge check list learn explain drill import schema metrics plot report compare assign serve tell rules --help --version" -- "$current"))
     return
   fi
   case $before in
@@ -11,10 +11,10 @@ _kafkasim() {
     --events | --story) COMPREPLY=($(compgen -W "short all" -- "$current")); return ;;
     --metrics | --figures) COMPREPLY=($(compgen -W "few all" -- "$current")); return ;;
     --port | --max-batch | --max-journal | --max-connections | --max-names | --max-partitions) return ;;
-    --report | --witness) COMPREPLY=($(compgen -f -- "$current")); return ;;
+    --report | --witness | --anki) COMPREPLY=($(compgen -f -- "$current")); return ;;
     --out) COMPREPLY=($(compgen -d -- "$current")); return ;;
     --vary | --baseline | --shard | --boundary | --precision) return ;;
-    --seed | --seeds | --from | --jobs | --set | --group | --topic | --member | --owned | --join | --leave | --crash | --variant | --max-runs | --max-events | --timeout) return ;;
+    --seed | --seeds | --from | --limit | --jobs | --set | --group | --topic | --member | --owned | --join | --leave | --crash | --variant | --max-runs | --max-events | --timeout) return ;;
   esac
   case $command in
     run)
@@ -56,9 +56,10 @@ _kafkasim() {
       else
         COMPREPLY=($(compgen -f -X '!*.yaml' -- "$current") $(compgen -d -- "$current"))
       fi ;;
+    learn) COMPREPLY=($(compgen -W "--list --reset --help" -- "$current")) ;;
     drill)
       if [ "${current#-}" != "$current" ]; then
-        COMPREPLY=($(compgen -W "--list --from --seed --help" -- "$current"))
+        COMPREPLY=($(compgen -W "--list --from --shuffle --limit --interview --anki --seed --help" -- "$current"))
       else
         COMPREPLY=($(compgen -f -X '!*.yaml' -- "$current") $(compgen -d -- "$current"))
       fi ;;

@@ -1,5 +1,5 @@
 # fish completion of kafkasim
-set -l commands run why state explore shrink sweep merge check list drill import schema metrics plot report compare assign serve tell rules
+set -l commands run why state explore shrink sweep merge check list learn explain drill import schema metrics plot report compare assign serve tell rules
 complete -c kafkasim -f
 complete -c kafkasim -n "not __fish_seen_subcommand_from $commands" -a run -d 'Run scenarios and print a summary'
 complete -c kafkasim -n "not __fish_seen_subcommand_from $commands" -a why -d 'Explain a problem and try fixes'
@@ -10,6 +10,8 @@ complete -c kafkasim -n "not __fish_seen_subcommand_from $commands" -a sweep -d 
 complete -c kafkasim -n "not __fish_seen_subcommand_from $commands" -a merge -d 'Combine the shards of a sweep'
 complete -c kafkasim -n "not __fish_seen_subcommand_from $commands" -a check -d 'Report all errors in scenario files'
 complete -c kafkasim -n "not __fish_seen_subcommand_from $commands" -a list -d 'Search the lessons'
+complete -c kafkasim -n "not __fish_seen_subcommand_from $commands" -a learn -d 'Learn Kafka in a course of short steps'
+complete -c kafkasim -n "not __fish_seen_subcommand_from $commands" -a explain -d 'Explain a term, setting, error or metric'
 complete -c kafkasim -n "not __fish_seen_subcommand_from $commands" -a drill -d 'Practise with interview questions'
 complete -c kafkasim -n "not __fish_seen_subcommand_from $commands" -a import -d 'Make a scenario from real configuration files'
 complete -c kafkasim -n "not __fish_seen_subcommand_from $commands" -a schema -d 'Print the JSON Schema of scenario files'
@@ -33,7 +35,12 @@ complete -c kafkasim -n "__fish_seen_subcommand_from import" -l cluster -x
 complete -c kafkasim -n "__fish_seen_subcommand_from import" -l profile -x
 complete -c kafkasim -n "__fish_seen_subcommand_from report" -l live
 complete -c kafkasim -n "__fish_seen_subcommand_from run report" -l what-if
-complete -c kafkasim -n "__fish_seen_subcommand_from drill" -l list
+complete -c kafkasim -n "__fish_seen_subcommand_from drill learn" -l list
+complete -c kafkasim -n "__fish_seen_subcommand_from learn" -l reset
+complete -c kafkasim -n "__fish_seen_subcommand_from drill" -l shuffle
+complete -c kafkasim -n "__fish_seen_subcommand_from drill" -l limit -x
+complete -c kafkasim -n "__fish_seen_subcommand_from drill" -l interview
+complete -c kafkasim -n "__fish_seen_subcommand_from drill" -l anki -r
 complete -c kafkasim -n "__fish_seen_subcommand_from drill" -l from -x
 for option in crash variant seed jobs set
   complete -c kafkasim -n "__fish_seen_subcommand_from explore" -l $option -x

@@ -7,6 +7,7 @@ import { drawRebalance, rebalances } from "./charts/lanes.js";
 import { drawPauses } from "./charts/pauses.js";
 import { TimeCharts } from "./charts/time_charts.js";
 import { SnapshotView } from "./snapshot/snapshot.js";
+import { RecordBoxes, pictureAt } from "./snapshot/record_boxes.js";
 import { drawCloseup, replicasAtAck } from "./charts/closeup.js";
 import { Player, shortcutsEnabled } from "./panels/player.js";
 import { Legend, addTooltips } from "./panels/legend.js";
@@ -38,6 +39,8 @@ let rerun = null;
 let panels = [];
 /** @type {Set<string> | null} The partitions that the user selected. Null means the most eventful ones. */
 let pickedPartitions = null;
+/** @type {RecordBoxes | null} */
+let records = null;
 /** @type {Player} */
 let player;
 /** @type {number | undefined} */
@@ -159,6 +162,8 @@ function build() {
     const snapshot = new SnapshotView(make(panel, "div", "stage"), shownRun, visiblePartitions(shownRun));
     return { snapshot, charts: new TimeCharts(make(panel, "div", "tracks"), shownRun, { seek: t => player.seek(t), runs }) };
   });
+  records = run.pictures && !sideBySide ? new RecordBoxes(byId("records"), run.pictures, {}) : null;
+  byId("records").hidden = !records;
   showPartitionChooser();
   const above = root.querySelector(".logs");
   if (above) above.before(partitionChooser);
@@ -182,6 +187,7 @@ function togglePresentation() {
 /** @param {number} t */
 function showTime(t) {
   for (const { snapshot, charts } of panels) { snapshot.show(t); charts.show(t); }
+  if (records) records.show(pictureAt(records.pictures, t));
   legend.placeNumbers();
   eventList.follow(t, runs[chosen], !player.playing && !quiz.isWaiting);
   whyPanel.markPastEvents(t);
@@ -290,7 +296,7 @@ function setUpSearch() {
 document.addEventListener("click", event => { const link = causeLinkAt(event.target); if (link) explainCause(link, event.target); });
 const acceptsShortcuts = (/** @type {EventTarget | null} */ target) => !(target instanceof HTMLElement && /^(SELECT|TEXTAREA)$|^INPUT$/.test(target.tagName) && !(target instanceof HTMLInputElement && /range|checkbox/.test(target.type)));
 document.addEventListener("keydown", event => {
-  if (event.ctrlKey || event.metaKey || event.altKey || !acceptsShortcuts(event.target) || document.querySelector("dialog[open]")) return;
+  if (event.ctrlKey || event.metaKey || event.altKey || !acceptsShortcuts(event.target) || document.querySelector("dialog[open], .choosing")) return;
   const link = /^( |Enter)$/.test(event.key) && event.target instanceof SVGElement ? causeLinkAt(event.target) : undefined;
   if (link) { event.preventDefault(); explainCause(link, event.target); return; }
   if (event.key.length === 1 && event.key !== " " && !shortcutsEnabled()) return;

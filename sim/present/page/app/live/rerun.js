@@ -5,6 +5,7 @@ import { pluralize, formatDuration } from "../model/text.js";
 import { EngineClient } from "./engine.js";
 import { drawTimeHandles, drawSwitches, titleOf } from "./switches.js";
 import { createControls } from "./controls.js";
+import { CoursePanel } from "./course.js";
 import { encodeSpec, parseFragment, decodeSpec } from "./url_fragment.js";
 import { setLessonListVisible, findLesson, showLessons, makeSearch } from "./lessons.js";
 
@@ -44,6 +45,7 @@ export class RerunController {
       command: () => this.run ? this.provenanceOf(this.run).command : this.data.command });
     this.editor = this.controls.editor;
     document.body.classList.add("live");
+    this.course = data.course ? new CoursePanel(byId("course"), data.course, new EngineClient(packed)) : null;
     if (data.lessons) this.setUpPlayground(data.lessons);
   }
 
@@ -52,13 +54,18 @@ export class RerunController {
     const backButton = byId("ways").insertBefore(document.createElement("button"), byId("reason"));
     backButton.textContent = "← all questions";
     backButton.dataset.do = "lessons";
-    backButton.onclick = () => { this.engine.stop(); setLessonListVisible(true); byId("words").focus(); history.pushState(null, "", "#"); };
+    backButton.onclick = () => { this.engine.stop(); this.showStartPage(); byId("words").focus(); history.pushState(null, "", "#"); };
     const search = makeSearch(new EngineClient(this.engine.packed), lessons, this.data.synonyms || "");
     showLessons(byId("lessons"), lessons, search, lesson => { history.pushState(null, "", location.hash || "#"); this.openLesson(lesson); });
     addEventListener("popstate", () => {
       const { encodedSpec } = parseFragment(location.hash);
       if (encodedSpec && encodedSpec === this.link) setLessonListVisible(false); else if (/^$|~/.test(location.hash)) this.restore(encodedSpec);
     });
+  }
+
+  showStartPage() {
+    setLessonListVisible(true);
+    if (this.course) this.course.start();
   }
 
   /**
@@ -281,7 +288,7 @@ export class RerunController {
   async restore(encodedSpec) {
     const spec = encodedSpec ? await decodeSpec(encodedSpec) : null, lessons = this.data.lessons;
     const lesson = spec && lessons && (findLesson(lessons, spec.file) || spec.text !== undefined && { topic: "", file: spec.file, question: spec.file, text: spec.text });
-    if (lessons && !lesson) { setLessonListVisible(true); return; }
+    if (lessons && !lesson) { this.showStartPage(); return; }
     if (!spec || lesson && !await this.openLesson(lesson) || spec.text === undefined && !spec.sets.length && !spec.seed) return;
     this.callbacks.choose(spec.variant);
     if (spec.text !== undefined) this.editor.text = spec.text;

@@ -111,7 +111,7 @@ interface Switch { path: string; who: string; name: string; value: string; among
 
 /** An `ask` question. `concerned` says whether it applies to this run. The report shows the run up to `until` first. */
 interface QuizQuestion {
-  question: string; concerned: boolean; until: number | null; overlooked: string; next: string;
+  question: string; concerned: boolean; until: number | null; overlooked: string; next: string; next_answer?: string;
   /** `figures` has the conditions that make an answer true, each with its measured value. */
   answers: { text: string; holds: boolean; figures: [string, string][] }[];
 }
@@ -124,6 +124,8 @@ interface Run {
   shown: [string, string][];
   /** Absent if the scenario has no questions. */
   asked?: QuizQuestion[];
+  pictures?: Pictures;
+  step?: StepTexts;
   delivery: Record<string, Delivery>;
   /** By pipeline; absent in data of earlier releases. */
   effects?: Record<string, Effects>;
@@ -189,6 +191,7 @@ interface PageData {
   live?: { sets: string[]; data: { file: string; text: string }[] };
   /** Present in the playground. */
   lessons?: Lesson[];
+  course?: CourseStep[];
   synonyms?: string;
   question?: string;
   format: number;
@@ -196,6 +199,19 @@ interface PageData {
   sources: { file: string; text: string }[];
   runs: { label: string; run: Omit<Run, "label">; cures?: WhatIfResult[] }[];
 }
+
+/** The offset, the id of the record, its key, its value and its mark. */
+type Box = [number, string, string, string, string];
+/** The numbers in `boxes`, `received` and `outside` are indices into Pictures.boxes. */
+interface PartitionPicture {
+  name: string; leader: number; watermark: number; isr: number[];
+  replicas: { broker: number; state: string; boxes: number[] }[];
+  groups: { name: string; member: string; position: number; committed: number; received: [number, number, boolean][] }[];
+  outside: [string, "sending" | "failed" | "missing", number][];
+}
+interface Pictures { steps: { t: number; partitions: PartitionPicture[] }[]; boxes: Box[] }
+interface StepTexts { idea: string; about: string; interview: string; change: string; outcome: string }
+interface CourseStep { number: string; chapter: string; title: string; file: string; text: string; terms: string[] }
 
 interface Lesson { topic: string; folder?: string; file: string; question: string; text: string }
 

@@ -105,6 +105,11 @@ export class Quiz {
     for (const figure of figures) make(this.root, "p", "code", figure);
     if (asked.overlooked) make(this.root, "p", "", asked.overlooked);
     if (asked.next) make(make(this.root, "p", "", "Next: "), "b", "", asked.next);
+    if (asked.next_answer) {
+      const hidden = make(this.root, "details");
+      make(hidden, "summary", "", "its answer");
+      make(hidden, "p", "", asked.next_answer);
+    }
     const buttons = make(this.root, "p", "offers");
     if (this.remaining.length) make(buttons, "button", "", "next question").onclick = () => {
       this.ask();

@@ -1,0 +1,45 @@
+# What does acks=0 guarantee?
+# yaml-language-server: $schema=../scenario.schema.json
+name: acks=0
+about: >-
+  No broker ever stored c, and the producer cannot know that.
+step:
+  idea: >-
+    With acks=0, the broker sends no acknowledgement. The producer treats a record as done when it has written it to the
+    network connection. The pictures call such a record acknowledged, too.
+  interview: >-
+    acks=0 guarantees nothing. The producer does not learn whether the record arrived. It suits only data whose loss
+    does not matter, such as some metrics.
+  try: with acks=1
+  tried: >-
+    The producer gets no acknowledgement, so it sends c again to the new leader.
+ask:
+  - question: >-
+      The shop uses acks=0. The leader stalls, the shop sends c, and then the leader crashes. What does the shop see?
+    until: now
+    variant: original
+    answers:
+      - a success, although c is lost: lost(shop) == 1
+      - an error: failed(shop) == 1
+      - a retry that stores c: values(orders-0) == [a, b, c]
+variants:
+  original: {}
+  changed:
+    producers.shop.config.acks: 1
+expect:
+  - original:
+      - lost(shop) == 1
+      - failed(shop) == 0
+  - changed:
+      - values(orders-0) == [a, b, c]
+settle: 0s
+topics: { orders: { assignment: [[1, 2, 3]] } }
+producers: { shop: { topic: orders, config: { acks: 0 } } }
+timeline:
+  - { send: shop, values: [a, b] }
+  - wait: 1s
+  - { id: now, freeze: broker 1 }
+  - { send: shop, values: [c], wait: false }
+  - wait: 1s
+  - { crash: broker 1 }
+  - wait: 15s

@@ -1,0 +1,49 @@
+# Where does a consumer resume after a restart?
+# yaml-language-server: $schema=../scenario.schema.json
+name: Where a consumer resumes
+about: >-
+  The position was only in the memory of the consumer. It resumes at the committed offset, so it receives c and d again.
+step:
+  idea: >-
+    A consumer commits an offset to record its progress. The committed offset is the offset of the next record to read.
+    Kafka stores it in the internal topic __consumer_offsets, under the name of the application (group.id).
+  interview: >-
+    The consumer tracks its own position and commits offsets to the topic __consumer_offsets. After a restart it resumes
+    at the committed offset. Records after the last commit are delivered again.
+  try: with a commit of offset 4 before the crash
+  tried: >-
+    The consumer resumes with e, and it receives no record twice.
+ask:
+  - question: >-
+      The consumer crashes now. Which record does it receive first after a restart?
+    until: now
+    variant: original
+    answers:
+      - a: read(billing) == [a, b, c, d, a, b, c, d, e]
+      - c: read(billing) == [a, b, c, d, c, d, e]
+      - e: read(billing) == [a, b, c, d, e]
+variants:
+  original: {}
+  changed:
+    timeline.save.offsets: { orders-0: 4 }
+expect:
+  - original:
+      - read(billing) == [a, b, c, d, c, d, e]
+  - changed:
+      - read(billing) == [a, b, c, d, e]
+settle: 0s
+topics: { orders: { assignment: [[1]] } }
+producers: { shop: { topic: orders } }
+consumers:
+  billing: { assign: [orders-0], process: manual, commit: none, config: { auto.offset.reset: earliest } }
+timeline:
+  - { send: shop, values: [a, b, c, d] }
+  - { poll: billing/1 }
+  - { id: save, commit: billing/1, offsets: { orders-0: 2 } }
+  - { send: shop, values: [e] }
+  - wait: 1s
+  - { id: now, crash: billing/1 }
+  - wait: 1s
+  - { start: billing/1 }
+  - { poll: billing/1, timeout: 5s }
+  - wait: 1s

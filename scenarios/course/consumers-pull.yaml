@@ -1,0 +1,45 @@
+# Does Kafka push records to consumers?
+# yaml-language-server: $schema=../scenario.schema.json
+name: Consumers pull
+about: >-
+  The broker never pushes records. The position moves only when poll() returns records.
+step:
+  idea: >-
+    An application calls poll() in a loop to get records. For this, its consumer sends fetch requests to the broker. The
+    position is the offset of the next record that poll() will return. The consumer keeps it in memory. billing/1 is the
+    first process of the application billing.
+  interview: >-
+    Consumers pull. Each one reads at its own speed, so a slow consumer is never overloaded. If there is no record, the
+    broker holds a fetch for a short time and answers as soon as one arrives.
+  try: with another call of poll()
+  tried: >-
+    poll() returns c and d, and the position moves to 4.
+ask:
+  - question: >-
+      The application is busy and does not call poll(). The shop writes c and d. What is the position afterwards?
+    until: now
+    variant: original
+    answers:
+      - offset 2: position(billing/1, orders-0) == 2
+      - offset 3: position(billing/1, orders-0) == 3
+      - offset 4: position(billing/1, orders-0) == 4
+variants:
+  original: {}
+  changed:
+    timeline: [{ send: shop, values: [a, b] }, { poll: billing/1 }, { id: now, send: shop, values: [c, d] }, wait: 1s, { poll: billing/1 }, { poll: billing/1 }]
+expect:
+  - original:
+      - position(billing/1, orders-0) == 2
+  - changed:
+      - position(billing/1, orders-0) == 4
+settle: 0s
+topics: { orders: { assignment: [[1]] } }
+producers: { shop: { topic: orders } }
+consumers:
+  billing: { assign: [orders-0], process: manual, commit: none, config: { auto.offset.reset: earliest } }
+timeline:
+  - { send: shop, values: [a, b] }
+  - { poll: billing/1 }
+  - wait: 1s
+  - { id: now, send: shop, values: [c, d] }
+  - wait: 5s

@@ -1,0 +1,44 @@
+# What do I do about a hot partition?
+# yaml-language-server: $schema=../scenario.schema.json
+name: A hot key
+about: >-
+  All records of one key are in one partition, so one member does all the work. More members or partitions would not
+  help.
+step:
+  idea: >-
+    A hot key has a large share of the traffic, such as one very large customer. Here all six records have the key anna.
+    The topic has three partitions, the group has three members, and a record takes 1 s.
+  interview: >-
+    A hot key overloads one partition and its consumer. I choose a finer key, or add a suffix that spreads the key over
+    several partitions. That gives up the order among its records.
+  try: with three different keys
+  tried: >-
+    Each member processes two records, so the group needs about 2 s.
+ask:
+  - question: >-
+      How long does the group need for the six records?
+    until: now
+    variant: original
+    answers:
+      - about 2 s: elapsed(now, processed(billing) == 6) < 3s
+      - about 6 s: elapsed(now, processed(billing) == 6) > 5.9s
+variants:
+  original: {}
+  changed:
+    timeline.now.batches: [[[anna, a]], [[greta, b]], [[hans, c]], [[anna, d]], [[greta, e]], [[hans, f]]]
+expect:
+  - original:
+      - elapsed(now, processed(billing) == 6) > 5.9s
+  - changed:
+      - elapsed(now, processed(billing) == 6) < 3s
+show:
+  - time for the six records: elapsed(now, processed(billing) == 6)
+settle: 0s
+topics: { orders: { assignment: [[1], [2], [3]] } }
+producers: { shop: { topic: orders } }
+consumers:
+  billing: { topics: [orders], commit: sync, members: 3, process: 1s, config: { auto.offset.reset: earliest } }
+timeline:
+  - wait: 10s
+  - { id: now, send: shop, batches: [[[anna, a]], [[anna, b]], [[anna, c]], [[anna, d]], [[anna, e]], [[anna, f]]] }
+  - wait: 8s

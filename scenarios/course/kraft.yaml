@@ -1,0 +1,46 @@
+# What is KRaft?
+# yaml-language-server: $schema=../scenario.schema.json
+name: KRaft
+about: >-
+  The other two controllers are a majority. They elect a new active controller, which then elects broker 2.
+step:
+  idea: >-
+    In KRaft mode, Kafka keeps the metadata in a log of its own. Three or five controllers replicate that log with the
+    Raft protocol, and a change needs a majority of them. One controller is active, and the others are ready to take
+    over.
+  interview: >-
+    KRaft replaces ZooKeeper with a controller quorum: a few Kafka controllers that replicate a metadata log with Raft.
+    Standby controllers already have the metadata, so they take over quickly. Three controllers tolerate one failure.
+  try: with a crash of two controllers
+  tried: >-
+    One controller is not a majority. The metadata cannot change, so the crashed broker is not replaced and c waits.
+ask:
+  - question: >-
+      One of three controllers, the active one, crashes together with the leader of orders-0. Does the partition get a
+      new leader?
+    until: now
+    variant: original
+    answers:
+      - yes: leader(orders-0) == 2
+      - no: elections(orders-0) == 0
+variants:
+  original: {}
+  changed:
+    timeline.now.crash: [controller 101, controller 102, broker 1]
+expect:
+  - original:
+      - leader(orders-0) == 2
+      - values(orders-0) == [a, b, c]
+  - changed:
+      - elections(orders-0) == 0
+      - acked(shop) == 2
+settle: 0s
+cluster: { controllers: 3 }
+topics: { orders: { assignment: [[1, 2, 3]] } }
+producers: { shop: { topic: orders } }
+timeline:
+  - { send: shop, values: [a, b] }
+  - wait: 1s
+  - { id: now, crash: [controller, broker 1] }
+  - { send: shop, values: [c], wait: false }
+  - wait: 30s

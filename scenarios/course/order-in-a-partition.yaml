@@ -1,0 +1,48 @@
+# Which order does Kafka guarantee?
+# yaml-language-server: $schema=../scenario.schema.json
+name: Order holds only in a partition
+about: >-
+  Kafka guarantees no order between partitions. In this run, the consumer receives all records of one partition first.
+step:
+  idea: >-
+    A consumer receives the records of one partition in the order of their offsets. Here the shop uses no key, so a
+    record can go to any partition. It has written the events new, paid and shipped of one order, in this order, and
+    they are in two partitions.
+  interview: >-
+    Kafka guarantees order only within a partition. Events that must stay in order need the same key. A total order
+    needs a topic with one partition.
+  try: with all three events in one partition
+  tried: >-
+    The consumer receives new, paid and shipped. One key for the whole order has this effect.
+ask:
+  - question: >-
+      A consumer now reads both partitions. Does it receive new, paid, shipped?
+    until: now
+    variant: original
+    answers:
+      - yes, always: read(billing) == [new, paid, shipped]
+      - that order is not guaranteed: read(billing) != [new, paid, shipped]
+variants:
+  original: {}
+  changed:
+    timeline.second.partition: 0
+expect:
+  - original:
+      - read(billing) != [new, paid, shipped]
+      - delivered(billing) == 3
+  - changed:
+      - read(billing) == [new, paid, shipped]
+show:
+  - order at the consumer: read(billing)
+settle: 0s
+topics: { orders: { assignment: [[1], [2]] } }
+producers: { shop: { topic: orders } }
+consumers:
+  billing: { assign: [orders-0, orders-1], commit: none, start: manual, config: { auto.offset.reset: earliest } }
+timeline:
+  - { send: shop, values: [new], partition: 0 }
+  - { id: second, send: shop, values: [paid], partition: 1 }
+  - { send: shop, values: [shipped], partition: 0 }
+  - wait: 1s
+  - { id: now, start: billing }
+  - wait: 2s

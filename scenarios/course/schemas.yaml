@@ -1,0 +1,47 @@
+# What does a schema registry do?
+# yaml-language-server: $schema=../scenario.schema.json
+name: The schema registry
+about: >-
+  The old consumer needs the removed field. BACKWARD protects only consumers that already have the new schema.
+step:
+  idea: >-
+    To a broker, a value is only bytes. A schema registry is a separate service that stores the versions of their
+    format, the schema. It rejects a new version that breaks its rule. The default rule, BACKWARD, demands that
+    consumers with the new schema can read old records. FORWARD demands that old consumers can read new records.
+  interview: >-
+    A schema registry stores the schemas and checks that each change is compatible. Each record carries the id of its
+    schema. With BACKWARD, I upgrade the consumers first; with FORWARD, the producers.
+  try: with the consumer upgraded as well
+  tried: >-
+    The consumer with version 2 reads c.
+ask:
+  - question: >-
+      Version 2 removes a required field, which BACKWARD allows. Only the producer is upgraded, and it writes c. Can the
+      old consumer read c?
+    until: now
+    variant: original
+    answers:
+      - yes: processed(billing) == 3
+      - no: processed(billing) == 2
+variants:
+  original: {}
+  changed:
+    timeline.now.restart: [shop, billing]
+expect:
+  - original:
+      - processed(billing) == 2
+      - unreadable_offset(billing, orders-0) == 2
+  - changed:
+      - processed(billing) == 3
+settle: 0s
+topics: { orders: { assignment: [[1]], schemas: { 2: remove required } } }
+producers: { shop: { topic: orders } }
+consumers:
+  billing: { topics: [orders], commit: sync, on.error: retry, config: { auto.offset.reset: earliest } }
+timeline:
+  - { send: shop, values: [a, b] }
+  - wait: 10s
+  - { id: now, restart: shop, schema: 2 }
+  - wait: 10s
+  - { send: shop, values: [c] }
+  - wait: 2s

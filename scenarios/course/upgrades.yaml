@@ -1,0 +1,48 @@
+# How do I upgrade without downtime?
+# yaml-language-server: $schema=../scenario.schema.json
+name: A rolling restart
+about: >-
+  No timeout has to expire, because each broker announces its stop. The partition always has a leader and two in-sync
+  replicas.
+step:
+  idea: >-
+    In a controlled shutdown, the controller moves the leaderships away before the broker stops. A rolling restart does
+    this with one broker at a time, and waits until that broker is back in the ISR. Here the shop writes one record
+    every 2 s.
+  interview: >-
+    I upgrade with a rolling restart: one broker at a time, with a controlled shutdown, and I wait until no partition is
+    under-replicated. Only afterwards do I enable the new features with metadata.version, because that step usually
+    cannot be undone.
+  try: with all brokers at the same time
+  tried: >-
+    The partition has no leader for several seconds, and the records wait.
+ask:
+  - question: >-
+      All three brokers are restarted in this way. What is the longest time that a record waits for its acknowledgement?
+    until: now
+    variant: original
+    answers:
+      - about a second or less: latency(shop, max) < 2s
+      - about 10 s: latency(shop, max) between 5s and 15s
+variants:
+  original:
+    timeline.now: { one_by_one: true, next.when: under_replicated() == 0 }
+  changed:
+    timeline.now.one_by_one: false
+expect:
+  - original:
+      - latency(shop, max) < 2s
+      - acked(shop) == 20
+      - lost(shop) == 0
+      - isr_expands(orders-0) == 3
+      - count(isr(orders-0)) >= 2 always
+  - changed:
+      - latency(shop, max) > 3s
+show:
+  - longest wait for an acknowledgement: latency(shop, max)
+settle: 0s
+duration: 60s
+topics: { orders: { assignment: [[1, 2, 3]], config: { min.insync.replicas: 2 } } }
+producers: { shop: { topic: orders, rate: 0.5/s, count: 20 } }
+timeline:
+  - { id: now, at: 5s, restart: all brokers, down: 5s }

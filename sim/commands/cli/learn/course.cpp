@@ -1,0 +1,42 @@
+#include "sim/commands/cli/learn/course.hpp"
+
+#include <algorithm>
+#include <sstream>
+
+#include "sim/commands/cli/installed_files.hpp"
+#include "sim/common/util/files.hpp"
+#include "sim/scenario/literals/number_parser.hpp"
+
+namespace kafkasim::sim {
+namespace {
+
+std::vector<std::string> items_after(const std::string& line, std::size_t end, char separator) {
+  std::istringstream rest{line.substr(std::min(end, line.size() - 1) + 1)};
+  std::vector<std::string> items;
+  for (std::string item; std::getline(rest, item, separator);)
+    if (!trimmed(item).empty()) items.emplace_back(trimmed(item));
+  return items;
+}
+
+}  // namespace
+
+std::string Course::Step::file() const { return (shipped("scenarios") / "course" / (name + ".yaml")).string(); }
+
+Course shipped_course() {
+  Course course;
+  std::istringstream lines{read_file(shipped("scenarios") / "course.txt")};
+  std::size_t in_chapter = 0;
+  for (std::string line; std::getline(lines, line);) {
+    if (line.starts_with('[')) {
+      course.chapters.push_back({line.substr(1, line.find(']') - 1), items_after(line, line.find(']'), ' ')});
+      in_chapter = 0;
+    } else if (!line.empty() && !course.chapters.empty()) {
+      course.steps.push_back({line.substr(0, line.find(':')),
+                              std::to_string(course.chapters.size()) + "." + std::to_string(++in_chapter),
+                              course.chapters.size() - 1, items_after(line, line.find(':'), ',')});
+    }
+  }
+  return course;
+}
+
+}  // namespace kafkasim::sim

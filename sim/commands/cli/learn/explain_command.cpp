@@ -1,0 +1,87 @@
+// `kafkasim explain`: the meaning of a word, and where to see it.
+#include "sim/commands/cli/learn/explain_command.hpp"
+
+#include <algorithm>
+#include <ostream>
+
+#include "sim/commands/cli/command_line.hpp"
+#include "sim/commands/cli/learn/course.hpp"
+#include "sim/commands/cli/lessons.hpp"
+#include "sim/commands/search/words.hpp"
+#include "sim/common/text/number_format.hpp"
+#include "sim/common/util/output_error.hpp"
+#include "sim/present/terminal/drill_text.hpp"
+#include "sim/scenario/literals/hints.hpp"
+
+namespace kafkasim::sim {
+
+void print_definition(const Definition& definition, const Terminal& terminal) {
+  const DrillText text{terminal.out_colours, static_cast<std::size_t>(terminal.columns)};
+  terminal.out << text.paragraph(definition.heading + " (" + definition.kind + ")", 0, Colour::bold);
+  for (const std::string& paragraph : definition.paragraphs) terminal.out << text.paragraph(paragraph, 2);
+  if (definition.kind == "term")
+    for (const Course::Step& step : shipped_course().steps)
+      for (const std::string& term : step.terms)
+        if (split_words(term) == split_words(definition.names.front()))
+          terminal.out << text.paragraph("In the course: kafkasim learn " + step.number, 2);
+  terminal.out << "\n";
+}
+
+std::vector<Lesson> lessons_on(const Definition& definition) {
+  constexpr std::ptrdiff_t kBestHits = 5;
+  const auto stems = [](std::string_view text) {
+    std::string result = " ";
+    for (const std::string& word : split_words(text)) result += word_stem(word) + " ";
+    return result;
+  };
+  const std::vector<Lesson> lessons = shipped_lessons();
+  std::vector<Lesson> hits = search_lessons(lessons, definition.names);
+  // A basic lesson that asks about a term introduces it, even if other lessons mention the term more often.
+  std::vector<Lesson> candidates;
+  for (const Lesson& lesson : lessons)
+    if (definition.kind == "term" && lesson.level == Level::basic &&
+        stems(lesson.question()).find(stems(definition.names.front())) != std::string::npos)
+      candidates.push_back(lesson);
+  candidates.insert(candidates.end(), hits.begin(), hits.begin() + std::min(kBestHits, std::ssize(hits)));
+  const auto first = std::min_element(candidates.begin(), candidates.end(),
+                                      [](const Lesson& a, const Lesson& b) { return a.level < b.level; });
+  if (first == candidates.end()) return hits;
+  std::erase_if(hits, [&](const Lesson& hit) { return hit.path() == first->path(); });
+  hits.insert(hits.begin(), *first);
+  return hits;
+}
+
+int explain_command(const std::vector<std::string>& words, const Terminal& terminal) {
+  constexpr std::size_t kMaxDefinitions = 4, kMaxOthers = 12, kMaxLessons = 3;
+  std::string word;
+  for (const std::string& part : words) word += (word.empty() ? "" : " ") + part;
+  if (const std::string term = asked_term(word); !term.empty()) word = term;
+  word = word.substr(0, word.find('='));
+  if (word.starts_with("org.apache.kafka.")) word.erase(0, word.rfind('.') + 1);
+  const std::vector<Definition> found = find_definitions(all_definitions(), word, true);
+  if (found.empty())
+    throw OutputError{"there is no term, setting, error, key or metric like " + in_quotes(word) +
+                      "; kafkasim list WORD searches the lessons"};
+  // Each kind gets a place before any kind gets a second one.
+  std::vector<const Definition*> shown;
+  std::vector<std::string> others;
+  for (const Definition& definition : found) {
+    const bool repeats = found.size() > kMaxDefinitions &&
+                         std::any_of(shown.begin(), shown.end(),
+                                     [&](const Definition* other) { return other->kind == definition.kind; });
+    if (!repeats && shown.size() < kMaxDefinitions)
+      shown.push_back(&definition);
+    else if (others.size() < kMaxOthers && std::count(others.begin(), others.end(), definition.heading) == 0)
+      others.push_back(definition.heading);
+  }
+  for (const Definition* definition : shown) print_definition(*definition, terminal);
+  const DrillText text{terminal.out_colours, static_cast<std::size_t>(terminal.columns)};
+  if (!others.empty()) terminal.out << text.paragraph("Also: " + joined(others), 0) << "\n";
+  const std::vector<Lesson> lessons = lessons_on(found.front());
+  if (!lessons.empty()) terminal.out << "Related lessons (kafkasim run NAME):\n";
+  for (std::size_t i = 0; i < std::min(lessons.size(), kMaxLessons); ++i)
+    terminal.out << text.paragraph(lessons[i].file.name, 2, Colour::cyan) << text.paragraph(lessons[i].question(), 6);
+  return exit_code::holds;
+}
+
+}  // namespace kafkasim::sim

@@ -1,0 +1,38 @@
+#include "sim/present/terminal/anki_cards.hpp"
+
+#include <algorithm>
+
+#include "sim/common/text/number_format.hpp"
+
+namespace kafkasim::sim {
+namespace {
+
+// Escapes HTML, the field syntax, and the characters with which Anki starts sounds, formulas and cloze deletions. The
+// element around the text keeps a spreadsheet from reading a formula, and Anki from reading a comment.
+std::string anki_paragraph(std::string text) {
+  std::replace_if(text.begin(), text.end(), [](char c) { return c == '\n' || c == '\t'; }, ' ');
+  std::string html = "<div>";
+  for (const char c : printable_line(text))
+    html += std::string_view{"&<>\"[{\\"}.find(c) == std::string_view::npos ? std::string{c}
+                                                                            : "&#" + std::to_string(c) + ";";
+  return html + "</div>";
+}
+
+}  // namespace
+
+std::string anki_cards(const DrillQuestion& question, const std::string& tag) {
+  std::string tags = "\tkafkasim ";
+  for (const char c : tag) tags += (c >= 'a' && c <= 'z') || (c >= 'A' && c <= 'Z') || (c >= '0' && c <= '9') ? c : '-';
+  const AskedResult& asked = question.asked();
+  const std::vector<std::size_t> right = question.right();
+  if (right.size() != 1) return "";
+  const std::string front = anki_paragraph(asked.question), answer = anki_paragraph(asked.answers[right.front()].text);
+  std::string cards = front + "<ol>";
+  for (const AnswerResult& choice : asked.answers) cards += "<li>" + anki_paragraph(choice.text) + "</li>";
+  cards += "</ol>\t<b>" + answer + "</b>" + anki_paragraph(asked.overlooked) + tags + "\n";
+  if (asked.next.empty() || asked.next_answer.empty()) return cards;
+  return cards + front + "<i>" + answer + "</i><b>" + anki_paragraph(asked.next) + "</b>\t" +
+         anki_paragraph(asked.next_answer) + tags + "\n";
+}
+
+}  // namespace kafkasim::sim

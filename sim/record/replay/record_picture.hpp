@@ -1,0 +1,98 @@
+// Pictures of a run with few records: each record in each replica, and how far each consumer group has read.
+#pragma once
+
+#include <cstdint>
+#include <map>
+#include <string>
+#include <vector>
+
+#include "sim/run/world/observer.hpp"
+
+namespace kafkasim::sim {
+
+class JsonWriter;
+class View;
+
+struct RecordBox {
+  std::int64_t offset = -1;  // -1 outside a log
+  std::string id;            // equal for all copies of a record
+  std::string key, value;    // `key` is empty for a record without one
+  std::string mark;          // "", "duplicate", "open", "aborted", or "marker" with the value "commit" or "abort"
+  friend bool operator==(const RecordBox&, const RecordBox&) = default;
+};
+
+struct PartitionPicture {
+  struct Replica {
+    std::int32_t broker = 0;
+    std::string state;  // "", "down" or "paused"
+    std::vector<RecordBox> records;
+    friend bool operator==(const Replica&, const Replica&) = default;
+  };
+  struct Received {
+    RecordBox record;
+    std::int64_t count = 0;
+    bool processed = false;
+    friend bool operator==(const Received&, const Received&) = default;
+  };
+  struct Group {
+    std::string name, member;  // `member` owns the partition, and is empty if none does
+    std::int64_t position = -1, committed = -1;
+    std::vector<Received> received;
+    friend bool operator==(const Group&, const Group&) = default;
+  };
+  struct Outside {
+    std::string producer;
+    std::string state;  // "sending", "failed", or "missing": acknowledged, and not in the leader's log
+    RecordBox record;
+    friend bool operator==(const Outside&, const Outside&) = default;
+  };
+  std::string name;
+  std::int32_t leader = -1;  // as the controller has it
+  std::vector<std::int32_t> isr;
+  std::int64_t high_watermark = -1;  // -1 without a running leader
+  std::vector<Replica> replicas;
+  std::vector<Group> groups;
+  std::vector<Outside> outside;
+  friend bool operator==(const PartitionPicture&, const PartitionPicture&) = default;
+};
+
+struct RecordPicture {
+  Instant at{};
+  std::vector<PartitionPicture> partitions;
+};
+
+/// Takes a picture after each event that changes it. It stops, and keeps none, when the run turns out too large.
+class RecordPictures : public EventObserver {
+ public:
+  /// The history keeps every record of a partition with fewer than 64 offsets, so a picture can name them all.
+  static constexpr std::int64_t kMaxRecords = 60, kMaxPartitions = 12;
+
+  bool watches(std::size_t note_kind) const override { return note_kind == kNoteKind<BatchClosed>; }
+  void executing(const World& world, std::uint64_t number, const Event& event) override;
+  void noted(const World& world, HostIndex who, const Note& note) override;
+  void poll_returned(const World& world, HostIndex who, const PollReturned& returned) override;
+
+  /// Adds the picture at the time of the view, and returns all pictures. There are none if no record was written.
+  const std::vector<RecordPicture>& finish(const View& view);
+  bool has_given_up() const { return too_large_; }
+
+ private:
+  void capture(const View& view);
+  void give_up();
+  PartitionPicture partition(const View& view, TopicPartition tp);
+  void add_groups(const View& view, TopicPartition tp, PartitionPicture& picture) const;
+  void add_outside(const View& view, TopicPartition tp, PartitionPicture& picture);
+
+  bool too_large_ = false, has_records_ = false;
+  std::int64_t captures_ = 0;
+  Instant last_event_ = kStart;
+  std::vector<std::pair<PayloadId, std::uint16_t>> batches_;  // with the generation of the producer's process
+  std::map<std::string, std::int64_t> last_offsets_;          // in a leader's log, by record
+  std::map<std::pair<std::string, TopicPartition>, std::vector<PartitionPicture::Received>> received_;  // by group
+  std::vector<RecordPicture> pictures_;
+};
+
+/// Writes the value of the key `pictures` of page.json.
+void write_pictures(JsonWriter& json, const std::vector<RecordPicture>& pictures);
+
+}  // namespace kafkasim::sim

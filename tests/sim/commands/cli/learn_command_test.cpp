@@ -1,0 +1,184 @@
+// `learn`, `explain`, the pictures of records, and the progress that `learn` and `drill` share.
+#include <cstdlib>
+#include <filesystem>
+#include <sstream>
+
+#include "sim/commands/cli/learn/definitions.hpp"
+#include "sim/commands/runner/recorded_run.hpp"
+#include "sim/common/text/number_format.hpp"
+#include "sim/common/util/files.hpp"
+#include "sim/present/terminal/record_boxes.hpp"
+#include "tests/support/catch.hpp"
+#include "tests/support/run.hpp"
+#include "tests/support/run_cli.hpp"
+#include "tests/support/scratch.hpp"
+
+namespace kafkasim::sim::learn_test {
+namespace {
+
+// A student on a terminal, with an empty state directory. The input must end with q.
+struct Student {
+  testing::Scratch folder;
+  std::string file = folder.path("kafkasim/progress.json");
+
+  Student() { setenv("XDG_STATE_HOME", folder.path("").c_str(), 1); }
+  Student(const Student&) = delete;
+  Student& operator=(const Student&) = delete;
+  ~Student() { unsetenv("XDG_STATE_HOME"); }
+
+  template <class Options>
+  static testing::CliResult types(int (*command)(const Options&, const Terminal&), const Options& options,
+                                  const std::string& input) {
+    std::ostringstream out, err;
+    std::istringstream in{input};
+    const int code =
+        command(options, {.out = out, .err = err, .in = &in, .in_is_terminal = true, .out_is_terminal = true});
+    return {code, out.str(), err.str()};
+  }
+};
+
+std::vector<RecordPicture> pictures_of(const std::shared_ptr<const Scenario>& scenario) {
+  std::vector<RecordPicture> pictures;
+  RunWatch watch;
+  watch.pictures = &pictures;
+  run_recorded(scenario, watch);
+  return pictures;
+}
+
+}  // namespace
+
+TEST_CASE("the course continues where the student stopped", "[cli][learn]") {
+  const Student student;
+  CHECK(Student::types(learn_command, {}, "3\nt\n\nq\n").out.starts_with("1.1 "));
+  CHECK(read_json(student.file)["done"].strings() == std::vector<std::string>{"what-kafka-is"});
+  CHECK(testing::run_cli({"learn"}).out.starts_with("1.2 "));
+  CHECK(testing::run_cli({"learn", "14"}).code == 2);
+  CHECK(testing::run_cli({"learn", "--reset"}).code == 0);
+  CHECK(testing::run_cli({"learn"}).out.starts_with("1.1 "));
+  CHECK_FALSE(std::filesystem::exists(student.file));
+}
+
+TEST_CASE("a damaged, newer or protected file of progress gives a warning and stays", "[cli][learn]") {
+  const Student student;
+  std::filesystem::create_directory(student.folder.path("kafkasim"));
+  const std::string valid = R"({"format": 1, "step": "", "done": [], "missed": []})";
+  for (const std::string& content :
+       {std::string{"{"}, std::string{R"({"format": 2})"}, std::string{R"({"format": 1, "done": 3})"}, valid}) {
+    write_file(student.file, content);
+    if (content == valid) std::filesystem::permissions(student.file, std::filesystem::perms::owner_read);
+    const testing::CliResult result = Student::types(learn_command, {}, "1\nq\n");
+    CHECK(result.code == 0);
+    CHECK(std::count(result.err.begin(), result.err.end(), '\n') == 1);
+    CHECK(read_file(student.file) == content);
+  }
+}
+
+TEST_CASE("a missed question comes first until it is answered correctly", "[cli][learn]") {
+  const Student student;
+  DrillOptions options;
+  options.words = {"where-a-consumer-goes-on"};
+  options.limit = 1;
+  Student::types(drill_command, options, "1\nq\n");
+  CHECK(read_json(student.file)["missed"].strings() == std::vector<std::string>{"where-a-consumer-goes-on#1"});
+  options.words = {"basics"};
+  CHECK(Student::types(drill_command, options, "2\nq\n").code == 0);
+  CHECK(read_json(student.file)["missed"].strings().empty());
+}
+
+TEST_CASE("an interview has ten chapters, and a seed fixes its order", "[cli][learn]") {
+  const auto listed = [](const char* seed) {
+    return testing::run_cli({"drill", "--interview", "--list", "--seed", seed}).out;
+  };
+  CHECK(listed("1") == listed("1"));
+  CHECK(listed("1") != listed("2"));
+  CHECK(listed("1").find("\n 10  ") != std::string::npos);
+  CHECK(testing::run_cli({"drill", "--interview", "--limit", "1", "--seed", "1"}, "\n").out.find("kafkasim learn ") !=
+        std::string::npos);
+}
+
+TEST_CASE("a user's text stays text in a card for Anki", "[cli][learn]") {
+  const testing::Scratch folder;
+  const std::string scenario = folder.write(R"(
+name: cards
+duration: 1s
+topics: { t: {} }
+ask:
+  - question: "=1 <script>\t[sound:a] {{c1::b}}\n\"x\""
+    answers: [one: elections() == 0, two: elections() == 1]
+    next: why
+    next.answer: "<b>"
+)");
+  REQUIRE(testing::run_cli({"drill", scenario, "--anki", folder.path("cards.txt")}).code == 0);
+  const std::string file = read_file(folder.path("cards.txt")), cards = file.substr(file.find("\n<") + 1);
+  CHECK(std::count(cards.begin(), cards.end(), '\n') == 2);
+  CHECK(std::count(cards.begin(), cards.end(), '\t') == 4);
+  CHECK(cards.find_first_of("[{\"") == std::string::npos);
+  CHECK(cards.find("<script") == std::string::npos);
+}
+
+TEST_CASE("explain finds plurals, abbreviations and near misses", "[cli][learn]") {
+  const std::vector<Definition> definitions = all_definitions();
+  for (const auto& [word, heading] : std::vector<std::pair<std::string, std::string>>{
+           {"offsets", "Offset"},
+           {"isr", "In-sync replicas (ISR)"},
+           {"HWM", "High watermark"},
+           {"DLQ", "Dead letter topic"},
+           {"rebalnce", "Rebalance"},
+           {"lingerms", "linger.ms"},
+           {"NotEnoughReplicasException", "NOT_ENOUGH_REPLICAS"},
+           {"CommitFailedException", "CommitFailedException"},
+           {"thaw", "thaw"},
+           {"preload", "topics.NAME.preload"},
+           {"unclean_elections", "unclean_elections([PARTITION])"},
+           {asked_term("What is an in-sync replica?"), "In-sync replicas (ISR)"},
+           {asked_term("what is Kafka"), "Kafka"},
+           {asked_term("what does lag mean in Kafka"), "Consumer lag"},
+           {"xyzzy", ""}}) {
+    const std::vector<Definition> found = find_definitions(definitions, word, true);
+    INFO(word);
+    CHECK((found.empty() ? "" : found.front().heading) == heading);
+  }
+  const std::string listed = testing::run_cli({"list", "what is an offset"}).out;
+  CHECK(listed.starts_with("Offset "));
+  CHECK(listed.find("\n\n  who-does-what\n") == listed.find("\n\n"));
+}
+
+TEST_CASE("the last picture of each step agrees with the metrics of its run", "[learn]") {
+  for (const std::string& file : testing::shipped_scenarios())
+    for (const auto& scenario : file.starts_with("course/") ? testing::load(file) : decltype(testing::load(file)){}) {
+      INFO(file << " " << scenario->variant);
+      const std::vector<RecordPicture> pictures = pictures_of(scenario);
+      REQUIRE_FALSE(pictures.empty());
+      std::int64_t missing = 0, duplicates = 0;
+      std::map<std::string, std::int64_t> received;
+      for (const PartitionPicture& partition : pictures.back().partitions) {
+        for (const auto& outside : partition.outside) missing += outside.state == "missing" ? 1 : 0;
+        for (const auto& replica : partition.replicas)
+          for (const RecordBox& box : replica.records)
+            duplicates += replica.broker == partition.leader && box.mark == "duplicate" ? 1 : 0;
+        for (const auto& group : partition.groups)
+          for (const auto& record : group.received) received[group.name] += record.count;
+      }
+      const Result result = *run_recorded(scenario, {});
+      if (pictures.back().partitions.front().leader >= 0) CHECK(missing == result.total.lost);
+      CHECK(duplicates == result.total.duplicated);
+      for (const auto& [group, figures] : result.delivery) CHECK(received[group] == figures.delivered);
+    }
+}
+
+TEST_CASE("a long log shows its end, and a larger run has no pictures", "[learn]") {
+  const auto with_records = [](const std::string& count) {
+    return pictures_of(
+        testing::load_text(
+            "name: a\ntopics: { t: {} }\nproducers: { p: { topic: t } }\ntimeline: [{ send: p, records: " + count +
+            " }]")
+            .front());
+  };
+  const std::string text = record_boxes(with_records("60").back(), 80);
+  CHECK(text.find("[#59]") != std::string::npos);
+  std::istringstream lines{text};
+  for (std::string line; std::getline(lines, line);) CHECK(width(line) <= 80);
+  CHECK(with_records("61").empty());
+}
+
+}  // namespace kafkasim::sim::learn_test
