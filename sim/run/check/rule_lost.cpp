@@ -99,6 +99,12 @@ class RecordClasses {
     history_.payloads.each([&](PayloadId, const Payload& payload) {
       for (const RecordRun& run : payload.runs) repeats += seen.insert(run.first, run.first + run.count);
     });
+    // A repeat can also be in no batch yet, because it waits for metadata or memory.
+    for (const UnsentRecords& unsent : history_.unsent)
+      if (unsent.error == ErrorCode::NONE) repeats += seen.insert(unsent.first, unsent.first + unsent.count);
+    if (const core::Producer* producer = host_.producer())
+      producer->each_unsent(
+          [&](TopicPartition, const RecordRun& run) { repeats += seen.insert(run.first, run.first + run.count); });
     return repeats;
   }
 
