@@ -1,6 +1,7 @@
 // Calls that the timeline makes on clients: send, resend, flush, poll, commit, seek.
 #include "tests/sim/run/expect/ask.hpp"
 #include "tests/support/catch.hpp"
+#include "tests/support/run.hpp"
 
 namespace kafkasim::sim::client_calls_test {
 namespace {
@@ -25,6 +26,19 @@ const std::string kReader =
     "consumers: { g: { topics: [t], process: manual, commit: none, config: { auto.offset.reset: earliest } } }\n";
 
 }  // namespace
+
+TEST_CASE("a run can end while the resend of a stored record waits for metadata", "[producer]") {
+  const auto scenario = testing::load_text(R"(
+name: resend
+duration: 12s
+settle: 1min
+topics: { orders: { partitions: 2 } }
+producers: { checkout: { topic: orders, rate: 20/s } }
+timeline: [{ at: 5820ms, resend: checkout, records: [0, 1], partition: 4 }]
+expect: [lost() == 0, failed() == 1]
+)");
+  CHECK(testing::run_and_judge(scenario.front()) == "");
+}
 
 TEST_CASE("each list of `batches` is one batch, of exactly the bytes of its records (R1.1)", "[calls]") {
   // 61 bytes of header; time differences of 64 ms and 8192 ms take 2 and 3 bytes; one of -100 ms takes 2.
