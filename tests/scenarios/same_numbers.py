@@ -189,6 +189,9 @@ def compare_outages(run):
     for cause in run.page["causes"]:
         amounts = [one["amount"] for one in run.result["findings"] if one["text"] == cause["headline"]]
         if cause["harm"] == "outage" and amounts:
+            # result.json omits a minor outage with the same text, but it has the longest one of each partition.
+            amounts += [partition["unavailable_s"] for name, partition in run.result["partitions"].items()
+                        if f" {name} " in cause["headline"]]
             run.check("outage", "report", any(abs(one - cause["amount"]) <= PAGE_TIME for one in amounts), cause)
 
 
