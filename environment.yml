@@ -33,3 +33,4 @@ dependencies:
   - pytest
   - kafka-python
   - kafkacat
+  - python-confluent-kafka

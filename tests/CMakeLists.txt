@@ -136,6 +136,7 @@ add_test(NAME file_names COMMAND ${KAFKASIM_PYTHON} ${here}/files/names ${progra
 add_test(NAME setup COMMAND ${here}/packages/setup_check)
 set(pytest ${KAFKASIM_PYTHON} -B -m pytest -q -p no:cacheprovider)
 add_test(NAME real_clients COMMAND ${pytest} ${here}/serve/test_clients.py)
+add_test(NAME application_bugs COMMAND ${pytest} ${here}/serve/test_bugs.py)
 add_test(NAME pytest_example COMMAND ${pytest} ${PROJECT_SOURCE_DIR}/docs/examples)
 
 kafkasim_program_objects(objects)
@@ -160,7 +161,7 @@ add_test(NAME sweep_on_slurm COMMAND ${KAFKASIM_PYTHON} -B ${here}/cluster/on_sl
 add_test(NAME studies COMMAND ${KAFKASIM_PYTHON} ${here}/docs/studies.py ${program})
 add_test(NAME registry_clients COMMAND ${pytest} ${here}/serve/test_registries.py)
 set_tests_properties(registry_clients PROPERTIES LABELS long TIMEOUT 3600)
-set_tests_properties(real_clients pytest_example registry_clients PROPERTIES
+set_tests_properties(real_clients application_bugs pytest_example registry_clients PROPERTIES
                      ENVIRONMENT_MODIFICATION "PATH=path_list_prepend:$<TARGET_FILE_DIR:kafkasim>")
 set_tests_properties(sweep_over_ssh sweep_on_slurm PROPERTIES LABELS long SKIP_RETURN_CODE 77)
 set_tests_properties(page_sources lesson_commands answers many_seeds chaos_commands_long mutants install_from_git studies

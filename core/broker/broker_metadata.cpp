@@ -51,7 +51,7 @@ bool Broker::takes(const IncrementalAlterConfigsRequest& request) const {
   if (!request.broker) return true;
   if (request.invalid_config || (request.broker->known() && *request.broker != id_)) return false;
   MetadataImage next = image();
-  next.replay(BrokerSettingsRecord{*request.broker, request.set_on_brokers});
+  next.replay(BrokerSettingsRecord{*request.broker, request.set_on_brokers, request.deleted});
   return may_resize(replicas_.config(), next.settings_of(id_, file_));
 }
 

@@ -89,9 +89,10 @@ ErrorCode alter_topic(const MetadataImage& image, const IncrementalAlterConfigsR
 ErrorCode alter_brokers(const MetadataImage& image, const IncrementalAlterConfigsRequest& request, bool elr_enabled,
                         Write& write) {
   const bool minimum = (request.set_on_brokers.own & dynamic_bit("min.insync.replicas")) != 0;
-  if (minimum && elr_enabled && request.broker->known()) return ErrorCode::INVALID_CONFIG;
+  const bool deleted = (request.deleted & dynamic_bit("min.insync.replicas")) != 0;
+  if (minimum && elr_enabled && (request.broker->known() || deleted)) return ErrorCode::INVALID_CONFIG;
   if (request.broker->known() && image.broker(*request.broker) == nullptr) return ErrorCode::BROKER_ID_NOT_REGISTERED;
-  write.push_back({BrokerSettingsRecord{*request.broker, request.set_on_brokers}});
+  write.push_back({BrokerSettingsRecord{*request.broker, request.set_on_brokers, request.deleted}});
   if (minimum && elr_enabled) clear_elr(image, TopicId{}, write);
   return ErrorCode::NONE;
 }

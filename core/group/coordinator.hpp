@@ -122,6 +122,8 @@ class GroupCoordinator {
   std::optional<MemberDescription> describe(GroupId id, const MemberId& member) const;
   /// The member of a consumer group that has `partition` assigned or pending revocation. Null if there is none.
   const MemberId* owner(GroupId id, TopicPartition partition) const;
+  /// Whether a member of the group subscribes to the topic.
+  bool subscribes(GroupId id, TopicId topic) const;
   /// Null unless this broker knows the group as a classic group.
   const ClassicGroup* group(GroupId id) const;
   /// Null unless this broker knows the group as a consumer group.
@@ -151,6 +153,7 @@ class GroupCoordinator {
   void sweep(GroupShard& shard, std::int32_t partition, Turn& turn);
   void sweep_consumer_groups(GroupShard& shard, std::int32_t partition, Turn& turn);
   void arm(Turn& turn);
+  void delete_offsets(const Route& to, RequestToken from, const DeleteGroupsRequest& request, Turn& turn);
 
   // coordinator_consumer.cpp
   ConsumerOperation begin(GroupId group, const Turn& turn);

@@ -198,9 +198,37 @@ void GroupCoordinator::on_txn_offset_commit(RequestToken from, const TxnOffsetCo
   arm(turn);
 }
 
+bool GroupCoordinator::subscribes(GroupId id, TopicId topic) const {
+  if (const ConsumerGroup* consumers = consumer_group(id)) return consumers->subscribes(topic);
+  if (const ClassicGroup* classic = group(id))
+    for (const auto& [name, member] : classic->members())
+      if (std::count(member.subscription.begin(), member.subscription.end(), topic) > 0) return true;
+  return false;
+}
+
+void GroupCoordinator::delete_offsets(const Route& to, RequestToken from, const DeleteGroupsRequest& request,
+                                      Turn& turn) {
+  DeferredReply reply{.to = from, .api = DeferredReply::Api::delete_group, .error = ErrorCode::NONE};
+  const ClassicGroup* classic = group(request.group);
+  if (!summary(request.group))
+    reply.error = ErrorCode::GROUP_ID_NOT_FOUND;
+  else if (classic != nullptr && classic->state() != GroupState::empty && classic->protocol_type() != "consumer")
+    reply.error = ErrorCode::NON_EMPTY_GROUP;
+  GroupRecords tombstones;
+  for (const TopicPartition tp : to.shard->offsets.partitions(request.group))
+    if (reply.error == ErrorCode::NONE && std::count(request.only.begin(), request.only.end(), tp) > 0 &&
+        !subscribes(request.group, tp.topic))
+      tombstones.push_back({OffsetTombstone{request.group, tp}});
+  const bool writes = !tombstones.empty();
+  if (writes) write(*to.shard, to.partition, WriteInFlight::Kind::sweep, {}, std::move(tombstones), turn.now);
+  answer(*to.shard, std::move(reply), writes, turn);
+  arm(turn);
+}
+
 void GroupCoordinator::on_delete_group(RequestToken from, const DeleteGroupsRequest& request, Turn& turn) {
   const Route to = route(request.group);
   if (to.shard == nullptr) return turn.out.reply(from, DeleteGroupsResponse{to.error});
+  if (!request.only.empty()) return delete_offsets(to, from, request, turn);
   DeferredReply reply{.to = from, .api = DeferredReply::Api::delete_group, .error = ErrorCode::NONE};
   const std::optional<GroupSummary> found = summary(request.group);
   if (!found)

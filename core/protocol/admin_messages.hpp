@@ -119,7 +119,7 @@ struct IncrementalAlterConfigsRequest {
   bool invalid_config = false;       // it names a setting, or a value, that no topic may have, or no running broker
   std::optional<BrokerId> broker{};  // instead of a topic; unknown: all of them
   DynamicSettings set_on_brokers{};
-  std::uint32_t deleted = 0;  // of `set`: it has their defaults, and the topic no longer overrides them
+  std::uint32_t deleted = 0;  // of `set` or `set_on_brokers`, which has their defaults: they are no longer set
   friend bool operator==(const IncrementalAlterConfigsRequest&, const IncrementalAlterConfigsRequest&) = default;
   FIELDS(topic, set, invalid_config, broker, set_on_brokers, deleted)
 };
@@ -165,8 +165,10 @@ struct DeleteRecordsResponse {
 /// To the coordinator: the group and its offsets are forgotten.
 struct DeleteGroupsRequest {
   GroupId group;
+  /// If it is not empty, this is Kafka's OffsetDelete: the group stays, and so do the offsets of subscribed topics.
+  std::vector<TopicPartition> only{};
   friend bool operator==(const DeleteGroupsRequest&, const DeleteGroupsRequest&) = default;
-  FIELDS(group)
+  FIELDS(group, only)
 };
 
 struct DeleteGroupsResponse {

@@ -32,6 +32,7 @@ void MetadataImage::replay(const MetadataRecord& record) {
   } else if (const auto* changed = get_if<BrokerSettingsRecord>(&record)) {
     DynamicSettings& known = settings[changed->broker];
     known = merged(known, changed->set);
+    known.own &= ~changed->deleted;
     if (!changed->broker.known())
       for (auto& [id, config] : topics.edit()) config = with_cluster_defaults(config, changed->set);
   } else if (const auto* removed = get_if<RemoveTopicRecord>(&record)) {

@@ -91,8 +91,9 @@ struct ProducerIdsRecord {
 struct BrokerSettingsRecord {
   BrokerId broker;
   DynamicSettings set;
+  std::uint32_t deleted = 0;  // see IncrementalAlterConfigsRequest
   friend bool operator==(const BrokerSettingsRecord&, const BrokerSettingsRecord&) = default;
-  FIELDS(broker, set)
+  FIELDS(broker, set, deleted)
 };
 
 /// Deletes a topic with its partitions and settings.

@@ -15,11 +15,11 @@ endif()
 
 kafkasim_unit(hot_core HOT ${core_header} MODULES ${core})
 kafkasim_unit(hot_run HOT PCH world MODULES ${run})
-kafkasim_unit(hot_record HOT PCH world MODULES util text literals yaml ${record} causes runner whatif)
+kafkasim_unit(hot_record HOT PCH world MODULES util text literals yaml ${record} causes wire runner whatif)
 kafkasim_unit(run PCH world MODULES ${run} ${record} wire gateway server)
 kafkasim_unit(commands PCH world
   MODULES claims causes story terminal files page page_data plot runner whatif why search state explore shrink sweep
-    sweepplot cli web)
+    sweepplot apptest cli web)
 kafkasim_unit(core ${core_header} MODULES ${core})
 kafkasim_unit(scenario PCH world MODULES util text model literals schema yaml sections verbs reader expression import)
 

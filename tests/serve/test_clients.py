@@ -181,6 +181,77 @@ def test_the_prompt_reads_entries_from_a_terminal():
     assert "crash: broker 2" in done.stdout
 
 
+def test_the_one_line_verdict_names_a_loss_that_no_expectation_asks_for(tmp_path):
+    scenario = FAILOVER.replace("expect: [lost(shop) == 0]", "")
+    run = Served(tmp_path, scenario, f"{PYTHON} {shlex.quote(str(EXAMPLES))}/shop.py 1", "--quiet")
+    assert f"lost {run.records('shop')['lost']}" in run.stdout
+    assert run.records("shop")["lost"] > 0
+
+
+def test_a_client_with_sasl_gets_a_warning(tmp_path):
+    sasl = "-X security.protocol=SASL_PLAINTEXT -X sasl.mechanism=PLAIN -X sasl.username=u -X sasl.password=p"
+    assert "warning: SASL" in Served(tmp_path, PLAIN, f"kcat -b $B -L -m 1 {sasl} || true").stderr
+
+
+def peak_memory(folder, lines, batch):
+    """Of the served run and its replay, while kcat writes lines of 1 kB."""
+    scenario = folder / "short.yaml"
+    scenario.write_text("""name: short retention
+cluster: { config: { log.retention.check.interval.ms: 100, log.initial.task.delay.ms: 0 } }
+topics: { t: { config: { retention.bytes: 1000000, segment.bytes: 1048576 } } }""")
+    with subprocess.Popen(["kafkasim", "serve", scenario, "--json"], stdin=subprocess.DEVNULL, stdout=subprocess.PIPE,
+                          stderr=subprocess.PIPE, text=True) as process:
+        servers = process.stderr.readline().split()[-1]
+        write = f"kcat -b {servers} -P -t t -X enable.idempotence=true -X batch.num.messages={batch}"
+        subprocess.run(["sh", "-c", f"seq -f %01000g {lines} | {write}"], check=True)
+        process.terminate()
+        records = json.loads(process.stdout.read())["records"]["app"]
+        assert (records["acked"], records["lost"]) == (lines, 0)
+        return os.wait4(process.pid, 0)[2].ru_maxrss
+
+
+@pytest.mark.parametrize(("lines", "batch"), [(10_000, 500), (6_000, 1)][: 2 if "KAFKASIM_LONG" in os.environ else 1])
+def test_ten_times_the_data_takes_at_most_twice_the_memory(tmp_path, lines, batch):
+    assert peak_memory(tmp_path, 10 * lines, batch) <= 2 * peak_memory(tmp_path, lines, batch)
+
+
+# It runs in a network namespace of its own, and makes a second one for the client.
+TWO_MACHINES = """
+ip link set lo up
+unshare --net sleep 60 & client=$!
+trap 'kill $client' EXIT
+until test "$(readlink /proc/$client/ns/net)" != "$(readlink /proc/$$/ns/net)"; do sleep 0.01; done
+ip link add near type veth peer name far netns $client
+ip address add 192.0.2.1/24 dev near; ip link set near up
+export THERE="nsenter --target $client --net"
+$THERE sh -c 'ip address add 192.0.2.2/24 dev far; ip link set far up; ip link set lo up'
+kafkasim serve --port 9092 -- sh -c '! $THERE kcat -b 192.0.2.1:9092 -L -m 1'
+kafkasim serve --port 9092 --listen 0.0.0.0 --advertise 192.0.2.1 --out result 2> warning -- sh -ec '
+  echo hello | $THERE kcat -b $KAFKA_BOOTSTRAP_SERVERS -P -t news
+  $THERE kcat -b $KAFKA_BOOTSTRAP_SERVERS -C -t news -e -q > read
+  ss --listening --tcp --numeric --no-header > ports'
+"""
+
+
+def test_an_application_on_another_machine_connects_only_with_listen(tmp_path):
+    unshare = ["unshare", "--net", *([] if os.geteuid() == 0 else ["--map-root-user"])]
+    if subprocess.run(["sh", "-c", f"{' '.join(unshare)} ip link add name near type veth"], capture_output=True).returncode != 0:
+        pytest.skip("this user cannot make network namespaces")
+    environment = {**os.environ, "XDG_RUNTIME_DIR": "/tmp" if os.geteuid() == 0 else str(tmp_path)}
+    subprocess.run([*unshare, "sh", "-ec", TWO_MACHINES], cwd=tmp_path, env=environment, check=True, timeout=60)
+    assert (tmp_path / "read").read_text() == "hello\n"
+    assert "no authentication" in (tmp_path / "warning").read_text()
+    assert len((tmp_path / "ports").read_text().splitlines()) == 3  # `tell` has no port
+    assert kafkasim("run", tmp_path / "result").stderr == ""
+
+
+def test_brokers_advertise_the_ports_of_a_mapping():
+    done = kafkasim("serve", "--port", 0, "--advertise", "[::1]:100", "--quiet", "--", "printenv", "KAFKA_BOOTSTRAP_SERVERS")
+    assert done.stdout.splitlines()[0] == "[::1]:100,[::1]:101,[::1]:102"
+    for options in (["--listen", "0.0.0.0"], ["--listen", "x"], ["--advertise", "a b"], ["--advertise", "a:65535"]):
+        kafkasim("serve", "--port", 0, *options, "--", "true", status=2)
+
+
 # The files in journal-1/ must never be regenerated.
 def test_a_released_journal_replays():
     done = kafkasim("run", ROOT / "tests/released/journal-1", "--json", status=1)

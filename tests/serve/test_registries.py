@@ -1,9 +1,11 @@
-"""Clients from PyPI, Maven Central and the Go module proxy, and two of their own test suites. It is a long test.
+"""Clients from PyPI, Maven Central, npm and the Go module proxy, and two of their own test suites. It is a long test.
 
-The clients are installed below build/clients. A test is skipped if Java, Maven or Go is missing.
+The clients are installed below build/clients. A test is skipped if Java, Maven, npm or Go is missing.
+KAFKASIM_ATTEMPTS is how often each bug of the Java examples is looked for.
 """
 
 import functools
+import os
 import pathlib
 import re
 import shlex
@@ -12,7 +14,8 @@ import subprocess
 import sys
 
 import pytest
-from served import LEADER_CRASH, ROOT, Served
+from examples import BUGS, check_examples
+from served import EXAMPLES, LEADER_CRASH, ROOT, Served
 
 HERE = pathlib.Path(__file__).resolve().parent
 CLIENTS = ROOT / "build" / "clients"
@@ -23,6 +26,18 @@ FRANZ_GO_TESTS = (
     "DirectPartitionPurge|AddRemovePartitions|PauseIssue.*|Pooling|GroupSimple|HookPollStart|PollWaitStateNoUnderflow|"
     "LookbackMilli|ConsumeMaxDecompressBatchBytes|GroupETL|Client_Produce.*|TxnEtl)$"
 )
+# The answers that depend on the addresses and files of the recorded broker, or on features that are not served.
+OWN_ANSWERS = re.compile(r"broker (advertised.listeners|listeners|listener.security.protocol.map|log.dirs|controller.quorum.voters|"
+                         r"controller.listener.names|share.coordinator.state.topic.\S+) |supported|finalized")
+CONNECT_WORKER = """group.id=connect
+listeners=http://127.0.0.1:0
+plugin.discovery=service_load
+key.converter=org.apache.kafka.connect.json.JsonConverter
+value.converter=org.apache.kafka.connect.json.JsonConverter
+config.storage.topic=configs
+offset.storage.topic=offsets
+status.storage.topic=statuses
+"""
 PROTOCOLS = pytest.mark.parametrize("protocol", ["classic", "consumer"])
 
 
@@ -49,14 +64,21 @@ def python_folder():
 
 
 @functools.cache
-def java_tool():
+def java_folder():
     project = (
         "<project><modelVersion>4.0.0</modelVersion><groupId>x</groupId><artifactId>x</artifactId><version>1</version>"
         "<dependencies><dependency><groupId>org.apache.kafka</groupId><artifactId>kafka-tools</artifactId>"
-        f"<version>{KAFKA}</version></dependency></dependencies></project>"
+        f"<version>{KAFKA}</version></dependency><dependency><groupId>org.apache.kafka</groupId>"
+        f"<artifactId>connect-runtime</artifactId><version>{KAFKA}</version></dependency><dependency>"
+        "<groupId>org.slf4j</groupId><artifactId>slf4j-simple</artifactId><version>1.7.36</version></dependency>"
+        "</dependencies></project>"
     )
     command = f"echo '{project}' > pom.xml; mvn -q -B dependency:copy-dependencies -DoutputDirectory=libs"
-    return f"java -cp {shell(CLIENTS / 'java', command, 'java', 'mvn')}/'libs/*' org.apache.kafka.tools"
+    return shell(CLIENTS / "java", command, "java", "mvn")
+
+
+def java():
+    return f"java -XX:TieredStopAtLevel=1 -cp {java_folder()}/'libs/*'"
 
 
 @functools.cache
@@ -80,7 +102,7 @@ def test_confluent_kafka_survives_a_leader_crash(tmp_path, protocol):
 
 @PROTOCOLS
 def test_the_console_tools_survive_a_leader_crash(tmp_path, protocol):
-    tool = java_tool()
+    tool = f"{java()} org.apache.kafka.tools"
     command = f"""{tool}.TopicCommand --bootstrap-server $B --create --topic other --partitions 2
         seq 200 | {tool}.ConsoleProducer --bootstrap-server $B --topic orders --sync --timeout 0
         {tool}.consumer.ConsoleConsumer --bootstrap-server $B --topic orders --group billing --from-beginning \\
@@ -90,6 +112,46 @@ def test_the_console_tools_survive_a_leader_crash(tmp_path, protocol):
     Served(tmp_path, LEADER_CRASH, command).check_survived(200, tmp_path / "read")
     assert len(re.findall(r"Topic: other\s+Partition", (tmp_path / "topics").read_text())) == 2
     assert sum(map(int, re.findall(r"orders +\d +(\d+)", (tmp_path / "groups").read_text()))) == 200
+
+
+def test_the_admin_client_gets_the_answers_of_a_real_broker(tmp_path):
+    scenario = """name: the recorded broker
+cluster: { brokers: 1, config: { group.initial.rebalance.delay.ms: 0, num.io.threads: 4, num.network.threads: 2,
+  offsets.topic.replication.factor: 1, transaction.state.log.replication.factor: 1, transaction.state.log.min.isr: 1,
+  offsets.topic.num.partitions: 4, transaction.state.log.num.partitions: 4 } }"""
+    Served(tmp_path, scenario, f"{java()} {shlex.quote(str(HERE))}/AdminAnswers.java > answers")
+    real, served = (file.read_text().splitlines() for file in (HERE / "admin_answers.txt", tmp_path / "answers"))
+    assert [line for line in served if not OWN_ANSWERS.match(line)] == [line for line in real if not OWN_ANSWERS.match(line)]
+
+
+def test_the_bugs_of_java_applications(tmp_path):
+    java_folder()
+    libraries = [str(next(CLIENTS.glob(f"java/libs/{name}-[0-9]*"))) for name in ("kafka-clients", "slf4j-api")]
+    path = ":".join([str(tmp_path), *libraries])
+    subprocess.run(["javac", "-cp", path, "-d", tmp_path, EXAMPLES / "bugs" / "Bugs.java"], check=True)
+    attempts = int(os.environ.get("KAFKASIM_ATTEMPTS", "1"))
+    cases = [(name, "faulty", False) for name in BUGS] * attempts + [(name, "correct", True) for name in BUGS]
+    check_examples(tmp_path, ["java", "-XX:TieredStopAtLevel=1", "-XX:+UseSerialGC", "-cp", path, "Bugs"], cases, at_once=2)
+
+
+def test_a_connect_worker_starts_twice(tmp_path):
+    (tmp_path / "worker").write_text(CONNECT_WORKER)
+    connect = f"{java()} org.apache.kafka.connect.cli.ConnectDistributed worker"
+    command = f"""echo bootstrap.servers=$B >> worker
+        for round in 1 2; do
+          {connect} > log 2>&1 & until grep -q 'Finished starting connectors and tasks' log; do kill -0 $!; sleep 0.2; done
+          kill $!; wait; mv log log-$round
+        done"""
+    Served(tmp_path, "name: connect\ncluster: { config: { group.initial.rebalance.delay.ms: 0 } }\n", command)
+
+
+@pytest.mark.parametrize(
+    ("folder", "command"),
+    [("junit", "mvn -q -B test"), ("go", "go mod tidy; go test"), ("node", "npm install --no-package-lock; node --test")],
+)
+def test_the_fixtures_of_the_manual(tmp_path, folder, command):
+    shutil.copytree(EXAMPLES, tmp_path / "examples")
+    shell(tmp_path / "examples" / folder, command, command.split()[0])
 
 
 def test_franz_go_survives_a_leader_crash(tmp_path):

@@ -21,8 +21,8 @@ kafkasim_unit_tests(sim
   scenario/reader/load.cpp scenario/reader/overrides_test.cpp scenario/reader/reader_test.cpp
   scenario/reader/rejected_files_test.cpp scenario/schema/releases_test.cpp scenario/schema/schema_test.cpp
   scenario/schema/settings_test.cpp scenario/verbs/verbs_test.cpp scenario/yaml/private_values_test.cpp
-  serve/gateway/readers_test.cpp serve/gateway/responses_test.cpp serve/gateway/verdict_test.cpp
-  serve/wire/wire_test.cpp)
+  serve/gateway/readers_test.cpp serve/gateway/responses_test.cpp serve/gateway/settings_test.cpp
+  serve/gateway/verdict_test.cpp serve/wire/wire_test.cpp)
 kafkasim_unit_tests(run
   run/check/burrow_test.cpp run/check/compaction_test.cpp run/check/counts_test.cpp run/check/delivery_test.cpp
   run/disk/disk_queue_test.cpp run/progress/progress_test.cpp

@@ -21,7 +21,7 @@ ScriptedClient::ScriptedClient(std::shared_ptr<const Scenario> scenario)
 
 void ScriptedClient::hand_in(wire::Input input) {
   input.at = now_;
-  journal_->inputs.push_back(std::move(input));
+  journal_->append(input);
   wait({});
 }
 
@@ -43,15 +43,7 @@ void ScriptedClient::disconnect(std::int32_t connection) {
 
 std::string ScriptedClient::frame(const wire::Api& api, int version, std::int32_t correlation,
                                   const wire::Data& request) {
-  std::string bytes;
-  wire::put_integer(bytes, api.key, 2);
-  wire::put_integer(bytes, version, 2);
-  wire::put_integer(bytes, correlation, 4);
-  wire::put_integer(bytes, 4, 2);
-  bytes += "test";
-  if (version >= api.flexible) bytes += '\0';
-  request.write(bytes, {version, version >= api.flexible});
-  return bytes;
+  return wire::request_frame(api, version, correlation, "test", request);
 }
 
 void ScriptedClient::send(std::int32_t connection, const wire::Api& api, int version, const wire::Data& request) {
@@ -79,7 +71,7 @@ std::shared_ptr<const Scenario> ScriptedClient::finish() {
   hand_in({});
   simulation_.run();
   const auto& gateway = static_cast<const wire::Gateway&>(*simulation_.world().outside);
-  return wire::with_journal(*scenario_, {journal_, gateway.added_names()});
+  return wire::with_journal(*scenario_, {journal_, gateway.hindsight()});
 }
 
 std::string batch_of(const std::vector<std::string>& values, wire::BatchHeader header, std::int64_t timestamp) {

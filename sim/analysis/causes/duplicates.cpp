@@ -162,10 +162,10 @@ class DuplicateAnalysis {
 
   // A real client can put the records of a failed attempt into another batch.
   void explain_real_retry(Finding& finding, SentBatch batch, bool duplicated) const {
-    const OutsideBatch& sent = analyzer_.index.view.outside()->batches.at(batch.id);
+    const OutsideBatch& sent = analyzer_.index.view.outside()->batch(batch.id);
     const std::map<PayloadId, BatchTrail>& trails = analyzer_.index.producer_facts(producer_).trails;
     for (auto earlier = trails.find(sent.earlier); earlier != trails.end();
-         earlier = trails.find(analyzer_.index.view.outside()->batches.at(earlier->first).earlier))
+         earlier = trails.find(analyzer_.index.view.outside()->batch(earlier->first).earlier))
       if (!duplicated || !earlier->second.appends.empty()) batch.trail = &earlier->second;
     const BatchTrail::Attempt* attempt = batch.failed_attempt();
     if (attempt == nullptr) return;

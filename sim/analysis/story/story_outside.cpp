@@ -24,11 +24,30 @@ void narrate_reading(Narration& story, GroupId id, const OutsideLog& read, const
   add("story.real-group.refetched", verdict.refetched, reading.first_refetch, 70);
 }
 
+void narrate_application(Narration& story, HostIndex host, const OutsideApplication& application) {
+  const View& view = story.index.view;
+  const MessageArgument client{"client", story.index.name(host)};
+  for (const OutsidePollTimeout& timeout : application.poll_timeouts)
+    story.add({timeout.at, 0}, StoryKind::bad, 92,
+              {"story.real-group.poll-timeout",
+               {client, {"group", printable_line(view.names().group(timeout.group))}, {"interval", timeout.interval}}},
+              {timeout.stated ? "story.real-group.poll-timeout-stated" : "story.real-group.poll-timeout-inferred"});
+  const OutsideApplicationVerdict verdict = judge_outside_application(view, host);
+  if (verdict.resent > 0)
+    story.add({verdict.first_resend, 0}, StoryKind::bad, 90, {"story.real.resent", {client, {"count", verdict.resent}}},
+              {"story.real.resent-why"});
+  if (verdict.aborted_reads > 0)
+    story.add({view.now(), 0}, StoryKind::bad, 94,
+              {"story.real.aborted-reads", {client, {"count", verdict.aborted_reads}}},
+              {"story.real.aborted-reads-why"});
+}
+
 }  // namespace
 
 void narrate_outside(Narration& story) {
   const View& view = story.index.view;
   if (view.outside() == nullptr) return;
+  for (const auto& [host, application] : view.outside()->applications) narrate_application(story, host, application);
   for (const OutsideTimeout& timeout : view.outside()->timeouts)
     story.add({timeout.at, timeout.event}, StoryKind::bad, 85,
               {"story.real-transaction.timed-out",

@@ -1,12 +1,13 @@
 # The command line: options, help texts, and one file for each command.
 kafkasim_module(cli
-  DEPENDS import page plot search why state explore shrink sweep sweepplot server
+  DEPENDS import page plot search why state explore shrink sweep sweepplot server apptest
   USES CLI11::CLI11
   SOURCES assign_command.cpp check_command.cpp command_help.cpp command_line.cpp compare_command.cpp cost_meter.cpp
     drill_command.cpp explore_command.cpp import_command.cpp inspected_runs.cpp installed_files.cpp interrupt.cpp
     lessons.cpp list_command.cpp page_output.cpp plot/picture_command.cpp
     plot/plot_command.cpp report_command.cpp rules_command.cpp run_command.cpp
-    run_output.cpp saved_run.cpp serve_command.cpp served_run.cpp shrink_command.cpp start_date.cpp state_command.cpp
+    run_output.cpp saved_run.cpp serve/serve_command.cpp serve/served_run.cpp serve/test_command.cpp
+    shrink_command.cpp start_date.cpp state_command.cpp
     sweep_command.cpp why_command.cpp arguments/command_arguments.cpp learn/course.cpp learn/definitions.cpp
     learn/explain_command.cpp learn/learn_command.cpp learn/prompt.cpp learn/student_progress.cpp)
 

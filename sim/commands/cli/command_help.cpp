@@ -188,6 +188,16 @@ std::span<const CommandText> command_texts() {
         {"Use the consumer protocol's default",
          "kafkasim assign uniform --topic orders:6 --member a --member b --join c"}},
        "0 if the command ran."},
+      {"test",
+       "Find the bugs of a real Kafka application",
+       "Runs your command without faults, and then under about twelve schedules, such as a failover or a lost "
+       "response. "
+       "It prints each bug with its evidence, its cure, and the command that repeats it.\n\n"
+       "The words after `--` are the command. It runs without a shell, many times, and finds the addresses in "
+       "KAFKA_BOOTSTRAP_SERVERS. It must exit with a status other than 0 if it could not do its work.",
+       {{"Test a producer with acks=all",
+         "kafkasim test --only lagging-followers -- sh -c 'echo hello | kcat -b $KAFKA_BOOTSTRAP_SERVERS -P -t news'"}},
+       "0 if it finds no bug, 1 for a bug, 2 if the command fails without any fault, and 4 at the time limit."},
       {"serve",
        "Let real Kafka clients connect to a simulated cluster",
        "Runs a scenario in real time, and serves Kafka's protocol on 127.0.0.1. The timeline and `kafkasim tell` "

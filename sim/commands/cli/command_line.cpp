@@ -86,8 +86,11 @@ CommandHelp help_of(const CLI::App& command) {
   }
   if (has_options) help.usage += " [OPTIONS]";
   if (command.get_name() == "serve") help.usage += " [-- COMMAND...]";
+  if (command.get_name() == "test") help.usage += " -- COMMAND...";
   return help;
 }
+
+bool takes_command(std::string_view name) { return name == "serve" || name == "test"; }
 
 void take_seeds(Arguments& arguments) {
   if (arguments.seeds.empty()) return;
@@ -103,6 +106,7 @@ int dispatch(const CLI::App& app, Arguments& arguments, const Terminal& terminal
                                                        : std::optional{read_timeout(arguments.timeout).value}};
   if (app.got_subcommand("run")) return run_command(arguments.run, terminal);
   if (app.got_subcommand("serve")) return serve_command(arguments.serve, terminal);
+  if (app.got_subcommand("test")) return test_command(arguments.test, terminal);
   if (app.got_subcommand("tell")) return tell_command(arguments.words, arguments.tell_port, terminal);
   if (app.got_subcommand("why")) return why_command(arguments.why, terminal);
   if (app.got_subcommand("state")) return state_command(arguments.why, terminal);
@@ -191,10 +195,10 @@ int run_command_line(int argc, const char* const* argv, std::ostream& out, std::
     return exit_code::usage;
   }
   try {
-    // The words of serve's command are no options.
+    // The words of an application's command are no options.
     const char* const* dashes = std::find(argv, argv + argc, std::string_view{"--"});
-    const bool has_command = argc > 1 && argv[1] == std::string_view{"serve"} && dashes != argv + argc;
-    if (has_command) arguments.serve.command.assign(dashes + 1, argv + argc);
+    const bool has_command = argc > 1 && takes_command(argv[1]) && dashes != argv + argc;
+    if (has_command) arguments.test.command = arguments.serve.command = {dashes + 1, argv + argc};
     app.parse(has_command ? static_cast<int>(dashes - argv) : argc, argv);
     if (has_command && arguments.serve.command.empty()) throw CLI::ValidationError("--", "needs a command");
     if ((app.get_subcommand("run")->count("--out") > 0 && arguments.run.out.empty()) ||

@@ -11,7 +11,7 @@
 #include "sim/commands/cli/installed_files.hpp"
 #include "sim/commands/cli/interrupt.hpp"
 #include "sim/commands/cli/saved_run.hpp"
-#include "sim/commands/cli/served_run.hpp"
+#include "sim/commands/cli/serve/served_run.hpp"
 #include "sim/commands/explore/exploration.hpp"
 #include "sim/commands/runner/load.hpp"
 #include "sim/common/text/number_format.hpp"

@@ -6,7 +6,7 @@
 
 #include "sim/commands/cli/installed_files.hpp"
 #include "sim/commands/cli/saved_run.hpp"
-#include "sim/commands/cli/served_run.hpp"
+#include "sim/commands/cli/serve/served_run.hpp"
 #include "sim/common/util/output_error.hpp"
 
 namespace kafkasim::sim {

@@ -60,6 +60,13 @@ fs::path shipped(const std::string& folder) {
                     "' that is installed with the program (searched the program's directory and its parents)"};
 }
 
+fs::path own_program() {
+  std::error_code error;
+  fs::path path = executable_path(error);
+  if (error) throw OutputError{"the file of this program is not known: " + error.message()};
+  return path;
+}
+
 std::string page_engine() {
   constexpr const char* kMend =
       "; `cmake --preset web && cmake --build --preset web` in the source tree builds it (packages that are built "

@@ -10,6 +10,9 @@ namespace kafkasim::sim {
 /// source tree), or in the source tree it was built from. Throws OutputError when there is none.
 std::filesystem::path shipped(const std::string& folder);
 
+/// The file of the running program. Throws OutputError if the system does not tell it.
+std::filesystem::path own_program();
+
 /// The engine for pages, which preset `web` makes: `live/` beside the shipped folders, or in a source tree
 /// `build/web/live/`. Throws OutputError when there is none, or one of another version.
 std::string page_engine();

@@ -7,7 +7,7 @@
 #include "sim/commands/cli/command_line.hpp"
 #include "sim/commands/cli/installed_files.hpp"
 #include "sim/commands/cli/interrupt.hpp"
-#include "sim/commands/cli/served_run.hpp"
+#include "sim/commands/cli/serve/served_run.hpp"
 #include "sim/commands/runner/load.hpp"
 #include "sim/commands/why/page_remedies.hpp"
 #include "sim/common/text/number_format.hpp"

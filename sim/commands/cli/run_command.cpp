@@ -13,7 +13,7 @@
 #include "sim/commands/cli/interrupt.hpp"
 #include "sim/commands/cli/page_output.hpp"
 #include "sim/commands/cli/run_output.hpp"
-#include "sim/commands/cli/served_run.hpp"
+#include "sim/commands/cli/serve/served_run.hpp"
 #include "sim/commands/cli/start_date.hpp"
 #include "sim/commands/runner/load.hpp"
 #include "sim/commands/runner/recorded_run.hpp"

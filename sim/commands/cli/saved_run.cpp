@@ -4,7 +4,7 @@
 #include <ostream>
 #include <utility>
 
-#include "sim/commands/cli/served_run.hpp"
+#include "sim/commands/cli/serve/served_run.hpp"
 #include "sim/common/util/files.hpp"
 #include "sim/common/util/json_value.hpp"
 #include "sim/common/util/json_writer.hpp"

@@ -4,7 +4,7 @@
 #include <ostream>
 
 #include "sim/commands/cli/inspected_runs.hpp"
-#include "sim/commands/cli/served_run.hpp"
+#include "sim/commands/cli/serve/served_run.hpp"
 #include "sim/commands/shrink/shrinker.hpp"
 #include "sim/common/text/message.hpp"
 #include "sim/common/text/number_format.hpp"

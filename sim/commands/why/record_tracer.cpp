@@ -189,7 +189,7 @@ void RecordTracer::on(const World& world, HostIndex, const TransactionStateChang
     const std::string& id = world.scenario().producers[driver->spec].transactional_id;
     if (id.empty() || View{world}.transactional_id(id) != note.transactional_id) return;
   } else if (host == nullptr || host->role != Role::outside || !payload_ ||
-             world.outside_history->batches.at(*payload_).transactional_id != note.transactional_id) {
+             world.outside_history->batch(*payload_).transactional_id != note.transactional_id) {
     return;
   }
   const bool commits = note.state == TransactionState::prepare_commit;

@@ -54,6 +54,7 @@ std::span<const Template> summary_templates();
 std::span<const Template> command_templates();
 std::span<const Template> mirror_templates();
 std::span<const Template> outside_templates();
+std::span<const Template> test_templates();
 std::span<const Template> share_templates();
 std::span<const Template> quota_templates();
 std::span<const Template> control_templates();

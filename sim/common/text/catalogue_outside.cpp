@@ -29,6 +29,11 @@ std::span<const Template> outside_templates() {
       {"serve.journal-ends-early", "{file} is incomplete, so the traffic of the replay ends at {at}"},
       {"serve.replay-differs",
        "the replay differs from the served run, so do not trust its verdict; the scenario or kafkasim has changed"},
+      {"serve.replay-of-older-release",
+       "an earlier release recorded this journal, and the replay differs from that run; some responses, such as those "
+       "with settings, are corrected since then"},
+      {"serve.open-address",
+       "everyone who can reach {address} can read, write and delete the records, because there is no authentication"},
       {"serve.no-what-if",
        "{what} would change a run of `kafkasim serve`, but its journal only repeats what the clients sent; change the "
        "scenario and serve it again"},
@@ -41,6 +46,19 @@ std::span<const Template> outside_templates() {
       {"finding.real.unstored", "no broker stores {count:record} from {client}[ for {partitions#partition}]"},
       {"reason.real.unanswered", "the last attempt got no response from {broker}"},
       {"reason.real.rejected", "{broker} answered the last attempt with {error}"},
+      {"reason.real.earlier-attempts", "the attempt that succeeded began {time} after the first one"},
+      {"reason.real.first-unanswered", "the first attempt got no response from {broker}"},
+      {"reason.real.first-rejected", "{broker} answered the first attempt with {error}"},
+      {"reason.real.request", "{broker} appended the batch {time} after the request was sent"},
+      {"reason.real.broker", "{broker} took {time} to respond"},
+      {"reason.real.replication", "{broker} waited {time} for the in-sync replicas, because of acks=all"},
+      {"reason.real.response", "the response of {broker} took {time} to arrive"},
+      {"rule.latency-of-retries",
+       "a client sends the records of a failed attempt again, so their latency includes all attempts and the waits "
+       "between them"},
+      {"rule.latency-of-one-request",
+       "a record is acknowledged when its request has reached the leader and the response has come back. A broker "
+       "handles the requests of one connection one after another"},
       {"rule.not-sent-again",
        "after a failed attempt, the client must send the records again or report an error to the application. The "
        "requests show no further attempt"},
@@ -52,6 +70,15 @@ std::span<const Template> outside_templates() {
       {"copy.real.not-idempotent", "the batches had no producer id, so idempotence was off"},
       {"story.real-group.rebalance",
        "group {group} rebalances[, and is stable with {members} {members?member|members} at {end}]"},
+      {"story.real-group.poll-timeout",
+       "a consumer of {client} leaves group {group} because of max.poll.interval.ms ({interval})"},
+      {"story.real-group.poll-timeout-stated", "its request says that the time between two poll() calls was too long"},
+      {"story.real-group.poll-timeout-inferred",
+       "this is inferred: it held uncommitted records for that long, left, and came back on the same connection"},
+      {"story.real.resent", "{client} probably sends {count:record} again, and both copies are stored"},
+      {"story.real.resent-why", "an equal record had no acknowledgement yet; idempotence does not cover a second send"},
+      {"story.real.aborted-reads", "{client} has fetched {count:record} of aborted transactions"},
+      {"story.real.aborted-reads-why", "its consumer uses isolation.level=read_uncommitted"},
       {"story.real-group.expired", "the coordinator has removed a member after a timeout"},
       {"story.real-group.skipped",
        "group {group} has committed past {count} {count?record|records} of {partition} that it never fetched"},
@@ -68,6 +95,13 @@ std::span<const Template> outside_templates() {
       {"summary.note.real-duplicates", "retries are recognized by their sequence number, or by their content"},
       {"summary.row.probable-retries", "probably retried"},
       {"summary.note.probable-retries", "equal to a record that had failed, but with another timestamp"},
+      {"summary.row.resent", "probably sent again"},
+      {"summary.note.resent", "stored twice: equal to a record that had no acknowledgement yet"},
+      {"summary.row.abandoned", "not stored and not sent again"},
+      {"summary.row.real-aborted-reads", "aborted records fetched"},
+      {"summary.note.real-aborted-reads", "with isolation.level=read_uncommitted"},
+      {"summary.row.poll-timeouts", "left a group after max.poll.interval.ms"},
+      {"summary.quiet.problem", "{of}: {what} {count}"},
       {"summary.row.silence", "longest time between acknowledgements"},
       {"summary.row.wire-latency", "latency from the first request, p50 / p99 / max"},
       {"summary.row.committed-transactions", "transactions committed"},
@@ -92,8 +126,8 @@ std::span<const Template> outside_templates() {
        "No fix was tried. A journal repeats what the clients sent, and after a change they would send something else. "
        "Change the application or the scenario, and serve it again."},
       {"why.journal.scope",
-       "There is nothing to explain. For real applications, `why` explains only lost, failed, duplicated and reordered "
-       "records. `kafkasim run` shows the figures of their groups."},
+       "There is nothing to explain. For real applications, `why` explains only produce latency, and lost, failed, "
+       "duplicated and reordered records. `kafkasim run` shows what their consumers did."},
   };
   return kTemplates;
 }

@@ -143,7 +143,11 @@ void write_key_events(JsonWriter& json, const Result& result) {
 }
 
 void write_outside(JsonWriter& json, const OutsideFigures& figures) {
-  json.key("applications").named(figures.applications, [&](const OutsideApplication& of) {
+  json.key("applications").named(figures.applications, [&](const OutsideApplicationFigures& of) {
+    std::int64_t repeats = 0;
+    for (const auto& [topic, counts] : of.topics) repeats += counts.repeats;
+    std::vector<std::string> acks;
+    for (const Acks used : of.acks) acks.push_back(used == Acks::all ? "all" : std::to_string(static_cast<int>(used)));
     json.begin_object();
     json.fields({{"connections", of.connections},
                  {"rejected_connections", of.rejected},
@@ -151,7 +155,21 @@ void write_outside(JsonWriter& json, const OutsideFigures& figures) {
                  {"probable_retries", of.probable_retries},
                  {"committed_transactions", of.commits},
                  {"aborted_transactions", of.aborts},
-                 {"longest_between_acks_s", in_seconds(of.longest_silence)}});
+                 {"longest_between_acks_s", in_seconds(of.longest_silence)},
+                 {"topics", of.topic_names},
+                 {"acks", acks},
+                 {"lacks_idempotence", of.lacks_idempotence},
+                 {"stored", of.stored},
+                 {"extra_copies", of.extra_copies},
+                 {"resent", of.resent},
+                 {"equal_records", repeats},
+                 {"abandoned_rejected", of.abandoned_rejected},
+                 {"abandoned_unfinished", of.abandoned_unfinished},
+                 {"received", of.received},
+                 {"offset_commits", of.offset_commits},
+                 {"uncommitted_reads", of.uncommitted_reads},
+                 {"aborted_reads", of.aborted_reads},
+                 {"poll_timeouts", of.poll_timeouts.size()}});
     json.key("error_responses").list(of.errors, [&](const auto& error) {
       json.record({{"request", error.first.first}, {"error", error.first.second}, {"count", error.second}});
     });

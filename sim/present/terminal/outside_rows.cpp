@@ -12,7 +12,7 @@ class OutsideRows : public RowBuilder {
  public:
   using RowBuilder::RowBuilder;
 
-  void application(const std::string& name, const OutsideApplication& figures) {
+  void application(const std::string& name, const OutsideApplicationFigures& figures) {
     const Result& result = variants_.front();
     const RecordFigures& records = *find_figures(result.records, name);
     const LatencyFigures& latency = *find_figures(result.produce_latency, name);
@@ -24,6 +24,12 @@ class OutsideRows : public RowBuilder {
     row("summary.row.duplicated", records.duplicated, {if_sent, 93, {}, kProblem, "summary.note.real-duplicates"});
     row("summary.row.probable-retries", figures.probable_retries,
         {0, 92, {}, kNeutral, "summary.note.probable-retries"});
+    row("summary.row.resent", figures.resent, {0, kAlwaysShown, {}, kProblem, "summary.note.resent"});
+    row("summary.row.abandoned", figures.abandoned_rejected + figures.abandoned_unfinished,
+        {0, kAlwaysShown, {}, kProblem});
+    row("summary.row.real-aborted-reads", figures.aborted_reads,
+        {0, kAlwaysShown, {}, kProblem, "summary.note.real-aborted-reads"});
+    row("summary.row.poll-timeouts", std::ssize(figures.poll_timeouts), {0, kAlwaysShown, {}, kProblem});
     row("summary.row.reordered", records.reordered, {if_sent, 93, {}, kProblem});
     row("summary.row.silence", figures.longest_silence.count(), {0, 70, {}, kTime});
     if (latency.count > 0)
@@ -73,6 +79,31 @@ class OutsideRows : public RowBuilder {
 };
 
 }  // namespace
+
+std::string outside_problems(const Result& result) {
+  std::vector<Message> problems;
+  const auto add = [&problems](const std::string& of, const char* label, std::optional<std::int64_t> count) {
+    if (count > 0)
+      problems.push_back({"summary.quiet.problem", {{"of", of}, {"what", Message{label}}, {"count", *count}}});
+  };
+  for (const auto& [name, application] : result.outside->applications) {
+    const RecordFigures& records = *find_figures(result.records, name);
+    add(name, "summary.row.lost", records.lost);
+    add(name, "summary.row.duplicated", records.duplicated);
+    add(name, "summary.row.resent", application.resent);
+    add(name, "summary.row.abandoned", application.abandoned_rejected + application.abandoned_unfinished);
+    add(name, "summary.row.real-aborted-reads", application.aborted_reads);
+    add(name, "summary.row.poll-timeouts", std::ssize(application.poll_timeouts));
+  }
+  for (const auto& [name, group] : result.outside->groups) {
+    add(name, "summary.row.skipped", group.skipped);
+    add(name, "summary.row.unprocessed", group.unprocessed);
+    add(name, "summary.row.fetched-and-lost", group.fetched_and_lost);
+  }
+  std::string text;
+  for (const Message& problem : problems) text += "  " + problem.text();
+  return text;
+}
 
 std::vector<MetricRow> outside_rows(const std::vector<Result>& variants) {
   OutsideRows rows{variants};

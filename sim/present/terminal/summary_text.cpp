@@ -7,6 +7,7 @@
 #include "core/base/stable_order.hpp"
 #include "sim/common/text/number_format.hpp"
 #include "sim/present/terminal/metric_rows.hpp"
+#include "sim/present/terminal/outside_rows.hpp"
 #include "sim/present/terminal/style.hpp"
 #include "sim/record/result/reasons.hpp"
 
@@ -430,7 +431,8 @@ std::string quiet_text(const Result& raw, const TextOptions& options) {
   std::string text = (result.holds() ? style(Colour::green, "ok  ") : style(Colour::red, "FAIL")) + "  " + result.file +
                      (result.variant.empty() ? "" : " [" + result.variant + "]") + "  " +
                      say("summary.seed", {{"seed", std::to_string(result.seed)}}) + "  " +
-                     result.fingerprint.substr(0, 8) + "\n";
+                     result.fingerprint.substr(0, 8) +
+                     (result.outside ? style(Colour::red, outside_problems(result)) : "") + "\n";
   for (const ExpectationResult& one : result.expectations)
     if (!one.holds) text += "      " + one.place + ": " + one.text + "   " + style(Colour::red, one.value) + "\n";
   return text;

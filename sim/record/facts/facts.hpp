@@ -335,7 +335,23 @@ struct PartitionGrowthFact {
   std::int32_t partitions = 0;
 };
 
+/// An acknowledged batch of a real application, and the longest part of its latency.
+struct RealBatchFact {
+  enum class Part : std::uint8_t { earlier_attempts, request, broker, replication, response } part = Part::request;
+  PayloadId payload;
+  TopicPartition partition;
+  Instant first_sent{};
+  Stamp done{};
+  HostIndex broker = 0;  // of the last attempt
+  Duration longest{};
+  ImpairmentId impairment{};  // in force during that part
+
+  Duration latency() const { return done.at - first_sent; }
+};
+
 struct ProducerFacts {
+  std::map<int, RealBatchFact>
+      real_batches;  // the slowest one in each range of latency; a range spans an eighth at most
   std::map<TopicPartition, std::vector<AckSpan>> acks;
   std::map<PayloadId, BatchTrail> trails;
   std::vector<ProducerFencing> fencings;

@@ -76,6 +76,7 @@ void Recording::on(HostIndex origin, const HighWatermarkMoved& note) {
 void Recording::on(HostIndex origin, const BatchAcked& note) {
   if (moved_client(view(), host(origin).name) != nullptr) return;  // the second cluster has no brokers
   hosts_[origin].process.send_errors.erase(note.partition);
+  if (host(origin).role == Role::outside) record_real_latency(origin, note);
   if (const auto batch = open_batches_.find(note.payload); batch != open_batches_.end()) {
     NormalBatch& normal = batch->second;
     normal.done = now_;
@@ -97,7 +98,7 @@ void Recording::add_ack(HostIndex origin, const BatchAcked& note, const BatchTra
   const TopicPartition tp = note.partition;
   const PartitionState& state = *partition(tp);
   const core::Producer* producer = host(origin).producer();
-  const Acks acks = producer != nullptr ? producer->config().acks : view().outside()->batches.at(note.payload).acks;
+  const Acks acks = producer != nullptr ? producer->config().acks : view().outside()->batch(note.payload).acks;
   if (acks == Acks::all && append.stamp.known())
     for (auto commit = state.commits.rbegin(); commit != state.commits.rend(); ++commit) {
       if (commit->broker != append.broker) continue;

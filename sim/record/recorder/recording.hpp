@@ -268,6 +268,8 @@ class Recording {
   void on(HostIndex origin, const ConsumerException& note);
   void on(HostIndex origin, const ShareAcknowledgementsCompleted& note);
   ImpairmentId cause_of_reset(HostIndex client, HostIndex broker) const;
+  void record_real_latency(HostIndex origin, const BatchAcked& note);
+  ImpairmentId slow_follower(TopicPartition tp, HostIndex leader, Instant since, std::int32_t isr_then) const;
   ImpairmentId missing_follower(TopicPartition tp, HostIndex leader, Instant since) const;
   ImpairmentId offline_disk(HostIndex broker, Instant since) const;
   DecisionId take_own_decision(HostIndex origin, PayloadId payload);

@@ -10,8 +10,11 @@ void add_outside_figures(const View& view, Result& result) {
   const OutsideHistory* history = view.outside();
   if (history == nullptr) return;
   auto figures = std::make_shared<OutsideFigures>();
-  for (const auto& [host, application] : history->applications)
-    figures->applications.emplace_back(view.history().host_name(host), application);
+  for (const auto& [host, application] : history->applications) {
+    OutsideApplicationFigures one{application, judge_outside_application(view, host), {}};
+    for (const auto& [topic, repeats] : application.topics) one.topic_names.push_back(view.names().topic(topic));
+    figures->applications.emplace_back(view.history().host_name(host), std::move(one));
+  }
   for (const auto& [id, group] : history->groups)
     figures->groups.emplace_back(
         printable_line(view.names().group(id)),

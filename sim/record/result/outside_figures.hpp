@@ -15,8 +15,12 @@ struct OutsideGroupFigures : OutsideGroupVerdict {
   std::vector<OutsideRebalance> rebalances;
 };
 
+struct OutsideApplicationFigures : OutsideApplication, OutsideApplicationVerdict {
+  std::vector<std::string> topic_names;  // those that it has written to
+};
+
 struct OutsideFigures {
-  Named<OutsideApplication> applications;
+  Named<OutsideApplicationFigures> applications;
   Named<OutsideGroupFigures> groups;  // the names are safe to print
   bool has_witness = false;
   Duration behind{};  // see OutsideHistory

@@ -52,7 +52,100 @@ std::int64_t fetched_and_lost(const core::Log& log, const OutsideReading& readin
   return records;
 }
 
+// Kafka Streams reads and writes these topics by itself, so the witness file of an application does not list them.
+bool is_streams_topic(std::string_view topic, const std::string& group) {
+  constexpr std::string_view kEndings[] = {"-repartition", "-changelog", "-subscription-registration-topic",
+                                           "-subscription-response-topic"};
+  return topic.starts_with(group + "-") && std::any_of(std::begin(kEndings), std::end(kEndings),
+                                                       [topic](std::string_view end) { return topic.ends_with(end); });
+}
+
+void add_all(IntervalSet& to, const IntervalSet& records) {
+  for (const auto& [begin, end] : records.intervals()) to.insert(begin, end);
+}
+
+// What all logs have, and what the logs of deleted topics had. `deleted` counts the latter.
+OutsideStored stored_anywhere(const View& view, HostIndex host, std::int64_t& deleted) {
+  const OutsideApplication& application = view.outside()->applications.at(host);
+  OutsideStored all;
+  const auto add = [&all](const OutsideStored& part) {
+    add_all(all.records, part.records);
+    add_all(all.aborted, part.aborted);
+    all.copies += part.copies;
+    all.aborted_reads += part.aborted_reads;
+  };
+  for (const auto& [log, stored] : application.before_deletion)
+    if (view.metadata().incarnations.of(log.first.topic) != log.second) {
+      add(stored);
+      deleted += stored.records.size() + stored.aborted.size() + stored.copies;
+    }
+  for (const auto& [tp, registration] : view.metadata().partitions)
+    if (!view.names().is_internal(tp.topic)) add(outside_stored(view, host, tp));
+  return all;
+}
+
+void count_abandoned(const View& view, HostIndex host, IntervalSet settled, OutsideApplicationVerdict& verdict) {
+  const ProducerHistory& history = *view.history().producer(host);
+  add_all(settled, view.outside()->applications.at(host).sent_again);
+  history.payloads.each([&](PayloadId id, const Payload& payload) {
+    if (payload.state != Payload::State::pending || payload.superseded || history.removed.contains(id)) return;
+    const ErrorCode error = view.outside()->batch(id).error;
+    const bool is_final = error != ErrorCode::NONE && !retriable(error);
+    for (const RecordRun& run : payload.runs)
+      (is_final ? verdict.abandoned_rejected : verdict.abandoned_unfinished) +=
+          run.count - settled.insert(run.first, run.first + run.count);
+  });
+}
+
 }  // namespace
+
+OutsideStored outside_stored(const View& view, HostIndex host, TopicPartition tp) {
+  OutsideStored stored;
+  const OutsideApplication& application = view.outside()->applications.at(host);
+  if (const auto read = application.uncommitted.find({tp, view.metadata().incarnations.of(tp.topic)});
+      read != application.uncommitted.end())
+    for (const auto& [epoch, offsets] : read->second)
+      for (const auto& [begin, end] : offsets.intervals())
+        stored.aborted_reads += offsets_of_epoch(view.history().partition(tp).aborted, epoch).count(begin, end);
+  const core::Log* log = application.topics.contains(tp.topic) ? authoritative_log(view, tp) : nullptr;
+  if (log == nullptr) return stored;
+  for (const Batch& batch : log->batches()) {
+    const Payload* payload =
+        view.history().producer_of(batch.payload) == host ? view.history().payload(batch.payload) : nullptr;
+    if (payload == nullptr) continue;
+    const bool aborted = log->was_aborted(batch);
+    for (const OffsetRun& left : batch.runs()) {
+      const auto deleted = static_cast<std::int32_t>(
+          std::clamp<std::int64_t>(log->log_start() - batch.base_offset - left.first, 0, left.count));
+      each_part(payload->runs, left.first + deleted, left.count - deleted, [&](const RecordRun& run) {
+        const std::int64_t again = (aborted ? stored.aborted : stored.records).insert(run.first, run.first + run.count);
+        if (!aborted) stored.copies += again;
+      });
+    }
+  }
+  return stored;
+}
+
+OutsideApplicationVerdict judge_outside_application(const View& view, HostIndex host) {
+  const OutsideApplication& application = view.outside()->applications.at(host);
+  std::int64_t deleted = 0;
+  OutsideStored all = stored_anywhere(view, host, deleted);
+  const std::int64_t removed = std::max<std::int64_t>(0, view.history().producer(host)->counts.removed - deleted);
+  OutsideApplicationVerdict verdict{
+      .stored = all.records.size() + removed, .extra_copies = all.copies, .aborted_reads = all.aborted_reads};
+  for (const auto& [content, resend] : application.resends) {
+    const auto copies = std::count_if(resend.records.begin(), resend.records.end(),
+                                      [&all](std::int64_t record) { return all.records.contains(record); });
+    if (copies < 2 || application.topics.at(resend.topic).are_usual()) continue;
+    verdict.resent += copies - 1;
+    verdict.first_resend = std::min(verdict.first_resend, resend.at);
+  }
+  for (const auto& [log, epochs] : application.uncommitted)
+    for (const auto& [epoch, offsets] : epochs) verdict.uncommitted_reads += offsets.size();
+  add_all(all.records, all.aborted);
+  count_abandoned(view, host, std::move(all.records), verdict);
+  return verdict;
+}
 
 std::optional<OutsideLogFacts> outside_log_facts(const View& view, GroupId group, const OutsideLog& read) {
   const auto [tp, incarnation] = read;
@@ -65,6 +158,14 @@ std::optional<OutsideLogFacts> outside_log_facts(const View& view, GroupId group
   return OutsideLogFacts{
       records_between(*log, reading.began, (committed.known() ? committed : reading.committed).value()),
       fetched_and_lost(*log, reading)};
+}
+
+bool has_uncommitted_records(const View& view, GroupId group, const OutsideLog& read) {
+  const auto& readings = view.outside()->groups.at(group).partitions;
+  const auto reading = readings.find(read);
+  if (reading == readings.end() || reading->second.fetched.empty()) return false;
+  return reading->second.fetched.rbegin()->second.end_value() >
+         GroupProgress{view, group}.committed(read.first).value();
 }
 
 OutsideGroupVerdict judge_outside_group(const View& view, GroupId group, std::optional<OutsideLog> only) {
@@ -81,7 +182,10 @@ OutsideGroupVerdict judge_outside_group(const View& view, GroupId group, std::op
     const std::optional<OutsideLogFacts> facts = outside_log_facts(view, group, read);
     has_all_logs = has_all_logs && facts;
     if (!facts) continue;
+    const std::int64_t unprocessed = *verdict.unprocessed;
     check_commits(*facts, reading, verdict);
+    if (reading.witnessed == 0 && is_streams_topic(view.names().topic(read.first.topic), view.names().group(group)))
+      verdict.unprocessed = unprocessed;
     *verdict.fetched_and_lost += facts->fetched_and_lost;
   }
   if (!has_all_logs) verdict.skipped = verdict.unprocessed = verdict.fetched_and_lost = std::nullopt;
@@ -105,8 +209,9 @@ void judge_outside_order(const View& view, Verdict& verdict) {
       if (records.reordered.total() == 0 || log == nullptr) continue;
       std::map<std::int32_t, StoredRecords> by_producer;
       for (const Batch& batch : log->batches())
-        if (view.history().producer_of(batch.payload) == host && batch.next_offset() > log->log_start())
-          by_producer[outside->producer_of(outside->batches.at(batch.payload).connection)].add(
+        if (view.history().producer_of(batch.payload) == host && batch.next_offset() > log->log_start() &&
+            view.history().payload(batch.payload) != nullptr)
+          by_producer[outside->producer_of(outside->batch(batch.payload).connection)].add(
               tp, host, batch, *view.history().payload(batch.payload));
       records.reordered = DatedCount::sum([&, who = host, where = tp](auto&& visit) {
         for (const auto& [producer, stored] : by_producer) visit(stored.producers().at(who).at(where).reordered);

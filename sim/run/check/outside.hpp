@@ -23,6 +23,24 @@ OutsideGroupVerdict judge_outside_group(const View& view, GroupId group, std::op
 /// Returns nothing if that log is gone, and its facts were not saved. The group must have used it.
 std::optional<OutsideLogFacts> outside_log_facts(const View& view, GroupId group, const OutsideLog& read);
 
+/// Whether the group has fetched records of this log beyond its committed offset.
+bool has_uncommitted_records(const View& view, GroupId group, const OutsideLog& read);
+
+/// The counts are in records, and include the topics that clients have deleted.
+struct OutsideApplicationVerdict {
+  std::int64_t stored = 0;        // distinct ones that a log has or had, without those of aborted transactions
+  std::int64_t extra_copies = 0;  // from retries
+  std::int64_t resent = 0;        // extra copies among OutsideApplication::resends
+  Instant first_resend = kNever;
+  // Neither acknowledged, nor stored, nor followed by an equal record. `rejected`: with an error that is not retriable.
+  std::int64_t abandoned_rejected = 0, abandoned_unfinished = 0;
+  std::int64_t uncommitted_reads = 0, aborted_reads = 0;
+};
+
+OutsideApplicationVerdict judge_outside_application(const View& view, HostIndex application);
+/// For the current log of the partition.
+OutsideStored outside_stored(const View& view, HostIndex application, TopicPartition tp);
+
 /// Replaces the counts of reordered records. An application can have several producers, and Kafka promises no order
 /// between them.
 void judge_outside_order(const View& view, Verdict& verdict);

@@ -47,6 +47,12 @@ bool same_result(const std::string& got, const std::string& wanted) {
 
 // A test of a real application proves nothing if the application fails, or if it ends before a fault is applied.
 void add_serve_outcomes(const View& view, std::vector<Outcome>& outcomes) {
+  for (const auto& [id, group] : view.outside()->groups)
+    for (Outcome& outcome : outcomes)
+      if (!outcome.holds && outcome.value == "none" && (group.shared_fetches || group.shared_witness) &&
+          outcome.text.find("(" + view.names().group(id) + ")") != std::string::npos)
+        outcome.value = group.shared_witness ? "unknown: a witness line fits no single group"
+                                             : "unknown: give each group its own client.id";
   for (std::size_t i = 0; i < view.scenario().timeline.size(); ++i) {
     const Entry& entry = view.scenario().timeline[i];
     if (!entry.verb().only_observes && view.timeline().entries[i].status == EntryStatus::waiting)

@@ -4,6 +4,12 @@
 
 namespace kafkasim::sim {
 
+const OutsideBatch& OutsideHistory::batch(PayloadId id) const {
+  static const OutsideBatch kForgotten;
+  const auto found = batches.find(id);
+  return found == batches.end() ? kForgotten : found->second;
+}
+
 std::int32_t OutsideHistory::producer_of(std::int32_t connection) const {
   for (auto older = continues.find(connection); older != continues.end(); older = continues.find(connection))
     connection = older->second;

@@ -4,11 +4,13 @@
 #include <cstdint>
 #include <map>
 #include <optional>
+#include <set>
 #include <string>
 #include <vector>
 
 #include "core/protocol/config.hpp"
 #include "core/protocol/notes.hpp"
+#include "core/protocol/record_key.hpp"
 #include "sim/run/history/interval_set.hpp"
 #include "sim/run/net/topology.hpp"
 
@@ -20,8 +22,52 @@ struct OutsideBatch {
   bool idempotent = false;
   PayloadId earlier{};  // a batch with some of the same records, whose attempt had failed
   TransactionalId transactional_id{};
+  ErrorCode error = ErrorCode::NONE;  // of its latest attempt that has failed
+  Instant replied = kNever;           // when the broker sent the response that acknowledged it
   friend bool operator==(const OutsideBatch&, const OutsideBatch&) = default;
-  FIELDS(connection, acks, idempotent, earlier, transactional_id)
+  FIELDS(connection, acks, idempotent, earlier, transactional_id, error, replied)
+};
+
+/// Offsets by the leader epoch of their records, because an offset can hold another record after a truncation.
+using OffsetsByEpoch = std::map<LeaderEpoch, IntervalSet>;
+/// A partition and the incarnation of its topic. A topic that is created again uses the same offsets for other records.
+using OutsideLog = std::pair<TopicPartition, std::int32_t>;
+
+/// Equal records that an application sent while the earlier one had no acknowledgement.
+struct OutsideResend {
+  TopicId topic;
+  std::vector<std::int64_t> records;  // their numbers
+  Instant at{};                       // of the second one
+  friend bool operator==(const OutsideResend&, const OutsideResend&) = default;
+  FIELDS(topic, records, at)
+};
+
+/// How many of an application's records for one topic equal an earlier one, without retries and resends.
+struct OutsideRepeats {
+  std::int64_t records = 0, repeats = 0;
+  /// Then an equal record is no sign of a retry or a resend.
+  bool are_usual() const { return repeats * 10 > records; }
+  friend bool operator==(const OutsideRepeats&, const OutsideRepeats&) = default;
+  FIELDS(records, repeats)
+};
+
+/// What one log has of an application, and what the application has read there.
+struct OutsideStored {
+  IntervalSet records, aborted;  // by their numbers
+  std::int64_t copies = 0;       // of `records`, beyond the first ones
+  std::int64_t aborted_reads = 0;
+  friend bool operator==(const OutsideStored&, const OutsideStored&) = default;
+  FIELDS(records, aborted, copies, aborted_reads)
+};
+
+/// A member that has left its group because of max.poll.interval.ms.
+struct OutsidePollTimeout {
+  Instant at{};
+  GroupId group;
+  Duration interval{};
+  bool stated = false;  // its request gave that reason; otherwise see GroupLedger::left()
+  friend bool operator==(const OutsidePollTimeout&, const OutsidePollTimeout&) = default;
+  FIELDS(at, group, interval, stated)
 };
 
 struct OutsideApplication {
@@ -32,12 +78,30 @@ struct OutsideApplication {
   Instant last_acked = kNever;
   std::int64_t commits = 0, aborts = 0;                                // of transactions
   std::map<std::pair<std::string, std::string>, std::int64_t> errors;  // responses, by request and error code
-  friend bool operator==(const OutsideApplication&, const OutsideApplication&) = default;
-  FIELDS(connections, requests, rejected, probable_retries, longest_silence, last_acked, commits, aborts, errors)
-};
 
-/// Offsets by the leader epoch of their records, because an offset can hold another record after a truncation.
-using OffsetsByEpoch = std::map<LeaderEpoch, IntervalSet>;
+  std::set<Acks> acks;
+  bool lacks_idempotence = false;  // some batch had no producer id
+  std::map<TopicId, OutsideRepeats> topics;
+  std::map<KeyHash, OutsideResend> resends;  // by content
+  IntervalSet sent_again;                    // the records that an equal one has followed before an acknowledgement
+  std::map<OutsideLog, OutsideStored> before_deletion;  // from the last DeleteTopics request of a client
+
+  std::int64_t received = 0;                         // records in fetch responses
+  std::int64_t offset_commits = 0;                   // requests that move an offset forward
+  std::map<OutsideLog, OffsetsByEpoch> uncommitted;  // records of transactions, fetched with read_uncommitted
+  std::vector<OutsidePollTimeout> poll_timeouts;
+  Instant last_work{}, last_idle_fetch{};  // work is a produced batch, a received record, or such a commit
+
+  // Of the latest requests, for targets. Only one of the last two is known.
+  TopicPartition last_partition;
+  GroupId last_group;
+  TransactionalId last_transactional_id;
+
+  friend bool operator==(const OutsideApplication&, const OutsideApplication&) = default;
+  FIELDS(connections, requests, rejected, probable_retries, longest_silence, last_acked, commits, aborts, errors, acks,
+         lacks_idempotence, topics, resends, sent_again, before_deletion, received, offset_commits, uncommitted,
+         poll_timeouts, last_work, last_idle_fetch, last_partition, last_group, last_transactional_id)
+};
 
 /// What the checks of a group need from a partition's log.
 struct OutsideLogFacts {
@@ -71,9 +135,6 @@ struct OutsideRebalance {
   FIELDS(begin, end, event, reason, generation, members)
 };
 
-/// A partition and the incarnation of its topic. A topic that is created again uses the same offsets for other records.
-using OutsideLog = std::pair<TopicPartition, std::int32_t>;
-
 struct OutsideGroup {
   std::map<OutsideLog, OutsideReading> partitions;
   std::vector<OutsideRebalance> rebalances;  // [0] is the first formation; those that empty the group are left out
@@ -106,6 +167,8 @@ struct OutsideHistory {
   std::optional<std::string> command;  // how the command ended; "" is success
   Duration behind{};                   // the most by which the simulation was behind the wall clock
 
+  /// An empty one after the run has forgotten a batch that every replica has removed.
+  const OutsideBatch& batch(PayloadId id) const;
   /// The first connection of the producer that this connection belongs to, as far as retries show it.
   std::int32_t producer_of(std::int32_t connection) const;
   void on(const GroupStateChanged& note, Instant now, std::uint64_t event);

@@ -5,6 +5,7 @@
 #include <string>
 
 #include "core/protocol/effects.hpp"
+#include "sim/run/net/topology.hpp"
 
 namespace kafkasim::sim {
 
@@ -28,6 +29,10 @@ class OutsideClients {
                         const Response& response) = 0;
   /// That response has reached the application's machine.
   virtual void on_response(World& world, ChannelId channel, Correlation correlation) = 0;
+
+  // The verbs of outside_verbs.hpp.
+  virtual void kill_worker() = 0;
+  virtual void remove_members(HostIndex application) = 0;
 };
 
 // These return the id of a name that a real client uses, and add the name to the catalogue if it is new.

@@ -238,7 +238,7 @@ struct Binder {
     }
     if (kind == "hold") {
       for (std::size_t i = 0; i < scenario.timeline.size(); ++i)
-        if (scenario.timeline[i].is<verbs::Hold>() && scenario.timeline[i].id == only && !only.empty())
+        if (scenario.timeline[i].is<verbs::Hold, verbs::Drop>() && scenario.timeline[i].id == only && !only.empty())
           return subject.number = static_cast<std::int64_t>(i), true;
       return false;
     }

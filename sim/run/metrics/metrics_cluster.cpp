@@ -473,7 +473,7 @@ constexpr Name kClusterNames[] = {
      "topics.",
      leads},
     {"held", "hold", Measure::counter, Dimension::count, domain::timeline,
-     "The number of messages that the `hold` entry with this id has held back so far.", held},
+     "The number of messages that the `hold` or `drop` entry with this id has held back or discarded so far.", held},
     {"controller_changes", "", Measure::counter, Dimension::count, kTruth | domain::hosts,
      "The number of times that a controller has become active after time 0. It includes the restart of a single "
      "controller and the re-election of the same one.",

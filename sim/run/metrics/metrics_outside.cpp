@@ -63,6 +63,23 @@ Value application_counter(const Asked& asked) {
   return Value::integer(asked.view.outside()->applications.at(producers_of(asked).front()).*count);
 }
 
+template <std::int64_t OutsideApplicationVerdict::*... counts>
+Value application_final(const Asked& asked) {
+  const OutsideApplicationVerdict verdict = judge_outside_application(asked.view, producers_of(asked).front());
+  return Value::integer(((verdict.*counts) + ...));
+}
+
+template <std::int64_t OutsideApplicationVerdict::*... counts>
+void application_dates(const Asked& asked, std::map<Instant, std::int64_t>& dates) {
+  dates[asked.view.now()] += application_final<counts...>(asked).number;
+}
+
+Value poll_timeouts(const Asked& asked) {
+  return Value::integer(std::ssize(asked.view.outside()->applications.at(producers_of(asked).front()).poll_timeouts));
+}
+
+constexpr auto kRejected = &OutsideApplicationVerdict::abandoned_rejected;
+constexpr auto kUnfinished = &OutsideApplicationVerdict::abandoned_unfinished;
 constexpr Domains kOutsideGroups = domain::groups | domain::metadata | domain::hosts;
 
 constexpr Name kOutsideMetrics[] = {
@@ -107,6 +124,29 @@ constexpr Name kOutsideMetrics[] = {
     {"aborted_transactions", "application", Measure::counter, Dimension::count, domain::groups,
      "The number of the application's transactions that their coordinator has decided to abort.",
      application_counter<&OutsideApplication::aborts>},
+    {"received", "application", Measure::counter, Dimension::count, domain::consumers,
+     "The number of records in the fetch responses that reached the application, including repeated ones.",
+     application_counter<&OutsideApplication::received>},
+    {"offset_commits", "application", Measure::counter, Dimension::count, domain::consumers,
+     "The number of the application's commit requests that move an offset forward. A request counts when it is sent.",
+     application_counter<&OutsideApplication::offset_commits>},
+    {"poll_timeouts", "application", Measure::counter, Dimension::count, domain::consumers,
+     "The number of times that a consumer of the application left its group because of max.poll.interval.ms.",
+     poll_timeouts},
+    {"aborted_reads", "application", Measure::final, Dimension::count, domain::consumers,
+     "The number of records of aborted transactions that the application fetched with read_uncommitted.",
+     application_final<&OutsideApplicationVerdict::aborted_reads>,
+     application_dates<&OutsideApplicationVerdict::aborted_reads>},
+    {"resent", "application", Measure::final, Dimension::count, domain::producers,
+     "The number of stored records that equal a stored one which had no acknowledgement when they were sent. The "
+     "application has probably sent them again.",
+     application_final<&OutsideApplicationVerdict::resent>, application_dates<&OutsideApplicationVerdict::resent>},
+    {"abandoned", "application", Measure::final, Dimension::count, domain::producers,
+     "The number of records in the application's requests that were neither acknowledged, nor stored, nor sent again.",
+     application_final<kRejected, kUnfinished>, application_dates<kRejected, kUnfinished>},
+    {"stored", "application", Measure::final, Dimension::count, domain::producers,
+     "The number of the application's distinct records that a log has or had, without those of aborted transactions.",
+     application_final<&OutsideApplicationVerdict::stored>, application_dates<&OutsideApplicationVerdict::stored>},
 };
 
 bool is_one_of(std::string_view name, std::initializer_list<std::string_view> names) {

@@ -181,7 +181,6 @@ std::vector<GcRoot> gc_roots(const Scenario& scenario) {
   };
   for (const MetricUse& use : metric_uses(scenario)) add(use.place, reason_to_keep(use));
   for (const Entry& entry : scenario.timeline) add(entry.place, std::string{entry.action().needs_history(scenario)});
-  if (scenario.outside) add({}, "real applications can read any record");
   if (scenario.mirror) add(scenario.mirror->place, "the second cluster keeps every replicated record");
   for (const GroupSpec& group : scenario.consumers) add(group.place, reason_to_keep(scenario, group));
   for (const ProducerSpec& producer : scenario.producers) {

@@ -26,6 +26,7 @@ namespace {
 constexpr std::int64_t kWorthIt = 64;
 // In batches: one that is so far ahead of a walk has arrived in the cache, and can tell which payload is next.
 constexpr std::ptrdiff_t kAhead = 4;
+constexpr Duration kLateRetry = 2s;
 
 using LeastOffsets = std::map<TopicPartition, Offset>;
 
@@ -384,7 +385,8 @@ void retire_verified(World& world) {
     Retirement partition{world, tp, registration.replicas};
     // An output that retention has removed still shows that its input was processed.
     if (!collection.pipeline_outputs.contains(tp.topic)) lower(gone, tp, partition.gone());
-    if (world.plan->compacts(tp.topic))
+    // Real applications can read any record that a log has, and the plan does not know their topics.
+    if (world.plan->compacts(tp.topic) || world.outside)
       partition.forget_compacted(collection);
     else
       partition.run(collection);
@@ -392,7 +394,14 @@ void retire_verified(World& world) {
   const auto& producers = world.history.producers();
   const bool removed = std::any_of(producers.begin(), producers.end(),
                                    [](const auto& producer) { return !producer.second.removed.empty(); });
-  world.history.forget_removed(gone, removed ? collection.batches_in_flight(world) : std::set<PayloadId>{});
+  std::set<PayloadId> held = removed ? collection.batches_in_flight(world) : std::set<PayloadId>{};
+  // A real client can retry a batch whose acknowledgement has arrived together with its timeout.
+  for (const auto& [host, producer] : producers)
+    for (auto at = producer.removed.rbegin(); producer.outside && at != producer.removed.rend(); ++at) {
+      if (world.history.payload(at->first)->done < world.now() - kLateRetry) break;
+      held.insert(at->first);
+    }
+  world.history.forget_removed(gone, held);
 }
 
 }  // namespace kafkasim::sim

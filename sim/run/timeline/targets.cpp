@@ -2,6 +2,7 @@
 #include <algorithm>
 
 #include "core/group/coordinator.hpp"
+#include "sim/run/history/outside_history.hpp"
 #include "sim/run/timeline/timeline_runner.hpp"
 #include "sim/run/world/view.hpp"
 
@@ -23,8 +24,17 @@ struct Resolver {
       if (node.known() && host.node == node) add(host.index);
   }
 
+  const OutsideApplication& application(const Target& target) const {
+    return world.outside_history->applications.at(View{world}.find(target.name)->index);
+  }
+
   std::vector<TopicPartition> partitions(const Target& target) const {
     std::vector<TopicPartition> result;
+    if (target.partition == Target::kOfApplication) {
+      const TopicPartition last = application(target).last_partition;
+      if (View{world}.metadata().partition(last) != nullptr) result.push_back(last);
+      return result;
+    }
     for (const auto& [tp, registration] : View{world}.metadata().partitions)
       if (world.plan->names->topic(tp.topic) == target.name &&
           (target.partition < 0 || target.partition == tp.partition))
@@ -84,14 +94,24 @@ struct Resolver {
 
   void coordinator(const Target& target) {
     const View view{world};
+    if (target.partition == Target::kOfApplication) {
+      const OutsideApplication& last = application(target);
+      if (last.last_group.known()) group_coordinator(view.names().group(last.last_group));
+      if (last.last_transactional_id.known()) coordinator(last.last_transactional_id);
+      return;
+    }
     // The producer that writes a group's dead letters has the group's name too, but no transactional id.
     for (const ProducerSpec& producer : world.scenario().producers)
       if (!producer.transactional_id.empty() &&
           (producer.name == target.name || producer.name.starts_with(target.name + "/")))
         return coordinator(view.transactional_id(producer.transactional_id));
+    group_coordinator(target.name);
+  }
+
+  void group_coordinator(const std::string& group) {
     const std::int32_t count = View{world}.metadata().partition_count(world.plan->names->offsets_topic);
     if (count == 0) return;
-    const std::int32_t number = core::GroupCoordinator::partition_for(target.name, count);
+    const std::int32_t number = core::GroupCoordinator::partition_for(group, count);
     if (const PartitionRegistration* at = View{world}.metadata().partition({world.plan->names->offsets_topic, number}))
       add_node(at->leader);
   }

@@ -3,6 +3,7 @@
 
 #include <algorithm>
 #include <cstddef>
+#include <map>
 #include <memory>
 #include <string>
 #include <string_view>
@@ -14,6 +15,9 @@ namespace kafkasim::sim {
 
 class OutsideClients;
 struct World;
+
+/// The application that `serve --worker` runs.
+inline constexpr std::string_view kWorkerName = "worker";
 
 struct ApplicationSpec {
   std::string name;
@@ -32,6 +36,7 @@ class OutsideSource {
 
 struct OutsideSpec {
   std::vector<ApplicationSpec> applications;
+  std::map<int, std::map<std::string, std::string>> broker_settings;  // the modelled ones of the file, by broker
   /// So many entries at the end of the timeline come from `kafkasim tell`. They wait for their input.
   std::size_t told = 0;
   std::shared_ptr<const OutsideSource> source;  // null if the scenario is only checked

@@ -194,6 +194,9 @@ enum class TargetKind : std::uint8_t {
 };
 
 struct Target {
+  /// As `partition`: the name is that of a real application, and the role is that of its latest request.
+  static constexpr int kOfApplication = -2;
+
   TargetKind kind = TargetKind::broker;
   int number = 0;
   std::string name;    // group, rack, client, entry id, or topic of a partition

@@ -421,6 +421,26 @@ SettingValues setting_values(const TopicConfig& config) {
   return values;
 }
 
+SettingValues other_setting_values(const TopicConfig& config) {
+  const auto replicas_text = [](const ThrottledReplicas& replicas) {
+    std::string text = replicas.all ? "*" : "";
+    for (const auto& [partition, brokers] : replicas.brokers)
+      for (const BrokerId broker : brokers)
+        text += (text.empty() ? "" : ",") + std::to_string(partition) + ":" + std::to_string(broker.value());
+    return text;
+  };
+  const char* policy = !config.compacts ? config.deletes ? "delete" : ""
+                       : config.deletes ? "compact,delete"
+                                        : "compact";
+  return {
+      {"cleanup.policy", policy},
+      {"compression.type", config.compression == Codec::none ? "uncompressed" : std::string{name(config.compression)}},
+      {"message.timestamp.type", config.log_append_time ? "LogAppendTime" : "CreateTime"},
+      {"min.cleanable.dirty.ratio", std::to_string(config.min_cleanable_dirty_ratio) + "e-6"},
+      {"leader.replication.throttled.replicas", replicas_text(config.leader_throttled)},
+      {"follower.replication.throttled.replicas", replicas_text(config.follower_throttled)}};
+}
+
 SettingValues java_setting_values(const ProducerConfig& config) {
   SettingValues values{{"acks", config.acks == Acks::all ? "all" : config.acks == Acks::leader ? "1" : "0"}};
   values.emplace_back("metadata.recovery.strategy", recovery_strategy(config.client));

@@ -75,6 +75,9 @@ SettingValues setting_values(const TopicConfig& config);
 SettingValues setting_values(const ProducerConfig& config);
 SettingValues setting_values(const ConsumerConfig& config);
 
+/// The settings that setting_values() leaves out for a topic, or omits if they have their default.
+SettingValues other_setting_values(const TopicConfig& config);
+
 /// The same for the names of the Java client, whichever library the client uses.
 std::string apply_java_setting(ProducerConfig& config, std::string_view name, std::string_view text);
 std::string apply_java_setting(ConsumerConfig& config, std::string_view name, std::string_view text);

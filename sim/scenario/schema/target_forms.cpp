@@ -38,7 +38,8 @@ constexpr TargetForm kTargetForms[] = {
      "The first broker in the replica assignment.", "preferred leader of orders-0"},
     {"coordinator of NAME", TargetKind::coordinator_of,
      "The broker that is the group coordinator of this group, or the transaction coordinator of this transactional "
-     "producer.", "coordinator of billing"},
+     "producer. For a real application, it is the coordinator of its latest group or transactional request.",
+     "coordinator of billing"},
     {"CLIENT", TargetKind::client,
      "All processes of the producer, consumer group or pipeline with this name. The name of a RabbitMQ queue or "
      "Redis stream means its server. In a scenario with a mirror, `mirror` means MirrorMaker 2.", "billing"},

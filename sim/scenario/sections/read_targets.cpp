@@ -34,6 +34,11 @@ std::string_view role_prefix(const TargetForm& row) {
 }
 
 bool read_partition_of(Context& context, const std::string& text, const Place& place, Target& target) {
+  if (context.applications.contains(text) && !context.topics.contains(text)) {
+    target.name = text;
+    target.partition = Target::kOfApplication;
+    return true;
+  }
   const std::size_t dash = text.rfind('-');
   if (context.told && !context.topics.contains(text) && dash != std::string::npos)
     if (const auto number = read_integer(text.substr(dash + 1)); number.ok() && number.value < 1'000'000) {
@@ -105,7 +110,11 @@ bool read_numbered_client(Context& context, const std::string& text, std::size_t
 bool read_coordinator(Context& context, const std::string& name, const Place& place, Target& target) {
   target.kind = TargetKind::coordinator_of;
   target.name = name;
-  if (context.outside_groups.contains(name) || (context.told && !context.producers.contains(name))) return true;
+  if (context.applications.contains(name) && !context.outside_groups.contains(name))
+    target.partition = Target::kOfApplication;
+  if (context.outside_groups.contains(name) || context.applications.contains(name) ||
+      (context.told && !context.producers.contains(name)))
+    return true;
   const std::size_t slash = name.find('/');
   if (slash != std::string::npos && !read_numbered_client(context, name, slash, place)) return false;
   const std::string of = name.substr(0, slash);

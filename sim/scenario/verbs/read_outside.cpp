@@ -4,7 +4,9 @@
 #include <sstream>
 
 #include "sim/scenario/model/outside_spec.hpp"
+#include "sim/scenario/model/outside_verbs.hpp"
 #include "sim/scenario/sections/section_readers.hpp"
+#include "sim/scenario/verbs/timeline_parts.hpp"
 
 namespace kafkasim::sim {
 namespace {
@@ -13,10 +15,10 @@ constexpr std::size_t kMaxApplications = 16;  // each has a port for each broker
 
 // The other verbs need machines, names or state that a run has only if its file announces them.
 constexpr std::string_view kToldVerbs[] = {
-    "crash",   "power_loss", "shutdown",  "start",     "restart",        "freeze",       "thaw",
-    "isolate", "cut",        "partition", "degrade",   "hold",           "release",      "drop",
-    "heal",    "undo",       "clock",     "slow_disk", "fail_disk",      "fill_disk",    "lose_data",
-    "damage",  "elect",      "reassign",  "note",      "add_partitions", "alter_config", "delete_records"};
+    "crash", "power_loss",     "shutdown",     "start",          "restart",     "freeze",        "thaw",  "isolate",
+    "cut",   "partition",      "degrade",      "hold",           "release",     "drop",          "heal",  "undo",
+    "clock", "slow_disk",      "fail_disk",    "fill_disk",      "lose_data",   "damage",        "elect", "reassign",
+    "note",  "add_partitions", "alter_config", "delete_records", "kill_worker", "remove_members"};
 
 ApplicationSpec read_application(Context& context, const Field& field) {
   ApplicationSpec application{field.key, {}, {}, field.place};
@@ -73,6 +75,19 @@ void read_told_entry(Context& context, const std::string& told, Scenario& scenar
 
 }  // namespace
 
+void verbs::KillWorker::read(ActionReader& in) {
+  for (const Target& target : in.entry.targets)
+    if (target.name != kWorkerName || !in.context.applications.contains(target.name))
+      in.context.error(in.head.value.place,
+                       "'kill_worker' needs the real application 'worker', not " + in_quotes(target.text));
+}
+
+void verbs::RemoveMembers::read(ActionReader& in) {
+  for (const Target& target : in.entry.targets)
+    if (target.kind != TargetKind::client || !in.context.applications.contains(target.name))
+      in.context.error(in.head.value.place, "'remove_members' needs a real application, not " + in_quotes(target.text));
+}
+
 void read_outside(Context& context, const Node* node, bool served, Scenario& scenario) {
   if (node == nullptr && !served) return;
   auto outside = std::make_shared<OutsideSpec>();
@@ -86,6 +101,10 @@ void read_outside(Context& context, const Node* node, bool served, Scenario& sce
     for (const Field& field : node->fields) outside->applications.push_back(read_application(context, field));
   }
   for (const ApplicationSpec& application : outside->applications) context.applications.insert(application.name);
+  // A result directory has no values of the other settings, and a replay must give the same responses.
+  for (const auto& [broker, texts] : context.broker_settings)
+    for (const auto& [name, text] : texts)
+      if (is_modelled(Section::broker, name)) outside->broker_settings[broker][name] = text;
   scenario.outside = std::move(outside);
 }
 
@@ -100,10 +119,10 @@ void complete_outside(Context& context, const std::vector<std::string>& told, Sc
   for (const Entry& entry : scenario.timeline)
     for (const Target& target : entry.targets)
       if (target.kind == TargetKind::client && outside->has_application(target.name) &&
-          entry.verb().affects != Affects::links)
-        context.error(entry.place, in_quotes(target.name) + " is a real application, so " +
-                                       in_quotes(entry.verb().name) +
-                                       " cannot act on it; use a network fault, or stop its process yourself");
+          entry.verb().affects != Affects::links && !entry.is<verbs::KillWorker, verbs::RemoveMembers>())
+        context.error(entry.place,
+                      in_quotes(target.name) + " is a real application, so " + in_quotes(entry.verb().name) +
+                          " cannot act on it; use a network fault or 'kill_worker', or stop its process yourself");
   if (scenario.mirror)
     context.error(scenario.mirror->place, "a scenario with a mirror cannot be served; remove 'mirror'");
   scenario.outside = std::move(outside);

@@ -1,4 +1,4 @@
-// ApiVersions, Metadata, DescribeCluster and FindCoordinator.
+// ApiVersions, SaslHandshake, Metadata, DescribeCluster and FindCoordinator.
 #include <algorithm>
 
 #include "sim/run/world/world.hpp"
@@ -14,6 +14,32 @@ void add_feature(Call& call, const char* name, std::int64_t highest, std::int64_
   constexpr int kFirstWithMinimumZero = 4;
   if (call.version >= kFirstWithMinimumZero) call.out.add("supported").set_text("name", name).set("max", highest);
   if (level > 0) call.out.add("finalized").set_text("name", name).set("min", level).set("max", level);
+}
+
+// The highest level of metadata.version in each release.
+constexpr std::pair<Release, int> kMetadataLevels[] = {{{3, 3}, 7},  {{3, 4}, 8},  {{3, 5}, 11}, {{3, 6}, 14},
+                                                       {{3, 7}, 19}, {{3, 8}, 20}, {{3, 9}, 21}, {{4, 0}, 25},
+                                                       {{4, 1}, 27}, {{4, 2}, 29}, {{4, 3}, 30}};
+
+int metadata_level(Release release) {
+  int level = kMetadataLevels[0].second;
+  for (const auto& [first, its_level] : kMetadataLevels)
+    if (first <= release) level = its_level;
+  return level;
+}
+
+void add_kraft_features(Call& call, const core::Broker& broker) {
+  const Scenario& scenario = call.world().scenario();
+  const Release finalized = broker.image().metadata_version;
+  const int level =
+      metadata_level(finalized == Release{} ? scenario.cluster.metadata_version.value_or(scenario.release) : finalized);
+  call.out.add("supported")
+      .set_text("name", "metadata.version")
+      .set("min", kMetadataLevels[0].second)
+      .set("max", std::max(level, metadata_level(scenario.release)));
+  call.out.add("finalized").set_text("name", "metadata.version").set("min", level).set("max", level);
+  add_feature(call, "eligible.leader.replicas.version", 1, scenario.cluster.elr ? 1 : 0);
+  add_feature(call, "kraft.version", 1, 0);
 }
 
 void describe_partition(const MetadataImage& image, const MetadataResponse::Partition& part, Data& answer) {
@@ -71,12 +97,23 @@ void find_one_coordinator(Call& call, std::string_view key, Data& answer) {
 void api_versions(Call& call) {
   // Old releases of librdkafka need Produce version 0 in the list before they compress (KAFKA-18659).
   for (const Api& api : apis())
-    call.out.add("apis").set("key", api.key).set("first", api.key == kProduceKey ? 0 : api.first).set("last", api.last);
+    if (api.journal <= call.shared.journal.version)
+      call.out.add("apis")
+          .set("key", api.key)
+          .set("first", api.key == kProduceKey ? 0 : api.first)
+          .set("last", api.last);
   call.ask(ApiVersionsRequest{}, [&call](const ApiVersionsResponse& response, const core::Broker& broker) {
     call.out.set("features_epoch", broker.image().end);
     add_feature(call, "group.version", 1, call.world().scenario().release >= Release{4, 0} ? 1 : 0);
     add_feature(call, "transaction.version", 2, response.transaction_version);
+    if (call.shared.journal.version > 1 && broker.zookeeper_mode() == nullptr) add_kraft_features(call, broker);
   });
+}
+
+// This is the response of a listener without SASL.
+void sasl_handshake(Call& call) {
+  call.shared.warn("SASL is not served; use security.protocol=PLAINTEXT");
+  call.out.set("error", kIllegalSaslState);
 }
 
 void describe_metadata(Call& call) {

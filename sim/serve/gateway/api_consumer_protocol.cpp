@@ -1,6 +1,7 @@
 // The requests of the consumer protocol (KIP-848).
 #include <algorithm>
 
+#include "core/group/consumer/consumer_group.hpp"
 #include "sim/run/history/group_terms.hpp"
 #include "sim/run/world/world.hpp"
 #include "sim/scenario/literals/topic_pattern.hpp"
@@ -31,7 +32,9 @@ bool add_pattern(Call& call, ConsumerGroupHeartbeatRequest& request) {
   return false;
 }
 
-void describe_consumer_group(Call& call, const core::GroupDescription& group, Data& answer) {
+void describe_consumer_group(Call& call, const core::GroupCoordinator& coordinator, GroupId id, Data& answer) {
+  const core::GroupDescription group = *coordinator.describe(id);
+  if (call.in["operations"].flag()) answer.set("operations", kGroupOperations);
   answer.set_text("state", std::string{state_name(group.state)}).set_text("assignor", group.assignor);
   answer.set("epoch", group.epoch).set("assignment_epoch", group.assignment_epoch);
   for (const core::MemberDescription& member : group.member_descriptions) {
@@ -39,7 +42,10 @@ void describe_consumer_group(Call& call, const core::GroupDescription& group, Da
     described.set_text("client_id", member.client).set_text("client_host", std::string{kClientHost});
     described.set("type", member.protocol == GroupType::consumer ? 1 : 0);
     if (!member.instance_id.empty()) described.set_text("instance", member.instance_id);
-    for (const TopicId topic : member.topics)
+    const ConsumerMemberMetadata& stated = *coordinator.consumer_group(id)->member(member.id)->metadata;
+    if (!stated.rack.empty()) described.set_text("rack", stated.rack);
+    described.set_text("regex", stated.pattern.text);
+    for (const TopicId topic : stated.topics)
       described.push_text("subscription", call.world().plan->names->topic(topic));
     call.add_topics(described.edit("assignment"), member.assigned);
     call.add_topics(described.edit("target"), member.target);
@@ -78,7 +84,9 @@ void consumer_group_heartbeat(Call& call) {
   }
   const GroupId group = request.group;
   const MemberId member = request.member_id;
-  if (request.member_epoch < kJoinEpoch) call.shared.groups.left(group, member);
+  if (request.member_epoch < kJoinEpoch) call.shared.groups.left(call.sender, group, member);
+  if (request.member_epoch == kJoinEpoch)
+    call.shared.groups.joins(call.sender, group, rebalance_timeout_of(in["rebalance_timeout"]));
   call.shared.groups.heard_from(call.sender, group, member);
   call.ask(std::move(request),
            [&call, group, member](const ConsumerGroupHeartbeatResponse& response, const core::Broker&) {
@@ -104,7 +112,7 @@ void consumer_group_describe(Call& call) {
       if (error != ErrorCode::NONE) continue;
       const GroupId id = call.shared.names.find_group(name.view());
       if (id.known() && broker.coordinator().consumer_group(id) != nullptr)
-        describe_consumer_group(call, *broker.coordinator().describe(id), answer);
+        describe_consumer_group(call, broker.coordinator(), id, answer);
       else
         answer.set("error", ErrorCode::GROUP_ID_NOT_FOUND)
             .set_text("message", "Group " + name.text() + " is not a consumer group.");

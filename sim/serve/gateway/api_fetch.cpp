@@ -14,6 +14,7 @@ struct FetchedPart {
   std::set<GroupId> groups;
   bool answered = false;
   std::vector<FetchedRange> ranges{};
+  std::vector<FetchedRange> uncommitted{};  // of transactions, with read_uncommitted
 };
 using FetchedParts = std::map<TopicPartition, FetchedPart>;
 
@@ -25,17 +26,29 @@ void reject_replicas(const Call& call) {
 }
 
 // A client ignores the records below its offset, markers, and the aborted records that the response lists.
-void add_fetched_ranges(const Batch& batch, FetchedPart& fetched) {
-  for (const OffsetRun& run : batch.runs()) {
-    const FetchedRange range{batch.leader_epoch, std::max(fetched.offset, batch.base_offset.value() + run.first),
-                             batch.base_offset.value() + run.end()};
-    if (range.begin >= range.end) continue;
-    if (!fetched.ranges.empty() && fetched.ranges.back().epoch == range.epoch &&
-        fetched.ranges.back().end == range.begin)
-      fetched.ranges.back().end = range.end;
-    else
-      fetched.ranges.push_back(range);
+void add_fetched_ranges(const Batch& batch, std::int64_t offset, std::vector<FetchedRange>& ranges) {
+  for (const OffsetRun& run : batch.runs())
+    append_range(ranges, {batch.leader_epoch, std::max(offset, batch.base_offset.value() + run.first),
+                          batch.base_offset.value() + run.end()});
+}
+
+void count_received(const Call& call, const FetchedParts& parts) {
+  OutsideApplication& application = call.application();
+  const std::int64_t before = application.received;
+  bool answered = true;
+  for (const auto& [tp, part] : parts) {
+    answered = answered && part.answered;
+    if (part.answered)
+      call.shared.groups.fetched(call.sender, part.groups, {tp, part.incarnation}, part.offset, part.ranges);
+    for (const FetchedRange& range : part.ranges) application.received += range.end - range.begin;
+    for (const FetchedRange& range : part.uncommitted)
+      application.uncommitted[{tp, part.incarnation}][range.epoch].insert(range.begin, range.end);
   }
+  if (application.received > before)
+    application.last_work = call.world().now();
+  else if (answered)
+    application.last_idle_fetch = call.world().now();
+  call.world().touched |= domain::consumers;
 }
 
 ErrorCode fetch_error(const FetchResponse::Partition& part, int version) {
@@ -72,8 +85,9 @@ void answer_fetch(Call& call, const FetchResponse::Partition& part, const core::
   for (const Batch& batch : part.records) {
     if (std::ssize(bytes) > part.records.size_bytes()) break;  // batches that are written again are not compressed
     append_fetched_batch(call.shared, part.partition, batch, replica->log().config().log_append_time, bytes);
-    if (batch.kind == Batch::Kind::data && !(read_committed && replica->log().was_aborted(batch)))
-      add_fetched_ranges(batch, fetched);
+    if (batch.kind != Batch::Kind::data || (read_committed && replica->log().was_aborted(batch))) continue;
+    add_fetched_ranges(batch, fetched.offset, fetched.ranges);
+    if (batch.transactional && !read_committed) add_fetched_ranges(batch, fetched.offset, fetched.uncommitted);
   }
   answer.set_text("records", std::move(bytes));
 }
@@ -143,11 +157,7 @@ void fetch(Call& call) {
     for (const FetchResponse::Partition& part : response.partitions)
       answer_fetch(call, part, broker, *answers.at(part.partition), parts->at(part.partition));
   });
-  call.delivered = [&call, parts] {
-    for (const auto& [tp, part] : *parts)
-      if (part.answered)
-        call.shared.groups.fetched(call.sender, part.groups, {tp, part.incarnation}, part.offset, part.ranges);
-  };
+  call.delivered = [&call, parts] { count_received(call, *parts); };
 }
 
 void list_offsets(Call& call) {

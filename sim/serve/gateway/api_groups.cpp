@@ -113,6 +113,7 @@ void join_group(Call& call) {
   request.client_id = call.sender.client_id;
   request.session_timeout = duration_of(in["session_timeout"]);
   request.rebalance_timeout = rebalance_timeout_of(in[call.version == 0 ? "session_timeout" : "rebalance_timeout"]);
+  call.shared.groups.joins(call.sender, request.group, request.rebalance_timeout);
   request.known_member_id_required = call.version >= kFirstWithKnownMemberId;
   request.may_skip_assignment = call.version >= kFirstWithSkipAssignment;
   request.protocol_type = in["protocol_type"].text();
@@ -175,15 +176,17 @@ void leave_group(Call& call) {
   constexpr int kFirstWithList = 3;
   LeaveGroupRequest request{member_group(call), {}};
   if (!request.group.known()) return;
-  if (call.version < kFirstWithList) request.members.push_back({call.in["member"].text()});
+  if (call.version < kFirstWithList) {
+    request.members.push_back({call.in["member"].text()});
+    call.shared.groups.left(call.sender, request.group, call.in["member"].text());
+  }
   std::vector<Data*> answers;
   for (const Data& member : call.in["members"]) {
     request.members.push_back({member["member"].text(), member["instance"].text()});
+    call.shared.groups.left(call.sender, request.group, member["member"].text(), member["reason"].view());
     answers.push_back(&call.out.add("members").set_text("member", member["member"].text()));
     if (!member["instance"].null()) answers.back()->set_text("instance", member["instance"].text());
   }
-  for (const LeaveGroupRequest::Member& member : request.members)
-    call.shared.groups.left(request.group, member.member_id);
   call.ask(std::move(request), [&call, answers](const LeaveGroupResponse& response, const core::Broker&) {
     const bool of_members = !answers.empty() && response.members.size() == answers.size();
     if (!of_members) call.out.set("error", response.error);
@@ -201,6 +204,7 @@ void describe_groups(Call& call) {
       const ErrorCode error = coordinator_error(call, broker, name.view());
       Data& answer = call.out.add("groups").set_text("group", name.text()).set("error", error);
       if (error != ErrorCode::NONE) continue;
+      if (call.in["operations"].flag()) answer.set("operations", kGroupOperations);
       const GroupId id = call.shared.names.find_group(name.view());
       if (const core::ClassicGroup* group = id.known() ? broker.coordinator().group(id) : nullptr)
         describe_classic_group(*group, answer);

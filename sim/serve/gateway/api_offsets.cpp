@@ -1,4 +1,4 @@
-// OffsetCommit, TxnOffsetCommit and OffsetFetch.
+// OffsetCommit, TxnOffsetCommit, OffsetFetch and OffsetDelete.
 #include <algorithm>
 
 #include "core/group/consumer/consumer_group.hpp"
@@ -10,11 +10,12 @@ namespace {
 
 constexpr std::size_t kMaxCommitMetadata = 4096;                     // the default of offset.metadata.max.bytes
 constexpr std::int64_t kMaxCommittedOffset = std::int64_t{1} << 48;  // sums of lag must not overflow
+constexpr std::size_t kKeptCommits = 64;  // an abort or a truncation can go back to an earlier one
 
 struct Commit {
   GroupId group;
   std::vector<OffsetCommitRequest::Partition> partitions{};
-  std::vector<std::string> metadata{};
+  std::vector<Shared::CommitDetails> details{};
   Call::Answers answers{};
 };
 
@@ -27,10 +28,12 @@ Commit read_commit(Call& call) {
     commit.partitions.push_back({tp,
                                  Offset{std::clamp<std::int64_t>(asked["offset"].number(), -1, kMaxCommittedOffset)},
                                  LeaderEpoch{std::max(asked["epoch"].int32(), -1)}});
-    commit.metadata.push_back(asked["metadata"].text());
+    commit.details.push_back({commit.partitions.back().offset, asked["offset"].number(), asked["metadata"].text()});
     return ErrorCode::NONE;
   });
-  if (commit.group.known()) call.shared.groups.heard_from(call.sender, commit.group, call.in["member"].text());
+  if (!commit.group.known()) return commit;
+  call.shared.groups.heard_from(call.sender, commit.group, call.in["member"].text());
+  call.shared.groups.commits(call.sender, commit.group, commit.partitions);
   return commit;
 }
 
@@ -40,9 +43,10 @@ void answer_commit(Call& call, const Commit& commit, ErrorCode error, bool stand
   for (std::size_t i = 0; i < commit.partitions.size(); ++i) {
     const OffsetCommitRequest::Partition& part = commit.partitions[i];
     call.shared.groups.committed(call.sender, commit.group, part.partition, part.offset, stands);
-    call.shared.commit_metadata.erase({commit.group, part.partition, part.offset});
-    if (!commit.metadata[i].empty())
-      call.shared.commit_metadata[{commit.group, part.partition, part.offset}] = commit.metadata[i];
+    std::deque<Shared::CommitDetails>& latest = call.shared.commits[{commit.group, part.partition}];
+    std::erase_if(latest, [&](const Shared::CommitDetails& older) { return older.stored == part.offset; });
+    latest.push_front(commit.details[i]);
+    if (latest.size() > kKeptCommits) latest.pop_back();
   }
 }
 
@@ -63,8 +67,9 @@ void answer_offsets(Call& call, GroupId group, const core::GroupCoordinator& coo
       partition->set("error", ErrorCode::UNSTABLE_OFFSET_COMMIT);
     } else if (const auto found = committed.find(tp); found != committed.end()) {
       partition->set("offset", found->second.offset.value()).set("epoch", found->second.leader_epoch.value());
-      const auto metadata = call.shared.commit_metadata.find({group, tp, found->second.offset});
-      if (metadata != call.shared.commit_metadata.end()) partition->set_text("metadata", metadata->second);
+      for (const Shared::CommitDetails& details : call.shared.commits[{group, tp}])
+        if (details.stored == found->second.offset)
+          partition->set("offset", details.offset).set_text("metadata", details.metadata);
     }
   }
 }
@@ -138,6 +143,28 @@ void txn_offset_commit(Call& call) {
              if (error == ErrorCode::COORDINATOR_LOAD_IN_PROGRESS && call.version < kFirstWithLoading)  // KAFKA-7296
                error = ErrorCode::COORDINATOR_NOT_AVAILABLE;
              answer_commit(call, commit, error, false);
+           });
+}
+
+void offset_delete(Call& call) {
+  const std::string_view name = call.in["group"].view();
+  DeleteGroupsRequest request{name.empty() ? GroupId{} : call.own_group(name)};
+  if (!request.group.known()) {
+    call.out.set("error", name.empty() ? kInvalidGroupId : ErrorCode::GROUP_AUTHORIZATION_FAILED);
+    return;
+  }
+  const Call::Answers answers = call.each_partition(call.in, call.out, [&](TopicPartition tp, const Data&, Data&) {
+    if (call.metadata().partition(tp) == nullptr) return ErrorCode::UNKNOWN_TOPIC_OR_PARTITION;
+    request.only.push_back(tp);
+    return ErrorCode::NONE;
+  });
+  if (request.only.empty()) request.only.push_back({TopicId{0}, -1});  // the coordinator still checks the group
+  call.ask(request,
+           [&call, answers, group = request.group](const DeleteGroupsResponse& response, const core::Broker& broker) {
+             if (response.error != ErrorCode::NONE)
+               return void(call.out = Data{call.api.response}.set("error", response.error));
+             for (const auto& [tp, answer] : answers)
+               if (broker.coordinator().subscribes(group, tp.topic)) answer->set("error", kGroupSubscribedToTopic);
            });
 }
 

@@ -13,6 +13,7 @@ struct ProducedPart {
   Attempt attempt;
   ErrorCode error = ErrorCode::NONE;
   Offset base_offset{};
+  Instant replied = kNever;
 };
 using ProducedParts = std::map<TopicPartition, ProducedPart>;
 
@@ -74,7 +75,7 @@ ErrorCode add_produced_batch(Call& call, TopicPartition tp, std::string_view byt
   Attempt& attempt =
       parts[tp].attempt = {call.sender.application, call.sender.connection, call.broker, request.acks, tp};
   if (batch.transactional) attempt.transactional_id = request.transactional_id;
-  call.shared.records.sent(attempt, bytes, produced);
+  call.shared.records.sent(attempt, bytes, call.input->position + (bytes.data() - call.input->bytes.data()), produced);
   batch.payload = attempt.payload;
   request.partitions.push_back({tp, std::move(batch)});
   return ErrorCode::NONE;
@@ -137,6 +138,7 @@ void produce(Call& call) {
     for (const ProduceResponse::Partition& part : response.partitions) {
       parts->at(part.partition).error = part.error;
       parts->at(part.partition).base_offset = part.base_offset;
+      parts->at(part.partition).replied = call.world().now();
       answer_produce(call, part, broker, *answers.at(part.partition));
     }
   });
@@ -144,7 +146,7 @@ void produce(Call& call) {
   call.delivered = [&records, parts] {
     for (const auto& [tp, part] : *parts)
       if (part.error == ErrorCode::NONE)
-        records.acknowledged(part.attempt, part.base_offset);
+        records.acknowledged(part.attempt, part.base_offset, part.replied);
       else
         records.failed(part.attempt, part.error);
   };

@@ -72,14 +72,47 @@ bool read_placement(const Data& topic, const BrokerConfig& defaults, CreateTopic
   return !answer["error"].flag();
 }
 
-ErrorCode validate_creation(const MetadataImage& image, const CreateTopicsRequest& request) {
-  if (image.topics.contains(request.topic)) return ErrorCode::TOPIC_ALREADY_EXISTS;
-  for (const std::vector<BrokerId>& replicas : request.assignments)
-    if (std::ssize(replicas) != request.replication_factor ||
-        std::any_of(replicas.begin(), replicas.end(), [&](BrokerId id) { return image.broker(id) == nullptr; }))
-      return ErrorCode::INVALID_REPLICA_ASSIGNMENT;
-  return request.replication_factor > std::ssize(image.brokers) ? ErrorCode::INVALID_REPLICATION_FACTOR
-                                                                : ErrorCode::NONE;
+// What the controller answers, and why.
+struct Refusal {
+  ErrorCode error = ErrorCode::NONE;
+  std::string message{};
+};
+
+Refusal check_assignments(const MetadataImage& image, const std::vector<std::vector<BrokerId>>& assignments,
+                          std::int64_t factor) {
+  const auto invalid = [](const std::string& why) { return Refusal{ErrorCode::INVALID_REPLICA_ASSIGNMENT, why}; };
+  for (const std::vector<BrokerId>& replicas : assignments) {
+    for (const BrokerId id : replicas) {
+      const std::string broker = "The assignment has broker " + std::to_string(id.value());
+      if (image.broker(id) == nullptr) return invalid(broker + ", which is not registered.");
+      if (std::count(replicas.begin(), replicas.end(), id) > 1) return invalid(broker + " more than once.");
+    }
+    if (replicas.empty() || std::ssize(replicas) != factor)
+      return invalid("A partition has " + std::to_string(replicas.size()) +
+                     " replicas, but the replication factor is " + std::to_string(factor) + ".");
+  }
+  if (factor <= std::ssize(image.brokers)) return {};
+  return {ErrorCode::INVALID_REPLICATION_FACTOR, "The replication factor is " + std::to_string(factor) + ", but only " +
+                                                     std::to_string(image.brokers.size()) +
+                                                     " broker(s) are registered."};
+}
+
+Refusal check_new_partitions(const MetadataImage& image, const CreatePartitionsRequest& request) {
+  const std::int32_t present = image.partition_count(request.topic);
+  if (present == 0) return {ErrorCode::UNKNOWN_TOPIC_OR_PARTITION};
+  if (request.count <= present)
+    return {ErrorCode::INVALID_PARTITIONS, "The topic already has " + std::to_string(present) + " partition(s)."};
+  if (!request.assignments.empty() && std::ssize(request.assignments) != request.count - present)
+    return {ErrorCode::INVALID_REPLICA_ASSIGNMENT, "The request adds " + std::to_string(request.count - present) +
+                                                       " partition(s), but has " +
+                                                       std::to_string(request.assignments.size()) + " assignment(s)."};
+  return check_assignments(image, request.assignments, std::ssize(image.partition({request.topic, 0})->replicas));
+}
+
+// `error` is the controller's, or that of `expected` with validate_only.
+void answer_with(Data& answer, ErrorCode error, const Refusal& expected) {
+  answer.set("error", error);
+  if (error == expected.error && !expected.message.empty()) answer.set_text("message", expected.message);
 }
 
 void create_topic(Call& call, const Data& topic, Data& answer) {
@@ -90,31 +123,34 @@ void create_topic(Call& call, const Data& topic, Data& answer) {
   if (!request.topic.known()) return set_error(answer, ErrorCode::INVALID_TOPIC_EXCEPTION, "The name is illegal.");
   if (call.is_internal(request.topic))
     return set_error(answer, ErrorCode::TOPIC_ALREADY_EXISTS, "The internal topics exist from the start.");
-  std::map<std::string, std::string> unmodelled;
+  SettingMap written;
   for (const Data& setting : topic["configs"])
     if (std::string problem =
-            set_topic_setting(call, request.config, setting["name"].text(), setting["value"].text(), unmodelled);
+            set_topic_setting(call, request.config, setting["name"].text(), setting["value"].text(), written);
         !problem.empty())
       return set_error(answer, ErrorCode::INVALID_CONFIG, std::move(problem));
   if (!read_placement(topic, defaults, request, answer) || !reserve_partitions(call, request.num_partitions, answer))
     return;
-  const auto finish = [&call, &answer, request, unmodelled](ErrorCode error, bool created) {
-    answer.set("error", error);
-    if (error == ErrorCode::TOPIC_ALREADY_EXISTS)
-      answer.set_text("message", "Topic '" + answer["name"].text() + "' already exists.");
-    if (error != ErrorCode::NONE) return;
+  const Refusal exists{ErrorCode::TOPIC_ALREADY_EXISTS, "Topic '" + topic["name"].text() + "' already exists."};
+  const auto finish = [&call, &answer, request, written, exists](std::optional<ErrorCode> result,
+                                                                 const core::Broker& broker) {
+    const Refusal expected = result == exists.error || (!result && broker.image().topics.contains(request.topic))
+                                 ? exists
+                                 : check_assignments(broker.image(), request.assignments, request.replication_factor);
+    answer_with(answer, result.value_or(expected.error), expected);
+    if (answer["error"].flag()) return;
     answer.set("partitions", request.num_partitions).set("factor", request.replication_factor);
-    add_topic_settings(answer, request.config, unmodelled, nullptr);
-    if (!created) return;
+    add_topic_settings(call, broker, request.config, written, nullptr, answer);
+    if (!result) return;
     answer.set_text("id", call.shared.names.uuid(request.topic, call.metadata().incarnations.of(request.topic)));
-    call.shared.unmodelled_settings[request.topic] = unmodelled;
+    call.shared.written.topics[request.topic] = written;
   };
   if (call.in["validate_only"].flag())
-    call.at_broker(
-        [finish, request](const core::Broker& broker) { finish(validate_creation(broker.image(), request), false); });
+    call.at_broker([finish](const core::Broker& broker) { finish(std::nullopt, broker); });
   else
-    call.ask(request,
-             [finish](const CreateTopicsResponse& response, const core::Broker&) { finish(response.error, true); });
+    call.ask(request, [finish](const CreateTopicsResponse& response, const core::Broker& broker) {
+      finish(response.error, broker);
+    });
 }
 
 void delete_topic(Call& call, TopicId topic, Data& answer) {
@@ -123,7 +159,7 @@ void delete_topic(Call& call, TopicId topic, Data& answer) {
   call.ask(DeleteTopicsRequest{topic},
            [&call, &answer, topic](const DeleteTopicsResponse& response, const core::Broker&) {
              answer.set("error", response.error);
-             if (response.error == ErrorCode::NONE) call.shared.unmodelled_settings.erase(topic);
+             if (response.error == ErrorCode::NONE) call.shared.written.topics[topic].clear();
            });
 }
 
@@ -176,12 +212,11 @@ void create_partitions(Call& call) {
     const std::int32_t present = call.metadata().partition_count(request.topic);
     if (!reserve_partitions(call, std::max(request.count - present, 0), answer)) return;
     for (const Data& row : topic["assignments"]) request.assignments.push_back(brokers_in(row["brokers"]));
-    if (!call.in["validate_only"].flag())
-      call.ask(std::move(request), [&answer](const CreatePartitionsResponse& response, const core::Broker&) {
-        answer.set("error", response.error);
-      });
-    else if (present == 0 || request.count <= present)
-      answer.set("error", present == 0 ? ErrorCode::UNKNOWN_TOPIC_OR_PARTITION : ErrorCode::INVALID_PARTITIONS);
+    const Refusal expected = check_new_partitions(call.metadata(), request);
+    if (call.in["validate_only"].flag()) return answer_with(answer, expected.error, expected);
+    call.ask(std::move(request), [&answer, expected](const CreatePartitionsResponse& response, const core::Broker&) {
+      answer_with(answer, response.error, expected);
+    });
   });
 }
 

@@ -36,6 +36,8 @@ TransactionalId own_transactional_id(Call& call) {
     if (producer.transactional_id == name)
       throw BadInput{"the simulated producer " + producer.name + " has the same transactional.id"};
   call.world().outside_history->transactional_ids[id] = call.sender.application;
+  call.application().last_transactional_id = id;
+  call.application().last_group = {};
   return id;
 }
 

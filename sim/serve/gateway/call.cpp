@@ -21,17 +21,20 @@ bool has_uuid(const Data& topic) { return topic.has("id") && !topic["id"].view()
 std::string error_name(ErrorCode error) {
   if (error == kInvalidGroupId) return "INVALID_GROUP_ID";
   if (error == kUnsupportedCompressionType) return "UNSUPPORTED_COMPRESSION_TYPE";
+  if (error == kIllegalSaslState) return "ILLEGAL_SASL_STATE";
+  if (error == kGroupSubscribedToTopic) return "GROUP_SUBSCRIBED_TO_TOPIC";
+  if (error == kTransactionalIdNotFound) return "TRANSACTIONAL_ID_NOT_FOUND";
   if (error == kMismatchedEndpointType) return "MISMATCHED_ENDPOINT_TYPE";
   if (error == kInvalidRegularExpression) return "INVALID_REGULAR_EXPRESSION";
   return std::string{name(error)};
 }
 
-Shared::Shared(World& its_world, const Journal& its_journal, const AddedNames& later, Outlet* its_outlet)
+Shared::Shared(World& its_world, const Journal& its_journal, const Hindsight& later, Outlet* its_outlet)
     : world{its_world},
       journal{its_journal},
       outlet{its_outlet},
-      names{world, later, journal.limits.names},
-      records{world, static_cast<std::size_t>(journal.limits.batch_bytes)},
+      names{world, later.names, journal.limits.names},
+      records{world, journal, later.repeated},
       groups{world} {
   for (const Host& host : world.hosts)
     if (host.role == Role::broker) brokers.push_back(host.node);
@@ -55,6 +58,8 @@ Call::Call(Shared& its_shared, const Api& its_api, int its_version, Data request
     : shared{its_shared}, api{its_api}, version{its_version}, in{std::move(request)}, out{its_api.response} {}
 
 const MetadataImage& Call::metadata() const { return View{world()}.metadata(); }
+
+OutsideApplication& Call::application() const { return world().outside_history->applications.at(sender.application); }
 
 bool Call::is_internal(TopicId topic) const { return topic.known() && world().plan->names->is_internal(topic); }
 
@@ -120,7 +125,7 @@ void Call::add_topics(Data& parent, const Assignment& partitions,
 void Call::describe_broker(Data& node, BrokerId id) const {
   const auto place = std::find(shared.brokers.begin(), shared.brokers.end(), id) - shared.brokers.begin();
   const std::size_t port = first_port + static_cast<std::size_t>(place);
-  node.set("node", id.value()).set_text("host", "127.0.0.1");
+  node.set("node", id.value()).set_text("host", shared.journal.host);
   node.set("port", port < shared.journal.ports.size() ? shared.journal.ports[port] : -1);
   if (const std::string& rack = View{world()}.broker_host(id)->rack; node.has("rack") && !rack.empty())
     node.set_text("rack", rack);
@@ -133,6 +138,8 @@ GroupId Call::own_group(std::string_view name) {
     return {};
   }
   shared.groups.add(id);
+  application().last_group = id;
+  application().last_transactional_id = {};
   return id;
 }
 

@@ -7,24 +7,29 @@
 
 #include <algorithm>
 #include <cstdint>
+#include <deque>
 #include <functional>
 #include <map>
+#include <memory>
 #include <set>
 #include <string>
 #include <string_view>
 #include <vector>
 
 #include "core/broker/broker.hpp"
+#include "sim/serve/gateway/described_settings.hpp"
 #include "sim/serve/gateway/group_ledger.hpp"
 #include "sim/serve/gateway/names.hpp"
 #include "sim/serve/gateway/record_ledger.hpp"
+#include "sim/serve/gateway/replay.hpp"
 #include "sim/serve/wire/apis.hpp"
 #include "sim/serve/wire/journal.hpp"
 
 namespace kafkasim::sim::wire {
 
 // The error codes that only real clients get.
-inline constexpr ErrorCode kInvalidGroupId{24}, kUnsupportedCompressionType{76}, kMismatchedEndpointType{114},
+inline constexpr ErrorCode kInvalidGroupId{24}, kIllegalSaslState{34}, kUnsupportedCompressionType{76},
+    kGroupSubscribedToTopic{86}, kTransactionalIdNotFound{105}, kMismatchedEndpointType{114},
     kInvalidRegularExpression{128};
 /// Kafka's name of any error code, including these.
 std::string error_name(ErrorCode error);
@@ -38,11 +43,12 @@ class Outlet {
   virtual void close(std::int32_t connection, bool orderly) = 0;
   /// A sentence for the user. It may contain any bytes of a client.
   virtual void warn(const std::string& text) = 0;
+  virtual void kill_worker() {}
 };
 
 /// What all calls of a run share.
 struct Shared {
-  Shared(World& its_world, const Journal& its_journal, const AddedNames& later, Outlet* its_outlet);
+  Shared(World& its_world, const Journal& its_journal, const Hindsight& later, Outlet* its_outlet);
 
   /// Prints each text once, and only the first hundred.
   void warn(const std::string& text);
@@ -59,8 +65,13 @@ struct Shared {
   GroupLedger groups;
   std::int64_t requested_partitions = 0;  // by requests that have no response yet
   // What the brokers do not keep:
-  std::map<std::tuple<GroupId, TopicPartition, Offset>, std::string> commit_metadata;
-  std::map<TopicId, std::map<std::string, std::string>> unmodelled_settings;
+  struct CommitDetails {
+    Offset stored;  // the offset, limited so that sums of lag cannot overflow
+    std::int64_t offset = 0;
+    std::string metadata;
+  };
+  std::map<std::pair<GroupId, TopicPartition>, std::deque<CommitDetails>> commits;  // the latest ones, newest first
+  WrittenSettings written;
   struct Pattern {
     kafkasim::TopicPattern pattern;
     std::size_t topics = 0;  // the number of names that it was matched with
@@ -111,12 +122,14 @@ class Call {
   GroupId own_group(std::string_view name);
 
   World& world() const { return shared.world; }
+  OutsideApplication& application() const;
   const MetadataImage& metadata() const;
   bool is_internal(TopicId topic) const;
 
   Shared& shared;
   const Api& api;
   const int version;
+  std::unique_ptr<const Input> input;  // `in` refers to its bytes
   const Data in;
   Data out;
   std::int32_t correlation = 0;  // of the client
@@ -148,6 +161,13 @@ void api_versions(Call& call);
 void describe_metadata(Call& call);
 void describe_cluster(Call& call);
 void find_coordinator(Call& call);
+void sasl_handshake(Call& call);
+
+void describe_log_dirs(Call& call);
+void describe_quorum(Call& call);
+void describe_producers(Call& call);
+void describe_transactions(Call& call);
+void list_transactions(Call& call);
 
 void produce(Call& call);
 /// KIP-951: names the current leader in the answer for a partition, if the broker knows it.
@@ -169,6 +189,7 @@ ErrorCode coordinator_error(const Call& call, const core::Broker& broker, std::s
 /// The ids of the legal names in the list, in ascending order.
 std::vector<TopicId> subscribed_topics(Call& call, const Data& names);
 inline constexpr std::string_view kClientHost = "/127.0.0.1";
+inline constexpr std::int64_t kGroupOperations = 0xd48;  // the ACL operations as bits; real clients may do everything
 
 void consumer_group_heartbeat(Call& call);
 void consumer_group_describe(Call& call);
@@ -176,6 +197,7 @@ void consumer_group_describe(Call& call);
 void offset_commit(Call& call);
 void txn_offset_commit(Call& call);
 void offset_fetch(Call& call);
+void offset_delete(Call& call);
 
 void init_producer_id(Call& call);
 void add_partitions_to_txn(Call& call);
@@ -200,11 +222,8 @@ bool may_change_topic(Call& call, TopicId topic, Data& answer);
 
 void describe_configs(Call& call);
 void alter_configs(Call& call);
-/// Sets one setting of a topic. Returns why it is invalid, or "". An unmodelled setting goes to `unmodelled`.
+/// Sets one setting of a topic, and its text in `written`. Returns why it is invalid, or "".
 std::string set_topic_setting(Call& call, TopicConfig& config, const std::string& name, const std::string& value,
-                              std::map<std::string, std::string>& unmodelled);
-/// Adds all settings of a topic to `configs` of `parent`. `keys` selects some of them.
-void add_topic_settings(Data& parent, const TopicConfig& config, const std::map<std::string, std::string>& unmodelled,
-                        const Data* keys);
+                              SettingMap& written);
 
 }  // namespace kafkasim::sim::wire

@@ -56,7 +56,7 @@ std::string preloaded_content(const Scenario& scenario, TopicPartition tp, const
 void append_fetched_batch(const Shared& shared, TopicPartition tp, const Batch& batch, bool log_append_time,
                           std::string& out) {
   const World& world = shared.world;
-  const std::string_view bytes = shared.records.bytes_of(batch.payload);
+  const std::string bytes = shared.records.bytes_of(batch.payload);
   BatchHeader header{.base_offset = batch.base_offset.value(),
                      .leader_epoch = batch.leader_epoch.value(),
                      // The leader removes the times of a real client's records when it stamps their batch.
@@ -70,7 +70,7 @@ void append_fetched_batch(const Shared& shared, TopicPartition tp, const Batch& 
                      .base_sequence = batch.base_sequence};
   if (!bytes.empty() && batch.record_count == batch.last_offset_delta + 1) return copy_batch(out, bytes, header);
 
-  const RecordBatch produced = bytes.empty() ? RecordBatch{} : shared.records.records_of(batch.payload);
+  const RecordBatch produced = bytes.empty() ? RecordBatch{} : shared.records.records_in(bytes);
   std::vector<Record> records;
   std::deque<std::string> contents;
   for (const OffsetRun& run : batch.runs())

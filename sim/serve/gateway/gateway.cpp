@@ -23,6 +23,7 @@ constexpr std::pair<int, void (*)(Call&)> kHandlers[] = {{0, produce},
                                                          {14, sync_group},
                                                          {15, describe_groups},
                                                          {16, list_groups},
+                                                         {17, sasl_handshake},
                                                          {18, api_versions},
                                                          {19, create_topics},
                                                          {20, delete_topics},
@@ -34,13 +35,20 @@ constexpr std::pair<int, void (*)(Call&)> kHandlers[] = {{0, produce},
                                                          {26, end_txn},
                                                          {28, txn_offset_commit},
                                                          {32, describe_configs},
+                                                         {33, alter_configs},
+                                                         {35, describe_log_dirs},
                                                          {37, create_partitions},
                                                          {42, delete_groups},
                                                          {43, elect_leaders},
                                                          {44, alter_configs},
                                                          {45, alter_reassignments},
                                                          {46, list_reassignments},
+                                                         {47, offset_delete},
+                                                         {55, describe_quorum},
                                                          {60, describe_cluster},
+                                                         {61, describe_producers},
+                                                         {65, describe_transactions},
+                                                         {66, list_transactions},
                                                          {68, consumer_group_heartbeat},
                                                          {69, consumer_group_describe}};
 
@@ -48,8 +56,7 @@ constexpr std::size_t kMaxPendingCalls = 16;         // of a connection; each ca
 constexpr std::int64_t kMaxUnreadBytes = 256 << 10;  // the socket buffers of both machines
 
 std::string unserved_key(std::int64_t key) {
-  constexpr int kSaslHandshake = 17, kSaslAuthenticate = 36, kFirstShareKey = 76, kLastShareKey = 79;
-  if (key == kSaslHandshake || key == kSaslAuthenticate) return "SASL is not served; use security.protocol=PLAINTEXT";
+  constexpr int kFirstShareKey = 76, kLastShareKey = 79;
   if (key >= kFirstShareKey && key <= kLastShareKey) return "share groups are not served";
   return "the API key " + std::to_string(key) + " is not served";
 }
@@ -77,8 +84,7 @@ void collect_errors(const Layout& layout, const Data& data, int version, std::se
 void count_errors(const Call& call) {
   std::set<ErrorCode> errors;
   collect_errors(call.api.response, call.out, call.version, errors);
-  OutsideApplication& application = call.world().outside_history->applications.at(call.sender.application);
-  for (const ErrorCode error : errors) ++application.errors[{std::string{call.api.name}, error_name(error)}];
+  for (const ErrorCode error : errors) ++call.application().errors[{std::string{call.api.name}, error_name(error)}];
 }
 
 // Reads the number after the last `separator`, and removes both from the text. Returns -1 if there is none.
@@ -94,7 +100,7 @@ std::int64_t take_last_number(std::string_view& text, char separator) {
 
 }  // namespace
 
-Gateway::Gateway(World& world, std::shared_ptr<const Journal> journal, const AddedNames& later, Outlet* outlet)
+Gateway::Gateway(World& world, std::shared_ptr<const Journal> journal, const Hindsight& later, Outlet* outlet)
     : journal_{std::move(journal)},
       shared_{world, *journal_, later, outlet},
       next_told_{world.scenario().timeline.size() - world.scenario().outside->told} {
@@ -125,18 +131,19 @@ bool Gateway::refuses(std::size_t port) const {
 }
 
 Instant Gateway::next_input() const {
-  return next_input_ < journal_->inputs.size() ? journal_->inputs[next_input_].at : kNever;
+  if (!next_) next_ = journal_->read(position_);
+  return next_ ? next_->at : kNever;
 }
 
 void Gateway::take_input(World& world) {
-  const Input& input = journal_->inputs[next_input_++];
+  Input input = *std::exchange(next_, std::nullopt);
   if (world.outside_history->ended) return;
   world.scheduler.fingerprint().absorb(input.bytes);
   switch (input.kind) {
     case Input::Kind::open:
       return open(input);
     case Input::Kind::frame:
-      return request(input.connection, input.bytes);
+      return request(std::move(input));
     case Input::Kind::close:
       shared_.groups.closed_by_client(input.connection);
       return close(input.connection);
@@ -157,21 +164,46 @@ void Gateway::take_input(World& world) {
 void Gateway::open(const Input& input) {
   const auto port = static_cast<std::size_t>(input.port);
   const std::size_t brokers = shared_.brokers.size();
-  if (port >= brokers * applications_.size() || input.connection <= last_connection_) return;  // an edited journal
+  if (port >= brokers * applications_.size() || input.connection <= last_connection_ ||
+      input.connection >= kFirstOwnConnection)
+    return;  // an edited journal
   last_connection_ = input.connection;
   const HostIndex application = applications_[port / brokers];
-  const BrokerId broker = shared_.brokers[port % brokers];
-  links_[input.connection] = {application, broker, port - port % brokers};
   ++shared_.world.outside_history->applications.at(application).connections;
+  connect(input.connection, {application, shared_.brokers[port % brokers], port - port % brokers});
+}
+
+void Gateway::connect(std::int32_t connection, Link link) {
   Outbox outbox;
-  outbox.open(input.connection, broker);
-  perform(shared_.world, shared_.world.hosts[application], outbox);
+  outbox.open(connection, link.broker);
+  perform(shared_.world, shared_.world.hosts[(links_[connection] = std::move(link)).application], outbox);
+}
+
+void Gateway::kill_worker() {
+  if (shared_.outlet != nullptr) shared_.outlet->kill_worker();
+}
+
+void Gateway::remove_members(HostIndex application) {
+  constexpr int kLeaveGroup = 13, kVersion = 3;
+  const View view{shared_.world};
+  for (const auto& [group, members] : shared_.groups.members_of(application)) {
+    const PartitionRegistration* coordinator = view.metadata().partition(view.offsets_partition(group));
+    if (coordinator == nullptr || !coordinator->leader.known()) continue;
+    Data request{find_api(kLeaveGroup)->request};
+    request.set_text("group", view.names().group(group));
+    for (const MemberId& member : members) request.add("members").set_text("member", member);
+    Link link{.application = application, .broker = coordinator->leader, .is_own = true};
+    link.early.push_back({.kind = Input::Kind::frame,
+                          .connection = ++last_own_connection_,
+                          .bytes = request_frame(*find_api(kLeaveGroup), kVersion, 0, "kafkasim", request)});
+    connect(last_own_connection_, std::move(link));
+  }
 }
 
 void Gateway::on_connected(World&, ChannelId channel) {
   Link& link = links_.at(channel);
   link.connected = true;
-  for (const std::string_view frame : std::exchange(link.early, {})) request(channel, frame);
+  for (Input& input : std::exchange(link.early, {})) request(std::move(input));
 }
 
 std::unique_ptr<Call> Gateway::decode(std::string_view frame) {
@@ -180,7 +212,7 @@ std::unique_ptr<Call> Gateway::decode(std::string_view frame) {
   const auto number = static_cast<int>(reader.integer(2));
   const auto correlation = static_cast<std::int32_t>(reader.integer(4));
   const Api* api = find_api(static_cast<int>(key));
-  if (api == nullptr) throw BadInput{unserved_key(key)};
+  if (api == nullptr || api->journal > journal_->version) throw BadInput{unserved_key(key)};
   std::unique_ptr<Call> call;
   if (number >= api->first && number <= api->last) {
     const Version version{number, number >= api->flexible};
@@ -203,14 +235,18 @@ std::unique_ptr<Call> Gateway::decode(std::string_view frame) {
   return call;
 }
 
-void Gateway::request(std::int32_t connection, std::string_view frame) {
+void Gateway::request(Input input) {
+  const std::int32_t connection = input.connection;
   const auto found = links_.find(connection);
   if (found == links_.end()) return;
   Link& link = found->second;
-  if (!link.connected) return link.early.push_back(frame);
-  ++shared_.world.outside_history->applications.at(link.application).requests;
+  if (!link.connected) return link.early.push_back(std::move(input));
+  if (!link.is_own) ++shared_.world.outside_history->applications.at(link.application).requests;
   try {
+    auto owned = std::make_unique<const Input>(std::move(input));
+    const std::string_view frame = owned->bytes;
     std::unique_ptr<Call> call = decode(frame);
+    call->input = std::move(owned);
     call->sender.application = link.application;
     call->sender.connection = connection;
     call->broker = link.broker;
@@ -256,6 +292,7 @@ void Gateway::on_response(World& world, ChannelId channel, Correlation correlati
   if (done == pending.end()) return;
   const std::unique_ptr<Call> call = std::move(done->call);
   pending.erase(done);
+  if (links_.at(channel).is_own) return close(channel);
   if (call->delivered) call->delivered();
   count_errors(*call);
   std::string frame = encode_response(*call);

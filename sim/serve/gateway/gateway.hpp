@@ -15,13 +15,13 @@ namespace kafkasim::sim::wire {
 class Gateway final : public OutsideClients {
  public:
   /// The journal may grow while the run lasts. The world must stay where it is.
-  Gateway(World& world, std::shared_ptr<const Journal> journal, const AddedNames& later, Outlet* outlet);
+  Gateway(World& world, std::shared_ptr<const Journal> journal, const Hindsight& later, Outlet* outlet);
 
   /// Whether the simulated buffers can take another request. If not, it should stay in its socket.
   bool wants_request(std::int32_t connection) const;
   /// Whether the broker's machine would refuse a connection to this port. Otherwise it accepts it, or is silent.
   bool refuses(std::size_t port) const;
-  const AddedNames& added_names() const { return shared_.names.added(); }
+  Hindsight hindsight() const { return {shared_.names.added(), shared_.records.wrong_guesses()}; }
 
   Instant next_input() const override;
   void take_input(World& world) override;
@@ -30,8 +30,12 @@ class Gateway final : public OutsideClients {
   void on_reply(World& world, const Host& broker, ChannelId channel, Correlation correlation,
                 const Response& response) override;
   void on_response(World& world, ChannelId channel, Correlation correlation) override;
+  void kill_worker() override;
+  void remove_members(HostIndex application) override;
 
  private:
+  static constexpr std::int32_t kFirstOwnConnection = 1 << 30;
+
   struct Pending {
     std::unique_ptr<Call> call;
     Correlation first = 0, last = 0;  // of its steps
@@ -41,13 +45,15 @@ class Gateway final : public OutsideClients {
     BrokerId broker;
     std::size_t first_port = 0;
     bool connected = false;
-    std::deque<std::string_view> early{};  // the requests that have come before that
+    std::deque<Input> early{};  // the requests that have come before that
     Correlation next = 1;
     std::deque<Pending> pending{};
+    bool is_own = false;  // of remove_members(): it has one request, and no client
   };
 
   void open(const Input& input);
-  void request(std::int32_t connection, std::string_view frame);
+  void connect(std::int32_t connection, Link link);
+  void request(Input input);
   std::unique_ptr<Call> decode(std::string_view frame);
   void send(std::int32_t connection, std::unique_ptr<Call> call, std::size_t bytes);
   void reject(std::int32_t connection, const std::string& reason);
@@ -59,9 +65,10 @@ class Gateway final : public OutsideClients {
   std::shared_ptr<const Journal> journal_;
   Shared shared_;
   std::vector<HostIndex> applications_;
-  std::size_t next_input_ = 0;
+  mutable std::int64_t position_ = 0;  // in the journal, after `next_`
+  mutable std::optional<Input> next_;
   std::size_t next_told_ = 0;  // an index into the timeline
-  std::int32_t last_connection_ = 0;
+  std::int32_t last_connection_ = 0, last_own_connection_ = kFirstOwnConnection;
   bool has_bad_witness_ = false;
   std::map<std::int32_t, Link> links_;
 };

@@ -7,6 +7,14 @@
 
 namespace kafkasim::sim::wire {
 
+void append_range(std::vector<FetchedRange>& ranges, const FetchedRange& range) {
+  if (range.begin >= range.end) return;
+  if (!ranges.empty() && ranges.back().epoch == range.epoch && ranges.back().end == range.begin)
+    ranges.back().end = range.end;
+  else
+    ranges.push_back(range);
+}
+
 OutsideGroup& GroupLedger::history_of(GroupId group) const { return world_.outside_history->groups.at(group); }
 
 OutsideLog GroupLedger::current_log(TopicPartition tp) const {
@@ -35,7 +43,7 @@ void GroupLedger::assigned(const Sender& sender, GroupId group, const MemberId& 
     stream.examined[group] = stream.sealed = stream.fetches.size();
   }
   set_active({group, member}, false);
-  members_[{group, member}] = {client, sender.connection, partitions};
+  members_[{group, member}] = {client, sender.connection, partitions, world_.now()};
   set_active({group, member}, true);
 }
 
@@ -45,8 +53,66 @@ void GroupLedger::heard_from(const Sender& sender, GroupId group, const MemberId
     set_active(found->first, true);
 }
 
-void GroupLedger::left(GroupId group, const MemberId& member) {
+void GroupLedger::confirm_poll_timeout(const Sender& sender, GroupId group) {
+  if (const auto suspected = suspected_.extract({sender.connection, group}))
+    world_.outside_history->applications.at(sender.application).poll_timeouts.push_back(suspected.mapped());
+  world_.touched |= domain::consumers;
+}
+
+void GroupLedger::joins(const Sender& sender, GroupId group, Duration interval) {
+  poll_intervals_[{{sender.application, sender.client_id}, group}] = interval;
+  confirm_poll_timeout(sender, group);
+}
+
+void GroupLedger::commits(const Sender& sender, GroupId group,
+                          const std::vector<OffsetCommitRequest::Partition>& partitions) {
+  confirm_poll_timeout(sender, group);
+  bool moves = false;
+  for (const OffsetCommitRequest::Partition& part : partitions) {
+    const auto& readings = history_of(group).partitions;
+    const auto reading = readings.find(current_log(part.partition));
+    const Offset first{reading == readings.end() ? 0 : reading->second.began};
+    Offset& last = requested_.try_emplace({group, part.partition}, first).first->second;
+    moves = std::exchange(last, part.offset) < part.offset || moves;
+  }
+  if (!moves) return;
+  OutsideApplication& application = world_.outside_history->applications.at(sender.application);
+  ++application.offset_commits;
+  application.last_work = world_.now();
+  if (const auto holder = holders_.find({group, partitions.front().partition}); holder != holders_.end())
+    if (const auto member = members_.find({group, holder->second.member}); member != members_.end())
+      member->second.committed_at = {world_.now(), member->second.committed_at.front()};
+}
+
+bool GroupLedger::has_uncommitted(GroupId group, const Assignment& partitions) const {
+  return std::any_of(partitions.begin(), partitions.end(),
+                     [&](TopicPartition tp) { return has_uncommitted_records(View{world_}, group, current_log(tp)); });
+}
+
+std::map<GroupId, std::vector<MemberId>> GroupLedger::members_of(HostIndex application) const {
+  std::map<GroupId, std::vector<MemberId>> found;
+  for (const auto& [member, membership] : members_)
+    if (membership.client.first == application) found[member.first].push_back(member.second);
+  return found;
+}
+
+void GroupLedger::disconnected(std::int32_t connection) {
+  fetchers_.erase(connection);
+  std::erase_if(suspected_, [connection](const auto& entry) { return entry.first.first == connection; });
+}
+
+void GroupLedger::left(const Sender& sender, GroupId group, const MemberId& member, std::string_view reason) {
   claim_for_member({group, member});
+  if (const auto interval = poll_intervals_.find({{sender.application, sender.client_id}, group});
+      interval != poll_intervals_.end()) {
+    const bool stated = reason.find("poll timeout has expired") != std::string_view::npos;
+    const Instant then = world_.now() - interval->second / 10 * 9;  // the client's timer can start before the request
+    const auto known = members_.find({group, member});
+    if (stated || (reason.empty() && known != members_.end() && known->second.since <= then &&
+                   known->second.committed_at.back() <= then && has_uncommitted(group, known->second.partitions)))
+      suspected_[{sender.connection, group}] = {world_.now(), group, interval->second, stated};
+    if (stated) confirm_poll_timeout(sender, group);
+  }
   set_active({group, member}, false);
   if (const auto node = members_.extract({group, member}))
     for (const TopicPartition tp : node.mapped().partitions)
@@ -63,6 +129,9 @@ void GroupLedger::before_deletion(TopicId topic) {
   for (auto& [id, group] : world_.outside_history->groups)
     for (auto& [log, reading] : group.partitions)
       if (log.first.topic == topic) reading.before_deletion = outside_log_facts(View{world_}, id, log);
+  for (auto& [host, application] : world_.outside_history->applications)
+    for (const TopicPartition tp : View{world_}.partitions(topic))
+      application.before_deletion[current_log(tp)] = outside_stored(View{world_}, host, tp);
 }
 
 std::set<GroupId> GroupLedger::readers(const Sender& sender, BrokerId broker, TopicPartition tp) {
@@ -108,7 +177,7 @@ void GroupLedger::fetched(const Sender& sender, const std::set<GroupId>& groups,
   Fetches& last = stream.fetches.back();
   last.connection = sender.connection;
   last.began = std::min(last.began, offset);
-  last.ranges.insert(last.ranges.end(), ranges.begin(), ranges.end());
+  for (const FetchedRange& range : ranges) append_range(last.ranges, range);
 }
 
 void GroupLedger::claim(GroupId group, const OutsideLog& log, Stream& stream, bool contests) {

@@ -5,6 +5,7 @@
 // later, by a commit or a witness line. If two readers fit, the group's counts become unknown.
 #pragma once
 
+#include <array>
 #include <cstdint>
 #include <map>
 #include <set>
@@ -14,6 +15,7 @@
 #include <vector>
 
 #include "core/protocol/consumer_group_records.hpp"
+#include "core/protocol/effects.hpp"
 #include "sim/run/history/outside_history.hpp"
 
 namespace kafkasim::sim {
@@ -35,6 +37,9 @@ struct FetchedRange {
   std::int64_t begin = 0, end = 0;
 };
 
+/// Ignores an empty range, and joins one that continues the last.
+void append_range(std::vector<FetchedRange>& ranges, const FetchedRange& range);
+
 class GroupLedger {
  public:
   explicit GroupLedger(World& world) : world_{world} {}
@@ -44,12 +49,21 @@ class GroupLedger {
   /// The member has these partitions now.
   void assigned(const Sender& sender, GroupId group, const MemberId& member, const Assignment& partitions);
   void heard_from(const Sender& sender, GroupId group, const MemberId& member);
-  void left(GroupId group, const MemberId& member);
+  /// A request to join. `interval` is its rebalance timeout, which a consumer sets to max.poll.interval.ms.
+  void joins(const Sender& sender, GroupId group, Duration interval);
+  /// The member has exceeded max.poll.interval.ms if `reason` says so. Only the Java client's classic protocol has a
+  /// reason. Otherwise it has if it had its partitions for that long, has committed at most once in that time, leaves
+  /// fetched records uncommitted, and then joins or commits on the same connection.
+  void left(const Sender& sender, GroupId group, const MemberId& member, std::string_view reason = {});
+  /// A commit request is sent.
+  void commits(const Sender& sender, GroupId group, const std::vector<OffsetCommitRequest::Partition>& partitions);
+  /// Those that have got an assignment and have not left.
+  std::map<GroupId, std::vector<MemberId>> members_of(HostIndex application) const;
   /// The members that have used this connection last count as gone, until they are heard from again.
   void closed_by_client(std::int32_t connection);
 
   /// Either side has closed it.
-  void disconnected(std::int32_t connection) { fetchers_.erase(connection); }
+  void disconnected(std::int32_t connection);
   /// Keeps what the checks need from the topic's logs.
   void before_deletion(TopicId topic);
 
@@ -71,6 +85,8 @@ class GroupLedger {
     Client client;
     std::int32_t connection = 0;
     Assignment partitions;
+    Instant since{};                                      // of the assignment
+    std::array<Instant, 2> committed_at{kStart, kStart};  // the latest two commits that moved an offset, newest first
   };
   /// Consecutive fetches that count for the same groups.
   struct Fetches {
@@ -94,6 +110,8 @@ class GroupLedger {
 
   OutsideGroup& history_of(GroupId group) const;
   OutsideLog current_log(TopicPartition tp) const;
+  bool has_uncommitted(GroupId group, const Assignment& partitions) const;
+  void confirm_poll_timeout(const Sender& sender, GroupId group);
   void set_active(const Member& member, bool active);
   void count(GroupId group, const OutsideLog& log, std::int64_t offset, const std::vector<FetchedRange>& ranges);
   /// Counts the new fetches that have no group. With `contests`, it also counts those of other groups, as shared.
@@ -110,6 +128,9 @@ class GroupLedger {
   std::map<std::pair<GroupId, TopicPartition>, Holder> holders_;
   std::map<std::int32_t, GroupId> fetchers_;  // the connections that have fetched for exactly one group
   std::map<OutsideLog, std::map<Client, Stream>> streams_;
+  std::map<std::pair<GroupId, TopicPartition>, Offset> requested_;  // by the latest commit
+  std::map<std::pair<Client, GroupId>, Duration> poll_intervals_;
+  std::map<std::pair<std::int32_t, GroupId>, OutsidePollTimeout> suspected_;  // by connection
   bool has_stray_line_ = false;  // a witness line may be that of a group that has sent no request yet
 };
 

@@ -10,10 +10,14 @@ namespace {
 
 constexpr std::size_t kChecksummedFrom = 21;  // the bytes of a batch from its attributes on
 
-KeyHash hash_of_records(const RecordBatch& batch) {
-  KeyHash hash = 0;
-  for (const Record& record : batch.records) hash = hash * 0x9e37'79b9'7f4a'7c15 + key_hash(record.content);
-  return hash;
+// The hash of each record's topic, key, value and headers.
+std::vector<KeyHash> contents_of(const Attempt& attempt, const RecordBatch& batch) {
+  const std::uint64_t topic = static_cast<std::uint64_t>(attempt.partition.topic.value()) << 32 |
+                              static_cast<std::uint32_t>(attempt.incarnation);
+  std::vector<KeyHash> contents;
+  contents.reserve(batch.records.size());
+  for (const Record& record : batch.records) contents.push_back(hash_of(record.content, topic));
+  return contents;
 }
 
 }  // namespace
@@ -25,9 +29,20 @@ void report_note(World& world, HostIndex application, Note&& note) {
   world.touched |= domain::producers;
 }
 
-std::string_view RecordLedger::bytes_of(PayloadId payload) const {
+std::string RecordLedger::bytes_of(PayloadId payload) const {
   const auto found = batches_.find(payload);
-  return found == batches_.end() ? std::string_view{} : found->second.bytes;
+  return found == batches_.end() ? "" : journal_.bytes(found->second.position, found->second.size);
+}
+
+RecordBatch RecordLedger::records_in(const std::string& bytes) const {
+  return read_batch(bytes, static_cast<std::size_t>(journal_.limits.batch_bytes));
+}
+
+std::set<KeyHash> RecordLedger::wrong_guesses() const {
+  std::set<KeyHash> wrong = repeated_;
+  for (const auto& [content, where] : guesses_)
+    if (world_.outside_history->applications.at(where.first).topics.at(where.second).are_usual()) wrong.insert(content);
+  return wrong;
 }
 
 RecordLedger::Scope RecordLedger::scope_of(const Attempt& attempt) {
@@ -37,11 +52,13 @@ RecordLedger::Scope RecordLedger::scope_of(const Attempt& attempt) {
 void RecordLedger::set_failed(const Attempt& attempt, bool failed) {
   FailedRecords& records = failed_[attempt.transactional_id][scope_of(attempt)];
   if (!failed && records.by_age.empty()) return;
-  const RecordBatch batch = records_of(attempt.payload);
+  const std::string bytes = bytes_of(attempt.payload);
+  const RecordBatch batch = records_in(bytes);
+  const std::vector<KeyHash> contents = contents_of(attempt, batch);
   auto record = batch.records.begin();
   for (const RecordRun& run : world_.history.payload(attempt.payload)->runs)
     for (std::int64_t number = run.first; number < run.first + run.count; ++number, ++record) {
-      const KeyHash content = key_hash(record->content);
+      const KeyHash content = contents[static_cast<std::size_t>(record - batch.records.begin())];
       if (const auto known = records.by_age.extract({content, number}))
         records.by_time.erase({content, known.mapped().timestamp, number});
       if (!failed) continue;
@@ -50,31 +67,92 @@ void RecordLedger::set_failed(const Attempt& attempt, bool failed) {
     }
 }
 
-RecordRuns RecordLedger::number_records(const Attempt& attempt, const RecordBatch& batch,
-                                        std::set<PayloadId>& earlier) {
+RecordLedger::Recent& RecordLedger::recent(HostIndex application, KeyHash content) {
+  constexpr std::size_t kRemembered = 1 << 15;
+  return recent_.try_emplace(application, kRemembered).first->second[content % kRemembered];
+}
+
+// Whether an application may have given up on this batch when it made a record with this timestamp.
+bool RecordLedger::has_waited(PayloadId id, std::int64_t timestamp) const {
+  constexpr Duration kShortestTimeout = 100ms, kLongestReaction = 1s, kClockError = 10ms;
+  const Payload* payload = id.client < 0 ? nullptr : world_.history.payload(id);
+  if (payload == nullptr) return false;
+  if (payload->done != kNever && timestamp > journal_.start_ms + milliseconds(payload->done + kClockError))
+    return false;
+  const Instant done = std::min(payload->done, world_.now());
+  const bool has_failed = payload->done == kNever && world_.outside_history->batch(id).error != ErrorCode::NONE;
+  return has_failed ||
+         (done - payload->runs.front().handed_over >= kShortestTimeout && world_.now() - done <= kLongestReaction);
+}
+
+std::optional<std::pair<std::int64_t, RecordLedger::FailedRecord>> RecordLedger::take_retried(const Attempt& attempt,
+                                                                                              KeyHash content,
+                                                                                              std::int64_t timestamp,
+                                                                                              bool follows_retry) {
   FailedRecords& failed = failed_[attempt.transactional_id][scope_of(attempt)];
+  auto match = failed.by_age.lower_bound({content, 0});
+  if (match == failed.by_age.end() || match->first.first != content) return std::nullopt;
+  const auto same = failed.by_time.lower_bound({content, timestamp, 0});
+  const bool is_exact =
+      same != failed.by_time.end() && std::get<0>(*same) == content && std::get<1>(*same) == timestamp;
+  if (!is_exact && attempt.idempotent) return std::nullopt;  // these clients keep the timestamps of a batch
+  if (is_exact) match = failed.by_age.find({content, std::get<2>(*same)});
+  const std::pair found{match->first.second, match->second};
+  failed.by_time.erase({content, match->second.timestamp, found.first});
+  failed.by_age.erase(match);
+
+  OutsideApplication& application = world_.outside_history->applications.at(attempt.application);
+  const Recent& last = recent(attempt.application, content);
+  const bool is_known = last.content == content;
+  const bool may_be_new =
+      is_exact ? !attempt.idempotent && !follows_retry && is_known && last.has_twin && last.timestamp == timestamp
+               : (is_known && last.repeats) || repeated_.contains(content) ||
+                     application.topics[attempt.partition.topic].are_usual();
+  if (may_be_new) return application.sent_again.insert(found.first, found.first + 1), std::nullopt;
+  if (!is_exact) {
+    ++application.probable_retries;
+    guesses_[content] = {attempt.application, attempt.partition.topic};
+  }
+  return found;
+}
+
+void RecordLedger::note_new_record(const Attempt& attempt, KeyHash content, std::int64_t timestamp,
+                                   std::int64_t number) {
+  OutsideApplication& application = world_.outside_history->applications.at(attempt.application);
+  Recent& last = recent(attempt.application, content);
+  Recent next{content, timestamp, number};
+  if (last.content == content) {
+    const bool waited = has_waited(last.payload, timestamp);
+    if (waited) application.sent_again.insert(last.number, last.number + 1);
+    next.repeats = last.repeats || !waited || repeated_.contains(content);
+    next.has_twin = last.timestamp == timestamp;
+    if (next.repeats) {
+      ++application.topics[attempt.partition.topic].repeats;
+      application.resends.erase(content);
+      if (guesses_.contains(content)) repeated_.insert(content);
+    } else {
+      const OutsideResend first{attempt.partition.topic, {last.number}, world_.now()};
+      application.resends.try_emplace(content, first).first->second.records.push_back(number);
+    }
+  }
+  last = next;
+}
+
+RecordRuns RecordLedger::number_records(const Attempt& attempt, const RecordBatch& batch,
+                                        const std::vector<KeyHash>& contents, std::set<PayloadId>& earlier) {
+  const bool may_retry = !failed_[attempt.transactional_id][scope_of(attempt)].by_age.empty();
   const std::int64_t first_new = world_.history.producer(attempt.application)->counts.sent;
   std::int64_t next_new = first_new;
   RecordRuns runs;
-  for (const Record& record : batch.records) {
-    const KeyHash content = failed.by_age.empty() ? kNoKey : key_hash(record.content);
-    auto match = failed.by_age.end();
-    if (const auto same = failed.by_time.lower_bound({content, record.timestamp, 0});
-        same != failed.by_time.end() && std::get<0>(*same) == content && std::get<1>(*same) == record.timestamp) {
-      match = failed.by_age.find({content, std::get<2>(*same)});
-    } else if (const auto oldest = failed.by_age.lower_bound({content, 0});
-               !attempt.idempotent && oldest != failed.by_age.end() && oldest->first.first == content) {
-      match = oldest;
-      ++world_.outside_history->applications.at(attempt.application).probable_retries;
-    }
+  for (std::size_t i = 0; i < contents.size(); ++i) {
+    const std::int64_t timestamp = batch.records[i].timestamp;
     RecordRun run{.first = next_new, .handed_over = world_.now()};
-    if (match == failed.by_age.end()) {
-      ++next_new;
+    if (const auto retried =
+            may_retry ? take_retried(attempt, contents[i], timestamp, !earlier.empty()) : std::nullopt) {
+      run = {.first = retried->first, .handed_over = retried->second.first_sent};
+      earlier.insert(retried->second.payload);
     } else {
-      run = {.first = match->first.second, .handed_over = match->second.first_sent};
-      earlier.insert(match->second.payload);
-      failed.by_time.erase({content, match->second.timestamp, run.first});
-      failed.by_age.erase(match);
+      note_new_record(attempt, contents[i], timestamp, next_new++);
     }
     if (!runs.empty() && runs.back().first + runs.back().count == run.first &&
         runs.back().handed_over == run.handed_over)
@@ -83,23 +161,25 @@ RecordRuns RecordLedger::number_records(const Attempt& attempt, const RecordBatc
       runs.push_back(run);
   }
   world_.history.first_sent(attempt.application, attempt.partition, next_new - first_new, world_.now());
+  world_.outside_history->applications.at(attempt.application).topics[attempt.partition.topic].records +=
+      next_new - first_new;
   return runs;
 }
 
 void RecordLedger::join_producers(std::int32_t connection, PayloadId earlier) {
   OutsideHistory& history = *world_.outside_history;
-  const std::int32_t a = history.producer_of(connection),
-                     b = history.producer_of(history.batches.at(earlier).connection);
+  const std::int32_t a = history.producer_of(connection), b = history.producer_of(history.batch(earlier).connection);
   if (a != b) history.continues[std::max(a, b)] = std::min(a, b);
 }
 
 // Returns the id of an earlier batch if this one repeats it exactly.
-PayloadId RecordLedger::close_batch(const Attempt& attempt, std::string_view bytes, const RecordBatch& batch) {
+PayloadId RecordLedger::close_batch(const Attempt& attempt, std::string_view bytes, std::int64_t position,
+                                    const RecordBatch& batch, const std::vector<KeyHash>& contents) {
   std::set<PayloadId> earlier;
   BatchClosed closed{.payload = {},
                      .partition = attempt.partition,
                      .size_bytes = static_cast<std::int32_t>(bytes.size()),
-                     .runs = number_records(attempt, batch, earlier)};
+                     .runs = number_records(attempt, batch, contents, earlier)};
   if (earlier.size() == 1) {
     const PayloadId id = *earlier.begin();
     const Payload& first = *world_.history.payload(id);
@@ -113,25 +193,45 @@ PayloadId RecordLedger::close_batch(const Attempt& attempt, std::string_view byt
     world_.history.supersede(attempt.application, old);
     join_producers(attempt.connection, old);
   }
-  batches_[id] = {bytes, 0};
+  batches_[id] = {position, std::ssize(bytes)};
+  for (const KeyHash content : contents)
+    if (Recent& last = recent(attempt.application, content); last.content == content) last.payload = id;
   world_.outside_history->batches[id] = {attempt.connection, attempt.acks, attempt.idempotent,
                                          earlier.empty() ? PayloadId{} : *earlier.begin(), attempt.transactional_id};
   report_note(world_, attempt.application, std::move(closed));
   return id;
 }
 
-void RecordLedger::sent(Attempt& attempt, std::string_view bytes, const RecordBatch& batch) {
+// The history forgets a batch when every replica has removed it.
+void RecordLedger::forget_removed() {
+  const auto is_forgotten = [this](PayloadId id) { return world_.history.payload(id) == nullptr; };
+  std::erase_if(batches_, [&](const auto& entry) { return is_forgotten(entry.first); });
+  std::erase_if(sequences_, [&](const auto& entry) { return is_forgotten(entry.second); });
+  std::erase_if(world_.outside_history->batches, [&](const auto& entry) { return is_forgotten(entry.first); });
+  forgets_at_ = batches_.size() + batches_.size() / 2 + 256;
+}
+
+void RecordLedger::sent(Attempt& attempt, std::string_view bytes, std::int64_t position, const RecordBatch& batch) {
+  if (batches_.size() >= forgets_at_) forget_removed();
   const BatchHeader& header = batch.header;
   attempt.idempotent = header.producer_id >= 0;
   if (header.transactional) attempt.transaction_epoch = header.producer_epoch;
   attempt.incarnation = View{world_}.metadata().incarnations.of(attempt.partition.topic);
-  const Sequence sequence{scope_of(attempt), header.producer_id, header.producer_epoch, header.base_sequence,
-                          attempt.idempotent ? hash_of_records(batch) : kNoKey};
-  if (const auto known = sequences_.find(sequence); known != sequences_.end()) {
+  OutsideApplication& application = world_.outside_history->applications.at(attempt.application);
+  application.acks.insert(attempt.acks);
+  application.lacks_idempotence = application.lacks_idempotence || !attempt.idempotent;
+  application.last_partition = attempt.partition;
+  application.last_work = world_.now();
+  const std::vector<KeyHash> contents = contents_of(attempt, batch);
+  KeyHash whole = 0;
+  for (const KeyHash content : contents) whole = whole * 0x9e37'79b9'7f4a'7c15 + content;
+  const Sequence sequence{scope_of(attempt), header.producer_id, header.producer_epoch, header.base_sequence, whole};
+  if (const auto known = sequences_.find(sequence);
+      known != sequences_.end() && world_.history.payload(known->second) != nullptr) {
     attempt.payload = known->second;
     set_failed(attempt, false);
   } else {
-    attempt.payload = close_batch(attempt, bytes, batch);
+    attempt.payload = close_batch(attempt, bytes, position, batch, contents);
     if (attempt.idempotent) sequences_[sequence] = attempt.payload;
   }
   attempt.number = batches_.at(attempt.payload).attempts++;
@@ -141,9 +241,14 @@ void RecordLedger::sent(Attempt& attempt, std::string_view bytes, const RecordBa
               BatchSent{attempt.payload, attempt.partition, attempt.broker, attempt.number});
 }
 
-void RecordLedger::acknowledged(const Attempt& attempt, Offset base_offset) {
-  const Payload& payload = *world_.history.payload(attempt.payload);
-  if (payload.state != Payload::State::pending || payload.superseded) return;
+bool RecordLedger::is_open(PayloadId id) const {
+  const Payload* payload = world_.history.payload(id);
+  return payload != nullptr && payload->state == Payload::State::pending && !payload->superseded;
+}
+
+void RecordLedger::acknowledged(const Attempt& attempt, Offset base_offset, Instant replied) {
+  if (!is_open(attempt.payload)) return;
+  world_.outside_history->batches.at(attempt.payload).replied = replied;
   if (attempt.number + 1 < batches_.at(attempt.payload).attempts) set_failed(attempt, false);
   OutsideApplication& application = world_.outside_history->applications.at(attempt.application);
   if (application.last_acked != kNever)
@@ -153,9 +258,8 @@ void RecordLedger::acknowledged(const Attempt& attempt, Offset base_offset) {
 }
 
 void RecordLedger::failed(const Attempt& attempt, ErrorCode error) {
-  const Payload& payload = *world_.history.payload(attempt.payload);
-  const bool is_latest = attempt.number + 1 == batches_.at(attempt.payload).attempts;
-  if (payload.state != Payload::State::pending || payload.superseded || !is_latest) return;
+  if (!is_open(attempt.payload) || attempt.number + 1 != batches_.at(attempt.payload).attempts) return;
+  world_.outside_history->batches.at(attempt.payload).error = error;
   set_failed(attempt, true);
   report_note(world_, attempt.application, BatchError{attempt.payload, attempt.partition, error, false});
 }

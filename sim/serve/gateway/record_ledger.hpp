@@ -1,9 +1,9 @@
-// Keeps the bytes of produced batches, numbers their records, and recognizes retries.
+// Finds the bytes of produced batches in the journal, numbers their records, and recognizes retries.
 //
 // A retry cannot be recognized by its batch: clients merge batches, and some change the timestamps. A record is a retry
 // if its batch has a known producer id, epoch and sequence. It is also one if its partition and content equal those of
 // a record whose last attempt has failed, and both or neither have a producer id. A transactional record is retried
-// only within its transaction.
+// only within its transaction. Equal content counts only as far as the application's records are otherwise distinct.
 #pragma once
 
 #include <cstdint>
@@ -16,6 +16,7 @@
 
 #include "core/protocol/effects.hpp"
 #include "sim/run/net/topology.hpp"
+#include "sim/serve/wire/journal.hpp"
 #include "sim/serve/wire/record_batch.hpp"
 
 namespace kafkasim::sim {
@@ -45,22 +46,36 @@ void report_note(World& world, HostIndex application, Note&& note);
 
 class RecordLedger {
  public:
-  RecordLedger(World& world, std::size_t batch_limit) : world_{world}, batch_limit_{batch_limit} {}
+  /// `repeated`: the wrong_guesses() of the same journal, if they are known.
+  RecordLedger(World& world, const Journal& journal, std::set<KeyHash> repeated)
+      : world_{world}, journal_{journal}, repeated_{std::move(repeated)} {}
 
-  /// `bytes` must stay valid. `batch` is what they contain.
-  void sent(Attempt& attempt, std::string_view bytes, const RecordBatch& batch);
-  void acknowledged(const Attempt& attempt, Offset base_offset);
+  /// The journal has `bytes` at `position`. `batch` is what they contain.
+  void sent(Attempt& attempt, std::string_view bytes, std::int64_t position, const RecordBatch& batch);
+  /// `replied`: when the broker sent its response; kNever with acks=0.
+  void acknowledged(const Attempt& attempt, Offset base_offset, Instant replied);
   void failed(const Attempt& attempt, ErrorCode error);
   void transaction_ends(TransactionalId id) { failed_.erase(id); }
 
   /// Empty unless a real client has produced the batch.
-  std::string_view bytes_of(PayloadId payload) const;
-  RecordBatch records_of(PayloadId payload) const { return read_batch(bytes_of(payload), batch_limit_); }
+  std::string bytes_of(PayloadId payload) const;
+  /// The result refers to `bytes`.
+  RecordBatch records_in(const std::string& bytes) const;
+  /// The contents that counted as retries despite a new timestamp, and that later proved to repeat anyway.
+  std::set<KeyHash> wrong_guesses() const;
 
  private:
   struct Sent {
-    std::string_view bytes;
+    std::int64_t position = 0, size = 0;
     std::int32_t attempts = 0;
+  };
+  /// The latest record with some content.
+  struct Recent {
+    KeyHash content = 0;
+    std::int64_t timestamp = 0, number = 0;
+    PayloadId payload{};
+    bool repeats = false;   // another record had this content, and was not waiting for its acknowledgement
+    bool has_twin = false;  // and it had this timestamp
   };
   struct FailedRecord {
     std::int64_t timestamp = 0;
@@ -79,13 +94,28 @@ class RecordLedger {
 
   static Scope scope_of(const Attempt& attempt);
   void set_failed(const Attempt& attempt, bool failed);
+  Recent& recent(HostIndex application, KeyHash content);
+  bool is_open(PayloadId id) const;
+  bool has_waited(PayloadId id, std::int64_t timestamp) const;
+  /// Returns the number and the first attempt of the failed record that this one retries, and forgets its failure.
+  /// `follows_retry`: an earlier record of its batch is a retry.
+  std::optional<std::pair<std::int64_t, FailedRecord>> take_retried(const Attempt& attempt, KeyHash content,
+                                                                    std::int64_t timestamp, bool follows_retry);
+  void note_new_record(const Attempt& attempt, KeyHash content, std::int64_t timestamp, std::int64_t number);
+  void forget_removed();
   /// Returns the records' numbers. `earlier` gets the batches of those that are retried.
-  RecordRuns number_records(const Attempt& attempt, const RecordBatch& batch, std::set<PayloadId>& earlier);
-  PayloadId close_batch(const Attempt& attempt, std::string_view bytes, const RecordBatch& batch);
+  RecordRuns number_records(const Attempt& attempt, const RecordBatch& batch, const std::vector<KeyHash>& contents,
+                            std::set<PayloadId>& earlier);
+  PayloadId close_batch(const Attempt& attempt, std::string_view bytes, std::int64_t position, const RecordBatch& batch,
+                        const std::vector<KeyHash>& contents);
   void join_producers(std::int32_t connection, PayloadId earlier);
 
   World& world_;
-  std::size_t batch_limit_;
+  const Journal& journal_;
+  std::set<KeyHash> repeated_;
+  std::map<KeyHash, std::pair<HostIndex, TopicId>> guesses_;
+  std::map<HostIndex, std::vector<Recent>> recent_;  // tables of a fixed size, by content
+  std::size_t forgets_at_ = 0;                       // a size of `batches_`
   std::map<PayloadId, Sent> batches_;
   std::map<Sequence, PayloadId> sequences_;
   std::map<TransactionalId, std::map<Scope, FailedRecords>> failed_;

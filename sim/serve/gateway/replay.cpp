@@ -11,7 +11,7 @@ class JournalSource final : public OutsideSource {
  public:
   JournalSource(Replay replay, Outlet* outlet) : replay_{std::move(replay)}, outlet_{outlet} {}
   std::shared_ptr<OutsideClients> attach(World& world) const override {
-    return std::make_shared<Gateway>(world, replay_.journal, replay_.names, outlet_);
+    return std::make_shared<Gateway>(world, replay_.journal, replay_.hindsight, outlet_);
   }
 
  private:
@@ -20,13 +20,6 @@ class JournalSource final : public OutsideSource {
 };
 
 }  // namespace
-
-std::vector<std::string> told_entries(const Journal& journal) {
-  std::vector<std::string> entries;
-  for (const Input& input : journal.inputs)
-    if (input.kind == Input::Kind::tell) entries.push_back(input.bytes);
-  return entries;
-}
 
 std::shared_ptr<const Scenario> with_journal(const Scenario& scenario, Replay replay, Outlet* outlet) {
   auto outside = std::make_shared<OutsideSpec>(*scenario.outside);
@@ -40,7 +33,7 @@ Replay prepare_replay(const Scenario& scenario, std::shared_ptr<const Journal> j
   Simulation simulation{with_journal(scenario, {journal, {}})};
   simulation.leave_out_latency_parts();
   simulation.run();
-  return {std::move(journal), static_cast<const Gateway&>(*simulation.world().outside).added_names()};
+  return {std::move(journal), static_cast<const Gateway&>(*simulation.world().outside).hindsight()};
 }
 
 }  // namespace kafkasim::sim::wire

@@ -5,6 +5,7 @@
 #include <unistd.h>
 #include <cerrno>
 
+#include <fcntl.h>
 #include <csignal>
 #include <cstdlib>
 #include <cstring>
@@ -26,37 +27,48 @@ std::vector<char*> c_strings(const std::vector<std::string>& words) {
 
 }  // namespace
 
-ChildProcess::ChildProcess(const std::vector<std::string>& command, const std::map<std::string, std::string>& variables,
-                           bool output_to_stderr) {
+ChildProcess::ChildProcess(const std::vector<std::string>& command, const ChildOptions& options)
+    : has_own_group_{options.has_own_group} {
   std::vector<std::string> environment;
   for (char** entry = environ; *entry != nullptr; ++entry)
-    if (!variables.contains(std::string{*entry, std::strcspn(*entry, "=")})) environment.emplace_back(*entry);
-  for (const auto& [name, value] : variables) environment.push_back(name + "=" + value);
+    if (!options.variables.contains(std::string{*entry, std::strcspn(*entry, "=")})) environment.emplace_back(*entry);
+  for (const auto& [name, value] : options.variables) environment.push_back(name + "=" + value);
   posix_spawn_file_actions_t actions;
   posix_spawn_file_actions_init(&actions);
-  if (output_to_stderr) posix_spawn_file_actions_adddup2(&actions, STDERR_FILENO, STDOUT_FILENO);
-  const int error = posix_spawnp(&pid_, command.front().c_str(), &actions, nullptr, c_strings(command).data(),
+  if (!options.log.empty())
+    posix_spawn_file_actions_addopen(&actions, STDERR_FILENO, options.log.c_str(),
+                                     O_WRONLY | O_CREAT | O_TRUNC | O_APPEND, 0666);
+  if (options.output_to_stderr || !options.log.empty())
+    posix_spawn_file_actions_adddup2(&actions, STDERR_FILENO, STDOUT_FILENO);
+  posix_spawnattr_t attributes;
+  posix_spawnattr_init(&attributes);
+  if (has_own_group_) {
+    posix_spawnattr_setflags(&attributes, POSIX_SPAWN_SETPGROUP);
+    posix_spawn_file_actions_addopen(&actions, STDIN_FILENO, "/dev/null", O_RDONLY, 0);
+  }
+  const int error = posix_spawnp(&pid_, command.front().c_str(), &actions, &attributes, c_strings(command).data(),
                                  c_strings(environment).data());
+  posix_spawnattr_destroy(&attributes);
   posix_spawn_file_actions_destroy(&actions);
   if (error != 0) throw OutputError{"cannot start '" + command.front() + "': " + std::strerror(error)};
 }
 
 ChildProcess::~ChildProcess() {
-  if (outcome()) return;
-  ::kill(pid_, SIGKILL);
+  ::kill(has_own_group_ ? -pid_ : pid_, SIGKILL);
   ::waitpid(pid_, nullptr, 0);
 }
 
+// The process stays a zombie until the destructor runs, so that no other process can get its id.
 const std::optional<std::string>& ChildProcess::outcome() {
-  int status = 0;
-  if (outcome_ || ::waitpid(pid_, &status, WNOHANG) == 0) return outcome_;
-  return outcome_ = WIFSIGNALED(status)        ? "signal " + std::to_string(WTERMSIG(status))
-                    : WEXITSTATUS(status) != 0 ? "status " + std::to_string(WEXITSTATUS(status))
-                                               : "";
+  siginfo_t info{};
+  if (outcome_ ||
+      (::waitid(P_PID, static_cast<id_t>(pid_), &info, WEXITED | WNOHANG | WNOWAIT) == 0 && info.si_pid == 0))
+    return outcome_;
+  return outcome_ = info.si_status == 0
+                        ? ""
+                        : (info.si_code == CLD_EXITED ? "status " : "signal ") + std::to_string(info.si_status);
 }
 
-void ChildProcess::terminate() {
-  if (!outcome()) ::kill(pid_, SIGTERM);
-}
+void ChildProcess::terminate() const { ::kill(has_own_group_ ? -pid_ : pid_, SIGTERM); }
 
 }  // namespace kafkasim::sim::wire

@@ -60,6 +60,16 @@ fs::path control_folder() {
 
 fs::path control_path(std::int32_t first_port) { return control_folder() / (std::to_string(first_port) + ".sock"); }
 
+fs::path claim_control_path(std::int32_t first_port) {
+  fs::path path = control_path(first_port);
+  if (const int socket = connect_to(path); socket >= 0) {
+    ::close(socket);
+    path.replace_filename(std::to_string(first_port) + "-" + std::to_string(::getpid()) + ".sock");
+  }
+  fs::remove(path);
+  return path;
+}
+
 std::string send_control_line(std::string_view line, std::optional<std::int32_t> first_port) {
   const char* inherited = std::getenv(kControlVariable);
   const fs::path path = first_port ? control_path(*first_port) : inherited != nullptr ? inherited : only_running();

@@ -18,6 +18,9 @@ inline constexpr char kAnswerOk = '+', kAnswerError = '-';
 std::filesystem::path control_folder();
 /// The socket of the run whose first port this is.
 std::filesystem::path control_path(std::int32_t first_port);
+/// Returns that path after removing the socket of a run that has ended. If a run on another address has the same first
+/// port, the path has the id of this process.
+std::filesystem::path claim_control_path(std::int32_t first_port);
 
 /// Sends a line to the run on that port, or else to the one in kControlVariable, or else to the only one. Returns its
 /// answer. Throws OutputError.

@@ -6,6 +6,7 @@
 #include <unistd.h>
 
 #include <cerrno>
+#include <cstdlib>
 #include <cstring>
 #include <fstream>
 #include <utility>
@@ -15,7 +16,7 @@
 
 namespace kafkasim::sim::wire {
 
-void JournalFile::check_replaceable(const std::filesystem::path& path) {
+void check_journal_replaceable(const std::filesystem::path& path) {
   std::error_code error;
   const std::filesystem::file_status status = std::filesystem::symlink_status(path, error);
   if (!std::filesystem::exists(status)) return;
@@ -24,29 +25,20 @@ void JournalFile::check_replaceable(const std::filesystem::path& path) {
   if (start != kJournalMagic) throw OutputError{path.string() + ": is not a journal; move it, or choose another --out"};
 }
 
-JournalFile::JournalFile(const std::filesystem::path& path) {
-  if (path.empty()) return;
-  file_ = ::open(path.c_str(), O_WRONLY | O_APPEND | O_CLOEXEC);
-  if (file_ < 0) throw OutputError{path.string() + ": " + std::strerror(errno)};
-}
-
-JournalFile::~JournalFile() {
-  if (file_ >= 0) ::close(file_);
-}
-
-std::string JournalFile::append(const std::string& bytes) {
-  size_ += std::ssize(bytes);
-  for (std::size_t done = 0; file_ >= 0 && done < bytes.size();) {
-    const ssize_t count = ::write(file_, bytes.data() + done, bytes.size() - done);
-    if (count < 0 && errno == EINTR) continue;
-    if (count < 0) {
-      std::string reason = std::strerror(errno);
-      ::close(std::exchange(file_, -1));
-      return reason;
-    }
-    done += static_cast<std::size_t>(count);
+int open_journal(const std::filesystem::path& path) {
+  std::string name = path;
+  if (path.empty()) {
+    const char* chosen = std::getenv("TMPDIR");
+    // Some systems keep /tmp in memory.
+    name = chosen != nullptr && *chosen != '\0' ? chosen : ::access("/var/tmp", W_OK) == 0 ? "/var/tmp" : "/tmp";
+    name += "/kafkasim-journal-XXXXXX";
   }
-  return "";
+  const int file =
+      path.empty() ? ::mkostemp(name.data(), O_CLOEXEC) : ::open(name.c_str(), O_RDWR | O_APPEND | O_CLOEXEC);
+  if (file < 0)
+    throw OutputError{name + ": " + std::strerror(errno) + (path.empty() ? "; set TMPDIR, or use --out" : "")};
+  if (path.empty()) ::unlink(name.c_str());
+  return file;
 }
 
 LineReader::LineReader(const std::filesystem::path& path)

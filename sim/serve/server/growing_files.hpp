@@ -1,31 +1,16 @@
 // The files that grow during a served run: the journal, which it writes, and those that it reads line by line.
 #pragma once
 
-#include <cstdint>
 #include <filesystem>
 #include <string>
 
 namespace kafkasim::sim::wire {
 
-class JournalFile {
- public:
-  /// Throws OutputError if a file is there that is no journal.
-  static void check_replaceable(const std::filesystem::path& path);
-
-  /// Appends to an existing file. An empty path writes nothing. Throws OutputError.
-  explicit JournalFile(const std::filesystem::path& path);
-  JournalFile(const JournalFile&) = delete;
-  JournalFile& operator=(const JournalFile&) = delete;
-  ~JournalFile();
-
-  /// Returns why the bytes could not be written, or "". After a failure it writes nothing more.
-  std::string append(const std::string& bytes);
-  std::int64_t size() const { return size_; }
-
- private:
-  int file_ = -1;
-  std::int64_t size_ = 0;
-};
+/// Throws OutputError if a file is there that is no journal.
+void check_journal_replaceable(const std::filesystem::path& path);
+/// Opens an existing file for Journal::write_to(). With an empty path, it is a new file without a name. Throws
+/// OutputError.
+int open_journal(const std::filesystem::path& path);
 
 /// Reads the lines that others add to a file, a pipe or a terminal, and never waits.
 class LineReader {

@@ -5,6 +5,7 @@
 #include <chrono>
 #include <csignal>
 #include <map>
+#include <numeric>
 #include <optional>
 #include <ostream>
 
@@ -18,6 +19,7 @@
 #include "sim/serve/server/growing_files.hpp"
 #include "sim/serve/server/live_log.hpp"
 #include "sim/serve/server/sockets.hpp"
+#include "sim/serve/server/worker.hpp"
 
 namespace kafkasim::sim::wire {
 namespace {
@@ -68,7 +70,9 @@ class Session final : public Outlet {
     if (settings_.command.empty())
       prompt_.emplace();
     else
-      child_.emplace(settings_.command, variables(), settings_.keeps_stdout_clean);
+      child_.emplace(settings_.command, ChildOptions{variables(0), settings_.keeps_stdout_clean});
+    if (!settings_.worker.empty())
+      worker_.emplace(settings_.worker, ChildOptions{variables(worker_application()), settings_.keeps_stdout_clean});
     print_addresses();
     while (!is_over()) {
       sockets_.wait(started_ ? std::min(kTick, simulation_.next_at() - elapsed()) : kTick);
@@ -84,6 +88,9 @@ class Session final : public Outlet {
     if (clients_.erase(connection) > 0) sockets_.close(connection, orderly);
   }
   void warn(const std::string& text) override { err_ << "kafkasim: warning: " << printable_line(text) << std::endl; }
+  void kill_worker() override {
+    if (worker_) worker_->restart(simulation_.now());
+  }
 
  private:
   struct Teller {
@@ -94,6 +101,7 @@ class Session final : public Outlet {
   static std::shared_ptr<Journal> new_journal(const SessionSettings& settings) {
     auto journal = std::make_shared<Journal>();
     journal->limits = settings.limits;
+    journal->host = settings.advertised_host;
     journal->has_witness = !settings.witness.empty();
     return journal;
   }
@@ -109,29 +117,39 @@ class Session final : public Outlet {
     constexpr std::int32_t kLastPort = 65'535;
     for (const Host& host : world().hosts) brokers_ += host.role == Role::broker ? 1 : 0;
     const auto count = static_cast<std::int32_t>(brokers_ * applications().size());
-    if (settings_.port + count - 1 > kLastPort)
+    if (std::max(settings_.port, settings_.advertised_port.value_or(0)) + count - 1 > kLastPort)
       throw OutputError{"--port: the run needs " + std::to_string(count) + " ports; choose a lower one"};
     try {
       for (std::int32_t i = 0; i < count; ++i)
-        journal_->ports.push_back(sockets_.listen_on_port(settings_.port == 0 ? 0 : settings_.port + i));
+        journal_->ports.push_back(
+            sockets_.listen_on_port(settings_.listen, settings_.port == 0 ? 0 : settings_.port + i));
     } catch (const OutputError& error) {
       throw OutputError{std::string{error.what()} + "; choose another first port with --port, or any with --port 0"};
     }
-    control_path_ = control_path(journal_->ports.front());
-    std::filesystem::remove(control_path_);  // this process has the port, so that run has ended
+    control_path_ = claim_control_path(journal_->ports.front());
+    if (settings_.advertised_port)
+      std::iota(journal_->ports.begin(), journal_->ports.end(), *settings_.advertised_port);
     sockets_.listen_on_path(control_path_);
     follow_brokers();
   }
 
   std::string addresses(std::size_t application) const {
+    const std::string& host = journal_->host;
+    const std::string before = host.find(':') == std::string::npos ? host + ":" : "[" + host + "]:";
     std::string text;
     for (std::size_t i = 0; i < brokers_; ++i)
-      text += (i == 0 ? "127.0.0.1:" : ",127.0.0.1:") + std::to_string(journal_->ports[application * brokers_ + i]);
+      text += (i == 0 ? "" : ",") + before + std::to_string(journal_->ports[application * brokers_ + i]);
     return text;
   }
 
-  std::map<std::string, std::string> variables() const {
-    std::map<std::string, std::string> values{{"KAFKA_BOOTSTRAP_SERVERS", addresses(0)},
+  std::size_t worker_application() const {
+    for (std::size_t i = 0; i < applications().size(); ++i)
+      if (applications()[i].name == kWorkerName) return i;
+    return 0;
+  }
+
+  std::map<std::string, std::string> variables(std::size_t application) const {
+    std::map<std::string, std::string> values{{"KAFKA_BOOTSTRAP_SERVERS", addresses(application)},
                                               {kControlVariable, control_path_}};
     for (std::size_t i = 0; i < applications().size(); ++i) values[variable_of(applications()[i].name)] = addresses(i);
     if (witness_) values["KAFKASIM_WITNESS"] = std::filesystem::absolute(settings_.witness);
@@ -150,7 +168,7 @@ class Session final : public Outlet {
   void start_clock(const Input& first) {
     if (started_) return;
     journal_->start_ms = std::chrono::system_clock::now().time_since_epoch() / 1ms;
-    file_.emplace(hooks_.begin_journal(journal_header(*journal_), first.kind == Input::Kind::end));
+    journal_->write_to(open_journal(hooks_.begin_journal(journal_->header(), first.kind == Input::Kind::end)));
     started_ = WallClock::now();
   }
 
@@ -179,10 +197,9 @@ class Session final : public Outlet {
     while (simulation_.next_at() <= now_) simulation_.step();
   }
 
-  void store(const std::string& bytes) {
-    const std::string problem = file_->append(bytes);
+  void check_journal(const std::string& problem) {
     if (!problem.empty()) warn("the journal cannot be written, so the run ends: " + problem);
-    const bool is_full = file_->size() > settings_.max_journal_bytes;
+    const bool is_full = settings_.max_journal_bytes && journal_->size() > *settings_.max_journal_bytes;
     if (is_full && !stopping_) warn("the journal has reached its limit, so the run ends; raise --max-journal");
     if (is_full || !problem.empty()) stop("stopped at the end of the journal");
     journal_is_full_ = journal_is_full_ || is_full;
@@ -191,7 +208,7 @@ class Session final : public Outlet {
   void hand_in(Input input) {
     start_clock(input);
     input.at = now_;
-    store(journal_entry(journal_->inputs.emplace_back(std::move(input))));
+    check_journal(journal_->append(input));
     catch_up();
   }
 
@@ -264,6 +281,7 @@ class Session final : public Outlet {
       std::string lines = witness_->take_lines();
       if (lines.empty()) return;
       hand_in({.kind = Input::Kind::witness, .bytes = std::move(lines)});
+      worker_busy_at_ = now_;
     }
   }
 
@@ -340,18 +358,40 @@ class Session final : public Outlet {
   void stop(const std::string& failure) {
     if (stopping_) return;
     stopping_ = WallClock::now();
+    if (worker_) worker_->terminate();
     if (!child_ || child_->outcome()) return;
     stopped_command_ = failure;
     child_->terminate();
   }
 
-  // A command that is told to end can still commit and leave its group.
+  // An entry that follows an applied one by `after` is still to come.
+  bool fault_has_begun() const {
+    const std::vector<Entry>& entries = world().scenario().timeline;
+    for (std::size_t i = 0; i < entries.size() && world().phase == Phase::traffic; ++i)
+      for (std::size_t first = 0; entries[i].when.kind == When::Kind::after && first < entries.size(); ++first)
+        if (entries[first].id == entries[i].when.id && world().timeline.entries[first].applied_at != kNever &&
+            world().timeline.entries[i].status == EntryStatus::waiting)
+          return true;
+    return false;
+  }
+
+  // The worker goes on after a successful command, until it has done its work.
+  void follow_worker() {
+    if (!worker_ || !child_ || stopping_ || !worker_->runs()) return;
+    if (!child_->outcome()) return void(worker_busy_at_ = now_);
+    if (!started_) return hand_in({.kind = Input::Kind::witness});  // the time for which it waits must pass
+    const HostIndex application = View{world()}.find(applications()[worker_application()].name)->index;
+    if (!child_->outcome()->empty() || worker_->is_done(View{world(), now_}, application, worker_busy_at_)) stop("");
+  }
+
+  // A process that is told to end can still commit and leave its group.
   bool is_over() {
     if (simulation_.over()) stop("still running after the duration and the settle time");
-    if (!child_) return stopping_ || (world().phase != Phase::traffic && clients_.empty());
-    if (!child_->outcome())
+    follow_worker();
+    if ((child_ && !child_->outcome()) || (worker_ && worker_->runs() && (child_ || stopping_)))
       return stopping_ &&
              (simulation_.over() || sockets_.signals() > 2 || WallClock::now() > *stopping_ + kTerminationTime);
+    if (!child_) return stopping_ || (world().phase != Phase::traffic && clients_.empty());
     if (!command_ended_) {
       command_ended_ = WallClock::now();
       return false;  // connections may still wait to be accepted
@@ -364,14 +404,18 @@ class Session final : public Outlet {
     read_witness();
     JournalSummary summary{.fingerprint = {}, .command = {}, .behind = behind_};
     if (child_ && stopped_command_ != "") summary.command = stopped_command_ ? stopped_command_ : child_->outcome();
+    if (worker_ && summary.command == "") summary.command = worker_->failure();
+    worker_.reset();
+    while (started_ && child_ && !stopped_command_ && fault_has_begun() && simulation_.step())
+      now_ = std::max(now_, simulation_.now());
     stop("");
     hand_in({.kind = Input::Kind::end});
     while (!clients_.empty()) close(clients_.begin()->first, true);
     for (const int number : {SIGINT, SIGTERM}) std::signal(number, SIG_DFL);  // the journal has all inputs
     simulation_.run();
     summary.fingerprint = simulation_.fingerprint().hex();
-    store(journal_entry(*(journal_->summary = std::move(summary))));
-    return {journal_, gateway().added_names()};
+    check_journal(journal_->append(summary));
+    return {journal_, gateway().hindsight()};
   }
 
   const SessionSettings& settings_;
@@ -384,16 +428,16 @@ class Session final : public Outlet {
   Sockets sockets_;
   std::size_t brokers_ = 0;
   std::filesystem::path control_path_;
-  std::optional<JournalFile> file_;
   std::optional<LineReader> witness_, prompt_;
   std::optional<ChildProcess> child_;
+  std::optional<Worker> worker_;
 
   std::map<std::int32_t, std::pair<std::string, std::size_t>> clients_;  // the bytes read, and how many are handed in
   std::map<std::int32_t, Teller> tellers_;
   std::vector<std::string> told_;
   std::optional<WallClock::time_point> started_, stopping_, command_ended_;
   WallClock::time_point next_tick_{};
-  Instant now_ = kStart;
+  Instant now_ = kStart, worker_busy_at_ = kStart;
   Duration behind_{};
   std::optional<std::string> stopped_command_;  // see stop()
   bool journal_is_full_ = false, too_many_connections_ = false;

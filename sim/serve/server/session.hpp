@@ -6,6 +6,7 @@
 #include <functional>
 #include <iosfwd>
 #include <memory>
+#include <optional>
 #include <string>
 #include <vector>
 
@@ -15,18 +16,21 @@ namespace kafkasim::sim::wire {
 
 struct SessionSettings {
   std::int32_t port = 0;             // the first one; 0: the system chooses all
+  std::string listen{kLoopback}, advertised_host{kLoopback};
+  std::optional<std::int32_t> advertised_port{};  // the first one, if clients reach the ports through a mapping
+  std::string worker;                             // a shell command; empty: none
   std::vector<std::string> command;  // empty: none, and timeline entries are read from standard input
   std::filesystem::path witness;     // empty: none
   GatewayLimits limits;
   std::int64_t max_connections = 1024;
-  std::int64_t max_journal_bytes = 1 << 30;
+  std::optional<std::int64_t> max_journal_bytes{};
   bool quiet = false;               // only the addresses and warnings are printed
   bool keeps_stdout_clean = false;  // the command writes to standard error instead
 };
 
 struct SessionHooks {
-  /// Runs at the first input. Writes a journal with this header and returns its path, or returns an empty path.
-  /// `is_empty` means that the run ends without any input.
+  /// Runs at the first input. Writes a journal with this header and returns its path. With an empty path, the journal
+  /// is temporary. `is_empty` means that the run ends without any input.
   std::function<std::filesystem::path(const std::string& header, bool is_empty)> begin_journal;
   /// Returns the scenario with these entries of `kafkasim tell`, or null and the `problem` with the last one.
   std::function<std::shared_ptr<const Scenario>(const std::vector<std::string>& told, std::string& problem)> load;

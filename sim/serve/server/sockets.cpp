@@ -142,9 +142,16 @@ Sockets::Sockets() : state_{std::make_unique<State>()} {
 
 Sockets::~Sockets() = default;
 
-std::int32_t Sockets::listen_on_port(std::int32_t port) {
-  asio::ip::tcp::endpoint endpoint{asio::ip::address_v4::loopback(), static_cast<std::uint16_t>(port)};
-  const Listener& listener = state_->add_listener(endpoint, "port " + std::to_string(port));
+AddressKind kind_of_address(const std::string& address) {
+  Error error;
+  const asio::ip::address parsed = asio::ip::make_address(address, error);
+  if (error) return AddressKind::invalid;
+  return parsed.is_loopback() ? AddressKind::loopback : parsed.is_unspecified() ? AddressKind::any : AddressKind::other;
+}
+
+std::int32_t Sockets::listen_on_port(const std::string& address, std::int32_t port) {
+  asio::ip::tcp::endpoint endpoint{asio::ip::make_address(address), static_cast<std::uint16_t>(port)};
+  const Listener& listener = state_->add_listener(endpoint, "port " + std::to_string(port) + " of " + address);
   std::memcpy(endpoint.data(), listener.endpoint.data(), listener.endpoint.size());
   return endpoint.port();
 }

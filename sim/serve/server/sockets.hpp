@@ -10,6 +10,10 @@
 
 namespace kafkasim::sim::wire {
 
+enum class AddressKind : std::uint8_t { invalid, loopback, any, other };
+/// Of a numeric IPv4 or IPv6 address.
+AddressKind kind_of_address(const std::string& address);
+
 /// While it exists, it catches SIGINT and SIGTERM. No child process inherits a listening socket.
 class Sockets {
  public:
@@ -21,8 +25,8 @@ class Sockets {
   Sockets();
   ~Sockets();
 
-  /// Listens on 127.0.0.1, and returns the port. The system chooses it if `port` is 0. Throws OutputError.
-  std::int32_t listen_on_port(std::int32_t port);
+  /// Returns the port. The system chooses it if `port` is 0. The address must be valid. Throws OutputError.
+  std::int32_t listen_on_port(const std::string& address, std::int32_t port);
   /// Listens on a Unix socket. Throws OutputError.
   void listen_on_path(const std::string& path);
   /// A port that does not listen stays bound, and refuses connections.

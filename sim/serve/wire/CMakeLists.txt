@@ -1,5 +1,6 @@
-# The bytes of Kafka's protocol: messages, record batches and codecs, and the format of a journal. It does no I/O.
+# The bytes of Kafka's protocol: messages, record batches and codecs, and the file of a journal.
 kafkasim_module(wire
   DEPENDS text protocol
-  USES ZLIB::ZLIB PkgConfig::ZSTD PkgConfig::LZ4 kafkasim_snappy
-  SOURCES apis.cpp bytes.cpp data.cpp decompress.cpp journal.cpp record_batch.cpp)
+  USES ZLIB::ZLIB PkgConfig::ZSTD PkgConfig::LZ4 PkgConfig::XXHASH kafkasim_snappy
+  HOT bytes.cpp
+  SOURCES apis.cpp data.cpp decompress.cpp journal.cpp record_batch.cpp)

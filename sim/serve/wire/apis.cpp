@@ -12,6 +12,7 @@ struct ApiRow {
   std::string_view name;
   int key, first, last, flexible;
   std::string_view request, response;
+  int journal = 1;
 };
 
 constexpr ApiRow kApiRows[] = {
@@ -74,6 +75,9 @@ constexpr ApiRow kApiRows[] = {
   {"ListGroups", 16, 0, 5, 3,
    "states:str*@4 types:str*@5",
    "throttle:i32@1 error:i16 groups:[group:str protocol_type:str state:str@4 type:str@5]"},
+  {"SaslHandshake", 17, 0, 1, Layout::kNoVersion,
+   "mechanism:str",
+   "error:i16 mechanisms:str*", 2},
   {"ApiVersions", 18, 0, 4, 3,
    "software:str@3 software_version:str@3",
    "error:i16 apis:[key:i16 first:i16 last:i16] throttle:i32@1 supported:[name:str min:i16 max:i16]@3#0 "
@@ -112,6 +116,13 @@ constexpr ApiRow kApiRows[] = {
    "resources:[type:i8 name:str keys:str*?] synonyms:i8 documentation:i8@3",
    "throttle:i32 resources:[error:i16 message:str? type:i8 name:str configs:[name:str value:str? read_only:i8 "
    "source:i8 sensitive:i8 synonyms:[name:str value:str? source:i8] type:i8@3 documentation:str@3?]]"},
+  {"AlterConfigs", 33, 0, 2, 2,
+   "resources:[type:i8 name:str configs:[name:str value:str?]] validate_only:i8",
+   "throttle:i32 resources:[error:i16 message:str? type:i8 name:str]", 2},
+  {"DescribeLogDirs", 35, 1, 5, 2,
+   "topics:[name:str partitions:i32*]?",
+   "throttle:i32 error:i16@3 dirs:[error:i16 path:str topics:[name:str partitions:[index:i32 size:i64 lag:i64 "
+   "future:i8]] total:i64@4=-1 usable:i64@4=-1 cordoned:i8@5]", 2},
   {"CreatePartitions", 37, 0, 3, 2,
    "topics:[name:str count:i32 assignments:[brokers:i32*]?] timeout:i32 validate_only:i8",
    "throttle:i32 topics:[name:str error:i16 message:str?]"},
@@ -132,10 +143,31 @@ constexpr ApiRow kApiRows[] = {
    "timeout:i32 topics:[name:str partitions:i32*]?",
    "throttle:i32 error:i16 message:str? "
    "topics:[name:str partitions:[index:i32 replicas:i32* adding:i32* removing:i32*]]"},
+  {"OffsetDelete", 47, 0, 0, Layout::kNoVersion,
+   "group:str topics:[name:str partitions:[index:i32]]",
+   "error:i16 throttle:i32 topics:[name:str partitions:[index:i32 error:i16]]", 2},
+  {"DescribeQuorum", 55, 0, 2, 0,
+   "topics:[name:str partitions:[index:i32]]",
+   "error:i16 message:str@2? topics:[name:str partitions:[index:i32 error:i16 message:str@2? leader:i32=-1 "
+   "epoch:i32=-1 high_watermark:i64=-1 "
+   "voters:[node:i32 directory:uuid@2 end:i64=-1 fetched:i64@1=-1 caught_up:i64@1=-1] "
+   "observers:[node:i32 directory:uuid@2 end:i64=-1 fetched:i64@1=-1 caught_up:i64@1=-1]]] "
+   "nodes:[node:i32 listeners:[name:str host:str port:i16]]@2", 2},
   {"DescribeCluster", 60, 0, 2, 0,
    "operations:i8 endpoint_type:i8@1=1 fenced:i8@2",
    "throttle:i32 error:i16 message:str? endpoint_type:i8@1=1 cluster_id:str controller:i32=-1 "
    "brokers:[node:i32 host:str port:i32 rack:str? fenced:i8@2] operations:i32=-2147483648"},
+  {"DescribeProducers", 61, 0, 0, 0,
+   "topics:[name:str partitions:i32*]",
+   "throttle:i32 topics:[name:str partitions:[index:i32 error:i16 message:str? producers:[producer_id:i64 "
+   "producer_epoch:i32 sequence:i32 timestamp:i64 coordinator_epoch:i32 transaction_start:i64]]]", 2},
+  {"DescribeTransactions", 65, 0, 0, 0,
+   "transactional_ids:str*",
+   "throttle:i32 transactions:[error:i16 transactional_id:str state:str timeout:i32 started:i64 producer_id:i64 "
+   "producer_epoch:i16 topics:[name:str partitions:i32*]]", 2},
+  {"ListTransactions", 66, 0, 2, 0,
+   "states:str* producer_ids:i64* duration:i64@1=-1 pattern:str@2?",
+   "throttle:i32 error:i16 unknown_states:str* transactions:[transactional_id:str producer_id:i64 state:str]", 2},
   {"ConsumerGroupHeartbeat", 68, 0, 1, 0,
    "group:str member:str member_epoch:i32 instance:str? rack:str? rebalance_timeout:i32 subscription:str*? "
    "regex:str@1? assignor:str? topics:[id:uuid partitions:i32*]?",
@@ -156,7 +188,7 @@ const std::vector<Api>& apis() {
     std::vector<Api> table;
     for (const ApiRow& row : kApiRows)
       table.push_back({row.name, row.key, row.first, row.last, row.flexible, parse_layout(row.request),
-                     parse_layout(row.response)});
+                     parse_layout(row.response), row.journal});
     return table;
   }();
   return kAll;
@@ -165,6 +197,19 @@ const std::vector<Api>& apis() {
 const Api* find_api(int key) {
   const auto found = std::find_if(apis().begin(), apis().end(), [key](const Api& api) { return api.key == key; });
   return found == apis().end() ? nullptr : &*found;
+}
+
+std::string request_frame(const Api& api, int version, std::int32_t correlation, std::string_view client_id,
+                          const Data& request) {
+  std::string bytes;
+  put_integer(bytes, api.key, 2);
+  put_integer(bytes, version, 2);
+  put_integer(bytes, correlation, 4);
+  put_integer(bytes, std::ssize(client_id), 2);
+  bytes += client_id;
+  if (version >= api.flexible) bytes += '\0';
+  request.write(bytes, {version, version >= api.flexible});
+  return bytes;
 }
 
 const Layout& subscription_layout() {

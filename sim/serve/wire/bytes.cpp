@@ -1,5 +1,7 @@
 #include "sim/serve/wire/bytes.hpp"
 
+#include <xxhash.h>
+
 #include <boost/crc.hpp>
 
 namespace kafkasim::sim::wire {
@@ -51,6 +53,8 @@ void put_unsigned_varint(std::string& out, std::uint64_t value) {
 void put_varint(std::string& out, std::int64_t value) {
   put_unsigned_varint(out, static_cast<std::uint64_t>(value) << 1 ^ static_cast<std::uint64_t>(value >> 63));
 }
+
+std::uint64_t hash_of(std::string_view bytes, std::uint64_t seed) { return XXH64(bytes.data(), bytes.size(), seed); }
 
 std::uint32_t crc32c(std::string_view bytes) {
   boost::crc_optimal<32, 0x1EDC6F41, 0xFFFFFFFF, 0xFFFFFFFF, true, true> crc;

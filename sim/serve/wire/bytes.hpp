@@ -38,6 +38,8 @@ void set_integer(std::string& out, std::size_t position, std::int64_t value, int
 void put_unsigned_varint(std::string& out, std::uint64_t value);
 void put_varint(std::string& out, std::int64_t value);
 
+/// A fast hash that is the same on every machine.
+std::uint64_t hash_of(std::string_view bytes, std::uint64_t seed);
 std::uint32_t crc32c(std::string_view bytes);
 
 }  // namespace kafkasim::sim::wire

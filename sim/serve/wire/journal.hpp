@@ -2,7 +2,7 @@
 #pragma once
 
 #include <cstdint>
-#include <deque>
+#include <filesystem>
 #include <optional>
 #include <string>
 #include <string_view>
@@ -34,6 +34,7 @@ struct Input {
   std::int32_t connection = 0;
   std::int32_t port = 0;  // of `open`: an index into Journal::ports
   std::string bytes{};
+  std::int64_t position = 0;  // of `bytes`, for Journal::bytes(); set when the input is read
 };
 
 /// What is known after a run.
@@ -43,24 +44,62 @@ struct JournalSummary {
   Duration behind{};
 };
 
-struct Journal {
+inline constexpr std::string_view kJournalMagic = "kafkasim journal ";
+inline constexpr int kJournalVersion = 2;
+inline constexpr std::string_view kLoopback = "127.0.0.1";
+
+/// The inputs stay in the file, so a run of any length needs little memory. Those that no file has are in memory.
+class Journal {
+ public:
+  Journal() = default;
+  /// Reads up to the first block that is incomplete or damaged. The inputs always end with `end`. Throws BadInput if
+  /// the file cannot be opened, or if its header is invalid.
+  explicit Journal(const std::filesystem::path& path);
+  Journal(const Journal&) = delete;
+  Journal& operator=(const Journal&) = delete;
+  ~Journal();
+
+  /// The first bytes of a file, which hold the public members except `summary`.
+  std::string header() const;
+  /// From now on, blocks go to the end of this open file, which the journal closes. Call it before append().
+  void write_to(int file);
+  /// These return why the file could not be written, or "". After a failure, nothing more is written to it.
+  std::string append(const Input& input);
+  std::string append(const JournalSummary& last);
+
+  /// Returns the input at `position`, and moves that to the next one. The first one is at 0.
+  std::optional<Input> read(std::int64_t& position) const;
+  std::string bytes(std::int64_t position, std::int64_t count) const;
+  /// The bytes of all inputs.
+  std::int64_t size() const { return size_; }
+  Instant last_at() const { return last_at_; }
+  /// The entries of `kafkasim tell`, for LoadOptions::told.
+  const std::vector<std::string>& told() const { return told_; }
+
+  int version = kJournalVersion;
   std::int64_t start_ms = 0;        // the Unix time of time 0
+  std::string host{kLoopback};      // that the brokers advertise
   std::vector<std::int32_t> ports;  // for each application, those of all brokers
   GatewayLimits limits;
   bool has_witness = false;
-  std::deque<Input> inputs;               // the gateway refers to their bytes
   std::optional<JournalSummary> summary;  // none if the file ends early
+
+ private:
+  std::string checked_block(std::int64_t position) const;
+  void read_header();
+  void find_inputs();
+  void count(const Input& input, std::int64_t block_bytes);
+  std::string store(const std::string& block);
+
+  int file_ = -1;
+  bool writes_ = false;
+  std::int64_t start_ = 0;    // in the file, of position 0
+  std::int64_t in_file_ = 0;  // the positions below it; `rest_` has the others
+  std::string rest_;
+  std::int64_t size_ = 0;
+  Instant last_at_ = kStart;
+  bool ended_ = false;
+  std::vector<std::string> told_;
 };
-
-inline constexpr std::string_view kJournalMagic = "kafkasim journal ";
-
-// A file consists of these, in this order.
-std::string journal_header(const Journal& journal);
-std::string journal_entry(const Input& input);
-std::string journal_entry(const JournalSummary& summary);
-
-/// Reads up to the first entry that is incomplete or damaged. The inputs always end with `end`. Throws BadInput if the
-/// header is invalid.
-Journal read_journal(std::string_view bytes);
 
 }  // namespace kafkasim::sim::wire

@@ -57,15 +57,59 @@ void add_jobs(CLI::App& command, std::size_t& jobs) {
       ->check(CLI::Range(1, 1024));
 }
 
+std::string check_time(const std::string& text) {
+  const Read<Duration> time = read_timeout(text);
+  return time.ok() && time.value > Duration{} ? "" : "'" + text + "' is not a time above 0, such as 30s";
+}
+
 void add_limits(CLI::App& command, Arguments& arguments) {
   add(command, "--max-events", "N", arguments.max_events, "Stop with exit status 4 if a run needs more than N events.")
       ->check(check_number);
   add(command, "--timeout", "TIME", arguments.timeout,
       "Stop with exit status 4 after this real time, such as 30s or 5min.")
-      ->check([](const std::string& text) -> std::string {
-        const Read<Duration> time = read_timeout(text);
-        return time.ok() && time.value > Duration{} ? "" : "'" + text + "' is not a time above 0, such as 30s";
-      });
+      ->check(check_time);
+}
+
+template <class Options>
+void add_application_options(CLI::App& command, Options& options) {
+  add(command, "--worker", "COMMAND", options.worker,
+      "A shell command that runs a consumer beside the main command. kafkasim can kill it and start it again.");
+  add(command, "--listen", "ADDRESS", options.listen,
+      "Listen on this IP address instead of 127.0.0.1, such as 0.0.0.0. There is no authentication.");
+  add(command, "--advertise", "HOST", options.advertise,
+      "The name or address by which clients reach this machine. The default is that of --listen.");
+}
+
+void describe_test(CLI::App& test, TestOptions& options) {
+  const auto add_time = [&test](const char* name, Duration& time, const char* text) {
+    test.add_option_function<std::string>(
+            name, [&time](const std::string& given) { time = std::min<Duration>(read_timeout(given).value, 24h); },
+            text)
+        ->option_text("TIME")
+        ->check(check_time);
+  };
+  test.add_option("FILE", options.file,
+                  "A scenario file with the cluster and the topics. The default is three brokers.");
+  add_application_options(test, options);
+  add(test, "--witness", "FILE", options.witness,
+      "The witness file, if the application cannot read its name from KAFKASIM_WITNESS. It implies --jobs 1.");
+  add(test, "--records", "N", options.records, "A successful command writes at least N records. Fewer are a bug.")
+      ->check(CLI::Range(std::int64_t{1}, std::int64_t{1} << 50));
+  test.add_flag("--unique-records", options.unique_records,
+                "No two records of a topic are meant to be equal. Equal ones are a bug.");
+  add_time("--outage", options.outage,
+           "The length of the long faults. Make it longer than your timeouts. The default is 5s.");
+  add(test, "--only", "SCHEDULE", options.only,
+      "Run only this schedule after the baseline. You can repeat this option.");
+  add(test, "--ignore", "BUG", options.ignored,
+      "Accept this kind of bug, such as `duplicated`. You can repeat this option.");
+  add(test, "--jobs", "N", options.jobs, "The number of runs at once. The default is the number of cores, from 2 to 4.")
+      ->check(check_number)
+      ->check(CLI::Range(1, 64));
+  add_time("--timeout", options.timeout, "The time limit of the whole test. The default is 10min.");
+  add(test, "--out", "DIR", options.out,
+      "The directory for the schedules, logs and reports. The default is kafkasim-test.");
+  test.add_flag("--json", options.json, "Print the content of result.json instead of the text.");
 }
 
 void describe_serve(CLI::App& serve, CLI::App& tell, Arguments& arguments) {
@@ -82,6 +126,7 @@ void describe_serve(CLI::App& serve, CLI::App& tell, Arguments& arguments) {
       ->check(CLI::Range(0, 65'535));
   add(serve, "--witness", "FILE", options.witness,
       "A file to which the application appends a line such as orders-0@42 for each record that it has processed.");
+  add_application_options(serve, options);
   add(serve, "--out", "DIR", options.run.out,
       "Write the journal and the result to this directory. The journal contains your records.");
   add(serve, "--variant", "NAME", options.run.variants, "Serve this variant instead of the first one.")->expected(1);
@@ -93,7 +138,7 @@ void describe_serve(CLI::App& serve, CLI::App& tell, Arguments& arguments) {
   add(serve, "--max-batch", "SIZE", options.max_batch, "The largest batch after decompression. The default is 64MiB.")
       ->check(check_size);
   add(serve, "--max-journal", "SIZE", options.max_journal,
-      "The run ends when the requests add up to this. The default is 1GiB.")
+      "The run ends when the requests add up to this. By default, only the free disk space limits them.")
       ->check(check_size);
   add(serve, "--max-connections", "N", options.max_connections, "The most open connections. The default is 1024.")
       ->check(CLI::Range(1, 8000));
@@ -335,6 +380,7 @@ void describe(CLI::App& app, Arguments& arguments) {
   const auto command = [&app](const char* name) -> CLI::App& { return *app.get_subcommand(name); };
   describe_run(command("run"), arguments);
   describe_serve(command("serve"), command("tell"), arguments);
+  describe_test(command("test"), arguments.test);
   describe_why(command("why"), command("state"), arguments);
   describe_explore(command("explore"), arguments.explore);
   describe_shrink(command("shrink"), arguments);

@@ -4,7 +4,7 @@
 #include <CLI/CLI.hpp>
 
 #include "sim/commands/cli/command_line.hpp"
-#include "sim/commands/cli/serve_command.hpp"
+#include "sim/commands/cli/serve/serve_command.hpp"
 #include "sim/commands/cli/shrink_command.hpp"
 #include "sim/scenario/literals/number_parser.hpp"
 
@@ -26,6 +26,7 @@ struct Arguments {
   DrillOptions drill;
   LearnOptions learn;
   ServeOptions serve;
+  TestOptions test;
   std::optional<std::int32_t> tell_port;
   std::string left, right;  // of compare
   std::string seeds;

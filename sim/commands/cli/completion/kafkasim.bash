@@ -3,7 +3,7 @@ _kafkasim() {
   local current=${COMP_WORDS[COMP_CWORD]} before=${COMP_WORDS[COMP_CWORD-1]} command=${COMP_WORDS[1]}
   COMPREPLY=()
   if [ "$COMP_CWORD" -eq 1 ]; then
-    COMPREPLY=($(compgen -W "run why state explore shrink sweep merge check list learn explain drill import schema metrics plot report compare assign serve tell rules --help --version" -- "$current"))
+    COMPREPLY=($(compgen -W "run why state explore shrink sweep merge check list learn explain drill import schema metrics plot report compare assign test serve tell rules --help --version" -- "$current"))
     return
   fi
   case $before in
@@ -63,9 +63,15 @@ _kafkasim() {
       else
         COMPREPLY=($(compgen -f -X '!*.yaml' -- "$current") $(compgen -d -- "$current"))
       fi ;;
+    test)
+      if [ "${current#-}" != "$current" ]; then
+        COMPREPLY=($(compgen -W "--worker --listen --advertise --witness --records --unique-records --outage --only --ignore --jobs --timeout --out --json --help" -- "$current"))
+      else
+        COMPREPLY=($(compgen -f -X '!*.yaml' -- "$current") $(compgen -d -- "$current"))
+      fi ;;
     serve)
       if [ "${current#-}" != "$current" ]; then
-        COMPREPLY=($(compgen -W "--port --witness --out --variant --set --seed --json --quiet --max-batch --max-journal --max-connections --max-names --max-partitions --help" -- "$current"))
+        COMPREPLY=($(compgen -W "--port --worker --listen --advertise --witness --out --variant --set --seed --json --quiet --max-batch --max-journal --max-connections --max-names --max-partitions --help" -- "$current"))
       else
         COMPREPLY=($(compgen -f -X '!*.yaml' -- "$current") $(compgen -d -- "$current"))
       fi ;;

@@ -1,5 +1,5 @@
 # fish completion of kafkasim
-set -l commands run why state explore shrink sweep merge check list learn explain drill import schema metrics plot report compare assign serve tell rules
+set -l commands run why state explore shrink sweep merge check list learn explain drill import schema metrics plot report compare assign test serve tell rules
 complete -c kafkasim -f
 complete -c kafkasim -n "not __fish_seen_subcommand_from $commands" -a run -d 'Run scenarios and print a summary'
 complete -c kafkasim -n "not __fish_seen_subcommand_from $commands" -a why -d 'Explain a problem and try fixes'
@@ -21,14 +21,22 @@ complete -c kafkasim -n "not __fish_seen_subcommand_from $commands" -a report -d
 complete -c kafkasim -n "not __fish_seen_subcommand_from $commands" -a compare -d 'Show where two results diverge'
 complete -c kafkasim -n "not __fish_seen_subcommand_from $commands" -a assign -d 'Show the result of a partition assignor'
 complete -c kafkasim -n "not __fish_seen_subcommand_from $commands" -a rules -d 'Show the differences between two Kafka releases'
+complete -c kafkasim -n "not __fish_seen_subcommand_from $commands" -a test -d 'Find the bugs of a real Kafka application'
 complete -c kafkasim -n "not __fish_seen_subcommand_from $commands" -a serve -d 'Let real Kafka clients connect to a simulated cluster'
 complete -c kafkasim -n "not __fish_seen_subcommand_from $commands" -a tell -d 'Inject a fault into a running kafkasim serve'
-complete -c kafkasim -n "__fish_seen_subcommand_from run why state explore shrink check drill import serve" -F
+complete -c kafkasim -n "__fish_seen_subcommand_from run why state explore shrink check drill import serve test" -F
 for option in variant set seed max-batch max-journal max-connections max-names max-partitions
   complete -c kafkasim -n "__fish_seen_subcommand_from serve" -l $option -x
 end
 complete -c kafkasim -n "__fish_seen_subcommand_from serve tell" -l port -x
-complete -c kafkasim -n "__fish_seen_subcommand_from serve" -l witness -l out -r
+complete -c kafkasim -n "__fish_seen_subcommand_from serve test" -l witness -l out -r
+for option in worker listen advertise
+  complete -c kafkasim -n "__fish_seen_subcommand_from serve test" -l $option -x
+end
+for option in records outage only ignore jobs timeout
+  complete -c kafkasim -n "__fish_seen_subcommand_from test" -l $option -x
+end
+complete -c kafkasim -n "__fish_seen_subcommand_from test" -l json -l unique-records
 complete -c kafkasim -n "__fish_seen_subcommand_from serve" -l json -l quiet
 complete -c kafkasim -n "__fish_seen_subcommand_from plot report compare" -a '(__fish_complete_directories)'
 complete -c kafkasim -n "__fish_seen_subcommand_from import" -l cluster -x

@@ -98,7 +98,8 @@ TEST_CASE("every cause has a case", "[analysis]") {
   std::string lacking;
   for (const Cause cause : kCauses) {
     // Only real clients have these two causes, so their cases are in verdict_test.cpp.
-    const bool needs_real_client = cause == Cause::sequence_reused || cause == Cause::not_sent_again;
+    const bool needs_real_client = cause == Cause::sequence_reused || cause == Cause::not_sent_again ||
+                                   cause == Cause::latency_of_retries || cause == Cause::latency_of_one_request;
     if (!needs_real_client && text.find(" " + id_of(cause) + " ") == std::string::npos) lacking += id_of(cause) + " ";
   }
   CHECK(lacking == "");

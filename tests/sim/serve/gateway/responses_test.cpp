@@ -86,6 +86,45 @@ TEST_CASE("a record of a new transaction is not a retry", "[serve]") {
   CHECK(result.total.duplicated == 0);
 }
 
+TEST_CASE("records of a transaction count as aborted reads when it aborts", "[serve]") {
+  for (const bool commits : {true, false}) {
+    Script script;
+    const Session session = init_producer(script);
+    BatchHeader header{.producer_id = session.id, .producer_epoch = 0, .base_sequence = 0};
+    header.transactional = true;
+    script.ask(0, 12, [&](Data& request) {
+      request.set_text("transactional_id", "x").set("acks", -1).set("timeout", 1000);
+      Script::partition_in(request).set_text("records", testing::batch_of({"a", "b"}, header));
+    });
+    script.fetch(0);
+    const Data* described = script.ask(65, 0, [](Data& request) { request.push_text("transactional_ids", "x"); });
+    CHECK((*(*described)["transactions"].begin())["state"].text() == "Ongoing");
+    script.ask(26, 5, [&](Data& request) { session.sign(request).set("commit", commits ? 1 : 0); });
+    const Result result = script.verdict();
+    const OutsideApplicationFigures& application = result.outside->applications.front().second;
+    CHECK(application.uncommitted_reads == 2);
+    CHECK(application.aborted_reads == (commits ? 0 : 2));
+    CHECK(application.stored == (commits ? 2 : 0));
+  }
+}
+
+TEST_CASE("OffsetDelete removes only the named offsets, and a large offset stays as it is", "[serve]") {
+  constexpr std::int64_t kLarge = std::int64_t{1} << 62;
+  Script script;
+  const auto delete_first = [&](const char* group) {
+    return error_in(*script.ask(47, 0, [&](Data& request) { Script::partition_in(request.set_text("group", group)); }));
+  };
+  CHECK(delete_first("g") == ErrorCode::GROUP_ID_NOT_FOUND);
+  script.ask(8, 7, [&](Data& request) {
+    Data& topic = request.set_text("group", "g").set("generation", -1).add("topics").set_text("name", "t");
+    for (const int index : {0, 1}) topic.add("partitions").set("index", index).set("offset", kLarge);
+  });
+  CHECK(delete_first("g") == ErrorCode::NONE);
+  const Data& left = first_topic(script.ask(9, 7, [](Data& request) { request.set_text("group", "g"); }))["partitions"];
+  REQUIRE(left.size() == 1);
+  CHECK(((*left.begin())["index"].number() == 1 && (*left.begin())["offset"].number() == kLarge));
+}
+
 TEST_CASE("OffsetFetch waits for a pending commit only with require_stable", "[serve]") {
   for (const bool stable : {true, false}) {
     Script script{"timeline: [{ at: 50ms, freeze: broker 2 }]"};

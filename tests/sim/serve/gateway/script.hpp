@@ -52,6 +52,23 @@ class Script {
       partition_in(request.set_text("group", group).set("generation", -1)).set("offset", offset);
     });
   }
+  // Becomes the only member of g, with t-0. Returns its member id.
+  std::string join(Duration poll_interval) {
+    const Data* joined = ask(11, 3, [&](Data& request) {
+      request.set_text("group", "g").set_text("protocol_type", "consumer").set("session_timeout", 30'000);
+      request.set("rebalance_timeout", poll_interval / 1ms).add("protocols").set_text("name", "range");
+    });
+    std::string member = (*joined)["member"].text(), bytes(2, '\0');
+    const std::int64_t generation = (*joined)["generation"].number();
+    Data assignment{assignment_layout()};
+    assignment.add("topics").set_text("name", "t").push("partitions", 0);
+    assignment.write(bytes, {});
+    ask(14, 3, [&](Data& request) {
+      request.set_text("group", "g").set_text("member", member).set("generation", generation);
+      request.add("assignments").set_text("member", member).set_text("assignment", bytes);
+    });
+    return member;
+  }
   void disconnect(std::size_t slot) { client.disconnect(connections_[slot]); }
 
   Result verdict() {

@@ -13,6 +13,10 @@ bool has_cause(const Result& result, Cause cause) {
                      [cause](const Finding& finding) { return finding.explanation.cause == cause; });
 }
 
+const OutsideApplicationFigures& application_of(const Result& result) {
+  return result.outside->applications.front().second;
+}
+
 }  // namespace
 
 TEST_CASE("a retry is recognized however the client packs it", "[serve]") {
@@ -51,6 +55,161 @@ TEST_CASE("a record that equals an acknowledged one is a new record", "[serve]")
   const Result result = script.verdict();
   CHECK(result.total.acked == 3);
   CHECK(result.total.duplicated == 0);
+}
+
+TEST_CASE("equal records count as a retry or a resend only if the others differ", "[serve]") {
+  struct Sent {
+    const char* value;
+    std::int64_t timestamp;
+  };
+  struct Case {
+    const char* name;
+    bool idempotent;
+    std::vector<Sent> before;  // the response to the last one is lost
+    std::vector<Sent> after;
+    std::int64_t duplicated, resent;
+  };
+  for (const Case& row : {
+           Case{"a retry with a new timestamp", false, {{"a", 1}, {"b", 2}}, {{"b", 3}, {"c", 4}}, 1, 0},
+           Case{"heartbeats", false, {{"a", 1}, {"a", 2}}, {{"a", 3}}, 0, 0},
+           Case{"the first heartbeat", false, {{"a", 1}}, {{"a", 2}, {"a", 3}}, 0, 0},
+           Case{"heartbeats within a millisecond", false, {{"a", 1}, {"a", 1}}, {{"a", 1}}, 0, 0},
+           Case{"a retried heartbeat", false, {{"a", 1}, {"a", 2}}, {{"a", 2}}, 1, 0},
+           Case{"few values", false, {{"a", 1}, {"b", 2}}, {{"b", 3}, {"a", 4}, {"a", 5}}, 0, 0},
+           Case{"a resend", true, {{"a", 1}, {"b", 2}}, {{"b", 3}, {"c", 4}}, 0, 1},
+           Case{"idempotent heartbeats", true, {{"a", 1}}, {{"a", 2}, {"a", 3}}, 0, 0},
+       }) {
+    INFO(row.name);
+    Script script{"timeline: [{ when: sent(app) >= " + std::to_string(row.before.size()) +
+                  ", drop: Produce response, to: app, count: 1 }]"};
+    BatchHeader header;
+    if (row.idempotent) header = {.producer_id = 7, .producer_epoch = 0, .base_sequence = 0};
+    for (const std::vector<Sent>& part : {row.before, row.after})
+      for (const Sent& sent : part) {
+        script.produce(batch_of({sent.value}, header, 150 * sent.timestamp));
+        header.base_sequence += row.idempotent ? 1 : 0;
+      }
+    const Result result = script.verdict();
+    CHECK(result.total.duplicated == row.duplicated);
+    CHECK(application_of(result).extra_copies == row.duplicated);
+    CHECK(application_of(result).resent == row.resent);
+    CHECK(application_of(result).abandoned_unfinished == 0);
+  }
+}
+
+TEST_CASE("the copies in a topic still count after a client has deleted it", "[serve]") {
+  Script script{kDropsAResponse};
+  for (const char* value : {"a", "a", "b"}) script.produce(batch_of({value}));
+  script.ask(20, 5, [](Data& request) { request.push_text("names", "t"); });
+  const Result result = script.verdict();
+  CHECK(application_of(result).extra_copies == 1);
+  CHECK(application_of(result).stored == 2);
+}
+
+TEST_CASE("a record that no attempt has stored is abandoned, unless it is sent again", "[serve]") {
+  const std::string drop = "drop: Produce request, from: app, count: 1", reject = "clock: broker 1, by: -2h, for: 50ms";
+  for (const std::string& fault : {drop, reject})
+    for (const bool again : {false, true}) {
+      CAPTURE(fault, again);
+      Script script{"timeline: [{ at: 0s, " + fault + " }]"};
+      script.produce(batch_of({"a", "b"}, {.producer_id = 7, .producer_epoch = 0, .base_sequence = 0}));
+      if (again) script.produce(batch_of({"a", "b"}, {.producer_id = 7, .producer_epoch = 1, .base_sequence = 0}, 9));
+      const Result result = script.verdict();
+      CHECK(application_of(result).abandoned_unfinished == (!again && fault == drop ? 2 : 0));
+      CHECK(application_of(result).abandoned_rejected == (!again && fault == reject ? 2 : 0));
+      CHECK(application_of(result).resent == 0);
+      CHECK(has_cause(result, Cause::not_sent_again) == !again);
+    }
+}
+
+TEST_CASE("the longest part of a real producer's latency is named with its fault", "[serve]") {
+  struct Case {
+    const char *fault, *part, *impairment;
+  };
+  for (const Case& row :
+       {Case{"freeze: broker 3, for: 1s", "reason.real.replication", "impairment.frozen"},
+        Case{"freeze: broker 1, for: 1s", "reason.real.request", "impairment.frozen"},
+        Case{"hold: Produce request, from: app, for: 1s", "reason.real.request", "impairment.messages-held"},
+        Case{"hold: Produce response, to: app, for: 1s", "reason.real.response", "impairment.messages-held"},
+        Case{"drop: Produce request, from: app, count: 1", "reason.real.earlier-attempts",
+             "impairment.messages-dropped"}}) {
+    INFO(row.fault);
+    Script script{"timeline: [{ at: 50ms, " + std::string{row.fault} + " }]"};
+    script.produce(batch_of({"a"}));
+    script.produce(batch_of({"b"}));
+    script.client.wait(1s);
+    if (script.client.open.empty()) script.produce(batch_of({"b"}));
+    const Result result = script.verdict();
+    const auto slowest = std::find_if(result.findings.begin(), result.findings.end(),
+                                      [](const Finding& finding) { return finding.scope == Finding::Scope::maximum; });
+    REQUIRE(slowest != result.findings.end());
+    CHECK(slowest->explanation.reasons.front().id() == row.part);
+    CHECK(slowest->explanation.reasons.back().id() == row.impairment);
+    CHECK(result.failed_claims.empty());
+  }
+}
+
+TEST_CASE("a member has exceeded max.poll.interval.ms if it says so, or if it comes back for its records", "[serve]") {
+  struct Case {
+    const char *name, *reason;
+    Duration holds;
+    bool commits, joins_again;
+    std::size_t timeouts;
+  };
+  for (const Case& row :
+       {Case{"it says so", "consumer poll timeout has expired.", 0s, true, false, 1},
+        Case{"it says otherwise", "the consumer unsubscribed from all topics", 2s, false, true, 0},
+        Case{"it comes back", "", 2s, false, true, 1}, Case{"it closes", "", 2s, false, false, 0},
+        Case{"it has committed", "", 2s, true, true, 0}, Case{"it leaves early", "", 0s, false, true, 0}}) {
+    INFO(row.name);
+    Script script{"cluster: { config: { group.initial.rebalance.delay.ms: 0 } }"};
+    script.produce(batch_of({"a", "b"}));
+    const std::string member = script.join(2s);
+    script.fetch(0);
+    if (row.commits)
+      script.ask(8, 7, [&](Data& request) {
+        Script::partition_in(request.set_text("group", "g").set_text("member", member).set("generation", 1))
+            .set("offset", 2);
+      });
+    script.client.wait(row.holds);
+    script.ask(13, 5, [&](Data& request) {
+      request.set_text("group", "g").add("members").set_text("member", member).set_text("reason", row.reason);
+    });
+    if (row.joins_again) script.join(2s);
+    CHECK(application_of(script.verdict()).poll_timeouts.size() == row.timeouts);
+  }
+}
+
+TEST_CASE("targets follow the latest requests of an application", "[serve]") {
+  Script script{R"(cluster: { config: { group.initial.rebalance.delay.ms: 0 } }
+timeline:
+  - { when: received(app) >= 1, remove_members: app }
+  - { when: offset_commits(app) >= 1, freeze: [coordinator of app, follower 2 of app], for: 1s }
+expect: [members(g) == 0, "committed(g, t-0) == 1"])"};
+  script.produce(batch_of({"a"}));
+  script.join(10s);
+  script.fetch(0);
+  script.commit(0);
+  CHECK(script.client.simulation().world().timeline.entries[1].status == EntryStatus::waiting);
+  script.commit(1);
+  script.client.wait(2s);
+  const World& world = script.client.simulation().world();
+  CHECK(world.timeline.entries[1].hosts ==
+        std::vector{View{world}.find("broker 1")->index, View{world}.find("broker 3")->index});
+  CHECK(script.verdict().holds());
+}
+
+TEST_CASE("a run forgets the batches that every replica has removed", "[serve]") {
+  Script script{
+      "cluster: { config: { log.retention.ms: 100, log.roll.ms: 100, log.retention.check.interval.ms: 200,\n"
+      "  log.initial.task.delay.ms: 0 } }"};
+  constexpr int kBatches = 1200;
+  for (int i = 0; i < kBatches; ++i)
+    script.produce(batch_of({std::to_string(i)}, {.producer_id = 7, .producer_epoch = 0, .base_sequence = i}, i * 100));
+  CHECK(script.client.simulation().world().outside_history->batches.size() < kBatches / 2);
+  const Result result = script.verdict();
+  CHECK(result.total.lost == 0);
+  CHECK(application_of(result).stored == kBatches);
 }
 
 TEST_CASE("only the records of one producer have an order", "[serve]") {

@@ -1,10 +1,13 @@
 // The bytes of messages, record batches and journals.
+#include <fcntl.h>
 #include <zlib.h>
 
+#include "sim/common/util/files.hpp"
 #include "sim/serve/wire/apis.hpp"
 #include "sim/serve/wire/decompress.hpp"
 #include "sim/serve/wire/journal.hpp"
 #include "tests/support/catch.hpp"
+#include "tests/support/scratch.hpp"
 #include "tests/support/scripted_client.hpp"
 
 namespace kafkasim::sim::wire::wire_test {
@@ -101,25 +104,40 @@ TEST_CASE("decompression stops at its limit, and rejects what is cut off", "[ser
 }
 
 TEST_CASE("a journal that is cut off loses only its last entry", "[serve]") {
+  const testing::Scratch scratch;
+  const std::filesystem::path path = scratch.path() + "/journal";
   Journal written;
   written.ports = {9092, 9093};
-  std::string file = journal_header(written);
-  std::vector<std::size_t> ends{file.size()};
+  written.host = "kafka.test";
+  write_file(path, written.header());
+  written.write_to(::open(path.c_str(), O_RDWR));
+  std::vector<std::size_t> ends{file_size(path)};
   for (int i = 1; i <= 3; ++i) {
-    file += journal_entry(Input{Input::Kind::frame, kStart + i * 1s, i, 0, std::string(i, 'x')});
-    ends.push_back(file.size());
+    CHECK(written.append(Input{Input::Kind::frame, kStart + i * 1s, i, 0, std::string(i, 'x')}).empty());
+    ends.push_back(file_size(path));
   }
-  for (std::size_t size = ends.front(); size <= file.size(); ++size) {
-    const Journal read = read_journal(std::string_view{file}.substr(0, size));
+  written.append(JournalSummary{"ab", "status 3", 1ms});
+  CHECK(Journal{path}.summary->command == "status 3");
+  for (std::size_t size = ends.back(); size >= ends.front(); --size) {
+    resize_file(path, size);
+    const Journal read{path};
     const auto complete = std::upper_bound(ends.begin(), ends.end(), size) - ends.begin() - 1;
-    REQUIRE(std::ssize(read.inputs) == complete + 1);
-    CHECK(read.inputs.back().kind == Input::Kind::end);
-    CHECK(read.inputs.back().at == kStart + complete * 1s);
-    CHECK(read.ports == written.ports);
-    CHECK(!read.summary);
+    std::int64_t position = 0;
+    for (int i = 1; i <= complete; ++i) CHECK(read.bytes(read.read(position)->position, i) == std::string(i, 'x'));
+    const std::optional<Input> last = read.read(position);
+    CHECK((last->kind == Input::Kind::end && last->at == kStart + complete * 1s && !read.read(position)));
+    CHECK((read.ports == written.ports && read.host == written.host && !read.summary));
   }
-  CHECK(read_journal(file + journal_entry(JournalSummary{"ab", "status 3", 1ms})).summary->command == "status 3");
-  CHECK_THROWS_AS(read_journal(file.substr(0, ends.front() - 1)), BadInput);
+  resize_file(path, ends.front() - 1);
+  CHECK_THROWS_AS(Journal{path}, BadInput);
+}
+
+TEST_CASE("a journal keeps its inputs when its file cannot be written", "[serve]") {
+  Journal journal;
+  journal.write_to(::open("/dev/null", O_RDONLY));
+  CHECK(!journal.append(Input{.kind = Input::Kind::frame, .bytes = "abc"}).empty());
+  std::int64_t position = 0;
+  CHECK(journal.read(position)->bytes == "abc");
 }
 
 }  // namespace kafkasim::sim::wire::wire_test

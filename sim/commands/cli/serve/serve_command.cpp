@@ -1,8 +1,9 @@
-#include "sim/commands/cli/serve_command.hpp"
+#include "sim/commands/cli/serve/serve_command.hpp"
 
 #include <unistd.h>
 
 #include <algorithm>
+#include <cctype>
 #include <filesystem>
 #include <ostream>
 
@@ -19,10 +20,12 @@
 #include "sim/run/expect/metric_uses.hpp"
 #include "sim/run/metrics/metrics_outside.hpp"
 #include "sim/scenario/literals/number_parser.hpp"
+#include "sim/scenario/model/outside_verbs.hpp"
 #include "sim/scenario/yaml/diagnostic_text.hpp"
 #include "sim/serve/server/control_socket.hpp"
 #include "sim/serve/server/growing_files.hpp"
 #include "sim/serve/server/session.hpp"
+#include "sim/serve/server/sockets.hpp"
 
 namespace kafkasim::sim {
 namespace {
@@ -34,15 +37,15 @@ constexpr std::string_view kDefaultScenario = R"(name: three brokers for real cl
 cluster:
   brokers: 3
   config: { default.replication.factor: 3, min.insync.replicas: 2 }
-outside: { app: {} }
 )";
 
 // The file of the default scenario, which exists as long as this object.
 class DefaultScenario {
  public:
-  DefaultScenario() : folder_{wire::control_folder() / std::to_string(::getpid())} {
+  explicit DefaultScenario(bool has_worker) : folder_{wire::control_folder() / std::to_string(::getpid())} {
     fs::create_directory(folder_);
-    write_file(file(), kDefaultScenario);
+    write_file(file(), std::string{kDefaultScenario} +
+                           (has_worker ? "outside: { app: {}, worker: {} }\n" : "outside: { app: {} }\n"));
   }
   DefaultScenario(const DefaultScenario&) = delete;
   DefaultScenario& operator=(const DefaultScenario&) = delete;
@@ -75,7 +78,7 @@ class Recording {
  public:
   Recording(const RunOptions& run, const std::vector<std::string>& texts)
       : journal_{fs::path{run.out} / kJournalFile}, directory_{run.out} {
-    wire::JournalFile::check_replaceable(journal_);
+    wire::check_journal_replaceable(journal_);
     SavedRun saved = save_scenarios(run, texts, directory_.path());
     saved.has_journal = true;
     directory_.set_inputs(saved.inputs);
@@ -113,15 +116,58 @@ ScenarioPtr load_told(const RunOptions& run, const std::string& text, const std:
   return nullptr;
 }
 
-wire::SessionSettings session_settings(const ServeOptions& options) {
-  return {.port = options.port.value_or(options.run.files.empty() ? kKafkaPort : 0),
-          .command = options.command,
-          .witness = options.witness,
-          .limits = {read_size(options.max_batch).value, options.max_names, options.max_partitions},
-          .max_connections = options.max_connections,
-          .max_journal_bytes = read_size(options.max_journal).value,
-          .quiet = options.run.quiet,
-          .keeps_stdout_clean = options.run.json};
+// HOST, HOST:PORT, or [ADDRESS]:PORT for IPv6.
+void read_advertised(std::string text, wire::SessionSettings& settings) {
+  const std::string problem = "--advertise: '" + printable_line(text) + "' is not HOST or HOST:PORT";
+  if (const std::size_t colon = text.rfind(':');
+      colon != std::string::npos && !text.ends_with(']') && wire::kind_of_address(text) == wire::AddressKind::invalid) {
+    const auto port = read_integer(text.substr(colon + 1));
+    if (!port.ok() || port.value < 1 || port.value > 65'535) throw OutputError{problem};
+    settings.advertised_port = static_cast<std::int32_t>(port.value);
+    text.resize(colon);
+  }
+  if (text.starts_with('[') && text.ends_with(']')) text = text.substr(1, text.size() - 2);
+  const bool is_name = !text.empty() && text.size() < 254 &&
+                       std::all_of(
+                           text.begin(), text.end(),
+                           [](unsigned char letter) {
+                             return std::isalnum(letter) != 0 || letter == '.' || letter == '-' || letter == '_';
+                           });
+  const wire::AddressKind kind = wire::kind_of_address(text);
+  if (kind == wire::AddressKind::any)
+    throw OutputError{"clients cannot connect to " + text +
+                      "; give --advertise the name or address by which they reach this machine"};
+  if (!is_name && kind == wire::AddressKind::invalid) throw OutputError{problem};
+  settings.advertised_host = text;
+}
+
+}  // namespace
+
+void read_addresses(const ServeOptions& options, wire::SessionSettings& settings, const Terminal& terminal) {
+  if (!options.listen.empty() && options.listen != "localhost") settings.listen = options.listen;
+  const wire::AddressKind kind = wire::kind_of_address(settings.listen);
+  if (kind == wire::AddressKind::invalid)
+    throw OutputError{"--listen: '" + printable_line(options.listen) + "' is not an IP address, such as 0.0.0.0"};
+  read_advertised(options.advertise.empty() ? settings.listen : options.advertise, settings);
+  if (kind != wire::AddressKind::loopback)
+    terminal.err << "kafkasim: warning: " << say("serve.open-address", {{"address", settings.listen}}) << "\n";
+}
+
+namespace {
+
+wire::SessionSettings session_settings(const ServeOptions& options, const Terminal& terminal) {
+  wire::SessionSettings settings{
+      .port = options.port.value_or(options.run.files.empty() ? kKafkaPort : 0),
+      .worker = options.worker,
+      .command = options.command,
+      .witness = options.witness,
+      .limits = {read_size(options.max_batch).value, options.max_names, options.max_partitions},
+      .max_connections = options.max_connections,
+      .quiet = options.run.quiet,
+      .keeps_stdout_clean = options.run.json};
+  if (!options.max_journal.empty()) settings.max_journal_bytes = read_size(options.max_journal).value;
+  read_addresses(options, settings, terminal);
+  return settings;
 }
 
 }  // namespace
@@ -129,7 +175,8 @@ wire::SessionSettings session_settings(const ServeOptions& options) {
 int serve_command(const ServeOptions& options, const Terminal& terminal) {
   RunOptions run = options.run;
   std::optional<DefaultScenario> default_scenario;
-  run.files = {run.files.empty() ? default_scenario.emplace().file().string() : scenario_file(run.files.front())};
+  run.files = {run.files.empty() ? default_scenario.emplace(!options.worker.empty()).file().string()
+                                 : scenario_file(run.files.front())};
   std::vector<std::string> texts;
   const ScenarioPtr scenario = load_served(run, terminal, texts);
   if (!scenario) return exit_code::usage;
@@ -138,6 +185,11 @@ int serve_command(const ServeOptions& options, const Terminal& terminal) {
       throw OutputError{
           use.place.file + ":" + std::to_string(use.place.line) + ": '" + std::string{use.name->name} +
           "' cannot be known from requests; let the application list its records, and add --witness FILE"};
+  for (const Entry& entry : scenario->timeline)
+    if (entry.is<verbs::KillWorker>() && options.worker.empty())
+      throw OutputError{entry.place.file + ":" + std::to_string(entry.place.line) +
+                        ": 'kill_worker' needs --worker COMMAND"};
+  const wire::SessionSettings settings = session_settings(options, terminal);
   std::optional<Recording> recording;
   if (!run.out.empty()) recording.emplace(run, texts);
   const auto tell = [&](const char* id) {
@@ -162,8 +214,7 @@ int serve_command(const ServeOptions& options, const Terminal& terminal) {
                                  }};
   try {
     std::ostream& live = run.json ? terminal.err : terminal.out;
-    run.replay =
-        std::make_shared<wire::Replay>(wire::serve(*scenario, session_settings(options), hooks, live, terminal.err));
+    run.replay = std::make_shared<wire::Replay>(wire::serve(*scenario, settings, hooks, live, terminal.err));
     if (!run.quiet) live << "\n";
   } catch (const InvariantViolation& broken) {
     terminal.err << "kafkasim: internal error: " << broken.what() << "\n";

@@ -1,9 +1,8 @@
-#include "sim/commands/cli/served_run.hpp"
+#include "sim/commands/cli/serve/served_run.hpp"
 
 #include <ostream>
 
 #include "sim/common/text/number_format.hpp"
-#include "sim/common/util/files.hpp"
 #include "sim/common/util/output_error.hpp"
 #include "sim/serve/gateway/replay.hpp"
 #include "sim/serve/wire/bytes.hpp"
@@ -13,13 +12,10 @@ namespace {
 
 std::shared_ptr<const wire::Journal> load_journal(const std::string& file, const Terminal& terminal) {
   try {
-    const std::string bytes = read_file(file);
-    if (bytes.empty()) throw wire::BadInput{"the run ended before a client connected"};
-    auto journal = std::make_shared<const wire::Journal>(wire::read_journal(bytes));
+    auto journal = std::make_shared<const wire::Journal>(file);
     if (!journal->summary)
       terminal.err << "kafkasim: warning: "
-                   << printable_line(
-                          say("serve.journal-ends-early", {{"file", file}, {"at", journal->inputs.back().at}}))
+                   << printable_line(say("serve.journal-ends-early", {{"file", file}, {"at", journal->last_at()}}))
                    << "\n";
     return journal;
   } catch (const wire::BadInput& bad) {
@@ -35,7 +31,7 @@ std::vector<std::vector<ScenarioPtr>> load_run(RunOptions& options, std::optiona
   if (!options.replay && options.journal.empty())
     return load_files(options.files, {options.sets, seed}, terminal, failed, &texts);
   const auto journal = options.replay ? options.replay->journal : load_journal(options.journal, terminal);
-  const LoadOptions served{.sets = options.sets, .seed = seed, .served = true, .told = wire::told_entries(*journal)};
+  const LoadOptions served{.sets = options.sets, .seed = seed, .served = true, .told = journal->told()};
   // `serve` has printed the warnings.
   if (LoadedFiles loaded = read_files(options.files, served); !loaded.scenarios.empty()) {
     texts = std::move(loaded.texts);
@@ -50,7 +46,10 @@ std::vector<std::vector<ScenarioPtr>> load_run(RunOptions& options, std::optiona
 void check_replay(const RunOptions& options, const Result& result, const Terminal& terminal) {
   if (options.replay && options.replay->journal->summary &&
       options.replay->journal->summary->fingerprint != result.events_fingerprint)
-    terminal.err << "kafkasim: warning: " << say("serve.replay-differs") << "\n";
+    terminal.err << "kafkasim: warning: "
+                 << say(options.replay->journal->version < wire::kJournalVersion ? "serve.replay-of-older-release"
+                                                                                 : "serve.replay-differs")
+                 << "\n";
 }
 
 void reject_journal(const RunOptions& options, const std::string& what) {

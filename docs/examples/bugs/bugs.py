@@ -1,0 +1,143 @@
+"""Eight bugs with confluent-kafka, each in a faulty and a correct version. Usage: bugs.py NAME faulty|correct
+
+    kafkasim test cluster.yaml -- python3 bugs.py weak_acks faulty
+    kafkasim test cluster.yaml --worker 'python3 bugs.py early_commit faulty' -- python3 bugs.py weak_acks correct
+"""
+
+import os
+import sys
+import time
+from collections.abc import Iterator
+from typing import Any
+
+from confluent_kafka import Consumer, KafkaException, Producer  # type: ignore
+
+SERVERS = {"bootstrap.servers": os.environ["KAFKA_BOOTSTRAP_SERVERS"], "reconnect.backoff.max.ms": 500}
+SAFE = {"acks": "all", "enable.idempotence": True}
+errors: list[Any] = []
+
+
+def orders(count: int = 60) -> Iterator[str]:
+    for number in range(count):
+        yield f"order {number}"
+        time.sleep(0.005)
+
+
+def send(producer: Any, order: str) -> None:
+    producer.produce("orders", order, on_delivery=lambda error, _: errors.append(error))
+
+
+def write(settings: dict[str, Any], count: int = 60) -> None:
+    producer = Producer(SERVERS | settings)
+    for order in orders(count):
+        send(producer, order)
+    producer.flush()
+    if any(errors):
+        sys.exit("some orders are not stored")
+
+
+def subscribe(settings: dict[str, Any]) -> Any:
+    consumer = Consumer(SERVERS | {"group.id": "mail", "auto.offset.reset": "earliest", "enable.auto.commit": False}
+                        | {"heartbeat.interval.ms": 300} | settings)
+    consumer.subscribe(["orders"])
+    return consumer
+
+
+def poll(consumer: Any, most: int) -> list[Any]:
+    return [record for record in consumer.consume(most, 0.2) if not record.error()]
+
+
+def commit(consumer: Any) -> bool:
+    try:
+        consumer.commit(asynchronous=False)
+    except KafkaException:  # after a rebalance, the records are delivered again
+        return False
+    return True
+
+
+def weak_acks(correct: bool) -> None:
+    write(SAFE if correct else {"acks": 1, "retries": 0})
+
+
+def no_idempotence(correct: bool) -> None:
+    write({"acks": "all", "enable.idempotence": correct})
+
+
+def ignored_errors(correct: bool) -> None:
+    producer = Producer(SERVERS | SAFE)
+    for order in orders():
+        send(producer, order)
+    producer.flush()
+    if correct and any(errors):
+        sys.exit("some orders are not stored")
+
+
+def no_flush(correct: bool) -> None:
+    producer = Producer(SERVERS | SAFE)
+    producer.list_topics("orders")
+    for order in orders(200):
+        send(producer, order)
+        producer.poll(0)
+    if correct:
+        producer.flush()
+    if any(errors):
+        sys.exit("some orders are not stored")
+
+
+def resend(correct: bool) -> None:
+    producer = Producer(SERVERS | SAFE)
+    for order in orders(30):
+        send(producer, order)
+        if not correct and producer.flush(2) > 0:
+            send(producer, order)
+        producer.flush()
+    if any(errors):
+        sys.exit("some orders are not stored")
+
+
+def early_commit(correct: bool) -> None:
+    """A worker: it runs until it is stopped."""
+    consumer = subscribe({})
+    with open(os.environ["KAFKASIM_WITNESS"], "a", buffering=1) as witness:
+        while True:
+            records = poll(consumer, 20)
+            if records and not correct:
+                commit(consumer)
+            for record in records:
+                witness.write(f"{record.topic()}-{record.partition()}@{record.offset()}\n")
+            if records and correct:
+                commit(consumer)
+
+
+def slow_handler(correct: bool) -> None:
+    write(SAFE, 10)
+    consumer = subscribe({"max.poll.interval.ms": 2000, "session.timeout.ms": 2000})
+    handled: set[bytes] = set()
+    committed = False
+    while len(handled) < 10 or not committed:
+        records = poll(consumer, 1 if correct else 10)
+        for record in records:
+            time.sleep(0 if record.value() in handled else 0.35)
+            handled.add(record.value())
+        committed = commit(consumer) if records else committed
+    consumer.close()
+
+
+def read_uncommitted(correct: bool) -> None:
+    producer = Producer(SERVERS | {"transactional.id": "shop"})
+    producer.init_transactions()
+    for kind, end in ("cancelled", producer.abort_transaction), ("paid", producer.commit_transaction):
+        producer.begin_transaction()
+        for order in orders(10):
+            send(producer, f"{kind} {order}")
+        producer.flush()
+        end()
+    consumer = subscribe({"isolation.level": "read_committed" if correct else "read_uncommitted"})
+    while b"paid order 9" not in [record.value() for record in poll(consumer, 100)]:
+        pass
+    commit(consumer)
+    consumer.close()
+
+
+if __name__ == "__main__":
+    globals()[sys.argv[1]](sys.argv[2] == "correct")

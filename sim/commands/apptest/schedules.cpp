@@ -1,0 +1,265 @@
+#include "sim/commands/apptest/schedules.hpp"
+
+#include <algorithm>
+#include <cctype>
+
+#include "core/base/invariant.hpp"
+#include "sim/commands/runner/load.hpp"
+#include "sim/commands/shrink/scenario_tree.hpp"
+#include "sim/common/util/output_error.hpp"
+#include "sim/scenario/model/outside_spec.hpp"
+
+namespace kafkasim::sim::apptest {
+namespace {
+
+enum class Concerns : std::uint8_t {
+  any_client,
+  writer,
+  acknowledged_writer,
+  transactions,
+  committer,
+  coordinated,
+  worker
+};
+
+struct ScheduleRow {
+  std::string_view kind;
+  Concerns concerns;
+  std::string_view first, second, took_effect;
+};
+
+// APP is the application. WRITES holds after a third of its records, LAST_WRITES after four fifths, and READS with its
+// first fetched record. Each holds before a broker gets that request. The targets name no topic and no group, because
+// many tests choose new names in each run.
+constexpr ScheduleRow kScheduleRows[] = {
+    {"lagging-followers", Concerns::writer,
+     "{ id: fault, when: WRITES, drop: Fetch response, to: all brokers, for: 400ms }",
+     "{ after: fault, delay: 300ms, crash: leader of APP, for: 500ms }", "held(fault) >= 1"},
+    {"lost-produce-response", Concerns::acknowledged_writer,
+     "{ id: fault, when: WRITES, drop: Produce response, to: APP, count: 1 }", "", "held(fault) >= 1"},
+    {"late-produce-response", Concerns::acknowledged_writer,
+     "{ id: fault, when: WRITES, hold: Produce response, to: APP, for: OUTAGE }", "", "held(fault) >= 1"},
+    {"rejected-records", Concerns::acknowledged_writer, "{ when: WRITES, clock: all brokers, by: -2h, for: 200ms }", "",
+     "errors(APP, INVALID_TIMESTAMP) >= 1"},
+    {"long-outage", Concerns::writer, "{ id: fault, when: LAST_WRITES, drop: Produce request, from: APP, for: OUTAGE }",
+     "", "held(fault) >= 1"},
+    {"too-few-replicas", Concerns::writer, "{ when: WRITES, shutdown: followers of APP, for: 1s }", "", ""},
+    {"rolling-restart", Concerns::any_client,
+     "{ when: BEGINS, restart: all brokers, one_by_one: true, next.when: under_replicated() == 0 }", "", ""},
+    {"lost-end-txn-response", Concerns::transactions,
+     "{ id: fault, when: WRITES, drop: EndTxn response, to: APP, count: 1 }", "", "held(fault) >= 1"},
+    {"coordinator-crash", Concerns::coordinated, "{ when: BEGINS, crash: coordinator of APP, for: 500ms }", "", ""},
+    {"lost-commit-response", Concerns::committer,
+     "{ id: fault, when: offset_commits(APP) >= 1, drop: OffsetCommit response, to: APP, count: 1 }",
+     "{ id: in-transaction, after: fault, drop: TxnOffsetCommit response, to: APP, count: 1 }",
+     "held(fault) + held(in-transaction) >= 1"},
+    {"forced-rebalance", Concerns::committer, "{ when: READS, remove_members: APP }", "", ""},
+    {"kill-after-commit", Concerns::worker, "{ id: fault, when: offset_commits(APP) >= 1, kill_worker: APP }",
+     "{ after: fault, delay: 50ms, remove_members: APP }", ""},
+    {"kill-after-fetch", Concerns::worker, "{ id: fault, when: READS, lasting: 100ms, kill_worker: APP }",
+     "{ after: fault, delay: 50ms, remove_members: APP }", ""},
+};
+
+bool concerns(const ScheduleRow& row, const ObservedApplication& application) {
+  const bool commits = application.offset_commits > 0 && application.received > 0;
+  switch (row.concerns) {
+    case Concerns::writer:
+      return application.sent > 0;
+    case Concerns::acknowledged_writer:
+      return application.sent > 0 && application.acks != std::vector<std::string>{"0"};
+    case Concerns::transactions:
+      return application.transactions > 0 && application.sent > 0;
+    case Concerns::any_client:
+      return application.sent + application.received > 0;
+    case Concerns::coordinated:
+      return commits || application.transactions > 0;
+    case Concerns::committer:
+    case Concerns::worker:
+      return commits;
+  }
+  return false;
+}
+
+std::string filled(std::string_view pattern, const std::vector<std::pair<std::string_view, std::string>>& words) {
+  std::string text;
+  while (!pattern.empty()) {
+    const auto word =
+        std::find_if(words.begin(), words.end(), [&](const auto& one) { return pattern.starts_with(one.first); });
+    text += word == words.end() ? std::string{pattern.front()} : word->second;
+    pattern.remove_prefix(word == words.end() ? 1 : word->first.size());
+  }
+  return text;
+}
+
+Schedule schedule_of(const ScheduleRow& row, const ObservedApplication& application, std::int64_t records,
+                     Duration outage) {
+  const auto sent = [&](std::int64_t count) {
+    return "sent(" + application.name + ") >= " + std::to_string(std::max<std::int64_t>(count, 1));
+  };
+  const std::string reads = "received(" + application.name + ") >= 1";
+  const std::vector<std::pair<std::string_view, std::string>> words{
+      {"APP", application.name},
+      {"WRITES", sent(records / 3)},
+      {"LAST_WRITES", sent(records * 4 / 5)},
+      {"READS", reads},
+      {"BEGINS", application.offset_commits > 0 && application.received > 0 ? reads
+                 : application.sent > 0                                     ? sent(records / 3)
+                                                                            : reads},
+      {"OUTAGE", seconds_node(outage).text}};
+  Schedule schedule{std::string{row.kind}, std::string{row.kind},
+                    say("test.schedule." + std::string{row.kind}, {{"time", outage}})};
+  for (const std::string_view entry : {row.first, row.second})
+    if (!entry.empty()) schedule.entries.push_back(filled(entry, words));
+  schedule.took_effect = filled(row.took_effect, words);
+  return schedule;
+}
+
+Node parsed(const std::string& text) {
+  Diagnostics ignored;
+  return parse_yaml("", text, ignored);
+}
+
+// Returns the map at `key`, which it adds if it is missing.
+Node& section(Node& parent, std::string_view key) {
+  if (parent.find(key) == nullptr || !parent.find(key)->is_map()) set_field(parent, key, parsed("{}"));
+  return *parent.find(key);
+}
+
+void add_defaults(Node& map, const std::string& defaults) {
+  for (const Field& field : parsed(defaults).fields)
+    if (map.find(field.key) == nullptr) set_field(map, field.key, field.value);
+}
+
+void shorten_timeouts(Node& root, const Scenario& scenario) {
+  Node& cluster = section(root, "cluster");
+  add_defaults(section(cluster, "host"), "{ start: 200ms, stop: 100ms }");
+  Node& config = section(cluster, "config");
+  add_defaults(config, "{ replica.fetch.backoff.ms: 100 }");
+  if (scenario.cluster.brokers >= 3) add_defaults(config, "{ default.replication.factor: 3 }");
+  if (scenario.release >= Release{0, 11}) add_defaults(config, "{ group.initial.rebalance.delay.ms: 0 }");
+  if (scenario.cluster.zookeeper == 0 && config.find("broker.heartbeat.interval.ms") == nullptr)
+    add_defaults(config, "{ broker.session.timeout.ms: 1000, broker.heartbeat.interval.ms: 100 }");
+  if (scenario.release >= Release{4, 0} && config.find("group.consumer.min.heartbeat.interval.ms") == nullptr)
+    add_defaults(config,
+                 "{ group.consumer.heartbeat.interval.ms: 500, group.consumer.min.heartbeat.interval.ms: 500 }");
+}
+
+// An expression can name it, and both runs have it.
+bool is_nameable(const std::string& group, const Baseline& baseline, const Node& root) {
+  const auto is_plain = [](unsigned char letter) {
+    return std::isalnum(letter) != 0 || letter == '-' || letter == '_';
+  };
+  for (const char* named : {"outside", "topics", "producers", "consumers"})
+    if (root.find(named) != nullptr && root.find(named)->find(group) != nullptr) return false;
+  return !group.empty() && std::isalpha(static_cast<unsigned char>(group.front())) != 0 &&
+         std::all_of(group.begin(), group.end(), is_plain) && group != "fault" && group != "in-transaction" &&
+         group != "none" && group != "null" &&
+         std::any_of(baseline.second.groups.begin(), baseline.second.groups.end(),
+                     [&](const ObservedGroup& other) { return other.name == group; });
+}
+
+// They make `kafkasim serve` fail for the bugs that `kafkasim test` finds in this schedule.
+void add_expectations(Node& root, const Schedule& schedule, const Baseline& baseline, const TestOptions& options) {
+  Node list = parsed("[]");
+  const auto expect = [&list](const std::string& text) { list.items.push_back(scalar_node(text)); };
+  if (!schedule.took_effect.empty()) expect(schedule.took_effect);
+  std::string reader;
+  for (const ObservedApplication& application : baseline.first.applications) {
+    const auto none = [&](const char* metric) { expect(std::string{metric} + "(" + application.name + ") == 0"); };
+    if (application.sent > 0)
+      for (const char* metric : {"lost", "duplicated", "resent", "abandoned"}) none(metric);
+    if (application.received == 0) continue;
+    reader = application.name;
+    none("aborted_reads");
+    if (schedule.name == kBaseline) none("poll_timeouts");
+  }
+  if (options.records)
+    expect("stored(" + baseline.first.applications.front().name + ") >= " + std::to_string(*options.records));
+  for (const ObservedGroup& group : baseline.first.groups) {
+    if (reader.empty() || !baseline.has_witness(group.name) || !is_nameable(group.name, baseline, root)) continue;
+    Node& application = section(section(root, "outside"), reader);
+    if (application.find("groups") == nullptr) set_field(application, "groups", parsed("[]"));
+    std::vector<Node>& groups = application.find("groups")->items;
+    if (std::none_of(groups.begin(), groups.end(), [&](const Node& listed) { return listed.text == group.name; }))
+      groups.push_back(scalar_node(group.name));
+    expect("unprocessed(" + group.name + ") == 0");
+  }
+  if (!list.items.empty()) set_field(root, "expect", std::move(list));
+}
+
+}  // namespace
+
+bool Baseline::has_witness(const std::string& group) const {
+  return std::any_of(first.groups.begin(), first.groups.end(), [&](const ObservedGroup& one) {
+    return one.processed > 0 && (one.name == group || first.groups.size() == 1);
+  });
+}
+
+std::vector<std::string> schedule_kinds() {
+  std::vector<std::string> kinds{kBaseline};
+  for (const ScheduleRow& row : kScheduleRows) kinds.emplace_back(row.kind);
+  return kinds;
+}
+
+std::vector<Schedule> schedules_for(const Baseline& baseline, const TestOptions& options, bool early) {
+  const bool has_witness = std::any_of(baseline.first.groups.begin(), baseline.first.groups.end(),
+                                       [](const ObservedGroup& group) { return group.processed > 0; });
+  std::vector<Schedule> schedules;
+  for (const ScheduleRow& row : kScheduleRows) {
+    if (!options.only.empty() && std::count(options.only.begin(), options.only.end(), row.kind) == 0) continue;
+    const std::size_t before = schedules.size();
+    for (std::size_t i = 0; i < baseline.first.applications.size(); ++i) {
+      const ObservedApplication &first = baseline.first.applications[i], &second = baseline.second.applications[i];
+      const ObservedApplication& application = second.sent > first.sent ? second : first;
+      const bool is_first = schedules.size() == before;
+      const bool is_worker = !options.worker.empty() && application.name == kWorkerName;
+      if (!concerns(row, application) || (!is_first && row.concerns == Concerns::any_client) ||
+          (row.concerns == Concerns::worker && !is_worker && (!options.worker.empty() || !is_first)))
+        continue;
+      Schedule& schedule = schedules.emplace_back(
+          schedule_of(row, application, early ? 0 : std::min(first.sent, second.sent), options.outage));
+      if (!is_first) schedule.name += "-" + application.name;
+      if (!is_first) schedule.title += " (" + application.name + ")";
+      if (row.concerns == Concerns::worker && !(is_worker && has_witness))
+        schedule.needs = {is_worker     ? "test.needs.witness"
+                          : has_witness ? "test.needs.worker"
+                                        : "test.needs.worker-and-witness"};
+    }
+  }
+  return schedules;
+}
+
+Node base_scenario(const TestOptions& options) {
+  Node root = parsed("{ name: test, cluster: { brokers: 3, config: { min.insync.replicas: 2 } } }");
+  ScenarioPtr scenario = std::make_shared<const Scenario>();
+  if (!options.file.empty()) {
+    const LoadedFiles loaded = read_files({options.file}, {.sets = {}, .seed = {}, .served = true});
+    INVARIANT(!loaded.scenarios.empty(), "the command has checked the file");
+    scenario = loaded.scenarios.front().front();
+    if (!scenario->timeline.empty())
+      throw OutputError{options.file + ":" + std::to_string(scenario->timeline.front().place.line) +
+                        ": `test` writes its own timelines; remove this one, or run the file with `kafkasim serve`"};
+    root = tree_of_run(*scenario, loaded.texts.front(), {}, {});
+    erase_field(root, "duration");
+  }
+  shorten_timeouts(root, *scenario);
+  Node& outside = section(root, "outside");
+  if (outside.fields.empty())
+    section(outside, scenario->outside ? scenario->outside->applications.front().name : "app");
+  if (!options.worker.empty()) section(outside, kWorkerName);
+  return root;
+}
+
+std::string schedule_text(const Node& base, const Schedule& schedule, const Baseline* baseline,
+                          const TestOptions& options) {
+  Node root = base;
+  set_field(root, "name", scalar_node(schedule.title));
+  Node timeline = parsed("[]");
+  for (const std::string& entry : schedule.entries) timeline.items.push_back(parsed(entry));
+  erase_field(root, "timeline");
+  if (!timeline.items.empty()) set_field(root, "timeline", std::move(timeline));
+  if (baseline != nullptr) add_expectations(root, schedule, *baseline, options);
+  return scenario_text(root);
+}
+
+}  // namespace kafkasim::sim::apptest

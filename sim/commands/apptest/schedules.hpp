@@ -1,0 +1,44 @@
+// The fault schedules of `kafkasim test`, and their scenario files.
+#pragma once
+
+#include <string>
+#include <vector>
+
+#include "sim/commands/apptest/observed.hpp"
+#include "sim/commands/apptest/test_options.hpp"
+#include "sim/common/text/message.hpp"
+#include "sim/scenario/yaml/tree.hpp"
+
+namespace kafkasim::sim::apptest {
+
+inline constexpr const char* kBaseline = "baseline";
+
+/// The two runs without faults.
+struct Baseline {
+  Observed first, second;
+
+  /// The witness file had lines for this group. A group with a new name in each run counts if it is the only one.
+  bool has_witness(const std::string& group) const;
+};
+
+struct Schedule {
+  std::string name;  // of its file
+  std::string kind;  // the name without that of an application
+  std::string title{};
+  std::vector<std::string> entries{};
+  std::string took_effect{};  // a condition; if it is empty, the entries only have to be applied
+  Message needs{};            // why it cannot run
+};
+
+/// The kinds of all schedules.
+std::vector<std::string> schedule_kinds();
+/// Those that concern the applications of the baseline. `early`: the faults begin with the first record.
+std::vector<Schedule> schedules_for(const Baseline& baseline, const TestOptions& options, bool early);
+
+/// The user's cluster or the default one, with short timeouts and with the applications. Throws OutputError.
+Node base_scenario(const TestOptions& options);
+/// `baseline` is null before it has run.
+std::string schedule_text(const Node& base, const Schedule& schedule, const Baseline* baseline,
+                          const TestOptions& options);
+
+}  // namespace kafkasim::sim::apptest

@@ -1,0 +1,27 @@
+// The options of `kafkasim test`.
+#pragma once
+
+#include <cstdint>
+#include <optional>
+#include <string>
+#include <vector>
+
+#include "core/base/time.hpp"
+
+namespace kafkasim::sim {
+
+struct TestOptions {
+  std::string file;  // with the cluster and the topics; empty: three brokers
+  std::vector<std::string> command;
+  std::string worker, witness, listen, advertise;  // as for `serve`
+  std::string out = "kafkasim-test";
+  std::vector<std::string> only;        // names of schedules; empty: all
+  std::vector<std::string> ignored;     // ids of bugs
+  std::optional<std::int64_t> records;  // that a successful command writes
+  bool unique_records = false;
+  Duration outage = 5s, timeout = 10min;
+  std::size_t jobs = 0;  // 0: the default
+  bool json = false;
+};
+
+}  // namespace kafkasim::sim

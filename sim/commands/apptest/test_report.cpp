@@ -1,0 +1,222 @@
+#include "sim/commands/apptest/test_report.hpp"
+
+#include <algorithm>
+
+#include "sim/common/text/number_format.hpp"
+#include "sim/common/util/json_writer.hpp"
+#include "sim/common/util/version.hpp"
+#include "sim/present/terminal/shell_text.hpp"
+#include "sim/present/terminal/style.hpp"
+
+namespace kafkasim::sim::apptest {
+namespace {
+
+using Status = ScheduleResult::Status;
+
+// One bug, in the first schedule that proves it, or else in the first one that suggests it.
+struct Found {
+  const Bug* bug;
+  const ScheduleResult* where;
+  std::vector<std::string> also;
+};
+
+std::vector<Found> distinct_bugs(const TestReport& report) {
+  std::vector<Found> all;
+  for (const bool proven : {true, false})
+    for (const ScheduleResult& result : report.schedules)
+      for (const Bug& bug : result.bugs) {
+        const auto has_its_cure = [](const Found& one) { return one.bug->id == "unfinished-send"; };
+        if (bug.is_proven != proven ||
+            (!proven && bug.id == "missing" && std::any_of(all.begin(), all.end(), has_its_cure)))
+          continue;
+        const auto known =
+            std::find_if(all.begin(), all.end(), [&](const Found& one) { return one.bug->id == bug.id; });
+        if (known == all.end())
+          all.push_back({&bug, &result, {}});
+        else if (known->where != &result && known->where->schedule.name != kBaseline &&
+                 std::count(known->also.begin(), known->also.end(), result.schedule.name) == 0)
+          known->also.push_back(result.schedule.name);
+      }
+  return all;
+}
+
+std::size_t count_of(const TestReport& report, Status status) {
+  return static_cast<std::size_t>(std::count_if(report.schedules.begin(), report.schedules.end(),
+                                                [status](const ScheduleResult& one) { return one.status == status; }));
+}
+
+class Lines {
+ public:
+  explicit Lines(std::size_t columns) : columns_{std::max<std::size_t>(columns, 60)} {}
+
+  // `label` may be coloured, so its width is given. A command is not wrapped.
+  void add(const std::string& label, std::size_t indent, const std::string& words, bool wraps = true) {
+    const std::string safe = printable_line(words);
+    std::string before = label;
+    for (const std::string& line : wraps ? wrap(safe, columns_ - indent) : std::vector{safe})
+      text += std::exchange(before, std::string(indent, ' ')) + line + "\n";
+  }
+  void field(const char* id, const std::string& words, bool wraps = true) {
+    constexpr std::size_t kIndent = 16;
+    std::string label = "      " + say(id);
+    label.resize(kIndent, ' ');
+    if (!words.empty()) add(label, kIndent, words, wraps);
+  }
+
+  std::string text;
+
+ private:
+  std::size_t columns_;
+};
+
+void add_details(Lines& lines, const Bug& bug, const ScheduleResult& where, const std::vector<std::string>& also) {
+  lines.field("test.label.when", say("test.when", {{"title", where.schedule.title}, {"also", also}}));
+  lines.field("test.label.evidence", bug.evidence);
+  if (!bug.is_proven) lines.field("test.label.confirm", bug.confirmation.text());
+  lines.field("test.label.cure", bug.cure.text());
+  lines.field("test.label.repeat", where.repeat, false);
+  lines.field("test.label.recorded", where.recording.empty() ? "" : "kafkasim run " + shell_word(where.recording),
+              false);
+}
+
+std::string bug_title(const Bug& bug) { return say("test.bug." + bug.id) + " [" + bug.id + "]"; }
+
+std::string xml(const std::string& text) {
+  std::string escaped;
+  std::size_t begin = 0;
+  for (std::size_t end = 0; begin < text.size(); begin = end + 1) {
+    end = std::min(text.find('\n', begin), text.size());
+    for (const char letter : printable_line(text.substr(begin, end - begin)))
+      escaped += letter == '&'   ? "&amp;"
+                 : letter == '<' ? "&lt;"
+                 : letter == '>' ? "&gt;"
+                 : letter == '"' ? "&quot;"
+                                 : std::string{letter};
+    if (end < text.size()) escaped += '\n';
+  }
+  return escaped;
+}
+
+std::string junit_case(const ScheduleResult& result) {
+  std::string text = "    <testcase classname=\"kafkasim\" name=\"" + xml(result.schedule.name) + "\" time=\"" +
+                     seconds_text(result.took) + "\">\n";
+  Lines proven{120}, guessed{120};
+  std::string titles;
+  for (const Bug& bug : result.bugs) {
+    Lines& lines = bug.is_proven ? proven : guessed;
+    lines.add("", 0, bug_title(bug));
+    add_details(lines, bug, result, {});
+    if (bug.is_proven) titles += (titles.empty() ? "" : "; ") + bug_title(bug);
+  }
+  if (result.status == Status::bug)
+    text += "      <failure message=\"" + xml(titles) + "\">" + xml(proven.text) + "</failure>\n";
+  if (result.status == Status::error || result.status == Status::not_tested)
+    text += std::string{result.status == Status::error ? "      <error" : "      <skipped"} + " message=\"" +
+            xml(result.detail) + "\"/>\n";
+  if (result.status == Status::reported) guessed.add("", 0, result.detail);
+  if (!guessed.text.empty()) text += "      <system-out>" + xml(guessed.text) + "</system-out>\n";
+  return text + "    </testcase>\n";
+}
+
+}  // namespace
+
+std::string_view name(Status status) {
+  constexpr std::string_view kNames[] = {"ok", "reported", "warning", "bug", "not_tested", "error"};
+  return kNames[static_cast<std::size_t>(status)];
+}
+
+std::string report_text(const TestReport& report, std::size_t columns, bool coloured) {
+  constexpr std::size_t kIndent = 6;
+  const Style style{coloured};
+  Lines lines{columns};
+  if (!report.baseline.empty()) lines.add("", 0, report.baseline);
+  const std::vector<Found> bugs = distinct_bugs(report);
+  for (const Found& found : bugs) {
+    lines.text += "\n";
+    lines.add((found.bug->is_proven ? style(Colour::red, "FAIL") : style(Colour::yellow, "WARN")) + "  ", kIndent,
+              bug_title(*found.bug));
+    add_details(lines, *found.bug, *found.where, found.also);
+  }
+  lines.text += "\n";
+  std::vector<std::pair<std::string, std::vector<std::string>>> untested;  // by reason
+  std::vector<std::string> passed, reported;
+  for (const ScheduleResult& result : report.schedules) {
+    if (result.status == Status::error) lines.add(style(Colour::red, "ERROR") + " ", kIndent, result.detail);
+    if (result.status == Status::ok) passed.push_back(result.schedule.name);
+    if (result.status == Status::reported) reported.push_back(result.schedule.name);
+    if (result.status != Status::not_tested) continue;
+    if (untested.empty() || untested.back().first != result.detail) untested.push_back({result.detail, {}});
+    untested.back().second.push_back(result.schedule.name);
+  }
+  const auto listed = [](const std::vector<std::string>& names) {
+    std::string text;
+    for (const std::string& name : names) text += (text.empty() ? "" : ", ") + name;
+    return text;
+  };
+  if (!passed.empty()) lines.add(style(Colour::green, "ok") + "    ", kIndent, listed(passed));
+  if (!reported.empty())
+    lines.add(style(Colour::green, "ok") + "    ", kIndent, say("test.reported", {{"names", listed(reported)}}));
+  for (const auto& [why, names] : untested)
+    lines.add("--    ", kIndent, say("test.not-tested", {{"names", listed(names)}, {"why", why}}));
+  for (const std::string& note : report.notes) lines.add("note  ", kIndent, note);
+  const auto proven = std::count_if(bugs.begin(), bugs.end(), [](const Found& one) { return one.bug->is_proven; });
+  if (count_of(report, Status::error) == 0)
+    lines.add("", 0,
+              say("test.total", {{"bugs", proven},
+                                 {"warnings", std::ssize(bugs) - proven},
+                                 {"tested", report.schedules.size() - count_of(report, Status::not_tested)},
+                                 {"schedules", report.schedules.size()},
+                                 {"time", report.took}}));
+  return lines.text;
+}
+
+std::string report_json(const TestReport& report) {
+  JsonWriter json;
+  json.begin_object();
+  json.fields({{"test_version", kTestResultVersion},
+               {"version", program_version()},
+               {"exit_status", report.exit_status},
+               {"seconds", JsonText{seconds_text(report.took)}},
+               {"baseline", report.baseline},
+               {"notes", report.notes}});
+  json.key("schedules").list(report.schedules, [&](const ScheduleResult& result) {
+    json.begin_object();
+    json.fields({{"name", result.schedule.name},
+                 {"title", result.schedule.title},
+                 {"status", name(result.status)},
+                 {"detail", JsonScalar::or_null(result.detail)},
+                 {"seconds", JsonText{seconds_text(result.took)}},
+                 {"scenario", JsonScalar::or_null(result.file)},
+                 {"log", JsonScalar::or_null(result.log)},
+                 {"recording", JsonScalar::or_null(result.recording)},
+                 {"repeat", JsonScalar::or_null(result.repeat)}});
+    json.key("bugs").list(result.bugs, [&](const Bug& bug) {
+      json.record({{"id", bug.id},
+                   {"proven", bug.is_proven},
+                   {"count", bug.count},
+                   {"text", say("test.bug." + bug.id)},
+                   {"evidence", bug.evidence},
+                   {"cure", bug.cure.text()},
+                   {"confirm", JsonScalar::or_null(bug.is_proven ? "" : bug.confirmation.text())}},
+                  false);
+    });
+    json.end_object();
+  });
+  json.end_object();
+  return json.take() + "\n";
+}
+
+std::string report_junit(const TestReport& report) {
+  const auto attribute = [](const char* key, std::size_t value) {
+    return " " + std::string{key} + "=\"" + std::to_string(value) + "\"";
+  };
+  std::string text =
+      "<?xml version=\"1.0\" encoding=\"UTF-8\"?>\n<testsuites>\n  <testsuite name=\"kafkasim test\"" +
+      attribute("tests", report.schedules.size()) + attribute("failures", count_of(report, Status::bug)) +
+      attribute("errors", count_of(report, Status::error)) +
+      attribute("skipped", count_of(report, Status::not_tested)) + " time=\"" + seconds_text(report.took) + "\">\n";
+  for (const ScheduleResult& result : report.schedules) text += junit_case(result);
+  return text + "  </testsuite>\n</testsuites>\n";
+}
+
+}  // namespace kafkasim::sim::apptest

@@ -1,0 +1,47 @@
+// `kafkasim test`.
+#include <algorithm>
+
+#include "sim/commands/apptest/application_test.hpp"
+#include "sim/commands/apptest/bugs.hpp"
+#include "sim/commands/cli/installed_files.hpp"
+#include "sim/commands/cli/serve/serve_command.hpp"
+#include "sim/commands/runner/load.hpp"
+#include "sim/common/text/number_format.hpp"
+#include "sim/common/util/output_error.hpp"
+#include "sim/serve/server/session.hpp"
+
+namespace kafkasim::sim {
+namespace {
+
+void check_names(const char* option, const std::vector<std::string>& given, const std::vector<std::string>& known) {
+  std::string list;
+  for (const std::string& name : known) list += (list.empty() ? "" : ", ") + name;
+  for (const std::string& name : given)
+    if (std::count(known.begin(), known.end(), name) == 0)
+      throw OutputError{std::string{option} + ": '" + printable_line(name) + "' is unknown; choose from " + list};
+}
+
+}  // namespace
+
+int test_command(TestOptions options, const Terminal& terminal) {
+  if (options.command.empty())
+    throw OutputError{"`test` needs the command of your application after --, as in `kafkasim test -- pytest tests`"};
+  if (options.out.empty()) throw OutputError{"--out needs a directory"};
+  check_names("--only", options.only, apptest::schedule_kinds());
+  check_names("--ignore", options.ignored, apptest::bug_ids());
+  ServeOptions addresses;
+  addresses.listen = options.listen;
+  addresses.advertise = options.advertise;
+  wire::SessionSettings settings;
+  read_addresses(addresses, settings, terminal);
+  if (settings.advertised_port) throw OutputError{"--advertise: `test` uses free ports, so give only the host"};
+  if (!options.file.empty()) {
+    bool failed = false;
+    load_files({options.file = scenario_file(options.file)}, {.sets = {}, .seed = {}, .served = true}, terminal,
+               failed);
+    if (failed) return exit_code::usage;
+  }
+  return apptest::test_application(options, own_program(), terminal);
+}
+
+}  // namespace kafkasim::sim

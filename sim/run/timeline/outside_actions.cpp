@@ -1,0 +1,31 @@
+// The verbs for real applications.
+#include "sim/run/host/outside_clients.hpp"
+#include "sim/run/world/view.hpp"
+#include "sim/run/world/world.hpp"
+#include "sim/scenario/model/outside_verbs.hpp"
+
+namespace kafkasim::sim {
+namespace {
+
+// resolve() leaves out real applications, because their processes are not simulated.
+const std::vector<HostIndex>& resolve_applications(World& world, std::size_t index) {
+  std::vector<HostIndex>& hosts = world.timeline.entries[index].hosts;
+  for (const Target& target : world.scenario().timeline[index].targets)
+    hosts.push_back(View{world}.find(target.name)->index);
+  return hosts;
+}
+
+}  // namespace
+
+bool verbs::KillWorker::apply(World& world, std::size_t index) {
+  resolve_applications(world, index);
+  world.outside->kill_worker();
+  return true;
+}
+
+bool verbs::RemoveMembers::apply(World& world, std::size_t index) {
+  for (const HostIndex application : resolve_applications(world, index)) world.outside->remove_members(application);
+  return true;
+}
+
+}  // namespace kafkasim::sim

@@ -1,0 +1,41 @@
+#include "sim/serve/server/worker.hpp"
+
+#include <algorithm>
+
+#include "sim/run/check/outside.hpp"
+
+namespace kafkasim::sim::wire {
+
+Worker::Worker(std::string command, ChildOptions options) : command_{std::move(command)}, options_{std::move(options)} {
+  options_.has_own_group = true;
+  restart(kStart);
+}
+
+void Worker::restart(Instant now) {
+  if (terminated_) return;
+  process_.emplace(std::vector<std::string>{"sh", "-c", command_}, options_);
+  started_ = now;
+}
+
+void Worker::terminate() {
+  if (!runs()) return;
+  terminated_ = true;
+  process_->terminate();
+}
+
+std::string Worker::failure() {
+  return terminated_ || process_->outcome().value_or("").empty() ? "" : *process_->outcome() + " of the worker";
+}
+
+bool Worker::is_done(const View& view, HostIndex application, Instant since) const {
+  constexpr Duration kLastFetch = 200ms, kPatience = 10s;  // a killed process can still get a response
+  const OutsideApplication& requests = view.outside()->applications.at(application);
+  const Instant last = std::max({since, started_ + kLastFetch, requests.last_work});
+  if (view.now() > last + kPatience) return true;
+  for (const auto& [id, group] : view.outside()->groups)
+    for (const auto& [log, reading] : group.partitions)
+      if (has_uncommitted_records(view, id, log)) return false;
+  return requests.last_idle_fetch > last;
+}
+
+}  // namespace kafkasim::sim::wire

@@ -1,0 +1,112 @@
+"""`kafkasim test` with confluent-kafka and kcat. With KAFKASIM_LONG, each bug is looked for ten times."""
+
+import json
+import os
+import shlex
+import signal
+import subprocess
+import sys
+import time
+from xml.etree import ElementTree
+
+import pytest
+from examples import BUGS, check_examples, run_example
+from served import EXAMPLES, kafkasim
+
+PYTHON = [sys.executable, "-B", str(EXAMPLES / "bugs" / "bugs.py")]
+LONG = "KAFKASIM_LONG" in os.environ
+KCAT = "kcat -b $KAFKA_BOOTSTRAP_SERVERS -q"
+SAFE = f"{KCAT} -P -t news -X enable.idempotence=true"
+
+
+def run_test(folder, script, *options, status):
+    done = kafkasim("test", "--json", "--out", folder / "out", *options, "--", "sh", "-c", script, status=status)
+    return json.loads(done.stdout)
+
+
+def statuses(report):
+    return {one["name"]: one["status"] for one in report["schedules"]}
+
+
+def bugs(report):
+    return {(bug["id"], bug["proven"]) for one in report["schedules"] for bug in one["bugs"]}
+
+
+def test_each_bug_is_found_and_no_correct_version_is_accused(tmp_path):
+    faulty = [(name, "faulty", False) for name in BUGS] * (10 if LONG else 1)
+    check_examples(tmp_path, PYTHON, faulty + [(name, "correct", LONG) for name in BUGS], at_once=8)
+
+
+@pytest.mark.parametrize("name", ["weak_acks", "early_commit"])
+def test_the_printed_command_repeats_the_bug(tmp_path, name):
+    report = run_example(tmp_path, PYTHON, name, "faulty", "--only", BUGS[name][1])
+    assert json.loads((tmp_path / "result.json").read_text()) == report
+    suite = ElementTree.parse(tmp_path / "junit.xml").getroot()[0]
+    assert [case.get("name") for case in suite if case.find("failure") is not None] == [BUGS[name][1]]
+    words = shlex.split(report["schedules"][1]["repeat"])
+    result = json.loads(kafkasim("serve", "--json", *words[2:], status=1).stdout)
+    failed = [check["text"] for check in result["expectations"] if not check["holds"]]
+    assert [text.split("(")[0] for text in failed] == [BUGS[name][0]]
+
+
+@pytest.mark.parametrize(
+    ("script", "options", "status", "found"),
+    [
+        ("exit 3", [], 2, set()),
+        ("true", [], 2, set()),
+        ("true", ["--records", "1"], 1, {("missing", True)}),
+        (f"seq 5 | {SAFE}", ["--records", "6", "--only", "baseline"], 1, {("missing", True)}),
+        # The failover ends after the command, and the topic has a new name in each run.
+        (f"echo a | {KCAT} -P -t t$$ -X acks=1", ["--only", "lagging-followers"], 1, {("lost", True)}),
+        (f"echo a | {KCAT} -P -t t -X acks=1", ["--only", "lagging-followers", "--ignore", "lost"], 0, set()),
+        (f"yes | head -50 | {SAFE}", ["--only", "lost-produce-response"], 0, set()),
+        (f"seq 5 | {SAFE}; true", ["--only", "rejected-records"], 1, {("ignored-error", True)}),
+        (f"seq 5 | {SAFE}", ["--only", "rejected-records"], 0, set()),
+        (f"seq 5 | {SAFE}", ["--only", "long-outage", "--timeout", "2s"], 4, set()),
+    ],
+)
+def test_exit_status(tmp_path, script, options, status, found):
+    assert bugs(run_test(tmp_path, script, *options, status=status)) == found
+
+
+def test_two_groups_with_one_client_id_are_not_accused(tmp_path):
+    read = f"{KCAT} -X auto.offset.reset=earliest -e -G"
+    report = run_test(tmp_path, f"seq 5 | {SAFE}; {read} a news & {read} b news; wait", "--only", "lost-commit-response",
+                      "--only", "kill-after-commit", status=0)
+    assert not bugs(report)
+    assert statuses(report)["kill-after-commit"] == "not_tested"
+
+
+def test_a_command_that_cannot_run_twice_at_once_runs_alone(tmp_path):
+    lock = shlex.quote(str(tmp_path / "lock"))
+    script = f"mkdir {lock} || exit 1; seq 5 | {SAFE}; sleep 0.5; rmdir {lock}"
+    report = run_test(tmp_path, script, "--only", "lost-produce-response", "--only", "too-few-replicas", status=0)
+    assert set(statuses(report).values()) == {"ok"}
+
+
+def test_no_file_of_the_user_is_replaced(tmp_path):
+    script, options = f"seq 5 | {SAFE}", ["--only", "baseline"]
+    run_test(tmp_path, script, *options, status=0)
+    schedule, copy = tmp_path / "out" / "baseline.yaml", tmp_path / "out" / "mine.yaml"
+    edited = schedule.read_text() + "seed: 2\n"
+    copy.write_text(edited)
+    run_test(tmp_path, script, *options, status=0)
+    schedule.write_text(edited)
+    (tmp_path / "result.json").write_text("mine")
+    for out in (tmp_path / "out", tmp_path):
+        kafkasim("test", "--out", out, "--", "true", status=2)
+    assert (schedule.read_text(), copy.read_text(), (tmp_path / "result.json").read_text()) == (edited, edited, "mine")
+
+
+@pytest.mark.skipif(sys.platform != "linux", reason="only Linux lets a process adopt orphans")
+def test_ctrl_c_leaves_no_process(tmp_path):
+    pids = tmp_path / "pids"
+    stubborn = f"sh -c 'trap \"\" TERM INT; echo $$ >> {pids}; exec sleep 100'"
+    words = ["kafkasim", "test", "--jobs", "2", "--out", tmp_path / "out", "--worker", stubborn]
+    with subprocess.Popen([*words, "--", "sh", "-c", f"setsid {stubborn} & {stubborn}"]) as process:
+        while not pids.exists() or len(pids.read_text().split()) < 6:
+            assert process.poll() is None
+            time.sleep(0.05)
+        process.send_signal(signal.SIGINT)
+        assert process.wait(30) == 130
+    assert [pid for pid in pids.read_text().split() if os.path.exists(f"/proc/{pid}")] == []
