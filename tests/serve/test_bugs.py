@@ -17,6 +17,8 @@ PYTHON = [sys.executable, "-B", str(EXAMPLES / "bugs" / "bugs.py")]
 LONG = "KAFKASIM_LONG" in os.environ
 KCAT = "kcat -b $KAFKA_BOOTSTRAP_SERVERS -q"
 SAFE = f"{KCAT} -P -t news -X enable.idempotence=true"
+READ = f"sleep 0.5; {KCAT} -X auto.offset.reset=earliest -e -G"
+NO_COMMITS = f"{READ} g -X enable.auto.offset.store=false news"
 
 
 def run_test(folder, script, *options, status):
@@ -59,6 +61,8 @@ def test_the_printed_command_repeats_the_bug(tmp_path, name):
         # The failover ends after the command, and the topic has a new name in each run.
         (f"echo a | {KCAT} -P -t t$$ -X acks=1", ["--only", "lagging-followers"], 1, {("lost", True)}),
         (f"echo a | {KCAT} -P -t t -X acks=1", ["--only", "lagging-followers", "--ignore", "lost"], 0, set()),
+        (f"printf 'a\\nb\\na\\n' | {SAFE}", ["--only", "baseline", "--unique-records"], 1, {("resent", True)}),
+        (f"seq 5 | {SAFE}", ["--only", "baseline", "--worker", NO_COMMITS], 0, {("unfinished-worker", False)}),
         (f"yes | head -50 | {SAFE}", ["--only", "lost-produce-response"], 0, set()),
         (f"seq 5 | {SAFE}; true", ["--only", "rejected-records"], 1, {("ignored-error", True)}),
         (f"seq 5 | {SAFE}", ["--only", "rejected-records"], 0, set()),
@@ -70,11 +74,23 @@ def test_exit_status(tmp_path, script, options, status, found):
 
 
 def test_two_groups_with_one_client_id_are_not_accused(tmp_path):
-    read = f"{KCAT} -X auto.offset.reset=earliest -e -G"
-    report = run_test(tmp_path, f"seq 5 | {SAFE}; {read} a news & {read} b news; wait", "--only", "lost-commit-response",
-                      "--only", "kill-after-commit", status=0)
+    script = f"seq 5 | {SAFE}; ({READ} a news) & ({READ} b news); wait"
+    report = run_test(tmp_path, script, "--only", "lost-commit-response", "--only", "kill-after-commit", status=0)
     assert not bugs(report)
-    assert statuses(report)["kill-after-commit"] == "not_tested"
+    assert statuses(report) == {"baseline": "ok", "lost-commit-response": "ok", "kill-after-commit": "not_tested"}
+
+
+def test_every_schedule_has_an_effect_on_a_producer_and_a_worker(tmp_path):
+    report = run_example(tmp_path, PYTHON, "early_commit", "correct", "--outage", "1s", "--jobs", "4")
+    assert len(report["schedules"]) == 13
+    assert set(statuses(report).values()) == {"ok", "reported"}
+
+
+def test_a_fault_that_finds_no_target_is_not_tested(tmp_path):
+    (tmp_path / "one.yaml").write_text("name: one replica\ntopics: { news: { replication.factor: 1 } }\n")
+    only = ["--only", "too-few-replicas", "--only", "forced-rebalance"]
+    report = run_test(tmp_path, f"seq 5 | {SAFE}", tmp_path / "one.yaml", *only, status=0)
+    assert statuses(report) == {"baseline": "ok", "too-few-replicas": "not_tested", "forced-rebalance": "not_tested"}
 
 
 def test_a_command_that_cannot_run_twice_at_once_runs_alone(tmp_path):

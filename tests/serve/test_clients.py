@@ -235,7 +235,8 @@ kafkasim serve --port 9092 --listen 0.0.0.0 --advertise 192.0.2.1 --out result 2
 
 def test_an_application_on_another_machine_connects_only_with_listen(tmp_path):
     unshare = ["unshare", "--net", *([] if os.geteuid() == 0 else ["--map-root-user"])]
-    if subprocess.run(["sh", "-c", f"{' '.join(unshare)} ip link add name near type veth"], capture_output=True).returncode != 0:
+    probe = f"{' '.join(unshare)} ip link add name near type veth"
+    if subprocess.run(["sh", "-c", probe], capture_output=True).returncode != 0:
         pytest.skip("this user cannot make network namespaces")
     environment = {**os.environ, "XDG_RUNTIME_DIR": "/tmp" if os.geteuid() == 0 else str(tmp_path)}
     subprocess.run([*unshare, "sh", "-ec", TWO_MACHINES], cwd=tmp_path, env=environment, check=True, timeout=60)
@@ -246,7 +247,8 @@ def test_an_application_on_another_machine_connects_only_with_listen(tmp_path):
 
 
 def test_brokers_advertise_the_ports_of_a_mapping():
-    done = kafkasim("serve", "--port", 0, "--advertise", "[::1]:100", "--quiet", "--", "printenv", "KAFKA_BOOTSTRAP_SERVERS")
+    show = ["--quiet", "--", "printenv", "KAFKA_BOOTSTRAP_SERVERS"]
+    done = kafkasim("serve", "--port", 0, "--advertise", "[::1]:100", *show)
     assert done.stdout.splitlines()[0] == "[::1]:100,[::1]:101,[::1]:102"
     for options in (["--listen", "0.0.0.0"], ["--listen", "x"], ["--advertise", "a b"], ["--advertise", "a:65535"]):
         kafkasim("serve", "--port", 0, *options, "--", "true", status=2)

@@ -27,8 +27,10 @@ FRANZ_GO_TESTS = (
     "LookbackMilli|ConsumeMaxDecompressBatchBytes|GroupETL|Client_Produce.*|TxnEtl)$"
 )
 # The answers that depend on the addresses and files of the recorded broker, or on features that are not served.
-OWN_ANSWERS = re.compile(r"broker (advertised.listeners|listeners|listener.security.protocol.map|log.dirs|controller.quorum.voters|"
-                         r"controller.listener.names|share.coordinator.state.topic.\S+) |supported|finalized")
+OWN_ANSWERS = re.compile(
+    r"broker (advertised.listeners|listeners|listener.security.protocol.map|log.dirs|controller.quorum.voters|"
+    r"controller.listener.names|share.coordinator.state.topic.\S+) |supported|finalized"
+)
 CONNECT_WORKER = """group.id=connect
 listeners=http://127.0.0.1:0
 plugin.discovery=service_load
@@ -120,8 +122,11 @@ cluster: { brokers: 1, config: { group.initial.rebalance.delay.ms: 0, num.io.thr
   offsets.topic.replication.factor: 1, transaction.state.log.replication.factor: 1, transaction.state.log.min.isr: 1,
   offsets.topic.num.partitions: 4, transaction.state.log.num.partitions: 4 } }"""
     Served(tmp_path, scenario, f"{java()} {shlex.quote(str(HERE))}/AdminAnswers.java > answers")
-    real, served = (file.read_text().splitlines() for file in (HERE / "admin_answers.txt", tmp_path / "answers"))
-    assert [line for line in served if not OWN_ANSWERS.match(line)] == [line for line in real if not OWN_ANSWERS.match(line)]
+    real, served = (
+        [line for line in file.read_text().splitlines() if not OWN_ANSWERS.match(line)]
+        for file in (HERE / "admin_answers.txt", tmp_path / "answers")
+    )
+    assert served == real
 
 
 def test_the_bugs_of_java_applications(tmp_path):
@@ -131,7 +136,8 @@ def test_the_bugs_of_java_applications(tmp_path):
     subprocess.run(["javac", "-cp", path, "-d", tmp_path, EXAMPLES / "bugs" / "Bugs.java"], check=True)
     attempts = int(os.environ.get("KAFKASIM_ATTEMPTS", "1"))
     cases = [(name, "faulty", False) for name in BUGS] * attempts + [(name, "correct", True) for name in BUGS]
-    check_examples(tmp_path, ["java", "-XX:TieredStopAtLevel=1", "-XX:+UseSerialGC", "-cp", path, "Bugs"], cases, at_once=2)
+    program = ["java", "-XX:TieredStopAtLevel=1", "-XX:+UseSerialGC", "-cp", path, "Bugs"]
+    check_examples(tmp_path, program, cases, at_once=2)
 
 
 def test_a_connect_worker_starts_twice(tmp_path):
@@ -139,7 +145,8 @@ def test_a_connect_worker_starts_twice(tmp_path):
     connect = f"{java()} org.apache.kafka.connect.cli.ConnectDistributed worker"
     command = f"""echo bootstrap.servers=$B >> worker
         for round in 1 2; do
-          {connect} > log 2>&1 & until grep -q 'Finished starting connectors and tasks' log; do kill -0 $!; sleep 0.2; done
+          {connect} > log 2>&1 &
+          until grep -q 'Finished starting connectors and tasks' log; do kill -0 $!; sleep 0.2; done
           kill $!; wait; mv log log-$round
         done"""
     Served(tmp_path, "name: connect\ncluster: { config: { group.initial.rebalance.delay.ms: 0 } }\n", command)
@@ -147,7 +154,7 @@ def test_a_connect_worker_starts_twice(tmp_path):
 
 @pytest.mark.parametrize(
     ("folder", "command"),
-    [("junit", "mvn -q -B test"), ("go", "go mod tidy; go test"), ("node", "npm install --no-package-lock; node --test")],
+    [("junit", "mvn -q -B test"), ("go", "go mod tidy; go test"), ("node", "npm install; node --test")],
 )
 def test_the_fixtures_of_the_manual(tmp_path, folder, command):
     shutil.copytree(EXAMPLES, tmp_path / "examples")

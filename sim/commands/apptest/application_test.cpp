@@ -41,17 +41,32 @@ std::string last_lines(const fs::path& file) {
   return text;
 }
 
+// An uncaught exception ends a C++ program with SIGABRT.
+bool is_own_failure(const std::string& outcome) {
+  return outcome.starts_with("status ") || outcome.starts_with("signal 6");
+}
+
+std::string first_error(const fs::path& log) {
+  std::ifstream in{log};
+  for (std::string line; std::getline(in, line);)
+    if (line.starts_with("kafkasim: ") && line.find("error: ") != std::string::npos)
+      return line.substr(line.find("error: ") + 7);
+  return "";
+}
+
 std::string describe_baseline(const Observed& run, Duration took) {
   std::string text = say("test.baseline", {{"time", took}});
-  for (const ObservedApplication& one : run.applications) {
-    const Message kind{one.transactions > 0    ? "test.transactions"
-                       : one.lacks_idempotence ? "test.no-idempotence"
-                                               : "test.idempotence"};
-    if (one.sent > 0)
-      text += " " +
-              say("test.writes",
-                  {{"of", one.name}, {"count", one.sent}, {"topics", one.topics}, {"acks", one.acks}, {"kind", kind}});
-    if (one.received > 0) text += " " + say("test.reads", {{"of", one.name}, {"count", one.received}});
+  for (const ObservedApplication& client : run.applications) {
+    const Message kind{client.transactions > 0    ? "test.transactions"
+                       : client.lacks_idempotence ? "test.no-idempotence"
+                                                  : "test.idempotence"};
+    if (client.sent > 0)
+      text += " " + say("test.writes", {{"of", client.name},
+                                        {"count", client.sent},
+                                        {"topics", client.topics},
+                                        {"acks", client.acks},
+                                        {"kind", kind}});
+    if (client.received > 0) text += " " + say("test.reads", {{"of", client.name}, {"count", client.received}});
   }
   std::vector<std::string> groups;
   for (const ObservedGroup& group : run.groups) groups.push_back(group.name);
@@ -94,7 +109,7 @@ class ApplicationTest {
   int exit_status() const {
     const auto has = [this](Status status) {
       return std::any_of(report_.schedules.begin(), report_.schedules.end(),
-                         [status](const ScheduleResult& one) { return one.status == status; });
+                         [status](const ScheduleResult& result) { return result.status == status; });
     };
     if (ServedProcesses::interrupted()) return exit_code::interrupted;
     if (has(Status::error)) return exit_code::usage;
@@ -145,7 +160,8 @@ class ApplicationTest {
     for (const std::string& word : serve_words(schedule.name, run.name, with_witness))
       result.repeat += " " + shell_word(word);
     if (!run.observed) {
-      result.detail = say("test.no-result", {{"log", result.log}});
+      result.detail = say("test.no-result", {{"error", first_error(result.log)}, {"log", result.log}});
+      if (!run.end.timed_out) result.status = Status::error;
       return result;
     }
     result.recording = folder_.of_run(run.name, "");
@@ -156,6 +172,8 @@ class ApplicationTest {
       result.detail = say("test.did-not-end", {{"time", limit_}, {"log", result.log}});
     } else if (!took_effect(schedule, *run.observed)) {
       result.detail = say(run.succeeded() ? "test.no-effect" : "test.failed-before", {{"log", result.log}});
+    } else if (!run.succeeded() && !is_own_failure(run.observed->failure)) {
+      result.detail = say("test.ended-from-outside", {{"outcome", run.observed->failure}, {"log", result.log}});
     } else if (!run.succeeded()) {
       result.detail = say("test.failed-with", {{"outcome", run.observed->failure}});
       result.status = result.bugs.empty() ? Status::reported : Status::warning;
@@ -166,9 +184,10 @@ class ApplicationTest {
   }
 
   static bool took_effect(const Schedule& schedule, const Observed& run) {
-    return std::none_of(run.failed_expectations.begin(), run.failed_expectations.end(), [&](const std::string& text) {
-      return text == schedule.took_effect || text.starts_with("the entry '");
-    });
+    return !run.has_idle_entry &&
+           std::none_of(run.failed_expectations.begin(), run.failed_expectations.end(), [&](const std::string& text) {
+             return text == schedule.took_effect || text.starts_with("the entry '");
+           });
   }
 
   // The two runs show whether the number of records is fixed, and whether the command can run twice at once.
@@ -234,7 +253,11 @@ class ApplicationTest {
       if (!group.processed || !group.skipped)
         report_.notes.push_back(
             say(group.processed ? "test.note.shared-fetches" : "test.note.stray-witness", {{"group", group.name}}));
-    if (run.applications.front().sent > 0 && !options_.records) report_.notes.push_back(say("test.note.records"));
+    const std::int64_t first = run.applications.front().written(),
+                       second = baseline_.second.applications.front().written();
+    if (first + second > 0 && !options_.records)
+      report_.notes.push_back(say(first == second ? "test.note.records" : "test.note.records-vary",
+                                  {{"first", first}, {"second", second}}));
   }
 
   // A run can have fewer records than the baseline. If a schedule misses them, it runs again with an early fault.

@@ -43,14 +43,32 @@ class BugFinder {
     bug->confirmation = std::move(confirmation);
   }
 
-  // Without faults, the application writes a fixed number of records that all differ. This run has no more of them.
-  bool has_fixed_records(std::size_t index) const {
+  // Without faults, the application writes a fixed number of records that all differ. This run has the same number.
+  bool has_fixed_records(std::size_t index, std::int64_t equal) const {
     const ObservedApplication &first = baseline_.first.applications[index],
                               &second = baseline_.second.applications[index];
-    const ObservedApplication& now = run_.applications[index];
-    return has_fault() &&
-           first.equal_records + second.equal_records + now.equal_records + first.resent + second.resent == 0 &&
-           first.written() > 1 && first.written() == second.written() && now.written() == first.written();
+    return has_fault() && first.equal_records + second.equal_records + first.resent + second.resent == 0 &&
+           first.written() == second.written() && run_.applications[index].written() - equal == first.written();
+  }
+
+  // A client that sets new timestamps in a retry looks like an application that sends a record again.
+  void equal_records(std::size_t index, std::int64_t retried) {
+    const ObservedApplication& application = run_.applications[index];
+    const std::int64_t others = application.transactions > 0 ? 0 : application.equal_records;  // those may be aborted
+    const bool is_fixed = has_fixed_records(index, others), is_sure = is_fixed || options_.unique_records;
+    if (!is_sure && has_fault() && baseline_.first.applications[index].equal_records > 0) return;
+    const bool by_library = schedule_.kind == "lost-produce-response";  // no application has a timeout in it
+    const std::int64_t again = application.resent + (is_sure ? others : 0);
+    const std::size_t before = bugs_.size();
+    add("duplicated", by_library ? retried : 0, application.name, "finding.duplicated");
+    if (Bug* bug = add("resent", again + (by_library ? 0 : retried), application.name);
+        bug != nullptr && application.lacks_idempotence)
+      bug->cure = {"test.cure.resent-without-idempotence"};
+    for (std::size_t i = before; i < bugs_.size(); ++i)
+      if (is_fixed)
+        bugs_[i].evidence += " " + say("test.evidence.distinct", {{"count", application.written() - others}});
+      else if (!is_sure)
+        guess(&bugs_[i], {"test.confirm.unique-records"});
   }
 
   void copies(std::size_t index) {
@@ -62,14 +80,7 @@ class BugFinder {
       guess(add("weak-acks", 1, application.name), {"test.confirm.replicas"});
     const std::int64_t proven = application.extra_copies - application.probable_retries;
     add("duplicated", proven, application.name, "finding.duplicated");
-    // A client that sets new timestamps in a retry looks like an application that sends a record again.
-    const std::int64_t probable = application.extra_copies - std::max<std::int64_t>(proven, 0);
-    Bug* equal = add("resent", application.resent + probable, application.name);
-    if (equal != nullptr && application.lacks_idempotence) equal->cure = {"test.cure.resent-without-idempotence"};
-    if (equal != nullptr && has_fixed_records(index))
-      equal->evidence += " " + say("test.evidence.distinct", {{"count", application.written()}});
-    else if (!options_.unique_records)
-      guess(equal, {"test.confirm.unique-records"});
+    equal_records(index, application.extra_copies - std::max<std::int64_t>(proven, 0));
     if (application.duplicated == 0)
       guess(add("reordered", application.reordered, application.name, "finding.reordered"), {"test.confirm.order"});
   }
@@ -78,28 +89,30 @@ class BugFinder {
   void missing(std::size_t index) {
     const ObservedApplication& application = run_.applications[index];
     const bool is_worker = !options_.worker.empty() && application.name == kWorkerName;
-    if (!run_.failure.empty() || (is_worker && std::any_of(run_.groups.begin(), run_.groups.end(),
-                                                           [](const ObservedGroup& group) { return group.lag != 0; })))
+    const auto has_uncommitted = [](const ObservedGroup& group) { return group.has_uncommitted; };
+    if (!run_.failure.empty() || (is_worker && std::any_of(run_.groups.begin(), run_.groups.end(), has_uncommitted)))
       return;
-    const std::int64_t first = baseline_.first.applications[index].written(),
-                       second = baseline_.second.applications[index].written();
+    const ObservedApplication &first = baseline_.first.applications[index],
+                              &second = baseline_.second.applications[index];
     const bool is_stated = index == 0 && options_.records;
-    const std::int64_t expected = is_stated     ? *options_.records
-                                  : has_fault() ? std::min(first, second)
-                                                : std::max(first, second);
+    const std::int64_t expected = is_stated ? *options_.records : std::min(first.written(), second.written());
     const std::int64_t fewer = expected - application.written();
     const std::size_t before = bugs_.size();
     // With all records there, the application has sent other ones in the place of those that failed.
     if (fewer > 0 || !has_fault()) {
-      add("ignored-error", application.abandoned_rejected, application.name, "finding.real.unstored");
+      const std::int64_t usual = has_fault() ? first.abandoned_rejected : 0;
+      Bug* rejected =
+          add("ignored-error", application.abandoned_rejected - usual, application.name, "finding.real.unstored");
+      if (fewer <= 0) guess(rejected, {"test.confirm.rejection"});
       add("unfinished-send", application.abandoned_unfinished, application.name, "finding.real.unstored");
     }
-    if (bugs_.size() > before || (!is_stated && has_fault() && first != second)) return;
+    // How many records a worker writes can depend on its timing, as with the cache of Kafka Streams.
+    if (bugs_.size() > before || (!is_stated && (index > 0 || first.written() != second.written()))) return;
     Bug* bug = add("missing", fewer, application.name);
     if (bug != nullptr)
       bug->evidence += " " + say(is_stated ? "test.evidence.of-stated" : "test.evidence.of-baseline",
                                  {{"written", application.written()}, {"expected", expected}});
-    if (!is_stated) guess(bug, {index == 0 ? "test.confirm.records" : "test.confirm.count"});
+    if (!is_stated) guess(bug, {"test.confirm.records"});
   }
 
   void reads(const ObservedApplication& application) {
@@ -113,10 +126,13 @@ class BugFinder {
   void commits(const ObservedGroup& group) {
     if (group.processed > 0 || baseline_.has_witness(group.name))
       add("unprocessed", group.unprocessed.value_or(0), group.name);
+    const std::int64_t waiting = group.fetched.value_or(0) - group.refetched.value_or(0) - group.processed.value_or(0);
+    if (!options_.worker.empty() && run_.failure.empty() && group.has_uncommitted && waiting > 0)
+      guess(add("unfinished-worker", 1, group.name), {"test.confirm.worker"});
     Bug* skipped = add("skipped", group.skipped.value_or(0), group.name);
     const std::vector<ObservedGroup>& before = baseline_.first.groups;
     if (!has_fault() ||
-        std::any_of(before.begin(), before.end(), [](const ObservedGroup& one) { return one.skipped != 0; }))
+        std::any_of(before.begin(), before.end(), [](const ObservedGroup& earlier) { return earlier.skipped != 0; }))
       guess(skipped, {"test.confirm.seek"});
   }
 
@@ -130,9 +146,9 @@ class BugFinder {
 }  // namespace
 
 std::vector<std::string> bug_ids() {
-  return {"lost",          "weak-acks",       "duplicated", "resent",       "reordered",
-          "ignored-error", "unfinished-send", "missing",    "aborted-read", "uncommitted-read",
-          "poll-timeout",  "unprocessed",     "skipped"};
+  return {"lost",          "weak-acks",       "duplicated", "resent",           "reordered",
+          "ignored-error", "unfinished-send", "missing",    "aborted-read",     "uncommitted-read",
+          "poll-timeout",  "unprocessed",     "skipped",    "unfinished-worker"};
 }
 
 std::vector<Bug> find_bugs(const Schedule& schedule, const Observed& run, const Baseline& baseline,

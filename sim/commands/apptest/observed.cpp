@@ -16,7 +16,7 @@ ObservedApplication read_application(const std::string& name, const JsonValue& r
   using Field = std::pair<const char*, std::int64_t ObservedApplication::*>;
   using Of = ObservedApplication;
   Of read{name, requests["topics"].strings(), requests["acks"].strings(),
-          requests["lacks_idempotence"].text() == "true"};
+          requests["lacks_idempotence"].text() == "true", requests["commits_in_transactions"].text() == "true"};
   for (const auto& [key, member] : {Field{"sent", &Of::sent}, Field{"lost", &Of::lost},
                                     Field{"duplicated", &Of::duplicated}, Field{"reordered", &Of::reordered}})
     read.*member = known(records[key]).value_or(0);
@@ -54,14 +54,17 @@ std::optional<Observed> read_observed(const std::filesystem::path& file) {
   if (observed.applications.empty()) return std::nullopt;
   for (const std::string& name : result["real_groups"].keys()) {
     const JsonValue group = result["real_groups"][name];
-    observed.groups.push_back(
-        {name, known(group["skipped"]), known(group["processed"]), known(group["unprocessed"]), known(group["lag"])});
+    observed.groups.push_back({name, known(group["skipped"]), known(group["processed"]), known(group["unprocessed"]),
+                               known(group["fetched"]), known(group["refetched"]),
+                               group["has_uncommitted"].text() == "true"});
   }
   for (const JsonValue& expectation : result["expectations"].elements()) {
     if (expectation["holds"].text() == "true") continue;
     if (expectation["text"].string() == "the command succeeds") observed.failure = expectation["value"].string();
     observed.failed_expectations.push_back(expectation["text"].string());
   }
+  for (const JsonValue& entry : result["timeline"].elements())
+    if (entry["struck"].elements().empty() || entry["got"].string() == "no members") observed.has_idle_entry = true;
   for (const char* list : {"findings", "story"})
     for (const JsonValue& line : result[list].elements())
       observed.reasons.try_emplace(line["message"]["id"].string(), as_sentence(line["why"].string()));

@@ -14,7 +14,7 @@ namespace kafkasim::sim::apptest {
 struct ObservedApplication {
   std::string name;
   std::vector<std::string> topics{}, acks{};
-  bool lacks_idempotence = false;
+  bool lacks_idempotence = false, commits_in_transactions = false;
   std::int64_t connections = 0, transactions = 0;
   std::int64_t sent = 0, stored = 0, lost = 0, duplicated = 0, reordered = 0;
   std::int64_t extra_copies = 0, probable_retries = 0, resent = 0, equal_records = 0;
@@ -27,13 +27,15 @@ struct ObservedApplication {
 
 struct ObservedGroup {
   std::string name;
-  std::optional<std::int64_t> skipped{}, processed{}, unprocessed{}, lag{};
+  std::optional<std::int64_t> skipped{}, processed{}, unprocessed{}, fetched{}, refetched{};
+  bool has_uncommitted = false;
 };
 
 struct Observed {
   std::vector<ObservedApplication> applications;  // the first one is that of the command
   std::vector<ObservedGroup> groups;
   std::string failure;                           // how the command has failed; "" if it has succeeded
+  bool has_idle_entry = false;                   // a timeline entry found nothing to act on
   std::vector<std::string> failed_expectations;  // their texts
   std::map<std::string, std::string> reasons;    // the reason of the first finding or event with each message id
 };

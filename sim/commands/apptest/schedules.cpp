@@ -1,6 +1,7 @@
 #include "sim/commands/apptest/schedules.hpp"
 
 #include <algorithm>
+#include <array>
 #include <cctype>
 
 #include "core/base/invariant.hpp"
@@ -25,39 +26,67 @@ enum class Concerns : std::uint8_t {
 struct ScheduleRow {
   std::string_view kind;
   Concerns concerns;
-  std::string_view first, second, took_effect;
+  std::string_view took_effect;
+  std::array<std::string_view, 3> entries;
 };
 
 // APP is the application. WRITES holds after a third of its records, LAST_WRITES after four fifths, and READS with its
 // first fetched record. Each holds before a broker gets that request. The targets name no topic and no group, because
-// many tests choose new names in each run.
+// many tests choose new names in each run. A short `hold` lets even a single request meet the fault that follows.
+constexpr std::string_view kCaught = "held(fault) >= 1";
 constexpr ScheduleRow kScheduleRows[] = {
-    {"lagging-followers", Concerns::writer,
-     "{ id: fault, when: WRITES, drop: Fetch response, to: all brokers, for: 400ms }",
-     "{ after: fault, delay: 300ms, crash: leader of APP, for: 500ms }", "held(fault) >= 1"},
-    {"lost-produce-response", Concerns::acknowledged_writer,
-     "{ id: fault, when: WRITES, drop: Produce response, to: APP, count: 1 }", "", "held(fault) >= 1"},
-    {"late-produce-response", Concerns::acknowledged_writer,
-     "{ id: fault, when: WRITES, hold: Produce response, to: APP, for: OUTAGE }", "", "held(fault) >= 1"},
-    {"rejected-records", Concerns::acknowledged_writer, "{ when: WRITES, clock: all brokers, by: -2h, for: 200ms }", "",
-     "errors(APP, INVALID_TIMESTAMP) >= 1"},
-    {"long-outage", Concerns::writer, "{ id: fault, when: LAST_WRITES, drop: Produce request, from: APP, for: OUTAGE }",
-     "", "held(fault) >= 1"},
-    {"too-few-replicas", Concerns::writer, "{ when: WRITES, shutdown: followers of APP, for: 1s }", "", ""},
-    {"rolling-restart", Concerns::any_client,
-     "{ when: BEGINS, restart: all brokers, one_by_one: true, next.when: under_replicated() == 0 }", "", ""},
-    {"lost-end-txn-response", Concerns::transactions,
-     "{ id: fault, when: WRITES, drop: EndTxn response, to: APP, count: 1 }", "", "held(fault) >= 1"},
-    {"coordinator-crash", Concerns::coordinated, "{ when: BEGINS, crash: coordinator of APP, for: 500ms }", "", ""},
-    {"lost-commit-response", Concerns::committer,
-     "{ id: fault, when: offset_commits(APP) >= 1, drop: OffsetCommit response, to: APP, count: 1 }",
-     "{ id: in-transaction, after: fault, drop: TxnOffsetCommit response, to: APP, count: 1 }",
-     "held(fault) + held(in-transaction) >= 1"},
-    {"forced-rebalance", Concerns::committer, "{ when: READS, remove_members: APP }", "", ""},
-    {"kill-after-commit", Concerns::worker, "{ id: fault, when: offset_commits(APP) >= 1, kill_worker: APP }",
-     "{ after: fault, delay: 50ms, remove_members: APP }", ""},
-    {"kill-after-fetch", Concerns::worker, "{ id: fault, when: READS, lasting: 100ms, kill_worker: APP }",
-     "{ after: fault, delay: 50ms, remove_members: APP }", ""},
+    {"lagging-followers",
+     Concerns::writer,
+     kCaught,
+     {"{ id: fault, when: WRITES, drop: Fetch response, to: all brokers, for: 400ms }",
+      "{ after: fault, delay: 300ms, crash: leader of APP, for: 500ms }",
+      "{ after: fault, hold: DeleteTopics request, from: APP, for: 3s }"}},
+    {"lost-produce-response",
+     Concerns::acknowledged_writer,
+     kCaught,
+     {"{ id: fault, when: WRITES, drop: Produce response, to: APP, count: 1 }"}},
+    {"late-produce-response",
+     Concerns::acknowledged_writer,
+     kCaught,
+     {"{ id: fault, when: WRITES, hold: Produce response, to: APP, for: OUTAGE }"}},
+    {"rejected-records",
+     Concerns::acknowledged_writer,
+     "errors(APP, INVALID_TIMESTAMP) >= 1",
+     {"{ when: WRITES, clock: all brokers, by: -2h, for: 200ms }"}},
+    {"long-outage",
+     Concerns::writer,
+     kCaught,
+     {"{ id: fault, when: LAST_WRITES, drop: Produce request, from: APP, for: OUTAGE }"}},
+    {"too-few-replicas",
+     Concerns::writer,
+     "isr_shrinks() >= 1",
+     {"{ id: fault, when: WRITES, hold: Produce request, from: APP, for: 80ms }",
+      "{ after: fault, shutdown: followers of APP, for: 1s }"}},
+    {"rolling-restart",
+     Concerns::any_client,
+     "",
+     {"{ id: fault, when: BEGINS, hold: Produce request, from: APP, for: 80ms }",
+      "{ after: fault, restart: [leader of APP, all brokers], one_by_one: true, next.when: under_replicated() == 0 }"}},
+    {"lost-end-txn-response",
+     Concerns::transactions,
+     kCaught,
+     {"{ id: fault, when: WRITES, drop: EndTxn response, to: APP, count: 1 }"}},
+    {"coordinator-crash", Concerns::coordinated, "", {"{ when: BEGINS, crash: coordinator of APP, for: 500ms }"}},
+    {"lost-commit-response",
+     Concerns::committer,
+     kCaught,
+     {"{ id: fault, when: offset_commits(APP) >= 1, drop: COMMIT response, to: APP, count: 1 }"}},
+    {"forced-rebalance", Concerns::committer, "", {"{ when: READS, remove_members: APP }"}},
+    {"kill-after-commit",
+     Concerns::worker,
+     "",
+     {"{ id: fault, when: offset_commits(APP) >= 1, kill_worker: APP }",
+      "{ after: fault, delay: 50ms, remove_members: APP }"}},
+    {"kill-after-fetch",
+     Concerns::worker,
+     "",
+     {"{ id: fault, when: READS, lasting: 100ms, kill_worker: APP }",
+      "{ after: fault, delay: 50ms, remove_members: APP }"}},
 };
 
 bool concerns(const ScheduleRow& row, const ObservedApplication& application) {
@@ -84,7 +113,7 @@ std::string filled(std::string_view pattern, const std::vector<std::pair<std::st
   std::string text;
   while (!pattern.empty()) {
     const auto word =
-        std::find_if(words.begin(), words.end(), [&](const auto& one) { return pattern.starts_with(one.first); });
+        std::find_if(words.begin(), words.end(), [&](const auto& pair) { return pattern.starts_with(pair.first); });
     text += word == words.end() ? std::string{pattern.front()} : word->second;
     pattern.remove_prefix(word == words.end() ? 1 : word->first.size());
   }
@@ -105,10 +134,11 @@ Schedule schedule_of(const ScheduleRow& row, const ObservedApplication& applicat
       {"BEGINS", application.offset_commits > 0 && application.received > 0 ? reads
                  : application.sent > 0                                     ? sent(records / 3)
                                                                             : reads},
+      {"COMMIT", application.commits_in_transactions ? "TxnOffsetCommit" : "OffsetCommit"},
       {"OUTAGE", seconds_node(outage).text}};
   Schedule schedule{std::string{row.kind}, std::string{row.kind},
                     say("test.schedule." + std::string{row.kind}, {{"time", outage}})};
-  for (const std::string_view entry : {row.first, row.second})
+  for (const std::string_view entry : row.entries)
     if (!entry.empty()) schedule.entries.push_back(filled(entry, words));
   schedule.took_effect = filled(row.took_effect, words);
   return schedule;
@@ -152,8 +182,7 @@ bool is_nameable(const std::string& group, const Baseline& baseline, const Node&
   for (const char* named : {"outside", "topics", "producers", "consumers"})
     if (root.find(named) != nullptr && root.find(named)->find(group) != nullptr) return false;
   return !group.empty() && std::isalpha(static_cast<unsigned char>(group.front())) != 0 &&
-         std::all_of(group.begin(), group.end(), is_plain) && group != "fault" && group != "in-transaction" &&
-         group != "none" && group != "null" &&
+         std::all_of(group.begin(), group.end(), is_plain) && group != "fault" && group != "none" && group != "null" &&
          std::any_of(baseline.second.groups.begin(), baseline.second.groups.end(),
                      [&](const ObservedGroup& other) { return other.name == group; });
 }
@@ -190,8 +219,8 @@ void add_expectations(Node& root, const Schedule& schedule, const Baseline& base
 }  // namespace
 
 bool Baseline::has_witness(const std::string& group) const {
-  return std::any_of(first.groups.begin(), first.groups.end(), [&](const ObservedGroup& one) {
-    return one.processed > 0 && (one.name == group || first.groups.size() == 1);
+  return std::any_of(first.groups.begin(), first.groups.end(), [&](const ObservedGroup& known) {
+    return known.processed > 0 && (known.name == group || first.groups.size() == 1);
   });
 }
 
@@ -225,6 +254,11 @@ std::vector<Schedule> schedules_for(const Baseline& baseline, const TestOptions&
                           : has_witness ? "test.needs.worker"
                                         : "test.needs.worker-and-witness"};
     }
+    if (schedules.size() == before && !options.only.empty())
+      schedules.push_back({.name = std::string{row.kind},
+                           .kind = std::string{row.kind},
+                           .title = say("test.schedule." + std::string{row.kind}, {{"time", options.outage}}),
+                           .needs = {"test.needs.requests"}});
   }
   return schedules;
 }
@@ -239,6 +273,9 @@ Node base_scenario(const TestOptions& options) {
     if (!scenario->timeline.empty())
       throw OutputError{options.file + ":" + std::to_string(scenario->timeline.front().place.line) +
                         ": `test` writes its own timelines; remove this one, or run the file with `kafkasim serve`"};
+    if (!scenario->expect.empty())
+      throw OutputError{options.file + ":" + std::to_string(scenario->expect.front().place.line) +
+                        ": `test` makes its own checks; remove 'expect', or run the file with `kafkasim serve`"};
     root = tree_of_run(*scenario, loaded.texts.front(), {}, {});
     erase_field(root, "duration");
   }

@@ -2,6 +2,7 @@
 
 #include <sys/wait.h>
 #include <unistd.h>
+#include <algorithm>
 #ifdef __linux__
 #include <sys/prctl.h>
 #endif
@@ -21,7 +22,7 @@ namespace {
 
 using WallClock = std::chrono::steady_clock;
 
-constexpr int kStopSignals[] = {SIGINT, SIGTERM, SIGHUP};
+constexpr int kStopSignals[] = {SIGINT, SIGTERM, SIGHUP, SIGPIPE};
 volatile std::sig_atomic_t stop_signals = 0;
 
 extern "C" void count_stop_signal(int) { stop_signals = stop_signals + 1; }
@@ -51,7 +52,7 @@ std::vector<pid_t> own_children() {
 
 }  // namespace
 
-ServedProcesses::ServedProcesses(Duration limit) : deadline_{WallClock::now() + limit} {
+ServedProcesses::ServedProcesses(Duration limit) : deadline_{WallClock::now() + limit}, inherited_{own_children()} {
   stop_signals = 0;
   for (const int number : kStopSignals)
     if (std::signal(number, count_stop_signal) == SIG_IGN && number == SIGHUP) std::signal(number, SIG_IGN);  // nohup
@@ -64,7 +65,8 @@ ServedProcesses::ServedProcesses(Duration limit) : deadline_{WallClock::now() + 
 ServedProcesses::~ServedProcesses() {
   for (bool killed = true; std::exchange(killed, false);)
     for (const pid_t child : own_children())
-      if (::kill(child, SIGKILL) == 0) killed = ::waitpid(child, nullptr, 0) == child || killed;
+      if (std::count(inherited_.begin(), inherited_.end(), child) == 0 && ::kill(child, SIGKILL) == 0)
+        killed = ::waitpid(child, nullptr, 0) == child || killed;
   for (const int number : kStopSignals)
     if (std::signal(number, SIG_DFL) == SIG_IGN) std::signal(number, SIG_IGN);
 }

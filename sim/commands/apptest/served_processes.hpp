@@ -1,6 +1,8 @@
 // Runs `kafkasim serve` processes side by side, within time limits, and leaves none of their descendants behind.
 #pragma once
 
+#include <sys/types.h>
+
 #include <chrono>
 #include <filesystem>
 #include <functional>
@@ -22,7 +24,7 @@ struct ServedEnd {
   bool timed_out = false;
 };
 
-/// While it exists, it catches SIGINT, SIGTERM and SIGHUP, and adopts the orphans of its processes (on Linux).
+/// While it exists, it catches the signals that end a process, and adopts the orphans of its processes (on Linux).
 class ServedProcesses {
  public:
   explicit ServedProcesses(Duration limit);
@@ -38,6 +40,7 @@ class ServedProcesses {
 
  private:
   std::chrono::steady_clock::time_point deadline_;
+  std::vector<pid_t> inherited_;  // the children that this process had before; they are left alone
 };
 
 }  // namespace kafkasim::sim::apptest

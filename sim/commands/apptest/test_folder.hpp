@@ -7,7 +7,7 @@
 namespace kafkasim::sim::apptest {
 
 /// It has the schedules, the two reports, and the folder `runs`. Each test replaces these, but no schedule that
-/// somebody has edited, and nothing in a directory that no test has written to.
+/// the user has edited, and nothing in a directory that no test has written to.
 class TestFolder {
  public:
   /// Removes the files of an earlier test. Throws OutputError, also if another test is using the directory.

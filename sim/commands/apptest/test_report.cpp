@@ -21,28 +21,29 @@ struct Found {
 };
 
 std::vector<Found> distinct_bugs(const TestReport& report) {
-  std::vector<Found> all;
+  std::vector<Found> bugs;
   for (const bool proven : {true, false})
     for (const ScheduleResult& result : report.schedules)
       for (const Bug& bug : result.bugs) {
-        const auto has_its_cure = [](const Found& one) { return one.bug->id == "unfinished-send"; };
+        const auto has_its_cure = [](const Found& other) { return other.bug->id == "unfinished-send"; };
         if (bug.is_proven != proven ||
-            (!proven && bug.id == "missing" && std::any_of(all.begin(), all.end(), has_its_cure)))
+            (!proven && bug.id == "missing" && std::any_of(bugs.begin(), bugs.end(), has_its_cure)))
           continue;
         const auto known =
-            std::find_if(all.begin(), all.end(), [&](const Found& one) { return one.bug->id == bug.id; });
-        if (known == all.end())
-          all.push_back({&bug, &result, {}});
+            std::find_if(bugs.begin(), bugs.end(), [&](const Found& other) { return other.bug->id == bug.id; });
+        if (known == bugs.end())
+          bugs.push_back({&bug, &result, {}});
         else if (known->where != &result && known->where->schedule.name != kBaseline &&
                  std::count(known->also.begin(), known->also.end(), result.schedule.name) == 0)
           known->also.push_back(result.schedule.name);
       }
-  return all;
+  return bugs;
 }
 
 std::size_t count_of(const TestReport& report, Status status) {
-  return static_cast<std::size_t>(std::count_if(report.schedules.begin(), report.schedules.end(),
-                                                [status](const ScheduleResult& one) { return one.status == status; }));
+  return static_cast<std::size_t>(
+      std::count_if(report.schedules.begin(), report.schedules.end(),
+                    [status](const ScheduleResult& other) { return other.status == status; }));
 }
 
 class Lines {
@@ -159,7 +160,7 @@ std::string report_text(const TestReport& report, std::size_t columns, bool colo
   for (const auto& [why, names] : untested)
     lines.add("--    ", kIndent, say("test.not-tested", {{"names", listed(names)}, {"why", why}}));
   for (const std::string& note : report.notes) lines.add("note  ", kIndent, note);
-  const auto proven = std::count_if(bugs.begin(), bugs.end(), [](const Found& one) { return one.bug->is_proven; });
+  const auto proven = std::count_if(bugs.begin(), bugs.end(), [](const Found& other) { return other.bug->is_proven; });
   if (count_of(report, Status::error) == 0)
     lines.add("", 0,
               say("test.total", {{"bugs", proven},

@@ -198,6 +198,8 @@ int run_command_line(int argc, const char* const* argv, std::ostream& out, std::
     // The words of an application's command are no options.
     const char* const* dashes = std::find(argv, argv + argc, std::string_view{"--"});
     const bool has_command = argc > 1 && takes_command(argv[1]) && dashes != argv + argc;
+    if (argc > 3 && argv[1] == std::string_view{"test"} && !has_command && *argv[2] != '-' && *argv[3] != '-')
+      throw CLI::ValidationError("test", "write -- before the command of your application");
     if (has_command) arguments.test.command = arguments.serve.command = {dashes + 1, argv + argc};
     app.parse(has_command ? static_cast<int>(dashes - argv) : argc, argv);
     if (has_command && arguments.serve.command.empty()) throw CLI::ValidationError("--", "needs a command");

@@ -30,16 +30,16 @@ std::span<const Template> test_templates() {
       {"test.bug.weak-acks", "a producer does not wait for the followers"},
       {"test.evidence.weak-acks", "A producer of {of} does not use acks=all. This run lost no record."},
       {"test.cure.weak-acks", "Set acks=all."},
-      {"test.confirm.replicas", "Give the topic several replicas, and do not delete it at the end."},
+      {"test.confirm.replicas",
+       "A loss needs a topic with several replicas, and a failover before the topic is deleted."},
       {"test.bug.duplicated", "retries write records twice"},
       {"test.evidence.duplicated", "The logs have {count} extra {count?copy|copies} of records of {of}."},
       {"test.cure.duplicated",
        "Set enable.idempotence=true. If your consumers tolerate duplicates, add --ignore duplicated."},
       {"test.bug.resent", "records are sent again after a timeout, and are stored twice"},
       {"test.evidence.resent",
-       "The logs have {count} extra {count?copy|copies} of records of {of}. Each has a new timestamp or sequence "
-       "number, "
-       "and was sent when an equal record had waited for its acknowledgement."},
+       "The logs have {count} {count?record|records} of {of} that {count?equals|equal} an earlier one, but "
+       "{count?has|have} a new timestamp or sequence number."},
       {"test.evidence.distinct", "Without faults, the command writes {count:record}, and all of them differ."},
       {"test.cure.resent",
        "A timeout does not mean that the record is not stored, and idempotence does not cover a second send. Let the "
@@ -56,8 +56,10 @@ std::span<const Template> test_templates() {
       {"test.bug.ignored-error", "send errors are ignored"},
       {"test.evidence.ignored-error", "The command succeeded, although a broker rejected {count:record} of {of}."},
       {"test.cure.ignored-error",
-       "Check the result of each send, in its callback or future, and fail or keep the record. flush() does not report "
-       "it."},
+       "Check the result of each send, in its callback or future, and fail; flush() does not report it. If you keep "
+       "such records elsewhere, add --ignore ignored-error."},
+      {"test.confirm.rejection",
+       "This happens without any fault, so the command may expect it. If not, add --records N."},
       {"test.bug.unfinished-send", "the command does not wait until its records are acknowledged"},
       {"test.evidence.unfinished-send",
        "The command succeeded, although {count:record} of {of} had no acknowledgement, and no broker stores "
@@ -70,7 +72,6 @@ std::span<const Template> test_templates() {
       {"test.evidence.of-baseline", "It wrote {written}, and {expected} in a run without faults."},
       {"test.cure.missing", "Call flush() or close() before the process exits, and check the result of each send."},
       {"test.confirm.records", "If a successful command always writes the same number of records, add --records N."},
-      {"test.confirm.count", "Let the command count these records, and fail if some are missing."},
       {"test.bug.aborted-read", "a consumer reads records of aborted transactions"},
       {"test.evidence.aborted-read",
        "A consumer of {of} fetched {count} aborted {count?record|records} with isolation.level=read_uncommitted."},
@@ -92,19 +93,27 @@ std::span<const Template> test_templates() {
       {"test.cure.unprocessed",
        "Commit an offset only after its record is processed. With auto commit in librdkafka, store the offset after "
        "the work."},
+      {"test.bug.unfinished-worker", "the worker stops before it has done its work"},
+      {"test.evidence.unfinished-worker",
+       "Group {of} has fetched records that it neither commits nor lists in the witness file."},
+      {"test.cure.unfinished-worker",
+       "Read the worker's output in the log. After an error, it should continue or exit with a failure."},
+      {"test.confirm.worker", "It may need more than 10 s for a record, or keep its offsets outside Kafka."},
       {"test.bug.skipped", "a group skips records"},
       {"test.evidence.skipped", "Group {of} has committed past {count:record} that it never fetched."},
       {"test.cure.skipped", "Commit only the offsets of processed records, and set auto.offset.reset=earliest."},
       {"test.confirm.seek", "Requests cannot show whether the consumer seeks on purpose."},
 
+      {"test.needs.requests", "The command sends no request that this fault concerns."},
       {"test.needs.worker", "Run the consumer with --worker COMMAND, so that kafkasim can kill it."},
       {"test.needs.witness",
        "Let the worker append a line such as orders-0@42 to the file $KAFKASIM_WITNESS after each processed record."},
       {"test.needs.worker-and-witness",
        "Run the consumer with --worker COMMAND, and let it append a line such as orders-0@42 to the file "
        "$KAFKASIM_WITNESS after each processed record."},
-      {"test.no-result", "`kafkasim serve` gave no result; see {log}."},
+      {"test.no-result", "The run gave no result[: {error}]. See {log}."},
       {"test.did-not-end", "The command did not end within {time}; see {log}."},
+      {"test.ended-from-outside", "The command did not end by itself ({outcome}); see {log}."},
       {"test.no-effect", "The fault met no request."},
       {"test.failed-before", "The command failed before the fault; see {log}."},
       {"test.failed-with", "The command reported the fault ({outcome})."},
@@ -124,7 +133,10 @@ std::span<const Template> test_templates() {
       {"test.note.shared-fetches", "The fetches of group {group} were not checked. Give each group its own client.id."},
       {"test.note.stray-witness",
        "The witness lines of group {group} were not checked, because one of them names no record that exactly one "
-       "group has fetched. Write GROUP TOPIC-PARTITION@OFFSET."},
+       "group has fetched. Write GROUP TOPIC-PARTITION@OFFSET, and omit transaction markers."},
+      {"test.note.records-vary",
+       "The two runs without faults wrote {first} and {second} records. If that number should be fixed, the command "
+       "may exit without flush(); --records N checks it."},
       {"test.note.records",
        "Requests do not show records that never leave the client. --records N checks their number."},
 

@@ -167,6 +167,7 @@ void write_outside(JsonWriter& json, const OutsideFigures& figures) {
                  {"abandoned_unfinished", of.abandoned_unfinished},
                  {"received", of.received},
                  {"offset_commits", of.offset_commits},
+                 {"commits_in_transactions", of.commits_in_transactions},
                  {"uncommitted_reads", of.uncommitted_reads},
                  {"aborted_reads", of.aborted_reads},
                  {"poll_timeouts", of.poll_timeouts.size()}});
@@ -184,6 +185,7 @@ void write_outside(JsonWriter& json, const OutsideFigures& figures) {
                  {"processed_again", of.processed_again},
                  {"unprocessed", of.unprocessed},
                  {"lag", of.lag},
+                 {"has_uncommitted", of.has_uncommitted},
                  {"rebalances", std::max<std::int64_t>(0, std::ssize(of.rebalances) - 1)}},
                 false);
   });

@@ -434,7 +434,9 @@ std::string quiet_text(const Result& raw, const TextOptions& options) {
                      result.fingerprint.substr(0, 8) +
                      (result.outside ? style(Colour::red, outside_problems(result)) : "") + "\n";
   for (const ExpectationResult& one : result.expectations)
-    if (!one.holds) text += "      " + one.place + ": " + one.text + "   " + style(Colour::red, one.value) + "\n";
+    if (!one.holds)
+      text += "      " + one.place + (one.place.empty() ? "" : ": ") + one.text + "   " +
+              style(Colour::red, one.value) + "\n";
   return text;
 }
 

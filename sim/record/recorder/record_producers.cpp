@@ -129,7 +129,7 @@ void Recording::complete_batch(std::map<PayloadId, NormalBatch>::iterator batch,
   if (state.stored.size() % kPruneEvery != 0) return;
   const core::Log* log = view().log(settled.partition, state.leader);
   // Compaction removes batches anywhere in a log. A pass at each doubling of the size costs little for each batch.
-  if (world().plan->compacts(settled.partition.topic) && std::has_single_bit(state.stored.size()))
+  if ((world().plan->compacts(settled.partition.topic) || world().outside) && std::has_single_bit(state.stored.size()))
     std::erase_if(state.stored,
                   [this](const NormalBatch& stored) { return world().history.payload(stored.payload) == nullptr; });
   while (log != nullptr && !state.stored.empty() && state.stored.front().append.offset < log->first_held())

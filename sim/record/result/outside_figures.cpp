@@ -11,14 +11,15 @@ void add_outside_figures(const View& view, Result& result) {
   if (history == nullptr) return;
   auto figures = std::make_shared<OutsideFigures>();
   for (const auto& [host, application] : history->applications) {
-    OutsideApplicationFigures one{application, judge_outside_application(view, host), {}};
-    for (const auto& [topic, repeats] : application.topics) one.topic_names.push_back(view.names().topic(topic));
-    figures->applications.emplace_back(view.history().host_name(host), std::move(one));
+    OutsideApplicationFigures entry{application, judge_outside_application(view, host), {}};
+    for (const auto& [topic, repeats] : application.topics) entry.topic_names.push_back(view.names().topic(topic));
+    figures->applications.emplace_back(view.history().host_name(host), std::move(entry));
   }
   for (const auto& [id, group] : history->groups)
     figures->groups.emplace_back(
         printable_line(view.names().group(id)),
-        OutsideGroupFigures{judge_outside_group(view, id), lag_sum(view, id, LagKind::committed), group.rebalances});
+        OutsideGroupFigures{judge_outside_group(view, id), lag_sum(view, id, LagKind::committed), group.rebalances,
+                            has_uncommitted_records(view, id)});
   figures->has_witness = history->has_witness;
   figures->behind = history->behind;
   result.outside = std::move(figures);

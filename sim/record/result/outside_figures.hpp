@@ -13,6 +13,7 @@ namespace kafkasim::sim {
 struct OutsideGroupFigures : OutsideGroupVerdict {
   std::optional<std::int64_t> lag;  // at the end
   std::vector<OutsideRebalance> rebalances;
+  bool has_uncommitted = false;
 };
 
 struct OutsideApplicationFigures : OutsideApplication, OutsideApplicationVerdict {

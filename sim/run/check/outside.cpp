@@ -67,12 +67,12 @@ void add_all(IntervalSet& to, const IntervalSet& records) {
 // What all logs have, and what the logs of deleted topics had. `deleted` counts the latter.
 OutsideStored stored_anywhere(const View& view, HostIndex host, std::int64_t& deleted) {
   const OutsideApplication& application = view.outside()->applications.at(host);
-  OutsideStored all;
-  const auto add = [&all](const OutsideStored& part) {
-    add_all(all.records, part.records);
-    add_all(all.aborted, part.aborted);
-    all.copies += part.copies;
-    all.aborted_reads += part.aborted_reads;
+  OutsideStored total;
+  const auto add = [&total](const OutsideStored& part) {
+    add_all(total.records, part.records);
+    add_all(total.aborted, part.aborted);
+    total.copies += part.copies;
+    total.aborted_reads += part.aborted_reads;
   };
   for (const auto& [log, stored] : application.before_deletion)
     if (view.metadata().incarnations.of(log.first.topic) != log.second) {
@@ -81,7 +81,7 @@ OutsideStored stored_anywhere(const View& view, HostIndex host, std::int64_t& de
     }
   for (const auto& [tp, registration] : view.metadata().partitions)
     if (!view.names().is_internal(tp.topic)) add(outside_stored(view, host, tp));
-  return all;
+  return total;
 }
 
 void count_abandoned(const View& view, HostIndex host, IntervalSet settled, OutsideApplicationVerdict& verdict) {
@@ -129,21 +129,21 @@ OutsideStored outside_stored(const View& view, HostIndex host, TopicPartition tp
 OutsideApplicationVerdict judge_outside_application(const View& view, HostIndex host) {
   const OutsideApplication& application = view.outside()->applications.at(host);
   std::int64_t deleted = 0;
-  OutsideStored all = stored_anywhere(view, host, deleted);
+  OutsideStored total = stored_anywhere(view, host, deleted);
   const std::int64_t removed = std::max<std::int64_t>(0, view.history().producer(host)->counts.removed - deleted);
   OutsideApplicationVerdict verdict{
-      .stored = all.records.size() + removed, .extra_copies = all.copies, .aborted_reads = all.aborted_reads};
+      .stored = total.records.size() + removed, .extra_copies = total.copies, .aborted_reads = total.aborted_reads};
   for (const auto& [content, resend] : application.resends) {
     const auto copies = std::count_if(resend.records.begin(), resend.records.end(),
-                                      [&all](std::int64_t record) { return all.records.contains(record); });
+                                      [&total](std::int64_t record) { return total.records.contains(record); });
     if (copies < 2 || application.topics.at(resend.topic).are_usual()) continue;
     verdict.resent += copies - 1;
     verdict.first_resend = std::min(verdict.first_resend, resend.at);
   }
   for (const auto& [log, epochs] : application.uncommitted)
     for (const auto& [epoch, offsets] : epochs) verdict.uncommitted_reads += offsets.size();
-  add_all(all.records, all.aborted);
-  count_abandoned(view, host, std::move(all.records), verdict);
+  add_all(total.records, total.aborted);
+  count_abandoned(view, host, std::move(total.records), verdict);
   return verdict;
 }
 
@@ -163,9 +163,17 @@ std::optional<OutsideLogFacts> outside_log_facts(const View& view, GroupId group
 bool has_uncommitted_records(const View& view, GroupId group, const OutsideLog& read) {
   const auto& readings = view.outside()->groups.at(group).partitions;
   const auto reading = readings.find(read);
-  if (reading == readings.end() || reading->second.fetched.empty()) return false;
+  if (reading == readings.end() || reading->second.fetched.empty() ||
+      view.metadata().incarnations.of(read.first.topic) != read.second)
+    return false;
   return reading->second.fetched.rbegin()->second.end_value() >
          GroupProgress{view, group}.committed(read.first).value();
+}
+
+bool has_uncommitted_records(const View& view, GroupId group) {
+  const auto& readings = view.outside()->groups.at(group).partitions;
+  return std::any_of(readings.begin(), readings.end(),
+                     [&](const auto& reading) { return has_uncommitted_records(view, group, reading.first); });
 }
 
 OutsideGroupVerdict judge_outside_group(const View& view, GroupId group, std::optional<OutsideLog> only) {

@@ -23,8 +23,9 @@ OutsideGroupVerdict judge_outside_group(const View& view, GroupId group, std::op
 /// Returns nothing if that log is gone, and its facts were not saved. The group must have used it.
 std::optional<OutsideLogFacts> outside_log_facts(const View& view, GroupId group, const OutsideLog& read);
 
-/// Whether the group has fetched records of this log beyond its committed offset.
+/// Whether the group has fetched records of this log, or of any log, beyond its committed offset.
 bool has_uncommitted_records(const View& view, GroupId group, const OutsideLog& read);
+bool has_uncommitted_records(const View& view, GroupId group);
 
 /// The counts are in records, and include the topics that clients have deleted.
 struct OutsideApplicationVerdict {

@@ -60,13 +60,16 @@ void History::on(HostIndex /*who*/, const TopicDeleted& note, Instant now) {
 
 void History::batch_deleted(TopicPartition tp, const Batch& batch) {
   if (batch.kind != Batch::Kind::data) return;
-  partitions_[tp].deleted_batches[batch.payload] = batch.base_offset;
   const auto host = producer_of(batch.payload);
-  if (!host) return;
+  // Only a simulated consumer or a late acknowledgement asks for it, and a real client can delete topics without end.
+  const bool is_done = host && producers_.at(*host).outside && groups_.empty() &&
+                       (payload(batch.payload) == nullptr || payload(batch.payload)->state == Payload::State::acked);
+  if (!is_done) partitions_[tp].deleted_batches[batch.payload] = batch.base_offset;
+  if (!host || payload(batch.payload) == nullptr) return;  // DeleteRecords leaves forgotten batches in their segment
   ProducerHistory& producer = producers_.at(*host);
   Removal& removal = producer.removed.try_emplace(batch.payload, Removal{batch.next_offset()}).first->second;
   if (std::exchange(removal.counted, true)) return;
-  const std::int64_t records = payload(batch.payload) == nullptr ? 0 : records_left(batch.payload);
+  const std::int64_t records = records_left(batch.payload);
   producer.counts.removed += records;
   producer.by_partition[tp].removed += records;
 }

@@ -88,6 +88,7 @@ struct OutsideApplication {
 
   std::int64_t received = 0;                         // records in fetch responses
   std::int64_t offset_commits = 0;                   // requests that move an offset forward
+  bool commits_in_transactions = false;
   std::map<OutsideLog, OffsetsByEpoch> uncommitted;  // records of transactions, fetched with read_uncommitted
   std::vector<OutsidePollTimeout> poll_timeouts;
   Instant last_work{}, last_idle_fetch{};  // work is a produced batch, a received record, or such a commit
@@ -99,8 +100,9 @@ struct OutsideApplication {
 
   friend bool operator==(const OutsideApplication&, const OutsideApplication&) = default;
   FIELDS(connections, requests, rejected, probable_retries, longest_silence, last_acked, commits, aborts, errors, acks,
-         lacks_idempotence, topics, resends, sent_again, before_deletion, received, offset_commits, uncommitted,
-         poll_timeouts, last_work, last_idle_fetch, last_partition, last_group, last_transactional_id)
+         lacks_idempotence, topics, resends, sent_again, before_deletion, received, offset_commits,
+         commits_in_transactions, uncommitted, poll_timeouts, last_work, last_idle_fetch, last_partition, last_group,
+         last_transactional_id)
 };
 
 /// What the checks of a group need from a partition's log.

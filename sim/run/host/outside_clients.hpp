@@ -32,7 +32,8 @@ class OutsideClients {
 
   // The verbs of outside_verbs.hpp.
   virtual void kill_worker() = 0;
-  virtual void remove_members(HostIndex application) = 0;
+  /// Returns false if the application has no members.
+  virtual bool remove_members(HostIndex application) = 0;
 };
 
 // These return the id of a name that a real client uses, and add the name to the catalogue if it is new.

@@ -145,7 +145,8 @@ constexpr Name kOutsideMetrics[] = {
      "The number of records in the application's requests that were neither acknowledged, nor stored, nor sent again.",
      application_final<kRejected, kUnfinished>, application_dates<kRejected, kUnfinished>},
     {"stored", "application", Measure::final, Dimension::count, domain::producers,
-     "The number of the application's distinct records that a log has or had, without those of aborted transactions.",
+     "The number of the application's distinct records in the logs, without those of aborted transactions, plus those "
+     "that were removed.",
      application_final<&OutsideApplicationVerdict::stored>, application_dates<&OutsideApplicationVerdict::stored>},
 };
 

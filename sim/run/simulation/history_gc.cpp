@@ -394,6 +394,10 @@ void retire_verified(World& world) {
   const auto& producers = world.history.producers();
   const bool removed = std::any_of(producers.begin(), producers.end(),
                                    [](const auto& producer) { return !producer.second.removed.empty(); });
+  for (const auto& [host, producer] : producers)
+    for (const auto& [tp, counts] : producer.by_partition)
+      if (producer.outside && View{world}.metadata().partition(tp) == nullptr)  // a client has deleted the topic
+        gone[tp] = Offset{std::numeric_limits<std::int64_t>::max()};
   std::set<PayloadId> held = removed ? collection.batches_in_flight(world) : std::set<PayloadId>{};
   // A real client can retry a batch whose acknowledgement has arrived together with its timeout.
   for (const auto& [host, producer] : producers)

@@ -24,7 +24,10 @@ bool verbs::KillWorker::apply(World& world, std::size_t index) {
 }
 
 bool verbs::RemoveMembers::apply(World& world, std::size_t index) {
-  for (const HostIndex application : resolve_applications(world, index)) world.outside->remove_members(application);
+  bool found = false;
+  for (const HostIndex application : resolve_applications(world, index))
+    found |= world.outside->remove_members(application);
+  if (!found) world.timeline.entries[index].got = "no members";
   return true;
 }
 

@@ -11,6 +11,7 @@ namespace {
 
 constexpr int kTopicResource = 2, kBrokerResource = 4;
 constexpr int kSet = 0, kDelete = 1, kAppend = 2, kSubtract = 3;  // operations
+constexpr std::size_t kLongestValue = 32'767;
 
 // A scenario can write a duration for a number of milliseconds. A client cannot.
 std::string value_problem(const KafkaSetting& setting, const std::string& value) {
@@ -31,7 +32,7 @@ std::string changed_list(const std::string& list, std::string_view change, bool 
       use(std::string{trimmed(text.substr(0, text.find(',')))});
   };
   each_item(list, [&](std::string item) { items.push_back(std::move(item)); });
-  each_item(change.substr(0, 1000), [&](std::string item) {
+  each_item(change, [&](std::string item) {
     if (!appends) std::erase(items, item);
     if (appends && std::count(items.begin(), items.end(), item) == 0) items.push_back(std::move(item));
   });
@@ -91,7 +92,8 @@ class Alteration {
   }
 
   std::string current_list(const KafkaSetting& setting) const {
-    if (!request_.broker) return current_text(call_.metadata().topics.at(request_.topic), written_, setting);
+    if (!request_.broker && is_set(std::string{setting.name}))
+      return current_text(call_.metadata().topics.at(request_.topic), written_, setting);
     const auto found = written_.find(std::string{setting.name});
     return found != written_.end() ? found->second : setting.fallback == "null" ? "" : std::string{setting.fallback};
   }
@@ -101,6 +103,7 @@ class Alteration {
     if (operation < kSet || operation > kSubtract) return fail(ErrorCode::INVALID_REQUEST, "The operation is unknown.");
     if (operation == kDelete) return remove(name);
     if (value.null()) return fail(ErrorCode::INVALID_REQUEST, "The value is null: " + name);
+    if (value.view().size() > kLongestValue) return fail(ErrorCode::INVALID_CONFIG, "The value is too long: " + name);
     if (operation != kSet && (setting == nullptr || setting->type != SettingType::list))
       return fail(ErrorCode::INVALID_CONFIG, "Only a list can be appended to or subtracted from: " + name);
     if (request_.broker && setting != nullptr && !is_alterable(name))
@@ -109,7 +112,8 @@ class Alteration {
         operation == kSet ? value.text() : changed_list(current_list(*setting), value.view(), operation == kAppend);
     const std::string problem = request_.broker ? set_on_broker(setting, name, text)
                                                 : set_topic_setting(call_, request_.set, name, text, written_);
-    if (!problem.empty()) fail(ErrorCode::INVALID_CONFIG, problem);
+    if (!problem.empty()) fail(request_.broker ? ErrorCode::INVALID_REQUEST : ErrorCode::INVALID_CONFIG, problem);
+    if (text.size() > kLongestValue) fail(ErrorCode::INVALID_CONFIG, "The value is too long: " + name);
   }
 
   // Kafka stores a name that it does not know, because a plugin may use it.
@@ -126,10 +130,15 @@ class Alteration {
     if (request_.broker) request_.set_on_brokers.values = SharedValue{values_};
     SettingMap& kept =
         request_.broker ? call_.shared.written.brokers[*request_.broker] : call_.shared.written.topics[request_.topic];
-    call_.ask(request_, [&answer = answer_, &kept, written = written_](const IncrementalAlterConfigsResponse& response,
-                                                                       const core::Broker&) {
+    // Another request can change other settings before the response.
+    call_.ask(request_, [&answer = answer_, &kept, before = kept, after = written_](
+                            const IncrementalAlterConfigsResponse& response, const core::Broker&) {
       answer.set("error", response.error);
-      if (response.error == ErrorCode::NONE) kept = written;
+      if (response.error != ErrorCode::NONE) return;
+      for (const auto& [name, text] : before)
+        if (!after.contains(name)) kept.erase(name);
+      for (const auto& [name, text] : after)
+        if (!before.contains(name) || before.at(name) != text) kept[name] = text;
     });
   }
 
@@ -155,6 +164,8 @@ bool is_own_broker(const Call& call, const Data& resource) {
 Data& add_resource(Call& call, const Data& resource) {
   Data& answer =
       call.out.add("resources").set("type", resource["type"].number()).set_text("name", resource["name"].text());
+  if (resource["type"].number() == kTopicResource && !is_legal_topic_name(resource["name"].view()))
+    return answer.set("error", ErrorCode::INVALID_TOPIC_EXCEPTION);
   if (resource["type"].number() == kTopicResource || is_own_broker(call, resource)) return answer;
   return answer.set("error", ErrorCode::INVALID_REQUEST)
       .set_text("message", "The resource is neither a topic nor this broker.");
@@ -198,7 +209,13 @@ void alter_configs(Call& call) {
     Data& answer = add_resource(call, resource);
     if (answer["error"].flag()) continue;
     const TopicId topic = call.shared.names.find_topic(resource["name"].view());
-    if (is_own_broker(call, resource))
+    const auto is_same = [&resource](const Data& other) {
+      return other["type"].number() == resource["type"].number() && other["name"].view() == resource["name"].view();
+    };
+    if (std::count_if(call.in["resources"].begin(), call.in["resources"].end(), is_same) > 1)
+      answer.set("error", ErrorCode::INVALID_REQUEST)
+          .set_text("message", "The request lists this resource more than once.");
+    else if (is_own_broker(call, resource))
       Alteration{call, answer, {}, resource["name"].view().empty() ? BrokerId{} : call.broker}.run(resource["configs"]);
     else if (may_change_topic(call, call.metadata().topics.contains(topic) ? topic : TopicId{}, answer))
       Alteration{call, answer, topic, std::nullopt}.run(resource["configs"]);

@@ -152,16 +152,16 @@ void list_transactions(Call& call) {
   call.at_broker([&call](const core::Broker& broker) {
     for (std::int32_t i = 0; i < transaction_partitions(call, broker); ++i)
       if (broker.transactions().loading(i)) return void(call.out.set("error", ErrorCode::COORDINATOR_LOAD_IN_PROGRESS));
-    const bool all = call.in["pattern"].view().empty();
+    const bool lists_all = call.in["pattern"].view().empty();
     const sim::TopicPattern pattern{call.in["pattern"].view()};
-    if (!all && !pattern.problem().empty()) return void(call.out.set("error", kInvalidRegularExpression));
+    if (!lists_all && !pattern.problem().empty()) return void(call.out.set("error", kInvalidRegularExpression));
     for (const Data& state : call.in["states"])
       if (!is_transaction_state(state.view())) call.out.push_text("unknown_states", state.text());
     const std::vector<std::string>& ids = call.world().plan->names->transactional_ids;
     std::int64_t budget = 50'000'000;
     for (std::size_t i = 0; i < ids.size(); ++i)
       if (const TransactionRecord* record = transaction_of(broker, TransactionalId{static_cast<std::int32_t>(i)});
-          record != nullptr && passes_filters(call, *record) && (all || pattern.matches(ids[i], budget)))
+          record != nullptr && passes_filters(call, *record) && (lists_all || pattern.matches(ids[i], budget)))
         call.out.add("transactions")
             .set_text("transactional_id", ids[i])
             .set("producer_id", record->producer_id.value())

@@ -124,6 +124,7 @@ void txn_offset_commit(Call& call) {
   constexpr int kFirstWithLoading = 2, kFirstWithAbortable = 4, kFirstThatAddsPartitions = 5;
   const Data& in = call.in;
   const TransactionalId id = own_transactional_id(call);
+  call.application().commits_in_transactions = true;
   Commit commit = read_commit(call);
   if (!id.known() || in["producer_id"].number() < 0 || in["producer_epoch"].number() < 0)
     return answer_commit(call, commit, ErrorCode::INVALID_PRODUCER_ID_MAPPING, false);

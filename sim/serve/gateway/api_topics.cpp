@@ -125,8 +125,9 @@ void create_topic(Call& call, const Data& topic, Data& answer) {
     return set_error(answer, ErrorCode::TOPIC_ALREADY_EXISTS, "The internal topics exist from the start.");
   SettingMap written;
   for (const Data& setting : topic["configs"])
-    if (std::string problem =
-            set_topic_setting(call, request.config, setting["name"].text(), setting["value"].text(), written);
+    if (std::string problem = setting["value"].null() ? "The value is null: " + setting["name"].text()
+                                                      : set_topic_setting(call, request.config, setting["name"].text(),
+                                                                          setting["value"].text(), written);
         !problem.empty())
       return set_error(answer, ErrorCode::INVALID_CONFIG, std::move(problem));
   if (!read_placement(topic, defaults, request, answer) || !reserve_partitions(call, request.num_partitions, answer))

@@ -70,7 +70,7 @@ constexpr std::string_view kReadOnly[] = {"allow.everyone.",   "sasl.client.",  
 
 bool begins_with_any(std::string_view name, std::span<const std::string_view> beginnings) {
   return std::any_of(beginnings.begin(), beginnings.end(),
-                     [name](std::string_view one) { return name.starts_with(one); });
+                     [name](std::string_view start) { return name.starts_with(start); });
 }
 
 template <std::size_t N>
@@ -305,7 +305,7 @@ void add_broker_settings(const Call& call, const core::Broker& broker, bool of_a
   for (const KafkaSetting& setting : kafka_settings()) {
     if (!is_wanted(setting, Section::broker, &request)) continue;
     Synonyms synonyms = levels.synonyms(setting);
-    if (of_all) std::erase_if(synonyms, [](const Synonym& one) { return one.source != kFromAllBrokers; });
+    if (of_all) std::erase_if(synonyms, [](const Synonym& synonym) { return synonym.source != kFromAllBrokers; });
     const bool is_set = !synonyms.empty() && synonyms.front().source != kFromDefault;
     if (!is_set && (of_all || (request["keys"].size() == 0 && begins_with_any(setting.name, kUnlisted)))) continue;
     add_setting(call, setting, synonyms.empty() ? std::nullopt : std::optional{synonyms.front().value}, synonyms,

@@ -183,10 +183,11 @@ void Gateway::kill_worker() {
   if (shared_.outlet != nullptr) shared_.outlet->kill_worker();
 }
 
-void Gateway::remove_members(HostIndex application) {
+bool Gateway::remove_members(HostIndex application) {
   constexpr int kLeaveGroup = 13, kVersion = 3;
   const View view{shared_.world};
-  for (const auto& [group, members] : shared_.groups.members_of(application)) {
+  const auto groups = shared_.groups.members_of(application);
+  for (const auto& [group, members] : groups) {
     const PartitionRegistration* coordinator = view.metadata().partition(view.offsets_partition(group));
     if (coordinator == nullptr || !coordinator->leader.known()) continue;
     Data request{find_api(kLeaveGroup)->request};
@@ -198,6 +199,7 @@ void Gateway::remove_members(HostIndex application) {
                           .bytes = request_frame(*find_api(kLeaveGroup), kVersion, 0, "kafkasim", request)});
     connect(last_own_connection_, std::move(link));
   }
+  return !groups.empty();
 }
 
 void Gateway::on_connected(World&, ChannelId channel) {

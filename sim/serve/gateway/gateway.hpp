@@ -31,7 +31,7 @@ class Gateway final : public OutsideClients {
                 const Response& response) override;
   void on_response(World& world, ChannelId channel, Correlation correlation) override;
   void kill_worker() override;
-  void remove_members(HostIndex application) override;
+  bool remove_members(HostIndex application) override;
 
  private:
   static constexpr std::int32_t kFirstOwnConnection = 1 << 30;

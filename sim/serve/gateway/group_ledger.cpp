@@ -54,7 +54,10 @@ void GroupLedger::heard_from(const Sender& sender, GroupId group, const MemberId
 }
 
 void GroupLedger::confirm_poll_timeout(const Sender& sender, GroupId group) {
-  if (const auto suspected = suspected_.extract({sender.connection, group}))
+  // librdkafka completes unsubscribe() in the next poll(), and then it joins at once. Its timer leaves earlier.
+  constexpr Duration kAtOnce = 50ms;
+  if (const auto suspected = suspected_.extract({sender.connection, group});
+      suspected && (suspected.mapped().stated || world_.now() > suspected.mapped().at + kAtOnce))
     world_.outside_history->applications.at(sender.application).poll_timeouts.push_back(suspected.mapped());
   world_.touched |= domain::consumers;
 }

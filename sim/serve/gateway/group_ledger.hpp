@@ -53,7 +53,7 @@ class GroupLedger {
   void joins(const Sender& sender, GroupId group, Duration interval);
   /// The member has exceeded max.poll.interval.ms if `reason` says so. Only the Java client's classic protocol has a
   /// reason. Otherwise it has if it had its partitions for that long, has committed at most once in that time, leaves
-  /// fetched records uncommitted, and then joins or commits on the same connection.
+  /// fetched records uncommitted, and after a while joins or commits on the same connection.
   void left(const Sender& sender, GroupId group, const MemberId& member, std::string_view reason = {});
   /// A commit request is sent.
   void commits(const Sender& sender, GroupId group, const std::vector<OffsetCommitRequest::Partition>& partitions);

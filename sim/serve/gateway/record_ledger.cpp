@@ -9,6 +9,7 @@ namespace kafkasim::sim::wire {
 namespace {
 
 constexpr std::size_t kChecksummedFrom = 21;  // the bytes of a batch from its attributes on
+constexpr Duration kShortestTimeout = 100ms;  // after which an application sends a record again
 
 // The hash of each record's topic, key, value and headers.
 std::vector<KeyHash> contents_of(const Attempt& attempt, const RecordBatch& batch) {
@@ -72,13 +73,18 @@ RecordLedger::Recent& RecordLedger::recent(HostIndex application, KeyHash conten
   return recent_.try_emplace(application, kRemembered).first->second[content % kRemembered];
 }
 
+bool RecordLedger::was_acked_before(PayloadId id, std::int64_t timestamp) const {
+  constexpr Duration kClockError = 10ms;
+  const Payload* payload = id.client < 0 ? nullptr : world_.history.payload(id);
+  return payload != nullptr && payload->done != kNever &&
+         timestamp > journal_.start_ms + milliseconds(payload->done + kClockError);
+}
+
 // Whether an application may have given up on this batch when it made a record with this timestamp.
 bool RecordLedger::has_waited(PayloadId id, std::int64_t timestamp) const {
-  constexpr Duration kShortestTimeout = 100ms, kLongestReaction = 1s, kClockError = 10ms;
+  constexpr Duration kLongestReaction = 1s;
   const Payload* payload = id.client < 0 ? nullptr : world_.history.payload(id);
-  if (payload == nullptr) return false;
-  if (payload->done != kNever && timestamp > journal_.start_ms + milliseconds(payload->done + kClockError))
-    return false;
+  if (payload == nullptr || was_acked_before(id, timestamp)) return false;
   const Instant done = std::min(payload->done, world_.now());
   const bool has_failed = payload->done == kNever && world_.outside_history->batch(id).error != ErrorCode::NONE;
   return has_failed ||
@@ -122,7 +128,13 @@ void RecordLedger::note_new_record(const Attempt& attempt, KeyHash content, std:
   Recent& last = recent(attempt.application, content);
   Recent next{content, timestamp, number};
   if (last.content == content) {
-    const bool waited = has_waited(last.payload, timestamp);
+    // Several resends can wait in the client behind the first copy. They are a timeout apart.
+    const bool is_next_resend =
+        timestamp > last.timestamp &&
+        static_cast<std::uint64_t>(timestamp) - static_cast<std::uint64_t>(last.timestamp) >= kShortestTimeout / 1ms &&
+        !was_acked_before(last.payload, timestamp) && has_waited(last.first_copy, timestamp);
+    const bool waited = is_next_resend || has_waited(last.payload, timestamp);
+    next.first_copy = is_next_resend ? last.first_copy : last.payload;
     if (waited) application.sent_again.insert(last.number, last.number + 1);
     next.repeats = last.repeats || !waited || repeated_.contains(content);
     next.has_twin = last.timestamp == timestamp;

@@ -73,7 +73,7 @@ class RecordLedger {
   struct Recent {
     KeyHash content = 0;
     std::int64_t timestamp = 0, number = 0;
-    PayloadId payload{};
+    PayloadId payload{}, first_copy{};  // the second one only if this record is a resend
     bool repeats = false;   // another record had this content, and was not waiting for its acknowledgement
     bool has_twin = false;  // and it had this timestamp
   };
@@ -96,6 +96,7 @@ class RecordLedger {
   void set_failed(const Attempt& attempt, bool failed);
   Recent& recent(HostIndex application, KeyHash content);
   bool is_open(PayloadId id) const;
+  bool was_acked_before(PayloadId id, std::int64_t timestamp) const;
   bool has_waited(PayloadId id, std::int64_t timestamp) const;
   /// Returns the number and the first attempt of the failed record that this one retries, and forgets its failure.
   /// `follows_retry`: an earlier record of its batch is a retry.

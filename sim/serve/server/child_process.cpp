@@ -54,6 +54,9 @@ ChildProcess::ChildProcess(const std::vector<std::string>& command, const ChildO
 }
 
 ChildProcess::~ChildProcess() {
+  // A wrapper such as `timeout` passes SIGTERM on. kill_worker gives a group no such time.
+  if (!has_own_group_) terminate();
+  for (int waits = 0; !has_own_group_ && waits < 20 && !outcome(); ++waits) ::usleep(10'000);
   ::kill(has_own_group_ ? -pid_ : pid_, SIGKILL);
   ::waitpid(pid_, nullptr, 0);
 }

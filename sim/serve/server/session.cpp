@@ -379,9 +379,11 @@ class Session final : public Outlet {
   void follow_worker() {
     if (!worker_ || !child_ || stopping_ || !worker_->runs()) return;
     if (!child_->outcome()) return void(worker_busy_at_ = now_);
-    if (!started_) return hand_in({.kind = Input::Kind::witness});  // the time for which it waits must pass
     const HostIndex application = View{world()}.find(applications()[worker_application()].name)->index;
-    if (!child_->outcome()->empty() || worker_->is_done(View{world(), now_}, application, worker_busy_at_)) stop("");
+    if (!worker_alone_) worker_alone_ = WallClock::now();
+    const bool is_done = started_ ? worker_->is_done(View{world(), now_}, application, worker_busy_at_)
+                                  : WallClock::now() > *worker_alone_ + Worker::kPatience;
+    if (is_done || !child_->outcome()->empty()) stop("");
   }
 
   // A process that is told to end can still commit and leave its group.
@@ -404,14 +406,16 @@ class Session final : public Outlet {
     read_witness();
     JournalSummary summary{.fingerprint = {}, .command = {}, .behind = behind_};
     if (child_ && stopped_command_ != "") summary.command = stopped_command_ ? stopped_command_ : child_->outcome();
-    if (worker_ && summary.command == "") summary.command = worker_->failure();
+    if (worker_ && summary.command.value_or("").empty() && !worker_->failure().empty())
+      summary.command = worker_->failure();
     worker_.reset();
+    if (child_ && !child_->outcome()) child_.reset();
+    for (const int number : {SIGINT, SIGTERM}) std::signal(number, SIG_DFL);  // the journal has all requests
     while (started_ && child_ && !stopped_command_ && fault_has_begun() && simulation_.step())
       now_ = std::max(now_, simulation_.now());
     stop("");
     hand_in({.kind = Input::Kind::end});
     while (!clients_.empty()) close(clients_.begin()->first, true);
-    for (const int number : {SIGINT, SIGTERM}) std::signal(number, SIG_DFL);  // the journal has all inputs
     simulation_.run();
     summary.fingerprint = simulation_.fingerprint().hex();
     check_journal(journal_->append(summary));
@@ -435,7 +439,7 @@ class Session final : public Outlet {
   std::map<std::int32_t, std::pair<std::string, std::size_t>> clients_;  // the bytes read, and how many are handed in
   std::map<std::int32_t, Teller> tellers_;
   std::vector<std::string> told_;
-  std::optional<WallClock::time_point> started_, stopping_, command_ended_;
+  std::optional<WallClock::time_point> started_, stopping_, command_ended_, worker_alone_;
   WallClock::time_point next_tick_{};
   Instant now_ = kStart, worker_busy_at_ = kStart;
   Duration behind_{};

@@ -137,6 +137,8 @@ Sockets::Sockets() : state_{std::make_unique<State>()} {
     files.rlim_cur = std::max(files.rlim_cur, std::min<rlim_t>(files.rlim_max, 8192));
     ::setrlimit(RLIMIT_NOFILE, &files);
   }
+  state_->signal_set.add(SIGPIPE);
+  if (std::signal(SIGHUP, SIG_IGN) != SIG_IGN) state_->signal_set.add(SIGHUP);  // nohup ignores it
   state_->await_signal();
 }
 

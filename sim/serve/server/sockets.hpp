@@ -14,7 +14,7 @@ enum class AddressKind : std::uint8_t { invalid, loopback, any, other };
 /// Of a numeric IPv4 or IPv6 address.
 AddressKind kind_of_address(const std::string& address);
 
-/// While it exists, it catches SIGINT and SIGTERM. No child process inherits a listening socket.
+/// While it exists, it catches SIGINT, SIGTERM, SIGHUP and SIGPIPE. No child process inherits a listening socket.
 class Sockets {
  public:
   struct Accepted {

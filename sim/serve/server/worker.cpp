@@ -12,7 +12,7 @@ Worker::Worker(std::string command, ChildOptions options) : command_{std::move(c
 }
 
 void Worker::restart(Instant now) {
-  if (terminated_) return;
+  if (terminated_ || (process_ && !failure().empty())) return;
   process_.emplace(std::vector<std::string>{"sh", "-c", command_}, options_);
   started_ = now;
 }
@@ -28,13 +28,12 @@ std::string Worker::failure() {
 }
 
 bool Worker::is_done(const View& view, HostIndex application, Instant since) const {
-  constexpr Duration kLastFetch = 200ms, kPatience = 10s;  // a killed process can still get a response
+  constexpr Duration kLastFetch = 200ms;  // a killed process can still get a response
   const OutsideApplication& requests = view.outside()->applications.at(application);
   const Instant last = std::max({since, started_ + kLastFetch, requests.last_work});
   if (view.now() > last + kPatience) return true;
   for (const auto& [id, group] : view.outside()->groups)
-    for (const auto& [log, reading] : group.partitions)
-      if (has_uncommitted_records(view, id, log)) return false;
+    if (has_uncommitted_records(view, id)) return false;
   return requests.last_idle_fetch > last;
 }
 

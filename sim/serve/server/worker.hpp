@@ -11,16 +11,18 @@ namespace kafkasim::sim::wire {
 
 class Worker {
  public:
+  static constexpr Duration kPatience = 10s;
+
   /// Starts the command with `sh -c`.
   Worker(std::string command, ChildOptions options);
 
-  /// Kills its processes and starts the command again, unless it has been told to end.
+  /// Kills its processes and starts the command again, unless it has failed or has been told to end.
   void restart(Instant now);
   void terminate();
   bool runs() { return !process_->outcome(); }
   /// "" unless it has failed before it was told to end.
   std::string failure();
-  /// Whether it has found no more records after `since` and has committed all, or has done nothing for a long time.
+  /// Whether it has found no more records after `since` and has committed all, or has done nothing for kPatience.
   bool is_done(const View& view, HostIndex application, Instant since) const;
 
  private:

@@ -73,7 +73,8 @@ void add_limits(CLI::App& command, Arguments& arguments) {
 template <class Options>
 void add_application_options(CLI::App& command, Options& options) {
   add(command, "--worker", "COMMAND", options.worker,
-      "A shell command that runs a consumer beside the main command. kafkasim can kill it and start it again.");
+      "A shell command that runs a consumer beside the main command. kafkasim can kill it and start it again.")
+      ->check([](const std::string& text) -> std::string { return text.empty() ? "needs a command" : ""; });
   add(command, "--listen", "ADDRESS", options.listen,
       "Listen on this IP address instead of 127.0.0.1, such as 0.0.0.0. There is no authentication.");
   add(command, "--advertise", "HOST", options.advertise,

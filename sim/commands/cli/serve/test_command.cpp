@@ -27,6 +27,9 @@ int test_command(TestOptions options, const Terminal& terminal) {
   if (options.command.empty())
     throw OutputError{"`test` needs the command of your application after --, as in `kafkasim test -- pytest tests`"};
   if (options.out.empty()) throw OutputError{"--out needs a directory"};
+  for (std::string& name : options.only)  // a schedule for a second application has that name at its end
+    for (const std::string& kind : apptest::schedule_kinds())
+      if (name.starts_with(kind + "-")) name = kind;
   check_names("--only", options.only, apptest::schedule_kinds());
   check_names("--ignore", options.ignored, apptest::bug_ids());
   ServeOptions addresses;

@@ -8,6 +8,7 @@
 #include <string>
 
 #include "core/protocol/decision.hpp"
+#include "sim/commands/apptest/bugs.hpp"
 #include "sim/record/facts/waits.hpp"
 #include "sim/record/result/cause.hpp"
 #include "sim/record/result/symptom_kind.hpp"
@@ -82,6 +83,9 @@ Ids composed_ids() {
   for (std::size_t i = 0; i < kLatencyParts; ++i) ids.insert("split." + std::string{name(static_cast<LatencyPart>(i))});
   for (const std::string change : {"add-required", "remove-required", "make-required", "change-type"})
     ids.insert("reason.schema." + change);
+  for (const std::string& kind : apptest::schedule_kinds()) ids.insert("test.schedule." + kind);
+  for (const std::string& bug : apptest::bug_ids())
+    for (const char* part : {"test.bug.", "test.evidence.", "test.cure."}) ids.insert(part + bug);
   return ids;
 }
 

@@ -195,6 +195,8 @@ const std::vector<std::string> kEntries = {
     "{ reset_offsets: billing, offsets: { orders-0: 20 }, gets: ok }",
     "{ reset_offsets: billing, to: timestamp -1h, topics: orders }",
     "{ delete_group: billing, gets: ok }",
+    "{ kill_worker: worker }",
+    "{ remove_members: worker }",
     "{ pause: billing/1, partitions: [orders-0], gets: ok }",
     "{ resume: billing/1, gets: ok }",
     "{ unsubscribe: billing/1, gets: ok }",
@@ -212,9 +214,18 @@ const std::vector<std::string> kEntries = {
     "{ expect: [\"lag(billing) == 0\"] }",
     "{ note: a line }"};
 
-const std::vector<std::string> kRealLines = {
-    "fetched(mail)",     "refetched(mail)",             "fetched_and_lost(mail)",
-    "unprocessed(mail)", "committed_transactions(app)", "aborted_transactions(app)"};
+const std::vector<std::string> kRealLines = {"fetched(mail)",
+                                             "refetched(mail)",
+                                             "fetched_and_lost(mail)",
+                                             "unprocessed(mail)",
+                                             "committed_transactions(app)",
+                                             "aborted_transactions(app)",
+                                             "abandoned(app)",
+                                             "offset_commits(app)",
+                                             "poll_timeouts(app)",
+                                             "received(app)",
+                                             "resent(app)",
+                                             "stored(app)"};
 
 }  // namespace
 
@@ -257,6 +268,7 @@ TEST_CASE("every verb of the contract is accepted", "[scenario]") {
       text.replace(text.find(shop), shop.size(), "shop: { topic: bills");
       text += "mirror: {}\n";
     }
+    if (entry.ends_with(": worker }")) text += "outside: { worker: {} }\n";
     const Loaded loaded = load_scenario("x.yaml", text);
     CHECK(render(loaded.diagnostics, false) == "");
   }

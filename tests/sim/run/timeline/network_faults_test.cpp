@@ -133,10 +133,11 @@ TEST_CASE("hold: the others pass, answers are read in order", "[fault]") {
   CHECK(broken(scripted(kPlain, entries), {"errors(p) == 0", "reordered(p) == 1"}) == "");
 }
 
-TEST_CASE("held() wants the id of a hold", "[fault]") {
+TEST_CASE("held() wants the id of a hold or a drop", "[fault]") {
   const auto scenario =
-      testing::load_text(
-          scripted(kPlain, "  - { id: kept, hold: Produce request }\n  - { id: gone, drop: Produce response }\n"))
+      testing::load_text(scripted(kPlain,
+                                  "  - { id: kept, hold: Produce request }\n  - { id: gone, drop: Produce response }\n"
+                                  "  - { id: down, crash: broker 1 }\n"))
           .at(0);
   const auto mistake = [&](const char* line) {
     std::vector<Diagnostic> found;
@@ -144,7 +145,8 @@ TEST_CASE("held() wants the id of a hold", "[fault]") {
     return found.empty() ? "" : found.front().message;
   };
   CHECK(mistake("held(kept) == 0") == "");
-  CHECK(mistake("held(gone) == 0").starts_with("'gone' is not a valid argument here; write held(HOLD)"));
+  CHECK(mistake("held(gone) == 0") == "");
+  CHECK(mistake("held(down) == 0").starts_with("'down' is not a valid argument here; write held(HOLD)"));
 }
 
 TEST_CASE("hold: a response, its connection given up", "[fault]") {

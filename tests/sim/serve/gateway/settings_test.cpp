@@ -69,7 +69,8 @@ TEST_CASE("every dynamic broker setting is described as a client has set it, and
     if (!is_alterable(setting.name) || setting.name == "min.insync.replicas") continue;  // it has rules of its own
     const Described before = describe(script, kBroker, "1", setting.name);
     CAPTURE(setting.name);
-    CHECK(before == Described{setting.fallback, kFromDefault});
+    CHECK(before ==
+          Described{setting.fallback == "null" ? "null" : parsed_text(setting, setting.fallback), kFromDefault});
     for (const std::string& value : other_values(setting))
       if (alter(script, kBroker, "1", setting.name, value) == ErrorCode::NONE) {  // a thread pool can at most double
         CHECK(describe(script, kBroker, "1", setting.name) == Described{value, kFromBroker});

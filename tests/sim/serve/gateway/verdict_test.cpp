@@ -97,6 +97,16 @@ TEST_CASE("equal records count as a retry or a resend only if the others differ"
   }
 }
 
+TEST_CASE("resends that wait in the client are recognized by their timestamps", "[serve]") {
+  for (const std::int64_t apart : {300, 3}) {
+    Script script{"timeline: [{ at: 0s, hold: Produce response, to: app, for: 1s }]"};
+    script.produce(batch_of({"a"}));
+    script.client.wait(1s);
+    for (const std::int64_t copy : {1, 2, 3}) script.produce(batch_of({"a"}, {}, copy * apart));
+    CHECK(application_of(script.verdict()).resent == (apart == 300 ? 3 : 0));
+  }
+}
+
 TEST_CASE("the copies in a topic still count after a client has deleted it", "[serve]") {
   Script script{kDropsAResponse};
   for (const char* value : {"a", "a", "b"}) script.produce(batch_of({value}));
@@ -210,6 +220,20 @@ TEST_CASE("a run forgets the batches that every replica has removed", "[serve]")
   const Result result = script.verdict();
   CHECK(result.total.lost == 0);
   CHECK(application_of(result).stored == kBatches);
+}
+
+TEST_CASE("a topic can be deleted after the run has forgotten its deleted records", "[serve]") {
+  Script script;
+  for (const char* value : {"a", "b", "c"}) script.produce(batch_of({value}));
+  script.ask(21, 2, [](Data& request) { Script::partition_in(request).set("offset", 2); });
+  script.client.wait(60s);
+  CHECK(script.client.simulation().world().history.producers().begin()->second.payloads.size() == 1);
+  script.ask(20, 5, [](Data& request) { request.push_text("names", "t"); });
+  script.client.wait(60s);
+  CHECK(script.client.simulation().world().history.producers().begin()->second.payloads.size() == 0);
+  const Result result = script.verdict();
+  CHECK(result.total.lost == 0);
+  CHECK(application_of(result).stored == 3);
 }
 
 TEST_CASE("only the records of one producer have an order", "[serve]") {
