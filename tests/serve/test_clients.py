@@ -89,6 +89,7 @@ def test_the_witness_file_shows_a_commit_before_the_work(tmp_path):
     consume = f"{KCAT_GROUP} -f '%t-%p@%o\\n' orders > read; head -7 read >> $KAFKASIM_WITNESS"
     run = Served(tmp_path, PLAIN, f"seq 10 | kcat -b $B -P -t orders; {consume}", "--witness", tmp_path / "witness")
     assert (run.group()["processed"], run.group()["unprocessed"]) == (7, 3)
+    assert "3 records" in kafkasim("why", run.out).stdout
 
 
 def test_commands_work_on_the_journal_and_show_no_value(tmp_path):
@@ -254,8 +255,10 @@ def test_brokers_advertise_the_ports_of_a_mapping():
         kafkasim("serve", "--port", 0, *options, "--", "true", status=2)
 
 
-# The files in journal-1/ must never be regenerated.
+# The files in journal-1/ and journal-2/ must never be regenerated.
 def test_a_released_journal_replays():
     done = kafkasim("run", ROOT / "tests/released/journal-1", "--json", status=1)
     records = json.loads(done.stdout)["records"]["shop"]
     assert (records["acked"], records["lost"], done.stderr) == (400, 148, "")
+    done = kafkasim("run", ROOT / "tests/released/journal-2", "--json", status=1)
+    assert (json.loads(done.stdout)["real_groups"]["mail"]["unprocessed"], done.stderr) == (20, "")

@@ -68,7 +68,7 @@ class WhyCommand {
     if (asked.kind == SymptomKind::controller) return say("why.controller-works");
     const bool of_records = asked.kind == SymptomKind::lost || asked.kind == SymptomKind::duplicated ||
                             asked.kind == SymptomKind::reordered;
-    if (runs_.variants.front()->outside && asked.expectation == 0 && !of_records) return say("why.journal.scope");
+    if (runs_.variants.front()->outside && asked.expectation == 0 && !of_records) return problems_in_journal();
     const Message others =
         failed.empty() ? Message{} : Message{"why.failed-checks", {{"checks", failed}, {"first", failed.front()}}};
     return say(asked.expectation > 0 ? "why.check-passes"
@@ -81,6 +81,15 @@ class WhyCommand {
   }
 
  private:
+  // The requests of real consumers show what went wrong, but no chain of causes.
+  std::string problems_in_journal() const {
+    std::string text;
+    for (const StoryLine& line : results_.front().story)
+      if (line.kind == StoryKind::bad && !line.repeated && line.message.id().starts_with("story.real"))
+        text += "\n  " + printable_line(line.text() + (line.reason ? " (" + line.reason.text() + ")" : ""));
+    return text.empty() ? say("why.journal.scope") : say("why.journal.problems") + text;
+  }
+
   bool run_all() {
     constexpr std::size_t kFewVariants = 4;
     results_.resize(runs_.variants.size());

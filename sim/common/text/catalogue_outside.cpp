@@ -125,6 +125,7 @@ std::span<const Template> outside_templates() {
       {"why.journal.not-tried",
        "No fix was tried. A journal repeats what the clients sent, and after a change they would send something else. "
        "Change the application or the scenario, and serve it again."},
+      {"why.journal.problems", "The requests show these problems:"},
       {"why.journal.scope",
        "There is nothing to explain. For real applications, `why` explains only produce latency, and lost, failed, "
        "duplicated and reordered records. `kafkasim run` shows what their consumers did."},
