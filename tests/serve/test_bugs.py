@@ -10,7 +10,7 @@ import time
 from xml.etree import ElementTree
 
 import pytest
-from examples import BUGS, check_examples, run_example
+from examples import BUGS, CLUSTER, check_examples, run_example
 from served import EXAMPLES, kafkasim
 
 PYTHON = [sys.executable, "-B", str(EXAMPLES / "bugs" / "bugs.py")]
@@ -78,6 +78,15 @@ def test_two_groups_with_one_client_id_are_not_accused(tmp_path):
     report = run_test(tmp_path, script, "--only", "lost-commit-response", "--only", "kill-after-commit", status=0)
     assert not bugs(report)
     assert statuses(report) == {"baseline": "ok", "lost-commit-response": "ok", "kill-after-commit": "not_tested"}
+
+
+@pytest.mark.skipif(not LONG, reason="it waits for 11 s")
+def test_a_worker_that_restarts_slowly_is_not_accused(tmp_path):
+    mark = '"$KAFKASIM_WITNESS.started"'
+    worker = f"test -e {mark} && sleep 11; touch {mark}; exec {shlex.join(PYTHON)} early_commit correct"
+    options = ["--json", "--out", tmp_path, "--only", "kill-after-commit", "--worker", worker]
+    report = json.loads(kafkasim("test", CLUSTER, *options, "--", *PYTHON, "weak_acks", "correct").stdout)
+    assert statuses(report) == {"baseline": "ok", "kill-after-commit": "ok"}
 
 
 def test_every_schedule_has_an_effect_on_a_producer_and_a_worker(tmp_path):

@@ -31,7 +31,9 @@ bool Worker::is_done(const View& view, HostIndex application, Instant since) con
   constexpr Duration kLastFetch = 200ms;  // a killed process can still get a response
   const OutsideApplication& requests = view.outside()->applications.at(application);
   const Instant last = std::max({since, started_ + kLastFetch, requests.last_work});
-  if (view.now() > last + kPatience) return true;
+  const Instant active = std::max(requests.last_work, requests.last_idle_fetch);
+  const bool restarts = active > kStart && active <= started_ + kLastFetch;
+  if (view.now() > last + (restarts ? kRestartPatience : kPatience)) return true;
   for (const auto& [id, group] : view.outside()->groups)
     if (has_uncommitted_records(view, id)) return false;
   return requests.last_idle_fetch > last;

@@ -12,6 +12,8 @@ namespace kafkasim::sim::wire {
 class Worker {
  public:
   static constexpr Duration kPatience = 10s;
+  /// Until the first fetch of a restarted process. A JVM on a busy machine needs more than kPatience for that.
+  static constexpr Duration kRestartPatience = 40s;
 
   /// Starts the command with `sh -c`.
   Worker(std::string command, ChildOptions options);
