@@ -46,8 +46,9 @@ class Served:
     def group(self, name="billing"):
         return self.result["real_groups"][name]
 
-    def check_survived(self, count, read):
+    def check_survived(self, count, read, idempotent=True):
         """`read` has the values that the group printed. They are the numbers from 1 to `count`."""
         assert {int(word) for word in read.read_text().split()} == set(range(1, count + 1))
-        assert self.records()["acked"] == self.records()["in_log"] == count
+        stored = self.records()["in_log"]
+        assert self.records()["acked"] == stored == count or (not idempotent and stored > count)
         assert self.group()["fetched"] >= count

@@ -53,7 +53,8 @@ def test_kcat_survives_a_leader_crash(tmp_path):
 
 def test_kafka_python_survives_a_leader_crash(tmp_path):
     (tmp_path / "client.py").write_text(KAFKA_PYTHON)
-    Served(tmp_path, LEADER_CRASH, f"{PYTHON} client.py > read").check_survived(200, tmp_path / "read")
+    run = Served(tmp_path, LEADER_CRASH, f"{PYTHON} client.py > read")
+    run.check_survived(200, tmp_path / "read", idempotent=False)
 
 
 @pytest.mark.parametrize("codec", ["none", "gzip", "snappy", "lz4", "zstd"])

@@ -64,7 +64,14 @@ LostBatch follow_batch(const Analyzer& analyzer, HostIndex producer, PayloadId i
   batch.epoch = epoch;
   batch.diverged = std::any_of(partition.divergences.begin(), partition.divergences.end(),
                                [&](const DivergenceFact& fact) { return fact.first <= last && last < fact.end; });
+  // A topic that is created again has other logs.
+  Instant deleted = kNever;
+  for (const auto& fact : partition.deletions)
+    if (fact.stamp.at >= payload.done && fact.decision &&
+        analyzer.facts.decisions[*fact.decision].decided.decision == Decision::topic_deleted)
+      deleted = std::min(deleted, fact.stamp.at);
   for (const LeaderTerm& term : partition.terms) {
+    if (term.stamp.at > deleted) break;
     const bool later_term = term.stamp.at >= payload.done || (epoch.known() && term.epoch > epoch);
     // A log can reach that offset with the records of an older epoch.
     const bool has_older_records = term.last_epoch.known() && term.last_epoch < epoch;
@@ -80,8 +87,10 @@ LostBatch follow_batch(const Analyzer& analyzer, HostIndex producer, PayloadId i
   for (const LogLoss& loss : partition.losses) {
     const bool in_time =
         batch.successor == nullptr || loss.stamp <= batch.successor->stamp || loss.last_epoch < batch.successor->epoch;
-    if (!in_time || loss.stamp.at < payload.closed || last < loss.from || last >= loss.to || loss.last_epoch < epoch)
-      continue;
+    // With acks=0 the offset is unknown if the batch stayed in its log until the whole replica was deleted.
+    const bool covers = last.known() ? loss.from <= last && last < loss.to
+                                     : loss.kind == LogLoss::Kind::replica_deleted && loss.broker == batch.ack->broker;
+    if (!in_time || loss.stamp.at < payload.closed || !covers || loss.last_epoch < epoch) continue;
     // A replica that truncated to its high watermark has fetched the batch again, if it loses it a second time.
     std::erase_if(batch.copies,
                   [&](const LogLoss* copy) { return copy->broker == loss.broker && copy->to_high_watermark; });
@@ -119,6 +128,8 @@ class LossAnalysis {
       explain_never_replicated();
     else if (destroyed != batch_.copies.rend())  // the partition never had a leader again
       explain_loss_by_next_leader(**destroyed);
+    else if (ack_.acks != -1 && !batch_.copies.empty())
+      explain_removed_copies();
     return explanation_;
   }
 
@@ -205,6 +216,12 @@ class LossAnalysis {
     if (explanation_.cause == Cause::last_replica_standing)
       Analyzer::cite(explanation_, {"loss.last-in-sync", {{"broker", analyzer_.index.names(unflushed)}}});
     cite_successor("loss.led-without");
+  }
+
+  // A reassignment kept only replicas that were down, and that were in the ISR without having the records.
+  void explain_removed_copies() {
+    explanation_.cause = ack_.acks == 0 ? Cause::acked_by_the_socket : Cause::acked_by_leader_alone;
+    cite_faults();
   }
 
   void explain_never_replicated() {
@@ -339,7 +356,7 @@ Finding loss_finding(const Analyzer& analyzer, HostIndex producer, const Payload
       (batch.successor == nullptr || std::any_of(batch.copies.begin(), batch.copies.end(), [&](const LogLoss* copy) {
          return copy->broker == batch.successor->broker;
        }));
-  if (destroyed)
+  if (destroyed || (batch.successor == nullptr && !batch.copies.empty()))
     finding.stamp = batch.copies.back()->stamp;
   else if (batch.successor != nullptr && batch.successor->stamp.at > payload.done)
     finding.stamp = batch.successor->stamp;
