@@ -1,6 +1,7 @@
 #include "sim/commands/apptest/test_report.hpp"
 
 #include <algorithm>
+#include <utility>
 
 #include "sim/common/text/number_format.hpp"
 #include "sim/common/util/json_writer.hpp"

@@ -38,9 +38,9 @@ struct OutsideApplicationVerdict {
   std::int64_t uncommitted_reads = 0, aborted_reads = 0;
 };
 
-OutsideApplicationVerdict judge_outside_application(const View& view, HostIndex application);
+OutsideApplicationVerdict judge_outside_application(const View& view, HostIndex host);
 /// For the current log of the partition.
-OutsideStored outside_stored(const View& view, HostIndex application, TopicPartition tp);
+OutsideStored outside_stored(const View& view, HostIndex host, TopicPartition tp);
 
 /// Replaces the counts of reordered records. An application can have several producers, and Kafka promises no order
 /// between them.
