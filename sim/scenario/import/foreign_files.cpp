@@ -40,6 +40,9 @@ constexpr ForeignKind kForeignKinds[] = {
     {"", "application.id processing.guarantee num.stream.threads", "a Kafka Streams configuration",
      "describe the application under `pipelines`, and import the brokers' files"},
     {"", "kafkastore.", "a Schema Registry configuration", kBrokerFiles},
+    {"", "confluent.controlcenter.", "a Control Center configuration", kBrokerFiles},
+    {"", "metric.sampler.class sample.store.class", "a Cruise Control configuration", kBrokerFiles},
+    {"", "secor.", "a Secor configuration", kBrokerFiles},
     {"", "ksql.", "a ksqlDB configuration", kBrokerFiles},
     {"", "dataDir clientPort tickTime", "a ZooKeeper configuration",
      "import the brokers' server.properties, whose zookeeper.connect selects ZooKeeper mode"},
@@ -83,6 +86,17 @@ std::string describe_foreign_file(const InputFile& file) {
   if (has("services") || has("kind") || has("process.roles") || has("log.dirs") || has("broker.id") ||
       file.extension == ".sh" || is_application_file(file) || is_kubernetes_file(file))
     return "";
+  for (const Property& property : parse_properties(file.text))
+    if (property.key == "listeners" && property.value.starts_with("http") && !has("kafkastore.") && !has("ksql.") &&
+        !has("offset.storage."))
+      return foreign_text("the configuration of an HTTP server, such as REST Proxy or Schema Registry", kBrokerFiles);
+  if (!has("bootstrap.servers") && (has("producer.type") || has("serializer.class") || has("key.serializer.class")))
+    return foreign_text("a file of the old Scala producer, which is not modelled",
+                        "import a file with the settings of the Java producer");
+  if (has("zookeeper.connect") && !has("bootstrap.servers") &&
+      (has("group.id") || has("consumer.id") || has("auto.commit.enable") || has("auto.offset.reset")))
+    return foreign_text("a file of the old ZooKeeper-based consumer, which is not modelled",
+                        "replace zookeeper.connect with bootstrap.servers to import it as a Java consumer");
   for (const ForeignKind& kind : kForeignKinds)
     for (const std::string& mark : list_items(kind.keys, ' '))
       if (has(mark)) return foreign_text(kind.what, kind.instead);

@@ -41,8 +41,12 @@ bool is_setting_line(Section section, const Property& property) {
 }
 
 bool configures_broker(const Properties& properties) {
-  const auto broker = count_names(properties, [](const auto& name) {
-    return has_setting(Section::broker, name) && !is_java_setting(name) && !is_librdkafka_setting(name);
+  // Many files of clients still have the ZooKeeper settings of older releases.
+  const bool connects =
+      count_names(properties, [](const auto& name) { return name == "bootstrap.servers" || name == "group.id"; }) > 0;
+  const auto broker = count_names(properties, [&](const auto& name) {
+    return has_setting(Section::broker, name) && !is_java_setting(name) && !is_librdkafka_setting(name) &&
+           !(connects && name.starts_with("zookeeper."));
   });
   const auto client = count_names(properties, [](const auto& name) {
     return !has_setting(Section::broker, name) && (is_java_setting(name) || is_librdkafka_setting(name));

@@ -334,11 +334,30 @@ class ProjectLoader {
 }  // namespace
 
 const Node* services_in(const Node& document) {
-  if (const Node* services = document.find("services")) return services->is_map() ? services : nullptr;
-  const auto is_service = [](const Field& field) {
-    return !text_of(field.value.find("image")).empty() || field.value.find("build") != nullptr ||
-           field.value.find("extends") != nullptr;
+  constexpr std::string_view kTopKeys = "version name services networks volumes configs secrets include models";
+  constexpr std::string_view kServiceKeys =
+      "annotations attach build cgroup command configs cpus cpuset deploy develop devices dns dockerfile domainname "
+      "entrypoint environment expose extends gpus healthcheck hostname image init ipc isolation labels links logging "
+      "net networks pid platform ports privileged profiles restart runtime scale secrets sysctls tmpfs tty ulimits "
+      "user "
+      "uts volumes";
+  // The other keys of Compose have an underscore, and those of Helm do not.
+  const auto has_only = [](const Node& map, std::string_view keys) {
+    return std::all_of(map.fields.begin(), map.fields.end(), [&](const Field& field) {
+      return is_among(field.key, keys) || field.key.starts_with("x-") || has_part(field.key, "_");
+    });
   };
+  const auto is_service = [&](const Field& field) {
+    return has_only(field.value, kServiceKeys) &&
+           (!text_of(field.value.find("image")).empty() || field.value.find("build") != nullptr ||
+            field.value.find("extends") != nullptr);
+  };
+  // Helm values also have the keys `services` and `image`, but among keys that Compose does not know.
+  if (const Node* services = document.find("services"))
+    return services->is_map() && (has_only(document, kTopKeys) ||
+                                  std::any_of(services->fields.begin(), services->fields.end(), is_service))
+               ? services
+               : nullptr;
   const bool is_version_1 =
       !document.fields.empty() && std::all_of(document.fields.begin(), document.fields.end(), is_service);
   return is_version_1 ? &document : nullptr;

@@ -12,15 +12,45 @@ bool has_any(const Node* values, std::string_view paths) {
   return std::any_of(list.begin(), list.end(), [&](const std::string& path) { return at(values, path) != nullptr; });
 }
 
-bool has_bitnami_keys(const Node& values) {
+bool has_variable(const Node& values, std::string_view patterns) {
+  for (const std::string_view path : {"extraEnvVars", "controller/extraEnvVars", "broker/extraEnvVars"})
+    for (const Node& variable : items_of(at(&values, path)))
+      if (is_among(text_at(&variable, "name"), patterns)) return true;
+  return false;
+}
+
+// Whether a top-level key is in no version of Bitnami's Kafka chart.
+bool has_foreign_key(const Node& values) {
+  constexpr std::string_view kKeys =
+      "global kubeVersion *Override clusterDomain common* serviceBindings diagnosticMode image config* existing* "
+      "extra* "
+      "secretConfig log* heapOpts *ProtocolVersion brokerRack* listener* *Listeners *ListenerName sasl tls auth* dns* "
+      "*nitContainers sidecars controller broker service serviceAccount external* networkPolicy volumePermissions rbac "
+      "metrics provisioning kraft* zookeeper* clusterId usePasswordFiles replicaCount min* persistence resources* "
+      "*Probe pod* node* affinity tolerations topologySpreadConstraints *SecurityContext containerPorts host* "
+      "*ClassName schedulerName updateStrategy *Seconds pdb command args lifecycleHooks enabled allow* superUsers";
+  return std::any_of(values.fields.begin(), values.fields.end(),
+                     [&](const Field& field) { return !is_among(field.key, kKeys); });
+}
+
+// `is_kafka` says that something other than the keys shows that the chart is for Kafka.
+bool has_bitnami_keys(const Node& values, bool is_kafka) {
   const std::string image = text_at(&values, "image/repository");
   if (!image.empty() && !image.ends_with("kafka")) return false;
-  return image.find("bitnami") != std::string::npos || has_old_chart_setting(values) ||
-         has_any(&values,
-                 "kraft/enabled kraft/clusterId extraConfig extraConfigYaml overrideConfiguration provisioning/topics "
-                 "controller/replicaCount controller/controllerOnly controller/extraConfig controller/persistence "
-                 "controller/overrideConfiguration broker/replicaCount broker/extraConfig listeners/client/protocol "
-                 "zookeeper/enabled zookeeper/replicaCount externalZookeeper externalAccess auth/clientProtocol");
+  if (image.find("bitnami") != std::string::npos || has_old_chart_setting(values) ||
+      has_variable(values, "KAFKA_CFG_*") ||
+      has_any(&values,
+              "kraft/enabled kraft/clusterId extraConfigYaml overrideConfiguration provisioning/topics "
+              "controller/controllerOnly controller/overrideConfiguration listeners/client/protocol "
+              "auth/clientProtocol"))
+    return true;
+  // The charts of other products have these keys too.
+  return (is_kafka || !has_foreign_key(values)) &&
+         (has_variable(values, "KAFKA_HEAP_OPTS KAFKA_JVM_* KAFKA_KRAFT_* KAFKA_ENABLE_KRAFT") ||
+          has_any(&values,
+                  "extraConfig controller/replicaCount controller/extraConfig controller/persistence "
+                  "broker/replicaCount broker/extraConfig zookeeper/enabled zookeeper/replicaCount externalZookeeper "
+                  "externalAccess"));
 }
 
 // The keys of the charts of Confluent, of the Helm incubator and of Strimzi's operator, or an image of another
@@ -62,7 +92,12 @@ OutputError other_chart_error(const std::string& path) {
 bool is_helm_values(const Node& document, const InputFile& file) {
   if (has_any(&document, "spring quarkus mp")) return false;
   const Node& values = chart_values(document);
-  if (has_bitnami_keys(values) || has_other_chart_keys(values)) return true;
+  if (has_bitnami_keys(values, true) || has_other_chart_keys(values)) return true;
+  // An umbrella chart can give its dependencies any names.
+  if (std::any_of(document.fields.begin(), document.fields.end(), [](const Field& field) {
+        return has_any(&field.value, "imageTag imagePullPolicy configurationOverrides replicaCount kafka/image");
+      }))
+    return true;
   // A file that overrides another one may have only keys that every chart has.
   return has_any(&values, "replicaCount broker/persistence persistence/size image/tag extraEnvVars") ||
          (file.name.find("values") != std::string::npos &&
@@ -83,9 +118,11 @@ void read_helm_values(const InputFiles& files, ImportedConfig& imported) {
   imported.place = place;
   const Node& values = chart_values(merged);
   const bool is_umbrella = &values != &merged;
-  const bool is_plausible = (is_umbrella || is_named_kafka) && !has_any(&values, "image/repository replicas brokers") &&
-                            has_any(&values, "replicaCount");
-  if (has_other_chart_keys(values) || !(has_bitnami_keys(values) || is_plausible)) throw other_chart_error(place);
+  const bool is_plausible = (is_umbrella || (is_named_kafka && !has_foreign_key(values))) &&
+                            !has_any(&values, "image/repository replicas brokers") &&
+                            has_any(&values, "replicaCount") && !has_variable(values, "*BOOTSTRAP_SERVERS");
+  if (has_other_chart_keys(values) || !(has_bitnami_keys(values, is_umbrella) || is_plausible))
+    throw other_chart_error(place);
   if (is_umbrella) list_other_keys(&merged, "", "kafka", "global", imported);
   if (!flag_of(values.find("enabled"), true))
     throw OutputError{place +
@@ -112,7 +149,7 @@ bool read_helm_release(const Resource& resource, ImportedConfig& imported) {
   }
   const bool names_bitnami =
       (text_at(source, "repoURL") + text_at(source, "sourceRef/name")).find("bitnami") != std::string::npos;
-  if (has_other_chart_keys(values) || !(names_bitnami || has_bitnami_keys(values))) return false;
+  if (has_other_chart_keys(values) || !(names_bitnami || has_bitnami_keys(values, true))) return false;
   list_other_keys(holder, "", "chart values valuesObject",
                   "interval releaseName *Namespace install upgrade timeout dependsOn", imported);
   const std::string version = text_at(source, is_flux ? "version" : "targetRevision");

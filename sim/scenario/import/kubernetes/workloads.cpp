@@ -113,15 +113,30 @@ class WorkloadReader {
     return files;
   }
 
-  // Charts let an init container copy server.properties from a ConfigMap to an empty volume.
+  // Charts let an init container copy a properties file from a ConfigMap to an empty volume.
   std::optional<std::string> copied_file(const std::string& target) {
-    if (!target.ends_with("/server.properties") || is_blank(pod_->find("initContainers"))) return std::nullopt;
+    if (!target.ends_with(".properties") || is_blank(pod_->find("initContainers"))) return std::nullopt;
+    const std::string name = target.substr(target.rfind('/') + 1);
+    if (is_among(name, kMonitoringFiles)) return std::nullopt;
     for (const Node& volume : items_of(pod_->find("volumes")))
-      if (const Variables files = files_in(volume); files.contains("server.properties")) {
-        imported_.remark("An init container is assumed to copy server.properties from its ConfigMap without changes.");
-        return files.at("server.properties");
+      if (const Variables files = files_in(volume); files.contains(name)) {
+        imported_.remark("An init container is assumed to copy " + name + " from its ConfigMap without changes.");
+        return files.at(name);
       }
     return std::nullopt;
+  }
+
+  // The properties files in a mounted folder that the command names.
+  static std::set<std::string> named_files(const std::string& folder, const Container& container) {
+    std::set<std::string> paths;
+    for (const std::vector<std::string>* words : {&container.entrypoint, &container.command})
+      for (std::string word : *words) {
+        std::replace_if(
+            word.begin(), word.end(), [](char c) { return c == '"' || c == '\'' || c == ';' || c == '\n'; }, ' ');
+        for (const std::string& path : list_items(word, ' '))
+          if (path.starts_with(folder + "/") && path.ends_with(".properties")) paths.insert(path);
+      }
+    return paths;
   }
 
   void add_mount(const Node& mount, Container& container) {
@@ -134,7 +149,14 @@ class WorkloadReader {
         for (const auto& [path, text] : files_in(volume))
           if (part.empty() || part == path)
             container.mounts.push_back({part.empty() ? target + "/" + path : target, "", text});
-    if (container.mounts.size() == before) container.mounts.push_back({target, "", copied_file(target)});
+    if (container.mounts.size() > before) return;
+    container.mounts.push_back({target, "", copied_file(target)});
+    if (is_blank(pod_->find("initContainers"))) return;
+    const std::set<std::string> paths = named_files(target, container);
+    for (const std::string& path : paths) container.mounts.push_back({path, "", copied_file(path)});
+    if (!paths.empty() || !is_among(target, "*/config */conf")) return;
+    if (auto text = copied_file(target + "/server.properties"))
+      container.mounts.push_back({target + "/server.properties", "", std::move(text)});
   }
 
   void read_pod_container(const Node& description, int count) {
