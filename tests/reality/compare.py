@@ -1,12 +1,13 @@
 #!/usr/bin/env python3
 """Compares the scenarios in scenarios/reality with the values recorded on real Kafka brokers (recorded.csv).
 
-  compare.py            Runs every scenario with seeds 1 to 20 and rewrites the table in scenarios/reality/README.md.
-                        Fails if an expectation fails for any seed.
+  compare.py            Runs every scenario with seeds 1 to 20 and rewrites the table in scenarios/reality/README.md,
+                        and the counts in the docs. Fails if an expectation fails for any seed.
   compare.py --check    Runs seeds 1 and 2. Also fails if a metric is outside its simulated range in that table.
                         With --sample N, it runs every N-th experiment, and others for each commit.
   compare.py NAME...    Runs only these experiments and prints their rows.
 
+Without names, the script also fails if more than MOST_DEVIATING metrics differ, or if a page has other counts.
 To measure a metric, the script adds it to the expectations of a temporary copy of the scenario.
 """
 import argparse
@@ -28,6 +29,9 @@ BEGIN, END = "<!-- table: tests/reality/compare.py -->\n", "<!-- end of table --
 UNITS = {"ns": 1e-9, "us": 1e-6, "ms": 1e-3, "s": 1.0, "min": 60.0, "h": 3600.0}
 PRECISION_S = 0.05  # of the recorded times
 TOLERANCE = 0.03    # of counts and times: the machine of the recordings was shared
+MOST_DEVIATING = 92  # lower it when the model improves, and never raise it
+COUNTS = re.compile(r"For \d+ of the \d+ compared metrics")
+PAGES_WITH_COUNTS = (ROOT / "README.md", ROOT / "docs" / "accuracy.md")
 
 
 class Figure:
@@ -116,6 +120,20 @@ def outside_of_page(figures):
     return wrong
 
 
+def count_problems(rewrite):
+    """Compares the number of rows that differ with its limit and with the docs."""
+    rows = PAGE.read_text().split(BEGIN)[1].split(END)[0].splitlines()[2:]
+    deviating = sum(row.endswith("| differs |") for row in rows)
+    sentence = f"For {deviating} of the {len(rows)} compared metrics"
+    wrong = [f"{deviating} metrics differ, but at most {MOST_DEVIATING} may"] if deviating > MOST_DEVIATING else []
+    for page in PAGES_WITH_COUNTS:
+        if rewrite:
+            page.write_text(COUNTS.sub(sentence, page.read_text()))
+        if COUNTS.findall(page.read_text()) != [sentence]:
+            wrong.append(f"{page.name} must say once: {sentence}")
+    return wrong
+
+
 def main():
     parser = argparse.ArgumentParser(description=__doc__, formatter_class=argparse.RawDescriptionHelpFormatter)
     parser.add_argument("names", nargs="*", metavar="NAME")
@@ -149,6 +167,8 @@ def main():
     else:
         before, rest = PAGE.read_text().split(BEGIN)
         PAGE.write_text(before + BEGIN + table + END + rest.split(END)[1])
+    if not options.names:
+        wrong += count_problems(rewrite=not options.check)
     print("\n".join(wrong) or f"{len(experiments)} experiments passed with seeds {seeds}", file=sys.stderr)
     sys.exit(1 if wrong else 0)
 
