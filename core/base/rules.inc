@@ -110,6 +110,10 @@ RULE(periodic_session_check, controller, (4, 0, 0), "",
 RULE(fenced_broker_keeps_session, controller, (4, 0, 0), "",
      "In KRaft mode, a broker can register again directly after a controlled shutdown.",
      "A restarted broker can register only when broker.session.timeout.ms has passed since its last heartbeat.")
+// R3.9
+RULE(new_controller_skips_fenced_brokers, controller, (4, 1, 0), "KAFKA-19130",
+     "In Kafka 4.0, a new active controller starts a session for fenced brokers too, which delays their registration.",
+     "A new active controller starts sessions only for unfenced brokers, so a stopped broker can register at once.")
 // R2.47
 RULE(periodic_leader_balance, controller, (4, 0, 0), "",
      "The KRaft controller elects preferred leaders leader.imbalance.check.interval.seconds after an imbalance begins.",
@@ -225,7 +229,7 @@ RULE(throttled_response_is_immediate, replication, (2, 0, 0), "KIP-219",
      "A broker delays the response to a client that exceeds its quota, so the request can time out.",
      "The broker responds at once and mutes the connection. The Java client sends nothing during the throttle time.")
 // R6.4
-RULE(quota_limits_fetch_size, replication, (2, 6, 0), "KAFKA-9677",
+RULE(quota_limits_fetch_size, replication, (2, 5, 0), "KAFKA-9677",
      "A consumer gets no records if one fetch is larger than its quota allows in the whole window.",
      "A fetch returns at most the bytes that the consumer's quota allows in the whole window.")
 // P-25

@@ -180,7 +180,9 @@ std::optional<AclDenial> Authorizer::denial(const std::string& principal, AclRes
 Authorization Authorizer::authorize(const std::string& principal, Request& request, const MetadataImage& image,
                                     bool creates_topics) const {
   AclCheck check{*this, principal, request};
-  if (auto* metadata = get_if<MetadataRequest>(&request)) check.check_metadata(*metadata, image, creates_topics);
+  // Create on the cluster is enough for an automatic creation, and the cluster has no ACL.
+  if (auto* metadata = get_if<MetadataRequest>(&request))
+    check.check_metadata(*metadata, image, creates_topics && !open_only_without_acls_);
   check.check_data();
   check.check_group();
   check.check_transaction();

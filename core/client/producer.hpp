@@ -51,6 +51,8 @@ class Producer {
   /// `more`: the application calls send() again before the network thread gets to look, so that what it hands over
   /// meanwhile leaves together; it must do so at this instant (or at once when it is unblocked).
   std::int32_t send(const RecordRun& run, TopicId topic, PartitionChoice choice, Turn& turn, bool more = false);
+  /// A serializer has timed out inside send(). The Java producer then can only abort its transaction.
+  void on_serializer_timeout();
   /// flush(): whatever is queued may leave at once; ends with CallReturned when every record handed over so far has its
   /// answer. It never fails.
   void flush(std::int32_t call, Turn& turn);

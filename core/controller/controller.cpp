@@ -100,8 +100,9 @@ void Controller::activate(Turn& turn) {
   active_ = true;
   if (!formed_) {
     load_brokers();
+    const bool all = config_.rules.fenced_broker_keeps_session && !config_.rules.new_controller_skips_fenced_brokers;
     for (const auto& [broker, registration] : image().brokers)
-      if (!registration.fenced) sessions_.contact({broker, registration.epoch}, turn.now);
+      if (all || !registration.fenced) sessions_.contact({broker, registration.epoch}, turn.now);
   }
   const auto first_run = [&](Duration period) {
     // Real tasks run slightly late. The eighth check after a failover therefore finds the new sessions expired.

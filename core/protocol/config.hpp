@@ -307,10 +307,11 @@ struct LibrdkafkaProducerConfig {
   Duration metadata_propagation_max = 30s;                   // topic.metadata.propagation.max.ms
   bool gapless_guarantee = false;                            // enable.gapless.guarantee
   bool waits_for_space = true;  // after _QUEUE_FULL, the application repeats produce() when the queue has space
+  std::int64_t key_and_header_bytes = 0;  // of each record of the application; the queue does not count them
 
   friend bool operator==(const LibrdkafkaProducerConfig&, const LibrdkafkaProducerConfig&) = default;
   FIELDS(ack_timeout, queue_max_messages, queue_max_kbytes, backpressure_threshold, batch_num_messages, partitioner,
-         sticky_linger, metadata_propagation_max, gapless_guarantee, waits_for_space)
+         sticky_linger, metadata_propagation_max, gapless_guarantee, waits_for_space, key_and_header_bytes)
 };
 
 /// In librdkafka, `delivery_timeout` is message.timeout.ms and `max_request_size` is message.max.bytes. It has no

@@ -43,14 +43,6 @@ Json comparable_reply(const Json& reply) {
   return with_keys(reply, {"error", "member", "generation", "leader", "protocol"});
 }
 
-// The policy `disabled` did not keep classic members out of a consumer group. The policy `upgrade` behaves so now.
-Json adjusted_config(const Json& golden_case) {
-  Json config = golden_case.at("config");
-  const bool joins = any_step(golden_case, [](const Json& step) { return step.at("op") == "join"; });
-  if (joins && config.at("migration_policy") == "disabled") config["migration_policy"] = "upgrade";
-  return config;
-}
-
 // The simulator's requests cannot tell an empty name from an absent one.
 bool has_empty_name(const Json& step) {
   return step.value("instance", Json{}) == "" || step.value("rack", Json{}) == "";
@@ -59,7 +51,7 @@ bool has_empty_name(const Json& step) {
 class ConsumerGroupJudge {
  public:
   explicit ConsumerGroupJudge(const Json& golden_case)
-      : script_{adjusted_config(golden_case)},
+      : script_{golden_case.at("config")},
         stale_metadata_{golden_case.at("source").get<std::string>().find("MetadataRefreshed") != std::string::npos} {
     for (const Json& step : golden_case.at("steps")) {
       if (step.at("op") == "set_state")

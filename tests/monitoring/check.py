@@ -58,8 +58,8 @@ PEAKS: list[tuple[str, float, float]] = [
     ('failedproducerequests_total{instance="broker-1",topic="small"}', -1, -1),
     ('errors_total{instance="broker-1",request="Produce",error="NOT_ENOUGH_REPLICAS"}', 3, 3),
     ('errors_total{instance="broker-1",request="Produce",error="MESSAGE_TOO_LARGE"}', 1, 1),
-    ('maxlag{instance="broker-3"}', 50, 200),
-    ('maxlag{instance="broker-1"}', 0, 0),
+    ('maxlag{instance="broker-3",clientId="Replica"}', 50, 200),
+    ('maxlag{instance="broker-1",clientId="Replica"}', 0, 0),
     ('requestqueuesize{instance="broker-4"}', 2, 6),
     ('requestqueuesize{instance="broker-1"}', 0, 0),
 ]

@@ -126,6 +126,7 @@ class LibrdkafkaProducer {
   std::optional<std::int32_t> fixed_partition(TopicId topic, PartitionChoice choice) const;
   std::int32_t random_partition(TopicId topic, Turn& turn) const;
   void enqueue(TopicPartition tp, const RecordRun& run);
+  void fail_removed_partitions(Turn& turn);
   void assign_waiting(Turn& turn);
   void try_unblock(Turn& turn);
   void reject(const Unassigned& records, ErrorCode error, Turn& turn);

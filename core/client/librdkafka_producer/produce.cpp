@@ -71,9 +71,12 @@ ErrorCode LibrdkafkaProducer::refusal(const RecordRun& run, TopicId topic, Parti
 
 // How many records like those of the run fit into the queue.
 std::int64_t LibrdkafkaProducer::free_space_for(const RecordRun& run) const {
-  const std::int64_t most = config_.librdkafka.queue_max_messages, each = librdkafka::payload_bytes(run);
-  return std::min(most == 0 ? kUnlimited : most - records_,
-                  each == 0 ? kUnlimited : (queue_max_bytes(config_) - bytes_) / each);
+  const std::int64_t most = config_.librdkafka.queue_max_messages, others = config_.librdkafka.key_and_header_bytes;
+  const std::int64_t value_size = librdkafka::payload_bytes(run) - others;  // only values count
+  const std::int64_t used = std::max<std::int64_t>(0, bytes_ - records_ * others);
+  return std::min(
+      most == 0 ? kUnlimited : most - records_,
+      value_size <= 0 ? kUnlimited : std::max<std::int64_t>(0, queue_max_bytes(config_) - used) / value_size);
 }
 
 void LibrdkafkaProducer::accept(const Unassigned& records, Turn& turn) {
@@ -135,8 +138,21 @@ void LibrdkafkaProducer::enqueue(TopicPartition tp, const RecordRun& run) {
   schedule(tp, partition);
 }
 
-// Metadata has arrived for the records that wait for their topic.
+// The library removes the partitions of a topic that is gone, denied or smaller than before (L-3).
+void LibrdkafkaProducer::fail_removed_partitions(Turn& turn) {
+  for (auto& [tp, partition] : partitions_)
+    while (!partition.queue.empty() && tp.partition >= metadata_.partition_count(tp.topic)) {
+      ProducerBatch batch = partition.queue.take_head();
+      close_batch(batch, turn);
+      explain_failure(tp, payload(batch), ErrorCode::LOCAL_UNKNOWN_PARTITION, turn);
+      fail(batch, ErrorCode::LOCAL_UNKNOWN_PARTITION, turn);
+      fail_transaction(ErrorCode::LOCAL_UNKNOWN_PARTITION);
+    }
+}
+
+// Applies new metadata to the queued records.
 void LibrdkafkaProducer::assign_waiting(Turn& turn) {
+  fail_removed_partitions(turn);
   for (auto& [id, topic] : topics_) {
     if (metadata_.is_unauthorized(id)) fail_unassigned(topic, kNever, ErrorCode::TOPIC_AUTHORIZATION_FAILED, turn);
     if (metadata_.is_missing(id)) fail_unassigned(topic, kNever, ErrorCode::UNKNOWN_TOPIC_OR_PARTITION, turn);
@@ -210,7 +226,8 @@ void LibrdkafkaProducer::explain_failure(TopicPartition tp, PayloadId payload, E
   } else if (error == ErrorCode::LOCAL_QUEUE_FULL) {
     decide(Decision::queue_bytes_full, own.queue_max_kbytes);
   } else if (error == ErrorCode::LOCAL_UNKNOWN_TOPIC ||
-             (error == ErrorCode::UNKNOWN_TOPIC_OR_PARTITION && metadata_.is_missing(tp.topic))) {
+             ((error == ErrorCode::UNKNOWN_TOPIC_OR_PARTITION || error == ErrorCode::LOCAL_UNKNOWN_PARTITION) &&
+              metadata_.is_missing(tp.topic) && !metadata_.is_unauthorized(tp.topic))) {
     decide(Decision::topic_not_found, nanoseconds(own.metadata_propagation_max));
   } else if (after_error && fatal_error_ != ErrorCode::NONE) {
     decided.decision = Decision::producer_failed;

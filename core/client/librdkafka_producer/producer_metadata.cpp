@@ -32,6 +32,11 @@ void ProducerMetadata::add_topic(TopicId topic, Instant now) {
   if (topics_.try_emplace(topic, Topic{.since = now}).second) wanted_ = incomplete_ = true;
 }
 
+void ProducerMetadata::deny(TopicId topic, Instant now) {
+  topics_.at(topic) = {.since = now, .unauthorized = true};
+  incomplete_ = true;
+}
+
 void ProducerMetadata::query_leaders(Instant now) {
   leader_rejected_ = true;
   if (query_at_ <= later(now, config_.retry_backoff)) return;
@@ -154,7 +159,7 @@ std::vector<Disconnection> ProducerMetadata::on_response(NodeId from, const Meta
     if (turn.now >= later(topic.since, propagation_max_)) topic = {.since = topic.since, .missing = true};
   }
   if (response.unauthorized)
-    for (const TopicId id : *response.unauthorized) topics_.at(id) = {.since = turn.now, .unauthorized = true};
+    for (const TopicId id : *response.unauthorized) deny(id, turn.now);
   for (const MetadataResponse::Partition& partition : response.partitions) {
     Topic& topic = topics_.at(partition.partition.topic);
     const std::int32_t incarnation = response.incarnations.of(partition.partition.topic);

@@ -23,6 +23,8 @@ class ProducerMetadata {
 
   /// The producer uses this topic from now on. The first call for a topic causes a refresh.
   void add_topic(TopicId topic, Instant now);
+  /// Forgets the partitions of the topic until a response has them again.
+  void deny(TopicId topic, Instant now);
   /// Causes one refresh.
   void request_update() { wanted_ = true; }
   /// A leader has rejected a batch or is gone. Refreshes now, and then with a backoff while a leader is missing.

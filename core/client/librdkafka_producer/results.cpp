@@ -96,10 +96,15 @@ void LibrdkafkaProducer::on_result(NodeId node, const ProduceResponse::Partition
     on_error(std::move(batch), result, turn);
   // L-24: the producer uses the new leader at once, but the retry still waits for its backoff.
   if (result.error == ErrorCode::NOT_LEADER_OR_FOLLOWER && config_.client.rules.leader_hints &&
-      metadata_.apply_hint(tp, result.current_leader, turn))
+      metadata_.apply_hint(tp, result.current_leader, turn)) {
     schedule_all();
-  else
+  } else if (result.error == ErrorCode::TOPIC_AUTHORIZATION_FAILED) {  // produce() fails until the next scan (L-23)
+    metadata_.deny(tp.topic, turn.now);
+    assign_waiting(turn);
+    schedule_all();
+  } else {
     schedule(tp, partitions_.at(tp));
+  }
 }
 
 void LibrdkafkaProducer::on_success(const ProducerBatch& batch, Offset base_offset, Turn& turn) {

@@ -114,6 +114,11 @@ std::int32_t Producer::send(const RecordRun& given, TopicId topic, PartitionChoi
   return appended.count;
 }
 
+void Producer::on_serializer_timeout() {
+  if (!librdkafka_ && transactions_.state() == TransactionManager::State::in_transaction)
+    transactions_.on_batch_failed(ErrorCode::REQUEST_TIMED_OUT);
+}
+
 void Producer::flush(std::int32_t call, Turn& turn) {
   if (librdkafka_) return librdkafka_->flush(call, turn);
   INVARIANT(!blocked_, "the application's thread is inside a send()");

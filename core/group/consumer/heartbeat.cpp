@@ -89,10 +89,9 @@ ErrorCode ConsumerGroup::identify(const MemberId& id, const std::string& instanc
   return holder->second == id ? ErrorCode::NONE : ErrorCode::FENCED_INSTANCE_ID;
 }
 
-bool ConsumerGroup::rejects_as_full(const MemberId& id, const std::string& instance_id, const std::string& client,
-                                    ConsumerStep& step) const {
-  if (size() < step.config.group_consumer_max_size || members_.contains(id) || static_members_.contains(instance_id))
-    return false;
+// The new process of a static member has a new member id, so a full group rejects it, too.
+bool ConsumerGroup::rejects_as_full(const MemberId& id, const std::string& client, ConsumerStep& step) const {
+  if (size() < step.config.group_consumer_max_size || members_.contains(id)) return false;
   step.notes.emplace_back(Decided{.decision = Decision::member_rejected,
                                   .group = id_,
                                   .member = client,
@@ -104,7 +103,7 @@ bool ConsumerGroup::rejects_as_full(const MemberId& id, const std::string& insta
 
 ConsumerGroup::Admission ConsumerGroup::admit(const ConsumerGroupHeartbeatRequest& request, ConsumerStep& step) const {
   const MemberId& id = request.member_id;
-  if (rejects_as_full(id, request.instance_id, request.client_id, step)) return {ErrorCode::GROUP_MAX_SIZE_REACHED};
+  if (rejects_as_full(id, request.client_id, step)) return {ErrorCode::GROUP_MAX_SIZE_REACHED};
   if (request.member_epoch != kJoinEpoch) {
     if (const ErrorCode error = identify(id, request.instance_id); error != ErrorCode::NONE) return {error};
   } else if (const auto holder = static_members_.find(request.instance_id); holder != static_members_.end()) {

@@ -76,6 +76,7 @@ std::string template_of(const FactIndex& index, const Wait& wait) {
     id = "wait.transaction-coordinator";
   if (wait.kind == WaitKind::metadata && wait.partition.partition < 0) id = "wait.topic-metadata";
   if (wait.kind == WaitKind::stale_leader && wait.observed > 0) id = "wait.former-leader-request";
+  if (wait.kind == WaitKind::error_backoff && wait.error != ErrorCode::NONE) id = "wait.denied-backoff";
   if (wait.kind == WaitKind::between_polls && wait.limit == 0) id = "wait.no-poll";
   if (wait.kind == WaitKind::processing && wait.peer != wait.host && index.host_fact(wait.peer).process == wait.host)
     id = "wait.producer-call";

@@ -62,8 +62,9 @@ class FailureAnalysis {
   }
 
   void explain_deleted_topic() {
-    const bool unknown_topic = has_error(ErrorCode::UNKNOWN_TOPIC_OR_PARTITION) ||
-                               has_error(ErrorCode::LOCAL_UNKNOWN_TOPIC) || explanation_.cause == Cause::topic_missing;
+    const bool unknown_topic =
+        has_error(ErrorCode::UNKNOWN_TOPIC_OR_PARTITION) || has_error(ErrorCode::LOCAL_UNKNOWN_TOPIC) ||
+        has_error(ErrorCode::LOCAL_UNKNOWN_PARTITION) || explanation_.cause == Cause::topic_missing;
     if (!unknown_topic) return;
     const Cause cause = explanation_.cause;
     if (failure_.partitions.empty())
@@ -75,6 +76,8 @@ class FailureAnalysis {
 
   void cite_broker_error() {
     const bool in_symptom = failure_.source == FailureSource::retried || failure_.source == FailureSource::commit;
+    if (failure_.broker_error == ErrorCode::TRANSACTION_ABORTABLE && failure_.source != FailureSource::batch)
+      return Analyzer::cite(explanation_, {"reason.only-abort"});  // the client also makes this error itself
     // Negative codes stand for exceptions that the client makes itself. So can a rebalance.
     if (failure_.broker_error > ErrorCode::NONE && failure_.broker_error != ErrorCode::REBALANCE_IN_PROGRESS &&
         !in_symptom)

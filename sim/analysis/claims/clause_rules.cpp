@@ -75,6 +75,7 @@ constexpr std::pair<std::string_view, std::string_view> kClauseRules[] = {
      "wait.processing wait.retrying_record wait.between_polls wait.no-poll wait.committing wait.listener "
      "wait.consume-timeout wait.share_commit wait.producer-call"},
     {"alive:host librdkafka", "wait.idempotence-window wait.queue_backoff wait.error_backoff"},
+    {"alive:host librdkafka uses:security", "wait.denied-backoff"},
     {"alive:host transactional", "wait.transaction-coordinator"},
     {"alive:host uses:stores", "wait.restoring*"},
     {"alive:host uses:registry", "wait.schema_lookup wait.unreadable_record"},
@@ -123,6 +124,7 @@ constexpr std::pair<std::string_view, std::string_view> kClauseRules[] = {
      "reason.stopped-after reason.aborted-before-sending reason.assignor-not-supported reason.member-epoch-outdated "
      "reason.no-common-assignor"},
     {"failed", "reason.fatal-error"},
+    {"failed transactional", "reason.only-abort"},
     {"lost_log", "reason.group-lost"},
     {"rebalanced", "reason.newer-generation"},
     {"group", "reason.redelivered-age"},

@@ -88,7 +88,9 @@ std::span<const Template> fact_templates() {
       {"decision.message_too_large", "a record had {observed_size} (message.max.bytes = {size})"},
       {"decision.queue_full", "the local queue was full (queue.buffering.max.messages = {limit})"},
       {"decision.queue_bytes_full", "the local queue was full (queue.buffering.max.kbytes = {limit})"},
-      {"decision.topic_not_found", "the topic still did not exist after {time} (topic.metadata.propagation.max.ms)"},
+      {"decision.topic_not_found",
+       "the topic was unknown more than {time} after the producer had begun to use it "
+       "(topic.metadata.propagation.max.ms)"},
       {"decision.batch_not_split", "the producer did not split a batch of {observed} records (batch.size = {size})"},
       {"decision.producer_failed", "the producer had the fatal error {error} at {at}"},
       {"decision.transaction_failed", "the transaction had failed with {error} and had to be aborted"},
@@ -250,6 +252,9 @@ std::span<const Template> fact_templates() {
        "{host} had found its prefetch queue full and did not fetch {partition} for {time} (fetch.queue.backoff.ms)"},
       {"wait.error_backoff",
        "{host} did not fetch {partition} for {time} after a failed fetch (fetch.error.backoff.ms)"},
+      {"wait.denied-backoff",
+       "{host} did not fetch {partition} for {time} after a denied fetch (ten times fetch.error.backoff.ms, and at "
+       "least 1 s)"},
       {"wait.replica_fetch_wait", "{peer} held the fetch of {host} (replica.fetch.wait.max.ms = {time})"},
       {"wait.retry_backoff", "{host} waited to retry (retry.backoff.ms = {time})"},
       {"wait.fetch_size",

@@ -307,6 +307,7 @@ std::span<const Template> finding_templates() {
        "auto.offset.reset moved the position forward at {at}, and the group has not committed since"},
       {"reason.uncommitted",
        "the group had received {records:record} that it had not committed[ (last commit at {last})]"},
+      {"reason.only-abort", "after an earlier error, the transaction could only be aborted"},
       {"reason.answer", "the broker returned {error}"},
       {"reason.aborted-before-sending", "the transaction was aborted before the records were sent"},
       {"reason.rebalance-in-progress", "the member had rejoined, and the rebalance was not complete"},

@@ -301,7 +301,7 @@ void MetricsRecorder::add_process(const World& world, const Host& host) {
   for (const auto& [tp, high_watermark] : process.leader_high_watermarks)
     if (const core::Partition* replica = broker->partition(tp); replica != nullptr && replica->can_fetch())
       max_lag = std::max(max_lag, high_watermark - replica->log().log_end());
-  add(Family::max_lag, instance, max_lag);
+  add(Family::max_lag, instance + metric_label("clientId", "Replica"), max_lag);
   for (const auto& [topic, counters] : process.topics) {
     const std::string labels = instance + metric_label("topic", world.plan->names->topics[topic.value()]);
     add(Family::messages_in, labels, counters.messages_in);

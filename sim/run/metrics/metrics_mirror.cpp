@@ -32,7 +32,9 @@ Value mirror_lag_age(const Asked& asked) {
 }
 
 Value mirrored_records(const Asked& asked) {
-  return sum_over_mirrored(asked, [](TopicPartition, const MirroredPartition& logs) { return logs.remote.end(); });
+  const Value sum =
+      sum_over_mirrored(asked, [](TopicPartition, const MirroredPartition& logs) { return logs.remote.end(); });
+  return sum.is_none() && asked.view.mirror() != nullptr ? Value::integer(0) : sum;
 }
 
 Value mirror_duplicate_records(const Asked& asked) {

@@ -1,6 +1,7 @@
 #include "sim/run/monitoring/scrape.hpp"
 
 #include <algorithm>
+#include <map>
 
 #include "core/broker/zookeeper/zookeeper_mode.hpp"
 #include "core/group/coordinator.hpp"
@@ -141,12 +142,20 @@ class Scraper {
     const std::int32_t number = core::coordinator_partition(view_.names().group(group), count);
     const core::Broker* broker = responding_leader(image, {topic, number});
     if (broker == nullptr || broker->coordinator().loading(number)) return;
+    // The exporter uses DescribeGroups, which does not know the groups of the consumer protocol.
     if (const auto summary = broker->coordinator().summary(group))
-      add({Family::group_members, summary->members, nullptr, {}, group});
+      add({Family::group_members, summary->type == GroupType::classic ? summary->members : 0, nullptr, {}, group});
+    std::map<TopicPartition, Offset> offsets;  // the other partitions of a topic with a committed offset have -1
     for (const auto& [tp, committed] : broker->coordinator().committed(group)) {
-      add({Family::group_offset, committed.offset.value(), nullptr, tp, group});
+      if (!offsets.contains(tp))
+        for (std::int32_t i = 0; i < image.partition_count(tp.topic); ++i) offsets.try_emplace({tp.topic, i});
+      offsets[tp] = committed.offset;
+    }
+    for (const auto& [tp, offset] : offsets) {
+      add({Family::group_offset, offset.value(), nullptr, tp, group});
       if (const core::Broker* leader = responding_leader(image, tp))
-        add({Family::group_lag, offsets_behind(*leader->partition(tp), committed.offset), nullptr, tp, group});
+        add({Family::group_lag, offset.known() ? offsets_behind(*leader->partition(tp), offset) : -1, nullptr, tp,
+             group});
     }
   }
 

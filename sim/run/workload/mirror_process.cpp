@@ -68,6 +68,12 @@ void emit_syncs(MirroredPartition& partition, const TargetRun& run, std::int64_t
   partition.last_written = OffsetPair{run.source() + run.count - 1, run.offset + run.count - 1};
 }
 
+// Each save also emits a sync for the last record.
+void save_position(MirroredPartition& partition) {
+  partition.saved = partition.position;
+  if (partition.last_written) partition.syncs.add(*partition.last_written);
+}
+
 void write_fetched(World& world, TopicPartition tp, MirroredPartition& partition) {
   if (!partition.in_flight) return;
   const MirrorSpec& spec = *world.scenario().mirror;
@@ -86,16 +92,12 @@ void write_fetched(World& world, TopicPartition tp, MirroredPartition& partition
   }
   partition.position = partition.in_flight->next;
   partition.replicated = std::max(partition.replicated, partition.position);
-  if (spec.exactly_once) partition.saved = partition.position;
+  if (spec.exactly_once && partition.saved != partition.position) save_position(partition);
   partition.in_flight.reset();
 }
 
-// Each save also emits a sync for the last record.
 void save_positions(MirrorState& state) {
-  for (auto& [tp, partition] : state.partitions) {
-    partition.saved = partition.position;
-    if (partition.last_written) partition.syncs.add(*partition.last_written);
-  }
+  for (auto& [tp, partition] : state.partitions) save_position(partition);
 }
 
 void emit_checkpoints(World& world, const std::string& group) {

@@ -133,6 +133,9 @@ void report_for_client(World& world, HostIndex host, const What& note) {
 Serialized fail_send(World& world, ProducerDriver& driver, const RecordRun& run, TopicId topic, ErrorCode error) {
   world.history.handed_over(driver.host, topic, run, world.now());
   if (driver.full_speed) driver.sleeps_until = world.now() + 1ms;  // each call has made a request
+  if (core::Producer* producer = world.hosts[driver.host].producer();
+      producer != nullptr && error == ErrorCode::SERIALIZATION_TIMED_OUT)
+    producer->on_serializer_timeout();
   report_for_client(world, driver.host, RecordsRejected{{topic, -1}, run, error});
   return Serialized::failed;
 }

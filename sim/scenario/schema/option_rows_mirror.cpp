@@ -9,10 +9,10 @@ std::span<const Option> mirror_options() {
       {"mirror", ValueKind::section, "",
        "A second cluster, and a MirrorMaker 2 process that replicates topics to it. The process is the target `mirror` "
        "of the timeline. Write `{}` for the defaults."},
-      {"mirror/topics", ValueKind::names, "", "The topics to replicate. The default is all topics under `topics`.",
+      {"mirror/topics", ValueKind::names, "", "The topics to replicate. The default is all topics under `topics` that MirrorMaker 2 does not exclude.",
        "[orders]"},
       {"mirror/groups", ValueKind::names, "",
-       "The consumer groups whose offsets are translated into checkpoints. The default is all groups.", "[billing]"},
+       "The consumer groups whose offsets are translated into checkpoints. The default is all groups that MirrorMaker 2 does not exclude.", "[billing]"},
       {"mirror/latency", ValueKind::duration, "40ms", "The one-way network latency between the clusters.", "80ms", "",
        1'000'000, 1'000'000'000},
       {"mirror/config", ValueKind::section, "", "Settings of MirrorMaker 2, without a prefix for the cluster."},

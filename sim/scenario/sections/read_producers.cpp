@@ -245,6 +245,11 @@ void read_producer(Context& context, const SectionReader& section, ProducerSpec&
   check_codec_exists(context, user.place("compression.type", section.place()), producer.config.compression,
                      Codec::none);
   if (producer.config.client.is_librdkafka()) {
+    const bool has_key_size =
+        producer.key.kind != KeySpec::Kind::none && producer.key_size.kind == DistributionSpec::Kind::constant;
+    producer.config.librdkafka.key_and_header_bytes =
+        producer.header_bytes +
+        (has_key_size ? std::max<std::int64_t>(producer.key_size.first, std::ssize(producer.key.constant)) : 0);
     finish_librdkafka(context, user, section.place(), producer.config);
     return read_transaction(context, section, user, producer);
   }

@@ -19,12 +19,23 @@ bool lists_name(const std::vector<std::string>& names, std::string_view name) {
 
 std::string without_instance(const std::string& name) { return name.substr(0, name.find('/')); }
 
-// The names under `key`, or all of `known` without that key.
+// The defaults of topics.exclude and groups.exclude.
+bool is_excluded(std::string_view key, const std::string& name, Release release) {
+  if (key == "groups")
+    return name.starts_with("connect-") || name.starts_with("console-consumer-") || name.starts_with("__");
+  if (name.ends_with(".replica")) return true;
+  if (release < Release{4, 0}) return name.ends_with(".internal") || name.ends_with("-internal");
+  return name.starts_with("mm2") && name.ends_with(".internal");
+}
+
+// The names under `key`. Without that key, all of `known` that MirrorMaker 2 does not exclude.
 std::vector<std::string> mirrored_names(Context& context, const SectionReader& section, std::string_view key,
                                         const std::string& noun, const std::vector<std::string>& known) {
   std::vector<const Node*> items;
-  if (!section.read(key, items)) return known;
   std::vector<std::string> names;
+  if (!section.read(key, items))
+    for (const std::string& name : known)
+      if (!is_excluded(key, name, context.rules.release)) names.push_back(name);
   for (const Node* item : items) {
     if (!lists_name(known, item->text))
       context.error(item->place,

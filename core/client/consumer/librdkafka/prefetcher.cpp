@@ -28,8 +28,11 @@ std::int32_t response_limit(const ConsumerConfig& config) {
   return static_cast<std::int32_t>(std::clamp<std::int64_t>(queue_bytes, 1'000'000, kDefault));
 }
 
-Prefetcher::Backoff error_backoff(const PrefetchContext& context) {
-  return {later(context.turn.now, context.config.librdkafka.fetch_error_backoff), false};
+Prefetcher::Backoff error_backoff(const PrefetchContext& context, ErrorCode error = ErrorCode::NONE) {
+  const Duration backoff = context.config.librdkafka.fetch_error_backoff;
+  if (error != ErrorCode::TOPIC_AUTHORIZATION_FAILED) return {later(context.turn.now, backoff), false};
+  const Duration longer = std::max<Duration>(1s, 10 * backoff);
+  return {later(context.turn.now, longer), false, longer};
 }
 
 }  // namespace
@@ -182,7 +185,7 @@ void Prefetcher::on_partition(FetchResponse::Partition& data, const PrefetchCont
   const TopicPartition tp = data.partition;
   PartitionState& partition = *fetch_positions_.find(tp);
   if (data.error != ErrorCode::NONE) {
-    backoffs_[tp] = error_backoff(context);  // even if the response names the new leader (L-30)
+    backoffs_[tp] = error_backoff(context, data.error);  // even if the response names the new leader (L-30)
     if (is_authorization_error(data.error)) context.metadata.report(data.error);
     const bool from_follower = std::exchange(partition.preferred_replica, BrokerId{}).known();
     if (data.error != ErrorCode::OFFSET_OUT_OF_RANGE) {

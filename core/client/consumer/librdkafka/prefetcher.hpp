@@ -56,8 +56,9 @@ class Prefetcher {
   struct Backoff {
     Instant until = Instant::min();  // kNever: it has no position until the application seeks
     bool queue_full = false;         // fetch.queue.backoff.ms; otherwise fetch.error.backoff.ms
+    Duration after_denial{};         // its length, if the fetch was not authorized
     friend bool operator==(const Backoff&, const Backoff&) = default;
-    FIELDS(until, queue_full)
+    FIELDS(until, queue_full, after_denial)
   };
   Backoff backoff(TopicPartition tp) const;
 

@@ -28,6 +28,12 @@ std::optional<Wait> fetch_backoff(const core::Consumer& consumer, HostIndex memb
   const core::consumer::Prefetcher::Backoff backoff = consumer.librdkafka()->prefetcher().backoff(tp);
   if (backoff.until <= now || backoff.until == kNever) return std::nullopt;
   const LibrdkafkaConsumerConfig& config = consumer.config().librdkafka;
+  if (backoff.after_denial > Duration{})
+    return Wait{.kind = WaitKind::error_backoff,
+                .host = member,
+                .partition = tp,
+                .error = ErrorCode::TOPIC_AUTHORIZATION_FAILED,
+                .limit = backoff.after_denial.count()};
   return Wait{.kind = backoff.queue_full ? WaitKind::queue_backoff : WaitKind::error_backoff,
               .host = member,
               .partition = tp,

@@ -31,7 +31,8 @@ TEST_CASE("the migration policy applies only to a group that has members", "[con
   CHECK(bench.add("new") == ErrorCode::GROUP_ID_NOT_FOUND);
   bench.leave("old");
   CHECK(bench.add("new") == ErrorCode::NONE);
-  CHECK(bench.error<JoinGroupResponse>(bench.join("old", "")) == "INCONSISTENT_GROUP_PROTOCOL");
+  CHECK(bench.error<JoinGroupResponse>(bench.join("old", "")) == "MEMBER_ID_REQUIRED");
+  CHECK(bench.summary().type == GroupType::consumer);
   bench.beat("new", kLeaveEpoch);
   CHECK(bench.error<JoinGroupResponse>(bench.join("old", "")) == "MEMBER_ID_REQUIRED");
   CHECK(bench.summary().type == GroupType::classic);

@@ -8,8 +8,8 @@ timeline:
   - { at: 0s, quota: g, consumer_byte_rate: 50KB/s }
 variants:
   delayed: { kafka: "1.1" }
-  starved: { kafka: "2.5" }
-  limited: { kafka: "2.6" }
+  starved: { kafka: "2.4" }
+  limited: { kafka: "2.5" }
 expect:
   - delayed: [delivered(g) >= 1024]
   - starved: [delivered(g) == 0]

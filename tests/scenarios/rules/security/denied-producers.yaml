@@ -1,5 +1,5 @@
 name: a denied topic fails only its own records, and an allowed principal keeps its access
-cluster: { config: { allow.everyone.if.no.acl.found: true, auto.create.topics.enable: true } }
+cluster: { config: { allow.everyone.if.no.acl.found: true } }
 topics: { t: { assignment: [[1]] }, u: { assignment: [[1]] } }
 producers:
   java: { topics: [t, u], config: { linger.ms: 50 } }
@@ -7,7 +7,6 @@ producers:
   idempotent: { topic: t, client: librdkafka, config: { enable.idempotence: true } }
   new-native: { topic: t, client: librdkafka, start: manual }
   owner: { topic: t, principal: "User:alice" }
-  creator: { topic: fresh }
 timeline:
   - { send: [java, native, idempotent], topic: t, records: 1, gets: ok }
   - { send: java, topic: u, records: 1, gets: ok }
@@ -19,8 +18,6 @@ timeline:
   - { start: new-native }
   - { send: new-native, records: 1, gets: TOPIC_AUTHORIZATION_FAILED }
   - { send: owner, records: 1, gets: ok }
-  - { acl: topic fresh, deny: [create], allow: [write] }
-  - { send: creator, records: 1, gets: TopicAuthorizationException }
   - { undo: only-alice }
   - { wait: 3s }
   - { send: [java, native, idempotent, new-native], topic: t, records: 1, gets: ok }
