@@ -53,7 +53,7 @@ Input input_of(const Data& entry, std::int64_t block) {
           block + kBlockHead + kBeforeBytes};
 }
 
-// A long run must not fill the disk for everyone else.
+// A long run must leave free disk space for other programs.
 bool disk_is_nearly_full(int file) {
   constexpr std::uint64_t kReserve = 256 << 20;
   struct statvfs disk{};
