@@ -8,6 +8,7 @@
 #include <algorithm>
 #include <cerrno>
 #include <cstring>
+#include <utility>
 
 #include "sim/common/util/output_error.hpp"
 #include "sim/serve/wire/data.hpp"
