@@ -68,9 +68,8 @@ class WaitSteps {
     for (const Step* step : shown) {
       auto [part, presences] = explain_step(*step);
       // A failover that never took place adds nothing to a wait that goes on for the same reason afterwards.
-      const bool is_interlude = part.cause == Cause::leader_silent && main->slices.front() < step->slices.front() &&
-                                step->slices.back() < main->slices.back();
-      const bool omits_faults = step != main && (named == NamedFaults::of_main_step || is_interlude);
+      if (part.cause == Cause::leader_silent && interrupts(*step, *main)) continue;
+      const bool omits_faults = step != main && named == NamedFaults::of_main_step;
       if (omits_faults) part.impairments.clear();
       std::vector<Period> periods;
       for (std::size_t i = 0; i < part.reasons.size(); ++i) {
@@ -240,6 +239,19 @@ class WaitSteps {
              {"total", reaches(time, 80, span) ? "" : "a total of"},
              {"time", time},
              {"reason", clauses(period.parts)}}};
+  }
+
+  // Whether the cause and the faults of `main` decide the wait both before and after the step.
+  bool interrupts(const Step& step, const Step& main) const {
+    bool before = false, after = false;
+    for (const Step& other : steps_) {
+      if (explanation_of(other).cause != explanation_of(main).cause ||
+          chains_[other.chain].origin != chains_[main.chain].origin)
+        continue;
+      before = before || other.slices.front() < step.slices.front();
+      after = after || step.slices.back() < other.slices.back();
+    }
+    return before && after && explanation_of(step).cause != explanation_of(main).cause;
   }
 
   Duration cause_time(Cause cause) const {

@@ -109,6 +109,20 @@ bool follow_timeline(std::string& set, const Scenario& scenario) {
   return true;
 }
 
+bool is_overridden_by_member(std::string_view set, const Scenario& changed) {
+  const std::string_view path = set.substr(0, set.find('='));
+  for (const GroupSpec& group : changed.consumers) {
+    const std::string prefix = "consumers." + group.name + ".config.";
+    if (!path.starts_with(prefix)) continue;
+    const auto value_of = [&](const MemberSpec& member) {
+      return setting_value(member_setting_values(member, changed.cluster.config.share), path.substr(prefix.size()));
+    };
+    for (const MemberSpec& member : group.members)
+      if (value_of(member) != value_of(group.prototype)) return true;
+  }
+  return false;
+}
+
 std::string effective_value(std::string_view path, const Scenario& scenario) {
   constexpr std::array<std::string_view, 6> kCommits = {"auto", "sync", "async", "sync.record", "before", "none"};
   for (const GroupSpec& group : scenario.consumers) {

@@ -11,6 +11,9 @@ namespace kafkasim::sim {
 
 /// The value at a path of `--set`. Returns "" if the path is not one that this function knows.
 std::string effective_value(std::string_view path, const Scenario& scenario);
+
+/// Whether PATH=VALUE names a setting of a group, and one of its members has another value in `changed`.
+bool is_overridden_by_member(std::string_view set, const Scenario& changed);
 /// If the timeline changes the setting, redirects the path in `set` to the last entry that does so. `set` is
 /// PATH=VALUE, PATH<VALUE or PATH>VALUE. Returns false if that entry has no id, because no path can then name it.
 bool follow_timeline(std::string& set, const Scenario& scenario);

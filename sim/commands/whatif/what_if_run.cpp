@@ -5,6 +5,7 @@
 
 #include "sim/analysis/causes/analysis.hpp"
 #include "sim/analysis/causes/operations/store_counts.hpp"
+#include "sim/commands/whatif/effective_settings.hpp"
 #include "sim/commands/whatif/remedy.hpp"
 #include "sim/common/util/run_limits.hpp"
 #include "sim/record/recorder/fact_recorder.hpp"
@@ -75,7 +76,7 @@ WhatIfRun finish_what_if(Simulation& simulation, LagMeter& lag, const Symptom& s
 std::optional<Scenario> load_with_change(const WhatIfPlan& plan, const std::string& set, std::uint64_t seed) {
   Loaded loaded = load_scenario_file(plan.file, {plan.sets, seed, set, plan.variant});
   for (Scenario& scenario : loaded.scenarios)
-    if (scenario.variant == plan.variant) return std::move(scenario);
+    if (scenario.variant == plan.variant && !is_overridden_by_member(set, scenario)) return std::move(scenario);
   return std::nullopt;
 }
 

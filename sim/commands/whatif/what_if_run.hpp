@@ -33,7 +33,8 @@ WhatIfRun finish_what_if(Simulation& simulation, LagMeter& lag, const Symptom& s
 /// Whether the symptom is prevented in this run, or its expectation passes.
 bool is_prevented(const Symptom& symptom, std::int64_t amount_before, const WhatIfRun& after);
 
-/// Loads the plan's variant with one more PATH=VALUE, which may be empty. Returns nothing if the result is invalid.
+/// Loads the plan's variant with one more PATH=VALUE, which may be empty. Returns nothing if the result is invalid,
+/// or if a member of a group overrides the change. A run would then say nothing about the setting.
 std::optional<Scenario> load_with_change(const WhatIfPlan& plan, const std::string& set, std::uint64_t seed);
 
 }  // namespace kafkasim::sim
