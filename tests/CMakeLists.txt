@@ -125,6 +125,8 @@ add_test(NAME chaos_commands COMMAND ${chaos_commands} --seeds 1..5)
 add_test(NAME same_numbers COMMAND ${KAFKASIM_PYTHON} ${here}/scenarios/same_numbers.py ${program} --sample 24)
 add_test(NAME monitoring COMMAND ${KAFKASIM_PYTHON} ${here}/monitoring/check.py ${program})
 add_test(NAME reality COMMAND ${KAFKASIM_PYTHON} ${here}/reality/compare.py --check --sample 8 --program ${program})
+add_test(NAME recorded_lessons COMMAND ${KAFKASIM_PYTHON} ${here}/reality/lessons.py --check --sample 8 --program ${program})
+add_test(NAME recorder COMMAND ${KAFKASIM_PYTHON} ${here}/reality/rig_test.py)
 add_test(NAME pages COMMAND ${KAFKASIM_PYTHON} ${here}/page/pages.py ${program} ${scenarios} --some)
 add_test(NAME live_pages COMMAND ${KAFKASIM_PYTHON} ${here}/page/live.py ${program})
 add_test(NAME determinism COMMAND ${KAFKASIM_PYTHON} ${here}/determinism release)
@@ -167,7 +169,7 @@ set_tests_properties(sweep_over_ssh sweep_on_slurm PROPERTIES LABELS long SKIP_R
 set_tests_properties(page_sources lesson_commands answers many_seeds chaos_commands_long mutants install_from_git studies
                      packages_long kills_long PROPERTIES LABELS long)
 
-set_tests_properties(page_sources pages live_pages monitoring install_from_git libraries kills kills_long
+set_tests_properties(recorder page_sources pages live_pages monitoring install_from_git libraries kills kills_long
                      PROPERTIES SKIP_RETURN_CODE 77)
 set_tests_properties(shipped_scenarios whole_runs pages kafkasim_tests docs PROPERTIES COST 100)  # they start first
 set_tests_properties(determinism mutants PROPERTIES RESOURCE_LOCK release)  # both bring build/release up to date

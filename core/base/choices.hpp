@@ -4,6 +4,8 @@
 #include <cstdint>
 #include <string_view>
 
+#include "core/base/time.hpp"
+
 namespace kafkasim {
 
 /// What a choice is about. A scripted or enumerating chooser decides by it; a seeded one has a stream for each.
@@ -41,5 +43,12 @@ class Choices {
   /// not move its answers. Valid for the questions of one step.
   virtual Choices& about(std::string_view /*subject*/) { return *this; }
 };
+
+/// A time that is usually near `low` and sometimes near `high`, as the recorded times of a busy process are. The median
+/// is an eighth of the way up.
+inline Duration draw_skewed(Choices& choices, Choice what, Duration low, Duration high) {
+  const auto step = static_cast<std::int64_t>(choices.below(what, 100));
+  return low + (high - low) * (step * step * step) / 1'000'000;
+}
 
 }  // namespace kafkasim

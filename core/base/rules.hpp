@@ -15,6 +15,9 @@ namespace kafkasim {
 /// One switch for each row of rules.inc. The default is the newest release, in which all are on.
 struct Rules {
   Release release = kNewestRelease;  // it decides which settings exist, and their defaults
+  /// A broker's start, a leader change and a classic heartbeat take fixed times. Journals of versions 1 and 2 were
+  /// recorded so, and their clients cannot react to other times.
+  bool fixed_times = false;
 #define RULE(name, ...) bool name = true;
 #include "core/base/rules.inc"
 #undef RULE
@@ -33,6 +36,7 @@ struct Rules {
   template <class Visitor>
   void each_field(Visitor&& visit) const {
     visit("release", release);
+    visit("fixed_times", fixed_times);
 #define RULE(name, ...) visit(#name, name);
 #include "core/base/rules.inc"
 #undef RULE

@@ -12,8 +12,11 @@ namespace kafkasim::core {
 namespace {
 
 // From the first registration attempt to running fetchers on a restarted broker: replaying the metadata log and opening
-// the logs.
-constexpr Duration kLoadTime = 600ms;
+// the logs. The range was recorded.
+Duration startup_time(const Rules& rules, Turn& turn) {
+  return rules.fixed_times ? 600ms : draw_skewed(turn.choices, Choice::start_time, 380ms, 2100ms);
+}
+
 constexpr Duration kMetadataFetchWait = 500ms;
 constexpr TimerKey kLoadTimer{TimerKind::startup, 0};
 
@@ -64,13 +67,13 @@ void Broker::on_start(Turn& turn) {
   const BrokerEpoch previous = replicas_.take_clean_shutdown();
   life_cycle_.metadata_replayed(image().end - 1);
   if (!formed_ && zookeeper_) {
-    zookeeper_->start(*this, kLoadTime + recovery_time_, turn);
+    zookeeper_->start(*this, startup_time(file_.rules, turn) + recovery_time_, turn);
     return settle_dirs(turn);
   }
   if (!formed_) {
     life_cycle_.start(previous, Duration::zero(), turn);
     observer_.start(image().end, kMetadataFetchWait, turn);
-    turn.out.timer(kLoadTimer, later(turn.now, kLoadTime + recovery_time_));
+    turn.out.timer(kLoadTimer, later(turn.now, startup_time(file_.rules, turn) + recovery_time_));
     settle_dirs(turn);
     return;
   }

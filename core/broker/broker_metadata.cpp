@@ -64,7 +64,7 @@ void Broker::follow_settings(Turn& turn) {
   replicas_.set(next, turn);
   verifies_ = next.transaction_partition_verification_enable;
   coordinators_.set_verification(verifies_);
-  coordinators_.set_assignment_interval(next.group_consumer_assignment_interval);
+  coordinators_.set_dynamic_settings(next);
   if (next.num_replica_fetchers != now.num_replica_fetchers) {
     FetcherTurn in = with_fetchers(turn);
     fetchers_.resize(next.num_replica_fetchers, life_cycle_.state() == BrokerLifecycle::State::pending_shutdown, in);

@@ -1,6 +1,7 @@
 #include "core/broker/coordinator_host.hpp"
 
 #include <algorithm>
+#include <optional>
 #include <type_traits>
 #include <utility>
 
@@ -18,6 +19,13 @@ std::int32_t records_in(const RecordContents& contents) {
   if (holds_alternative<TransactionMarker>(contents)) return 1;
   if (const auto* records = get_if<GroupRecords>(&contents)) return static_cast<std::int32_t>(records->size());
   return static_cast<std::int32_t>(get<TransactionRecords>(contents).size());
+}
+
+// R3.34: a broker changes all its replicas before a coordinator begins to load. Only groups have a recording of this.
+template <class Coordinator>
+Duration delay_before_load(Turn& turn) {
+  if (!std::is_same_v<Coordinator, GroupCoordinator>) return {};
+  return 200ms + 1ms * static_cast<std::int64_t>(turn.choices.below(Choice::metadata_delay, 250));
 }
 
 // OP-4: a deleted partition gets an error, and the offsets of the others are committed.
@@ -102,6 +110,7 @@ void CoordinatorHost::apply(Hosted<Coordinator>& hosted, const std::vector<Repli
                             bool at_once, ReplicaManager& replicas, Turn& turn) {
   if (const std::int32_t count = replicas.image().partition_count(hosted.log.topic()); count > 0)
     hosted.coordinator.set_partitions(count);
+  std::optional<Duration> delay;
   for (const ReplicaManager::Transition& change : transitions) {
     if (!hosted.log.owns(change.partition)) continue;
     const std::int32_t number = change.partition.partition;
@@ -113,7 +122,10 @@ void CoordinatorHost::apply(Hosted<Coordinator>& hosted, const std::vector<Repli
     if (change.leader_epoch_grew) {
       hosted.coordinator.on_elected(number, partition.leader_epoch(), turn);
       if (!hosted.coordinator.loading(number)) continue;  // re-elected: everything is in memory
-      const Duration cost = at_once ? Duration::zero() : load_time(partition.log().size_bytes());
+      if (!delay)
+        delay =
+            at_once || replicas.config().rules.fixed_times ? Duration::zero() : delay_before_load<Coordinator>(turn);
+      const Duration cost = at_once ? Duration::zero() : *delay + load_time(partition.log().size_bytes());
       hosted.log.begin_load(number, partition.leader_epoch(), later(turn.now, cost));
     }
   }

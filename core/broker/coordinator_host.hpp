@@ -41,7 +41,7 @@ class CoordinatorHost {
   /// A new value of transaction.partition.verification.enable.
   void set_verification(bool enabled) { verifies_ = enabled; }
   /// A new value of group.consumer.assignment.interval.ms.
-  void set_assignment_interval(Duration interval) { groups_.coordinator.set_assignment_interval(interval); }
+  void set_dynamic_settings(const BrokerConfig& config) { groups_.coordinator.set_dynamic_settings(config); }
   /// Markers for the groups' partitions; ReplicaManager::marker_written() hears of them.
   void write_markers(const std::vector<ReplicaManager::GroupMarker>& markers, Turn& turn);
   /// The partition of the offsets topic that the group belongs to.

@@ -97,6 +97,16 @@ ErrorCode alter_brokers(const MetadataImage& image, const IncrementalAlterConfig
   return ErrorCode::NONE;
 }
 
+ErrorCode alter_group(BrokerConfig current, const IncrementalAlterConfigsRequest& request, Write& write) {
+  const ConsumerGroupConfig effective =
+      request.set_on_group.over(current.consumer_groups[request.group])
+          .over({current.group_consumer_session_timeout, current.group_consumer_heartbeat_interval});
+  if (request.invalid_config || effective.heartbeat_interval >= effective.session_timeout)
+    return ErrorCode::INVALID_CONFIG;
+  write.push_back({GroupSettingsRecord{request.group, request.set_on_group}});
+  return ErrorCode::NONE;
+}
+
 struct NewPartitions {
   TopicId topic;
   std::int32_t first = 0;  // number of the first one
@@ -210,7 +220,9 @@ void Controller::on_reassign(RequestToken from, const AlterPartitionReassignment
 
 void Controller::on_alter_config(RequestToken from, const IncrementalAlterConfigsRequest& request, Turn& turn) {
   Write write;
-  const ErrorCode error = alter_config(log_.latest(), request, rules_.elr_enabled, write);
+  const ErrorCode error = request.group.known()
+                              ? alter_group(log_.latest().settings_of(BrokerId{}, config_), request, write)
+                              : alter_config(log_.latest(), request, rules_.elr_enabled, write);
   if (error != ErrorCode::NONE) return turn.out.reply(from, IncrementalAlterConfigsResponse{error});
   const bool clears_elr = write.size() > 1;
   append(std::move(write), turn, {clears_elr ? Decision::min_isr_changed : Decision::none});

@@ -43,7 +43,10 @@ class GroupCoordinator {
   std::int32_t partition_for(GroupId group) const;
   void set_partitions(std::int32_t count) { partitions_ = count; }
   /// A new value of group.consumer.assignment.interval.ms.
-  void set_assignment_interval(Duration interval) { config_.group_consumer_assignment_interval = interval; }
+  void set_dynamic_settings(const BrokerConfig& config) {
+    config_.group_consumer_assignment_interval = config.group_consumer_assignment_interval;
+    config_.consumer_groups = config.consumer_groups;
+  }
 
   // --- partitions of the offsets topic -------------------------------------------------------------------------
 

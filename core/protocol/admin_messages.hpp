@@ -120,8 +120,10 @@ struct IncrementalAlterConfigsRequest {
   std::optional<BrokerId> broker{};  // instead of a topic; unknown: all of them
   DynamicSettings set_on_brokers{};
   std::uint32_t deleted = 0;  // of `set` or `set_on_brokers`, which has their defaults: they are no longer set
+  GroupId group{};            // instead of a topic
+  ConsumerGroupConfig set_on_group{};
   friend bool operator==(const IncrementalAlterConfigsRequest&, const IncrementalAlterConfigsRequest&) = default;
-  FIELDS(topic, set, invalid_config, broker, set_on_brokers, deleted)
+  FIELDS(topic, set, invalid_config, broker, set_on_brokers, deleted, group, set_on_group)
 };
 
 struct IncrementalAlterConfigsResponse {

@@ -28,6 +28,13 @@ struct ConsumerGroupConfig {
   Duration assignment_interval = -1ms;  // consumer.assignment.interval.ms
   friend bool operator==(const ConsumerGroupConfig&, const ConsumerGroupConfig&) = default;
   FIELDS(session_timeout, heartbeat_interval, assignment_interval)
+
+  /// These settings, with the values of `other` where they have none.
+  ConsumerGroupConfig over(const ConsumerGroupConfig& other) const {
+    const auto either = [](Duration value, Duration fallback) { return value < Duration{} ? fallback : value; };
+    return {either(session_timeout, other.session_timeout), either(heartbeat_interval, other.heartbeat_interval),
+            either(assignment_interval, other.assignment_interval)};
+  }
 };
 
 /// The directions in which a group that has members may change its type.

@@ -35,6 +35,8 @@ void MetadataImage::replay(const MetadataRecord& record) {
     known.own &= ~changed->deleted;
     if (!changed->broker.known())
       for (auto& [id, config] : topics.edit()) config = with_cluster_defaults(config, changed->set);
+  } else if (const auto* group = get_if<GroupSettingsRecord>(&record)) {
+    group_settings[group->group] = group->set.over(group_settings[group->group]);
   } else if (const auto* removed = get_if<RemoveTopicRecord>(&record)) {
     auto& all = partitions.edit();
     all.erase(all.lower_bound({removed->topic, 0}), all.lower_bound({TopicId{removed->topic.value() + 1}, 0}));
@@ -87,6 +89,8 @@ BrokerConfig MetadataImage::settings_of(BrokerId broker, const BrokerConfig& fil
   BrokerConfig config = file;
   for (const BrokerId whose : {BrokerId{}, broker})
     if (const auto found = settings.find(whose); found != settings.end()) config = with_settings(config, found->second);
+  for (const auto& [group, set] : group_settings)
+    config.consumer_groups[group] = set.over(config.consumer_groups[group]);
   return config;
 }
 

@@ -96,6 +96,14 @@ struct BrokerSettingsRecord {
   FIELDS(broker, set, deleted)
 };
 
+/// Settings of a consumer group that an operator has changed.
+struct GroupSettingsRecord {
+  GroupId group;
+  ConsumerGroupConfig set;
+  friend bool operator==(const GroupSettingsRecord&, const GroupSettingsRecord&) = default;
+  FIELDS(group, set)
+};
+
 /// Deletes a topic with its partitions and settings.
 struct RemoveTopicRecord {
   TopicId topic;
@@ -126,7 +134,7 @@ struct LeaderChangeRecord {
 
 using MetadataRecord = TaggedUnion<RegisterBrokerRecord, BrokerRegistrationChangeRecord, TopicRecord, PartitionRecord,
                                    ProducerIdsRecord, BrokerSettingsRecord, RemoveTopicRecord, UnregisterBrokerRecord,
-                                   LeaderChangeRecord, FeatureLevelRecord>;
+                                   LeaderChangeRecord, FeatureLevelRecord, GroupSettingsRecord>;
 
 /// What replaying the log up to `end` gives: the controller's truth, or a broker's view of it. Every process has one,
 /// and they hardly ever differ or change.
@@ -136,6 +144,7 @@ struct MetadataImage {
   SharedMap<std::map<TopicId, TopicConfig>> topics;  // what a topic does not say itself follows `settings` of all
   SharedMap<std::map<TopicPartition, PartitionRegistration>> partitions;
   SharedMap<std::map<BrokerId, DynamicSettings>> settings;  // set by operators; of the unknown broker: on all
+  SharedMap<std::map<GroupId, ConsumerGroupConfig>> group_settings;  // set by operators
   TopicIncarnations incarnations;
   Release metadata_version{};  // zero: the cluster's initial version
 
@@ -151,7 +160,7 @@ struct MetadataImage {
   BrokerConfig settings_of(BrokerId broker, const BrokerConfig& file) const;
 
   friend bool operator==(const MetadataImage&, const MetadataImage&) = default;
-  FIELDS(end, brokers, topics, partitions, settings, incarnations, metadata_version)
+  FIELDS(end, brokers, topics, partitions, settings, group_settings, incarnations, metadata_version)
 };
 
 }  // namespace kafkasim

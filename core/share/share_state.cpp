@@ -57,7 +57,7 @@ void append_merged(std::vector<ShareStateBatch>& batches, const ShareStateBatch&
 ShareStates::Result ShareStates::handle(ShareStateOperation operation, const ShareState& request) const {
   const auto found = states_.find(request.key);
   if (operation == ShareStateOperation::initialize)
-    return found == states_.end() ? Result{{}, ShareStateRecord{{request.key}, true}} : Result{};
+    return found == states_.end() ? Result{{}, ShareStateRecord{{request.key, LeaderEpoch{0}}, true}} : Result{};
   if (found == states_.end()) return {{ErrorCode::INVALID_REQUEST}};
   const Stored& stored = found->second;
   if (request.leader_epoch < stored.leader_epoch) return {{ErrorCode::FENCED_LEADER_EPOCH}};

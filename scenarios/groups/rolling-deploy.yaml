@@ -9,8 +9,9 @@ about: |
   (group.instance.id) that return within session.timeout.ms cause no rebalance, and no partition moves. Their own
   partitions pause during the restart. Static membership pays off if restarts are short or moving a partition is
   expensive (caches, state stores). The consumer protocol (KIP-848) needs about 20 rebalances. Only the partitions that
-  move pause, but each waits up to 5 s for a heartbeat. With restarts of 5 s, the eager group has the least total pause:
-  about 40 partition-seconds, against about 100 for the other three.
+  move pause, but each waits up to 5 s for a heartbeat. With restarts of 5 s, the other three pause for about 100
+  partition-seconds in total. The eager group needs 50 to 150, because a change that falls between the heartbeats of its
+  members stops all partitions for 3 s.
 duration: 180s
 topics:
   orders: { partitions: 20 }
@@ -30,7 +31,7 @@ expect:
   - cooperative: [rebalances(billing) == 30, rebalance_pause(billing) < 3.5s]
   - static: [rebalances(billing) == 0, paused_partition_seconds(billing) between 100s and 102s]
   - unread(billing) == 0
-  - eager: paused_partition_seconds(billing) between 25s and 65s
+  - eager: paused_partition_seconds(billing) between 45s and 180s
   - cooperative: paused_partition_seconds(billing) between 80s and 120s
   - kip-848: rebalances(billing) between 18 and 20 after deploy
   - kip-848: [rebalance_pause(billing) < 5.3s after deploy, redelivered(billing) == 0]

@@ -19,7 +19,10 @@ variants:
   flush: { topics.logs.config.flush.messages: 1 }
   tls: { producers.app.config.security.protocol: SSL, cluster.config.num.network.threads: 1 }
   one-io-thread: { cluster.config.num.io.threads: 1, cluster.network.bandwidth: 100Gbit/s }
-  far-away: { cluster.network.clients: 20ms, producers.app.config.send.buffer.bytes: 8000000 }
+  far-away:
+    cluster.network.clients: 20ms
+    cluster.config.socket.receive.buffer.bytes: 8000000
+    producers.app.config.send.buffer.bytes: 8000000
 expect:
   - slow-link: bottleneck() == link
   - flush: bottleneck() == disk

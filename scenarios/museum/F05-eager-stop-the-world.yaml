@@ -6,7 +6,7 @@ name: An eager rebalance stops all consumers until the last one has rejoined
 about: |
   In an eager rebalance, all partitions are revoked, and no member consumes until every member has rejoined. A member
   learns of the rebalance from its next heartbeat, within heartbeat.interval.ms (3 s). Here the members send their
-  heartbeats at almost the same time, so the other nine pause for only milliseconds. The partitions of the leaving
+  heartbeats at almost the same time, so the other nine pause for less than 0.5 s. The partitions of the leaving
   member wait for that heartbeat: under 1 s in this run, up to 3 s in general. Members with staggered heartbeats wait up
   to 3 s for each other. A busy member rejoins only at its next poll(), and here it stalls the whole group for 14 s.
 duration: 60s
@@ -28,7 +28,7 @@ expect:
   - all-poll: rebalance_pause(billing) < 3.2s
   - one-is-busy: rebalance_pause(billing) between 10s and 17s
   - unread(billing) == 0
-  - all-poll: [rebalance_pause(billing) < 1s, "rebalance_pause(billing, orders-8) < 50ms"]
+  - all-poll: [rebalance_pause(billing) < 1s, "rebalance_pause(billing, orders-8) < 0.5s"]
   - one-is-busy: [rebalance_pause(billing) between 13.5s and 14.5s, "rebalance_pause(billing, orders-8) > 12s"]
 ask:
   - question: One of ten consumers leaves while another is busy for 15 s. How long do the other consumers pause?

@@ -28,12 +28,12 @@ variants:
   zookeeper-30: { cluster.zookeeper: 3 }
   zookeeper-3000: { cluster.zookeeper: 3, topics.audit.partitions: 3000 }
 expect:
-  - kraft-30: ["elapsed(elected, controller_ready()) == 0s", "elapsed(back, under_replicated() == 0) < 5s"]
+  - kraft-30: ["elapsed(elected, controller_ready()) == 0s", "elapsed(back, under_replicated() == 0) < 6.5s"]
   - kraft-3000:
       - elapsed(elected, controller_ready()) == 0s
       - dead(orders) - unnoticed(orders) between 1.7s and 2s
       - elapsed(back, under_replicated() == 0) between 25s and 32s
-  - zookeeper-30: ["elapsed(elected, controller_ready()) < 0.35s", "elapsed(back, under_replicated() == 0) < 5s"]
+  - zookeeper-30: ["elapsed(elected, controller_ready()) < 0.35s", "elapsed(back, under_replicated() == 0) < 6.5s"]
   - zookeeper-3000:
       - elapsed(elected, controller_ready()) between 0.7s and 0.75s
       - elapsed(back, under_replicated() == 0) between 25s and 32s

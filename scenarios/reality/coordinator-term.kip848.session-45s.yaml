@@ -26,7 +26,7 @@ timeline:
       - lag(m) < 180  # both members commit again
   - wait: 30s
 expect:
-  - end_to_end(m, max) < 3.6s after gone  # recorded: 0.6 s to 3.05 s
+  - end_to_end(m, max) between 0.2s and 3.6s after gone  # recorded: 0.6 s to 3.05 s, and 0.44 s on a quiet machine
   - group_epoch(m) == 3
   - rebalances(m) == 0 after gone
   - callbacks(m/1, revoked) unchanged after gone

@@ -18,6 +18,7 @@ timeline:
 expect:
   - elapsed(stop, leader(__consumer_offsets-1) != 3) < 2s          # controlled shutdown moves it in about 0.2 s (1.9 s once, on the busy rig)
   - gap(m) < 1.4s after stop
+  - end_to_end(m, max) > 0.2s after stop
   - exceptions(m/1) == 0
   - exceptions(m/2) == 0
   - exceptions(m/3) == 0

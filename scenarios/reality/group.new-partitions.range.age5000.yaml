@@ -18,7 +18,8 @@ timeline:
   - { start: [p2, p3] }
   - wait: delivered(m) > 0
     within: 30s
-  - { id: reads, wait: 0.3s }
+  - wait: 0.3s
+  - { id: reads, wait: "first_offset(m/2, t-2) != none" }  # an earlier fetch can wait at its leader for 0.5 s
 variants:
   latest: { consumers.m.config: { auto.offset.reset: latest } }
   earliest: { consumers.m.config: { auto.offset.reset: earliest } }

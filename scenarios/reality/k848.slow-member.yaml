@@ -14,10 +14,7 @@ producers:
 consumers:
   m: { topics: [t6], members: { 1: { start: 0s }, 2: { start: 8s..13s } }, poll.every: 100ms, commit: none, config: { group.protocol: consumer, auto.offset.reset: earliest, max.poll.interval.ms: 8000 } }
 timeline:
-  # As in the recordings, m/1 must send a heartbeat between the leave and the rejoin. The sleep therefore begins soon
-  # after a heartbeat of m/2, which then leaves at least 5 s before it rejoins.
-  - { id: assigned, wait: count(assignment(m/2)) == 3 }
-  - { id: asleep, after: assigned, delay: 15.4s..16.8s, sleep: m/2, for: 15s }
+  - { id: asleep, at: 30s..35s, sleep: m/2, for: 15s }
   - { after: asleep, delay: 7.5s, id: late, note: the limit is near }
   - { id: woken, after: late, commit: m/2, gets: CommitFailedException }  # runs when the sleep ends
   - id: lost
@@ -25,8 +22,12 @@ timeline:
   - wait: 12s
 expect:
   - elapsed(asleep, members(m) == 1) between 7.9s and 13.3s
-  - elapsed(asleep, count(assignment(m/1)) == 6) between 7.9s and 18.4s
-  - elapsed(asleep, member_epoch(m/2) == 5) between 15s and 15.5s
+  - any:
+      - elapsed(asleep, count(assignment(m/1)) == 6) between 7.9s and 18.4s
+      - elapsed(asleep, count(assignment(m/1)) == 6) == none  # 3 of 12 real groups: m/2 rejoined before m/1's heartbeat
+  - any:
+      - elapsed(asleep, member_epoch(m/2) == 5) between 15s and 15.5s
+      - elapsed(asleep, member_epoch(m/2) == 5) between 20s and 20.3s  # 2 of 12: it rejoined in an assignment interval
   - any:  # recorded: 20.28 s to 21.07 s after the sleep began
       - elapsed(lost, count(assignment(m/2)) == 3) between 4.9s and 6.3s
       - elapsed(lost, count(assignment(m/2)) == 3) < 0.4s

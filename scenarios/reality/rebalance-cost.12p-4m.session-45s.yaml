@@ -12,12 +12,7 @@ topics:
 producers:
   p: { topic: t, rate: 200/s, value.size: 16B, partition: round_robin, config: { acks: 1, linger.ms: 20 } }
 consumers:
-  m:
-    topics: [t]
-    # The poll loops of real members are not synchronized.
-    members: { 1: { start: 0ms }, 2: { start: 25ms }, 3: { start: 50ms }, 4: { start: 75ms } }
-    poll.every: 100ms
-    config: { auto.offset.reset: earliest }
+  m: { topics: [t], members: 4, poll.every: 100ms, config: { auto.offset.reset: earliest } }
 timeline:
   - { id: kill, at: 40s..45s, crash: m/4 }
   - { id: join, after: kill, delay: 67s..72s, join: m }

@@ -6,7 +6,12 @@ about: |
   classic protocol rejects both.
 kafka: "4.3"
 settle: 0s
-cluster: { brokers: 3, controllers: 1, config: { group.consumer.min.session.timeout.ms: 6000 } }
+cluster:
+  brokers: 3
+  controllers: 1
+  config:
+    group.consumer.min.session.timeout.ms: 6000
+    offsets.retention.check.interval.ms: 86400000  # this check deletes an empty group, and fell into no recording
 topics:
   t2: { partitions: 2, replication.factor: 3 }
 producers:
@@ -14,7 +19,6 @@ producers:
 consumers:
   m: { topics: [t2], poll.every: 100ms, commit: none, config: { group.protocol: consumer, consumer.session.timeout.ms: 6000 } }
 timeline:
-  - { at: 20s, commit: m/1 }  # the coordinator may delete an empty group that has no offsets
   - { id: pause, at: 30s..35s, freeze: m/1, for: 12s }
   - after: pause
     delay: 11.9s

@@ -65,7 +65,7 @@ TEST_CASE("Q9: an eager rebalance waits for the last heartbeat", "[closed-forms]
     CHECK(std::abs(formed - 6.0) < 0.05);
     const Rebalance& rebalance = group.rebalances.at(1);
     barrier.add(seconds(rebalance.end - rebalance.begin));
-    CHECK(barrier.values.back() < 3.02);
+    CHECK(barrier.values.back() < 3.12);  // a heartbeat is up to 0.1 s late
     REQUIRE(rebalance.pauses.size() == 12);
     for (const Rebalance::Pause& pause : rebalance.pauses)
       if (pause.begin > rebalance.begin + 1us) own.add(seconds(pause.end - pause.begin));

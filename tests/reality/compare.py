@@ -29,7 +29,7 @@ BEGIN, END = "<!-- table: tests/reality/compare.py -->\n", "<!-- end of table --
 UNITS = {"ns": 1e-9, "us": 1e-6, "ms": 1e-3, "s": 1.0, "min": 60.0, "h": 3600.0}
 PRECISION_S = 0.05  # of the recorded times
 TOLERANCE = 0.03    # of counts and times: the machine of the recordings was shared
-MOST_DEVIATING = 92  # lower it when the model improves, and never raise it
+MOST_DEVIATING = 88  # lower it when the model improves, and never raise it
 COUNTS = re.compile(r"For \d+ of the \d+ compared metrics")
 PAGES_WITH_COUNTS = (ROOT / "README.md", ROOT / "docs" / "accuracy.md")
 
@@ -40,7 +40,7 @@ class Figure:
     def __init__(self, line):
         self.experiment, self.name, self.measure = line["experiment"], line["figure"], line["measure"]
         self.recorded = [float(value) for value in line["recorded"].split()]
-        self.is_time = bool(re.search(r"\b(blocked|dead|elapsed|end_to_end|gap|latency)\(", self.measure))
+        self.is_time = bool(re.search(r"\b(blocked|dead|elapsed|end_to_end|gap|latency|\w*pause\w*)\(", self.measure))
         self.values = []
 
     def probe(self):
@@ -105,9 +105,9 @@ def run(options, experiment, figures, seeds):
     return failing
 
 
-def outside_of_page(figures):
+def outside_of_page(figures, page=PAGE):
     """Figures that are not within the ranges of the table."""
-    cells = [[cell.strip() for cell in line.split("|")[1:-1]] for line in PAGE.read_text().splitlines() if line.startswith("| ")]
+    cells = [[cell.strip() for cell in line.split("|")[1:-1]] for line in page.read_text().splitlines() if line.startswith("| ")]
     ranges = {(row[0], row[1]): row[3] for row in cells if len(row) == 6}
     wrong = []
     for figure in figures:
@@ -118,6 +118,16 @@ def outside_of_page(figures):
             wrong.append(f"{figure.experiment}, {figure.name}: got {figure.span(figure.known())}, "
                          f"but the table has {on_page}")
     return wrong
+
+
+def table(figures):
+    head = ["| experiment | metric | real (runs) | simulated | simulated median | |", "|---|---|---|---|---|---|"]
+    return "\n".join(head + [figure.row() for figure in figures]) + "\n"
+
+
+def rewrite_table(figures, page):
+    before, rest = page.read_text().split(BEGIN)
+    page.write_text(before + BEGIN + table(figures) + END + rest.split(END)[1])
 
 
 def count_problems(rewrite):
@@ -157,16 +167,12 @@ def main():
     for experiment in experiments:
         wrong += run(options, experiment, [figure for figure in figures if figure.experiment == experiment], seeds)
 
-    table = "\n".join(["| experiment | metric | real (runs) | simulated | simulated median | |",
-                       "|---|---|---|---|---|---|"] +
-                      [figure.row() for figure in figures]) + "\n"
     if options.check:
         wrong += outside_of_page(figures)
     elif options.names:
-        print(table, end="")
+        print(table(figures), end="")
     else:
-        before, rest = PAGE.read_text().split(BEGIN)
-        PAGE.write_text(before + BEGIN + table + END + rest.split(END)[1])
+        rewrite_table(figures, PAGE)
     if not options.names:
         wrong += count_problems(rewrite=not options.check)
     print("\n".join(wrong) or f"{len(experiments)} experiments passed with seeds {seeds}", file=sys.stderr)

@@ -84,8 +84,9 @@ void StatePersister::on_network_timer(Turn& turn) { fail_requests(sender_.on_tim
 void StatePersister::fail_requests(const std::vector<std::int64_t>& tags, Turn& turn) {
   for (const std::int64_t tag : tags) {
     Queue queue = std::exchange(queues_.at(tag), {});
-    for (Call& call : queue.in_flight) finish_attempt(std::move(call), {ErrorCode::NETWORK_EXCEPTION}, turn);
-    for (Call& call : queue.waiting) submit(std::move(call));
+    // Kafka keeps the waiting calls for the same broker, so they fail during the reconnect backoff.
+    for (std::vector<Call>* calls : {&queue.in_flight, &queue.waiting})
+      for (Call& call : *calls) finish_attempt(std::move(call), {ErrorCode::NETWORK_EXCEPTION}, turn);
   }
 }
 
@@ -93,7 +94,8 @@ void StatePersister::finish_attempt(Call call, ShareStateResult result, Turn& tu
   const bool transient = retriable(result.error) && result.error != ErrorCode::FENCED_LEADER_EPOCH;
   if (!transient || ++call.attempts >= kPersisterAttempts)
     return completed_.push_back({std::move(call), std::move(result)});
-  const Instant retry_at = later(turn.now, kPersisterBackoff.draw(call.attempts - 1, turn));
+  // Kafka counts the failed attempt before it computes the backoff, so the first wait is 2 s.
+  const Instant retry_at = later(turn.now, kPersisterBackoff.draw(call.attempts, turn));
   retries_[retry_at].push_back(std::move(call));
 }
 

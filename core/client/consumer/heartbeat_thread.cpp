@@ -13,15 +13,29 @@ Instant next_poll_deadline(Instant now, const ConsumerConfig& config) {
   return config.client.rules.heartbeat_thread ? later(now, config.max_poll_interval) : kNever;
 }
 
+// C-42: the ticks of a real thread are late, so a heartbeat waits for the next tick or the next poll(), whichever comes
+// first. The heartbeats of a group's members therefore drift apart.
+Duration lateness(const ConsumerConfig& config, Turn& turn) {
+  if (config.client.rules.fixed_times) return {};
+  const Duration most = std::min<Duration>(config.client.retry_backoff, config.heartbeat_interval / 10);
+  const std::uint64_t tick = turn.choices.below(Choice::timer_phase, 1000);
+  return most * static_cast<std::int64_t>(std::min(tick, turn.choices.below(Choice::timer_phase, 1000))) / 1000;
+}
+
 }  // namespace
 
+void ClassicMembership::plan_heartbeat(const ConsumerConfig& config, Turn& turn) {
+  heartbeat_.tick_base = later(turn.now, lateness(config, turn));
+  heartbeat_.heartbeat_due = later(heartbeat_.tick_base, std::max<Duration>(config.heartbeat_interval, 1ms));
+}
+
 /// A JoinGroup reply was read: all timers start anew.
-void ClassicMembership::enable_heartbeats(Instant now, const ConsumerConfig& config) {
+void ClassicMembership::enable_heartbeats(const ConsumerConfig& config, Turn& turn) {
+  const Instant now = turn.now;
   heartbeat_.enabled = true;
-  heartbeat_.heartbeat_due = later(now, config.heartbeat_interval);
+  plan_heartbeat(config, turn);
   heartbeat_.session_deadline = later(now, config.session_timeout);
   heartbeat_.poll_deadline = next_poll_deadline(now, config);
-  heartbeat_.tick_base = now;
 }
 
 /// AbstractCoordinator.pollHeartbeat: the application shows that it lives, and wakes the thread when a beat is due.
@@ -38,7 +52,7 @@ void ClassicMembership::run_thread(bool held, MembershipHost& host) {
   if (!held)
     while (heartbeat_step(host)) {
     }
-  heartbeat_.tick_base = host.turn.now;
+  heartbeat_.tick_base = std::max(heartbeat_.tick_base, host.turn.now);
 }
 
 /// One pass; false: the thread waits for its next tick.
@@ -63,7 +77,7 @@ bool ClassicMembership::heartbeat_step(MembershipHost& host) {
     return true;
   }
   if (now < heartbeat_.heartbeat_due) return false;
-  heartbeat_.heartbeat_due = later(now, std::max<Duration>(host.config.heartbeat_interval, 1ms));  // 0 is allowed
+  plan_heartbeat(host.config, host.turn);
   host.ask_coordinator(
       HeartbeatRequest{host.group, identity_.generation, identity_.member_id, host.config.group_instance_id},
       host.config.client.request_timeout);
@@ -111,7 +125,7 @@ Instant ClassicMembership::next_deadline() const {
 
 Instant ClassicMembership::tick_at(Instant due, Instant now, const ConsumerConfig& config) const {
   const Duration tick = std::max<Duration>(config.client.retry_backoff, 1ms);  // 0 is allowed
-  const Duration ahead = std::max(due, now + Duration{1}) - heartbeat_.tick_base;
+  const Duration ahead = std::max(std::max(due, now + Duration{1}) - heartbeat_.tick_base, Duration{1});
   return heartbeat_.tick_base + tick * ((ahead.count() + tick.count() - 1) / tick.count());
 }
 

@@ -216,7 +216,8 @@ class ClassicMembership {
   void on_sync_reply(const PendingRequest& request, ErrorCode error, SyncGroupResponse&& response,
                      MembershipHost& host);
   void on_heartbeat_reply(const PendingRequest& request, ErrorCode error, MembershipHost& host);
-  void enable_heartbeats(Instant now, const ConsumerConfig& config);
+  void plan_heartbeat(const ConsumerConfig& config, Turn& turn);
+  void enable_heartbeats(const ConsumerConfig& config, Turn& turn);
   bool heartbeat_step(MembershipHost& host);
 
   MemberState state_ = MemberState::unjoined;

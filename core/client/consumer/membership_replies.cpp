@@ -76,7 +76,7 @@ void ClassicMembership::joined(JoinGroupResponse&& response, MembershipHost& hos
   state_ = MemberState::completing_rebalance;
   identity_ = {response.generation, response.member_id};
   protocol_ = response.protocol;
-  enable_heartbeats(host.turn.now, host.config);
+  enable_heartbeats(host.config, host.turn);
   if (response.leader != response.member_id) return send_sync({}, host);
   leader_ = true;
   skip_assignment_ = response.skip_assignment;

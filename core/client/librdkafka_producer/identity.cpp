@@ -81,8 +81,8 @@ void LibrdkafkaProducer::fail_transaction(ErrorCode error) {
   transactions_.on_batch_failed(error);
 }
 
-// The application passes no timeout. librdkafka then waits without a limit for a commit or an abort, and for twice
-// transaction.timeout.ms in the other calls.
+// The application passes no timeout. librdkafka then waits without a limit for a commit or an abort, for twice
+// transaction.timeout.ms in init_transactions(), and for that timeout in send_offsets_to_transaction().
 void LibrdkafkaProducer::call_transaction(Operation operation, std::int32_t call, Turn& turn) {
   const ClientState state = transactions_.state();
   if (operation == Operation::init) {
@@ -98,8 +98,7 @@ void LibrdkafkaProducer::call_transaction(Operation operation, std::int32_t call
 void LibrdkafkaProducer::send_offsets(const std::vector<OffsetCommitRequest::Partition>& offsets,
                                       const GroupMembership& group, std::int32_t call, Turn& turn) {
   if (offsets.empty()) return turn.out.add(CallReturned{call, ErrorCode::NONE, {}});
-  enter_call(transactions_.send_offsets(offsets, group), {call, later(turn.now, 2 * config_.transaction_timeout)},
-             turn);
+  enter_call(transactions_.send_offsets(offsets, group), {call, later(turn.now, config_.transaction_timeout)}, turn);
 }
 
 void LibrdkafkaProducer::enter_call(ErrorCode error, Call call, Turn& turn) {

@@ -32,10 +32,8 @@ const CurrentAssignment& ConsumerMember::current() const {
 ConsumerGroupConfig effective_config(const BrokerConfig& config, GroupId group) {
   const auto found = config.consumer_groups.find(group);
   const ConsumerGroupConfig own = found == config.consumer_groups.end() ? ConsumerGroupConfig{} : found->second;
-  const auto either = [](Duration value, Duration fallback) { return value < Duration{} ? fallback : value; };
-  return {either(own.session_timeout, config.group_consumer_session_timeout),
-          either(own.heartbeat_interval, config.group_consumer_heartbeat_interval),
-          either(own.assignment_interval, config.group_consumer_assignment_interval)};
+  return own.over({config.group_consumer_session_timeout, config.group_consumer_heartbeat_interval,
+                   config.group_consumer_assignment_interval});
 }
 
 ConsumerGroupRecord ConsumerGroup::apply(ConsumerGroupRecord record) {

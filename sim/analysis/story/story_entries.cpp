@@ -276,6 +276,8 @@ class EntryMessages {
   }
 
   Message configuration_change(const verbs::AlterConfig& change) const {
+    if (!change.group.empty())
+      return {"story.admin.alter-group", {{"group", change.group}, {"settings", change.settings}}};
     if (change.broker)
       return {*change.broker == 0 ? "story.admin.alter-all-brokers" : "story.admin.alter-broker",
               {{"broker", std::to_string(*change.broker)}, {"settings", change.settings}}};

@@ -93,7 +93,8 @@ bool follow_timeline(std::string& set, const Scenario& scenario) {
   for (const Entry& entry : scenario.timeline) {
     const auto* change = entry.get_if<verbs::AlterConfig>();
     const std::span<const SettingText> settings = entry.action().new_settings();
-    const bool topic = change != nullptr && owner == "topics." + change->topic.name &&
+    const bool topic = change != nullptr &&
+                       (owner == "topics." + change->topic.name || owner == "consumers." + change->group) &&
                        std::find(change->settings.begin(), change->settings.end(), name) != change->settings.end();
     const bool client =
         std::any_of(entry.targets.begin(), entry.targets.end(),

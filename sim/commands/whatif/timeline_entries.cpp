@@ -26,6 +26,8 @@ std::string verb_and_targets(const Entry& entry) {
                                                : assigned.topic + "-" + std::to_string(assigned.partition));
   if (const auto* request = entry.get_if<verbs::TopicRequest>(); request != nullptr && !request->topic.name.empty())
     targets.push_back(request->topic.name);
+  if (const auto* change = entry.get_if<verbs::AlterConfig>(); change != nullptr && !change->group.empty())
+    targets.push_back(change->group);
   if (const auto* request = entry.get_if<verbs::GroupRequest>()) targets.push_back(request->group);
   for (const std::string& target : targets) text += (&target == targets.data() ? ": " : ", ") + target;
   return text + "'";

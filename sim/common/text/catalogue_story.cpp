@@ -67,6 +67,8 @@ std::span<const Template> story_templates() {
        "an admin client {succeeded?increases|tries to change} topic {topic} to {count:partition}"},
       {"story.admin.alter-topic",
        "an admin client {succeeded?reconfigures|tries to reconfigure} topic {topic}[: {changes}]"},
+      {"story.admin.alter-group",
+       "an admin client {succeeded?reconfigures|tries to reconfigure} group {group}[: {settings}]"},
       {"story.admin.alter-broker",
        "an admin client {succeeded?reconfigures|tries to reconfigure} broker {broker}[: {settings}]"},
       {"story.admin.alter-all-brokers",

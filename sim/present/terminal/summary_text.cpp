@@ -321,7 +321,8 @@ std::string spread(const std::vector<Result>& results, const TextOptions& option
     const std::vector<std::string> lines = wrap(row.label, left);
     for (std::size_t i = 0; i + 1 < lines.size(); ++i) text += "  " + lines[i] + "\n";
     text += "  " + pad_right(lines.empty() ? "" : lines.back(), left);
-    for (const std::string& cell : row.cells) text += pad_left(cell, row.cells.size() > 1 ? kCell : 3 * kCell);
+    for (const std::string& cell : row.cells)
+      text += " " + pad_left(cell, (row.cells.size() > 1 ? kCell : 3 * kCell) - 1);
     text += '\n';
   }
   return text;

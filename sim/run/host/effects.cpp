@@ -232,6 +232,10 @@ struct Performer {
     constexpr bool closed = std::is_same_v<What, BatchClosed>;
     if constexpr (closed)
       if (what.uncompressed_bytes != 0) charge_compression(world, host, what);
+    if constexpr (std::is_same_v<What, BecameFollower>)
+      if (world.now() > host.demoting_until && !world.scenario().rules.fixed_times)
+        host.demoting_until =
+            world.now() + draw_skewed(world.rng.choices(host.rng_stream), Choice::metadata_delay, 5ms, 150ms);
     if constexpr (std::is_same_v<What, LogTruncated>)
       host.disk.truncated(what.partition, point_at(host, what.partition, what.to));
     if constexpr (std::is_same_v<What, LogAppended>)

@@ -62,6 +62,16 @@ bool server_end_alive(const World& world, const Connection& on) {
   return wait;
 }
 
+// R3.34: a broker holds a partition's lock while the replica becomes a follower. Several requests of a producer can
+// queue up meanwhile. They all fail, and their retries can be stored in another order.
+[[gnu::noinline]] Duration wait_for_demotion(const Host& server, const ProduceRequest& request, Instant ready) {
+  for (const ProduceRequest::Partition& part : request.partitions) {
+    const core::Partition* replica = server.broker()->replicas().partition(part.partition);
+    if (replica != nullptr && !replica->is_leader()) return server.demoting_until - ready;
+  }
+  return {};
+}
+
 // Through the network thread into the request queue, until an io thread is done with it.
 void serve(World& world, Host& server, const Connection& on, std::uint32_t handle, Envelope& envelope) {
   ++server.queued;
@@ -84,6 +94,8 @@ void serve(World& world, Host& server, const Connection& on, std::uint32_t handl
     server.load.produced.add(envelope.bytes, world.now());
     if (!appends_at_full_speed(world, server) || appends_use_disk(world, server)) [[unlikely]]
       work += wait_for_disk(world, server, request, choices, thread, work);
+    if (thread < server.demoting_until) [[unlikely]]
+      work += wait_for_demotion(server, get<ProduceRequest>(request), thread);
   }
   const Instant done = server.io_threads.run(thread, work);
   envelope.began = done - work;

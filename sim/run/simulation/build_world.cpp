@@ -420,11 +420,19 @@ struct Builder {
     const bool dated = std::any_of(group.members.begin(), group.members.end(),
                                    [](const MemberSpec& one) { return one.start.has_value(); });
     if (member.start) return drawn(world.hosts[driver.host], *member.start);
-    if (member.manual || !group.assign.empty() || dated || draws_instants(scenario.timeline)) return {};
+    const bool varies = draws_instants(scenario.timeline);
+    if (member.manual || !group.assign.empty() || dated ||
+        (varies && (group.members.size() == 1 || scenario.rules.fixed_times)))
+      return {};
     Duration interval = member.config.heartbeat_interval;
     if (member.config.group_protocol == GroupProtocol::consumer) {
       interval = group.prototype.config.group.heartbeat_interval;
       if (interval < Duration{}) interval = scenario.cluster.config.group_consumer_heartbeat_interval;
+    }
+    if (varies) {  // they start one after another within a poll timeout, so that they do not poll at the same times
+      const Duration turn = Duration{100ms} / std::ssize(group.members);
+      const Duration start = turn * (member.number - 1) + drawn(world.hosts[driver.host], Choice::start_time, turn / 4);
+      return member.stop && *member.stop <= start ? Duration{} : start;
     }
     return drawn(world.hosts[driver.host], Choice::start_time, std::min(interval, member.stop.value_or(interval)));
   }

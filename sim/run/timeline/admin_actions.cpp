@@ -146,6 +146,13 @@ bool verbs::AlterConfig::apply(World& world, std::size_t index) const {
                                                .invalid_config = topic.invalid_config,
                                                .broker = *broker == 0 ? BrokerId{} : BrokerId{*broker},
                                                .set_on_brokers = set_on_brokers}});
+  if (!group.empty())
+    return ask(world, index,
+               {IncrementalAlterConfigsRequest{.topic = {},
+                                               .set = {},
+                                               .invalid_config = topic.invalid_config,
+                                               .group = View{world}.group(group),
+                                               .set_on_group = set_on_group}});
   const TopicId id = View{world}.topic(topic.name);
   return ask(world, index, {IncrementalAlterConfigsRequest{id, topic.config, topic.invalid_config}});
 }

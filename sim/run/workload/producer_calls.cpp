@@ -87,15 +87,18 @@ void leave_block(World& world, ProducerDriver& driver, std::size_t entry) {
 
 void begin_transaction(World& world, ProducerDriver& driver, std::optional<std::size_t> entry) {
   ErrorCode thrown = ErrorCode::NONE;
-  on_producer(world, driver, [&](core::Producer& producer, Turn&) { thrown = producer.begin_transaction(); });
+  std::string_view exception;
+  on_producer(world, driver, [&](core::Producer& producer, Turn&) {
+    thrown = producer.begin_transaction();
+    if (thrown != ErrorCode::NONE)
+      exception = producer.librdkafka() != nullptr ? librdkafka_name(thrown) : exception_name(thrown);
+  });
   if (thrown != ErrorCode::NONE) {
-    if (world.observer != nullptr)
-      world.observer->call_returned(world, driver.host, {kOwnCall, thrown, exception_name(thrown)});
+    if (world.observer != nullptr) world.observer->call_returned(world, driver.host, {kOwnCall, thrown, exception});
     world.history.call_threw(driver.host, thrown);
   }
   if (entry) {
-    world.hooks().call_completed(world, *entry,
-                                 thrown == ErrorCode::NONE ? std::string_view{} : exception_name(thrown));
+    world.hooks().call_completed(world, *entry, exception);
     const auto* send = world.scenario().timeline[*entry].get_if<verbs::Send>();
     if (thrown != ErrorCode::NONE && send != nullptr && send->commits) leave_block(world, driver, *entry);
   } else {

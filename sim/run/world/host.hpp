@@ -119,6 +119,7 @@ struct Host {
   std::vector<Instant> network_threads;  // each busy until
   ThreadPool io_threads;
   Instant codec_busy_until{};         // of a client: it compresses or decompresses one batch at a time
+  Instant demoting_until{};           // of a broker: a produce request waits for a replica that becomes a follower
   std::int32_t queued = 0;            // requests read and not yet served
   std::vector<ConnectionId> waiting;  // readable, but the request queue is full
 
@@ -155,7 +156,7 @@ struct Host {
   FIELDS(node, name, role, voter, metadata_disk_failed, index, rack, rng_stream, in_cluster, powered, frozen, state,
          stop_begun, stop_waits, start_waits, generation, program, timers, stash, socket, channels, accepted, orphans,
          network_threads, io_threads, queued, waiting, differing, log_dir, metadata, quorum_state, disk, disks,
-         codec_busy_until, page_cache, load, clock, version, principal)
+         codec_busy_until, demoting_until, page_cache, load, clock, version, principal)
   /// What its wall clock says.
   Instant wall(Instant now) const { return clock.empty() ? now : wrong_wall(now); }
   Instant wrong_wall(Instant now) const;

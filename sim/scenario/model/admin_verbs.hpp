@@ -99,19 +99,22 @@ struct AlterConfig final : TopicRequest {
   static constexpr Verb kVerb{.name = "alter_config", .weight = 90, .admin_request = true};
   static constexpr Option kKeys[] = {
       {"timeline/*/alter_config", ValueKind::text, "",
-       "Changes settings without a restart, like `kafka-configs.sh --alter`. The value is a topic, `broker N` or `all "
-       "brokers`.",
+       "Changes settings without a restart, like `kafka-configs.sh --alter`. The value is a topic, a consumer "
+       "group, `broker N` or `all brokers`.",
        "{ at: 10s, alter_config: orders, set: { min.insync.replicas: 3 } }"},
       {"timeline/*/alter_config/set", ValueKind::config, "",
-       "The new topic settings or dynamic broker settings. This key is required. To change other broker settings, use "
-       "`restart` with `config`.",
+       "The new topic settings, group settings (`consumer.*`) or dynamic broker settings. This key is required. To "
+       "change "
+       "other settings of a broker or a client, use `restart` with `config`.",
        "{ retention.ms: 60000 }", "altered"},
       {"timeline/*/alter_config/gets", ValueKind::text, "", kGets, "INVALID_CONFIG"},
   };
 
-  std::vector<std::string> settings;  // the names; the values are in `topic.config` or in `set_on_brokers`
+  std::vector<std::string> settings;  // the names; the values are in `topic.config` or in a member below
   std::optional<int> broker;          // 0: all brokers
   DynamicSettings set_on_brokers;
+  std::string group;
+  ConsumerGroupConfig set_on_group;
 
   void read(ActionReader& in);
   bool apply(World& world, std::size_t index) const;

@@ -38,6 +38,7 @@ struct PartitionChoice {
   int partition = 0;
   std::map<std::string, std::vector<int>> by_key{};  // of a table: the records of a key go to these partitions in turn
   std::vector<int> others{};                         // the same for all other records; if empty, Kafka's rule applies
+  bool is_partitioner_class = false;                 // round_robin stands for Kafka's RoundRobinPartitioner
 };
 
 enum class OnSendFailure : std::uint8_t { ignore, resend, stop };

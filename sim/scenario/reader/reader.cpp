@@ -136,6 +136,7 @@ Scenario read_scenario(Context& context, const Node& root, const LoadOptions& op
   warn_of_failing_keys(context, scenario);
   warn_of_missing_client_rack(context, scenario);
   warn_of_many_partitions(context, scenario);
+  warn_of_known_differences(context, scenario);
   add_senders(scenario);
   count_scenario(context, root, scenario);
   complete_outside(context, options.told, scenario);

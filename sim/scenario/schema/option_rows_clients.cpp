@@ -281,8 +281,8 @@ constexpr Option kClientsRows[] = {
     {"consumers/*/start", K::free_form, "",
      "When the members start: a time, a range of times, or `manual`. With `manual` they wait for a `start` entry in "
      "the timeline. By default each member starts at a random time within the first `heartbeat.interval.ms`. The "
-     "default is 0s with `assign`, `queue` or `process: manual`, if another member has a start time, or if `at`, "
-     "`delay` or `wait` in the timeline has a range.", "10s", "10s, 5s..10s or manual"},
+     "default is 0s with `assign`, `queue` or `process: manual`, or if another member has a start time. If `at`, "
+     "`delay` or `wait` in the timeline has a range, it is within the first 100 ms.", "10s", "10s, 5s..10s or manual"},
     {"consumers/*/stop", K::duration, "", "When the members shut down gracefully, as with the verb `shutdown`.", "30s"},
     {"consumers/*/client", K::words, "java",
      "The client library to simulate. librdkafka is the library behind the clients for Python, Go, .NET and Node.js. "

@@ -203,8 +203,7 @@ std::string missing_setting(Release release, Section section, std::string_view n
     if (release < row.since && row.section == section && row.name == name && contains_ignoring_case(value, row.part))
       return missing_feature(release, row.feature, row.since);
   if (name == "cleanup.policy" || name == "log.cleanup.policy") {
-    if (value.empty() && release < Release{4, 2}) return missing_feature(release, "empty " + in_quotes(name), {4, 2});
-    if (value.find(',') != std::string_view::npos && release < Release{0, 10, 1})
+    if ((value.empty() || value.find(',') != std::string_view::npos) && release < Release{0, 10, 1})
       return missing_feature(release, "list of policies in " + in_quotes(name), {0, 10, 1});
   }
   if (!is_newer_setting(release, section, name)) return {};

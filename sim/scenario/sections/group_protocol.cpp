@@ -29,8 +29,9 @@ constexpr ConsumerGroupSetting kConsumerGroupSettings[] = {
 
 std::string full_name(const ConsumerGroupSetting& setting) { return "consumer." + std::string{setting.name}; }
 
-void check_group_limits(Context& context, const UserSettings& user, const ConsumerGroupConfig& group,
-                        const BrokerConfig& broker) {
+std::vector<Violation> exceeded_limits(const UserSettings& user, const ConsumerGroupConfig& group,
+                                       const BrokerConfig& broker) {
+  std::vector<Violation> violations;
   for (const ConsumerGroupSetting& setting : kConsumerGroupSettings) {
     const std::string name = full_name(setting);
     const Duration value = group.*setting.value;
@@ -39,10 +40,12 @@ void check_group_limits(Context& context, const UserSettings& user, const Consum
     const Duration limit = too_small ? broker.*setting.minimum : broker.*setting.maximum;
     const std::string limit_name =
         (too_small ? "group.consumer.min." : "group.consumer.max.") + std::string{setting.name};
-    context.error(user.place(name, {}),
-                  in_quotes(name) + " must be at " + (too_small ? "least " : "most ") + std::to_string(limit / 1ms) +
-                      ", or the brokers reject it; to allow it, set " + limit_name + " in cluster.config");
+    violations.push_back({user.place(name, {}), in_quotes(name) + " must be at " + (too_small ? "least " : "most ") +
+                                                    std::to_string(limit / 1ms) +
+                                                    ", or the brokers reject it; to allow it, set " + limit_name +
+                                                    " in cluster.config"});
   }
+  return violations;
 }
 
 // The settings of consumer groups in cluster.config.
@@ -94,20 +97,25 @@ void check_group_protocol(Context& context, const UserSettings& user, const Cons
   warn_of_rejection(context, user, assignor);
 }
 
-void check_group_settings(Context& context, const UserSettings& user, const ConsumerConfig& config) {
-  const ConsumerGroupConfig& group = config.group;
+std::vector<Violation> exceeded_group_limits(const Context& context, const UserSettings& user,
+                                             const ConsumerGroupConfig& group) {
+  return exceeded_limits(user, group, coordinator_config(context));
+}
+
+void check_group_settings(Context& context, const UserSettings& user, const ConsumerGroupConfig& group) {
   if (group == ConsumerGroupConfig{}) return;
   const BrokerConfig broker = coordinator_config(context);
-  check_group_limits(context, user, group, broker);
+  for (const Violation& violation : exceeded_limits(user, group, broker))
+    context.error(violation.place, violation.text);
   const bool has_session = user.has("consumer.session.timeout.ms");
-  const bool has_interval = user.has("consumer.heartbeat.interval.ms");
-  const Duration session = has_session ? group.session_timeout : broker.group_consumer_session_timeout;
-  const Duration interval = has_interval ? group.heartbeat_interval : broker.group_consumer_heartbeat_interval;
-  if ((has_session || has_interval) && interval >= session)
+  const ConsumerGroupConfig effective =
+      group.over({broker.group_consumer_session_timeout, broker.group_consumer_heartbeat_interval});
+  if ((has_session || user.has("consumer.heartbeat.interval.ms")) &&
+      effective.heartbeat_interval >= effective.session_timeout)
     context.error(user.place(has_session ? "consumer.session.timeout.ms" : "consumer.heartbeat.interval.ms", {}),
-                  "consumer.heartbeat.interval.ms (" + std::to_string(interval / 1ms) +
-                      ") must be below consumer.session.timeout.ms (" + std::to_string(session / 1ms) +
-                      "), or the brokers reject the setting");
+                  "consumer.heartbeat.interval.ms (" + std::to_string(effective.heartbeat_interval / 1ms) +
+                      ") must be below consumer.session.timeout.ms (" +
+                      std::to_string(effective.session_timeout / 1ms) + "), or the brokers reject the setting");
 }
 
 void reject_group_settings(Context& context, const UserSettings& user) {
@@ -121,10 +129,7 @@ void add_group_settings(Scenario& scenario) {
   for (std::size_t i = 0; i < scenario.consumers.size(); ++i) {
     // The members differ only if a pipeline has joined the group with settings of its own.
     ConsumerGroupConfig& group = scenario.consumers[i].prototype.config.group;
-    for (const MemberSpec& member : scenario.consumers[i].members)
-      for (const ConsumerGroupSetting& setting : kConsumerGroupSettings)
-        if (const Duration value = member.config.group.*setting.value; value >= Duration{})
-          group.*setting.value = value;
+    for (const MemberSpec& member : scenario.consumers[i].members) group = member.config.group.over(group);
     if (group == ConsumerGroupConfig{}) continue;
     const GroupId id{static_cast<std::int32_t>(i)};
     scenario.cluster.config.consumer_groups[id] = group;

@@ -224,7 +224,7 @@ void read_member(Context& context, const SectionReader& section, MemberSpec& mem
   context.of_share_consumer = false;
   check_group_protocol(context, user, member.config);
   if (context.in_pipeline || section.option("members") != nullptr)
-    check_group_settings(context, user, member.config);
+    check_group_settings(context, user, member.config.group);
   else
     reject_group_settings(context, user);
   read_share_settings(context, section, user, member);

@@ -255,7 +255,7 @@ void read_producer(Context& context, const SectionReader& section, ProducerSpec&
   }
   if (producer.partition.kind == PartitionChoice::Kind::table) producer.config.partitioner_adaptive = false;
   if (user.has("partitioner.class") && !section.has("partition"))
-    producer.partition.kind = PartitionChoice::Kind::round_robin;
+    producer.partition = {.kind = PartitionChoice::Kind::round_robin, .is_partitioner_class = true};
   if (user.has("reconnect.backoff.ms") && !user.has("reconnect.backoff.max.ms"))  // then the back-off does not grow
     producer.config.client.reconnect_backoff_max = producer.config.client.reconnect_backoff;
   follow_rules(producer.config);

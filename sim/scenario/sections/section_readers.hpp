@@ -48,6 +48,8 @@ void warn_of_failing_keys(Context& context, const Scenario& scenario);
 void warn_of_missing_client_rack(Context& context, const Scenario& scenario);
 /// Warns if the partitions exhaust a broker's memory maps or a producer's buffer.
 void warn_of_many_partitions(Context& context, const Scenario& scenario);
+/// Warns of the declared differences from Kafka that can decide the result of this scenario.
+void warn_of_known_differences(Context& context, const Scenario& scenario);
 /// Sets GroupSpec::used_by_timeline.
 void note_used_groups(Scenario& scenario);
 

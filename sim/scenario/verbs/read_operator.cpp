@@ -6,6 +6,7 @@
 #include "sim/scenario/model/admin_verbs.hpp"
 #include "sim/scenario/model/client_verbs.hpp"
 #include "sim/scenario/sections/config_rules.hpp"
+#include "sim/scenario/sections/group_protocol.hpp"
 #include "sim/scenario/verbs/timeline_parts.hpp"
 #include "sim/scenario/yaml/diagnostics.hpp"
 
@@ -29,9 +30,34 @@ void read_group_name(ActionReader& in, std::string& group) {
 }
 
 /// `gets: INVALID_CONFIG`: the settings are there to be refused.
-bool wants_refusal(const SectionReader& section, std::string_view with = "INVALID_CONFIG") {
+bool wants_refusal(const SectionReader& section, ErrorCode with = ErrorCode::INVALID_CONFIG) {
   const Field* gets = section.field("gets");
-  return gets != nullptr && gets->value.is_text() && gets->value.text == with;
+  return gets != nullptr && gets->value.is_text() &&
+         (gets->value.text == name(with) || gets->value.text == exception_name(with));
+}
+
+void alter_group(ActionReader& in, const Node* set, const GroupSpec& group, verbs::AlterConfig& change) {
+  if (group.share())
+    return in.context.error(in.head.value.place,
+                            "a change of a share group's settings is not modelled; write them in its 'config'");
+  change.group = group.name;
+  ConsumerConfig values = group.prototype.config;
+  values.group = {};
+  const UserSettings user = read_config(in.context, set, Section::consumer, values);
+  for (const auto& [name, place] : user.places) {
+    change.settings.push_back(name);
+    if (!name.starts_with("consumer."))
+      in.context.error(place,
+                       in_quotes(name) + " is a setting of the client; use 'restart' with 'config' to change it");
+  }
+  change.set_on_group = values.group;
+  if (group.prototype.config.group_protocol == GroupProtocol::classic)
+    in.context.warning(in.head.value.place, "these settings apply only to members with group.protocol: consumer");
+  // The controller compares the heartbeat interval with the session timeout, because that depends on earlier changes.
+  for (const Violation& violation : exceeded_group_limits(in.context, user, values.group)) {
+    change.topic.invalid_config = true;
+    if (!wants_refusal(in.section)) in.context.error(violation.place, violation.text);
+  }
 }
 
 /// `broker 2`, `all brokers`. What a running broker does not take needs a new start (DynamicBrokerConfig).
@@ -39,11 +65,12 @@ void alter_brokers(ActionReader& in, const Node* set, verbs::AlterConfig& change
   Target target;
   if (!read_target(in.context, in.head.value, target)) return;
   if (target.kind != TargetKind::broker && target.kind != TargetKind::all_brokers) {
-    in.context.error(in.head.value.place, "'alter_config' needs a topic, 'broker N' or 'all brokers'");
+    in.context.error(in.head.value.place,
+                     "'alter_config' needs a topic, a consumer group, 'broker N' or 'all brokers'");
     return;
   }
   change.broker = target.kind == TargetKind::broker ? target.number : 0;
-  const bool refusal = wants_refusal(in.section, "INVALID_REQUEST");
+  const bool refusal = wants_refusal(in.section, ErrorCode::INVALID_REQUEST);
   BrokerConfig values;
   const UserSettings user = read_config(in.context, set, Section::broker, values, refusal);
   change.topic.invalid_config = user.refused;
@@ -158,7 +185,14 @@ void verbs::AlterConfig::read(ActionReader& in) {
   if (whose == nullptr) return;
   if (whose->text.find(' ') != std::string::npos)
     return alter_brokers(in, set, *this);  // no name of a topic has a blank
-  known_topic(in.context, *whose, topic.name);
+  for (const GroupSpec& spec : in.groups)
+    if (spec.name == whose->text) return alter_group(in, set, spec, *this);
+  topic.name = whose->text;
+  if (!in.context.topics.contains(topic.name)) {
+    auto names = keys_of(in.context.topics);
+    for (const auto& known : keys_of(in.context.groups)) names.push_back(known);
+    return in.context.error(whose->place, "unknown topic or group " + in_quotes(topic.name) + hint(topic.name, names));
+  }
   const UserSettings user = read_topic_settings(in, set, false, topic);
   for (const auto& [name, place] : user.places) settings.push_back(name);
 }

@@ -19,12 +19,20 @@ class JournalSource final : public OutsideSource {
   Outlet* outlet_;
 };
 
+void use_fixed_times(Scenario& scenario) {
+  scenario.rules.fixed_times = scenario.cluster.config.rules.fixed_times = true;
+  for (auto& [broker, config] : scenario.cluster.broker_configs) config.rules.fixed_times = true;
+  for (GroupSpec& group : scenario.consumers)
+    for (MemberSpec& member : group.members) member.config.client.rules.fixed_times = true;
+}
+
 }  // namespace
 
 std::shared_ptr<const Scenario> with_journal(const Scenario& scenario, Replay replay, Outlet* outlet) {
+  auto served = std::make_shared<Scenario>(scenario);
+  if (replay.journal->version < 3) use_fixed_times(*served);
   auto outside = std::make_shared<OutsideSpec>(*scenario.outside);
   outside->source = std::make_shared<JournalSource>(std::move(replay), outlet);
-  auto served = std::make_shared<Scenario>(scenario);
   served->outside = std::move(outside);
   return served;
 }

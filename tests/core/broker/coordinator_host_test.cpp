@@ -110,7 +110,9 @@ TEST_CASE("a new coordinator loads what the old one wrote (R5.2, R5.3)", "[broke
   while (!cluster.broker(2).coordinator().leads(0)) cluster.run_for(1us);
   CHECK(cluster.broker(2).coordinator().loading(0));
   CHECK(cluster.answer<OffsetFetchResponse>(cluster.send(2, kFetch)).error == ErrorCode::COORDINATOR_LOAD_IN_PROGRESS);
-  cluster.run_until(elected + kHop + 1ms);
+  cluster.run_until(elected + 199ms);
+  CHECK(cluster.broker(2).coordinator().loading(0));  // the broker changes its replicas first
+  cluster.run_until(elected + kHop + 451ms);
   CHECK(committed(cluster, cluster.send(2, kFetch)) == Offset{5});
   const std::int64_t bytes = cluster.broker(2).partition(kOffsets)->log().size_bytes();
   CHECK(bytes > 0);

@@ -1,4 +1,5 @@
 # L-6, L-9 and L-18. A real cluster gave a median of 212 ms in 1,545 requests, and 336 ms in 46 with idempotence.
+# warning: real
 name: 1000 records of 1 kB a second with a round trip of 200 ms
 duration: 15s
 cluster: { network: { clients: 100ms } }

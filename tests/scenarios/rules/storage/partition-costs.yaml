@@ -22,6 +22,6 @@ timeline:
   - { id: clean, start: broker 2 }
   - wait: under_replicated() == 0
 expect:
-  - elapsed(unclean, not fenced(broker 3)) between 20.6s and 20.7s   # 3.6 s + 10 * (3 s / 2 threads + 200 ms)
-  - elapsed(clean, not fenced(broker 2)) between 15.6s and 15.7s
+  - elapsed(unclean, not fenced(broker 3)) between 20.38s and 22.2s   # 3 s + 0.38 to 2.1 s + 10 * (3 s / 2 threads + 200 ms)
+  - elapsed(clean, not fenced(broker 2)) between 15.38s and 17.2s
   - elapsed(stop, not alive(broker 2)) - elapsed(stop, fenced(broker 2)) between 20.7s and 20.8s

@@ -1,4 +1,5 @@
 name: the flushes of the leader and of its followers are the bottleneck together, although no disk is saturated
+# warning: real
 duration: 3s
 settle: 0s
 topics: { t: { assignment: [[1, 2, 3]], config: { flush.messages: 1 } } }

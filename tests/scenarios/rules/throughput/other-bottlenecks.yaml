@@ -1,4 +1,5 @@
 name: a codec, a degraded link and the window of librdkafka can be the bottleneck
+# warning: real
 duration: 3s
 settle: 0s
 cluster: { brokers: 1, config: { offsets.topic.replication.factor: 1 } }

@@ -1,0 +1,113 @@
+#!/usr/bin/env python3
+"""Compares lessons with what tests/reality/record measured of them on a real cluster (lessons.csv).
+
+  lessons.py            Runs the recorded lessons with seeds 1 to 20, and rewrites scenarios/reality/lessons.md.
+  lessons.py --check    Runs seeds 1 and 2, and fails if a metric is outside its simulated range on that page.
+                        With --sample N, it runs every N-th lesson, and others for each commit.
+
+Both fail if more than MOST_DEVIATING metrics differ.
+"""
+import argparse
+import csv
+import itertools
+import json
+import os
+import pathlib
+import re
+import subprocess
+import sys
+import tempfile
+import zlib
+
+import compare
+
+ROOT = compare.ROOT
+RECORDED = pathlib.Path(__file__).with_name("lessons.csv")
+PAGE = compare.FILES / "lessons.md"
+PROGRAM = ROOT / "build" / "release" / "bin" / "kafkasim"
+MOST_DEVIATING = 14  # lower it when the model improves, and raise it only for the rows of a new recording
+COUNTS = re.compile(r"for \d+ of the \d+ metrics of \d+ further scenarios")
+
+
+def scenario_text(file: pathlib.Path) -> str:
+    """A Markdown page stands for its first scenario."""
+    text = file.read_text(encoding="utf-8-sig")
+    block = re.search(r"```yaml\n(.*?)```", text, re.DOTALL)
+    return block[1] if block and file.suffix == ".md" else text
+
+
+def figure(experiment: str, measure: str, recorded: str) -> compare.Figure:
+    return compare.Figure({"experiment": experiment, "figure": measure, "measure": measure, "recorded": recorded})
+
+
+def simulate(program: str, text: str, variant: str, figures: list[compare.Figure], seeds: str) -> None:
+    """Fills in the simulated values."""
+    with tempfile.NamedTemporaryFile("w", suffix=".yaml") as file:
+        file.write(text)
+        file.flush()
+        shown = json.dumps([figure.measure for figure in figures])
+        command = [program, "run", file.name, "--seeds", seeds, "--json", "--set", f"show={shown}"]
+        done = subprocess.run(command + (["--variant", variant] if variant else []), capture_output=True, text=True)
+    if done.returncode not in (0, 1):
+        sys.exit(f"kafkasim exited with status {done.returncode}: {done.stderr}")
+    for document in json.loads(done.stdout):
+        for one in figures:
+            one.values.append(document["shown_values"][one.measure]["value"])
+
+
+def load() -> list[compare.Figure]:
+    with RECORDED.open(newline="") as file:
+        return [figure(line["experiment"], line["measure"], line["recorded"])
+                for line in csv.DictReader(file, delimiter=";")]
+
+
+def save(added: list[compare.Figure]) -> None:
+    """Adds values to those that are already recorded."""
+    lines: dict[tuple[str, str], list[float]] = {}
+    for one in load() + added:
+        lines.setdefault((one.experiment, one.measure), []).extend(one.recorded)
+    rows = [f"{experiment};{measure};{' '.join(f'{round(value, 3):.10g}' for value in recorded)}\n"
+            for (experiment, measure), recorded in sorted(lines.items(), key=lambda line: line[0][0])]
+    temporary = RECORDED.with_suffix(".new")
+    temporary.write_text("".join(["experiment;measure;recorded\n", *rows]))
+    temporary.replace(RECORDED)
+
+
+def count_problems(rewrite: bool) -> list[str]:
+    rows = PAGE.read_text().split(compare.BEGIN)[1].split(compare.END)[0].splitlines()[2:]
+    deviating = sum(row.endswith("| differs |") for row in rows)
+    files = {row.split()[1] for row in rows}
+    sentence = f"for {deviating} of the {len(rows)} metrics of {len(files)} further scenarios"
+    wrong = [f"{deviating} metrics differ, but at most {MOST_DEVIATING} may"] if deviating > MOST_DEVIATING else []
+    for page in compare.PAGES_WITH_COUNTS:
+        if rewrite:
+            page.write_text(COUNTS.sub(sentence, page.read_text()))
+        if COUNTS.findall(page.read_text()) != [sentence]:
+            wrong.append(f"{page.name} must say once: {sentence}")
+    return wrong
+
+
+def main() -> int:
+    parser = argparse.ArgumentParser(description=__doc__, formatter_class=argparse.RawDescriptionHelpFormatter)
+    parser.add_argument("--check", action="store_true")
+    parser.add_argument("--sample", type=int, default=1, metavar="N", help="ignored under tests/run --long")
+    parser.add_argument("--program", default=str(PROGRAM))
+    options = parser.parse_args()
+    experiments = [list(group) for _, group in itertools.groupby(load(), lambda one: one.experiment)]
+    if options.check and "KAFKASIM_LONG" not in os.environ:
+        step = max(1, options.sample)
+        experiments = experiments[zlib.crc32(os.environ.get("KAFKASIM_COMMIT", "").encode()) % step :: step]
+    for figures in experiments:
+        file, _, variant = figures[0].experiment.partition(" ")
+        simulate(options.program, scenario_text(ROOT / file), variant, figures, "1..2" if options.check else "1..20")
+    everything = list(itertools.chain(*experiments))
+    wrong = compare.outside_of_page(everything, PAGE) if options.check else []
+    if not options.check:
+        compare.rewrite_table(everything, PAGE)
+    wrong += count_problems(rewrite=not options.check)
+    print("\n".join(wrong) or f"{len(experiments)} lessons and variants compared", file=sys.stderr)
+    return 1 if wrong else 0
+
+
+if __name__ == "__main__":
+    sys.exit(main())

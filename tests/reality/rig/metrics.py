@@ -1,0 +1,155 @@
+"""Computes the metrics of docs/metrics.md from the events of a real run."""
+import collections
+import math
+from collections.abc import Iterable
+
+from rig.cluster import Partition
+from rig.machines import Event
+from rig.scenario import Scenario, targets_of
+
+Metrics = dict[str, float | None]  # by expression; times are in seconds
+
+
+def behind(items: Iterable[tuple[object, int]]) -> int:
+    """Counts the (sequence, number) items that come after a higher number of the same sequence."""
+    highest: dict[object, int] = {}
+    count = 0
+    for sequence, number in items:
+        count += number < highest.get(sequence, number)
+        highest[sequence] = max(number, highest.get(sequence, number))
+    return count
+
+
+def longest_outage(events: list[Event]) -> float:
+    """The longest time with records outstanding and no acknowledgement. A failure does not end it."""
+    longest, outstanding, since, last_failure = 0.0, 0, None, 0.0
+    for event in events:
+        if event.kind == "sent":
+            outstanding += 1
+            since = event.at if since is None else since
+        elif event.kind == "failed":
+            outstanding -= 1
+            last_failure = event.at
+        elif event.kind == "acked" and since is not None:
+            outstanding -= 1
+            longest = max(longest, event.at - since)
+            since = event.at if outstanding > 0 else None
+    return longest if since is None else max(longest, last_failure - since)
+
+
+def pauses(events: list[Event], end: float) -> list[float]:
+    """The times in which a partition of a group was revoked, or its owner was down or frozen."""
+    owners: dict[str, str] = {}
+    since: dict[str, float] = {}
+    found = []
+    for event in events:
+        if event.kind == "assigned":
+            owners |= dict.fromkeys(event.fields, event.machine)
+        named = event.kind in ("assigned", "revoked", "lost")
+        if not named and event.kind not in ("down", "frozen", "resumed"):
+            continue
+        for partition in [name for name in (event.fields if named else owners) if owners.get(name) == event.machine]:
+            if event.kind not in ("assigned", "resumed"):
+                since.setdefault(partition, event.at)
+            elif partition in since:
+                found.append(event.at - since.pop(partition))
+            if event.kind in ("revoked", "lost", "down"):
+                del owners[partition]
+    return found + [end - begin for begin in since.values()]
+
+
+def time_without_leader(partition: Partition, events: list[Event], end: float) -> float:
+    """The total time in which the partition had no leader, or its leader was down or frozen."""
+    elections = [Event(at, leader, "elected", []) for at, leader in partition.leaders]
+    changes = [event for event in events if event.kind in ("down", "frozen", "resumed")]
+    total, leader, since = 0.0, "", None
+    for event in sorted(elections + changes):
+        leader = event.machine if event.kind == "elected" else leader
+        if event.machine != leader:
+            continue
+        if event.kind in ("down", "frozen") or leader == "broker -1":
+            since = event.at if since is None else since
+        elif since is not None:
+            total, since = total + event.at - since, None
+    return total if since is None else total + end - since
+
+
+class Run:
+    """The events of all machines in order. A record is `PROCESS:NUMBER`, and a copy in a log has a partition, too."""
+
+    def __init__(self, scenario: Scenario, events: list[Event], partitions: dict[str, Partition], end: float) -> None:
+        self.scenario, self.partitions, self.end = scenario, partitions, end
+        self.events = sorted((event for event in events if event.at <= end), key=lambda event: event.at)
+        self.log = [event.fields for event in events if event.kind == "stored"]
+        self.committed = {event.fields[1] for event in events if event.kind == "committed"}
+        self.sent: dict[str, Event] = {}
+        for event in events:
+            if event.kind == "sent":
+                self.sent.setdefault(event.fields[0], event)
+
+    def events_of(self, owner: str) -> list[Event]:
+        names = {client.name for client in self.scenario.clients if client.owner == owner}
+        return [event for event in self.events if event.machine in names]
+
+    def of_producer(self, name: str) -> Metrics:
+        events = self.events_of(name)
+        sent, acked, failed = ([event.fields[0] for event in events if event.kind == kind]
+                               for kind in ("sent", "acked", "failed"))
+        own = set(sent)
+        copies = collections.Counter(record for _, record in self.log if record in own)
+        first_copies = {record: partition for partition, record in self.log if record in own}
+        order = (((partition, record.split(":")[0]), int(record.split(":")[1]))
+                 for record, partition in first_copies.items())
+        instances = {event.machine for event in events}
+        return {f"acked({name})": len(acked), f"failed({name})": len(failed),
+                f"failed_in_log({name})": sum(record in copies for record in failed),
+                f"lost({name})": sum(record not in copies for record in acked),
+                f"duplicated({name})": copies.total() - len(copies), f"reordered({name})": behind(order),
+                f"gap({name})": max((longest_outage([event for event in events if event.machine == instance])
+                                     for instance in instances), default=0)}
+
+    def of_group(self, name: str, command: dict) -> Metrics:
+        events = self.events_of(name)
+        polled = [(event.at, event.fields[0], *item.split("="))
+                  for event in events if event.kind == "polled" for item in event.fields[1:]]
+        records = [record for *_, record in polled]
+        keys = (((record.split(":")[0], self.sent[record].fields[1]), int(record.split(":")[1]))
+                for record in records if self.sent[record].fields[1:])
+        lags = [int(event.fields[1]) for event in self.events if event.kind == "lag" and event.fields[0] == name]
+        found: Metrics = {
+            f"delivered({name})": len(polled),
+            f"redelivered({name})": len(polled) - len({delivery[1:] for delivery in polled}),
+            f"end_to_end({name}, max)": max((at - self.sent[record].at for at, *_, record in polled), default=None)}
+        if any(event.fields[1:] for event in self.sent.values()):
+            found[f"out_of_order({name}, key)"] = behind(keys)
+        if command["commit"] != "none":
+            found[f"max(lag({name}))"] = max(lags, default=None)
+        if any("transaction" in client.command for client in self.scenario.clients):
+            found[f"aborted_reads({name})"] = len(({record for _, record in self.log} - self.committed) & set(records))
+        if command["topics"]:
+            generations = [int(event.fields[0]) for event in events if event.kind == "generation"]
+            found[f"generation({name})"] = max(generations, default=None)
+        if command["topics"] and not self.can_be_unreachable(name):
+            times = pauses(events, self.end)
+            found |= {f"rebalance_pause({name})": max(times, default=0),
+                      f"paused_partition_seconds({name})": math.fsum(times)}
+        return found
+
+    def can_be_unreachable(self, group: str) -> bool:
+        """The pauses of such a group include times that its own events do not show."""
+        return any(target.split("/")[0] in (group, "clients") for entry in self.scenario.timeline
+                   if entry["verb"] in ("isolate", "cut", "partition") for target in targets_of(entry))
+
+    def of_topic(self, name: str) -> Metrics:
+        partitions = [state for partition, state in self.partitions.items() if partition.rpartition("-")[0] == name]
+        elected = [leader for state in partitions for at, leader in state.leaders[1:] if at <= self.end]
+        return {f"elections({name})": sum(leader != "broker -1" for leader in elected),
+                f"dead({name})": max(time_without_leader(state, self.events, self.end) for state in partitions)}
+
+    def metrics(self) -> Metrics:
+        found: Metrics = {}
+        for owner, command in {client.owner: client.command for client in self.scenario.clients}.items():
+            found |= self.of_producer(owner) if command["do"] == "produce" else self.of_group(owner, command)
+        for topic in self.scenario.topics:
+            found |= self.of_topic(topic)
+        return found

@@ -1,0 +1,94 @@
+#!/usr/bin/env python3
+"""Tests the parts of tests/reality/record that need no cluster. Exits with 77 without PyYAML."""
+import importlib.util
+import sys
+import unittest
+
+if not importlib.util.find_spec("yaml"):
+    sys.exit(77)
+
+from rig import metrics, scenario, timeline
+from rig.cluster import Partition
+from rig.machines import Event
+
+HEAD = "name: x\nduration: 9s\ntopics: { t: {} }\n"
+
+
+def read(text, variant=""):
+    return scenario.read_scenario(HEAD + text, variant, "4.3.0")
+
+
+def events(text):
+    return [Event(float(at), machine, kind, fields) for at, machine, kind, *fields in map(str.split, text.split(";"))]
+
+
+class Reading(unittest.TestCase):
+    def test_refuses_by_name(self):
+        for text, refused in [
+            ("pipelines: {}", "pipelines"),
+            ("cluster: { config: { log.dirs: /data } }", "cluster.config.log.dirs"),
+            ("producers: { p: { config: { bootstrap.servers: x } } }", "producers.p.config.bootstrap.servers"),
+            ("consumers: { g: { config: { consumer.session.timeout.ms: 1 } } }",
+             "consumers.g.config.consumer.session.timeout.ms"),
+            ("timeline: [{ crash: others }]", "timeline entry 1: the target others"),
+            ("kafka: 3.9", "kafka: 3.9"),
+            ("cluster: { controllers: 3 }", "cluster.controllers: 3"),
+            ("producers: { p: { topic: t, rate: max } }", "producers.p.rate: max"),
+            ("producers: { p: { topic: t, config: p.properties } }", "producers.p.config: p.properties"),
+            ("producers: { p: { transaction: { every: 1s, hang: 1% } } }", "producers.p.transaction.hang"),
+            ("consumers: { g: { members: { 2: { rack: a } } } }", "consumers.g.rack"),
+            ("timeline: [{ at: 1s, power_loss: broker 1 }]", "timeline entry 1: power_loss"),
+            ("timeline: [{ when: x > 1, crash: broker 1 }]", "timeline entry 1: when"),
+            ("timeline: [{ crash: random broker }]", "timeline entry 1: the target random broker"),
+            ("timeline: [{ wait: x > 1 }, { crash: broker 1 }]",
+             "timeline entry 2: crash after a wait for a condition"),
+        ]:
+            with self.subTest(text), self.assertRaises(scenario.Refused) as raised:
+                read(text)
+            self.assertEqual(raised.exception.args, (refused,))
+
+    def test_applies_a_variant(self):
+        found = read("""
+producers: { p: { topic: t, config: { acks: all, linger.ms: 2s } } }
+timeline: [{ id: kill, crash: broker 1, for: 1s }]
+variants: { v: { producers.p.config: { acks: 1 }, cluster.config.num.io.threads: 1, timeline.kill.for: 5s,
+                 topics.t.replication.factor: 2 } }""", "v")
+        self.assertEqual(found.clients[0].command["config"], {"acks": "1", "linger.ms": "2000"})
+        self.assertEqual((found.config, found.timeline[0]["for"], found.topics["t"]["replicas"]),
+                         ({"num.io.threads": "1"}, "5s", 2))
+
+    def test_numbers_the_members_that_join(self):
+        found = read("consumers: { g: { topics: t, members: 2 } }\ntimeline: [{ join: g, members: 2 }, { join: g }]")
+        self.assertEqual([entry["added"] for entry in found.timeline], [["g/3", "g/4"], ["g/5"]])
+        self.assertEqual([client.start is None for client in found.clients], [False, False, True, True, True])
+
+    def test_finds_the_partition_of_a_coordinator(self):
+        # The hash code of the second name is Integer.MIN_VALUE, which Kafka maps to 0.
+        self.assertEqual([timeline.coordinator_partition(name, 50) for name in ("m", "polygenelubricants")], [9, 0])
+
+
+class Measuring(unittest.TestCase):
+    def test_a_failure_does_not_end_an_outage(self):
+        self.assertEqual(metrics.longest_outage(events("1 p sent;2 p acked;5 p sent;6 p failed;7 p sent;9 p acked")), 4)
+        self.assertEqual(metrics.longest_outage(events("1 p sent;4 p failed")), 3)
+
+    def test_pauses_end_with_an_assignment_or_the_run(self):
+        history = events("0 a assigned t-0 t-1;1 a frozen;3 a resumed;4 a revoked t-1;7 b assigned t-1;"
+                         "8 a lost t-1;9 a down")
+        self.assertEqual(metrics.pauses(history, 20), [2, 2, 3, 11])
+
+    def test_a_partition_is_dead_until_the_election(self):
+        partition = Partition([], [], [(0, "b1"), (10, "b2")])
+        self.assertEqual(metrics.time_without_leader(partition, events("1 b2 down;2 b1 down;17 b2 frozen"), 20), 11)
+
+    def test_compares_acknowledgements_with_the_log(self):
+        history = events("0 p sent 7:0;0 p sent 7:1;0 p sent 7:2;0 p sent 7:3;1 p acked 7:0;1 p acked 7:1;"
+                         "1 p acked 7:2;2 p failed 7:3;9 o stored t-0 7:2;9 o stored t-0 7:1;"
+                         "9 o stored t-0 7:2;9 o stored t-0 7:3")
+        found = metrics.Run(read("producers: { p: { topic: t } }"), history, {}, 5).of_producer("p")
+        names = ("acked", "lost", "duplicated", "reordered", "failed_in_log")
+        self.assertEqual([found[f"{name}(p)"] for name in names], [3, 1, 1, 1, 1])
+
+
+if __name__ == "__main__":
+    unittest.main()
