@@ -368,8 +368,17 @@ class ChainAnalysis {
       Analyzer::cite(explanation_, {"reason.one-replica", {{"partition", analyzer_.index.name(wait.partition)}}});
     } else if (std::all_of(partition->replicas.begin(), partition->replicas.end(), down)) {
       explanation_.cause = Cause::all_replicas_away;
+      const auto outage_of = [&](BrokerId id) {
+        return analyzer_.index.outage_of(analyzer_.index.host_of(id), at_, at_);
+      };
+      const auto began = [&](BrokerId id) { return analyzer_.facts.impairments[*outage_of(id)].begin.at; };
+      // A replica that stopped after the last eligible one was already out of sync, so it could not have led anyway.
+      Instant last = Instant::min();
+      for (const auto* eligible : {&partition->isr, &partition->elr, &partition->last_known_elr})
+        for (const BrokerId id : *eligible)
+          if (outage_of(id)) last = std::max(last, began(id));
       for (const BrokerId id : partition->replicas)
-        analyzer_.cite(explanation_, analyzer_.index.outage_of(analyzer_.index.host_of(id), at_, at_));
+        if (last == Instant::min() || began(id) <= last) analyzer_.cite(explanation_, outage_of(id));
       Analyzer::cite(explanation_, {"reason.all-replicas-down"});
     } else if (wait.kind == WaitKind::failover && fault_ != nullptr) {
       // The session timeout explains the wait only if the controller replaced the leader before the wait ended.
