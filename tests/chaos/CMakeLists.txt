@@ -20,7 +20,7 @@ kafkasim_chaos_test(chaos_explanations_overlapping 20 1020 --explanations --over
 file(GLOB LESSON_FILES CONFIGURE_DEPENDS ${PROJECT_SOURCE_DIR}/scenarios/*/*.yaml)
 list(FILTER LESSON_FILES EXCLUDE REGEX "/scenarios/(reality|studies)/[^/]*$")
 set(LESSON_SAMPLE ${LESSON_FILES})
-list(FILTER LESSON_SAMPLE INCLUDE REGEX "/scenarios/durability/")
+list(FILTER LESSON_SAMPLE INCLUDE REGEX "/scenarios/(durability/|course/acks-0)")
 add_test(NAME chaos_explanations_lessons COMMAND kafkasim_chaos --explanations --no-reruns ${LESSON_SAMPLE})
 add_test(NAME chaos_explanations_lessons_long COMMAND kafkasim_chaos --explanations --refuted 1 ${LESSON_FILES})
 set_tests_properties(chaos_explanations_lessons_long PROPERTIES LABELS long)

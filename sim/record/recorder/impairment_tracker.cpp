@@ -148,17 +148,23 @@ ImpairmentId ImpairmentTracker::between(HostIndex host, HostIndex peer, Instant 
   };
   ImpairmentId slow = either(slow_link);
   if (slow && since < stamp_.at && at(*slow).value < (stamp_.at - since) / 500) slow.reset();
+  // A fault that began late in the time does not explain a silence that another fault had caused before.
+  const Instant half_way = since >= stamp_.at ? kNever : since + (stamp_.at - since) / 2;
+  const auto outage = [&](HostIndex process) {
+    const ImpairmentId last = process_outage(process, since);
+    if (!last || at(*last).begin.at <= half_way) return last;
+    const ImpairmentId freeze = find(process, frozen, since);
+    return freeze && at(*freeze).begin.at <= half_way && at(*freeze).end.at >= at(*last).begin.at ? freeze : last;
+  };
   const ImpairmentId candidates[] = {
-      process_outage(host, since),
+      outage(host),
       latest(either(partitioned), latest(either(messages_held), either(messages_dropped))),
-      process_outage(peer, since),
+      outage(peer),
       either(lossy_link),
       either(narrow_link),
       slow,
       latest(find(host, disk_failed, since), find(host, disk_full, since)),
       find(host, slow_disk, since)};
-  // A fault that began late in the time does not explain a silence that another fault had caused before.
-  const Instant half_way = since >= stamp_.at ? kNever : since + (stamp_.at - since) / 2;
   for (const Instant begun_by : {half_way, kNever})
     for (const ImpairmentId id : candidates)
       if (id && at(*id).begin.at <= begun_by) return id;
