@@ -26,6 +26,7 @@ void Broker::on_metadata(MetadataFetchResponse&& response, Turn& turn) {
   follow_deletions(turn);
   life_cycle_.metadata_replayed(image().end - 1);
   if (image().end >= response.high_watermark) caught_up_ = true;
+  const bool settings_may_differ = !published_ || !response.records.empty();
   if (published_) {
     publish({changed.begin(), changed.end()}, false, turn);
   } else {
@@ -33,7 +34,7 @@ void Broker::on_metadata(MetadataFetchResponse&& response, Turn& turn) {
   }
   for (const MetadataRecord& record : response.records)  // settings come last: what changed before saw the old ones
     if (const auto* topic = get_if<TopicRecord>(&record)) replicas_.reconfigure(topic->topic, turn);
-  if (published_) follow_settings(turn);
+  if (published_ && settings_may_differ) follow_settings(turn);
   observer_.fetch_from(image().end, turn);
 }
 

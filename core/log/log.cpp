@@ -350,6 +350,19 @@ void Log::retire_below(Offset offset) {
   forget_first(index_of(std::min(offset, log_end_)));
 }
 
+std::int64_t Log::retired_gaps(Offset from, Offset to, bool read_committed) const {
+  if (from >= to) return 0;
+  const auto below = [](const std::vector<Offset>& offsets, Offset end) {
+    return static_cast<std::size_t>(std::lower_bound(offsets.begin(), offsets.end(), end) - offsets.begin());
+  };
+  auto gaps = static_cast<std::int64_t>(below(retired_markers_, to) - below(retired_markers_, from));
+  if (!read_committed) return gaps;
+  for (std::size_t i = below(retired_aborted_, from) / 2 * 2; i < retired_aborted_.size() && retired_aborted_[i] < to;
+       i += 2)
+    gaps += std::min(to, retired_aborted_[i + 1]) - std::max(from, retired_aborted_[i]);
+  return gaps;
+}
+
 void Log::forget_first(std::size_t count) {
   if (count == 0) return;
   first_held_ = batches_[count - 1].next_offset();
@@ -362,6 +375,13 @@ void Log::forget_first(std::size_t count) {
       const bool first = retired_segment_.base != its.base;
       if (first) retired_segment_ = its.emptied();
       enter(retired_segment_, oldest, config_.index_interval_bytes, first);
+      if (oldest.kind == Batch::Kind::control) {
+        retired_markers_.push_back(oldest.base_offset);
+      } else if (oldest.transactional && was_aborted(oldest)) {
+        if (retired_aborted_.empty() || retired_aborted_.back() != oldest.base_offset)
+          retired_aborted_.resize(retired_aborted_.size() + 2, oldest.base_offset);
+        retired_aborted_.back() = oldest.next_offset();
+      }
     }
     if (oldest.idempotent()) retired_producers_.update(oldest);
   }

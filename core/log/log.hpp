@@ -250,10 +250,13 @@ class Log {
   /// Batches wholly below `offset` will never be read, truncated or lost again on this replica: they may be forgotten.
   /// Nothing else that can be asked of this log changes by it.
   void retire_below(Offset offset);
+  /// The number of retired offsets in [from, to) that hold a transaction marker, or with `read_committed` also an
+  /// aborted record.
+  std::int64_t retired_gaps(Offset from, Offset to, bool read_committed) const;
 
   friend bool operator==(const Log&, const Log&) = default;
-  FIELDS(config_, batches_, segments_, epochs_, producers_, aborted_, retired_producers_, retired_segment_, log_start_,
-         log_end_, flushed_end_, first_held_, end_position_, defects_)
+  FIELDS(config_, batches_, segments_, epochs_, producers_, aborted_, retired_producers_, retired_segment_,
+         retired_markers_, retired_aborted_, log_start_, log_end_, flushed_end_, first_held_, end_position_, defects_)
 
  private:
   void roll_if_full(std::int64_t bytes, Instant newest, Offset base, AppendResult& result);
@@ -301,6 +304,8 @@ class Log {
   std::vector<CompletedTransaction> aborted_;  // the .txnindex of all segments, by marker
   ProducerState retired_producers_;            // as of first_held_: what a rebuild cannot read any more
   Segment retired_segment_;                    // as of first_held_, the one that the last batch below it lies in
+  std::vector<Offset> retired_markers_;
+  std::vector<Offset> retired_aborted_;  // the first offset and the end of each range of aborted records
   Offset log_start_;
   Offset log_end_;
   Offset flushed_end_;

@@ -1,10 +1,20 @@
 // Reading a log and finding positions in it (R1.37, R1.38).
 #include <algorithm>
+#include <span>
 
 #include "core/base/invariant.hpp"
 #include "core/log/log.hpp"
 
 namespace kafkasim::core {
+namespace {
+
+// The transactions whose marker is at or above `offset`.
+std::span<const CompletedTransaction> ended_from(const std::vector<CompletedTransaction>& all, Offset offset) {
+  const CompletedTransaction* const end = all.data() + all.size();
+  return {std::partition_point(all.data(), end, [offset](const auto& one) { return one.marker < offset; }), end};
+}
+
+}  // namespace
 
 ReadResult Log::read(Offset from, Offset bound, std::int64_t max_bytes, bool at_least_one) const {
   ReadResult result;
@@ -47,8 +57,8 @@ std::vector<AbortedTransaction> Log::aborted(Offset from, Offset end) const {
   std::vector<AbortedTransaction> found;
   if (aborted_.empty()) return found;
   end = next_index_entry(end);
-  for (const CompletedTransaction& one : aborted_) {
-    if (one.marker >= from && one.first_offset < end) found.push_back({one.producer_id, one.first_offset});
+  for (const CompletedTransaction& one : ended_from(aborted_, from)) {
+    if (one.first_offset < end) found.push_back({one.producer_id, one.first_offset});
     if (one.last_stable_offset >= end) break;  // whatever ended later began later, too
   }
   return found;
@@ -56,10 +66,9 @@ std::vector<AbortedTransaction> Log::aborted(Offset from, Offset end) const {
 
 bool Log::was_aborted(const Batch& batch) const {
   if (!batch.transactional || batch.kind == Batch::Kind::control) return false;
-  return std::any_of(aborted_.begin(), aborted_.end(), [&](const CompletedTransaction& one) {
-    return one.producer_id == batch.producer_id && one.first_offset <= batch.base_offset &&
-           batch.base_offset < one.marker;
-  });
+  for (const CompletedTransaction& one : ended_from(aborted_, batch.base_offset + 1))
+    if (one.producer_id == batch.producer_id) return one.first_offset <= batch.base_offset;
+  return false;
 }
 
 std::int64_t Log::readable_bytes(Offset from, Offset bound) const {

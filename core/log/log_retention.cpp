@@ -74,6 +74,10 @@ void Log::drop_below_first_segment(Deletion& done) {
   done.moved = done.moved || log_start_ < base;
   increment_log_start(base);
   std::erase_if(aborted_, [base](const CompletedTransaction& one) { return one.marker < base; });
+  std::erase_if(retired_markers_, [base](Offset marker) { return marker < base; });
+  const auto ended =
+      std::upper_bound(retired_aborted_.begin(), retired_aborted_.end(), base) - retired_aborted_.begin();
+  retired_aborted_.erase(retired_aborted_.begin(), retired_aborted_.begin() + ended / 2 * 2);
   if (base <= first_held_) return;
   const std::size_t count = base == log_end_ ? batches_.size() : index_of(base);
   for (std::size_t i = 0; i < count; ++i) done.batches.push_back(batches_[i].payload);

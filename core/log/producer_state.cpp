@@ -20,9 +20,11 @@ inline void remember(ProducerEntry& producer, const BatchMetadata& batch) {
   known[ProducerState::kCachedBatches - 1] = batch;
 }
 
-// Null: it is not known. Mostly there are few: then looking at each is the fastest.
+// Null for an unknown producer. The ids are mostly few or consecutive.
 template <class Entries>
 auto* entry_of(Entries& entries, ProducerId id) {
+  const auto guess = static_cast<std::size_t>(entries.empty() ? 0 : id.value() - entries.begin()->first.value());
+  if (guess < entries.size() && entries.nth(guess)->first == id) return &entries.nth(guess)->second;
   auto at = entries.size() <= 8 ? entries.begin() : entries.lower_bound(id);
   while (at != entries.end() && at->first < id) ++at;
   return at != entries.end() && at->first == id ? &at->second : nullptr;

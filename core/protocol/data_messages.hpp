@@ -67,7 +67,7 @@ struct FetchRequest {
     LeaderEpoch last_fetched_epoch;  // followers (KIP-595); unknown for consumers
     Offset log_start_offset;         // followers
     std::int32_t partition_max_bytes = 1 << 20;
-    /// A follower's own one (KIP-1166 sends it; no bytes are counted for it): what the leader need not repeat.
+    /// The one that the sender knows, which the leader need not repeat. No bytes are counted for it.
     Offset high_watermark{};
     friend bool operator==(const Partition&, const Partition&) = default;
     FIELDS(partition, fetch_offset, current_leader_epoch, last_fetched_epoch, log_start_offset, partition_max_bytes,
@@ -127,8 +127,11 @@ struct FetchResponse {
   /// In the order of the request; for a follower without those that tell it nothing, as an incremental fetch session
   /// leaves them out (KIP-227).
   std::vector<Partition> partitions;
+  /// The number of partitions that a consumer's response leaves out. The consumer has read them to the high watermark,
+  /// and has named that in its request. They count in the size of the response.
+  std::int32_t unchanged = 0;
   friend bool operator==(const FetchResponse&, const FetchResponse&) = default;
-  FIELDS(partitions)
+  FIELDS(partitions, unchanged)
 };
 
 /// Which offset is asked for: timestamps -1 and -2 of the protocol, or the first record at or after a time.

@@ -30,6 +30,7 @@ std::int64_t size_of(const T& message) {
     bytes += kPerPartition * static_cast<std::int64_t>(message.named.value_or(message.partitions.size()));
   else if constexpr (HasPartitions<T>)
     bytes += kPerPartition * static_cast<std::int64_t>(message.partitions.size());
+  if constexpr (std::is_same_v<T, FetchResponse>) bytes += kPerPartition * message.unchanged;
   if constexpr (std::is_same_v<T, ProduceRequest>)
     for (const auto& part : message.partitions) bytes += part.batch.size_bytes;
   if constexpr (std::is_same_v<T, FetchResponse> || std::is_same_v<T, ShareFetchResponse>)

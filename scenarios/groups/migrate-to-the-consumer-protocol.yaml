@@ -15,7 +15,7 @@ duration: 60s
 topics:
   orders: { partitions: 6 }
 producers:
-  checkout: { topic: orders, rate: 600/s, partition: round_robin }
+  checkout: { topic: orders, rate: 600/s, partition: round_robin, config: { linger.ms: 100 } }
 consumers:
   billing: { topics: [orders], members: 3, process.poll: 50ms, config: { auto.offset.reset: earliest } }
 timeline:

@@ -11,7 +11,7 @@ about: |
 duration: 60s
 settle: 0s
 topics: { orders: { partitions: 3 } }
-producers: { shop: { topic: orders, rate: 900/s, start: 8s, key: uniform(1000) } }
+producers: { shop: { topic: orders, rate: 900/s, start: 8s, key: uniform(1000), config: { linger.ms: 100 } } }
 consumers: { billing: { topics: [orders], members: 1, process: 5ms, config: { auto.offset.reset: earliest, max.poll.records: 50 } } }
 variants:
   one: {}

@@ -16,7 +16,7 @@ topics:
   orders: { partitions: 3 }
   orders-dlt: {}
 producers:
-  checkout: { topic: orders, rate: 60/s, key: sequence(30) }
+  checkout: { topic: orders, rate: 60/s, key: sequence(30), config: { linger.ms: 400 } }
 consumers:
   billing:
     topics: [orders]

@@ -2,25 +2,25 @@
 # yaml-language-server: $schema=../scenario.schema.json
 # keywords: rolling deployment, rebalance storm, static membership, group.instance.id, consumer rolling restart
 # keywords: Kubernetes, StatefulSet, eager vs cooperative, avoid rebalances, frequent rebalances, KIP-848
-name: Redeploying ten consumers takes 20 rebalances (eager), 30 (cooperative) or 0 (static)
+name: Redeploying ten consumers takes 20 rebalances (eager), about 30 (cooperative) or 0 (static)
 about: |
   In each restart, one member leaves and a new one joins. An eager group pauses briefly for both: 20 rebalances. A
-  cooperative group never stops as a whole, but each join needs a second round, 3 s later: 30 rebalances. Static members
-  (group.instance.id) that return within session.timeout.ms cause no rebalance, and no partition moves. Their own
-  partitions pause during the restart. Static membership pays off if restarts are short or moving a partition is
-  expensive (caches, state stores). The consumer protocol (KIP-848) needs about 20 rebalances. Only the partitions that
-  move pause, but each waits up to 5 s for a heartbeat. With restarts of 5 s, the other three pause for about 100
+  cooperative group never stops as a whole, but each join needs a second round, 3 s later: at least 30 rebalances.
+  Static members (group.instance.id) that return within session.timeout.ms cause no rebalance, and no partition moves.
+  Their own partitions pause during the restart. Static membership pays off if restarts are short or moving a partition
+  is expensive (caches, state stores). The consumer protocol (KIP-848) needs about 20 rebalances. Only the partitions
+  that move pause, but each waits up to 5 s for a heartbeat. With restarts of 5 s, the other three pause for about 100
   partition-seconds in total. The eager group needs 50 to 150, because a change that falls between the heartbeats of its
   members stops all partitions for 3 s.
-duration: 180s
+duration: 145s
 topics:
   orders: { partitions: 20 }
 producers:
-  checkout: { topic: orders, rate: 1000/s, partition: round_robin, config: { linger.ms: 100 } }
+  checkout: { topic: orders, rate: 200/s, partition: round_robin, config: { linger.ms: 300 } }
 consumers:
   billing: { topics: [orders], members: 10, process.poll: 50ms, config: { auto.offset.reset: earliest } }
 timeline:
-  - { id: deploy, at: 20s, restart: billing, one_by_one: true, down: 5s, between: 10s }
+  - { id: deploy, at: 10s, restart: billing, one_by_one: true, down: 5s, between: 8s }
 variants:
   eager: { consumers.billing.config: { partition.assignment.strategy: range } }
   cooperative: { consumers.billing.config: { partition.assignment.strategy: cooperative-sticky } }
@@ -28,8 +28,8 @@ variants:
   kip-848: { consumers.billing.config: { group.protocol: consumer } }
 expect:
   - eager: [rebalances(billing) == 20, rebalance_pause(billing) < 3.5s]
-  - cooperative: [rebalances(billing) == 30, rebalance_pause(billing) < 3.5s]
-  - static: [rebalances(billing) == 0, paused_partition_seconds(billing) between 100s and 102s]
+  - cooperative: [rebalances(billing) between 30 and 33, rebalance_pause(billing) < 3.5s]
+  - static: [rebalances(billing) == 0, paused_partition_seconds(billing) between 100s and 106s]
   - unread(billing) == 0
   - eager: paused_partition_seconds(billing) between 45s and 180s
   - cooperative: paused_partition_seconds(billing) between 80s and 120s

@@ -15,7 +15,7 @@ topics:
   orders-retry: { partitions: 2 }
   orders-dlt: {}
 producers:
-  checkout: { topic: orders, rate: 100/s, key: sequence(50), stop: 100s }
+  checkout: { topic: orders, rate: 100/s, key: sequence(50), stop: 100s, config: { linger.ms: 100 } }
 consumers:
   billing:
     topics: [orders]

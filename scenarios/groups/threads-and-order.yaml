@@ -13,7 +13,7 @@ settle: 0s
 topics:
   orders: { partitions: 2 }
 producers:
-  checkout: { topic: orders, rate: 400/s, key: uniform(100) }
+  checkout: { topic: orders, rate: 400/s, key: uniform(100), config: { linger.ms: 100 } }
 consumers:
   billing:
     topics: [orders]

@@ -6,10 +6,10 @@ name: With an uneven assignment, the busiest consumer limits the group's through
 about: |
   No, although min(consumers, partitions) x 100 suggests a capacity of 800 records/s. Four consumers own two partitions
   each and receive 120 records/s, more than they can process. The other four own one each, receive 60/s and are idle 40%
-  of the time. The lag grows by 4 x 20 = 80 records/s, all on eight partitions. That is about 48,000 after 10 minutes
+  of the time. The lag grows by 4 x 20 = 80 records/s, all on eight partitions. That is about 10,000 after 2 minutes
   and, at the same rate, 288,000 after an hour. The real limit is 600 records/s. A group keeps up if incoming rate x
   ceil(partitions / consumers) / partitions is below one consumer's capacity.
-duration: 10min
+duration: 2min
 settle: 0s
 topics:
   t: { partitions: 12 }
@@ -24,20 +24,20 @@ variants:
   slower-traffic: { producers.p.rate: 590/s }
 expect:
   - eight: [count(assignment(g/1)) == 2, count(assignment(g/5)) == 1]
-  - eight: position_lag(g) between 46800 and 50600     # 80/s, plus the 3 to 6 s before the group forms
+  - eight: position_lag(g) between 9400 and 12200      # 80/s, plus the 3 to 6 s before the group forms
   - eight: position_lag(g, t-8) < 200
-  - six: position_lag(g) between 70000 and 76000       # grows by 120/s
+  - six: position_lag(g) between 14000 and 18400       # grows by 120/s
   - twelve: position_lag(g) < 2000
   - slower-traffic: position_lag(g) < 3000              # 98% utilization: the lag does not grow
 plots: lag
 ask:
   - question: >-
       A topic with 12 partitions receives 720 records/s. Eight consumers can each process 100 records/s. What is the lag
-      after ten minutes?
+      after two minutes?
     variant: eight
     answers:
       - near 0, because the group has spare capacity: position_lag(g) < 5000
-      - near 50,000, because some members fall behind: position_lag(g) between 46800 and 50600
+      - near 10,000, because some members fall behind: position_lag(g) between 9400 and 12200
     overlooked: Four consumers own two partitions each and are overloaded. The other four cannot take any of that load.
     next: How many consumers would be enough?
     next.answer: >-

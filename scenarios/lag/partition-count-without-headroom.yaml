@@ -9,7 +9,7 @@ about: |
   partitions receive more than 100 records/s, and their lag grows by 43 records/s in total, although the group as a
   whole has enough capacity. With 12 partitions and consumers, one partition (105 keys) still falls behind. With 15 the
   busiest partition has 78 keys, and the group keeps up.
-duration: 610s
+duration: 130s
 settle: 0s
 topics:
   t: { partitions: 10 }
@@ -22,9 +22,9 @@ variants:
   twelve: { topics.t.partitions: 12, consumers.g.members: 12 }
   fifteen: { topics.t.partitions: 15, consumers.g.members: 15 }
 expect:
-  - ten: [position_lag(g) between 25600 and 27200, "position_lag(g, t-8) between 10000 and 10900", "position_lag(g, t-9) < 200"]
+  - ten: [position_lag(g) between 4800 and 6600, "position_lag(g, t-8) between 1900 and 2500", "position_lag(g, t-9) < 200"]
   - ten: ["partition_share(p, t-8) between 11 and 12"]
-  - twelve: ["position_lag(g, t-10) between 2700 and 3700", position_lag(g) < 6000]
+  - twelve: ["position_lag(g, t-10) between 450 and 1000", position_lag(g) < 3000]
   - fifteen: position_lag(g) < 2500
   - ten: ["partition_share(p, t-0) between 10.15 and 10.25", "partition_share(p, t-1) between 8.45 and 8.55"]
   - ten: ["partition_share(p, t-2) between 11.15 and 11.25", "partition_share(p, t-3) between 9.85 and 9.95"]
@@ -39,9 +39,9 @@ ask:
       you use 10 partitions and 10 consumers. Does the group keep up?
     variant: ten
     answers:
-      - no, exactly one partition falls behind: position_lag(g) between 8000 and 12000
-      - no, several partitions fall behind: position_lag(g) between 25600 and 27200
-      - yes, the capacity is exactly enough: position_lag(g) < 3000
+      - no, exactly one partition falls behind: position_lag(g) between 1600 and 2900
+      - no, several partitions fall behind: position_lag(g) between 4800 and 6600
+      - yes, the capacity is exactly enough: position_lag(g) < 1500
     overlooked: Keys do not hash evenly over partitions, and the formula leaves no headroom for that.
     next: How many partitions would you choose?
     next.answer: >-

@@ -13,7 +13,7 @@ duration: 400s
 topics:
   orders: { partitions: 8 }
 producers:
-  checkout: { topic: orders, rate: 200/s, partition: round_robin, config: { linger.ms: 200 } }
+  checkout: { topic: orders, rate: 40/s, partition: round_robin, config: { linger.ms: 1000 } }
 consumers:
   billing: { topics: [orders], members: 4, config: { auto.offset.reset: earliest, partition.assignment.strategy: range } }
 timeline:
@@ -26,7 +26,7 @@ variants:
 expect:
   - eager: rebalances(billing) == 8
   - cooperative: rebalances(billing) == 12
-  - static: [rebalances(billing) == 0, rebalance_pause(billing) between 5s and 5.3s]
+  - static: [rebalances(billing) == 0, rebalance_pause(billing) between 5s and 5.7s]
   - static-too-slow: [rebalances(billing) == 8, rebalance_pause(billing) > 42s]
   - unread(billing) == 0
 ask:

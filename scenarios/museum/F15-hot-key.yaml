@@ -13,7 +13,7 @@ settle: 0s
 topics:
   orders: { partitions: 4 }
 producers:
-  checkout: { topic: orders, rate: 200/s, start: 8s, key: "hot(50%, 1000)" }
+  checkout: { topic: orders, rate: 200/s, start: 8s, key: "hot(50%, 1000)", config: { linger.ms: 100 } }
 consumers:
   billing: { topics: [orders], members: 4, process: 12500us, config: { auto.offset.reset: earliest, max.poll.records: 50 } }
 variants:

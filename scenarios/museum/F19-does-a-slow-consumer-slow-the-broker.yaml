@@ -8,19 +8,19 @@ about: |
   no backpressure to producers. That changes when a consumer reads a lot of old data that is no longer in the page
   cache. Each fetch then occupies the disk and a network thread, and other clients that share them must wait. Here the
   producer's latency rises sharply when a new consumer reads the topic from the beginning.
-duration: 60s
+duration: 30s
 cluster: { host: { page.cache: 64MiB }, disk: { throughput: 100MB/s } }
 topics:
   orders: { assignment: [[1, 2, 3]] }
 producers:
-  checkout: { topic: orders, rate: 2000/s, value.size: 5KB }
+  checkout: { topic: orders, rate: 400/s, value.size: 25KB }
 consumers:
   billing: { topics: [orders], config: { auto.offset.reset: earliest } }
   audit: { topics: [orders], start: 0s, config: { auto.offset.reset: earliest } }
 variants:
   quick: {}
-  slow: { consumers.audit.process: 5ms }
-  from-the-disk: { consumers.audit.start: 40s }
+  slow: { consumers.audit.process: 25ms }
+  from-the-disk: { consumers.audit.start: 20s }
 expect:
   - quick: latency(checkout, p99) < 20ms
   - slow: latency(checkout, p99) < 20ms

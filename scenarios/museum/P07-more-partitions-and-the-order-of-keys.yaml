@@ -8,7 +8,7 @@ about: |
   older records of such a key wait behind the backlog in the old partition, while its new records are consumed from the
   new partition first. Consumers without lag are barely affected. Stop the producers and let the consumers catch up
   before you add partitions, or create the topic with enough partitions.
-duration: 2min
+duration: 70s
 topics:
   orders: { partitions: 4 }
 producers:

@@ -11,7 +11,7 @@ about: |
 duration: 60s
 settle: 0s
 topics: { readings: { partitions: 12 } }
-producers: { devices: { topic: readings, rate: 1200/s, start: 8s, key: "hot(10%, 1000)" } }
+producers: { devices: { topic: readings, rate: 1200/s, start: 8s, key: "hot(10%, 1000)", config: { linger.ms: 100 } } }
 consumers: { alarm: { topics: [readings], members: 12, process: 6ms, config: { auto.offset.reset: earliest, max.poll.records: 50 } } }
 variants:
   device: {}

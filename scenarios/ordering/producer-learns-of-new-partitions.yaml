@@ -9,12 +9,12 @@ about: |
   accept its records. A producer that starts later hashes keys over the new partition count. When the topic grows from 3
   to 6 partitions, about half of the keys are written to two partitions at the same time. Their order is lost, although
   both producers work correctly.
-duration: 420s
+duration: 380s
 topics:
   t: { partitions: 3 }
 producers:
-  old: { topic: t, rate: 30/s, key: uniform(300), config: { acks: all } }
-  new: { topic: t, rate: 30/s, key: uniform(300), start: manual, config: { acks: all } }
+  old: { topic: t, rate: 30/s, key: uniform(300), config: { linger.ms: 200 } }
+  new: { topic: t, rate: 30/s, key: uniform(300), start: manual, config: { linger.ms: 200 } }
 timeline:
   - { id: growth, at: 60s, add_partitions: t, to: 6, gets: ok }
   - { id: started, at: 61s, start: new }

@@ -47,6 +47,8 @@ endif()
 # tcmalloc makes runs faster and does not change results. The sanitizers have their own allocator.
 add_library(kafkasim_allocator INTERFACE)
 find_library(TCMALLOC tcmalloc_minimal DOC "libtcmalloc_minimal (Debian: libgoogle-perftools-dev)")
+find_path(TCMALLOC_HEADERS gperftools/malloc_extension.h)
 if(TCMALLOC AND CMAKE_SYSTEM_NAME STREQUAL Linux AND NOT (KAFKASIM_SANITIZE OR KAFKASIM_SANITIZE_THREADS OR KAFKASIM_FUZZ))
   target_link_libraries(kafkasim_allocator INTERFACE -Wl,--push-state,--no-as-needed ${TCMALLOC} -Wl,--pop-state)
+  set(KAFKASIM_USES_TCMALLOC ${TCMALLOC_HEADERS})
 endif()

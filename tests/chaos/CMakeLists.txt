@@ -26,5 +26,7 @@ add_test(NAME chaos_explanations_lessons_long COMMAND kafkasim_chaos --explanati
 set_tests_properties(chaos_explanations_lessons_long PROPERTIES LABELS long)
 # What failed once, reduced to what the failure needed.
 add_test(NAME chaos_explanations_acl COMMAND kafkasim_chaos --explanations ${CMAKE_CURRENT_SOURCE_DIR}/denied-writes.yaml)
+add_test(NAME chaos_explanations_deletion
+         COMMAND kafkasim_chaos --explanations --no-reruns ${CMAKE_CURRENT_SOURCE_DIR}/retried-into-a-new-topic.yaml)
 file(GLOB CHAOS_FOUND CONFIGURE_DEPENDS ${CMAKE_CURRENT_SOURCE_DIR}/found/*.yaml)
 add_test(NAME chaos_found COMMAND kafkasim_chaos ${CHAOS_FOUND})

@@ -38,10 +38,7 @@ std::size_t next_to_examine(const FetchSession* session, std::size_t index) {
   return session == nullptr ? index : session->skip_quiet(index);
 }
 
-// A consumer gets an answer for each partition, and a follower only for those that have changed.
-std::size_t expected_answers(const ParkedFetch& fetch) {
-  return fetch.replica_id.known() ? std::min<std::size_t>(fetch.partitions.size(), 8) : fetch.partitions.size();
-}
+std::size_t expected_answers(const ParkedFetch& fetch) { return std::min<std::size_t>(fetch.partitions.size(), 8); }
 
 }  // namespace
 
@@ -70,6 +67,10 @@ void ReplicaManager::on_fetch(RequestToken from, FetchRequest&& request, Turn& t
     // The sender means an earlier or a later topic with this name (OP-3).
     const TopicId topic = part.partition.topic;
     const bool other_topic = request.incarnations.of(topic) != image().incarnations.of(topic);
+    if (!by_follower && !other_topic && is_unchanged(part, fetch)) {
+      ++response.unchanged;
+      continue;
+    }
     Partition* partition = other_topic ? nullptr : find(part.partition);
     if (by_follower && partition != nullptr && moves(part, request.replica_id, *partition))
       disturb(part.partition, turn);
@@ -122,6 +123,19 @@ void ReplicaManager::on_fetch(RequestToken from, FetchRequest&& request, Turn& t
   }
 }
 
+/// Whether the response to a consumer can leave the partition out.
+bool ReplicaManager::is_unchanged(const FetchRequest::Partition& part, const ParkedFetch& fetch) {
+  const Offset end = part.fetch_offset;
+  if (part.high_watermark != end || (config_.rack_aware_selector && fetch.rack_id)) return false;
+  if (idle_.has_nothing_for(part)) return true;
+  const Partition* here = partition(part.partition);
+  if (here == nullptr || !here->is_leader() || here->leader_epoch() != part.current_leader_epoch ||
+      here->log().log_end() != end || here->high_watermark() != end || here->last_stable_offset() != end)
+    return false;
+  idle_.add(part.partition, part.current_leader_epoch, end);
+  return true;
+}
+
 /// A leader that knows of a closer replica names it and reads nothing (KIP-392).
 FetchEffects ReplicaManager::read_for_consumer(const Partition& partition, const FetchRequest::Partition& part,
                                                const ParkedFetch& fetch, std::int64_t max_bytes, bool at_least_one,
@@ -146,6 +160,10 @@ void ReplicaManager::answer_fetch(const ParkedFetch& fetch, Turn& turn) {
   const FetchSession* const session = by_follower ? session_of(fetch) : nullptr;
   for (std::size_t i = next_to_examine(session, 0); i < fetch.partitions.size(); i = next_to_examine(session, i + 1)) {
     const FetchRequest::Partition& part = fetch.partitions[i];
+    if (!by_follower && is_unchanged(part, fetch)) {
+      ++response.unchanged;
+      continue;
+    }
     const Partition* here = partition(part.partition);
     if (by_follower && here != nullptr && here->nothing_to_tell(part, fetch.replica_id)) continue;
     if (response.partitions.empty()) response.partitions.reserve(expected_answers(fetch));
@@ -288,6 +306,7 @@ void ReplicaManager::disturb(FetchSession& session, TopicPartition tp, const Tur
 
 void ReplicaManager::disturb_all(const Turn& turn) {
   ++unrest_;
+  idle_.clear();
   for (FetchSession& session : sessions_) disturb_all(session, turn);
 }
 

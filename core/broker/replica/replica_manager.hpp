@@ -12,6 +12,7 @@
 #include "core/broker/alter_partition_manager.hpp"
 #include "core/broker/replica/cleaner_thread.hpp"
 #include "core/broker/replica/delayed_operations.hpp"
+#include "core/broker/replica/idle_partitions.hpp"
 #include "core/broker/replica/partition_table.hpp"
 #include "core/broker/replica/purgatory.hpp"
 #include "core/broker/replica/replication_quota.hpp"
@@ -174,7 +175,7 @@ class ReplicaManager {
   FIELDS(self_, config_, throttles_, leader_quota_, follower_quota_, caught_up_, rules_, disk_, partitions_, produces_,
          fetches_, sessions_, unrest_, deletes_, alter_, touched_, advanced_, next_marker_, closed_cleanly_,
          went_offline_, retention_armed_, started_, flushed_at_, cleaner_, has_metadata_log_, must_halt_)
-  NOT_STATE(catalogue_)
+  NOT_STATE(catalogue_, idle_)
 
  private:
   View view(const Turn& turn) const { return {turn.now, disk_.metadata, turn.wall}; }
@@ -210,6 +211,7 @@ class ReplicaManager {
   FetchEffects read_for_consumer(const Partition& partition, const FetchRequest::Partition& part,
                                  const ParkedFetch& fetch, std::int64_t max_bytes, bool at_least_one,
                                  FetchResponse::Partition& answer, const Turn& turn);
+  bool is_unchanged(const FetchRequest::Partition& part, const ParkedFetch& fetch);
   void answer_fetch(const ParkedFetch& fetch, Turn& turn);
   bool satisfied(const ParkedFetch& fetch, TopicPartition touched, Turn& turn);
   // replica_throttling.cpp
@@ -225,6 +227,7 @@ class ReplicaManager {
   const FetchSession* session_of(const ParkedFetch& fetch) const;
   /// Something is about to happen to the partition that a follower may have to hear of, or that its times count for.
   void disturb(TopicPartition tp, const Turn& turn) {
+    idle_.remove(tp);
     for (FetchSession& session : sessions_)
       if ((session.mask & mask_of(tp)) != 0) disturb(session, tp, turn);
   }
@@ -276,6 +279,7 @@ class ReplicaManager {
   Purgatory<ParkedProduce> produces_{TimerKind::produce_purgatory};
   Purgatory<ParkedFetch> fetches_{TimerKind::fetch_purgatory};
   std::vector<FetchSession> sessions_;  // by connection
+  IdlePartitions idle_;
   std::uint64_t unrest_ = 0;
   Purgatory<ParkedDelete> deletes_{TimerKind::delete_purgatory};
   AlterPartitionManager alter_;

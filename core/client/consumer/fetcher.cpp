@@ -18,6 +18,35 @@ const FetchPosition& asked_position(const PendingRequest& request, TopicPartitio
   }
 }
 
+struct WantedPartition {
+  NodeId node;
+  TopicPartition partition;
+  const PartitionState* state;
+};
+
+/// Puts the unchanged partitions back into the response whose high watermark the consumer has forgotten since its
+/// request, as after a rebalance.
+void restore_forgotten(const FetchRequest& request, FetchResponse& response, const SubscriptionState& subscriptions) {
+  std::vector<FetchResponse::Partition>& answers = response.partitions;
+  std::size_t next = 0;
+  for (const FetchRequest::Partition& asked : request.partitions) {
+    if (next < answers.size() && answers[next].partition == asked.partition) {
+      ++next;
+      continue;
+    }
+    const PartitionState* state = subscriptions.find(asked.partition);
+    const auto answers_it = [&](const FetchResponse::Partition& one) { return one.partition == asked.partition; };
+    if ((state != nullptr && state->high_watermark == asked.high_watermark) ||
+        std::any_of(answers.begin(), answers.end(), answers_it))  // a broker puts the denied partitions last
+      continue;
+    answers.emplace_back();
+    answers.back().partition = asked.partition;
+    answers.back().high_watermark = asked.high_watermark;
+    for (std::size_t at = answers.size() - 1; at > next; --at) std::swap(answers[at], answers[at - 1]);
+    ++next;
+  }
+}
+
 /// Something is wrong with where it was fetched: from its leader next time, once metadata is fresh
 /// (FetchUtils.requestMetadataUpdate).
 void back_to_leader(TopicPartition tp, SubscriptionState& subscriptions, ClientMetadata& metadata) {
@@ -65,8 +94,8 @@ void Fetcher::send_fetches(const ConsumerConfig& config, SubscriptionState& subs
     for (const CompletedFetch& fetch : completed_) buffered(fetch.partition);
   }
 
-  SmallVector<std::pair<NodeId, TopicPartition>, 8> wanted;  // in the order of fetching
-  SmallVector<NodeId, 8> ready;                              // their nodes, ascending
+  SmallVector<WantedPartition, 8> wanted;  // in the order of fetching
+  SmallVector<NodeId, 8> ready;            // their nodes, ascending
   for (const TopicPartition tp : subscriptions.order()) {
     const PartitionState& partition = *subscriptions.find(tp);
     if (!partition.fetchable() || (!by_broker && holds(tp))) continue;
@@ -84,7 +113,7 @@ void Fetcher::send_fetches(const ConsumerConfig& config, SubscriptionState& subs
       }
       ready.insert(std::lower_bound(ready.begin(), ready.end(), node), node);
     }
-    wanted.push_back({node, tp});
+    wanted.push_back({node, tp, &partition});
   }
 
   for (const NodeId node : ready) {
@@ -97,11 +126,15 @@ void Fetcher::send_fetches(const ConsumerConfig& config, SubscriptionState& subs
     request.read_committed = config.read_committed;
     request.incarnations = metadata.incarnations();
     if (!config.client_rack.empty()) request.rack_id = SharedValue<std::string>{config.client_rack};
-    for (const auto& [from, tp] : wanted) {
+    const std::size_t count = static_cast<std::size_t>(
+        std::count_if(wanted.begin(), wanted.end(), [node](const WantedPartition& one) { return one.node == node; }));
+    request.partitions.reserve(count);
+    pending.context.positions.reserve(count);
+    for (const auto& [from, tp, state] : wanted) {
       if (from != node) continue;
-      const FetchPosition& position = subscriptions.find(tp)->position;
+      const FetchPosition& position = state->position;
       request.partitions.push_back({tp, position.offset, position.current_leader.epoch, LeaderEpoch{}, Offset{},
-                                    config.max_partition_fetch_bytes});
+                                    config.max_partition_fetch_bytes, state->high_watermark});
       pending.context.positions.emplace_back(tp, position);
     }
   }
@@ -135,6 +168,7 @@ void Fetcher::on_failure(const PendingRequest& request, SubscriptionState& subsc
 void Fetcher::on_reply(const PendingRequest& request, FetchResponse&& response, SubscriptionState& subscriptions,
                        ClientMetadata& metadata, Turn& turn) {
   sessions_[request.node] = false;
+  if (response.unchanged > 0) restore_forgotten(get<FetchRequest>(request.request), response, subscriptions);
   SmallVector<ErrorCode, 4> errors;
   std::size_t next_asked = 0;
   for (FetchResponse::Partition& partition : response.partitions) {

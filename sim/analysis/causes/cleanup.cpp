@@ -7,6 +7,14 @@
 namespace kafkasim::sim {
 namespace {
 
+// The records of a deleted topic that had no acknowledgement yet, and that a retry has stored in the new topic.
+std::int64_t stored_again(const Analyzer& analyzer, HostIndex producer, TopicPartition tp) {
+  const auto& counts = analyzer.index.view.history().producer(producer)->by_partition;
+  const auto& classes = analyzer.index.verdict.producers.at(producer).by_partition;
+  const auto final = classes.find(tp);
+  return std::max<std::int64_t>(0, counts.at(tp).removed - (final == classes.end() ? 0 : final->second.removed));
+}
+
 // A log is cleaned again and again, so all deletions for one producer, topic and cause are one finding.
 void find_deletions(Analyzer& analyzer) {
   std::map<std::tuple<HostIndex, TopicId, Cause, Decision>, Finding> deleted;
@@ -15,7 +23,10 @@ void find_deletions(Analyzer& analyzer) {
       const Explanation explanation = explain_deletion(analyzer, deletion);
       const Decision decision =
           deletion.decision ? analyzer.facts.decisions[*deletion.decision].decided.decision : Decision::none;
-      for (const auto& [producer, records] : deletion.records) {
+      const bool is_last_of_topic = decision == Decision::topic_deleted && &deletion == &partition.deletions.back();
+      for (const auto& [producer, held] : deletion.records) {
+        const std::int64_t records = held - (is_last_of_topic ? stored_again(analyzer, producer, tp) : 0);
+        if (records <= 0) continue;
         Finding& finding = deleted[{producer, tp.topic, explanation.cause, decision}];
         if (deletion.stamp < finding.stamp)
           finding = {.kind = SymptomKind::removed,

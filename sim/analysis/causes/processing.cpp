@@ -147,9 +147,14 @@ bool blame_salting(const Analyzer& analyzer, const GroupHistory& history, Explan
   return explanation.cause == Cause::key_salted;
 }
 
-// The order of delivery is kept only if the scenario measures it.
+// The order of delivery is known only if the run has kept the deliveries and their records.
 void find_delivery_order(Analyzer& analyzer, const GroupSpec& group, const GroupHistory& history, bool by_key) {
-  if (history.deliveries.empty()) return;
+  const History& run = analyzer.index.view.history();
+  const auto is_forgotten = [&run](const Delivery& one) {
+    return run.producer_of(one.payload) && !run.payload(one.payload);
+  };
+  if (history.deliveries.empty() || std::any_of(history.deliveries.begin(), history.deliveries.end(), is_forgotten))
+    return;
   Subject subject;
   subject.group = group.name;
   subject.word = by_key ? "key" : "producer";

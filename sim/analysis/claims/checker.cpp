@@ -92,11 +92,10 @@ class ClaimChecker {
     if (whole.begin < finding_.from - kPropagation || whole.end > later(finding_.to, kPropagation)) return false;
     if (finding_.scope == Finding::Scope::incident || finding_.kind == SymptomKind::pause) return true;
     const WaitFacts& waits = run_.facts.waits;
+    const std::int32_t group = run_.group(finding_.client);
     return std::any_of(waits.roots.begin(), waits.roots.end(), [&](const WaitRoot& root) {
       const Wait& wait = waits.waits[root.wait];
-      if (wait.kind != WaitKind::produce &&
-          (wait.kind != WaitKind::consume || wait.group != run_.group(finding_.client)))
-        return false;
+      if (wait.kind != WaitKind::produce && (wait.kind != WaitKind::consume || wait.group != group)) return false;
       const auto entry = std::partition_point(root.backlog.begin(), root.backlog.end(), [&](const Backlog& item) {
         return waits.samples[item.sample].at < whole.begin;
       });

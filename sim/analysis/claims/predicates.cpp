@@ -387,10 +387,15 @@ bool has_rates(In in) {
   std::int64_t written = 0, consumed = 0;
   for (const ReadProgress& progress : in.run.facts.waits.progress) {
     if (group >= 0 && progress.group != group) continue;
-    const ProgressPoint *first = nullptr, *last = nullptr;
-    for (const ProgressPoint& point : progress.points)
-      if (point.at >= from && point.at <= to && point.position >= 0) (first == nullptr ? first : last) = &point;
-    if (last == nullptr || (member && last->owner != in.run.facts.hosts[*member].process)) continue;
+    const ProgressPoint* const begin = progress.points.data();
+    const ProgressPoint* end = begin + progress.points.size();
+    const ProgressPoint* first = std::partition_point(begin, end, [&](const auto& point) { return point.at < from; });
+    end = std::partition_point(first, end, [&](const auto& point) { return point.at <= to; });
+    while (first != end && first->position < 0) ++first;
+    while (first != end && end[-1].position < 0) --end;
+    if (end - first < 2) continue;
+    const ProgressPoint* const last = end - 1;
+    if (member && last->owner != in.run.facts.hosts[*member].process) continue;
     written += last->log_end - first->log_end;
     consumed += last->position - first->position;
   }

@@ -18,4 +18,8 @@ target_compile_definitions(${unit} PRIVATE KAFKASIM_SOURCE_DIR="${PROJECT_SOURCE
                            KAFKASIM_DATA_DIR="${CMAKE_INSTALL_FULL_DATADIR}/kafkasim")
 kafkasim_executable(kafkasim)
 target_sources(kafkasim PRIVATE main.cpp)
+if(KAFKASIM_USES_TCMALLOC)
+  target_sources(kafkasim PRIVATE huge_pages.cpp)
+  target_include_directories(kafkasim SYSTEM PRIVATE ${TCMALLOC_HEADERS})
+endif()
 kafkasim_compile_as_unit(kafkasim PCH world)

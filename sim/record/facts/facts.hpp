@@ -11,6 +11,7 @@
 #include <string>
 #include <vector>
 
+#include "core/base/dense_map.hpp"
 #include "core/protocol/decision.hpp"
 #include "core/protocol/notes.hpp"
 #include "sim/record/facts/impairment.hpp"
@@ -352,7 +353,7 @@ struct RealBatchFact {
 struct ProducerFacts {
   std::map<int, RealBatchFact>
       real_batches;  // the slowest one in each range of latency; a range spans an eighth at most
-  std::map<TopicPartition, std::vector<AckSpan>> acks;
+  PartitionMap<std::vector<AckSpan>> acks;
   std::map<PayloadId, BatchTrail> trails;
   std::vector<ProducerFencing> fencings;
   std::vector<AbortFact> aborts;

@@ -96,6 +96,8 @@ void each_error(const Response& response, Visit visit) {
     if constexpr (requires { ErrorCode{body.partitions.begin()->error}; })
       for (const auto& part : body.partitions) report(part.error, 1);
   });
+  if (const auto* fetched = get_if<FetchResponse>(&response))
+    report(ErrorCode::NONE, static_cast<std::size_t>(fetched->unchanged));
   if (const auto* metadata = get_if<MetadataResponse>(&response)) {
     report(ErrorCode::UNKNOWN_TOPIC_OR_PARTITION, metadata->unknown.size());
     if (metadata->unauthorized) report(ErrorCode::TOPIC_AUTHORIZATION_FAILED, metadata->unauthorized->size());

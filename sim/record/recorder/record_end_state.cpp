@@ -21,7 +21,7 @@ void add_uncleaned(UncleanedByReason& counts, const UncleanedFact& part) {
 }
 
 std::int64_t markers_in(const core::Log& log, Offset from, Offset to, bool read_committed) {
-  std::int64_t offsets = 0;
+  std::int64_t offsets = log.retired_gaps(from, to, read_committed);
   for (std::size_t i = log.batches().size(); i-- > 0 && log.batches()[i].next_offset() > from;) {
     const Batch& batch = log.batches()[i];
     if (batch.base_offset < to && (batch.kind == Batch::Kind::control || (read_committed && log.was_aborted(batch))))
@@ -46,10 +46,11 @@ UncleanedFact expired_records(const core::Log& log, const core::Segment& segment
         part.records += batch.base_offset + delta >= begin && batch.timestamp(delta) < horizon ? 1 : 0;
   }
   const Instant newest = std::min(first_held, segment.largest_timestamp);
+  const std::int64_t retired = held - begin - log.retired_gaps(begin, held, false);
   if (newest < horizon) {
-    part.records += held - begin;
+    part.records += retired;
   } else if (held > begin && segment.first_timestamp < horizon) {
-    part.records += (held - begin) * ((horizon - segment.first_timestamp) / 1ms) /
+    part.records += retired * ((horizon - segment.first_timestamp) / 1ms) /
                     std::max<std::int64_t>(1, (newest - segment.first_timestamp) / 1ms);
     part.estimated = true;
   }

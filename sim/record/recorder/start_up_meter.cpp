@@ -32,9 +32,10 @@ void StartUpMeter::executing(const World& world, std::uint64_t /*number*/, const
   for (StartUp& start_up : groups_) {
     if (start_up.end != kNever) continue;
     next_check_ = later(event.at, std::max<Duration>(10ms, (event.at - kStart) / 500));
-    const GroupHistory& history = *world.history.group(start_up.group);
+    const GroupId id{static_cast<std::int32_t>(&start_up - groups_.data())};
+    const GroupHistory& history = world.history.group(id);
     if (history.delivered == 0) continue;
-    const std::optional<std::int64_t> backlog = lag_sum(view, view.group(start_up.group), LagKind::backlog);
+    const std::optional<std::int64_t> backlog = lag_sum(view, id, LagKind::backlog);
     if (!backlog) continue;
     if (start_up.backlog < 0) start_up.backlog = *backlog + history.processed;
     if (*backlog * 100 > start_up.backlog) continue;

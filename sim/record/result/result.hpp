@@ -32,11 +32,16 @@ struct OutsideFigures;
 template <class Figures>
 using Named = std::vector<std::pair<std::string, Figures>>;  // in the scenario's order
 
-/// Returns null if no entry has this name.
+/// Returns null if no entry has this name. The names must be distinct.
 template <class Figures>
 const Figures* find_figures(const Named<Figures>& entries, std::string_view name) {
-  for (const auto& [key, figures] : entries)
-    if (key == name) return &figures;
+  thread_local std::size_t found = 0;  // callers ask in the order of the entries, so a search starts at the last result
+  for (std::size_t tried = 0; tried < entries.size(); ++tried) {
+    const std::size_t at = (found + tried) % entries.size();
+    if (entries[at].first != name) continue;
+    found = at;
+    return &entries[at].second;
+  }
   return nullptr;
 }
 

@@ -50,6 +50,9 @@ void for_each_committed_batch(const View& view, TopicPartition tp, Visit&& visit
   }
 }
 
+// Whether the offset is in the retired part of the log, and read_committed consumers receive no record there.
+bool is_retired_gap(const core::Log& log, Offset offset) { return log.retired_gaps(offset, offset + 1, true) > 0; }
+
 // Calls visit(number) with the producer's index of each record.
 template <class Visit>
 void for_each_record(const RecordRuns& runs, Visit&& visit) {
@@ -117,7 +120,8 @@ class PipelineChecker {
     if (const core::Log* log = authoritative_log(view_, tp))
       for (const SegmentSummary& segment : history.retired(tp).segments())
         for (const RecordSummary& records : segment.records)
-          if (records.kept() && segment.end > log->log_start()) read_batch(records.payload, records.as_batch());
+          if (records.kept() && segment.end > log->log_start() && !is_retired_gap(*log, records.base_offset))
+            read_batch(records.payload, records.as_batch());
     for_each_committed_batch(view_, tp, [&](const Batch& batch) { read_batch(batch.payload, batch); });
   }
 
@@ -152,9 +156,9 @@ class PipelineChecker {
         verdict_.waiting += offset.value() >= end ? 1 : 0;
       }
     };
-    // The retired part of a log has a committed record at each offset.
     if (const core::Log* log = authoritative_log(view_, tp))
-      for (Offset at = log->log_start(); at < view_.history().retired(tp).end(); at = at + 1) compare(at);
+      for (Offset at = log->log_start(); at < view_.history().retired(tp).end(); at = at + 1)
+        if (!is_retired_gap(*log, at)) compare(at);
     for_each_committed_batch(view_, tp, [&](const Batch& batch) {
       for (const OffsetRun& run : batch.runs())
         for (std::int32_t i = run.first; i < run.end(); ++i) compare(batch.base_offset + i);
@@ -166,13 +170,12 @@ class PipelineChecker {
   void count_outputs_of_aborted(TopicPartition tp) {
     const core::Log* log = authoritative_log(view_, tp);
     if (log == nullptr || log->aborted_index().empty()) return;
-    for (const Batch& batch : log->batches()) {
-      if (!log->was_aborted(batch)) continue;
-      const auto end = outputs_.lower_bound({tp, batch.next_offset().value()});
-      for (auto made = outputs_.lower_bound({tp, batch.base_offset.value()}); made != end; ++made) {
-        verdict_.unfounded += made->second.count;
-        verdict_.unfounded_from = std::min(verdict_.unfounded_from, made->second.first.from);
-      }
+    for (auto made = outputs_.lower_bound({tp, 0}); made != outputs_.end() && made->first.first == tp; ++made) {
+      const Offset input{made->first.second};
+      const Batch* batch = input < log->first_held() ? nullptr : log->batch_at(input);
+      if (batch != nullptr ? !log->was_aborted(*batch) : !is_retired_gap(*log, input)) continue;
+      verdict_.unfounded += made->second.count;
+      verdict_.unfounded_from = std::min(verdict_.unfounded_from, made->second.first.from);
     }
   }
 

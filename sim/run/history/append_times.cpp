@@ -9,4 +9,12 @@ void AppendTimes::add(HostIndex leader, Offset first, Instant at) {
   times_[epoch == epochs_.end() ? LeaderEpoch{0} : epoch->second].emplace_back(first, at);
 }
 
+void AppendTimes::drop_below(Offset end) {
+  for (auto& [epoch, times] : times_) {
+    const auto kept =
+        std::partition_point(times.begin(), times.end(), [end](const auto& one) { return one.first < end; });
+    if (kept - times.begin() >= times.end() - kept) times.erase(times.begin(), kept);
+  }
+}
+
 }  // namespace kafkasim::sim

@@ -21,6 +21,8 @@ class AppendTimes {
   void set_epoch(HostIndex leader, LeaderEpoch epoch);
   /// Records that the leader has appended a batch with the base offset `first`. Offsets must rise within an epoch.
   void add(HostIndex leader, Offset first, Instant at);
+  /// Lets it forget the batches below `end`.
+  void drop_below(Offset end);
   /// When the batch was appended; kNever if no leader appended it during the run.
   Instant of(const Batch& batch) const {
     const auto epoch = times_.find(batch.leader_epoch);

@@ -21,10 +21,10 @@ History::History(const Scenario& scenario, CataloguePtr names, std::vector<std::
     if (scenario.outside->has_application(hosts_[i])) producers_[i].outside = has_transactions_ = true;
   for (const GroupSpec& group : scenario.consumers) groups_[group.name].name = group.name;
   for (const GroupSpec& group : scenario.consumers) {
+    group_places_.push_back(groups_.index_of(groups_.find(group.name)));
     const std::string prefix = group.name + "/";
     for (HostIndex i = 0; i < hosts_.size(); ++i)
-      if (hosts_[i].starts_with(prefix) && !producers_.contains(i))
-        group_by_host_[i] = groups_.index_of(groups_.find(group.name));
+      if (hosts_[i].starts_with(prefix) && !producers_.contains(i)) group_by_host_[i] = group_places_.back();
   }
   for (std::size_t t = 0; t < scenario.topics.size(); ++t)
     min_isr_[TopicId{static_cast<std::int32_t>(t)}] = scenario.topics[t].config.min_insync_replicas;

@@ -291,6 +291,7 @@ struct PartitionHistory {
   std::vector<EmptiedBatch> emptied;
   bool was_deleted = false;  // an earlier topic had this name
   IntervalSet markers;       // the offsets of transaction markers; kept only for a mirror
+  bool has_aborted(LeaderEpoch epoch, Offset offset) const;
   friend bool operator==(const PartitionHistory&, const PartitionHistory&) = default;
   FIELDS(emptied, deleted_batches, preloaded_deleted, elections_clean, elections_unclean, isr_shrinks, isr_expands,
          unavailable, created, log_end, ends, appended, latest, overtaken, preloaded, preloaded_removed,
@@ -408,6 +409,10 @@ class History {
   const ProducerHistory* producer(HostIndex host) const;
   /// By group name; null when there is none.
   const GroupHistory* group(std::string_view name) const;
+  /// The group must be one of the scenario.
+  const GroupHistory& group(GroupId id) const {
+    return groups_.nth(group_places_[static_cast<std::size_t>(id.value())])->second;
+  }
   const Producers& producers() const { return producers_; }
   const Groups& groups() const { return groups_; }
   const PartitionHistory& partition(TopicPartition tp) const;
@@ -433,7 +438,7 @@ class History {
   friend bool operator==(const History&, const History&) = default;
   FIELDS(hosts_, group_by_host_, producers_, groups_, partitions_, nodes_, min_isr_, from_beginning_, idle_, lacks_dir_,
          compression_, rejected_, retired_, keep_deliveries_, has_transactions_, has_mirror_)
-  NOT_STATE(readers_, names_)
+  NOT_STATE(group_places_, readers_, names_)
 
  private:
   // history_producers.cpp
@@ -500,6 +505,7 @@ class History {
   Producers producers_;
   std::map<HostIndex, CompressionWork> compression_;
   Groups groups_;
+  std::vector<std::size_t> group_places_;           // in groups_, by group id
   PartitionMap<std::vector<std::size_t>> readers_;  // the places in groups_ of those that have a `standing` there
   PartitionMap<PartitionHistory> partitions_;
   DenseMap<std::int32_t, HostIndex> nodes_;  // client node id -> producer

@@ -27,6 +27,11 @@ void count_lost_reads(PartitionHistory& partition, const DeliveredPartition& del
 
 }  // namespace
 
+bool PartitionHistory::has_aborted(LeaderEpoch epoch, Offset offset) const {
+  const auto offsets = aborted.find(epoch);
+  return offsets != aborted.end() && offsets->second.contains(offset.value());
+}
+
 void History::from_the_start(TopicPartition tp, BrokerId leader, Offset log_end) {
   PartitionHistory& partition = partitions_[tp];
   partition.believed = leader;

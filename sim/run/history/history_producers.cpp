@@ -332,6 +332,8 @@ void History::forget_compacted(TopicPartition tp, std::vector<EmptiedBatch> rema
 void History::forget_removed(const std::map<TopicPartition, Offset>& gone, const std::set<PayloadId>& held) {
   for (const auto& [tp, start] : gone)
     if (const auto read = retired_.find(tp); read != retired_.end()) read->second.drop_below(start);
+  if (has_transactions_)
+    for (const auto& [tp, log] : retired_) partitions_[tp].appended.drop_below(log.end());
   for (auto& group : groups_)
     for (auto& [key, inputs] : group.second.inputs)
       if (const auto start = gone.find(key.second); start != gone.end()) inputs.drop_below(start->second);

@@ -33,7 +33,8 @@ bool LogSummary::add_records(HostIndex producer, PayloadId id, const Payload& pa
                       .begin = payload.runs.front().first,
                       .end = payload.runs.back().first + payload.runs.back().count,
                       .count = payload.records,
-                      .payload = mergeable ? PayloadId{} : id};
+                      .payload = mergeable ? PayloadId{} : id,
+                      .base_offset = end_ - payload.records};
   for (const RecordRun& run : payload.runs) latest = std::max(latest, run.first + run.count);
   std::vector<RecordSummary>& records = segments_.back().records;
   auto last = records.rbegin();

@@ -23,17 +23,19 @@ struct RecordSummary {
   std::int64_t begin = 0, end = 0;  // the producer's record indices, as a half-open range
   std::int64_t count = 0;           // the number of records; the range may also span records of other partitions
   PayloadId payload;                // the id of the kept batch; otherwise the default, which belongs to no client
+  Offset base_offset;               // of the first batch
 
   /// Whether this is a single batch whose payload is kept.
   bool kept() const { return payload.client >= 0; }
   /// The kept batch, with a record at each offset. Compacted logs are never summarized.
   Batch as_batch() const {
     Batch batch;
+    batch.base_offset = base_offset;
     batch.set_records(static_cast<std::int32_t>(count));
     return batch;
   }
   friend bool operator==(const RecordSummary&, const RecordSummary&) = default;
-  FIELDS(producer, begin, end, count, payload)
+  FIELDS(producer, begin, end, count, payload, base_offset)
 };
 
 /// The records between two offsets at which some replica starts a segment. Retention removes all of them or none.

@@ -141,8 +141,10 @@ void ShareHistory::on(const NoteSource& source, const ShareRecordsChanged& note,
 // The leader may crash before it hears that its write has succeeded.
 void ShareHistory::on(const NoteSource&, const ShareStateStored& note, History&) {
   auto& partitions = groups_.at(note.change.key.group).partitions;
-  if (const auto entry = partitions.find(note.change.key.partition); entry != partitions.end())
-    add_completed(entry->second, note.change);
+  const auto entry = partitions.find(note.change.key.partition);
+  if (entry == partitions.end()) return;
+  add_completed(entry->second, note.change);
+  entry->second.stored_start = std::max(entry->second.stored_start, note.change.start_offset.value());
 }
 
 void ShareHistory::on(const NoteSource& source, const ShareGroupChanged& note, History&) {

@@ -44,6 +44,7 @@ struct ShareIncident {
 struct SharePartitionHistory {
   NoteSource started;      // when a leader first loaded the state
   std::int64_t began = 0;  // the start offset at that time
+  std::int64_t stored_start = 0;  // the start offset that the share coordinator has committed
   HostIndex leader = 0;    // the last broker that loaded the state
   LeaderEpoch leader_epoch;
   IntervalSet completed;  // offsets that will not be delivered again, including all below the start offset
@@ -59,7 +60,8 @@ struct SharePartitionHistory {
   std::int64_t lag(std::int64_t end) const { return end - completed.count(0, end); }
 
   friend bool operator==(const SharePartitionHistory&, const SharePartitionHistory&) = default;
-  FIELDS(started, began, leader, leader_epoch, completed, archived, excluded, deleted, incidents, returned)
+  FIELDS(started, began, stored_start, leader, leader_epoch, completed, archived, excluded, deleted, incidents,
+         returned)
 };
 
 template <class What>

@@ -66,7 +66,7 @@ std::int64_t metered_fetch_bytes(const FetchResponse& response, std::int64_t wir
 
 // The records of a share fetch stay acquired, and the results of its acknowledgements are still sent.
 void remove_fetched_records(Response& response) {
-  if (auto* fetched = get_if<FetchResponse>(&response)) fetched->partitions.clear();
+  if (auto* fetched = get_if<FetchResponse>(&response)) *fetched = {};
   if (auto* shared = get_if<ShareFetchResponse>(&response))
     for (ShareFetchResponse::Partition& part : shared->partitions) {
       part.records = {};

@@ -82,9 +82,10 @@ Value miscounted(const Asked& asked) {
     if (asked.subject.partition >= 0 && asked.subject.partition != partition) continue;
     const CountedInput counted = counted_input(asked, partition);
     if (counted.store == nullptr) return Value::none();
-    for (const auto& [key, offsets] : keys) {
+    for (const auto& [key, inputs] : keys) {
       const auto stored = counted.store->counts.find(key);
-      const std::int64_t correct = std::distance(offsets.begin(), offsets.lower_bound(counted.next));
+      const std::int64_t correct =
+          inputs.retired + std::distance(inputs.offsets.begin(), inputs.offsets.lower_bound(counted.next));
       const std::int64_t count = stored == counted.store->counts.end() ? 0 : stored->second;
       total += std::max<std::int64_t>(0, sign * (count - correct));
     }

@@ -234,14 +234,14 @@ constexpr Name kTransactionMetrics[] = {
     {"commit_wait", "G, statistic", Measure::statistic, Dimension::duration, domain::logs,
      "The time from the append of a record until its transaction and all earlier ones in the partition had ended, "
      "per record in the group's partitions. Aborted records do not count. It is 0 s for a read_uncommitted group.",
-     commit_wait},
+     commit_wait, nullptr, Past::records},
     {"aborted_reads", "G", Measure::state, Dimension::count, domain::consumers | domain::logs | domain::metadata,
      "The number of distinct records that poll() returned to the group and whose transaction has been aborted.",
      aborted_reads},
     {"torn_transactions", "P?", Measure::final, Dimension::count, domain::producers,
      "The number of transactions that were not atomic: at the end of the run, a read_committed consumer sees some "
      "of their acknowledged records, while others are aborted or missing.",
-     torn_transactions, torn_dates},
+     torn_transactions, torn_dates, Past::records},
     {"effects", "pipeline, effect", Measure::final, Dimension::count, domain::producers | domain::consumers,
      "The number of the pipeline's input records that have exactly one committed output record (once), more than "
      "one (twice), or no output although the group's committed offset is past them (missing). With a time scope, "

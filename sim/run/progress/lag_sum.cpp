@@ -110,8 +110,7 @@ class LagUpdate {
       if (coordinator != nullptr)
         for (const auto& [tp, commit] : coordinator->committed(id_)) update.add({tp, commit.offset.value()});
       else
-        for (const auto& [tp, offset] : view_.history().group(view_.names().group(id_))->committed)
-          update.add({tp, offset.value()});
+        for (const auto& [tp, offset] : view_.history().group(id_).committed) update.add({tp, offset.value()});
       update.finish();
     }
     group_.commits_until = leads ? leader->high_watermark() : Offset{};
@@ -159,7 +158,7 @@ class LagUpdate {
   }
 
   void follow_member(const ConsumerDriver& driver, GroupLag::Member& member) {
-    const GroupHistory& history = *view_.history().group(view_.names().group(id_));
+    const GroupHistory& history = view_.history().group(id_);
     const Host& host = view_.host(driver.host);
     const core::Consumer* consumer = host.consumer();
     const auto known = history.members.find(driver.host);

@@ -27,7 +27,7 @@ IntervalSet replaced_offsets(const DeliveredPartition& delivered, const core::Lo
 
 std::int64_t records_in(const core::Log& log, std::int64_t from, std::int64_t to, bool read_committed) {
   const std::int64_t held = std::clamp(log.first_held().value(), from, to);
-  std::int64_t count = held - from;
+  std::int64_t count = held - from - log.retired_gaps(Offset{from}, Offset{held}, read_committed);
   auto batch = std::lower_bound(log.batches().begin(), log.batches().end(), Offset{held},
                                 [](const Batch& candidate, Offset at) { return candidate.next_offset() <= at; });
   for (; batch != log.batches().end() && batch->base_offset.value() < to; ++batch) {

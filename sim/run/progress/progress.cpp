@@ -22,7 +22,7 @@ GroupProgress::GroupProgress(const View& view, GroupId group) : view_{view}, id_
 }
 
 const GroupHistory& GroupProgress::history() const {
-  if (history_ == nullptr) history_ = view_.history().group(spec_->name);
+  if (history_ == nullptr) history_ = &view_.history().group(id_);
   return *history_;
 }
 

@@ -1,5 +1,5 @@
 # Builds the cluster at time 0 and runs the event loop until the run has settled.
 kafkasim_module(simulation
   DEPENDS monitoring instants
-  HOT history_gc.cpp idle_skip.cpp simulation.cpp watchdog.cpp
+  HOT history_gc.cpp idle_skip.cpp reader_needs.cpp simulation.cpp watchdog.cpp
   SOURCES build_catalogue.cpp build_storage.cpp build_world.cpp gc_roots.cpp pipeline_gc.cpp settled.cpp)

@@ -123,21 +123,19 @@ const TopicSpec* topic_of(const Scenario& scenario, const std::string& name) {
 // Whether the outputs of this pipeline can be retired: see pipeline_gc.hpp. Its inputs must keep their offsets, and
 // only the check of effects may ask for the input of an output.
 bool can_retire_outputs(const Scenario& scenario, const MemberSpec& member) {
-  if (member.pipeline.transactional() || member.pipeline.stateful()) return false;
   const std::vector<std::string> compacted = compacted_topics(scenario);
   if (std::find(compacted.begin(), compacted.end(), member.pipeline.to) != compacted.end()) return false;
   return std::none_of(scenario.consumers.begin(), scenario.consumers.end(), [&](const GroupSpec& group) {
     const FailureSpec& failure = group.prototype.failure;
     if (!failure.dead_letter.empty() || !failure.retry_topics.empty()) return true;
-    return group.one_by_one() && (group.used_by_timeline || may_read(group, member.pipeline.to));
+    // The id of an output is that of its input, which the application looks up in all earlier pipelines.
+    const bool follows_ids = group.prototype.deduplicate == Deduplicate::id && may_read(group, member.pipeline.to);
+    return follows_ids || (group.one_by_one() && group.used_by_timeline);
   });
 }
 
 // Why this group needs old records; empty if it does not.
 std::string reason_to_keep(const Scenario& scenario, const GroupSpec& group) {
-  const auto tracks = [](const MemberSpec& member) { return member.share || (member.schema > 0 && !member.manual); };
-  if (tracks(group.prototype) || std::any_of(group.members.begin(), group.members.end(), tracks))
-    return "group '" + group.name + "' tracks each record that it processes";
   for (const MemberSpec& member : group.members)
     if (member.pipeline.on() && !can_retire_outputs(scenario, member))
       return "each output of pipeline '" + member.pipeline.name + "' is compared with its input when the run ends";
@@ -184,8 +182,6 @@ std::vector<GcRoot> gc_roots(const Scenario& scenario) {
   if (scenario.mirror) add(scenario.mirror->place, "the second cluster keeps every replicated record");
   for (const GroupSpec& group : scenario.consumers) add(group.place, reason_to_keep(scenario, group));
   for (const ProducerSpec& producer : scenario.producers) {
-    if (!producer.transactional_id.empty())
-      add(producer.place, "the transactions of '" + producer.name + "' are tracked until the run ends");
     if (producer.on_failure == OnSendFailure::resend)
       add(producer.place, "'on.failure: resend' may store a record twice at any time");
     if ((has_keys(scenario, producer) || !producer.member.empty()) && keys_can_split(scenario, producer))

@@ -4,20 +4,18 @@
 #include <cstddef>
 #include <cstdint>
 #include <limits>
-#include <map>
 #include <optional>
 #include <set>
-#include <string>
+#include <span>
 #include <utility>
 #include <vector>
 
 #include "core/log/log.hpp"
 #include "core/replication/partition.hpp"
-#include "sim/run/simulation/gc_roots.hpp"
 #include "sim/run/simulation/pipeline_gc.hpp"
+#include "sim/run/simulation/reader_needs.hpp"
 #include "sim/run/world/view.hpp"
 #include "sim/run/world/world.hpp"
-#include "sim/scenario/model/client_verbs.hpp"
 
 namespace kafkasim::sim {
 namespace {
@@ -25,128 +23,8 @@ namespace {
 // Below that it is not worth a walk.
 constexpr std::int64_t kWorthIt = 64;
 // In batches: one that is so far ahead of a walk has arrived in the cache, and can tell which payload is next.
-constexpr std::ptrdiff_t kAhead = 4;
+constexpr std::size_t kAhead = 4;
 constexpr Duration kLateRetry = 2s;
-
-using LeastOffsets = std::map<TopicPartition, Offset>;
-
-void lower(LeastOffsets& offsets, TopicPartition tp, Offset to) {
-  if (!to.known()) return;
-  Offset& least = offsets.try_emplace(tp, to).first->second;
-  least = std::min(least, to);
-}
-
-// Offsets that are named in messages: on the way, in a socket, in a queue, or parked at a broker. However late a
-// request is read, its answer is what it would have been; and whoever is told where to begin begins there.
-LeastOffsets named_in_messages(const World& world) {
-  LeastOffsets named;
-  const auto fetched = [&](const auto& partitions) {
-    for (const FetchRequest::Partition& part : partitions) lower(named, part.partition, part.fetch_offset);
-  };
-  const auto told = [&](const auto& partitions) {
-    for (const auto& part : partitions) lower(named, part.partition, part.offset);
-  };
-  world.network.envelopes().each([&](const Envelope& envelope) {
-    if (const auto* request = get_if<Request>(&envelope.body)) {
-      if (const auto* fetch = get_if<FetchRequest>(request)) fetched(fetch->partitions);
-      if (const auto* commit = get_if<OffsetCommitRequest>(request)) told(commit->partitions);
-    } else if (const auto* response = get_if<Response>(&envelope.body)) {
-      if (const auto* committed = get_if<OffsetFetchResponse>(response)) told(committed->partitions);
-      if (const auto* offsets = get_if<ListOffsetsResponse>(response)) told(offsets->partitions);
-    }
-  });
-  for (const Host& host : world.hosts)
-    if (const core::Broker* broker = host.broker())
-      broker->replicas().waiting_fetches().each([&](const auto& fetch) { fetched(fetch.partitions); });
-  return named;
-}
-
-// Records that applications hold or can seek back to, wherever their positions and committed offsets are.
-void add_held_by_applications(const World& world, LeastOffsets& named) {
-  if (!world.plan->one_by_one) return;
-  for (const ConsumerDriver& driver : world.consumers) {
-    for (const auto& [tp, open] : driver.work.open)
-      if (!open.offsets.empty()) lower(named, tp, Offset{open.done()});
-    for (const auto& [tp, offset] : driver.work.pending_seeks) lower(named, tp, offset);
-    if (driver.member.deduplicate != Deduplicate::offset) continue;
-    for (const auto& [source, done] : world.processed.at(driver.group)) {  // see seek_own_offsets()
-      const bool first_gap = driver.member.workers.threads > 0;
-      lower(named, source.preloaded, Offset{first_gap ? done.intervals().begin()->second : done.end_value()});
-    }
-  }
-}
-
-// The topics that a `subscribe` of the timeline names, for any group.
-std::set<std::string> subscribed_later(const Scenario& scenario) {
-  std::set<std::string> topics;
-  for (const Entry& entry : scenario.timeline)
-    if (const auto* call = entry.get_if<verbs::Subscribe>()) topics.insert(call->topics.begin(), call->topics.end());
-  return topics;
-}
-
-bool reads(const World& world, const GroupSpec& group, TopicPartition tp, const std::set<std::string>& later_topics) {
-  const std::string& topic = world.plan->names->topic(tp.topic);
-  if (group.assign.empty() && may_read(group, topic)) return true;
-  return later_topics.contains(topic) ||
-         std::find(group.topics.begin(), group.topics.end(), topic) != group.topics.end() ||
-         std::any_of(group.assign.begin(), group.assign.end(),
-                     [&](const AssignedPartition& one) { return one.topic == topic && one.partition == tp.partition; });
-}
-
-bool begins_at_the_end(const GroupSpec& group) {
-  const auto latest = [](const MemberSpec& member) {
-    const OffsetReset reset = member.config.auto_offset_reset;
-    return reset == OffsetReset::latest || reset == OffsetReset::none;
-  };
-  return latest(group.prototype) && std::all_of(group.members.begin(), group.members.end(), latest);
-}
-
-// How far back a group can begin in a partition, from the nearest to the farthest.
-enum class Reach : std::uint8_t { at_commit_or_end, at_commit_or_start, at_start };
-
-Reach may_begin(const Scenario& scenario, const GroupSpec& group) {
-  if (begins_at_the_end(group)) return Reach::at_commit_or_end;
-  return commits_may_expire(scenario, group) ? Reach::at_start : Reach::at_commit_or_start;
-}
-
-// Batches in answers to consumers, and in their buffers.
-std::set<PayloadId> under_way(const World& world) {
-  std::set<PayloadId> batches;
-  world.network.envelopes().each([&](const Envelope& envelope) {
-    const auto* response = get_if<Response>(&envelope.body);
-    const auto* fetched = response == nullptr ? nullptr : get_if<FetchResponse>(response);
-    if (fetched == nullptr) return;
-    for (const FetchResponse::Partition& part : fetched->partitions)
-      for (const Batch& batch : part.records) batches.insert(batch.payload);
-  });
-  for (const Host& host : world.hosts)
-    if (const core::Consumer* consumer = host.consumer())
-      for (const PayloadId id : consumer->fetched()) batches.insert(id);
-  return batches;
-}
-
-// Where the slowest reader is or could begin again: where its group has committed, or the start of the log (none). None
-// also while one is being told where to begin.
-std::optional<Offset> behind_readers(const World& world, TopicPartition tp, Offset bound,
-                                     const std::set<std::string>& later_topics) {
-  for (const Host& host : world.hosts) {
-    const core::Consumer* consumer = host.consumer();
-    if (consumer == nullptr) continue;
-    if (consumer->awaits_position(tp)) return std::nullopt;
-    if (consumer->position(tp).known()) bound = std::min(bound, consumer->position(tp));
-  }
-  for (const GroupSpec& group : world.scenario().consumers) {
-    if (!reads(world, group, tp, later_topics)) continue;
-    const Reach begins = may_begin(world.scenario(), group);
-    if (begins == Reach::at_start) return std::nullopt;
-    const auto& committed = world.history.group(group.name)->committed;
-    if (const auto at = committed.find(tp); at != committed.end())
-      bound = std::min(bound, at->second);
-    else if (begins == Reach::at_commit_or_start)
-      return std::nullopt;
-  }
-  return bound;
-}
 
 // Batches of running producers that wait for their answer: until it is there, nobody knows what may still come.
 class Unanswered {
@@ -201,8 +79,7 @@ core::Broker& running(World& world, BrokerId id) {
 
 // What the partitions share during one collection.
 struct Collection {
-  LeastOffsets named;
-  std::set<std::string> later_topics;
+  ReaderNeeds readers;
   std::set<TopicId> pipeline_outputs;
   // The rest is computed on first use.
   std::optional<Unanswered> unanswered{};
@@ -210,7 +87,7 @@ struct Collection {
   LeastOffsets finished_inputs{};
 
   const std::set<PayloadId>& batches_in_flight(const World& world) {
-    if (!in_flight) in_flight = under_way(world);
+    if (!in_flight) in_flight = batches_for_consumers(world);
     return *in_flight;
   }
 };
@@ -226,7 +103,7 @@ class Retirement {
       if (replica == nullptr) continue;
       const core::Log& log = replica->log();
       const Host& host = *view.broker_host(id);
-      stored_ = std::min({stored_, log.log_end(), replica->high_watermark()});
+      stored_ = std::min({stored_, log.log_end(), replica->last_stable_offset()});
       // What is not flushed can be lost. A process that starts again begins with the high watermark on its disk.
       if (!world.plan->no_broker_faults)
         stored_ =
@@ -242,9 +119,7 @@ class Retirement {
   /// No replica can lose a record below this offset, and no consumer can receive one again.
   Offset finished(const Collection& collection) const {
     if (logs_.size() < replicas_.size()) return Offset{0};
-    const Offset upto = behind_readers(world_, tp_, stored_, collection.later_topics).value_or(Offset{0});
-    const auto named = collection.named.find(tp_);
-    return named == collection.named.end() ? upto : std::min(upto, named->second);
+    return collection.readers.first_needed(tp_, stored_);
   }
 
   /// The log cleaner reads the whole log, so a compacted log keeps its batches. The history forgets those that
@@ -261,7 +136,9 @@ class Retirement {
     }
     if (std::ssize(remaining) == batch - emptied.begin()) return;
     remaining.insert(remaining.end(), batch, emptied.end());
+    StoreUpdates updates{world_, std::span{emptied.data(), static_cast<std::size_t>(batch - emptied.begin())}};
     world_.history.forget_compacted(tp_, std::move(remaining));
+    updates.forget_unknown();
   }
 
   void run(Collection& collection) {
@@ -306,7 +183,7 @@ class Retirement {
   bool retire_output(const Batch& batch, bool opens, bool overtook, Collection& collection) {
     OutputBatch output{world_, tp_, batch.payload};
     if (!inputs_are_finished(output, collection)) return false;
-    world_.history.retire(tp_, batch, opens, overtook || output.must_stay());
+    world_.history.retire(tp_, batch, opens, overtook || output.must_stay() || logs_.front()->was_aborted(batch));
     if (world_.history.payload(batch.payload) == nullptr) output.forget();
     return true;
   }
@@ -326,23 +203,34 @@ class Retirement {
     const Cursor end = logs_.front()->batches().end();
     const std::set<PayloadId> ahead =
         world_.history.partition(tp_).overtaken ? overtakers(at.front(), end) : std::set<PayloadId>{};
-    for (Cursor batch = at.front(); batch != end && batch->next_offset() <= upto; ++batch) {
-      logs_.front()->batches().look_ahead(batch.index());
-      if (end - batch > kAhead) world_.history.look_ahead((batch + kAhead)->payload);
-      const auto open = unanswered.find(batch->payload.client);
-      if (batch->kept || (open != unanswered.end() && open->second <= batch->payload) || !same_everywhere(*batch, at))
+    const core::HeldBatches& batches = logs_.front()->batches();
+    for (std::size_t index = at.front().index(); index < batches.size() && batches.entry(index).next <= upto; ++index) {
+      batches.look_ahead(index);
+      if (index + kAhead < batches.size()) world_.history.look_ahead(batches[index + kAhead].payload);
+      const Batch& batch = batches[index];
+      const auto open = unanswered.find(batch.payload.client);
+      if (batch.kept || (open != unanswered.end() && open->second <= batch.payload) || !same_everywhere(batch, at))
         return;
-      const bool opens = openings.contains(batch->base_offset), overtook = ahead.contains(batch->payload);
+      // A share consumer can hold records whose locks have expired.
+      if (world_.shares && collection.batches_in_flight(world_).contains(batch.payload)) return;
+      if (batch.transactional && is_disputed(batch)) return;
+      const bool opens = openings.contains(batch.base_offset), overtook = ahead.contains(batch.payload);
       if (!holds_outputs)
-        world_.history.retire(tp_, *batch, opens, overtook);
-      else if (!retire_output(*batch, opens, overtook, collection))
+        world_.history.retire(tp_, batch, opens, overtook);
+      else if (!retire_output(batch, opens, overtook, collection))
         return;
     }
   }
 
+  // Whether a former leader has aborted the records, but this log has not. A consumer may then have passed them.
+  bool is_disputed(const Batch& batch) const {
+    return world_.history.partition(tp_).has_aborted(batch.leader_epoch, batch.base_offset) &&
+           !logs_.front()->was_aborted(batch);
+  }
+
   // All replicas hold this batch next: the one rule that makes forgetting safe whoever leads later (log matching).
   bool same_everywhere(const Batch& batch, std::vector<Cursor>& at) const {
-    for (std::size_t i = 0; i < at.size(); ++i)
+    for (std::size_t i = 1; i < at.size(); ++i)
       if (at[i] == logs_[i]->batches().end() || !core::same_batch(*at[i], batch)) return false;
     for (Cursor& one : at) ++one;
     return true;
@@ -365,7 +253,7 @@ std::set<TopicId> pipeline_outputs(const World& world) {
   return topics;
 }
 
-// A share group disables the rest of the collection. No check needs the pruned records of its state, though.
+// No check needs the pruned records of __share_group_state.
 void retire_share_state(World& world) {
   for (const auto& [tp, registration] : View{world}.metadata().partitions)
     if (tp.topic == world.plan->names->share_state_topic) Retirement{world, tp, registration.replicas}.retire_pruned();
@@ -376,12 +264,11 @@ void retire_share_state(World& world) {
 void retire_verified(World& world) {
   if (world.plan->names->share_state_topic.known() && world.plan->no_broker_faults) retire_share_state(world);
   if (!world.plan->gc_enabled || world.phase != Phase::traffic) return;
-  Collection collection{named_in_messages(world), subscribed_later(world.scenario()), pipeline_outputs(world)};
-  add_held_by_applications(world, collection.named);
+  Collection collection{ReaderNeeds{world}, pipeline_outputs(world)};
   LeastOffsets gone;
   for (const auto& [tp, registration] : View{world}.metadata().partitions) {
     const Catalogue& names = *world.plan->names;
-    if (tp.topic == names.offsets_topic || tp.topic == names.transactions_topic) continue;  // coordinators load all
+    if (names.is_internal(tp.topic)) continue;  // a coordinator loads the whole log
     Retirement partition{world, tp, registration.replicas};
     // An output that retention has removed still shows that its input was processed.
     if (!collection.pipeline_outputs.contains(tp.topic)) lower(gone, tp, partition.gone());

@@ -3,8 +3,11 @@
 #include <algorithm>
 #include <array>
 #include <map>
+#include <numeric>
 #include <optional>
 #include <string_view>
+#include <tuple>
+#include <utility>
 #include <vector>
 
 #include "sim/run/expect/metric_uses.hpp"
@@ -22,6 +25,7 @@ struct InstantRole {
   std::uint64_t path = 0;
   bool periodic = false;
   bool deadline = false;  // it was in the future after the second window
+  friend bool operator==(const InstantRole&, const InstantRole&) = default;
 };
 
 struct IdleWatch {
@@ -49,6 +53,9 @@ constexpr Duration kRearmTime = 10s, kPollTime = 1s;
 // The last skips before the lead-in make the skipped time a multiple of the default periods, which keeps their phases.
 constexpr Duration kCommonPeriod = 60s, kAligningTime = 5min;
 constexpr Duration kIdleRetry = 250ms;
+// Between two records that no timeline entry follows soon, the lead-in and the common period are shorter.
+constexpr Duration kShortLeadIn = 2s, kShortPeriod = 5s;
+constexpr Duration kRolesWait = 40s;  // how long a run waits for the state to fit the roles of an earlier period
 
 // --- whether the run is idle ----------------------------------------------------------------------------------------
 
@@ -122,10 +129,12 @@ bool may_be_periodic(const World& world, const Event& event) {
          (event.kind == event_kind::application && world.hosts[event.target].role == Role::consumer);
 }
 
-// The next record, timeline entry, start or stop of a process, or end.
-Instant next_activity(const World& world, const std::vector<Event>& events) {
-  for (const Event& event : events)
-    if (event.kind != event_kind::timer && !may_be_periodic(world, event)) return event.at;
+// The next timeline entry, start or stop of a process, or end. With `records`, also the next record.
+Instant next_activity(const World& world, const std::vector<Event>& events, bool records = true) {
+  for (const Event& event : events) {
+    const bool is_record = event.kind == event_kind::application && world.hosts[event.target].role == Role::producer;
+    if (event.kind != event_kind::timer && !may_be_periodic(world, event) && (records || !is_record)) return event.at;
+  }
   return kNever;
 }
 
@@ -211,6 +220,31 @@ std::optional<std::vector<InstantRole>> roles_of(const World& world, const std::
   return roles;
 }
 
+Instant next_expiry(const World& world, const StateInstants& state) {
+  Instant next = kNever;
+  for (const Instant expiry : expiries_of(world, state))
+    if (expiry > world.now() - 2 * kIdleWindow) next = std::min(next, expiry);
+  return next;
+}
+
+const InstantRole* role_of(const std::vector<InstantRole>& roles, const HeldInstant& held) {
+  const auto role = std::lower_bound(roles.begin(), roles.end(), held.path,
+                                     [](const InstantRole& known, std::uint64_t path) { return known.path < path; });
+  return role == roles.end() || role->path != held.path ? nullptr : &*role;
+}
+
+// Takes over the roles of an earlier idle period, unless the last record has left an instant that they do not explain.
+void adopt_roles(World& world, IdleWatch& watch, const IdleMemory& memory, std::vector<Event>& events) {
+  const StateInstants state = list_instants(world, events);
+  for (const HeldInstant& held : state.held) {
+    const InstantRole* role = role_of(*memory.roles, held);
+    if (role == nullptr || (held.value > world.now() && !role->deadline && (role->periodic || !held.timer))) return;
+  }
+  watch.expiry = next_expiry(world, state);
+  watch.last = world.now();
+  if (watch.expiry > world.now()) watch.roles = memory.roles;
+}
+
 // Takes the next listing. With the third one, it determines the roles, or it drops the first one and watches on.
 void watch_window(World& world, IdleWatch& watch, std::vector<Event>& events) {
   const StateInstants state = list_instants(world, events);
@@ -218,9 +252,7 @@ void watch_window(World& world, IdleWatch& watch, std::vector<Event>& events) {
   for (const HeldInstant& held : state.held) listing[held.path] = held.value;
   watch.last = world.now();
   if (watch.listings.size() < 3) return;
-  watch.expiry = kNever;
-  for (const Instant expiry : expiries_of(world, state))
-    if (expiry > world.now() - 2 * kIdleWindow) watch.expiry = std::min(watch.expiry, expiry);
+  watch.expiry = next_expiry(world, state);
   std::optional<std::vector<InstantRole>> roles;
   if (watch.expiry > world.now() && is_idle(world)) roles = roles_of(world, watch.listings, state);
   if (roles) {
@@ -236,6 +268,7 @@ void watch_window(World& world, IdleWatch& watch, std::vector<Event>& events) {
 struct SkipPlan {
   std::vector<Instant*> periodic;
   Instant until = kNever;  // the latest end of the skip; the present or earlier if none is possible
+  Instant passed{};        // the deadline for which it ends; no skip is possible between the two
 };
 
 // The coordinator looks for expired offsets in each of its partitions, but most partitions have never had a group.
@@ -247,15 +280,15 @@ bool sweep_matters(const World& world, const HeldInstant& held) {
 SkipPlan plan_skip(const World& world, const IdleWatch& watch, const StateInstants& state) {
   const Instant now = world.now();
   SkipPlan plan;
+  plan.periodic.reserve(state.held.size());
   std::vector<Instant> timers, deadlines;  // those that are not periodic; a timer fires by itself
   for (const HeldInstant& held : state.held) {
     if (is_named(held, "sweep_at")) {
       if (sweep_matters(world, held)) timers.push_back(held.value);
       continue;
     }
-    const auto role = std::lower_bound(watch.roles->begin(), watch.roles->end(), held.path,
-                                       [](const InstantRole& known, std::uint64_t path) { return known.path < path; });
-    if (role == watch.roles->end() || role->path != held.path) return {{}, now};
+    const InstantRole* role = role_of(*watch.roles, held);
+    if (role == nullptr) return {{}, now};
     if (!role->periodic) {
       // Periodic work notices a deadline that has no timer, so the run simulates two windows after it.
       const Duration grace = role->deadline && !held.timer ? 2 * kIdleWindow : Duration{};
@@ -266,11 +299,14 @@ SkipPlan plan_skip(const World& world, const IdleWatch& watch, const StateInstan
       return {{}, now};
     }
   }
+  const auto end_at = [&](Instant until, Instant passed) {
+    if (until < plan.until) std::tie(plan.until, plan.passed) = std::pair{until, passed};
+  };
   const auto end_before = [&](Instant deadline, Duration lead) {
     if (std::find(timers.begin(), timers.end(), deadline) == timers.end())
-      plan.until = std::min(plan.until, deadline - lead);
+      end_at(deadline - lead, lead == kPollTime ? deadline : now);
   };
-  for (const Instant timer : timers) plan.until = std::min(plan.until, timer);
+  for (const Instant timer : timers) end_at(timer, timer);
   for (const Instant deadline : deadlines) end_before(deadline, kRearmTime);
   // One that was overdue before the windows has no effect, such as the idle time of an unpolled connection.
   for (const Instant deadline : state.computed_deadlines)
@@ -296,16 +332,32 @@ void renew_timer_events(World& world, Instant to, std::vector<Event>& events) {
   events = std::move(renewed);
 }
 
-// Skips to the next deadline, but not beyond `horizon`. Returns whether it did.
-bool skip_once(World& world, const IdleWatch& watch, std::vector<Event>& events, Instant horizon) {
+// Where the skips of an idle period end.
+struct Horizon {
+  Instant at;
+  Duration period;  // the skipped time should be a multiple of it there
+  Duration aligning_time;
+};
+
+// The shortest time that keeps the phases of all commits and polls. It divides kCommonPeriod.
+Duration short_period(const World& world) {
+  Duration::rep period = kShortPeriod.count();
+  for (const ConsumerDriver& driver : world.consumers)
+    for (const Duration own : {driver.member.poll_every, driver.member.config.auto_commit_interval})
+      if (own > Duration{}) period = std::lcm(period, own.count());
+  return Duration{period};
+}
+
+// Skips to the next deadline, but not beyond the horizon. Returns the time before which no further skip is possible.
+Instant skip_once(World& world, const IdleWatch& watch, std::vector<Event>& events, const Horizon& horizon) {
   const Instant from = world.now();
   const StateInstants state = list_instants(world, events);
-  if (state.open_transaction || state.has_librdkafka) return false;
+  if (state.open_transaction || state.has_librdkafka) return from;
   const SkipPlan plan = plan_skip(world, watch, state);
-  const Instant until = std::min(plan.until, horizon);
+  const Instant until = std::min(plan.until, horizon.at);
   Duration gap = until - from;
-  if (gap > Duration{} && horizon - until < kAligningTime) gap -= (world.skipped + gap) % kCommonPeriod;
-  if (gap < kShortestSkip) return false;
+  if (gap > Duration{} && horizon.at - until < horizon.aligning_time) gap -= (world.skipped + gap) % horizon.period;
+  if (gap < kShortestSkip) return std::max(from, std::min(plan.passed, horizon.at));
 
   for (Instant* instant : plan.periodic) *instant += gap;
   for (core::Deadlines* deadlines : state.group_deadlines) postpone(*deadlines, gap);
@@ -313,12 +365,33 @@ bool skip_once(World& world, const IdleWatch& watch, std::vector<Event>& events,
   world.scheduler.skip_to(from + gap, events);
   world.skipped += gap;
   if (world.observer != nullptr) world.observer->skipped(world, from);
-  return true;
+  return std::max(world.now(), std::min(plan.passed, horizon.at));
+}
+
+// Finds the roles of the instants in the current idle period. Returns the time of the next call.
+Instant find_roles(World& world, IdleMemory& memory, std::vector<Event>& events, Instant limit) {
+  const Instant now = world.now();
+  IdleWatch watch = memory.watch ? *memory.watch : IdleWatch{.began = now};
+  if (now >= memory.roles_until || now > world.active_at + kRolesWait) memory.roles_recur = false;
+  if (memory.roles_recur) {
+    adopt_roles(world, watch, memory, events);
+    if (!watch.roles) return now + kPollTime;
+  } else {
+    watch_window(world, watch, events);
+    if (watch.roles) {
+      memory.roles_recur = now < memory.roles_until && *memory.roles == *watch.roles;
+      memory.roles = watch.roles;
+      memory.roles_until = std::min(limit, next_activity(world, events, false));
+    }
+  }
+  memory.watch = std::make_shared<const IdleWatch>(std::move(watch));
+  return memory.watch->roles ? now : now + kIdleWindow;
 }
 
 }  // namespace
 
-Instant skip_idle_time(World& world, std::shared_ptr<const IdleWatch>& watch, Instant limit) {
+Instant skip_idle_time(World& world, IdleMemory& memory, Instant limit) {
+  std::shared_ptr<const IdleWatch>& watch = memory.watch;
   const Instant now = world.now();
   if (!world.scenario().skip_idle || world.phase != Phase::traffic) return kNever;
   if (watch && world.active_at >= watch->began) watch.reset();
@@ -330,30 +403,31 @@ Instant skip_idle_time(World& world, std::shared_ptr<const IdleWatch>& watch, In
   std::vector<Event> events = world.scheduler.queued();
   const Instant activity = std::min(next_activity(world, events), limit);
   if (activity == kNever) return now + kIdleWindow;
+  const bool only_records = std::min(limit, next_activity(world, events, false)) - activity >= kShortestIdle;
+  const bool brief = memory.roles_recur && only_records;
+  const Duration period = brief ? short_period(world) : kCommonPeriod;
   const bool short_run = !duration && activity < kStart + kShortestRun;
-  const bool is_aligned = world.skipped % kCommonPeriod == Duration{};  // otherwise even a short period is of use
+  const bool is_aligned = world.skipped % period == Duration{};  // otherwise even a short period is of use
   if (!watch && (short_run || (activity - now < kShortestIdle && is_aligned))) return activity + kQuietTime;
-  if (!watch && !is_idle(world)) return now + kIdleWindow;
-  IdleWatch next = watch ? *watch : IdleWatch{.began = now};
-  if (!next.roles) {
-    watch_window(world, next, events);
-    const bool known = next.roles != nullptr;
-    watch = std::make_shared<const IdleWatch>(std::move(next));
-    return known ? now : now + kIdleWindow;
-  }
+  if (!watch && !is_idle(world))
+    return now + (memory.roles_recur && now < world.active_at + kRolesWait ? kPollTime : kIdleWindow);
+  if (!watch || !watch->roles) return find_roles(world, memory, events, limit);
 
-  const Instant horizon = std::min(activity, next.expiry) - kLeadIn;
-  if (horizon - now < kShortestSkip) {
+  const Duration lead_in = brief && activity < watch->expiry ? kShortLeadIn : kLeadIn;
+  const Horizon horizon{std::min(activity, watch->expiry) - lead_in, period, kAligningTime / (kCommonPeriod / period)};
+  if (horizon.at - now < kShortestSkip) {
     watch.reset();
-    return horizon + kLeadIn + kQuietTime;
+    return horizon.at + lead_in + kQuietTime;
   }
-  if (skip_once(world, next, events, horizon)) {
+  const Instant blocked_until = skip_once(world, *watch, events, horizon);
+  if (world.now() > now) {
+    IdleWatch next = *watch;
     next.last = world.now();
     watch = std::make_shared<const IdleWatch>(std::move(next));
-  } else if (now - next.last > kIdleWindow && horizon - now > kAligningTime) {
+  } else if (now - watch->last > kIdleWindow && horizon.at - now > kAligningTime) {
     watch.reset();  // the state has changed, so the roles are outdated
   }
-  return world.now() + kIdleRetry;
+  return blocked_until + kIdleRetry;
 }
 
 }  // namespace kafkasim::sim

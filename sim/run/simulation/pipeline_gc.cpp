@@ -24,7 +24,8 @@ bool OutputBatch::must_stay() const {
   if (!outputs_.empty() && world_.history.producer(producer_)->counts.failed > 0) return true;
   return std::any_of(outputs_.begin(), outputs_.end(), [this](const auto& output) {
     const RecordOrigin& input = output.second;
-    return world_.history.partition(input.partition).read_and_lost.contains(input.offset.value()) ||
+    const PartitionHistory& partition = world_.history.partition(input.partition);
+    return partition.read_and_lost.contains(input.offset.value()) || partition.has_aborted(input.epoch, input.offset) ||
            world_.history.inputs_of(member_, topic_, input.partition).has_several_outputs(input.offset);
   });
 }
@@ -35,6 +36,27 @@ void OutputBatch::forget() {
     ProducerDriver& sender = *producer_driver(world_, producer_);
     sender.given.erase(number);
     sender.sent_on.erase(number);
+  }
+}
+
+StoreUpdates::StoreUpdates(World& world, std::span<const EmptiedBatch> batches) : world_{world} {
+  if (!world.state_stores) return;
+  for (const EmptiedBatch& batch : batches) {
+    const Payload* payload = world.history.payload(batch.payload);
+    const ProducerDriver* sender = producer_driver(world, *world.history.producer_of(batch.payload));
+    if (payload == nullptr || sender == nullptr || world.scenario().producers[sender->spec].pipeline.empty()) continue;
+    for (const RecordRun& run : payload->runs) {
+      batches_.push_back(batch.payload);
+      runs_.push_back(run);
+    }
+  }
+}
+
+void StoreUpdates::forget_unknown() {
+  for (std::size_t i = 0; i < batches_.size(); ++i) {
+    if (world_.history.payload(batches_[i]) != nullptr) continue;
+    ProducerDriver& sender = *producer_driver(world_, *world_.history.producer_of(batches_[i]));
+    for (std::int32_t n = 0; n < runs_[i].count; ++n) sender.given.erase(runs_[i].first + n);
   }
 }
 

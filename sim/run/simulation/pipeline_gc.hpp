@@ -2,6 +2,7 @@
 #pragma once
 
 #include <cstdint>
+#include <span>
 #include <utility>
 #include <vector>
 
@@ -10,6 +11,7 @@
 
 namespace kafkasim::sim {
 
+struct EmptiedBatch;
 struct World;
 
 /// The records of one batch that a pipeline wrote. It is empty for the batches of other producers.
@@ -30,6 +32,19 @@ class OutputBatch {
   HostIndex producer_ = 0, member_ = 0;
   Instant acked_ = kNever;
   std::vector<std::pair<std::int64_t, RecordOrigin>> outputs_;
+};
+
+/// The changelog records of some batches that compaction has emptied.
+class StoreUpdates {
+ public:
+  StoreUpdates(World& world, std::span<const EmptiedBatch> batches);
+  /// Frees the keys and counts of those batches that the history has forgotten since.
+  void forget_unknown();
+
+ private:
+  World& world_;
+  std::vector<PayloadId> batches_;
+  RecordRuns runs_;  // one for each element of batches_
 };
 
 }  // namespace kafkasim::sim

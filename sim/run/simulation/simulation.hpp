@@ -5,6 +5,7 @@
 #include <memory>
 #include <string>
 
+#include "sim/run/simulation/idle_skip.hpp"
 #include "sim/run/simulation/watchdog.hpp"
 #include "sim/run/world/observer.hpp"
 #include "sim/run/world/view.hpp"
@@ -12,7 +13,6 @@
 
 namespace kafkasim::sim {
 
-struct IdleWatch;
 
 class Simulation {
  public:
@@ -64,7 +64,7 @@ class Simulation {
   Instant timeline_ends_by_ = kNever;
   Instant inspected_at_ = kNever;
   Instant next_idle_check_ = kStart;
-  std::shared_ptr<const IdleWatch> idle_;  // what is known of the current idle period; copies share it
+  IdleMemory idle_;
 };
 
 }  // namespace kafkasim::sim

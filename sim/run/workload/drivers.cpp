@@ -13,25 +13,17 @@
 #include "sim/run/workload/record_processing.hpp"
 #include "sim/run/workload/schema_clients.hpp"
 #include "sim/run/workload/store_tasks.hpp"
+#include "sim/run/world/view.hpp"
 
 namespace kafkasim::sim {
 
-namespace {
-// Hosts of one kind are numbered in a row: mostly the first look is the last.
-template <class Driver>
-Driver* driver_of(std::vector<Driver>& drivers, HostIndex host) {
-  if (drivers.empty()) return nullptr;
-  const auto in_a_row = static_cast<std::size_t>(host - drivers.front().host);
-  if (in_a_row < drivers.size() && drivers[in_a_row].host == host) return &drivers[in_a_row];
-  const auto found =
-      std::find_if(drivers.begin(), drivers.end(), [host](const Driver& driver) { return driver.host == host; });
-  return found == drivers.end() ? nullptr : &*found;
+ProducerDriver* producer_driver(World& world, HostIndex host) {
+  return const_cast<ProducerDriver*>(View{world}.producer_driver(host));
 }
-}  // namespace
 
-ProducerDriver* producer_driver(World& world, HostIndex host) { return driver_of(world.producers, host); }
-
-ConsumerDriver* consumer_driver(World& world, HostIndex host) { return driver_of(world.consumers, host); }
+ConsumerDriver* consumer_driver(World& world, HostIndex host) {
+  return const_cast<ConsumerDriver*>(View{world}.consumer_driver(host));
+}
 
 void on_application(World& world, Host& host, std::uint32_t payload) {
   if (world.mirror && mirror::takes_event(world, host, payload)) return;

@@ -212,9 +212,12 @@ void maintain_tasks(World& world, const ConsumerDriver& driver) {
 }
 
 void note_store_input(World& world, const ConsumerDriver& driver, const UnprocessedRecord& record) {
-  if (const std::optional<std::string> key = key_of(world, record.origin))
-    world.state_stores->inputs[driver.member.pipeline.name][record.partition.partition][*key].insert(
-        record.offset.value());
+  const std::optional<std::string> key = key_of(world, record.origin);
+  if (!key) return;
+  auto& [retired, offsets] = world.state_stores->inputs[driver.member.pipeline.name][record.partition.partition][*key];
+  offsets.insert(record.offset.value());
+  for (; *offsets.begin() < world.history.retired(record.partition).end().value(); ++retired)
+    offsets.erase(offsets.begin());
 }
 
 void update_store(World& world, ConsumerDriver& driver, const UnprocessedRecord& record) {

@@ -29,6 +29,18 @@ std::size_t batch_with(const core::HeldBatches& batches, Offset offset) {
   return at < batches.size() && batches[at].base_offset <= offset ? at : batches.size();
 }
 
+// Whether the batches from the one before `from` on are the same objects in both logs, as after a follower's fetch. It
+// reads no batch.
+bool ends_with_shared_batches(const core::HeldBatches& ones, const core::HeldBatches& others, Offset from) {
+  std::size_t one = ones.first_above(from), other = others.first_above(from);
+  if (one == 0 || other == 0 || one == ones.size() || ones.entry(one - 1).next != from ||
+      ones.size() - one > others.size() - other)
+    return false;
+  for (--one, --other; one < ones.size(); ++one, ++other)
+    if (&*ones.entry(one).batch != &*others.entry(other).batch) return false;
+  return true;
+}
+
 // The replica that a note is about. Notes are read after the broker's step. Null: a later write of the same step has
 // taken the replica's log directory offline.
 const core::Partition* replica_of(const World& world, HostIndex who, TopicPartition tp) {
@@ -63,6 +75,7 @@ Invariants::Match Invariants::match(const core::Log& a, const core::Log& b, Topi
   }
   const core::HeldBatches& ones = a.batches();
   const core::HeldBatches& others = b.batches();
+  if (ends_with_shared_batches(ones, others, from)) return Match::whole;
   std::size_t one = batch_with(ones, from);
   std::size_t other = batch_with(others, from);
   if (one == ones.size() || other == others.size()) return Match::in_part;

@@ -84,7 +84,13 @@ struct StoreInstance {
 };
 
 struct StateStores {
-  using OffsetsByKey = std::map<std::string, std::set<std::int64_t>>;
+  struct KeyInputs {
+    std::int64_t retired = 0;  // the number of further inputs, which are below all positions
+    std::set<std::int64_t> offsets;
+    friend bool operator==(const KeyInputs&, const KeyInputs&) = default;
+    FIELDS(retired, offsets)
+  };
+  using OffsetsByKey = std::map<std::string, KeyInputs>;
   std::map<HostIndex, StoreInstance> instances;  // by member
   std::vector<StoreRestore> restores;            // in the order of their start
   /// The input records that poll() has returned, by pipeline and partition. They define the correct counts.

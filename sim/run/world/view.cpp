@@ -137,18 +137,24 @@ const Host* View::broker_host(BrokerId id) const {
   return nullptr;
 }
 
-const ProducerDriver* View::producer_driver(HostIndex host) const {
-  for (const ProducerDriver& driver : world_->producers)
-    if (driver.host == host) return &driver;
-  return nullptr;
-}
+namespace {
 
-const ConsumerDriver* View::consumer_driver(HostIndex host) const {
-  const auto& drivers = world_->consumers;
-  const auto found = std::partition_point(drivers.begin(), drivers.end(),
-                                          [host](const ConsumerDriver& driver) { return driver.host < host; });
+// The drivers are in the order of their hosts. Those of one kind are mostly consecutive, so the first guess is right.
+template <class Driver>
+const Driver* driver_of(const std::vector<Driver>& drivers, HostIndex host) {
+  if (drivers.empty()) return nullptr;
+  const auto guess = static_cast<std::size_t>(host - drivers.front().host);
+  if (guess < drivers.size() && drivers[guess].host == host) return &drivers[guess];
+  const auto found =
+      std::partition_point(drivers.begin(), drivers.end(), [host](const Driver& driver) { return driver.host < host; });
   return found != drivers.end() && found->host == host ? &*found : nullptr;
 }
+
+}  // namespace
+
+const ProducerDriver* View::producer_driver(HostIndex host) const { return driver_of(world_->producers, host); }
+
+const ConsumerDriver* View::consumer_driver(HostIndex host) const { return driver_of(world_->consumers, host); }
 
 // The drivers are created group by group, and the catalogue numbers the groups in the same order.
 std::span<const ConsumerDriver> View::members(GroupId group) const {

@@ -281,6 +281,10 @@ struct Poll final : ConsumerCall {
 
   Duration timeout = 1s;
 
+  std::string_view needs_history(const Scenario& /*scenario*/) const override {
+    return "with a `poll`, the run checks the order of all delivered records";
+  }
+
   void read(ActionReader& in);
 };
 

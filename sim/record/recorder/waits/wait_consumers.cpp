@@ -44,8 +44,7 @@ std::optional<Wait> fetch_backoff(const core::Consumer& consumer, HostIndex memb
 
 void WaitReader::read_group(std::int32_t number) {
   Group& group = groups_[static_cast<std::size_t>(number)];
-  const GroupHistory& history =
-      *world_->history.group(world_->scenario().consumers[static_cast<std::size_t>(number)].name);
+  const GroupHistory& history = world_->history.group(GroupId{number});
   const core::GroupCoordinator* coordinator = running_coordinator(group);
   const auto summary = coordinator == nullptr ? std::nullopt : coordinator->summary(group.id);
   group.consumer_protocol = summary && summary->type == GroupType::consumer;

@@ -1,10 +1,12 @@
 // Memory stays flat: what all replicas hold and all readers have passed is judged and forgotten, and nobody can tell.
 #include <algorithm>
+#include <cstdint>
 #include <string>
 
 #include "core/log/log.hpp"
 #include "sim/run/check/verdict.hpp"
 #include "sim/run/history/history.hpp"
+#include "sim/run/progress/log_records.hpp"
 #include "sim/run/simulation/gc_roots.hpp"
 #include "sim/run/world/view.hpp"
 #include "tests/support/added_expectations.hpp"
@@ -55,6 +57,7 @@ void check_same_effects(const PipelineVerdict& seen, const PipelineVerdict& exac
   CHECK(seen.twice == exact.twice);
   CHECK(seen.missing == exact.missing);
   CHECK(seen.waiting == exact.waiting);
+  CHECK(seen.unfounded == exact.unfounded);
   REQUIRE(seen.affected.size() == exact.affected.size());
   for (std::size_t i = 0; i < exact.affected.size(); ++i) {
     CHECK(seen.affected[i].first.offset == exact.affected[i].first.offset);
@@ -132,6 +135,34 @@ pipelines:
   g: { from: [t], to: out, process: 20ms, delivery: at_least_once,
        consumer.config: { auto.offset.reset: earliest, session.timeout.ms: 6000 } }
 timeline: [{ at: 31s, crash: g, for: 3s }])"},
+      {"an exactly-once pipeline whose instance is fenced", R"(
+topics: { t: { partitions: 2 }, out: { partitions: 2 } }
+pipelines:
+  g: { from: [t], to: out, instances: 2, delivery: exactly_once_v2,
+       consumer.config: { auto.offset.reset: earliest, session.timeout.ms: 6000 } }
+consumers: { reader: { topics: [out], config: { auto.offset.reset: earliest, isolation.level: read_committed } } }
+timeline: [{ at: 71s, freeze: g/1, for: 15s }, { at: 110s, crash: leader of out-0, for: 15s }])"},
+      {"a pipeline that reads the outputs of another", R"(
+topics: { t: { partitions: 2 }, mid: { partitions: 2 }, out: { partitions: 2 } }
+pipelines:
+  g: { from: [t], to: mid, consumer.config: { auto.offset.reset: earliest, session.timeout.ms: 6000 } }
+  h: { from: [mid], to: out, consumer.config: { auto.offset.reset: earliest, session.timeout.ms: 6000 } }
+timeline: [{ at: 71s, crash: g, for: 3s }, { at: 101s, crash: h, for: 3s }])"},
+      {"a state store that is restored", R"(
+topics: { t: { partitions: 2 }, out: { partitions: 2 },
+          g-changelog: { partitions: 2, config: { cleanup.policy: compact, segment.ms: 5000 } } }
+pipelines:
+  g: { from: [t], to: out, state.store: {}, consumer.config: { auto.offset.reset: earliest, session.timeout.ms: 6000 } }
+timeline: [{ at: 101s, crash: g, for: 3s }])"},
+      {"a share group", R"(
+topics: { t: { partitions: 2 } }
+consumers: { g: { topics: [t], share: true, members: 2, process: 5ms } }
+timeline: [{ at: 71s, freeze: g/1, for: 50s }, { at: 130s, crash: leader of t-0, for: 15s }])"},
+      {"a schema registry", R"(
+registry: {}
+topics: { t: { partitions: 2, schemas: { 2: add optional } } }
+consumers: { g: { topics: [t], config: { auto.offset.reset: earliest } } }
+timeline: [{ at: 71s, restart: p, schema: 2 }])"},
       {"compaction", R"(
 topics: { t: { partitions: 2, config: { cleanup.policy: compact, segment.ms: 5000 } } }
 consumers:
@@ -140,7 +171,7 @@ consumers:
 timeline: [{ at: 31s, crash: g/1, for: 3s }, { at: 50s, crash: leader of t-0, for: 15s }])"},
   };
   for (const Row& row : rows) {
-    if (!testing::in_sample(row.what, 3)) continue;
+    if (!testing::in_sample(row.what, 4)) continue;
     INFO(row.what);
     const auto plain = load_text(std::string{R"(
 name: long
@@ -156,6 +187,31 @@ producers: { p: { topic: t, rate: 40/s, key: sequence(20), config: { enable.idem
     CHECK(payloads(with_gc) < payloads(without_gc) * 2 / 3);
     check_same_results(with_gc.view(), without_gc.view());
   }
+}
+
+TEST_CASE("markers and aborted records count the same after they are retired", "[retire]") {
+  const auto plain = load_text(R"(
+name: long
+duration: 40s
+topics: { t: {}, out: {} }
+producers: { p: { topic: t, rate: 50/s, transaction: { every: 5 records, abort: 30% }, config: { transactional.id: p } } }
+pipelines: { g: { from: [t], to: out, consumer.config: { auto.offset.reset: earliest, isolation.level: read_uncommitted } } }
+consumers: { late: { topics: [t], start: 30s, config: { isolation.level: read_committed } } }
+)")
+                         .front();
+  Simulation with_gc{plain}, without_gc{testing::with_expectations(*plain, {"count(batches(t-0)) > 0"})};
+  with_gc.run();
+  without_gc.run();
+  const TopicPartition tp{with_gc.view().topic("t"), 0};
+  const core::Log &retired = *authoritative_log(with_gc.view(), tp), &whole = *authoritative_log(without_gc.view(), tp);
+  REQUIRE(retired.first_held() > Offset{1000});
+  for (std::int64_t from = 0; from < 2000; from += 37)
+    for (const bool read_committed : {false, true})
+      CHECK(records_in(retired, from, from + 100, read_committed) ==
+            records_in(whole, from, from + 100, read_committed));
+  CHECK(judge(with_gc.view()).pipelines.at("g").unfounded > 0);
+  CHECK(with_gc.fingerprint().hex() == without_gc.fingerprint().hex());
+  check_same_results(with_gc.view(), without_gc.view());
 }
 
 TEST_CASE("a long run forgets what was verified on all replicas", "[retire]") {

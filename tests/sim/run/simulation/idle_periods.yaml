@@ -39,6 +39,12 @@ variants:
       - { at: 25min, crash: coordinator of g, for: 30s }
       - { at: 1802s, crash: g/1 }
       - { at: 55min, power_loss: broker 1, for: 1min }
+  recurring-idle-periods:  # from the third one on, the run knows the roles of the instants
+    duration: 190min
+    topics.t.config: { retention.ms: 4000000 }
+    timeline:
+      - { at: 9002s, crash: g/1 }
+      - { at: 185min, power_loss: broker 1, for: 1min }
   controller-quorum:
     cluster.controllers: 3
     timeline:

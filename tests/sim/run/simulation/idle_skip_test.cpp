@@ -64,6 +64,20 @@ TEST_CASE("skipping idle time changes no outcome", "[idle]") {
     }
 }
 
+TEST_CASE("a run simulates less of an idle period if two earlier ones were alike", "[idle]") {
+  Simulation run{testing::load_text(R"(
+name: a record an hour
+duration: 12h
+topics: { t: {} }
+producers: { p: { topic: t, rate: 1/h } }
+consumers: { g: { topics: [t] } }
+)")
+                     .front()};
+  run.run();
+  CHECK(run.world().skipped >
+        12h - 30min);  // five minutes for each of three periods and the last, and one for the others
+}
+
 TEST_CASE("the default retention deletes records in an idle cluster", "[idle]") {
   const auto scenario = testing::load_text(R"(
 name: a week of retention

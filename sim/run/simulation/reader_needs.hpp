@@ -1,0 +1,37 @@
+// Finds the records that a consumer can still ask for or receive. The garbage collection keeps them.
+#pragma once
+
+#include <map>
+#include <set>
+#include <string>
+
+#include "core/base/ids.hpp"
+#include "core/protocol/batch.hpp"
+
+namespace kafkasim::sim {
+
+struct World;
+
+using LeastOffsets = std::map<TopicPartition, Offset>;
+
+/// Lowers the offset of the partition to `to`, if that is known.
+void lower(LeastOffsets& offsets, TopicPartition tp, Offset to);
+
+/// It is valid until the next event.
+class ReaderNeeds {
+ public:
+  explicit ReaderNeeds(const World& world);
+
+  /// The first offset of the partition that a consumer or a request may need, but at most `bound`.
+  Offset first_needed(TopicPartition tp, Offset bound) const;
+
+ private:
+  const World& world_;
+  LeastOffsets named_;
+  std::set<std::string> later_topics_;
+};
+
+/// The batches in responses to consumers, and in their buffers.
+std::set<PayloadId> batches_for_consumers(const World& world);
+
+}  // namespace kafkasim::sim
