@@ -62,7 +62,8 @@ class References:
 
     def fill(self, page):
         def replace(block):
-            text = getattr(self, block[1].replace("-", "_"))(*block[2].split())
+            arguments = [page] if block[1] == "verb-index" else block[2].split()
+            text = getattr(self, block[1].replace("-", "_"))(*arguments)
             return f"<!-- generated: {(block[1] + ' ' + block[2]).strip()} -->\n\n{text}\n<!-- end generated -->"
 
         return BLOCK.sub(replace, page)
@@ -85,6 +86,16 @@ class References:
             items = "".join(key_item(option, dotted(option["path"].removeprefix(f"{path}/"))) for option in parameters)
             sections.append(f"### {name}\n\n{wrap(verb['doc'])}\n```yaml\n{example}```\n" + (items and f"\n{items}"))
         return "\n".join(sections)
+
+    def verb_index(self, page):
+        """Links to the verbs of a page, by the section that describes them."""
+        items = []
+        for block in BLOCK.finditer(page):
+            if block[1] == "verbs":
+                section = re.findall(r"^## (.*)$", page[: block.start()], re.MULTILINE)[-1]
+                links = ", ".join(f"[`{verb}`](#{verb})" for verb in block[2].split())
+                items.append(wrap(f"{section}: {links}", "- ", "  "))
+        return "".join(items)
 
     def targets(self):
         return "".join(
