@@ -24,6 +24,8 @@ jobs:
             run: .ci/run
           - name: packages
             run: .ci/package && tests/packages/check build/dist && tests/packages/from_git
+          - name: site
+            run: .ci/site
     steps:
       - name: Install git
         run: |
@@ -42,6 +44,25 @@ jobs:
           name: packages
           path: build/packages/
           if-no-files-found: error
+      - if: matrix.name == 'site' && github.ref_type == 'tag'
+        uses: actions/upload-pages-artifact@v3
+        with:
+          path: build/site
+
+  pages:
+    if: github.ref_type == 'tag'
+    needs: build
+    runs-on: ubuntu-latest
+    permissions:
+      pages: write
+      id-token: write
+    # In the repository's settings, the source of Pages must be GitHub Actions, and this environment must allow tags.
+    environment:
+      name: github-pages
+      url: ${{ steps.deploy.outputs.page_url }}
+    steps:
+      - id: deploy
+        uses: actions/deploy-pages@v4
 
   release:
     if: github.ref_type == 'tag'

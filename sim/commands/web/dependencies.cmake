@@ -14,8 +14,8 @@ target_compile_definitions(spdlog::spdlog INTERFACE FMT_HEADER_ONLY SPDLOG_FMT_E
 # Debian has only a native binary of yaml-cpp, so this build compiles its source package.
 file(GLOB yaml_source ${PROJECT_BINARY_DIR}/yaml-cpp-*/src)
 if(NOT yaml_source)
-  execute_process(COMMAND ${CMAKE_CURRENT_LIST_DIR}/get_source yaml-cpp ${PROJECT_BINARY_DIR} COMMAND_ERROR_IS_FATAL ANY)
-  file(GLOB yaml_source ${PROJECT_BINARY_DIR}/yaml-cpp-*/src)
+  message(FATAL_ERROR "${PROJECT_BINARY_DIR} lacks the source of yaml-cpp. `.ci/prepare --packages playground` gets it "
+                      "for build/web. For another directory, run `apt-get source yaml-cpp` there.")
 endif()
 file(GLOB yaml_files ${yaml_source}/*.cpp)
 add_library(yaml STATIC ${yaml_files})

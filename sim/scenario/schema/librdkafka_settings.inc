@@ -1,6 +1,7 @@
 // Every property of librdkafka 2.15 that takes a value: its clients, name, type, default and valid values.
 {Users::producer, "acks", SettingType::string, "-1", ""},
-{Users::both, "allow.auto.create.topics", SettingType::boolean, "false", ""},
+{Users::producer, "allow.auto.create.topics", SettingType::boolean, "true", ""},
+{Users::consumer, "allow.auto.create.topics", SettingType::boolean, "false", ""},
 {Users::both, "api.version.fallback.ms", SettingType::integer32, "0", "[0,...,604800000]"},
 {Users::both, "api.version.request", SettingType::boolean, "true", ""},
 {Users::both, "api.version.request.timeout.ms", SettingType::integer32, "10000", "[1,...,300000]"},

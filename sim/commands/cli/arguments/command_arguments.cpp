@@ -195,8 +195,8 @@ void describe_why(CLI::App& why, CLI::App& state, Arguments& arguments) {
   WhyOptions& options = arguments.why;
   for (CLI::App* command : {&why, &state}) command->add_option("FILE", options.file, kOneScenario)->required();
   why.add_option("SUBJECT", options.subject,
-                 "What to explain: lost, failed, uncertain, removed, skipped, reordered, duplicated, outage, pause, "
-                 "lag, latency, controller, reassignment, diverged, overcounted or undercounted. "
+                 "What to explain: lost, failed, uncertain, removed, retained, skipped, reordered, duplicated, outage, pause, "
+                 "lag, latency, aborted, errors, blocked, split, controller, reassignment, diverged, overcounted or undercounted. "
                  "`outage:2` is the second outage. A number selects an expectation. `orders-0@42` and `checkout#4711` "
                  "select a record.");
   add(why, "--of", "NAME", options.of, "The affected producer or consumer group.");
