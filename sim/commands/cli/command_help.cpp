@@ -94,7 +94,7 @@ std::span<const CommandText> command_texts() {
        "0 if all answers were right, 1 if one was wrong or skipped."},
       {"why",
        "Explain a problem and try fixes",
-       "Explains the cause of a problem in a run. By default it explains the first failed expectation, or else the "
+       "Explains the cause of a problem in a run. By default it explains a failed expectation, or else the "
        "most serious problem. Then it reruns the scenario with one change at a time and reports which changes prevent "
        "the problem.",
        {{"Explain the most serious problem of a variant", "kafkasim why acks-and-a-leader-crash --variant acks-1"},

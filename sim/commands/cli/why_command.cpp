@@ -121,11 +121,13 @@ class WhyCommand {
   }
 
   std::optional<Symptom> symptom_in(const WhySubject& asked, const Result& result) const {
-    if (asked.expectation > result.expectations.size())
-      throw OutputError{say(result.expectations.empty() ? "why.no-checks" : "why.no-such-check",
-                            {{"count", result.expectations.size()}})};
+    std::size_t most = 0;  // an expectation can apply to only some variants
+    for (const Result& variant : results_) most = std::max(most, variant.expectations.size());
+    if (asked.expectation > most)
+      throw OutputError{say(most == 0 ? "why.no-checks" : "why.no-such-check", {{"count", most}})};
     if (asked.expectation > 0) {
-      if (result.expectations[asked.expectation - 1].holds) return std::nullopt;
+      if (asked.expectation > result.expectations.size() || result.expectations[asked.expectation - 1].holds)
+        return std::nullopt;
       Symptom found = expectation_symptom(result, asked.expectation - 1);
       if (!client_.empty()) found.client = client_;
       return found;

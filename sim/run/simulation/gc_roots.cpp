@@ -128,6 +128,7 @@ bool can_retire_outputs(const Scenario& scenario, const MemberSpec& member) {
   return std::none_of(scenario.consumers.begin(), scenario.consumers.end(), [&](const GroupSpec& group) {
     const FailureSpec& failure = group.prototype.failure;
     if (!failure.dead_letter.empty() || !failure.retry_topics.empty()) return true;
+    if (member.pipeline.stateful() && may_read(group, member.pipeline.store.changelog)) return true;
     // The id of an output is that of its input, which the application looks up in all earlier pipelines.
     const bool follows_ids = group.prototype.deduplicate == Deduplicate::id && may_read(group, member.pipeline.to);
     return follows_ids || (group.one_by_one() && group.used_by_timeline);

@@ -103,12 +103,29 @@ Reach may_begin(const Scenario& scenario, const GroupSpec& group) {
   return commits_may_expire(scenario, group) ? Reach::at_start : Reach::at_commit_or_start;
 }
 
+// Whether no election can undo what a coordinator has committed to this partition, and none has done so.
+bool is_on_all_replicas(const View& view, TopicPartition tp) {
+  const core::Partition* leader = view.leader_replica(tp);
+  if (leader == nullptr || view.history().partition(tp).elections_unclean > 0) return false;
+  return std::all_of(leader->replicas().begin(), leader->replicas().end(), [&](BrokerId broker) {
+    const core::Partition* replica = view.replica(tp, broker);
+    return replica != nullptr && replica->log().log_end() >= leader->high_watermark() &&
+           replica->leader_epoch() == leader->leader_epoch() &&
+           std::find(leader->isr().begin(), leader->isr().end(), broker) != leader->isr().end();
+  });
+}
+
 // Where a share group can begin again: at the start offset that its coordinator has stored, or at that of a leader.
 Offset share_group_start(const World& world, GroupId group, TopicPartition tp) {
   const SharePartitionHistory* history = world.shares->group(group)->find(tp);
   const PartitionHistory& partition = world.history.partition(tp);
   // After a loss, the check of skipped records reads the batches at the reused offsets.
   if (history == nullptr || partition.elections_unclean > 0 || !partition.read_and_lost.empty()) return Offset{0};
+  const View view{world};
+  const Catalogue& names = view.names();
+  const std::int32_t stored_in = core::share_state_partition(names.group(group), names.topic(tp.topic), tp.partition,
+                                                             view.metadata().partition_count(names.share_state_topic));
+  if (!is_on_all_replicas(view, {names.share_state_topic, stored_in})) return Offset{0};
   Offset start{history->stored_start};
   for (const Host& host : world.hosts)
     if (const auto loaded = host.broker() ? core::share_partition(*host.broker(), {group, tp}) : std::nullopt)
@@ -122,12 +139,13 @@ Offset least_committed(const World& world, GroupId group, TopicPartition tp) {
   const auto& told = world.history.group(group).committed;
   const auto known = told.find(tp);
   const Offset offset = known == told.end() ? Offset{} : known->second;
-  if (!world.history.has_transactions()) return offset;
+  if (!offset.known() && !world.history.has_transactions()) return offset;
   const View view{world};
+  const TopicPartition log = view.offsets_partition(group);
+  if (!is_on_all_replicas(view, log)) return Offset{0};
+  if (!world.history.has_transactions()) return offset;
   const core::GroupCoordinator* coordinator = view.coordinator(group);
-  const core::Partition* log = view.leader_replica(view.offsets_partition(group));
-  if (coordinator == nullptr || log == nullptr || coordinator->loading(log->topic_partition().partition))
-    return Offset{0};
+  if (coordinator == nullptr || coordinator->loading(log.partition)) return Offset{0};
   const core::CommittedOffsets& stored = coordinator->committed(group);
   const auto commit = stored.find(tp);
   if (commit == stored.end()) return offset;

@@ -252,6 +252,8 @@ void read_member(Context& context, const SectionReader& section, MemberSpec& mem
     section.error("commit", "'process: manual' does not support this commit mode; write sync or async");
   check_record_work(section, member);
   check_share_member(section, member);
+  if (member.share && section.wrote("on.lost"))
+    context.no_effect(section.place(), "'on.lost' has no effect, because a share consumer has no rebalance listener");
   subscribe_to_retries(member);
   count_member_copies(context, member, 1, section.place());
 }

@@ -78,6 +78,18 @@ TEST_CASE("an answer without a problem still names the failed expectations", "[w
   CHECK(test::unmet_patterns(ask("why - --json --seeds 0", failing).out, "why.check-failed") == "");
 }
 
+TEST_CASE("why explains an expectation that only the second variant has", "[why]") {
+  const std::string scenario = R"(
+name: two variants
+duration: 1s
+topics: { t: {} }
+producers: { p: { topic: t, rate: 10/s } }
+variants: { first: {}, second: { producers.p.rate: 20/s } }
+expect: [second: acked(p) == 0]
+)";
+  CHECK(test::unmet_patterns(ask("why - 1 --json --seeds 0", scenario).out, "why.check-failed") == "");
+}
+
 TEST_CASE("a question that cannot be answered is a usage error", "[why]") {
   struct Row {
     std::string command, arguments, message;

@@ -214,6 +214,23 @@ consumers: { late: { topics: [t], start: 30s, config: { isolation.level: read_co
   check_same_results(with_gc.view(), without_gc.view());
 }
 
+TEST_CASE("a consumer of a changelog knows the keys of the records that compaction has removed", "[retire]") {
+  Simulation run{load_text(R"(
+name: a slow consumer reads a changelog
+duration: 60s
+cluster: { config: { log.cleaner.backoff.ms: 1000 } }
+topics: { a: {}, b: {}, w-changelog: { config: { cleanup.policy: compact, segment.ms: 3000, min.cleanable.dirty.ratio: 0.01 } } }
+producers: { p: { topic: a, rate: 20/s, key: sequence(10) } }
+pipelines: { w: { from: [a], to: b, state.store: {}, consumer.config: { auto.offset.reset: earliest } } }
+consumers:
+  g: { topics: [w-changelog], process: 100ms, on.failure: { fail.keys: [k1], then: skip }, config: { auto.offset.reset: earliest } }
+)")
+                     .front()};
+  run.run();
+  const GroupHistory& group = *run.view().history().group("g");
+  CHECK(group.abandoned() >= group.delivered / 11);  // one key of ten fails
+}
+
 TEST_CASE("a long run forgets what was verified on all replicas", "[retire]") {
   Simulation forgets{load_text(kLong).front()};
   forgets.run();
