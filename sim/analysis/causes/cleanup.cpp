@@ -15,6 +15,11 @@ std::int64_t stored_again(const Analyzer& analyzer, HostIndex producer, TopicPar
   return std::max<std::int64_t>(0, counts.at(tp).removed - (final == classes.end() ? 0 : final->second.removed));
 }
 
+std::string_view deletion_symptom(Decision decision) {
+  if (decision == Decision::deleted_by_request) return "finding.deleted";
+  return decision == Decision::topic_deleted ? "finding.topic-deleted" : "finding.removed";
+}
+
 // A log is cleaned again and again, so all deletions for one producer, topic and cause are one finding.
 void find_deletions(Analyzer& analyzer) {
   std::map<std::tuple<HostIndex, TopicId, Cause, Decision>, Finding> deleted;
@@ -31,10 +36,7 @@ void find_deletions(Analyzer& analyzer) {
         if (deletion.stamp < finding.stamp)
           finding = {.kind = SymptomKind::removed,
                      .client = analyzer.index.host_fact(producer).name,
-                     .symptom = {decision == Decision::deleted_by_request ? "finding.deleted"
-                                 : decision == Decision::topic_deleted    ? "finding.topic-deleted"
-                                                                          : "finding.removed",
-                                 {{"client", analyzer.index.name(producer)}}},
+                     .symptom = {deletion_symptom(decision), {{"client", analyzer.index.name(producer)}}},
                      .amount = finding.amount,
                      .stamp = deletion.stamp,
                      .to = finding.to,

@@ -150,8 +150,8 @@ bool blame_salting(const Analyzer& analyzer, const GroupHistory& history, Explan
 // The order of delivery is known only if the run has kept the deliveries and their records.
 void find_delivery_order(Analyzer& analyzer, const GroupSpec& group, const GroupHistory& history, bool by_key) {
   const History& run = analyzer.index.view.history();
-  const auto is_forgotten = [&run](const Delivery& one) {
-    return run.producer_of(one.payload) && !run.payload(one.payload);
+  const auto is_forgotten = [&run](const Delivery& delivery) {
+    return run.producer_of(delivery.payload) && !run.payload(delivery.payload);
   };
   if (history.deliveries.empty() || std::any_of(history.deliveries.begin(), history.deliveries.end(), is_forgotten))
     return;

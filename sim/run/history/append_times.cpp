@@ -12,7 +12,7 @@ void AppendTimes::add(HostIndex leader, Offset first, Instant at) {
 void AppendTimes::drop_below(Offset end) {
   for (auto& [epoch, times] : times_) {
     const auto kept =
-        std::partition_point(times.begin(), times.end(), [end](const auto& one) { return one.first < end; });
+        std::partition_point(times.begin(), times.end(), [end](const auto& entry) { return entry.first < end; });
     if (kept - times.begin() >= times.end() - kept) times.erase(times.begin(), kept);
   }
 }

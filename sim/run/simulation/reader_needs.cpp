@@ -19,8 +19,8 @@
 namespace kafkasim::sim {
 namespace {
 
-// Offsets that are named in messages: on the way, in a socket, in a queue, or parked at a broker. However late a
-// request is read, its answer is what it would have been; and whoever is told where to begin begins there.
+// The offsets in messages that are in transit, in a queue or waiting at a broker. A late request gets the same response
+// as without the collection, and a consumer starts at the offset that a response names.
 LeastOffsets named_in_messages(const World& world) {
   LeastOffsets named;
   const auto fetched = [&](const auto& partitions) {
@@ -37,8 +37,8 @@ LeastOffsets named_in_messages(const World& world) {
       if (const auto* committed = get_if<OffsetFetchResponse>(response)) told(committed->partitions);
       if (const auto* offsets = get_if<ListOffsetsResponse>(response)) told(offsets->partitions);
       if (const auto* states = get_if<ReadShareGroupStateResponse>(response))
-        for (const ShareStateResult& one : states->partitions)
-          lower(named, one.state.key.partition, one.state.start_offset);
+        for (const ShareStateResult& result : states->partitions)
+          lower(named, result.state.key.partition, result.state.start_offset);
       if (const auto* acquired = get_if<ShareFetchResponse>(response))
         for (const ShareFetchResponse::Partition& part : acquired->partitions)
           if (!part.records.empty()) lower(named, part.partition, part.records.front().base_offset);
@@ -83,8 +83,9 @@ bool reads(const World& world, const GroupSpec& group, TopicPartition tp, const 
   if (group.assign.empty() && may_read(group, topic)) return true;
   return later_topics.contains(topic) ||
          std::find(group.topics.begin(), group.topics.end(), topic) != group.topics.end() ||
-         std::any_of(group.assign.begin(), group.assign.end(),
-                     [&](const AssignedPartition& one) { return one.topic == topic && one.partition == tp.partition; });
+         std::any_of(group.assign.begin(), group.assign.end(), [&](const AssignedPartition& assigned) {
+           return assigned.topic == topic && assigned.partition == tp.partition;
+         });
 }
 
 bool begins_at_the_end(const GroupSpec& group) {
