@@ -9,7 +9,7 @@ about: |
   100 consecutive records go to the same partition. The load evens out over time, but over a short period one partition
   can receive everything. RoundRobinPartitioner still rotates on every record, and here it needs about ten times as many
   batches.
-duration: 60s
+duration: 20s
 topics: { clicks: { partitions: 12 } }
 producers: { web: { topic: clicks, rate: 2000/s, value.size: 100B } }
 variants:
@@ -18,8 +18,8 @@ variants:
 expect:
   - default: runs(web, mean) > 100
   - in-turn: runs(web, mean) == 1
-  - default: batches(web) between 9500 and 13000
-  - in-turn: batches(web) between 110000 and 120000
+  - default: batches(web) between 3100 and 4400
+  - in-turn: batches(web) between 36500 and 40000
 show:
   - consecutive records to one partition: runs(web, mean)
   - batches sent: batches(web)

@@ -53,6 +53,7 @@ constexpr Duration kRearmTime = 10s, kPollTime = 1s;
 // The last skips before the lead-in make the skipped time a multiple of the default periods, which keeps their phases.
 constexpr Duration kCommonPeriod = 60s, kAligningTime = 5min;
 constexpr Duration kIdleRetry = 250ms;
+constexpr Duration kAfterDeadline = 20ms;  // the work of a deadline is usually done by then
 // Between two records that no timeline entry follows soon, the lead-in and the common period are shorter.
 constexpr Duration kShortLeadIn = 2s, kShortPeriod = 5s;
 constexpr Duration kRolesWait = 40s;  // how long a run waits for the state to fit the roles of an earlier period
@@ -156,7 +157,7 @@ StateInstants list_instants(World& world, std::vector<Event>& events) {
   std::vector<std::uint64_t> seen(world.hosts.size());
   for (Event& event : events)
     if (may_be_periodic(world, event))
-      state.held.push_back({.path = std::uint64_t{event.target} << 32 | seen[event.target]++,
+      state.held.push_back({.path = (std::uint64_t{event.target} << 32 | seen[event.target]++) * 0x9e37'79b9'7f4a'7c15,
                             .value = event.at,
                             .place = &event.at,
                             .name = "event",
@@ -227,10 +228,12 @@ Instant next_expiry(const World& world, const StateInstants& state) {
   return next;
 }
 
+// The paths are hashes, so the value of a path tells roughly where it is in the sorted list.
 const InstantRole* role_of(const std::vector<InstantRole>& roles, const HeldInstant& held) {
-  const auto role = std::lower_bound(roles.begin(), roles.end(), held.path,
-                                     [](const InstantRole& known, std::uint64_t path) { return known.path < path; });
-  return role == roles.end() || role->path != held.path ? nullptr : &*role;
+  std::size_t at = static_cast<std::size_t>((held.path >> 32U) * roles.size() >> 32U);
+  while (at > 0 && roles[at].path > held.path) --at;
+  while (at < roles.size() && roles[at].path < held.path) ++at;
+  return at < roles.size() && roles[at].path == held.path ? &roles[at] : nullptr;
 }
 
 // Takes over the roles of an earlier idle period, unless the last record has left an instant that they do not explain.
@@ -427,7 +430,7 @@ Instant skip_idle_time(World& world, IdleMemory& memory, Instant limit) {
   } else if (now - watch->last > kIdleWindow && horizon.at - now > kAligningTime) {
     watch.reset();  // the state has changed, so the roles are outdated
   }
-  return blocked_until + kIdleRetry;
+  return blocked_until + (blocked_until > now ? kAfterDeadline : kIdleRetry);
 }
 
 }  // namespace kafkasim::sim
