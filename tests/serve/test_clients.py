@@ -258,8 +258,12 @@ def test_brokers_advertise_the_ports_of_a_mapping():
 
 # The files in journal-1/ and journal-2/ must never be regenerated.
 def test_a_released_journal_replays():
-    done = kafkasim("run", ROOT / "tests/released/journal-1", "--json", status=1)
-    records = json.loads(done.stdout)["records"]["shop"]
-    assert (records["acked"], records["lost"], done.stderr) == (400, 148, "")
-    done = kafkasim("run", ROOT / "tests/released/journal-2", "--json", status=1)
-    assert (json.loads(done.stdout)["real_groups"]["mail"]["unprocessed"], done.stderr) == (20, "")
+    def replay(version, status):
+        done = kafkasim("run", ROOT / f"tests/released/journal-{version}", "--json", status=status)
+        assert [line for line in done.stderr.splitlines() if "was written by kafkasim 0.3.0" not in line] == []
+        return json.loads(done.stdout)
+
+    records = replay(1, status=1)["records"]["shop"]
+    assert (records["acked"], records["lost"]) == (400, 148)
+    assert replay(2, status=1)["real_groups"]["mail"]["unprocessed"] == 20
+    assert replay(3, status=0)["records"]["app"]["in_log"] == 40
