@@ -30,6 +30,7 @@ UNITS = {"ns": 1e-9, "us": 1e-6, "ms": 1e-3, "s": 1.0, "min": 60.0, "h": 3600.0}
 PRECISION_S = 0.05  # of the recorded times
 TOLERANCE = 0.03    # of counts and times: the machine of the recordings was shared
 MOST_DEVIATING = 88  # lower it when the model improves, and never raise it
+MOST_TOO_SHORT = 7  # likewise
 COUNTS = re.compile(r"For \d+ of the \d+ compared metrics")
 PAGES_WITH_COUNTS = (ROOT / "README.md", ROOT / "docs" / "accuracy.md")
 
@@ -144,6 +145,15 @@ def count_problems(rewrite):
     return wrong
 
 
+def too_short(figures):
+    """The recorded durations whose simulated median in the table is below its lower bound."""
+    cells = [[cell.strip() for cell in line.split("|")[1:-1]] for line in PAGE.read_text().splitlines()]
+    medians = {(row[0], row[1]): row[4] for row in cells if len(row) == 6}
+    return [f"{figure.experiment}, {figure.name}" for figure in figures
+            if figure.is_time and (median := medians.get((figure.experiment, figure.name), "never")) != "never"
+            and float(median) + PRECISION_S < min(figure.recorded) / 2]
+
+
 def main():
     parser = argparse.ArgumentParser(description=__doc__, formatter_class=argparse.RawDescriptionHelpFormatter)
     parser.add_argument("names", nargs="*", metavar="NAME")
@@ -157,6 +167,7 @@ def main():
 
     with open(pathlib.Path(__file__).with_name("recorded.csv"), newline="") as file:
         figures = [Figure(line) for line in csv.DictReader(file, delimiter=";")]
+    recorded = figures
     experiments = options.names or sorted(path.stem for path in FILES.glob("*.yaml"))
     if options.check and "KAFKASIM_LONG" not in os.environ:
         first = zlib.crc32(os.environ.get("KAFKASIM_COMMIT", "").encode()) % options.sample
@@ -175,6 +186,8 @@ def main():
         rewrite_table(figures, PAGE)
     if not options.names:
         wrong += count_problems(rewrite=not options.check)
+        if len(short := too_short(recorded)) > MOST_TOO_SHORT:
+            wrong += [f"at most {MOST_TOO_SHORT} durations may be below their lower bound:", *short]
     print("\n".join(wrong) or f"{len(experiments)} experiments passed with seeds {seeds}", file=sys.stderr)
     sys.exit(1 if wrong else 0)
 
