@@ -12,7 +12,7 @@ about: |
   new member. With the consumer protocol (KIP-848), too, only the partitions that move pause. The old owner revokes them
   at its next heartbeat, and the new member gets them at its own next heartbeat, up to 5 s later. Auto-commit commits
   them before they are revoked, so nothing is redelivered.
-duration: 50s
+duration: 32s
 topics:
   orders: { partitions: 6 }
 producers:

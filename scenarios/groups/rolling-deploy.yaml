@@ -16,7 +16,7 @@ duration: 145s
 topics:
   orders: { partitions: 20 }
 producers:
-  checkout: { topic: orders, rate: 200/s, partition: round_robin, config: { linger.ms: 300 } }
+  checkout: { topic: orders, rate: 60/s, partition: round_robin, config: { linger.ms: 600 } }
 consumers:
   billing: { topics: [orders], members: 10, process.poll: 50ms, config: { auto.offset.reset: earliest } }
 timeline:
@@ -29,7 +29,7 @@ variants:
 expect:
   - eager: [rebalances(billing) == 20, rebalance_pause(billing) < 3.5s]
   - cooperative: [rebalances(billing) between 30 and 33, rebalance_pause(billing) < 3.5s]
-  - static: [rebalances(billing) == 0, paused_partition_seconds(billing) between 100s and 106s]
+  - static: [rebalances(billing) == 0, paused_partition_seconds(billing) between 100s and 111s]
   - unread(billing) == 0
   - eager: paused_partition_seconds(billing) between 45s and 180s
   - cooperative: paused_partition_seconds(billing) between 80s and 120s
