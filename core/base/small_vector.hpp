@@ -97,7 +97,10 @@ class SmallVector {
   }
   T* erase(const T* position) {
     T* const slot = begin() + (position - begin());
-    for (T *next = slot, *const last = end() - 1; next != last; ++next) *next = std::move(next[1]);
+    if constexpr (std::is_trivially_copyable_v<T>)
+      std::memmove(slot, slot + 1, static_cast<std::size_t>(end() - slot - 1) * sizeof(T));
+    else
+      for (T *next = slot, *const last = end() - 1; next != last; ++next) *next = std::move(next[1]);
     pop_back();
     return slot;
   }

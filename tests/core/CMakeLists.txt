@@ -11,9 +11,9 @@ kafkasim_unit_tests(core
   broker/scripted_controller.cpp broker/transactions_test.cpp client/admin_test.cpp client/client_metadata_test.cpp
   client/consumer/auto_commit_test.cpp client/consumer/closest_replica_test.cpp client/consumer/commit_errors_test.cpp
   client/consumer/consumer_membership_test.cpp client/consumer/cooperative_rebalance_test.cpp
-  client/consumer/coordinator_lookup_test.cpp client/consumer/fake_cluster.cpp client/consumer/fetch_retry_test.cpp
-  client/consumer/group_test.cpp client/consumer/heartbeat_test.cpp client/consumer/join_errors_test.cpp
-  client/consumer/join_group_test.cpp client/consumer/offset_reset_test.cpp
+  client/consumer/coordinator_lookup_test.cpp client/consumer/fake_cluster.cpp client/consumer/fetch_lists_test.cpp
+  client/consumer/fetch_retry_test.cpp client/consumer/group_test.cpp client/consumer/heartbeat_test.cpp
+  client/consumer/join_errors_test.cpp client/consumer/join_group_test.cpp client/consumer/offset_reset_test.cpp
   client/consumer/pattern_subscription_test.cpp client/consumer/position_errors_test.cpp
   client/consumer/positions_test.cpp client/consumer/rebalance_listener_test.cpp
   client/consumer/static_membership_test.cpp client/consumer_test.cpp client/librdkafka_partitioner_test.cpp

@@ -35,12 +35,13 @@ class FetchedPartitions {
   void renew(std::size_t kept, FetchRequest::Partitions&& partitions) {
     INVARIANT(kept <= partitions.size(), "what is kept is among them");
     const bool known = kept > 0 && !empty();  // the mask already covers the kept partitions
-    const std::uint64_t mask = known ? node_->mask : 0;
+    std::uint64_t mask = known ? node_->mask : 0;
     if (!node_ || node_->use_count() != 1) node_ = Pointer{new Node};
     const std::size_t tagged = std::min(kept, node_->tags.size());
     node_->partitions = std::move(partitions);
+    for (const_iterator it = begin() + (known ? kept : 0), last = end(); it != last && ~mask != 0; ++it)
+      mask |= mask_of(it->partition);
     node_->mask = mask;
-    for (std::size_t i = known ? kept : 0; i < size(); ++i) node_->mask |= mask_of(node_->partitions[i].partition);
     node_->tags.resize(size() > kFew ? size() : 0);
     if (node_->tags.empty()) return;
     std::transform(begin() + tagged, end(), node_->tags.data() + tagged,

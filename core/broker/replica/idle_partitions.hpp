@@ -3,6 +3,7 @@
 #pragma once
 
 #include <cstddef>
+#include <span>
 #include <vector>
 
 #include "core/base/ids.hpp"
@@ -16,15 +17,12 @@ class IdlePartitions {
   /// The log end offset, the high watermark and the last stable offset are all `end`.
   void add(TopicPartition tp, LeaderEpoch epoch, Offset end);
   void remove(TopicPartition tp) {
-    if (const Entry* known = find(tp)) *const_cast<Entry*>(known) = {};
+    const auto topic = static_cast<std::size_t>(tp.topic.value()), partition = static_cast<std::size_t>(tp.partition);
+    if (topic < topics_.size() && partition < topics_[topic].size()) topics_[topic][partition] = {};
   }
   void clear() { topics_.clear(); }
-  /// Whether the consumer has read the partition to its end, and knows that.
-  bool has_nothing_for(const FetchRequest::Partition& request) const {
-    const Entry* known = find(request.partition);
-    return known != nullptr && known->end.known() && known->end == request.fetch_offset &&
-           known->end == request.high_watermark && known->epoch == request.current_leader_epoch;
-  }
+  /// The first index from `index` on that is not an idle partition whose end the consumer has reached and knows.
+  std::size_t skip(std::span<const FetchRequest::Partition> request, std::size_t index) const;
 
   friend bool operator==(const IdlePartitions& /*a*/, const IdlePartitions& /*b*/) { return true; }
 
@@ -33,11 +31,6 @@ class IdlePartitions {
     Offset end;
     LeaderEpoch epoch;
   };
-
-  const Entry* find(TopicPartition tp) const {
-    const auto topic = static_cast<std::size_t>(tp.topic.value()), partition = static_cast<std::size_t>(tp.partition);
-    return topic < topics_.size() && partition < topics_[topic].size() ? &topics_[topic][partition] : nullptr;
-  }
 
   std::vector<std::vector<Entry>> topics_;
 };

@@ -33,9 +33,24 @@ bool hinted(ErrorCode error) {
   return error == ErrorCode::NOT_LEADER_OR_FOLLOWER || error == ErrorCode::FENCED_LEADER_EPOCH;
 }
 
-// The first index from `index` on that a fetch must examine. A consumer's fetch has no session.
-std::size_t next_to_examine(const FetchSession* session, std::size_t index) {
-  return session == nullptr ? index : session->skip_quiet(index);
+// Passes over the partitions of a fetch that have not changed. A follower's session knows them. For a consumer, the
+// table of idle partitions does.
+struct Unchanged {
+  const FetchedPartitions& partitions;
+  const FetchSession* session;
+  const IdlePartitions* idle;
+
+  /// The first index from `index` on that the fetch must examine.
+  std::size_t skip(std::size_t index) const {
+    if (session != nullptr) return session->skip_quiet(index);
+    return idle == nullptr ? index : idle->skip({partitions.begin(), partitions.size()}, index);
+  }
+};
+
+// A consumer's response leaves out the unchanged partitions, but their number counts for its size.
+void count_unchanged(const ParkedFetch& fetch, FetchResponse& response) {
+  if (!fetch.replica_id.known())
+    response.unchanged = static_cast<std::int32_t>(fetch.partitions.size() - response.partitions.size());
 }
 
 std::size_t expected_answers(const ParkedFetch& fetch) { return std::min<std::size_t>(fetch.partitions.size(), 8); }
@@ -62,15 +77,14 @@ void ReplicaManager::on_fetch(RequestToken from, FetchRequest&& request, Turn& t
   bool at_once = request.max_wait <= Duration::zero() || fetch.partitions.empty();
   const bool may_be_idle = by_follower && !stale_epoch(request.replica_id, request.replica_epoch, image());
   const View now = view(turn);
-  for (std::size_t i = next_to_examine(session, 0); i < fetch.partitions.size(); i = next_to_examine(session, i + 1)) {
+  const bool same_topics = request.incarnations == image().incarnations;
+  const Unchanged unchanged{fetch.partitions, session, same_topics && omits_unchanged(fetch) ? &idle_ : nullptr};
+  for (std::size_t i = unchanged.skip(0); i < fetch.partitions.size(); i = unchanged.skip(i + 1)) {
     const FetchRequest::Partition& part = fetch.partitions[i];
     // The sender means an earlier or a later topic with this name (OP-3).
     const TopicId topic = part.partition.topic;
-    const bool other_topic = request.incarnations.of(topic) != image().incarnations.of(topic);
-    if (!by_follower && !other_topic && is_unchanged(part, fetch)) {
-      ++response.unchanged;
-      continue;
-    }
+    const bool other_topic = !same_topics && request.incarnations.of(topic) != image().incarnations.of(topic);
+    if (!other_topic && omits_unchanged(fetch) && is_unchanged(part)) continue;
     Partition* partition = other_topic ? nullptr : find(part.partition);
     if (by_follower && partition != nullptr && moves(part, request.replica_id, *partition))
       disturb(part.partition, turn);
@@ -113,6 +127,7 @@ void ReplicaManager::on_fetch(RequestToken from, FetchRequest&& request, Turn& t
     for (const FetchRequest::Partition& part : fetch.partitions) recheck_deletes(part.partition, turn);
   if (at_once || budget.used >= fetch.min_bytes) {
     if (throttles_ && by_follower) record_sent(response, fetch.replica_id, turn);
+    count_unchanged(fetch, response);
     turn.out.reply(from, std::move(response));
   } else {
     if (fetch.min_bytes > 1)
@@ -123,11 +138,15 @@ void ReplicaManager::on_fetch(RequestToken from, FetchRequest&& request, Turn& t
   }
 }
 
-/// Whether the response to a consumer can leave the partition out.
-bool ReplicaManager::is_unchanged(const FetchRequest::Partition& part, const ParkedFetch& fetch) {
+/// False for a follower, and for a consumer to which the leader may have to name a closer replica.
+bool ReplicaManager::omits_unchanged(const ParkedFetch& fetch) const {
+  return !fetch.replica_id.known() && !(config_.rack_aware_selector && fetch.rack_id);
+}
+
+/// Whether the consumer has read the partition to its end, and knows that.
+bool ReplicaManager::is_unchanged(const FetchRequest::Partition& part) {
   const Offset end = part.fetch_offset;
-  if (part.high_watermark != end || (config_.rack_aware_selector && fetch.rack_id)) return false;
-  if (idle_.has_nothing_for(part)) return true;
+  if (part.high_watermark != end) return false;
   const Partition* here = partition(part.partition);
   if (here == nullptr || !here->is_leader() || here->leader_epoch() != part.current_leader_epoch ||
       here->log().log_end() != end || here->high_watermark() != end || here->last_stable_offset() != end)
@@ -158,12 +177,10 @@ void ReplicaManager::answer_fetch(const ParkedFetch& fetch, Turn& turn) {
   Budget budget{fetch.max_bytes};
   const bool by_follower = fetch.replica_id.known();
   const FetchSession* const session = by_follower ? session_of(fetch) : nullptr;
-  for (std::size_t i = next_to_examine(session, 0); i < fetch.partitions.size(); i = next_to_examine(session, i + 1)) {
+  const Unchanged unchanged{fetch.partitions, session, omits_unchanged(fetch) ? &idle_ : nullptr};
+  for (std::size_t i = unchanged.skip(0); i < fetch.partitions.size(); i = unchanged.skip(i + 1)) {
     const FetchRequest::Partition& part = fetch.partitions[i];
-    if (!by_follower && is_unchanged(part, fetch)) {
-      ++response.unchanged;
-      continue;
-    }
+    if (omits_unchanged(fetch) && is_unchanged(part)) continue;
     const Partition* here = partition(part.partition);
     if (by_follower && here != nullptr && here->nothing_to_tell(part, fetch.replica_id)) continue;
     if (response.partitions.empty()) response.partitions.reserve(expected_answers(fetch));
@@ -182,6 +199,7 @@ void ReplicaManager::answer_fetch(const ParkedFetch& fetch, Turn& turn) {
     if (hinted(answer.error)) answer.current_leader = leader_hint(part.partition);
   }
   if (throttles_ && by_follower) record_sent(response, fetch.replica_id, turn);
+  count_unchanged(fetch, response);
   turn.out.reply(fetch.token, std::move(response));
 }
 

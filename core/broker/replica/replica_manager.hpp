@@ -211,7 +211,8 @@ class ReplicaManager {
   FetchEffects read_for_consumer(const Partition& partition, const FetchRequest::Partition& part,
                                  const ParkedFetch& fetch, std::int64_t max_bytes, bool at_least_one,
                                  FetchResponse::Partition& answer, const Turn& turn);
-  bool is_unchanged(const FetchRequest::Partition& part, const ParkedFetch& fetch);
+  bool omits_unchanged(const ParkedFetch& fetch) const;
+  bool is_unchanged(const FetchRequest::Partition& part);
   void answer_fetch(const ParkedFetch& fetch, Turn& turn);
   bool satisfied(const ParkedFetch& fetch, TopicPartition touched, Turn& turn);
   // replica_throttling.cpp

@@ -9,20 +9,21 @@ namespace kafkasim::core::consumer {
 namespace {
 
 /// A reply has the order of its request, so the search begins at `next`, the index after the previous result.
-const FetchPosition& asked_position(const PendingRequest& request, TopicPartition tp, std::size_t& next) {
-  const auto& positions = request.context.positions;
+Offset asked_offset(const FetchRequest& request, TopicPartition tp, std::size_t& next) {
   for (std::size_t tried = 0;; ++tried, ++next) {
-    INVARIANT(tried < positions.size(), "a fetch reply speaks of partitions that were asked for");
-    if (next == positions.size()) next = 0;
-    if (positions[next].first == tp) return positions[next++].second;
+    INVARIANT(tried < request.partitions.size(), "a fetch reply speaks of partitions that were asked for");
+    if (next == request.partitions.size()) next = 0;
+    if (request.partitions[next].partition == tp) return request.partitions[next++].fetch_offset;
   }
 }
 
-struct WantedPartition {
-  NodeId node;
-  TopicPartition partition;
-  const PartitionState* state;
-};
+/// The index in the request of the first partition of the response. The active partitions are near the end.
+std::size_t first_answered(const FetchRequest& request, const FetchResponse& response) {
+  if (response.partitions.empty()) return 0;
+  std::size_t index = request.partitions.size() - 1;
+  while (index > 0 && request.partitions[index].partition != response.partitions.front().partition) --index;
+  return index;
+}
 
 /// Puts the unchanged partitions back into the response whose high watermark the consumer has forgotten since its
 /// request, as after a rebalance.
@@ -84,39 +85,37 @@ void Fetcher::send_fetches(const ConsumerConfig& config, SubscriptionState& subs
                            Transport& transport, Turn& turn) {
   // Who has a partition whose records wait here is not asked. So none of these is fetched: it is read from such a one.
   SmallVector<NodeId, 8> busy;
+  const bool by_broker = config.client.rules.fetch_waits_for_buffered_records;
   const auto buffered = [&](TopicPartition tp) {
-    if (const PartitionState* partition = subscriptions.find(tp); partition != nullptr && partition->fetchable())
+    const PartitionState* partition = subscriptions.find(tp);  // marks it, because it may have to leave its list
+    if (by_broker && partition != nullptr && partition->fetchable())
       busy.push_back(read_replica(tp, subscriptions, metadata, turn.now));
   };
-  const bool by_broker = config.client.rules.fetch_waits_for_buffered_records;
-  if (by_broker) {
-    if (in_line_) buffered(in_line_->partition);
-    for (const CompletedFetch& fetch : completed_) buffered(fetch.partition);
-  }
+  if (in_line_) buffered(in_line_->partition);
+  for (const CompletedFetch& fetch : completed_) buffered(fetch.partition);
 
-  SmallVector<WantedPartition, 8> wanted;  // in the order of fetching
-  SmallVector<NodeId, 8> ready;            // their nodes, ascending
-  for (const TopicPartition tp : subscriptions.order()) {
-    const PartitionState& partition = *subscriptions.find(tp);
-    if (!partition.fetchable() || (!by_broker && holds(tp))) continue;
-    if (!partition.position.current_leader.id.known()) {
+  FetchLists& lists = subscriptions.fetch_lists();
+  lists.update([&](std::size_t index) -> FetchLists::Placement {
+    const auto& [tp, partition] = *subscriptions.partitions().nth(index);
+    if (!partition.fetchable()) return {.stays_marked = !partition.has_valid_position()};
+    if (!by_broker && holds(tp)) return {.stays_marked = true};
+    const FetchPosition& position = partition.position;
+    if (!position.current_leader.id.known()) {
       if (!holds(tp)) metadata.request_update();
-      continue;
+      return {.stays_marked = true};
     }
-    const NodeId node = partition.preferred_replica.known() ? read_replica(tp, subscriptions, metadata, turn.now)
-                                                            : partition.position.current_leader.id;
-    if (std::find(busy.begin(), busy.end(), node) != busy.end()) continue;
-    if (std::find(ready.begin(), ready.end(), node) == ready.end()) {
-      if (pending(node) || transport.unavailable(Link::data, node, turn.now)) {
-        busy.push_back(node);
-        continue;
-      }
-      ready.insert(std::lower_bound(ready.begin(), ready.end(), node), node);
-    }
-    wanted.push_back({node, tp, &partition});
-  }
+    const NodeId node = read_replica(tp, subscriptions, metadata, turn.now);
+    return {node,
+            {tp, position.offset, position.current_leader.epoch, LeaderEpoch{}, Offset{},
+             config.max_partition_fetch_bytes, partition.high_watermark},
+            partition.preferred_replica.known()};  // a preferred replica can expire or go offline
+  });
 
-  for (const NodeId node : ready) {
+  for (FetchLists::List& list : lists.lists()) {
+    const NodeId node = list.node;
+    if (list.partitions.empty() || pending(node) || std::find(busy.begin(), busy.end(), node) != busy.end() ||
+        transport.unavailable(Link::data, node, turn.now))
+      continue;
     sessions_[node] = true;
     PendingRequest& pending = transport.begin_request(Link::data, node, config.client.request_timeout, turn);
     auto& request = pending.request.emplace<FetchRequest>();
@@ -126,17 +125,8 @@ void Fetcher::send_fetches(const ConsumerConfig& config, SubscriptionState& subs
     request.read_committed = config.read_committed;
     request.incarnations = metadata.incarnations();
     if (!config.client_rack.empty()) request.rack_id = SharedValue<std::string>{config.client_rack};
-    const std::size_t count = static_cast<std::size_t>(
-        std::count_if(wanted.begin(), wanted.end(), [node](const WantedPartition& one) { return one.node == node; }));
-    request.partitions.reserve(count);
-    pending.context.positions.reserve(count);
-    for (const auto& [from, tp, state] : wanted) {
-      if (from != node) continue;
-      const FetchPosition& position = state->position;
-      request.partitions.push_back({tp, position.offset, position.current_leader.epoch, LeaderEpoch{}, Offset{},
-                                    config.max_partition_fetch_bytes, state->high_watermark});
-      pending.context.positions.emplace_back(tp, position);
-    }
+    request.partitions = list.partitions;
+    list.changed = false;
   }
 }
 
@@ -161,19 +151,21 @@ std::int32_t Fetcher::close_sessions(const ConsumerConfig& config, const ClientM
 
 void Fetcher::on_failure(const PendingRequest& request, SubscriptionState& subscriptions) {
   sessions_[request.node] = false;
-  for (const auto& [tp, position] : request.context.positions)
-    if (PartitionState* partition = subscriptions.find(tp)) partition->preferred_replica = BrokerId{};
+  for (const FetchRequest::Partition& asked : get<FetchRequest>(request.request).partitions)
+    if (PartitionState* partition = subscriptions.find(asked.partition)) partition->preferred_replica = BrokerId{};
 }
 
 void Fetcher::on_reply(const PendingRequest& request, FetchResponse&& response, SubscriptionState& subscriptions,
                        ClientMetadata& metadata, Turn& turn) {
   sessions_[request.node] = false;
-  if (response.unchanged > 0) restore_forgotten(get<FetchRequest>(request.request), response, subscriptions);
+  const auto& sent = get<FetchRequest>(request.request);
+  if (response.unchanged > 0 && !subscriptions.fetch_lists().is_as_sent(request.node))
+    restore_forgotten(sent, response, subscriptions);
   SmallVector<ErrorCode, 4> errors;
-  std::size_t next_asked = 0;
+  std::size_t next_asked = first_answered(sent, response);
   for (FetchResponse::Partition& partition : response.partitions) {
     const TopicPartition tp = partition.partition;
-    const FetchPosition& asked = asked_position(request, tp, next_asked);
+    const Offset asked = asked_offset(sent, tp, next_asked);
     if (partition.error != ErrorCode::NONE && std::find(errors.begin(), errors.end(), partition.error) == errors.end())
       errors.insert(std::lower_bound(errors.begin(), errors.end(), partition.error), partition.error);
     const bool moved =
@@ -188,7 +180,7 @@ void Fetcher::on_reply(const PendingRequest& request, FetchResponse&& response, 
                            !partition.preferred_read_replica.known();
     if (unchanged) continue;
     completed_.push_back(CompletedFetch{tp,
-                                        asked.offset,
+                                        asked,
                                         partition.error,
                                         partition.high_watermark,
                                         std::move(partition.records),

@@ -17,20 +17,31 @@ void SubscriptionState::assign(const std::vector<TopicPartition>& partitions) {
   partitions_ = std::move(next);
   sorted_.clear();
   for (const auto& [tp, state] : partitions_) sorted_.push_back(tp);
+  std::vector<std::uint32_t> indexes;
+  indexes.reserve(order_.size());
+  for (const TopicPartition tp : order_)
+    indexes.push_back(static_cast<std::uint32_t>(partitions_.index_of(partitions_.find(tp))));
+  fetch_lists_.reset(indexes);
 }
 
 void SubscriptionState::move_to_end(TopicPartition tp) {
-  const auto it = std::find(order_.begin(), order_.end(), tp);
-  if (it != order_.end()) std::rotate(it, it + 1, order_.end());
+  const auto found = partitions_.find(tp);
+  if (found == partitions_.end() || order_.back() == tp) return;
+  auto it = order_.end();
+  while (*--it != tp) continue;  // the active partitions are near the end
+  std::copy(it + 1, order_.end(), it);
+  order_.back() = tp;
+  fetch_lists_.move_to_end(partitions_.index_of(found));
 }
 
 void SubscriptionState::mark_pending_revocation() {
-  for (auto& [tp, state] : partitions_) state.pending_revocation = true;
+  for (const TopicPartition tp : order_) find(tp)->pending_revocation = true;
 }
 
 bool SubscriptionState::has_all_positions() const {
-  return std::all_of(partitions_.begin(), partitions_.end(),
-                     [](const auto& entry) { return entry.second.has_valid_position(); });
+  for (const std::uint32_t index : fetch_lists_.marked())
+    if (!partitions_.nth(index)->second.has_valid_position()) return false;
+  return true;
 }
 
 std::vector<TopicPartition> SubscriptionState::in_state(FetchState state) const {

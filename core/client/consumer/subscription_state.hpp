@@ -8,6 +8,7 @@
 #include "core/base/dense_map.hpp"
 #include "core/base/fields.hpp"
 #include "core/client/client_metadata.hpp"
+#include "core/client/consumer/fetch_lists.hpp"
 #include "core/protocol/config.hpp"
 #include "core/protocol/data_messages.hpp"
 #include "core/protocol/effects.hpp"
@@ -63,11 +64,19 @@ class SubscriptionState {
   std::vector<TopicPartition> sorted() const { return sorted_; }
   const PartitionMap<PartitionState>& partitions() const { return partitions_; }
   bool assigned(TopicPartition tp) const { return partitions_.contains(tp); }
-  const PartitionState* find(TopicPartition tp) const { return const_cast<SubscriptionState*>(this)->find(tp); }
-  PartitionState* find(TopicPartition tp) {
+  const PartitionState* find(TopicPartition tp) const {
     const auto found = partitions_.find(tp);
     return found == partitions_.end() ? nullptr : &found->second;
   }
+  /// Marks the partition in the fetch lists. The caller may change it until their next update.
+  PartitionState* find(TopicPartition tp) {
+    const auto found = partitions_.find(tp);
+    if (found == partitions_.end()) return nullptr;
+    fetch_lists_.mark(partitions_.index_of(found));
+    return &found->second;
+  }
+  /// An update must leave the partitions marked that have no valid position.
+  FetchLists& fetch_lists() { return fetch_lists_; }
   void move_to_end(TopicPartition tp);
   void mark_pending_revocation();
 
@@ -87,12 +96,13 @@ class SubscriptionState {
 
   friend bool operator==(const SubscriptionState&, const SubscriptionState&) = default;
   FIELDS(order_, partitions_)
-  NOT_STATE(sorted_)  // the keys of partitions_
+  NOT_STATE(sorted_, fetch_lists_)  // both follow from the fields
 
  private:
   std::vector<TopicPartition> order_;
   std::vector<TopicPartition> sorted_;
   PartitionMap<PartitionState> partitions_;
+  FetchLists fetch_lists_;
 };
 
 }  // namespace kafkasim::core::consumer

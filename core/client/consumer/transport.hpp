@@ -33,7 +33,7 @@ struct RequestContext {
   CommitPurpose purpose = CommitPurpose::none;
   std::int32_t call = -1;                                              // of an application's commit
   std::int64_t lookup = 0;                                             // of FindCoordinator
-  SmallVector<std::pair<TopicPartition, FetchPosition>, 2> positions;  // Fetch, OffsetForLeaderEpoch
+  SmallVector<std::pair<TopicPartition, FetchPosition>, 2> positions;  // OffsetForLeaderEpoch
 
   friend bool operator==(const RequestContext&, const RequestContext&) = default;
   FIELDS(generation, member_id, purpose, call, lookup, positions)

@@ -4,6 +4,7 @@
 #include <array>
 #include <boost/container/flat_map.hpp>
 #include <cstdint>
+#include <map>
 #include <string_view>
 #include <type_traits>
 #include <utility>
@@ -132,7 +133,7 @@ class LatencySplits {
   Slab<Way> ways_;  // see Payload::way
 
   // Of requests that are being served, or parked.
-  boost::container::flat_multimap<std::pair<ConnectionId, Correlation>, PayloadId> requests_;
+  std::multimap<std::pair<ConnectionId, Correlation>, PayloadId> requests_;
   // By a leader, above its high watermark: what is acknowledged when that has passed it.
   DenseMap<HostIndex, PartitionMap<RingBuffer<Waiting>>> appended_;
   boost::container::flat_map<std::pair<HostIndex, BrokerId>, std::vector<ThrottleSpan>> throttles_;
