@@ -5,6 +5,7 @@
 #include <map>
 #include <string>
 #include <string_view>
+#include <unordered_map>
 #include <vector>
 
 namespace kafkasim::sim {
@@ -41,10 +42,10 @@ class LessonSearch {
   std::vector<std::string> corrected(const std::string& word) const;
   std::vector<std::size_t> named_by(std::string_view query) const;
 
-  std::vector<std::string> paths_;                                    // "groups/a-member-joins"
-  std::map<std::string, std::vector<Synonym>> synonyms_;              // by their first stem
-  std::map<std::string, std::size_t> word_counts_;                    // all known words, for correcting typos
-  std::map<std::string, std::map<std::size_t, double>> frequencies_;  // weighted, by term and lesson
+  std::vector<std::string> paths_;                                              // "groups/a-member-joins"
+  std::map<std::string, std::vector<Synonym>> synonyms_;                        // by their first stem
+  std::map<std::string, std::size_t> word_counts_;                              // all known words, for correcting typos
+  std::unordered_map<std::string, std::map<std::size_t, double>> frequencies_;  // weighted, by term and lesson
 };
 
 }  // namespace kafkasim::sim

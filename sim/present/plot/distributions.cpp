@@ -7,11 +7,30 @@
 #include "sim/common/text/number_format.hpp"
 #include "sim/present/plot/plots.hpp"
 #include "sim/present/plot/quantity.hpp"
+#include "sim/run/history/latency_split.hpp"
 
 namespace kafkasim::sim {
 namespace {
 
 constexpr std::size_t kMaxDistributions = 7, kMaxBars = 24;
+constexpr const char* kPartLabels[kLatencyParts] = {"client queue", "retries and backoff", "network",   "broker queue",
+                                                    "append",       "replication",         "purgatory", "compression",
+                                                    "throttled"};
+
+// Adds the stacked bar of the rows from `first` to before `end`, and returns its length. The file has rows for
+// compression and throttling only if they took time.
+double add_latency_bar(Panel& panel, const Csv& split, std::size_t first, std::size_t end, double top) {
+  double sum = 0;
+  for (std::size_t row = first; row < end; ++row)
+    for (std::size_t part = 0; part < kLatencyParts; ++part) {
+      const double length = split.number(row, split.column("mean_ms")) / 1000;
+      if (split.text(row, split.column("part")) != name(static_cast<LatencyPart>(part)) || !(length > 0)) continue;
+      panel.boxes.push_back({sum, sum + length, top + 1.7, top + 0.3, static_cast<int>(part) + 1});
+      sum += length;
+    }
+  panel.labels.push_back({sum, top + 1, " " + short_seconds(sum)});
+  return sum;
+}
 
 std::string with_run_name(const std::vector<RunData>& runs, const RunData& run, const std::string& label) {
   const std::string name = name_of(runs, run);
@@ -85,10 +104,6 @@ void add_percentiles(const std::vector<RunData>& runs, std::vector<Plot>& plots)
 }
 
 void add_latency_breakdown(const std::vector<RunData>& runs, std::vector<Plot>& plots) {
-  // The labels of the rows of latency/split.csv, in the order in which a batch passes these stages.
-  constexpr std::size_t kParts = 7;
-  const char* const labels[kParts] = {"client queue", "retries and backoff", "network",  "broker queue",
-                                      "append",       "replication",         "purgatory"};
   Chart chart;
   chart.heading = "Parts of the mean produce latency";
   chart.subheading = heading_of(runs);
@@ -98,22 +113,14 @@ void add_latency_breakdown(const std::vector<RunData>& runs, std::vector<Plot>& 
   std::size_t total = 0;
   for (const RunData& run : runs) {
     const Csv& split = run.split;
-    const std::size_t producer = split.column("producer"), mean = split.column("mean_ms"),
-                      count = split.column("records");
-    for (std::size_t row = 0; row + kParts <= split.rows.size(); row += kParts) {
-      if (split.number(row, count) == 0 || ++total > kMaxBars) continue;
+    const std::size_t producer = split.column("producer"), count = split.column("records");
+    for (std::size_t first = 0, end = 0; first < split.rows.size(); first = end) {
+      while (end < split.rows.size() && split.text(end, producer) == split.text(first, producer)) ++end;
+      if (split.number(first, count) == 0 || ++total > kMaxBars) continue;
       const double top = 2.0 * static_cast<double>(panel.rows.size());
-      double sum = 0;
-      for (std::size_t part = 0; part < kParts; ++part) {
-        const double length = split.number(row + part, mean) / 1000;
-        if (!(length > 0)) continue;
-        panel.boxes.push_back({sum, sum + length, top + 1.7, top + 0.3, static_cast<int>(part) + 1});
-        sum += length;
-      }
-      panel.labels.push_back({sum, top + 1, " " + short_seconds(sum)});
-      const bool single_producer = runs.size() > 1 && split.rows.size() == kParts;
-      panel.rows.push_back({top + 1, with_run_name(runs, run, single_producer ? "" : split.text(row, producer))});
-      longest = std::max(longest, sum);
+      longest = std::max(longest, add_latency_bar(panel, split, first, end, top));
+      const bool single_producer = runs.size() > 1 && end - first == split.rows.size();
+      panel.rows.push_back({top + 1, with_run_name(runs, run, single_producer ? "" : split.text(first, producer))});
     }
   }
   if (longest == 0) return;
@@ -122,7 +129,7 @@ void add_latency_breakdown(const std::vector<RunData>& runs, std::vector<Plot>& 
   panel.height = 2.0 * static_cast<double>(panel.rows.size());
   chart.panels.push_back(std::move(panel));
   chart.x = duration_axis(longest);
-  chart.legend = legend_of_parts(chart.panels.front(), labels);
+  chart.legend = legend_of_parts(chart.panels.front(), kPartLabels);
   plots.push_back({"latency-split", lay_out(chart)});
 }
 

@@ -9,7 +9,7 @@ namespace kafkasim::sim {
 namespace {
 
 // Linux: first retransmission of data after 200 ms (TCP_RTO_MIN), of SYN and SYN-ACK after 1 s, doubling up to 120 s
-// (TCP_RTO_MAX); data of a socket that its process has closed is given up after 8 vain retransmissions
+// (TCP_RTO_MAX); data of a socket that its process has closed is given up after 8 doublings, which take 102 s
 // (tcp_orphan_retries).
 constexpr Duration kFirstDataTimeout = 200ms;
 constexpr Duration kFirstSynTimeout = 1s;

@@ -166,8 +166,7 @@ bool verbs::Cut::apply(World& world, std::size_t index) const {
 
 // Without `to` it is the machine's own link: whoever it talks to, the bytes share the bandwidth that is left.
 bool verbs::Degrade::apply(World& world, std::size_t index) const {
-  // What is done again while it lasts takes the place of what was there.
-  if (world.scenario().timeline[index].lasts) world.network.restore(index);
+  world.network.restore(index);  // a repetition replaces the entry's previous effect
   Machines peers = resolve_targets(world, index, {}, to).to;
   const bool own_link = to.empty();
   const EntryState& state = world.timeline.entries[index];

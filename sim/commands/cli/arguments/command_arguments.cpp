@@ -194,11 +194,12 @@ void describe_run(CLI::App& run, Arguments& arguments) {
 void describe_why(CLI::App& why, CLI::App& state, Arguments& arguments) {
   WhyOptions& options = arguments.why;
   for (CLI::App* command : {&why, &state}) command->add_option("FILE", options.file, kOneScenario)->required();
-  why.add_option("SUBJECT", options.subject,
-                 "What to explain: lost, failed, uncertain, removed, retained, skipped, reordered, duplicated, outage, pause, "
-                 "lag, latency, aborted, errors, blocked, split, controller, reassignment, diverged, overcounted or undercounted. "
-                 "`outage:2` is the second outage. A number selects an expectation. `orders-0@42` and `checkout#4711` "
-                 "select a record.");
+  why.add_option(
+      "SUBJECT", options.subject,
+      "What to explain: lost, failed, uncertain, removed, retained, skipped, reordered, duplicated, outage, pause, "
+      "lag, latency, aborted, errors, blocked, split, controller, reassignment, diverged, overcounted or undercounted. "
+      "`outage:2` is the second outage. A number selects an expectation. `orders-0@42` and `checkout#4711` "
+      "select a record.");
   add(why, "--of", "NAME", options.of, "The affected producer or consumer group.");
   add(why, "--seeds", "N|A..B", arguments.seeds,
       "Confirm each fix with N more random seeds that show the problem (default: 4), or with those from A to B.")
@@ -236,7 +237,7 @@ void describe_shrink(CLI::App& shrink, Arguments& arguments) {
       "one.");
   add(shrink, "--variant", "NAME", options.variant, "Use this variant. The default is the first one that fails.");
   add_sets(shrink, options.sets);
-  add(shrink, "--max-runs", "N", arguments.shrink.max_runs, "End the search after N runs (default: 2000).")
+  add(shrink, "--max-runs", "N", arguments.shrink.max_runs, "Start no further step after N runs (default: 2000).")
       ->check(check_number)
       ->check(CLI::Range(1, 1'000'000));
   add_jobs(shrink, options.jobs);

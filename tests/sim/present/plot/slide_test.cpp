@@ -8,6 +8,7 @@
 #include "sim/commands/runner/recorded_run.hpp"
 #include "sim/common/util/files.hpp"
 #include "sim/present/files/run_folders.hpp"
+#include "sim/present/plot/plots.hpp"
 #include "sim/present/plot/quantity.hpp"
 #include "tests/support/catch.hpp"
 #include "tests/support/run.hpp"
@@ -149,6 +150,28 @@ timeline: [{ at: 12s, crash: g/2 }]
   CHECK(longest.left == Approx(12));
   CHECK(longest.right == Approx(22).margin(1.1));
   CHECK(labels_with(chart, "g/1") >= 2);
+}
+
+TEST_CASE("the latency breakdown has a bar for each producer, also with compression and a quota", "[plot]") {
+  const Recorded producers{R"(
+name: parts
+duration: 5s
+topics: { t: {} }
+producers:
+  compressing: { topic: t, rate: 20/s, value.size: 50KB, config: { compression.type: gzip } }
+  limited: { topic: t, rate: 20/s, value.size: 50KB }
+  plain: { topic: t, rate: 20/s }
+timeline: [{ at: 0s, quota: limited, producer_byte_rate: 300KB/s }]
+)"};
+  std::vector<Plot> plots;
+  add_latency_breakdown(producers.runs, plots);
+  REQUIRE(plots.size() == 1);
+  std::string data;
+  for (const auto& [file, text] : plots.front().data_files) data += text;
+  for (const char* label : {"compressing", "limited", "plain", "throttled"}) {
+    INFO(label);
+    CHECK(data.find(label) != std::string::npos);
+  }
 }
 
 TEST_CASE("plot -o writes the format of the extension, and keeps the old picture after an error", "[plot]") {
