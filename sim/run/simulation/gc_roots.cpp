@@ -120,25 +120,45 @@ const TopicSpec* topic_of(const Scenario& scenario, const std::string& name) {
   return found == scenario.topics.end() ? nullptr : &*found;
 }
 
-// Whether the outputs of this pipeline can be retired: see pipeline_gc.hpp. Its inputs must keep their offsets, and
-// only the check of effects may ask for the input of an output.
-bool can_retire_outputs(const Scenario& scenario, const MemberSpec& member) {
-  const std::vector<std::string> compacted = compacted_topics(scenario);
-  if (std::find(compacted.begin(), compacted.end(), member.pipeline.to) != compacted.end()) return false;
-  return std::none_of(scenario.consumers.begin(), scenario.consumers.end(), [&](const GroupSpec& group) {
+// The retry topics and dead letter topics of all groups.
+std::vector<std::string> forwarding_topics(const Scenario& scenario) {
+  std::vector<std::string> topics;
+  for (const GroupSpec& group : scenario.consumers) {
     const FailureSpec& failure = group.prototype.failure;
-    if (!failure.dead_letter.empty() || !failure.retry_topics.empty()) return true;
+    if (!failure.dead_letter.empty()) topics.push_back(failure.dead_letter);
+    for (const RetryTopic& retry : failure.retry_topics) topics.push_back(retry.topic);
+  }
+  return topics;
+}
+
+bool reads_outputs(const Scenario& scenario, const GroupSpec& reader) {
+  for (const GroupSpec& group : scenario.consumers)
+    for (const MemberSpec& member : group.members)
+      if (member.pipeline.on() && may_read(reader, member.pipeline.to)) return true;
+  return false;
+}
+
+// Whether the outputs of this pipeline can be retired: see pipeline_gc.hpp. Its inputs must keep their offsets, and
+// nobody may ask for the input of an output that all consumers have passed, except for the check of effects.
+bool can_retire_outputs(const Scenario& scenario, const GroupSpec& own, const MemberSpec& member) {
+  for (const std::string& topic : compacted_topics(scenario))
+    if (topic == member.pipeline.to) return false;
+  const std::vector<std::string> forwarding = forwarding_topics(scenario);
+  for (const std::string& topic : forwarding)
+    if (may_read(own, topic)) return false;
+  return std::none_of(scenario.consumers.begin(), scenario.consumers.end(), [&](const GroupSpec& group) {
     if (member.pipeline.stateful() && may_read(group, member.pipeline.store.changelog)) return true;
     // The id of an output is that of its input, which the application looks up in all earlier pipelines.
-    const bool follows_ids = group.prototype.deduplicate == Deduplicate::id && may_read(group, member.pipeline.to);
-    return follows_ids || (group.one_by_one() && group.used_by_timeline);
+    const bool follows_ids =
+        group.prototype.deduplicate == Deduplicate::id && (may_read(group, member.pipeline.to) || !forwarding.empty());
+    return (follows_ids && reads_outputs(scenario, own)) || (group.one_by_one() && group.used_by_timeline);
   });
 }
 
 // Why this group needs old records; empty if it does not.
 std::string reason_to_keep(const Scenario& scenario, const GroupSpec& group) {
   for (const MemberSpec& member : group.members)
-    if (member.pipeline.on() && !can_retire_outputs(scenario, member))
+    if (member.pipeline.on() && !can_retire_outputs(scenario, group, member))
       return "each output of pipeline '" + member.pipeline.name + "' is compared with its input when the run ends";
   return "";
 }

@@ -34,6 +34,7 @@ void OutputBatch::forget() {
   for (const auto& [number, input] : outputs_) {
     world_.history.inputs_of(member_, topic_, input.partition).retire_output(input.offset, acked_);
     ProducerDriver& sender = *producer_driver(world_, producer_);
+    if (sender.forwarded.contains(number)) continue;
     sender.given.erase(number);
     sender.sent_on.erase(number);
   }

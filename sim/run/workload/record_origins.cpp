@@ -15,6 +15,10 @@ const PreloadSpec& preload_of(const World& world, TopicPartition tp) {
 
 bool is_preloaded(const RecordOrigin& record) { return record.source.preloaded.topic.known(); }
 
+bool is_pipeline(const World& world, const ProducerDriver& producer) {
+  return !world.scenario().producers[producer.spec].pipeline.empty();
+}
+
 // The key and value of a copy. The value is the explicit text of the record, or its source and number.
 GivenText copy_of(const World& world, const RecordOrigin& record) {
   GivenText copy;
@@ -58,7 +62,7 @@ std::vector<UnprocessedRecord> records_of(const World& world, const PolledRecord
   const HostIndex host = *world.history.producer_of(range.batch->payload);
   const ProducerDriver* producer = View{world}.producer_driver(host);  // null for a real application
   // The output of a pipeline is a new record. A record in a retry topic keeps its identity.
-  const bool keeps_identity = producer != nullptr && world.scenario().producers[producer->spec].pipeline.empty();
+  const bool keeps_identity = producer != nullptr && !is_pipeline(world, *producer);
   each_part(*runs, range.skip, range.count, [&](const RecordRun& run) {
     for (std::int64_t number = run.first; number < run.first + run.count; ++number) {
       add({host, {}}, number);
@@ -87,6 +91,10 @@ void forward_record(World& world, ProducerDriver& sender, const RecordOrigin& re
   const std::int64_t number = sender.next_index++;
   sender.given[number] = copy_of(world, record);
   sender.sent_on[number] = record;
+  // The copy keeps the identity of the record, so the pipeline that wrote the record must keep its key and its input.
+  ProducerDriver* source = is_preloaded(record) ? nullptr : producer_driver(world, record.source.producer);
+  if (source != nullptr && source->sent_on.contains(record.number) && !is_pipeline(world, sender))
+    source->forwarded.insert(record.number);
   sender.manual.push_back({.index = number, .topic = topic});
   drive_manual(world, sender);
 }

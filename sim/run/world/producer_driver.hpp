@@ -4,6 +4,7 @@
 #include <cstdint>
 #include <map>
 #include <optional>
+#include <set>
 #include <string>
 #include <vector>
 
@@ -144,13 +145,14 @@ struct ProducerDriver {
   std::multimap<std::int64_t, std::size_t> answers_wanted;  // manual records without an answer -> timeline entry
   std::optional<HostIndex> member;                          // the consumer in whose process it lives
   std::map<std::int64_t, RecordOrigin> sent_on;             // what its records were before, by index
-  std::map<std::string, std::int64_t> turns;                // the records so far, by row of its partition table
+  std::set<std::int64_t> forwarded;           // a pipeline's outputs that have a copy in a retry or dead letter topic
+  std::map<std::string, std::int64_t> turns;  // the records so far, by row of its partition table
 
   friend bool operator==(const ProducerDriver&, const ProducerDriver&) = default;
   FIELDS(host, spec, topics, traffic, keys, value_seed, value_size, key_size, time_offset, next_index, able_from,
          header_bytes, blocked_since, blocked, wake, stopped, gave_up, closed_loop, free_loops, loops_from, full_speed,
          sleeps_until, queue, manual, batch_open, calling, initialized, transaction, given, under_way, answers_wanted,
-         member, turns, sent_on)
+         member, turns, sent_on, forwarded)
   NOT_STATE(likeness)  // follows from the rest
 };
 

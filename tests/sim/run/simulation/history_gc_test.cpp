@@ -148,6 +148,20 @@ pipelines:
   g: { from: [t], to: mid, consumer.config: { auto.offset.reset: earliest, session.timeout.ms: 6000 } }
   h: { from: [mid], to: out, consumer.config: { auto.offset.reset: earliest, session.timeout.ms: 6000 } }
 timeline: [{ at: 71s, crash: g, for: 3s }, { at: 101s, crash: h, for: 3s }])"},
+      {"outputs that go to retry topics by their key", R"(
+topics: { t: { partitions: 2 }, out: { partitions: 2 }, retry: {}, dead: {} }
+pipelines: { g: { from: [t], to: out, consumer.config: { auto.offset.reset: earliest, session.timeout.ms: 6000 } } }
+consumers:
+  h: { topics: [out], config: { auto.offset.reset: earliest },
+       on.failure: { fail.keys: [k1], retry_topics: [{ topic: retry, delay: 50s }], dead_letter: dead } }
+timeline: [{ at: 31s, crash: g, for: 3s }])"},
+      {"repeated outputs that a group deduplicates by id", R"(
+topics: { t: { partitions: 2 }, out: { partitions: 2 } }
+pipelines:
+  g: { from: [t], to: out, process: 20ms, delivery: at_least_once,
+       consumer.config: { auto.offset.reset: earliest, session.timeout.ms: 6000 } }
+consumers: { h: { topics: [out], deduplicate: id, config: { auto.offset.reset: earliest } } }
+timeline: [{ at: 31s, crash: g, for: 3s }, { at: 71s, crash: h/1, for: 3s }])"},
       {"a state store that is restored", R"(
 topics: { t: { partitions: 2 }, out: { partitions: 2 },
           g-changelog: { partitions: 2, config: { cleanup.policy: compact, segment.ms: 5000 } } }
