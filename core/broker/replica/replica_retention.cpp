@@ -26,7 +26,8 @@ bool ReplicaManager::retention_matters(const Turn& turn) const {
   for (const auto& [tp, partition] : partitions_) {
     const Segment& oldest = partition.log().segments().front();
     if (partition.log().log_start() > oldest.base) return true;  // an operator deleted records
-    if (partition.log().size_bytes() == 0) continue;
+    if (partition.log().size_bytes() == 0 || turn.wall - oldest.first_timestamp <= kDefaultRetention - kNearly)
+      continue;
     if (std::exchange(last_topic, tp.topic) != tp.topic) config = topic_config(tp.topic);
     if (!config.deletes || config.retention == kNever.time_since_epoch()) continue;
     if (turn.wall - oldest.first_timestamp > config.retention - kNearly) return true;

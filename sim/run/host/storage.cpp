@@ -194,6 +194,7 @@ void write_back(World& world, Host& host) {
   std::vector<std::int64_t> clean;  // in the order of the logs
   std::int64_t written = 0;
   each_log(host, [&](TopicPartition tp, const core::Log& log) {
+    if (log.log_end() == Offset{0}) return;  // as in most partitions of the internal topics
     ends.emplace_hint(ends.end(), tp, Disk::Point{log.log_end(), log.end_position()});
     clean.push_back(written_out(log, host.disk.durable_end(tp)));
     written += log.end_position();
@@ -202,6 +203,7 @@ void write_back(World& world, Host& host) {
   std::size_t next = 0;
   each_log(host, [&](TopicPartition tp, const core::Log& log) {
     host.page_cache.wrote(tp, log.log_end(), written);
+    if (log.log_end() == Offset{0}) return;
     const std::int64_t bytes = written_out(log, host.disk.durable_end(tp)) - clean.at(next++);
     if (bytes > 0) host.disks.at(dir_of(host, tp)).write_behind(world.now(), write_of_log(world, bytes));
   });

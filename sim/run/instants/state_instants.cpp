@@ -40,9 +40,7 @@ concept IsRange = requires(const T& value) {
   value.end();
 };
 template <class T>
-concept IsMap = IsRange<T> && requires {
-  typename T::mapped_type;
-};
+concept IsMap = IsRange<T> && requires { typename T::mapped_type; };
 template <class T>
 concept IsPair = requires(const T& value) {
   value.first;
@@ -58,6 +56,8 @@ constexpr std::uint64_t path_to(std::uint64_t path, std::uint64_t step) {
   return mixed ^ mixed >> 29;
 }
 
+bool is_set(Instant instant) { return instant != kNever && instant > kStart; }
+
 // Whether a T may hold an Instant. It saves the walk over containers of numbers.
 template <class T>
 constexpr bool kMayHoldInstant = !std::is_scalar_v<T> && !LeftOut<T> && !std::is_same_v<T, Duration> &&
@@ -72,6 +72,7 @@ class InstantFinder {
     const std::uint64_t path = path_to(0, machine.index);
     walk(machine.program, path_to(path, 0), "");
     for (std::size_t i = 0; i < machine.timers.size(); ++i) {
+      if (!is_set(machine.timers[i].deadline)) continue;
       walk(machine.timers[i].deadline, path_to(path, i + 1), "timer");
       found_.held.back().timer = true;
       found_.held.back().key = static_cast<std::int32_t>(i);
@@ -82,6 +83,7 @@ class InstantFinder {
   template <class T>
   void walk(const T& value, std::uint64_t path, const char* name) {
     if constexpr (std::is_same_v<T, Instant>) {
+      if (!is_set(value)) return;
       // FIELDS shows members as const, but the World that has them is not.
       Instant* const place = fixed_ > 0 ? nullptr : const_cast<Instant*>(&value);
       found_.held.push_back({path, value, place, name, host_, key_, queued_ > 0});

@@ -191,9 +191,11 @@ std::vector<Event> EventQueue::in_order() const {
   all.reserve(size_);
   for (std::size_t i = head_; i < tail_; ++i) all.push_back(unpacked(window_[i]));
   for (const Bucket& bucket : buckets_) {
+    if (bucket.count == 0) continue;
     const auto begin = static_cast<std::ptrdiff_t>(all.size());
     read(bucket, [&](const Entry& entry) { all.push_back(unpacked(entry)); });
-    std::stable_sort(all.begin() + begin, all.end(), [](const Event& a, const Event& b) { return a.at < b.at; });
+    if (bucket.count > 1)
+      std::stable_sort(all.begin() + begin, all.end(), [](const Event& a, const Event& b) { return a.at < b.at; });
   }
   INVARIANT(all.size() == size_, "every event is in the window or in one bucket");
   return all;

@@ -144,11 +144,10 @@ bool is_group_timer(const TimerSlot& slot) { return slot.key == TimerKey{TimerKi
 
 bool is_named(const HeldInstant& held, std::string_view name) { return held.name[0] == name[0] && held.name == name; }
 
-// Adds the pending events to the listing, and removes the instants that are not set or that no skip concerns.
+// Adds the pending events to the listing, and removes the instants that no skip concerns.
 StateInstants list_instants(World& world, std::vector<Event>& events) {
   StateInstants state = instants_of(world);
   std::erase_if(state.held, [](const HeldInstant& held) {
-    if (held.value == kNever || held.value <= kStart) return true;
     if (held.timer) return !held.host->up() || is_group_timer(held.host->timers[held.key]);
     return held.host != nullptr && is_named(held, "armed_") &&
            std::any_of(held.host->timers.begin(), held.host->timers.end(),
