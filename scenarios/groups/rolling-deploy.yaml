@@ -12,15 +12,15 @@ about: |
   that move pause, but each waits up to 5 s for a heartbeat. With restarts of 5 s, the other three pause for about 100
   partition-seconds in total. The eager group needs 50 to 150, because a change that falls between the heartbeats of its
   members stops all partitions for 3 s.
-duration: 145s
+duration: 170s
 topics:
   orders: { partitions: 20 }
 producers:
-  checkout: { topic: orders, rate: 60/s, partition: round_robin, config: { linger.ms: 600 } }
+  checkout: { topic: orders, rate: 40/s, partition: round_robin, config: { linger.ms: 300 } }
 consumers:
   billing: { topics: [orders], members: 10, process.poll: 50ms, config: { auto.offset.reset: earliest } }
 timeline:
-  - { id: deploy, at: 10s, restart: billing, one_by_one: true, down: 5s, between: 8s }
+  - { id: deploy, at: 20s, restart: billing, one_by_one: true, down: 5s, between: 10s }
 variants:
   eager: { consumers.billing.config: { partition.assignment.strategy: range } }
   cooperative: { consumers.billing.config: { partition.assignment.strategy: cooperative-sticky } }
@@ -28,8 +28,8 @@ variants:
   kip-848: { consumers.billing.config: { group.protocol: consumer } }
 expect:
   - eager: [rebalances(billing) == 20, rebalance_pause(billing) < 3.5s]
-  - cooperative: [rebalances(billing) between 30 and 33, rebalance_pause(billing) < 3.5s]
-  - static: [rebalances(billing) == 0, paused_partition_seconds(billing) between 100s and 111s]
+  - cooperative: [rebalances(billing) == 30, rebalance_pause(billing) < 3.5s]
+  - static: [rebalances(billing) == 0, paused_partition_seconds(billing) between 100s and 106s]  # 20 x (5 s + linger.ms)
   - unread(billing) == 0
   - eager: paused_partition_seconds(billing) between 45s and 180s
   - cooperative: paused_partition_seconds(billing) between 80s and 120s

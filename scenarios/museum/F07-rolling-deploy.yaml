@@ -9,11 +9,11 @@ about: |
   Static members (group.instance.id) cause no rebalance if they return within session.timeout.ms. If they return later,
   their partitions pause for the whole session timeout, and the group still rebalances 8 times. A static member that
   never returns is also detected only after the session timeout.
-duration: 400s
+duration: 100s
 topics:
   orders: { partitions: 8 }
 producers:
-  checkout: { topic: orders, rate: 40/s, partition: round_robin, config: { linger.ms: 1000 } }
+  checkout: { topic: orders, rate: 200/s, partition: round_robin, config: { linger.ms: 200 } }
 consumers:
   billing: { topics: [orders], members: 4, config: { auto.offset.reset: earliest, partition.assignment.strategy: range } }
 timeline:
@@ -22,11 +22,11 @@ variants:
   eager: {}
   cooperative: { consumers.billing.config.partition.assignment.strategy: cooperative-sticky }
   static: { consumers.billing.static: true }
-  static-too-slow: { consumers.billing.static: true, timeline.deploy.down: 60s }
+  static-too-slow: { consumers.billing.static: true, timeline.deploy.down: 60s, duration: 310s }
 expect:
   - eager: rebalances(billing) == 8
   - cooperative: rebalances(billing) == 12
-  - static: [rebalances(billing) == 0, rebalance_pause(billing) between 5s and 5.7s]
+  - static: [rebalances(billing) == 0, rebalance_pause(billing) between 5s and 5.3s]
   - static-too-slow: [rebalances(billing) == 8, rebalance_pause(billing) > 42s]
   - unread(billing) == 0
 ask:
