@@ -138,8 +138,15 @@ bool reads_outputs(const Scenario& scenario, const GroupSpec& reader) {
   return false;
 }
 
+// Pipelines that share a group can differ from its prototype.
+bool deduplicates_by_id(const GroupSpec& group) {
+  for (const MemberSpec& member : group.members)
+    if (member.deduplicate == Deduplicate::id) return true;
+  return group.prototype.deduplicate == Deduplicate::id;
+}
+
 // Whether the outputs of this pipeline can be retired: see pipeline_gc.hpp. Its inputs must keep their offsets, and
-// nobody may ask for the input of an output that all consumers have passed, except for the check of effects.
+// only the check of effects may ask for the input of an output that all consumers have passed.
 bool can_retire_outputs(const Scenario& scenario, const GroupSpec& own, const MemberSpec& member) {
   for (const std::string& topic : compacted_topics(scenario))
     if (topic == member.pipeline.to) return false;
@@ -149,8 +156,7 @@ bool can_retire_outputs(const Scenario& scenario, const GroupSpec& own, const Me
   return std::none_of(scenario.consumers.begin(), scenario.consumers.end(), [&](const GroupSpec& group) {
     if (member.pipeline.stateful() && may_read(group, member.pipeline.store.changelog)) return true;
     // The id of an output is that of its input, which the application looks up in all earlier pipelines.
-    const bool follows_ids =
-        group.prototype.deduplicate == Deduplicate::id && (may_read(group, member.pipeline.to) || !forwarding.empty());
+    const bool follows_ids = deduplicates_by_id(group) && (may_read(group, member.pipeline.to) || !forwarding.empty());
     return (follows_ids && reads_outputs(scenario, own)) || (group.one_by_one() && group.used_by_timeline);
   });
 }
