@@ -143,7 +143,7 @@ void record_again(const sim::Simulation& simulation, const sim::Scenario& scenar
     outcome.problems.emplace_back("the sent records do not add up");
 }
 
-Outcome run(const std::string& written, bool twice = false) {
+Outcome run(const std::string& written, bool twice = false, bool checks_lag = false) {
   Outcome outcome;
   sim::Loaded loaded = sim::load_scenario("chaos.yaml", written);
   for (const sim::Scenario& scenario : loaded.scenarios) sim::check_conditions(scenario, loaded.diagnostics);
@@ -153,7 +153,7 @@ Outcome run(const std::string& written, bool twice = false) {
   }
   sim::Simulation simulation{std::make_shared<const sim::Scenario>(loaded.scenarios.front())};
   std::optional<PlainLag> lag;  // it takes as long as the run
-  if (std::getenv("KAFKASIM_LONG") != nullptr) simulation.observe(&lag.emplace(simulation.world()));
+  if (checks_lag || std::getenv("KAFKASIM_LONG") != nullptr) simulation.observe(&lag.emplace(simulation.world()));
   try {
     advance(simulation, outcome);
     if (simulation.over()) judge_run(simulation, outcome);
@@ -178,7 +178,7 @@ std::string file_text(const std::string& file) {
 int run_files(const std::vector<std::string>& files) {
   int code = sim::exit_code::holds;
   for (const std::string& file : files) {
-    const Outcome outcome = run(file_text(file));
+    const Outcome outcome = run(file_text(file), false, true);
     if (outcome.problems.empty()) continue;
     code = sim::exit_code::fails;
     std::cout << file << "\n";

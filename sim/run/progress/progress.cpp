@@ -146,7 +146,8 @@ std::int64_t GroupProgress::in_flight(TopicPartition tp, std::int64_t below, con
 // A record that a member holds, and that the group will receive again, counts once.
 std::int64_t GroupProgress::backlog(TopicPartition tp, const core::Log* log, GroupLag::Part* part) const {
   constexpr std::int64_t kAllOffsets = std::numeric_limits<std::int64_t>::max();
-  if (log == nullptr) return in_flight(tp, kAllOffsets, part);
+  // The records of a deleted partition count as removed, even if a member still holds them.
+  if (log == nullptr) return view_.metadata().partition(tp) == nullptr ? 0 : in_flight(tp, kAllOffsets, part);
   std::int64_t first = first_unread(tp, *log, part);
   // The next owner starts at the committed offset, unless the application stores its own offsets.
   const core::Consumer* member = owner(tp, part);

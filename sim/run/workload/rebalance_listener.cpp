@@ -78,7 +78,8 @@ void listen(World& world, ConsumerDriver& driver) {
   const bool unsubscribed = driver.listener.within == Step::waiting;
   driver.step = driver.listener.within;
   in_listener(world, driver, [](core::Consumer& consumer, Turn& turn) { consumer.listener_returned(turn); });
-  if (!unsubscribed) return;  // poll() and close() report their own return
+  world.lag_cache.has_run(driver.host, true);  // the member has owned the revoked partitions until now
+  if (!unsubscribed) return;                   // poll() and close() report their own return
   call_over(world, driver, {});
   wake_member(world, driver, world.now());
 }
