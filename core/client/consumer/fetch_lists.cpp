@@ -5,8 +5,8 @@
 #include <cstdint>
 #include <span>
 
-#include "core/base/ids.hpp"
 #include "core/base/invariant.hpp"
+#include "core/protocol/effects.hpp"
 
 namespace kafkasim::core::consumer {
 namespace {

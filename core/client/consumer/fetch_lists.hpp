@@ -9,6 +9,7 @@
 #include "core/base/ids.hpp"
 #include "core/base/small_vector.hpp"
 #include "core/protocol/data_messages.hpp"
+#include "core/protocol/effects.hpp"
 
 namespace kafkasim::core::consumer {
 
