@@ -5,7 +5,7 @@ channels:
 dependencies:
   # The program
   - cxx-compiler
-  - cmake>=3.25
+  - cmake>=3.25  # the scripts need only 3.22, but the presets need 3.25
   - ninja
   - pkg-config
   - libboost-headers>=1.74

@@ -26,8 +26,10 @@ uses_clang() {
     *clang*) return 0 ;;
     ?*) return 1 ;;
   esac
-  command -v clang++-22 >/dev/null || command -v clang++-19 >/dev/null || command -v clang++ >/dev/null ||
-    { uses_apt && [ "${KAFKASIM_NO_INSTALL:-0}" = 0 ]; }
+  for clang in clang++-22 clang++-19 clang++-15 clang++; do
+    if command -v "$clang" >/dev/null; then return 0; fi
+  done
+  uses_apt && [ "${KAFKASIM_NO_INSTALL:-0}" = 0 ]
 }
 
 # Usage: expected_seconds program|tests|test_run

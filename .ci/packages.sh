@@ -1,0 +1,176 @@
+# shellcheck shell=sh
+# Finds and installs the missing packages of .packages. .ci/prepare reads this file and calls set_up.
+
+uses_apt() {
+  [ -z "${CONDA_PREFIX:-}" ] && command -v dpkg-query >/dev/null && command -v apt-get >/dev/null
+}
+
+alternatives() { echo "$1" | sed 's/|/ /g'; }
+
+is_installed() {
+  # shellcheck disable=SC2016  # dpkg-query expands the field
+  dpkg-query -W -f '${Status}\n' "$1" 2>/dev/null | grep -q 'ok installed$'
+}
+
+is_offered() { apt-cache madison "$1" 2>/dev/null | grep -q ' Packages$'; }
+
+# A fresh system has no package lists yet.
+has_package_lists() { is_offered dpkg; }
+
+# Removes the packages that apt does not offer from $missing. Ubuntu has no chromium package, for example.
+skip_unavailable() {
+  available=""
+  for line in $missing; do
+    for package in $(alternatives "$line") ""; do
+      if [ -n "$package" ] && is_offered "$package"; then break; fi
+    done
+    if [ -z "$package" ]; then
+      echo "Skipping the package $line: apt does not offer it."
+    else
+      available="$available $package"
+    fi
+  done
+  missing=$available
+}
+
+# Usage: find_missing_packages GROUP...   Sets $missing.
+find_missing_packages() {
+  for group in "$@"; do
+    packages=$(sed -n "/^# --- $group:/,/^# ---/s/^[a-z]/&/p" .packages)
+    for package in $packages; do
+      for alternative in $(alternatives "$package"); do
+        if is_installed "$alternative"; then continue 2; fi
+      done
+      missing="$missing $package"
+    done
+  done
+  # An unavailable package must not cause a sudo call on every run.
+  if [ -n "$missing" ] && has_package_lists; then skip_unavailable; fi
+}
+
+find_d3() {
+  for prefix in "${CONDA_PREFIX:-/usr}" /usr /usr/local /opt/homebrew; do
+    [ -d "$prefix/share/nodejs/d3" ] || [ -d "$prefix/lib/node_modules/d3" ] && return 0
+  done
+  return 1
+}
+
+# Usage: find_missing_tools GROUP...   Sets $missing without a package manager. CMake may still find a listed library.
+find_missing_tools() {
+  compiler=${CXX:-c++}
+  tools="" headers=""
+  for group in "$@"; do
+    case $group in
+      program)
+        tools="$tools ${compiler%% *} cmake ninja pkg-config gnuplot"
+        headers="$headers Boost:boost/version.hpp spdlog:spdlog/spdlog.h fmt:fmt/format.h yaml-cpp:yaml-cpp/yaml.h
+          CLI11:CLI/CLI.hpp nlohmann_json:nlohmann/json.hpp xxhash:xxhash.h zstd:zstd.h
+          zlib:zlib.h lz4:lz4frame.h snappy:snappy-c.h" ;;
+      tests) tools="$tools git python3 chromium chromedriver prometheus promtool kcat" ;;
+      lint) tools="$tools eslint tsc" ;;
+      cluster) tools="$tools parallel rsync sshd munged sbatch slurmctld slurmd" ;;
+    esac
+  done
+  case $* in *program*) find_d3 || missing="$missing d3" ;; esac
+  for tool in $tools; do
+    command -v "$tool" >/dev/null || missing="$missing $tool"
+  done
+  command -v "${compiler%% *}" >/dev/null || return 0
+  for header in $headers; do
+    printf '#if !__has_include(<%s>)\n#error\n#endif\n' "${header#*:}" |
+      $compiler -E -x c++ -I "${CONDA_PREFIX:-${HOMEBREW_PREFIX:-/usr/local}}/include" - >/dev/null 2>&1 ||
+      missing="$missing ${header%:*}"
+  done
+}
+
+apt_get() { $sudo env DEBIAN_FRONTEND=noninteractive apt-get -y -q "$@" >"$log" 2>&1 </dev/null; }
+
+# Usage: apt_failed COMMAND
+apt_failed() {
+  tail -n 20 "$log"
+  echo "error: apt-get $1 failed. The full log is $log. Use --no-install to build without installing."
+  exit 2
+}
+
+# One broken source makes apt-get fail, but it still updates the lists of the other sources.
+update_package_lists() {
+  updated=true
+  apt_get update || updated=false
+  has_package_lists || apt_failed update
+  ! $updated || return 0
+  grep '^E: ' "$log" || tail -n 5 "$log"
+  echo "warning: apt-get update failed. The installation continues with the package lists that apt has."
+}
+
+# The tests start their own servers. A server that this script installs must not run as a service of the system, now or
+# after a reboot. Servers that were installed before stay as they are.
+install_without_services() {
+  services="" policy=/usr/sbin/policy-rc.d
+  for package in "$@"; do
+    case $package in
+      openssh-server) services="$services ssh" ;;
+      munge | prometheus | slurmctld | slurmd) services="$services $package" ;;
+    esac
+  done
+  (
+    own_policy=false
+    trap 'disable_services; ! $own_policy || $sudo rm -f "$policy"' EXIT
+    trap 'exit 2' HUP INT TERM
+    if [ -n "$services" ] && [ ! -e "$policy" ]; then
+      own_policy=true
+      printf '#!/bin/sh\nexit 101\n' | $sudo tee "$policy" >/dev/null
+      $sudo chmod 755 "$policy"
+    fi
+    apt_get install --no-install-recommends "$@" || apt_failed install
+  )
+}
+
+# Each command fails if its init system does not have the service.
+disable_services() {
+  for service in $services; do
+    $sudo update-rc.d "$service" disable || true
+    for unit in "$service.service" "$service.socket"; do $sudo systemctl disable --now "$unit" || true; done
+  done >/dev/null 2>&1
+}
+
+# Usage: install_missing GROUP...
+install_missing() {
+  sudo=""
+  [ "$(id -u)" -eq 0 ] || sudo=sudo
+  if [ -n "$sudo" ] && ! command -v sudo >/dev/null; then
+    echo "error: installing packages needs root or sudo. Use --no-install to build without installing."
+    exit 2
+  fi
+  log=$(mktemp)
+  update_package_lists
+  check_versions "$@"
+  skip_unavailable
+  # shellcheck disable=SC2086  # a list of package names
+  [ -z "$missing" ] || install_without_services $missing
+  rm -f "$log"
+}
+
+# Usage: set_up NOTICE GROUP...   Prints the plan, with NOTICE as its last line, before it installs anything.
+set_up() {
+  notice=$1 missing="" install=false
+  shift
+  if uses_apt; then
+    check_versions "$@"
+    find_missing_packages "$@"
+  else
+    find_missing_tools "$@"
+  fi
+  if [ -z "$missing" ]; then
+    :
+  elif ! uses_apt; then
+    echo "Not found:$missing"
+    echo "This script installs packages only with apt, and not in a conda environment. See docs/install.md."
+  elif [ "${KAFKASIM_NO_INSTALL:-0}" != 0 ]; then
+    echo "These packages are missing and will not be installed:$missing"
+  else
+    echo "Installing these packages with apt-get (--no-install prevents this):$missing"
+    install=true
+  fi
+  [ -z "$notice" ] || echo "$notice"
+  if $install; then install_missing "$@"; fi
+}
