@@ -102,7 +102,7 @@ if(KAFKASIM_FUZZ)
   add_compile_options(-fsanitize=fuzzer-no-link)
 endif()
 if(EMSCRIPTEN)
-  add_compile_options(-fwasm-exceptions "SHELL:-include ${PROJECT_SOURCE_DIR}/sim/commands/web/std.hpp")
+  add_compile_options(-fwasm-exceptions "SHELL:-include \"${PROJECT_SOURCE_DIR}/sim/commands/web/std.hpp\"")
   add_link_options(-fwasm-exceptions)
 endif()
 
