@@ -9,6 +9,8 @@
 
 #include "sim/common/util/files.hpp"
 #include "sim/common/util/output_error.hpp"
+#include "sim/present/files/file_list.hpp"
+#include "sim/present/files/file_protection.hpp"
 #include "sim/serve/wire/bytes.hpp"
 
 namespace kafkasim::sim::apptest {
@@ -28,7 +30,24 @@ bool is_unedited_schedule(const fs::path& file) {
   return text == signed_text(text.substr(text.find('\n') + 1));
 }
 
-bool exists_as_anything(const fs::path& path) { return fs::exists(fs::symlink_status(path)); }
+// Checks all files in `folder`, which is below `runs`. `list` belongs to the result directory `result` around it.
+void require_removable(const fs::path& folder, const fs::path& result, const FileList& list) {
+  for (const fs::directory_entry& entry : fs::directory_iterator{folder}) {
+    const fs::path& path = entry.path();
+    if (entry.is_symlink()) continue;  // its target stays
+    if (!entry.is_directory()) {
+      const std::string name = path.lexically_relative(result).string();
+      // A process that was killed leaves its hidden staging folder. Logs and witness files have no checksum.
+      const bool is_own = name.starts_with(".kafkasim-") || list.is_unchanged(result, name) ||
+                          path.extension() == ".log" || path.extension() == ".witness" || is_unedited_schedule(path);
+      require_replaceable(path, is_own ? FileAuthor::kafkasim : FileAuthor::unknown, "--out");
+    } else if (folder == result && folder.filename() == "runs") {
+      require_removable(path, path, FileList::read(path));
+    } else {
+      require_removable(path, result, list);
+    }
+  }
+}
 
 }  // namespace
 
@@ -37,8 +56,8 @@ TestFolder::TestFolder(fs::path path) : path_{std::move(path)} {
     const fs::path runs = path_ / "runs", marker = runs / ".gitignore";
     if (!fs::is_regular_file(marker) || read_file(marker) != kMarker) {
       for (const fs::path& taken : {runs, json(), junit()})
-        if (exists_as_anything(taken) && !(taken == runs && fs::is_empty(runs)))
-          throw OutputError{taken.string() + ": is not from `kafkasim test`; move it, or choose another --out"};
+        if (taken != runs || !fs::is_directory(runs) || !fs::is_empty(runs))
+          require_replaceable(taken, FileAuthor::user, "--out");
       fs::create_directories(runs);
       replace_file(marker, kMarker);
     }
@@ -46,10 +65,13 @@ TestFolder::TestFolder(fs::path path) : path_{std::move(path)} {
     if (::flock(lock_, LOCK_EX | LOCK_NB) != 0 && errno == EWOULDBLOCK)
       throw OutputError{path_.string() + ": another test is using it; wait, or choose another --out"};
     std::vector<fs::path> old{json(), junit()};
+    for (const fs::path& report : old) require_replaceable(report, FileAuthor::unknown, "--out");
+    require_removable(runs, runs, {});
     for (const fs::directory_entry& entry : fs::directory_iterator{runs})
       if (entry.path() != marker) old.push_back(entry.path());
     for (const fs::directory_entry& entry : fs::directory_iterator{path_})
-      if (is_unedited_schedule(entry.path())) old.push_back(entry.path());
+      if (is_unedited_schedule(entry.path()))
+        require_replaceable(old.emplace_back(entry.path()), FileAuthor::kafkasim, "--out");
     for (const fs::path& file : old) fs::remove_all(file);
   } catch (const fs::filesystem_error& error) {
     throw OutputError{path_.string() + ": " + error.code().message() + "; choose another --out"};
@@ -60,8 +82,7 @@ TestFolder::~TestFolder() { ::close(lock_); }
 
 void TestFolder::write_schedule(const std::string& name, const std::string& text) const {
   const fs::path file = schedule(name);
-  if (exists_as_anything(file) && !is_unedited_schedule(file))
-    throw OutputError{file.string() + ": has your changes; rename it, or choose another --out"};
+  require_replaceable(file, is_unedited_schedule(file) ? FileAuthor::kafkasim : FileAuthor::user, "--out");
   replace_file(file, signed_text(text));
 }
 

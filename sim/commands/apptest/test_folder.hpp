@@ -6,8 +6,8 @@
 
 namespace kafkasim::sim::apptest {
 
-/// It has the schedules, the two reports, and the folder `runs`. Each test replaces these, but no schedule that
-/// the user has edited, and nothing in a directory that no test has written to.
+/// It has the schedules, the two reports, and the folder `runs`. Each test replaces these, but no input, no
+/// scenario that the user has written or edited, and nothing in a directory that no test has written to.
 class TestFolder {
  public:
   /// Removes the files of an earlier test. Throws OutputError, also if another test is using the directory.

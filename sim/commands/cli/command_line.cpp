@@ -15,6 +15,7 @@
 #include "sim/commands/cli/command_help.hpp"
 #include "sim/commands/cli/interrupt.hpp"
 #include "sim/common/text/number_format.hpp"
+#include "sim/common/util/input_files.hpp"
 #include "sim/common/util/output_error.hpp"
 #include "sim/scenario/schema/option_table.hpp"
 #include "sim/scenario/yaml/diagnostics.hpp"
@@ -100,6 +101,7 @@ void take_seeds(Arguments& arguments) {
 }
 
 int dispatch(const CLI::App& app, Arguments& arguments, const Terminal& terminal) {
+  forget_inputs();  // tests run many commands in one process
   take_seeds(arguments);
   const CommandLimits limits{arguments.max_events, arguments.timeout.empty()
                                                        ? std::nullopt

@@ -3,6 +3,7 @@
 
 #include <cstddef>
 #include <cstdint>
+#include <functional>
 #include <iosfwd>
 #include <memory>
 #include <optional>
@@ -41,6 +42,7 @@ struct RunOptions {
   std::vector<std::string> curves;  // metrics that are sampled into series/curves.csv, each with an optional "LABEL: "
   std::string journal;                         // the file, if a directory of `serve` is run
   std::shared_ptr<const wire::Replay> replay;  // its content, once it is loaded
+  std::function<void()> after_load;            // called when all inputs have been read, before the first run
   EventObserver* observer = nullptr;  // for programs built on this one: sees every event of a run without --seeds
 };
 

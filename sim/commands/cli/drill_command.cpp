@@ -8,6 +8,7 @@
 #include <ostream>
 #include <set>
 #include <string>
+#include <string_view>
 #include <utility>
 #include <vector>
 
@@ -21,10 +22,10 @@
 #include "sim/commands/cli/learn/prompt.hpp"
 #include "sim/commands/cli/learn/student_progress.hpp"
 #include "sim/commands/cli/lessons.hpp"
+#include "sim/commands/cli/output_file.hpp"
 #include "sim/commands/runner/load.hpp"
 #include "sim/commands/runner/recorded_run.hpp"
 #include "sim/common/text/number_format.hpp"
-#include "sim/common/util/files.hpp"
 #include "sim/common/util/output_error.hpp"
 #include "sim/common/util/parallel.hpp"
 #include "sim/present/terminal/anki_cards.hpp"
@@ -145,9 +146,7 @@ class Drill {
     std::vector<QuestionRef> chosen = questions_;
     if (options_.interview) std::erase_if(chosen, [](const QuestionRef& question) { return question.number > 0; });
     if (options_.shuffle) shuffle(chosen);
-    const auto was_missed = [&](const QuestionRef& question) {
-      return std::count(progress_->missed.begin(), progress_->missed.end(), question.id()) > 0;
-    };
+    const auto was_missed = [&](const QuestionRef& question) { return progress_->was_missed(question.id()); };
     if (progress_ && !options_.in_order)
       stable_order(chosen, [&](const QuestionRef& a, const QuestionRef& b) { return was_missed(a) && !was_missed(b); });
     chosen.resize(std::min(chosen.size(), options_.limit.value_or(chosen.size())));
@@ -155,17 +154,16 @@ class Drill {
   }
 
   int export_cards(const std::vector<QuestionRef>& chosen) {
-    std::error_code error;
-    if (const auto folder = std::filesystem::path{options_.anki}.parent_path();
-        !folder.empty() && !std::filesystem::is_directory(folder, error))
-      throw OutputError{"--anki: there is no directory " + folder.string()};
+    const OutputFile file{options_.anki, "--anki", [](std::string_view start) {
+                            return start.starts_with(kAnkiHeader) ? FileAuthor::kafkasim : FileAuthor::unknown;
+                          }};
     std::string cards = kAnkiHeader;
     for (const QuestionRef& ref : chosen) {
       const std::optional<DrillQuestion> question = simulate(ref);
       stop_if_interrupted();
       if (question) cards += anki_cards(*question, from_lessons_ ? ref.scenario->run_name : "");
     }
-    replace_file(options_.anki, cards);
+    file.write(cards);
     terminal_.out << printable_line(options_.anki) << "\n";
     return exit_code::holds;
   }
@@ -213,11 +211,7 @@ class Drill {
     const std::vector<std::size_t> right = question.right();
     if (right.size() != 1) return;  // the question does not count
     ++asked_;
-    if (progress_) {
-      std::erase(progress_->missed, ref.id());
-      if (given != right.front()) progress_->missed.push_back(ref.id());
-      progress_->save();
-    }
+    if (progress_) progress_->record_answer(ref.id(), given == right.front());
     if (given == right.front()) return;
     if (options_.interview) weak_chapters_.insert(ref.scenario->course_chapter);
     const AskedResult& asked = question.asked();

@@ -3,7 +3,6 @@
 #include <filesystem>
 #include <ostream>
 #include <set>
-#include <system_error>
 #include <utility>
 
 #include "core/base/invariant.hpp"
@@ -19,6 +18,7 @@
 #include "sim/common/util/output_error.hpp"
 #include "sim/common/util/parallel.hpp"
 #include "sim/present/files/file_list.hpp"
+#include "sim/present/files/file_protection.hpp"
 #include "sim/present/files/result_directory.hpp"
 #include "sim/present/terminal/progress.hpp"
 #include "sim/present/terminal/shell_text.hpp"
@@ -88,11 +88,8 @@ class Explorer {
     for (const auto& [path, hash] : known.files)
       if (fs::path{path}.filename() == "result.json")
         throw OutputError{say("explore.out-has-results", {{"directory", options_.out}})};
-    std::error_code error;
-    const fs::path relative =
-        fs::weakly_canonical(file_.path, error).lexically_relative(fs::weakly_canonical(out, error));
-    if (known.files.contains(relative.generic_string()))
-      throw OutputError{say("explore.out-has-input", {{"directory", options_.out}})};
+    for (const auto& [path, hash] : known.files)
+      if (path.ends_with(".yaml")) require_replaceable(out / path, FileAuthor::kafkasim, "--out");
   }
 
   std::vector<ScenarioPtr> load_variants(bool& failed) {

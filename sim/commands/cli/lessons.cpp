@@ -7,6 +7,7 @@
 
 #include "sim/commands/cli/installed_files.hpp"
 #include "sim/common/util/files.hpp"
+#include "sim/common/util/input_files.hpp"
 #include "sim/scenario/reader/reader.hpp"
 
 namespace kafkasim::sim {
@@ -42,6 +43,7 @@ std::vector<Lesson> shipped_lessons() {
   const fs::path root = shipped("scenarios");
   std::set<fs::path> unlisted = files_of(root, false);
   std::vector<Lesson> lessons;
+  for (const char* name : {"chapters.txt", "course.txt", "synonyms.txt"}) note_input(root / name);
   std::ifstream chapters{root / "chapters.txt"};
   std::string folder, chapter;
   Level level = Level::basic;

@@ -60,10 +60,11 @@ class Runner {
     if (failed) return exit_code::usage;
     for (std::vector<ScenarioPtr>& variants : files) keep_variants(variants, options_.variants);
     for (std::vector<ScenarioPtr>& variants : files) add_curves(variants, options_.curves);
+    if (options_.after_load) options_.after_load();
     if (options_.all) options_.story = options_.figures = "all";
     if (options_.seeds && (options_.story == "all" || options_.figures == "all")) tell(say("run.single-run-options"));
     if (!options_.out.empty()) output_.emplace(options_, files, texts);
-    if (!options_.report.empty()) page_.emplace(options_.report);
+    if (!options_.report.empty()) page_ = page_output(options_.report);
     try {
       const bool whole =
           options_.seeds ? std::all_of(files.begin(), files.end(), [this](const auto& file) { return all_seeds(file); })
@@ -436,7 +437,7 @@ class Runner {
   const Terminal& terminal_;
   Progress progress_;
   std::optional<RunOutput> output_;
-  std::optional<PageOutput> page_;
+  std::optional<OutputFile> page_;
   std::vector<PageRun> pages_;
   std::vector<Result> results_;
   std::size_t runs_ = 0;  // in all, without seeds

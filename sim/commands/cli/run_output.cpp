@@ -35,7 +35,6 @@ RunOutput::RunOutput(const RunOptions& options, const std::vector<std::vector<Sc
     : options_{options}, directory_{options.out} {
   choose_names(files);
   saved_ = save_scenarios(options, texts, directory_.path());
-  directory_.set_inputs(saved_.inputs);
   std::vector<std::string> wanted = saved_.written;
   wanted.insert(wanted.end(), {"result.json", "run.json"});
   for (const auto& variants : files)

@@ -6,6 +6,7 @@
 
 #include "sim/commands/cli/serve/served_run.hpp"
 #include "sim/common/util/files.hpp"
+#include "sim/common/util/input_files.hpp"
 #include "sim/common/util/json_value.hpp"
 #include "sim/common/util/json_writer.hpp"
 #include "sim/common/util/output_error.hpp"
@@ -48,7 +49,7 @@ SavedRun save_scenarios(const RunOptions& options, const std::vector<std::string
       write_file(folder / subfolder / file.name, file.copy_of.empty() ? file.text : read_file(file.copy_of));
       saved.written.push_back((subfolder / file.name).string());
       // A replay cannot change its scenario, so the saved copy remains a file of the result.
-      if (options.journal.empty()) saved.inputs.emplace_back(file.copy_of.empty() ? options.files[i] : file.copy_of);
+      if (!options.journal.empty()) forget_input(file.copy_of.empty() ? options.files[i] : file.copy_of);
     }
     saved.files.push_back((subfolder / files.front().name).string());
     saved.sets = std::move(sets);
@@ -59,7 +60,7 @@ SavedRun save_scenarios(const RunOptions& options, const std::vector<std::string
     fs::copy_file(options.journal, folder / kJournalFile);
     saved.written.emplace_back(kJournalFile);
   }
-  if (saved.has_journal) saved.inputs.emplace_back(options.journal);
+  if (saved.has_journal) note_input(options.journal);
   return saved;
 }
 

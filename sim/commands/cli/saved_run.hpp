@@ -12,10 +12,9 @@ namespace kafkasim::sim {
 inline constexpr const char* kJournalFile = "journal";
 
 struct SavedRun {
-  std::vector<std::string> files;             // the saved scenarios, relative to the directory
-  std::vector<std::string> written;           // the saved scenarios and their data files
-  std::vector<std::string> sets;              // the `--set` values, adapted to the saved files
-  std::vector<std::filesystem::path> inputs;  // all original files that the run reads
+  std::vector<std::string> files;    // the saved scenarios, relative to the directory
+  std::vector<std::string> written;  // the saved scenarios and their data files
+  std::vector<std::string> sets;     // the `--set` values, adapted to the saved files
   bool has_journal = false;
 };
 

@@ -7,6 +7,7 @@
 #include <fstream>
 
 #include "sim/common/text/number_format.hpp"
+#include "sim/common/util/input_files.hpp"
 #include "sim/common/util/output_error.hpp"
 #include "sim/common/util/utf8.hpp"
 #include "sim/common/util/version.hpp"
@@ -145,6 +146,7 @@ ShardId MergedShards::read_header(const JsonValue& header, const std::string& fi
 }
 
 void MergedShards::read_shard(const std::string& file) {
+  note_input(file);
   std::ifstream in{file, std::ios::binary};
   std::string line;
   std::getline(in, line);

@@ -14,6 +14,7 @@
 #include "sim/common/util/files.hpp"
 #include "sim/common/util/output_error.hpp"
 #include "sim/common/util/run_limits.hpp"
+#include "sim/present/files/file_protection.hpp"
 #include "sim/present/files/result_directory.hpp"
 #include "sim/run/kernel/fingerprint.hpp"
 
@@ -81,29 +82,25 @@ void SweepDirectory::check(const fs::path& path, const SweepDefinition& sweep, c
   const std::string advice = "; choose another directory for --out";
   if (is_present(path / "result.json") || is_present(path / "run.json"))
     throw OutputError{path.string() + ": has the result of a run" + advice};
-  const auto refuse = [&](const std::string& name) {
-    throw OutputError{(path / name).string() +
-                      ": kafkasim did not write this file, or it was changed since; move it, " +
-                      "or choose another directory for --out"};
+  const auto check_file = [&](const std::string& name, bool is_own) {
+    require_replaceable(path / name, is_own ? FileAuthor::kafkasim : FileAuthor::user, "--out");
   };
   const JsonValue manifest = read_json(path / kManifestFile);
   if (is_present(path / kManifestFile)) {
-    if (!manifest["format_version"]) refuse(kManifestFile);
+    check_file(kManifestFile, static_cast<bool>(manifest["format_version"]));
     const std::string difference = origin_difference(read_definition(manifest, (path / kManifestFile).string()), sweep);
     if (!difference.empty()) throw OutputError{path.string() + ": has runs that were made with " + difference + advice};
   }
   for (const char* name : {kRunsFile, kUnusedRunsFile})
-    if (is_present(path / name) && (!manifest || !fs::is_regular_file(fs::symlink_status(path / name)))) refuse(name);
-  const auto is_replaceable = [&](const std::string& name) {
-    return !is_present(path / name) || has_hash(path / name, manifest["files"][name].string());
+    check_file(name, manifest && fs::is_regular_file(fs::symlink_status(path / name)));
+  const auto is_unchanged = [&](const std::string& name) {
+    return has_hash(path / name, manifest["files"][name].string());
   };
-  for (const char* name : kCsvFiles)
-    if (!is_replaceable(name)) refuse(name);
-  // Without a manifest, even an equal file is the user's. It may be the original scenario.
+  for (const char* name : kCsvFiles) check_file(name, is_unchanged(name));
+  // An equal file stays in place. Without a manifest it is the user's, because it may be the original scenario.
   for (const SweepInput& input : inputs)
-    if (!is_replaceable(input.name) &&
-        !(manifest["files"][input.name] && has_hash(path / input.name, lines_hash(std::istringstream{input.text}))))
-      refuse(input.name);
+    if (!manifest["files"][input.name] || !has_hash(path / input.name, lines_hash(std::istringstream{input.text})))
+      check_file(input.name, is_unchanged(input.name));
 }
 
 void SweepDirectory::visit_runs(const fs::path& path, const SweepDefinition& sweep,
@@ -157,6 +154,7 @@ RunStore& SweepDirectory::begin() {
   }
   write_manifest();
   for (const SweepInput& input : inputs_) {
+    if (is_present(path_ / input.name)) continue;
     prepare(input.name, [&](std::ostream& out) { out << input.text; });
     publish(input.name);
   }

@@ -194,7 +194,6 @@ constexpr Template kCommandTemplates[] = {
     {"explore.invalid-without-faults",
      "{file}: explore replaces the faults of the timeline with one crash, which makes the scenario invalid: {error}"},
     {"explore.out-has-results", "{directory}: contains the results of a run; choose another directory"},
-    {"explore.out-has-input", "{directory}: contains the input scenario; choose another directory"},
     {"explore.several-scenarios", "{directory}: contains several scenarios; name one of them"},
     {"explore.queue-consumer",
      "--crash {worker}: the consumers of a queue cannot be explored; name a pipeline or a Kafka consumer group"},

@@ -54,6 +54,14 @@ std::string read_file(const std::filesystem::path& path) {
   return text;
 }
 
+std::string read_first_bytes(const std::filesystem::path& path, std::size_t bytes) {
+  if (std::error_code error; !std::filesystem::is_regular_file(path, error)) return "";
+  const std::unique_ptr<std::FILE, CloseStream> file{std::fopen(path.c_str(), "rb")};
+  std::string text(bytes, '\0');
+  text.resize(file ? std::fread(text.data(), 1, bytes, file.get()) : 0);
+  return text;
+}
+
 JsonValue read_json(const std::filesystem::path& file) {
   std::error_code error;
   return std::filesystem::is_regular_file(file, error) ? JsonValue::parse(read_file(file)) : JsonValue{};

@@ -4,11 +4,14 @@
 #include <chrono>
 #include <condition_variable>
 #include <exception>
+#include <list>
 #include <mutex>
+#include <system_error>
 #include <thread>
 #include <vector>
 
 #include "sim/common/util/run_limits.hpp"
+#include "sim/common/util/thread.hpp"
 
 namespace kafkasim::sim {
 namespace {
@@ -65,21 +68,22 @@ struct Bench {
 class Threads {
  public:
   Threads(Bench& bench, std::size_t count) : bench_{bench} {
-    for (std::size_t i = 0; i < count; ++i) all_.emplace_back([&bench] { bench.work(); });
+    try {
+      for (std::size_t i = 0; i < count; ++i) all_.emplace_back([&bench] { bench.work(); });
+    } catch (const std::system_error&) {  // fewer threads give the same results
+      if (all_.empty()) throw;
+    }
   }
   ~Threads() {
-    {
-      const std::lock_guard lock{bench_.mutex};
-      bench_.stopped = true;
-    }
-    for (std::thread& one : all_) one.join();
+    const std::lock_guard lock{bench_.mutex};
+    bench_.stopped = true;
   }
   Threads(const Threads&) = delete;
   Threads& operator=(const Threads&) = delete;
 
  private:
   Bench& bench_;
-  std::vector<std::thread> all_;
+  std::list<Thread> all_;
 };
 
 }  // namespace

@@ -1,5 +1,6 @@
-# Writes result.json and the result directory.
+# Writes result.json and the result directory, and decides which files a command may replace.
 kafkasim_module(files
-  DEPENDS result
+  DEPENDS result yaml
   USES PkgConfig::XXHASH
-  SOURCES file_list.cpp hgrm.cpp legacy_files.cpp message_json.cpp result_directory.cpp result_json.cpp run_folders.cpp)
+  SOURCES file_list.cpp file_protection.cpp hgrm.cpp legacy_files.cpp message_json.cpp result_directory.cpp
+    result_json.cpp run_folders.cpp)

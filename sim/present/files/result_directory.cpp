@@ -1,7 +1,5 @@
 #include "sim/present/files/result_directory.hpp"
 
-#include <fcntl.h>
-#include <sys/file.h>
 #include <unistd.h>
 
 #include <algorithm>
@@ -11,8 +9,10 @@
 
 #include "core/base/invariant.hpp"
 #include "sim/common/util/files.hpp"
+#include "sim/common/util/input_files.hpp"
 #include "sim/common/util/output_error.hpp"
 #include "sim/common/util/run_limits.hpp"
+#include "sim/present/files/file_protection.hpp"
 
 namespace kafkasim::sim {
 namespace {
@@ -29,6 +29,12 @@ constexpr const char* kResult = "result.json";
   throw OutputError{path.string() + ": " + problem + ": " + reason};
 }
 
+// Whether kafkasim wrote the file, and may remove it now.
+bool is_removable(const fs::path& directory, const FileList& list, const std::string& path) {
+  return list.is_unchanged(directory, path) &&
+         protection_of(directory / path, FileAuthor::kafkasim) == FileProtection::none;
+}
+
 // Returns the files of `next` that must not be moved into place. An existing file with the same content is no conflict.
 std::vector<std::string> conflicting_files(const fs::path& directory, const FileList& old, const FileList& next,
                                            const std::vector<std::string>& legacy) {
@@ -37,7 +43,8 @@ std::vector<std::string> conflicting_files(const fs::path& directory, const File
     std::error_code error;
     const fs::file_status status = fs::symlink_status(directory / path, error);
     if (status.type() == fs::file_type::not_found && has_plain_parents(directory, path)) continue;
-    if (old.is_unchanged(directory, path) || std::binary_search(legacy.begin(), legacy.end(), path)) continue;
+    const bool is_own = old.is_unchanged(directory, path) || std::binary_search(legacy.begin(), legacy.end(), path);
+    if (is_own && protection_of(directory / path, FileAuthor::kafkasim) == FileProtection::none) continue;
     if (fs::is_regular_file(status) && has_plain_parents(directory, path) && hash_of(directory / path) == hash)
       continue;
     conflicts.push_back(path);
@@ -49,6 +56,8 @@ void require_no_conflicts(const fs::path& directory, const FileList& old, const 
                           const std::vector<std::string>& legacy) {
   std::vector<std::string> conflicts = conflicting_files(directory, old, next, legacy);
   if (conflicts.empty()) return;
+  for (const std::string& name : conflicts)  // an input has a message of its own
+    require_replaceable(directory / name, FileAuthor::kafkasim, "--out");
   const std::string more = conflicts.size() > 3 ? " and " + std::to_string(conflicts.size() - 3) + " more" : "";
   conflicts.resize(std::min<std::size_t>(conflicts.size(), 3));
   std::string names;
@@ -71,7 +80,7 @@ void install(const fs::path& directory) {
   const fs::path ready = directory / kReady;
   const FileList old = FileList::read(directory), next = FileList::read(ready);
   for (const auto& [path, hash] : old.files)
-    if (!next.files.contains(path) && old.is_unchanged(directory, path)) fs::remove(directory / path);
+    if (!next.files.contains(path) && is_removable(directory, old, path)) fs::remove(directory / path);
   std::error_code error;  // removing a folder fails if it is not empty, which is intended
   for (auto folder = old.folders.rbegin(); folder != old.folders.rend(); ++folder)
     if (!next.folders.contains(*folder) && has_plain_parents(directory, *folder))
@@ -90,35 +99,6 @@ void install(const fs::path& directory) {
 
 }  // namespace
 
-// An flock() on a folder. The system releases it when the process ends for any reason. On a file system without locks,
-// every attempt succeeds.
-class ResultDirectory::Lock {
- public:
-  /// Blocks until the lock is free.
-  explicit Lock(const fs::path& folder) : Lock{folder, LOCK_EX} {}
-  /// Returns null if the lock is already held.
-  static std::unique_ptr<Lock> try_lock(const fs::path& folder) {
-    std::unique_ptr<Lock> lock{new Lock{folder, LOCK_EX | LOCK_NB}};
-    if (!lock->held_ && errno == EWOULDBLOCK) return nullptr;
-    return lock;
-  }
-  Lock(const Lock&) = delete;
-  Lock& operator=(const Lock&) = delete;
-  ~Lock() { close(file_); }
-
-  int file() const { return file_; }
-
- private:
-  Lock(const fs::path& folder, int operation) : file_{open(folder.c_str(), O_RDONLY | O_DIRECTORY | O_CLOEXEC)} {
-    if (file_ < 0) throw_output_error(folder, "cannot open the directory", std::strerror(errno));
-    do held_ = flock(file_, operation) == 0;
-    while (!held_ && errno == EINTR);
-  }
-
-  int file_;
-  bool held_ = false;
-};
-
 ResultDirectory::ResultDirectory(fs::path directory) : directory_{std::move(directory)} {
   while (!directory_.has_filename() && directory_.has_relative_path()) directory_ = directory_.parent_path();
   std::error_code error;
@@ -131,13 +111,13 @@ ResultDirectory::ResultDirectory(fs::path directory) : directory_{std::move(dire
   try {
     fs::create_directories(directory_, error);
     if (error) throw_output_error(directory_, "cannot create the directory", error.message());
-    const Lock lock{directory_};
+    const FolderLock lock{directory_};
     clean_up();
     std::string name = (directory_ / (std::string{kStagingPrefix} + "XXXXXX")).string();
     if (mkdtemp(name.data()) == nullptr)
       throw_output_error(directory_, "cannot write results there", std::strerror(errno));
     staging_ = name;
-    staging_lock_ = Lock::try_lock(staging_);
+    staging_lock_ = FolderLock::try_lock(staging_);
   } catch (...) {
     for (const fs::path& created : created_) fs::remove(created, error);
     throw;
@@ -171,7 +151,7 @@ void ResultDirectory::clean_up() const {
       leftovers.push_back(entry.path());
   std::error_code ignored;
   for (const fs::path& leftover : leftovers)
-    if (const auto lock = Lock::try_lock(leftover)) fs::remove_all(leftover, ignored);
+    if (const auto lock = FolderLock::try_lock(leftover)) fs::remove_all(leftover, ignored);
   const fs::path ready = directory_ / kReady;
   if (!fs::is_regular_file(ready / FileList::kName)) {  // install() moves the file list last
     fs::remove_all(ready, ignored);
@@ -202,20 +182,11 @@ FileList ResultDirectory::with_hashes(const std::vector<std::string>& files) con
 void ResultDirectory::check_conflicts(const std::vector<std::string>& files) const {
   if (std::count(files.begin(), files.end(), "run.json") > 0 && read_json(directory_ / "sweep.json")["format_version"])
     throw_output_error(directory_, "cannot write results there", "it has a sweep; choose another directory for --out");
-  require_no_conflicts(directory_, listed(), with_hashes(files), legacy_files(directory_));
+  require_no_conflicts(directory_, FileList::read(directory_), with_hashes(files), legacy_files(directory_));
 }
 
 std::vector<std::string> ResultDirectory::conflicts(const std::vector<std::string>& files) const {
-  return conflicting_files(directory_, listed(), with_hashes(files), legacy_files(directory_));
-}
-
-// Returns the file list without the inputs of the run. From now on they count as files of the user.
-FileList ResultDirectory::listed() const {
-  FileList list = FileList::read(directory_);
-  std::error_code error;
-  for (const fs::path& input : inputs_)
-    std::erase_if(list.files, [&](const auto& file) { return fs::equivalent(directory_ / file.first, input, error); });
-  return list;
+  return conflicting_files(directory_, FileList::read(directory_), with_hashes(files), legacy_files(directory_));
 }
 
 FileList ResultDirectory::staged() const {
@@ -232,9 +203,13 @@ FileList ResultDirectory::staged() const {
 }
 
 void ResultDirectory::move_into_place(bool replace) {
-  const Lock lock{directory_};
+  const FolderLock lock{directory_};
   const WritingResults writing;
-  const FileList old = listed();
+  FileList old = FileList::read(directory_);
+  const auto is_kept = [&](const auto& file) {
+    return protection_of(directory_ / file.first, FileAuthor::kafkasim) != FileProtection::none;
+  };
+  const bool has_unlisted_inputs = replace && std::erase_if(old.files, is_kept) > 0;
   FileList next = staged();
   try {
     require_no_conflicts(directory_, old, next, legacy_files(directory_));
@@ -253,7 +228,7 @@ void ResultDirectory::move_into_place(bool replace) {
       if (!next.files.contains(path) && fs::exists(directory_ / path) && !old.is_unchanged(directory_, path))
         kept_.push_back(path);
   }
-  if (!inputs_.empty() && !old.files.empty()) {
+  if (has_unlisted_inputs) {
     write_file(staging_ / FileList::kName, old.text());
     fs::rename(staging_ / FileList::kName, directory_ / FileList::kName);
   }
@@ -291,9 +266,7 @@ void ResultDirectory::move_into_place(bool replace) {
 void ResultDirectory::keep_recording() {
   const fs::path journal = directory_ / kJournal, copy = staging_ / ".recording";
   std::error_code error;
-  const auto is_journal = [&](const fs::path& input) { return fs::equivalent(journal, input, error); };
-  if (!read_json(directory_ / "run.json")["journal"] || !fs::is_regular_file(journal, error) ||
-      std::any_of(inputs_.begin(), inputs_.end(), is_journal))
+  if (!read_json(directory_ / "run.json")["journal"] || !fs::is_regular_file(journal, error) || is_input(journal))
     return;
   fs::create_directory(copy);
   fs::copy(directory_ / "run.json", copy);
@@ -308,6 +281,7 @@ void ResultDirectory::keep_recording() {
 void ResultDirectory::move_legacy_files(const FileList& next, bool move_all) {
   std::vector<std::string> files = legacy_files(directory_);
   if (!move_all) std::erase_if(files, [&](const std::string& file) { return !next.files.contains(file); });
+  std::erase_if(files, [&](const std::string& file) { return is_input(directory_ / file); });
   if (files.empty()) return;
   legacy_folder_ = unused_name(directory_, "earlier");
   for (const std::string& file : files) {

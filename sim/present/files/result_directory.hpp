@@ -7,6 +7,7 @@
 #include <string>
 #include <vector>
 
+#include "sim/common/util/folder_lock.hpp"
 #include "sim/present/files/file_list.hpp"
 
 namespace kafkasim::sim {
@@ -33,17 +34,16 @@ class ResultDirectory {
   /// Returns the path in the staging folder for a file that grows later, so that it has no hash. It is moved into place
   /// with the others, and replaces any file of its name.
   std::filesystem::path unlisted_file(const std::string& name) { return staging_ / (unlisted_ = name); }
-  /// Names the files that the run reads. They are kept even if an earlier run wrote them.
-  void set_inputs(std::vector<std::filesystem::path> inputs) { inputs_ = std::move(inputs); }
-  /// Throws OutputError if one of `files` (relative paths) would overwrite a file that kafkasim did not write or that
-  /// was modified. An existing file with the same content is no conflict.
+  /// Throws OutputError if one of `files` (relative paths) would overwrite an input, or a file that kafkasim did not
+  /// write or that was modified. An existing file with the same content is no conflict.
   void check_conflicts(const std::vector<std::string>& files) const;
   /// Returns the subset of `files` that check_conflicts() would reject.
   std::vector<std::string> conflicts(const std::vector<std::string>& files) const;
   /// Whether DIR contained a result when this object was created.
   bool has_result() const { return has_result_; }
 
-  /// Moves the new files into place, and removes all other files that earlier runs and plots wrote.
+  /// Moves the new files into place, and removes all other files that earlier runs and plots wrote. The inputs of
+  /// the command stay, and count as files of the user from then on.
   void publish() { move_into_place(true); }
   /// Moves the new files into place. Only files with the same names are replaced.
   void add() { move_into_place(false); }
@@ -60,21 +60,17 @@ class ResultDirectory {
   std::string with_final_paths(std::string text) const;
 
  private:
-  class Lock;  // a lock on a folder
-
   void clean_up() const;
   void move_into_place(bool replace);
   FileList with_hashes(const std::vector<std::string>& files) const;
-  FileList listed() const;
   FileList staged() const;
   void keep_recording();
   void move_legacy_files(const FileList& next, bool move_all);
 
   std::filesystem::path directory_, staging_, legacy_folder_, recording_folder_;
-  std::vector<std::filesystem::path> inputs_;
   std::vector<std::filesystem::path>
       created_;                         // DIR and those of its parents that this object created, innermost first
-  std::unique_ptr<Lock> staging_lock_;  // shows other processes that the staging folder is in use
+  std::unique_ptr<FolderLock> staging_lock_;  // shows other processes that the staging folder is in use
   std::vector<std::string> kept_;
   std::string unlisted_;
   std::string initial_result_hash_;  // hash of the result.json that DIR had at the start

@@ -3,6 +3,7 @@
 #include <fstream>
 #include <string>
 
+#include "sim/common/util/input_files.hpp"
 #include "sim/scenario/literals/hints.hpp"
 #include "sim/scenario/literals/spec_parser.hpp"
 #include "sim/scenario/literals/text_file.hpp"
@@ -34,6 +35,7 @@ Read<Ratio> read_percentile(std::string_view text) {
 Read<DistributionSpec> read_empirical(std::string_view name, Quantity quantity, const std::string& folder) {
   const std::string path =
       folder.empty() || name.starts_with('/') ? std::string(name) : folder + "/" + std::string(name);
+  note_input(path);
   std::ifstream file(path, std::ios::binary);
   std::string text(kMaxFileBytes + 1, '\0');  // a larger file is not read to its end
   file.read(text.data(), static_cast<std::streamsize>(text.size()));

@@ -4,11 +4,14 @@
 #include <filesystem>
 #include <fstream>
 
+#include "sim/common/util/input_files.hpp"
+
 namespace kafkasim::sim {
 
 std::optional<std::string> read_text_file(const std::string& path) {
   std::ifstream file{path, std::ios::binary};
   if (!file.is_open()) return std::nullopt;
+  note_input(path);
   std::string text(kMaxFileBytes + 1, '\0');
   file.read(text.data(), static_cast<std::streamsize>(text.size()));
   text.resize(static_cast<std::size_t>(file.gcount()));

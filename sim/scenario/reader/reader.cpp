@@ -9,6 +9,7 @@
 #include <map>
 #include <sstream>
 
+#include "sim/common/util/input_files.hpp"
 #include "sim/scenario/literals/number_parser.hpp"
 #include "sim/scenario/literals/text_file.hpp"
 #include "sim/scenario/model/client_verbs.hpp"
@@ -312,6 +313,7 @@ Loaded load_scenario(const std::string& path, std::string_view text, const LoadO
 }
 
 Loaded load_scenario_file(const std::string& path, const LoadOptions& options) {
+  note_input(path);
   std::ifstream file(path, std::ios::binary);
   std::string text;
   if (file) {

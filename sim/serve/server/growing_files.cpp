@@ -8,22 +8,11 @@
 #include <cerrno>
 #include <cstdlib>
 #include <cstring>
-#include <fstream>
 #include <utility>
 
 #include "sim/common/util/output_error.hpp"
-#include "sim/serve/wire/journal.hpp"
 
 namespace kafkasim::sim::wire {
-
-void check_journal_replaceable(const std::filesystem::path& path) {
-  std::error_code error;
-  const std::filesystem::file_status status = std::filesystem::symlink_status(path, error);
-  if (!std::filesystem::exists(status)) return;
-  std::string start(kJournalMagic.size(), '\0');
-  if (std::filesystem::is_regular_file(status)) std::ifstream{path}.read(start.data(), std::ssize(start));
-  if (start != kJournalMagic) throw OutputError{path.string() + ": is not a journal; move it, or choose another --out"};
-}
 
 int open_journal(const std::filesystem::path& path) {
   std::string name = path;

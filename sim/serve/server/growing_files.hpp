@@ -6,8 +6,6 @@
 
 namespace kafkasim::sim::wire {
 
-/// Throws OutputError if a file is there that is no journal.
-void check_journal_replaceable(const std::filesystem::path& path);
 /// Opens an existing file for Journal::write_to(). With an empty path, it is a new file without a name. Throws
 /// OutputError.
 int open_journal(const std::filesystem::path& path);

@@ -1,10 +1,12 @@
 #include "sim/commands/cli/learn/course.hpp"
 
 #include <algorithm>
+#include <filesystem>
 #include <sstream>
 
 #include "sim/commands/cli/installed_files.hpp"
 #include "sim/common/util/files.hpp"
+#include "sim/common/util/input_files.hpp"
 #include "sim/scenario/literals/number_parser.hpp"
 
 namespace kafkasim::sim {
@@ -24,7 +26,9 @@ std::string Course::Step::file() const { return (shipped("scenarios") / "course"
 
 Course shipped_course() {
   Course course;
-  std::istringstream lines{read_file(shipped("scenarios") / "course.txt")};
+  const std::filesystem::path file = shipped("scenarios") / "course.txt";
+  note_input(file);
+  std::istringstream lines{read_file(file)};
   std::size_t in_chapter = 0;
   for (std::string line; std::getline(lines, line);) {
     if (line.starts_with('[')) {

@@ -49,7 +49,7 @@ class Learner {
   std::size_t find_step(const std::string& word) const {
     for (std::size_t i = 0; i < course_.steps.size(); ++i)
       if (const Course::Step& step = course_.steps[i];
-          step.name == (word.empty() ? progress_.step : word) || step.number == word || step.number == word + ".1")
+          step.name == (word.empty() ? progress_.step() : word) || step.number == word || step.number == word + ".1")
         return i;
     if (word.empty()) return 0;
     throw OutputError{"there is no step " + in_quotes(word) +
@@ -66,29 +66,25 @@ class Learner {
 
   void converse(std::size_t index) {
     for (; index < course_.steps.size(); ++index) {
-      progress_.step = course_.steps[index].name;
-      progress_.save();
+      progress_.begin_step(course_.steps[index].name);
       const StepRun run = open(index);
       const StudentReply reply = read_reply(run.result.asked.front().answers.size(), terminal_);
       if (reply.kind == StudentReply::Kind::quit) return;
       terminal_.out << "\n";
       answer(index, run, reply.answer);
-      if (!is_done(course_.steps[index])) progress_.done.push_back(course_.steps[index].name);
       // After the last step, the course continues with the first one that is not done.
-      auto next = course_.steps.begin() + static_cast<std::ptrdiff_t>(index) + 1;
+      const auto current = course_.steps.begin() + static_cast<std::ptrdiff_t>(index);
+      auto next = current + 1;
       if (next == course_.steps.end())
-        next = std::find_if(course_.steps.begin(), next, [&](const Course::Step& step) { return !is_done(step); });
-      progress_.step = next == course_.steps.end() ? "" : next->name;
-      progress_.save();
+        next = std::find_if(course_.steps.begin(), current, [&](const Course::Step& step) { return !is_done(step); });
+      progress_.finish_step(current->name, next == current ? "" : next->name);
       if (!wants_next_step(index)) return;
     }
     terminal_.out << "This was the last step. Try a mock interview: kafkasim drill --interview\n";
   }
 
  private:
-  bool is_done(const Course::Step& step) const {
-    return std::count(progress_.done.begin(), progress_.done.end(), step.name) > 0;
-  }
+  bool is_done(const Course::Step& step) const { return progress_.is_done(step.name); }
 
   // The first variant is the step's run, and the second one its change.
   std::vector<ScenarioPtr> variants_of(const Course::Step& step) const {

@@ -6,13 +6,18 @@
 #include <cstring>
 #include <filesystem>
 #include <sstream>
+#include <string_view>
 
 #include "sim/commands/cli/command_line.hpp"
 #include "sim/commands/cli/installed_files.hpp"
+#include "sim/commands/cli/output_file.hpp"
+#include "sim/commands/cli/saved_run.hpp"
 #include "sim/commands/sweepplot/sweep_pictures.hpp"
 #include "sim/common/text/number_format.hpp"
 #include "sim/common/util/files.hpp"
+#include "sim/common/util/input_files.hpp"
 #include "sim/common/util/output_error.hpp"
+#include "sim/present/files/result_directory.hpp"
 #include "sim/present/files/run_folders.hpp"
 #include "sim/present/plot/gnuplot.hpp"
 #include "sim/present/plot/integrity_warnings.hpp"
@@ -45,17 +50,21 @@ class TemporaryFolder {
   fs::path path_;
 };
 
-// Also checks that the file can be written, so that the command fails before it runs anything.
 std::string picture_format(const fs::path& file) {
   std::string extension = file.extension().string();
   for (char& c : extension) c = c >= 'A' && c <= 'Z' ? static_cast<char>(c - 'A' + 'a') : c;
   if (extension != ".png" && extension != ".svg" && extension != ".pdf")
     throw OutputError{file.string() + ": the name of the picture must end with .png, .svg or .pdf"};
-  std::error_code error;
-  if (fs::is_directory(file, error)) throw OutputError{file.string() + ": is a directory; -o needs a file name"};
-  if (file.has_parent_path() && !fs::is_directory(file.parent_path(), error))
-    throw OutputError{file.parent_path().string() + ": there is no such directory"};
   return extension.substr(1);
+}
+
+// The files of a result directory are inputs, except for its pictures.
+void note_result_files(const fs::path& directory) {
+  std::vector<std::string> files = legacy_files(directory);
+  files.insert(files.end(), {FileList::kName, kJournalFile});
+  for (const auto& [file, hash] : FileList::read(directory).files) files.push_back(file);
+  for (const std::string& file : files)
+    if (!file.ends_with(".png") && !file.ends_with(".svg")) note_input(directory / file);
 }
 
 std::optional<double> seconds_option(const std::string& name, const std::string& text) {
@@ -88,7 +97,8 @@ SlideOptions slide_options(const PlotOptions& options) {
 }
 
 // Runs the scenario, or repeats the run of a result directory. A failed expectation does not prevent the picture.
-int record_runs(const PlotOptions& options, const fs::path& directory, const Terminal& terminal) {
+int record_runs(const PlotOptions& options, const OutputFile& picture, const fs::path& directory,
+                const Terminal& terminal) {
   RunOptions run;
   run.files = {options.source};
   run.variants = options.variants;
@@ -97,6 +107,7 @@ int record_runs(const PlotOptions& options, const fs::path& directory, const Ter
   run.curves = options.metrics;
   run.quiet = true;
   run.out = directory.string();
+  run.after_load = [&picture] { picture.check(); };
   std::ostringstream unused;
   const int status = run_command(run, {.out = unused,
                                        .err = terminal.err,
@@ -131,6 +142,8 @@ std::vector<RunData> chosen_runs(const fs::path& directory, const std::vector<st
 
 int picture_command(const PlotOptions& options, const Terminal& terminal) {
   const std::string format = picture_format(options.output);
+  if (fs::is_directory(options.source)) note_result_files(options.source);
+  const OutputFile picture{options.output, "-o", [](std::string_view) { return FileAuthor::unknown; }};
   const SlideOptions slide = slide_options(options);
   if (is_sweep_directory(options.source))
     throw OutputError{options.source + ": is the directory of a sweep; leave out -o to draw its plots"};
@@ -138,7 +151,8 @@ int picture_command(const PlotOptions& options, const Terminal& terminal) {
   fs::path directory = options.source;
   if (!fs::is_directory(directory) || !options.metrics.empty() || !options.sets.empty() || options.seed) {
     directory = work.path() / "result";
-    if (const int status = record_runs(options, directory, terminal); status != exit_code::holds) return status;
+    if (const int status = record_runs(options, picture, directory, terminal); status != exit_code::holds)
+      return status;
   }
   const Chart chart = slide_chart(chosen_runs(directory, options.variants, terminal), slide);
   const Plot plot{fs::path{options.output}.stem().string(), lay_out(chart), "run"};
@@ -148,7 +162,7 @@ int picture_command(const PlotOptions& options, const Terminal& terminal) {
     terminal.err << "kafkasim: warning: the installed fonts lack some characters, so the picture has boxes in their "
                     "place; install a font with them, or write an SVG file\n";
   draw(plot, format, glyphs, fs::absolute(shipped("plots")), work.path(), work.path() / "drawn");
-  replace_file(options.output, read_file(work.path() / "drawn"));
+  picture.write(read_file(work.path() / "drawn"));
   terminal.out << printable_line(options.output) << "\n";
   return exit_code::holds;
 }

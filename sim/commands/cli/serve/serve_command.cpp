@@ -16,6 +16,7 @@
 #include "sim/common/text/number_format.hpp"
 #include "sim/common/util/files.hpp"
 #include "sim/common/util/output_error.hpp"
+#include "sim/present/files/file_protection.hpp"
 #include "sim/present/files/result_directory.hpp"
 #include "sim/run/expect/metric_uses.hpp"
 #include "sim/run/metrics/metrics_outside.hpp"
@@ -23,9 +24,9 @@
 #include "sim/scenario/model/outside_verbs.hpp"
 #include "sim/scenario/yaml/diagnostic_text.hpp"
 #include "sim/serve/server/control_socket.hpp"
-#include "sim/serve/server/growing_files.hpp"
 #include "sim/serve/server/session.hpp"
 #include "sim/serve/server/sockets.hpp"
+#include "sim/serve/wire/journal.hpp"
 
 namespace kafkasim::sim {
 namespace {
@@ -78,10 +79,12 @@ class Recording {
  public:
   Recording(const RunOptions& run, const std::vector<std::string>& texts)
       : journal_{fs::path{run.out} / kJournalFile}, directory_{run.out} {
-    wire::check_journal_replaceable(journal_);
+    std::error_code error;
+    const std::string start = read_first_bytes(journal_, wire::kJournalMagic.size());
+    const bool is_journal = start == wire::kJournalMagic && !fs::is_symlink(journal_, error);
+    require_replaceable(journal_, is_journal ? FileAuthor::kafkasim : FileAuthor::user, "--out");
     SavedRun saved = save_scenarios(run, texts, directory_.path());
     saved.has_journal = true;
-    directory_.set_inputs(saved.inputs);
     save_run(run, saved, {}, directory_.path());
     saved.written.emplace_back("run.json");
     directory_.check_conflicts(saved.written);
@@ -189,6 +192,7 @@ int serve_command(const ServeOptions& options, const Terminal& terminal) {
     if (entry.is<verbs::KillWorker>() && options.worker.empty())
       throw OutputError{entry.place.file + ":" + std::to_string(entry.place.line) +
                         ": 'kill_worker' needs --worker COMMAND"};
+  require_replaceable(options.witness, FileAuthor::unknown, "--witness");  // the application writes to it
   const wire::SessionSettings settings = session_settings(options, terminal);
   std::optional<Recording> recording;
   if (!run.out.empty()) recording.emplace(run, texts);

@@ -8,6 +8,7 @@
 #include "sim/commands/runner/load.hpp"
 #include "sim/common/text/number_format.hpp"
 #include "sim/common/util/output_error.hpp"
+#include "sim/present/files/file_protection.hpp"
 #include "sim/serve/server/session.hpp"
 
 namespace kafkasim::sim {
@@ -44,6 +45,7 @@ int test_command(TestOptions options, const Terminal& terminal) {
                failed);
     if (failed) return exit_code::usage;
   }
+  require_replaceable(options.witness, FileAuthor::unknown, "--witness");  // the application writes to it
   return apptest::test_application(options, own_program(), terminal);
 }
 

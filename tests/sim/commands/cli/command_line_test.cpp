@@ -80,7 +80,7 @@ TEST_CASE("mistakes on the command line are code 2, on standard error, and say w
       {{"plot", folder.file("")}, "contains no result to plot"},
       {{"report", folder.file("")}, "contains no result to report"},
       {{"run", one, "--report", folder.file("")}, "is a directory"},
-      {{"run", one, "--report", one}, "already exists and is not a kafkasim report"},
+      {{"run", one, "--report", one}, "--report will not overwrite an input"},
       {{"run", one, "--report", folder.file("no/page.html")}, "there is no such directory"},
       {{"run", one, "--report", "page.html", "--seeds", "1..2"}, "excludes"},
       {{"assign", "random", "--topic", "t:3", "--member", "a"},

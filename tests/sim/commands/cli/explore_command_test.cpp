@@ -76,7 +76,7 @@ TEST_CASE("explore overwrites neither its input nor the results of a run", "[cli
   const testing::CliResult again =
       testing::run_cli({"explore", found, "--crash", "biller", "--out", folder.file("found")});
   CHECK(again.code == exit_code::usage);
-  CHECK(contains(again.err, "contains the input scenario"));
+  CHECK(contains(again.err, found));
   CHECK(fs::exists(found));
   REQUIRE(testing::run_cli({"run", folder.file("bills.yaml"), "--quiet", "--out", folder.file("kept")}).code ==
           exit_code::holds);

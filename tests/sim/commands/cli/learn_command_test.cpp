@@ -2,11 +2,14 @@
 #include <cstdlib>
 #include <filesystem>
 #include <sstream>
+#include <utility>
 
 #include "sim/commands/cli/learn/definitions.hpp"
+#include "sim/commands/cli/learn/student_progress.hpp"
 #include "sim/commands/runner/recorded_run.hpp"
 #include "sim/common/text/number_format.hpp"
 #include "sim/common/util/files.hpp"
+#include "sim/common/util/parallel.hpp"
 #include "sim/present/terminal/record_boxes.hpp"
 #include "tests/support/catch.hpp"
 #include "tests/support/run.hpp"
@@ -71,6 +74,47 @@ TEST_CASE("a damaged, newer or protected file of progress gives a warning and st
     CHECK(std::count(result.err.begin(), result.err.end(), '\n') == 1);
     CHECK(read_file(student.file) == content);
   }
+}
+
+TEST_CASE("a session saves only its own changes to the progress", "[cli][learn]") {
+  const Student student;
+  std::ostringstream text;
+  const Terminal terminal{.out = text, .err = text};
+  using Names = std::vector<std::string>;
+  StudentProgress{terminal}.record_answer("q#1", false);
+  StudentProgress first{terminal}, second{terminal};
+  first.finish_step("a", "b");
+  first.record_answer("q#1", true);
+  second.record_answer("q#2", false);
+  CHECK(read_json(student.file)["step"].string() == "b");
+  CHECK(read_json(student.file)["done"].strings() == Names{"a"});
+  CHECK(read_json(student.file)["missed"].strings() == Names{"q#2"});
+
+  StudentProgress::reset();
+  second.finish_step("c", "d");
+  CHECK(read_json(student.file)["done"].strings() == Names{"c"});
+  CHECK(read_json(student.file)["missed"].strings().empty());
+  CHECK(text.str().empty());
+
+  for (const auto& [session, content] : {std::pair{&first, "{"}, std::pair{&second, R"({"format": 2})"}}) {
+    write_file(student.file, content);
+    session->finish_step("e", "f");
+    CHECK(session->is_done("e"));
+    CHECK(read_file(student.file) == content);
+  }
+}
+
+TEST_CASE("sessions that save at the same time lose no progress", "[cli][learn]") {
+  const Student student;
+  constexpr std::size_t kSessions = 4, kSteps = 25;
+  const auto session = [](std::size_t number) {
+    std::ostringstream text;
+    const Terminal terminal{.out = text, .err = text};
+    StudentProgress progress{terminal};
+    for (std::size_t i = 0; i < kSteps; ++i) progress.finish_step(std::to_string(number * kSteps + i), "");
+  };
+  run_ordered(kSessions, kSessions, {session, [](std::size_t) { return true; }, {}});
+  CHECK(read_json(student.file)["done"].strings().size() == kSessions * kSteps);
 }
 
 TEST_CASE("a missed question comes first until it is answered correctly", "[cli][learn]") {

@@ -1,4 +1,5 @@
 // How publishing a result changes a directory. The tests compare its contents before and after.
+#include "sim/common/util/input_files.hpp"
 #include "sim/present/files/result_directory.hpp"
 
 #include <unistd.h>
@@ -201,10 +202,11 @@ TEST_CASE("the input files of a run are never removed", "[report][disk]") {
   }
   for (const char* next : {"scenario/x.yaml=1 a=2", "a=3"}) {
     ResultDirectory directory{folder.root()};
-    directory.set_inputs({folder.root() / "scenario/x.yaml"});
+    note_input(folder.root() / "scenario/x.yaml");
     write(directory, next);
     directory.publish();
   }
+  forget_inputs();
   CHECK(folder.state() == "a=3 scenario/x.yaml=1");
 }
 
