@@ -10,7 +10,7 @@ permissions:
 
 jobs:
   check:
-    name: ${{ matrix.part }}
+    name: ${{ matrix.options }}
     runs-on: ubuntu-latest
     container:
       image: debian:12
@@ -20,7 +20,11 @@ jobs:
     strategy:
       fail-fast: false
       matrix:
-        part: [address, threads, long, chaos, determinism, fuzz, tidy]
+        options: # a new checkout draws new random seeds
+          - --minutes 240
+          - --release
+          - --only all/compilers
+          - --only all/tidy --only all/overlapping --only all/lessons
     steps:
       - name: Install git
         run: |
@@ -30,11 +34,12 @@ jobs:
       - uses: actions/checkout@v4
         with:
           fetch-depth: 0
-      - run: tests/full ${{ matrix.part }}
-      - if: failure() && matrix.part == 'fuzz'
+      - run: tests/soak ${{ matrix.options }}
+      - if: failure()
         uses: actions/upload-artifact@v4
         with:
-          name: failing-inputs
+          name: failures-${{ strategy.job-index }}
           path: |
+            build/soak/*.log
             build/fuzz/found/
             build/fuzz/*.log

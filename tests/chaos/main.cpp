@@ -9,6 +9,7 @@
 //   kafkasim_chaos --explanations --overlapping ...   the same with two or three overlapping faults (scenario.hpp)
 #include <CLI/CLI.hpp>
 #include <algorithm>
+#include <cmath>
 #include <fstream>
 #include <functional>
 #include <iostream>
@@ -153,7 +154,7 @@ Outcome run(const std::string& written, bool twice = false, bool checks_lag = fa
   }
   sim::Simulation simulation{std::make_shared<const sim::Scenario>(loaded.scenarios.front())};
   std::optional<PlainLag> lag;  // it takes as long as the run
-  if (checks_lag || std::getenv("KAFKASIM_LONG") != nullptr) simulation.observe(&lag.emplace(simulation.world()));
+  if (checks_lag) simulation.observe(&lag.emplace(simulation.world()));
   try {
     advance(simulation, outcome);
     if (simulation.over()) judge_run(simulation, outcome);
@@ -187,11 +188,11 @@ int run_files(const std::vector<std::string>& files) {
   return code;
 }
 
-int run_all(std::uint64_t first, std::uint64_t last, std::size_t jobs) {
+int run_all(std::uint64_t first, std::uint64_t last, std::size_t jobs, bool checks_lag) {
   std::vector<Outcome> outcomes(last - first + 1);
   std::uint64_t events = 0, failed = 0, excused = 0;
   sim::OrderedWork pieces;
-  pieces.work = [&](std::size_t i) { outcomes[i] = run(scenario_text(first + i), (first + i) % 8 == 0); };
+  pieces.work = [&](std::size_t i) { outcomes[i] = run(scenario_text(first + i), (first + i) % 8 == 0, checks_lag); };
   pieces.done = [&](std::size_t i) {
     if (sim::interrupted()) return false;
     const Outcome outcome = std::exchange(outcomes[i], {});
@@ -254,7 +255,15 @@ struct ExplanationPlan {
   Reruns reruns = Reruns::all;
   bool lists_unknown = false;
   std::size_t refuted_percent = 0;  // of the named faults and settings, which `why` removes after a rerun
+  bool is_sample = false;
 };
+
+// A small sample can exceed a share by chance. With this margin, that happens in fewer than 1 of 10,000 samples.
+bool exceeds_share(std::size_t count, std::size_t total, std::size_t percent, bool is_sample) {
+  const double allowed = static_cast<double>(total * percent) / 100;
+  const double margin = is_sample && percent > 0 ? 4 * std::sqrt(allowed) + 2 : 0;
+  return static_cast<double>(count) > allowed + margin;
+}
 
 // Checks the files, or the seeds if there are none. At most 5 % of the findings may lack a cause.
 int run_explanations(const std::vector<std::string>& files, const ExplanationPlan& plan, std::uint64_t first,
@@ -292,8 +301,9 @@ int run_explanations(const std::vector<std::string>& files, const ExplanationPla
             << " findings without a cause; " << refuted << " named causes refuted; comparisons:";
   for (const auto& [property, count] : comparisons) std::cout << " " << property << " " << count;
   std::cout << "\n";
-  const bool silent = findings >= kFewestFindings && unknown * 100 > findings * kUnknownPercent;
-  const bool often_refuted = refuted * 100 > (comparisons["blame"] + comparisons["setting"]) * plan.refuted_percent;
+  const bool silent = findings >= kFewestFindings && exceeds_share(unknown, findings, kUnknownPercent, plan.is_sample);
+  const bool often_refuted =
+      exceeds_share(refuted, comparisons["blame"] + comparisons["setting"], plan.refuted_percent, plan.is_sample);
   return failed == 0 && !silent && !often_refuted ? sim::exit_code::holds : sim::exit_code::fails;
 }
 
@@ -309,6 +319,8 @@ int main(int argc, char** argv) {
   app.add_option("--jobs", jobs, "Threads")->check(CLI::Range(1, 1024));
   bool print = false;
   app.add_flag("--print", print, "Print the scenarios as YAML documents");
+  bool checks_lag = false;
+  app.add_flag("--lag", checks_lag, "Also compare the peaks of the lag with a plain computation, as for files");
   bool explanations = false;
   app.add_flag("--explanations", explanations, "Check the properties of the findings instead");
   bool overlapping = false, no_reruns = false;
@@ -317,6 +329,7 @@ int main(int argc, char** argv) {
   app.add_flag("--no-reruns", no_reruns, "With --explanations: check only the original runs");
   app.add_option("--refuted", plan.refuted_percent,
                  "With --explanations: the percentage of named causes that reruns may refute");
+  app.add_flag("--sample", plan.is_sample, "With --explanations: a share fails only if chance cannot explain it");
   app.add_flag("--unknown", plan.lists_unknown, "With --explanations: list the findings without a cause");
   bool truncation = false;
   app.add_flag("--truncation", truncation, "Compare the truncation rules of the releases under fast leader changes");
@@ -343,5 +356,6 @@ int main(int argc, char** argv) {
   if (print) return 0;
   sim::watch_interrupts();
   if (truncation) return chaos::compare_truncation(first, last);
-  return explanations ? chaos::run_explanations(files, plan, first, last, jobs) : chaos::run_all(first, last, jobs);
+  if (explanations) return chaos::run_explanations(files, plan, first, last, jobs);
+  return chaos::run_all(first, last, jobs, checks_lag);
 }

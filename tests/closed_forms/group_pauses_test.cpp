@@ -75,9 +75,9 @@ timeline:
 
 }  // namespace
 
-TEST_CASE("the pause of a group follows from the event and the default timeouts", "[closed-forms][timelines]") {
+TEST_CASE("the pause of a group follows from the event and the default timeouts", "[closed-forms][timelines][soak]") {
   for (const Timeline& row : kTimelines)
-    for (std::uint64_t seed = 1; seed <= testing::seed_count(1, 5); ++seed) {
+    for (const std::uint64_t seed : testing::seeds(1, 5)) {
       INFO(row.name << ", seed " << seed);
       const std::string text =
           with(with(with(kGroupOfFour, "DURATION", row.duration), "ASSIGNOR", row.assignor), "ENTRY", row.entry);

@@ -26,7 +26,7 @@ timeline:
   - { id: kill, at: 30s..35s, crash: g/1, for: 1s }
 )";
   Moments redelivered;
-  for (std::uint64_t seed = 1; seed <= testing::seed_count(4, 40); ++seed) {
+  for (const std::uint64_t seed : testing::seeds(4, 40)) {
     const Run run{text, {"unread(g) == 0", "skipped(g) == 0"}, seed};
     INFO("seed " << seed);
     CHECK(run.holds());
@@ -35,7 +35,7 @@ timeline:
   }
   INFO("mean " << redelivered.mean());
   // The standard deviation is 500 / sqrt(12) = 144 for one run, and 23 for the mean of 40 runs.
-  if (testing::long_run()) CHECK(std::abs(redelivered.mean() - 250) < 90);
+  if (testing::soak_seed() != 0) CHECK(std::abs(redelivered.mean() - 250) < 90);
 }
 
 TEST_CASE("Q11: a crash loses the committed records that still wait for a worker thread", "[closed-forms]") {
@@ -76,7 +76,7 @@ timeline:
   - { id: grow, at: 40s..70s, add_partitions: t, to: 2 }
 )";
   Moments missed;
-  for (std::uint64_t seed = 1; seed <= testing::seed_count(4, 30); ++seed) {
+  for (const std::uint64_t seed : testing::seeds(4, 30)) {
     const Run run{text, {"skipped(g, t-1) >= 0", "skipped(g, t-0) == 0", "unread(g) == 0"}, seed};
     INFO("seed " << seed);
     CHECK(run.holds());
@@ -85,7 +85,7 @@ timeline:
   }
   INFO("mean " << missed.mean());
   // The standard deviation is 1500 / sqrt(12) = 433 for one run, and 79 for the mean of 30 runs.
-  if (testing::long_run()) CHECK(std::abs(missed.mean() - 725) < 310);
+  if (testing::soak_seed() != 0) CHECK(std::abs(missed.mean() - 725) < 310);
 }
 
 }  // namespace kafkasim::sim::closed_forms

@@ -35,7 +35,7 @@ double mean_wait(const std::string& arrivals, const std::string& service, const 
 
 }  // namespace
 
-TEST_CASE("M/M/1, M/D/1, D/D/1: mean wait in queue", "[closed-forms]") {
+TEST_CASE("M/M/1, M/D/1, D/D/1: mean wait in queue", "[closed-forms][soak]") {
   // Of N waits the mean has variance s2 / N; N = 40000 at rho 0.5 (s2 = 29 and 3.3), 80000 at 0.8 (1976 and 239):
   // bounds are some four standard deviations, and the way to an idle consumer.
   const double way = 0.02;

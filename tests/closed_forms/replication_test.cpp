@@ -116,7 +116,7 @@ double expected_delay_ms(double cycle, double lambda) {
 
 }  // namespace
 
-TEST_CASE("Q3: acks=all waits for a fetch round, one and a half under load", "[closed-forms]") {
+TEST_CASE("Q3: acks=all waits for a fetch round, one and a half under load", "[closed-forms][soak]") {
   // acks=1: the way there and back (2 x 5 ms) and the broker's work: a lognormal request (median 50 us, p99 300 us:
   // mean 67 us), an append (20 us, 200 us: mean 33 us), some microseconds of network threads; the first request of
   // each connection waits for the connection.
@@ -150,7 +150,7 @@ timeline:
     CHECK(testing::broken(text, {"lost(p) between 1980 and 2020"}, seed) == "");
 }
 
-TEST_CASE("Q4: under load half a fetch round of records is lost with the leader", "[closed-forms]") {
+TEST_CASE("Q4: under load half a fetch round of records is lost with the leader", "[closed-forms][soak]") {
   // C = 2 x 5 ms and an append, lambda = 2000/s: lambda C / 2 = 10.1 on average, uniform between 0 and lambda C. What
   // was on its way to the follower at the kill arrives: lambda d = 10 more would be lost if it did not.
   const char* const text = R"(

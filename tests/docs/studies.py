@@ -135,13 +135,14 @@ def main() -> None:
     parser = argparse.ArgumentParser(description=__doc__)
     parser.add_argument("program")
     parser.add_argument("--write", action="store_true")
+    parser.add_argument("--study", action="append", choices=CHECKS, help="default: all")
     arguments = parser.parse_args()
     with tempfile.TemporaryDirectory() as scratch:
-        for name, check in CHECKS.items():
+        for name in arguments.study or CHECKS:
             study = Study(arguments.program, name, pathlib.Path(scratch))
             if arguments.write:
                 shutil.copyfile(study.first_picture(), PICTURES / f"{name}.svg")
-            check(study)
+            CHECKS[name](study)
             print("ok", name, flush=True)
 
 

@@ -2,8 +2,8 @@
 // exception, no crash. A bit of every byte is flipped, every byte is replaced by a telling one, every truncation and
 // every swap of two neighbouring lines is read. Of those that read well in spite of the damage one in kRunOneIn, always
 // the same ones, is begun to run (its first events; whole runs are the other tests').
-//   kafkasim_mutations [--most N] [--jobs N] FILE-OR-FOLDER...
-// --most: only so many of the mutants, evenly spread.
+//   kafkasim_mutations [--most N] [--seed N] [--jobs N] FILE-OR-FOLDER...
+// --most: only so many of the mutants, evenly spread. Each further seed selects the mutants after these.
 //   kafkasim_mutations --parsers [--most N] [--seed N] [--jobs N]
 // tries N generated expressions and subscription patterns instead (parsers.hpp), under the same rules.
 #include <sys/mman.h>
@@ -146,12 +146,13 @@ std::vector<Source> sources_of(const std::vector<std::string>& arguments) {
 }
 
 // The share of one process: of every `step`-th mutant each `jobs`-th. Which are run does not depend on `jobs`.
-void share(const std::vector<Source>& sources, std::size_t step, std::size_t job, std::size_t jobs, Tally& tally) {
+void share(const std::vector<Source>& sources, std::size_t step, std::size_t first, std::size_t job, std::size_t jobs,
+           Tally& tally) {
   watch();
   std::size_t number = 0, chosen = 0;
   for (const Source& source : sources)
     for (std::size_t i = 0; i < source.mutants(); ++i) {
-      if (number++ % step != 0) continue;
+      if (number++ % step != first) continue;
       if (chosen++ % jobs != job) continue;
       const bool run = i == 0 || number / step % kRunOneIn == 0;
       attempt(mutant(source, i), source.name, run, tally);
@@ -197,14 +198,15 @@ int in_processes(std::size_t jobs, std::size_t all, const std::function<void(std
   return sum.tried > 0 && sum.failed == 0 && !crashed ? 0 : 1;
 }
 
-int run(const std::vector<std::string>& arguments, std::size_t most, std::size_t jobs) {
+int run(const std::vector<std::string>& arguments, std::uint64_t seed, std::size_t most, std::size_t jobs) {
   const std::vector<Source> sources = sources_of(arguments);
   std::size_t all = 0;
   for (const Source& source : sources) all += source.mutants();
   // Not a multiple of 3: each kind of damage has its turn.
   std::size_t step = most == 0 ? 1 : std::max<std::size_t>(1, (all + most - 1) / most);
   if (step > 1 && step % 3 == 0) ++step;
-  return in_processes(jobs, all, [&](std::size_t job, Tally& tally) { share(sources, step, job, jobs, tally); });
+  return in_processes(jobs, all,
+                      [&](std::size_t job, Tally& tally) { share(sources, step, seed % step, job, jobs, tally); });
 }
 
 int run_parsers(std::uint64_t seed, std::size_t most, std::size_t jobs) {
@@ -223,10 +225,10 @@ int main(int argc, char** argv) {
   bool parsers = false;
   app.add_option("files", files, "Scenario files, or folders of them");
   app.add_flag("--parsers", parsers, "Try generated expressions and patterns instead of files; 200,000 without --most");
-  app.add_option("--seed", seed, "The random seed of --parsers");
+  app.add_option("--seed", seed, "Selects the inputs");
   app.add_option("--most", most, "Try only so many, evenly spread; 0 = all");
   app.add_option("--jobs", jobs, "Processes")->check(CLI::Range(1, 1024));
   CLI11_PARSE(app, argc, argv);
   if (parsers) return kafkasim::sim::fuzz::run_parsers(seed, most, jobs);
-  return kafkasim::sim::fuzz::run(files, most, jobs);
+  return kafkasim::sim::fuzz::run(files, seed, most, jobs);
 }

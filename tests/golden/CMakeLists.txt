@@ -6,4 +6,3 @@ kafkasim_test_program(kafkasim_golden
   placement.cpp producer.cpp producer_sender.cpp producer_sender_cases.cpp producer_state.cpp producer_transactions.cpp
   reconcile.cpp replicas.cpp retention.cpp server_assignors.cpp truncation.cpp txn_coordinator.cpp)
 target_link_libraries(kafkasim_golden PRIVATE nlohmann_json::nlohmann_json)
-add_test(NAME kafkasim_golden COMMAND kafkasim_golden)

@@ -2,13 +2,12 @@
 """Checks in a real browser that reports load, fit the window and agree with the result document.
 
 Usage: pages.py PROGRAM SCENARIOS               every lesson, and one recording of each kind
-       pages.py PROGRAM SCENARIOS --some        the lessons in EXPECTED_TEXTS, and a sample that changes with the commit
+       pages.py PROGRAM SCENARIOS --some        the lessons in EXPECTED_TEXTS, and an hour with few records
        pages.py PROGRAM SCENARIOS WORD...       only files with one of these words; prints how long each page took
 """
 from __future__ import annotations
 
 import json
-import os
 import pathlib
 import re
 import resource
@@ -61,13 +60,6 @@ def scenario_files(root: pathlib.Path, words: list[str]) -> list[pathlib.Path]:
         kinds.setdefault(file.name.split(".")[0], file)
     files = lessons + list(kinds.values())
     return [f for f in files if not words or any(word in str(f) for word in words)]
-
-
-def sample_of(files: list[pathlib.Path], root: pathlib.Path) -> list[pathlib.Path]:
-    head = subprocess.run(["git", "-C", str(root), "rev-parse", "HEAD"], capture_output=True, text=True)
-    offset = int(head.stdout[:8] or "0", 16)
-    stride = 3 if "KAFKASIM_LONG" in os.environ else 96
-    return [file for i, file in enumerate(files) if (i + offset) % stride == 0 or file.stem in EXPECTED_TEXTS]
 
 
 def build(program: str, scenario: pathlib.Path, page: pathlib.Path) -> list[dict[str, Any]]:
@@ -167,10 +159,9 @@ def main() -> int:
     load_times: dict[str, float] = {}
     with tempfile.TemporaryDirectory() as folder, Browser() as browser, ThreadPoolExecutor(2) as pool:
         hour = pathlib.Path(folder) / "hour.yaml"
-        busy = not sample or "KAFKASIM_LONG" in os.environ
-        hour.write_text(HOUR_SCENARIO if busy else HOUR_SCENARIO.replace("00/s", "/s"))
+        hour.write_text(HOUR_SCENARIO.replace("00/s", "/s") if sample else HOUR_SCENARIO)
         lessons = scenario_files(root, words)
-        files = sample_of(lessons, root) if sample else lessons
+        files = [file for file in lessons if file.stem in EXPECTED_TEXTS] if sample else lessons
         files += [hour] if not words or "hour" in words else []
         start = time.monotonic()
         built = [(file, pathlib.Path(folder) / f"{i}.html") for i, file in enumerate(files)]

@@ -4,10 +4,9 @@
   compare.py            Runs every scenario with seeds 1 to 20 and rewrites the table in scenarios/reality/README.md,
                         and the counts in the docs. Fails if an expectation fails for any seed.
   compare.py --check    Runs seeds 1 and 2. Also fails if a metric is outside its simulated range in that table.
-                        With --sample N, it runs every N-th experiment, and others for each commit.
-  compare.py NAME...    Runs only these experiments and prints their rows.
+  compare.py NAME...    Runs only these experiments and prints their rows. --check also accepts names.
 
-Without names, the script also fails if more than MOST_DEVIATING metrics differ, or if a page has other counts.
+The first two also fail if more than MOST_DEVIATING metrics differ, or if a page has other counts.
 To measure a metric, the script adds it to the expectations of a temporary copy of the scenario.
 """
 import argparse
@@ -20,7 +19,6 @@ import statistics
 import subprocess
 import sys
 import tempfile
-import zlib
 
 ROOT = pathlib.Path(__file__).resolve().parents[2]
 FILES = ROOT / "scenarios" / "reality"
@@ -158,20 +156,14 @@ def main():
     parser = argparse.ArgumentParser(description=__doc__, formatter_class=argparse.RawDescriptionHelpFormatter)
     parser.add_argument("names", nargs="*", metavar="NAME")
     parser.add_argument("--check", action="store_true", help="check seeds 1 and 2 against the table")
-    parser.add_argument("--sample", type=int, default=1, metavar="N", help="ignored under tests/run --long")
     parser.add_argument("--program", default=str(ROOT / "build" / "release" / "bin" / "kafkasim"))
     parser.add_argument("--jobs", type=int, default=os.cpu_count())
     options = parser.parse_args()
-    if options.sample < 1:
-        parser.error("--sample must be at least 1")
 
     with open(pathlib.Path(__file__).with_name("recorded.csv"), newline="") as file:
         figures = [Figure(line) for line in csv.DictReader(file, delimiter=";")]
     recorded = figures
     experiments = options.names or sorted(path.stem for path in FILES.glob("*.yaml"))
-    if options.check and "KAFKASIM_LONG" not in os.environ:
-        first = zlib.crc32(os.environ.get("KAFKASIM_COMMIT", "").encode()) % options.sample
-        experiments = experiments[first::options.sample]
     figures = [figure for figure in figures if figure.experiment in experiments]
     seeds = "1..2" if options.check else "1..20"
     wrong = []
@@ -184,7 +176,7 @@ def main():
         print(table(figures), end="")
     else:
         rewrite_table(figures, PAGE)
-    if not options.names:
+    if options.check or not options.names:
         wrong += count_problems(rewrite=not options.check)
         if len(short := too_short(recorded)) > MOST_TOO_SHORT:
             wrong += [f"at most {MOST_TOO_SHORT} durations may be below their lower bound:", *short]

@@ -3,7 +3,7 @@
 
   lessons.py            Runs the recorded lessons with seeds 1 to 20, and rewrites scenarios/reality/lessons.md.
   lessons.py --check    Runs seeds 1 and 2, and fails if a metric is outside its simulated range on that page.
-                        With --sample N, it runs every N-th lesson, and others for each commit.
+                        With FILE..., as lessons.csv names them, it runs only these.
 
 Both fail if more than MOST_DEVIATING metrics differ.
 """
@@ -11,13 +11,11 @@ import argparse
 import csv
 import itertools
 import json
-import os
 import pathlib
 import re
 import subprocess
 import sys
 import tempfile
-import zlib
 
 import compare
 
@@ -90,13 +88,14 @@ def count_problems(rewrite: bool) -> list[str]:
 def main() -> int:
     parser = argparse.ArgumentParser(description=__doc__, formatter_class=argparse.RawDescriptionHelpFormatter)
     parser.add_argument("--check", action="store_true")
-    parser.add_argument("--sample", type=int, default=1, metavar="N", help="ignored under tests/run --long")
+    parser.add_argument("files", nargs="*", metavar="FILE")
     parser.add_argument("--program", default=str(PROGRAM))
     options = parser.parse_args()
     experiments = [list(group) for _, group in itertools.groupby(load(), lambda one: one.experiment)]
-    if options.check and "KAFKASIM_LONG" not in os.environ:
-        step = max(1, options.sample)
-        experiments = experiments[zlib.crc32(os.environ.get("KAFKASIM_COMMIT", "").encode()) % step :: step]
+    if options.files:
+        experiments = [figures for figures in experiments if figures[0].experiment.split()[0] in options.files]
+        if not options.check or not experiments:
+            parser.error("FILE needs --check, and must be a file in lessons.csv")
     for figures in experiments:
         file, _, variant = figures[0].experiment.partition(" ")
         simulate(options.program, scenario_text(ROOT / file), variant, figures, "1..2" if options.check else "1..20")

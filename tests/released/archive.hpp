@@ -8,8 +8,9 @@
 
 namespace kafkasim::sim::released {
 
-/// Holds scenarios/ and result/ of commit 742b939, and the same two folders of commit 881f1ef below 881f1ef/. A result
-/// directory is the output of that commit for tests/released/result.yaml.
+/// Holds scenarios/ and result/ of commit 742b939, and the same two folders below 881f1ef/ and 8e1e34bc/. A result
+/// directory is the output of that commit for tests/released/result.yaml. f1cbb78a/ has only scenarios/, and 8e1e34bc/
+/// also has a progress.json.
 const std::filesystem::path& archive();
 
 inline std::string text_of(const std::filesystem::path& path) {

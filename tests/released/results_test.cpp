@@ -55,7 +55,7 @@ std::set<std::string> columns(const fs::path& file) {
 }
 
 std::string result() { return (archive() / "result").string(); }
-std::string later_result() { return (archive() / "881f1ef" / "result").string(); }
+std::string result_of(const std::string& commit) { return (archive() / commit / "result").string(); }
 const std::string kScenario = KAFKASIM_SOURCE_DIR "/tests/released/result.yaml";
 
 // A result directory that the current program wrote for the same scenario.
@@ -91,7 +91,7 @@ TEST_CASE("released: compare reads a result directory", "[released]") {
 }
 
 TEST_CASE("released: every field of result.json still exists and has the same type", "[released]") {
-  const std::string directory = GENERATE(result(), later_result());
+  const std::string directory = GENERATE(result(), result_of("881f1ef"), result_of("8e1e34bc"));
   const auto released = nlohmann::json::parse(text_of(directory + "/acks-all/result.json"));
   CHECK(released["schema_version"] == 1);
   std::set<std::string> wanted, present;
@@ -107,7 +107,7 @@ TEST_CASE("released: every field of result.json still exists and has the same ty
 }
 
 TEST_CASE("released: every file and column of a result directory still exists", "[released]") {
-  const std::string directory = GENERATE(result(), later_result());
+  const std::string directory = GENERATE(result(), result_of("881f1ef"), result_of("8e1e34bc"));
   std::size_t tables = 0;
   for (const auto& entry : fs::recursive_directory_iterator(directory)) {
     const std::string name = fs::relative(entry.path(), directory).string();
@@ -121,9 +121,10 @@ TEST_CASE("released: every file and column of a result directory still exists", 
   CHECK(tables >= 6);
 }
 
-TEST_CASE("released: every command opens a result directory of 881f1ef", "[released]") {
-  const std::string copy = (archive() / "opened").string(), again = (archive() / "again").string();
-  fs::copy(later_result(), copy, fs::copy_options::recursive);
+TEST_CASE("released: every command opens a result directory with run.json", "[released][soak]") {
+  const std::string commit = GENERATE("881f1ef", "8e1e34bc");
+  const std::string copy = (archive() / commit / "opened").string(), again = (archive() / commit / "again").string();
+  fs::copy(result_of(commit), copy, fs::copy_options::recursive);
   CHECK(testing::run_cli({"plot", copy}).code == exit_code::holds);
   CHECK(fs::exists(copy + "/acks-all/lag.svg"));
   CHECK(testing::run_cli({"report", copy, "--cures"}).code == exit_code::holds);
@@ -134,7 +135,7 @@ TEST_CASE("released: every command opens a result directory of 881f1ef", "[relea
   CHECK(testing::run_cli({"run", kScenario, "--quiet", "--out", copy}).code == exit_code::fails);
 }
 
-TEST_CASE("released: commands, flags and exit statuses", "[released]") {
+TEST_CASE("released: commands, flags and exit statuses", "[released][soak]") {
   const fs::path folder = archive() / "typed";
   fs::create_directories(folder);
   const std::string world =

@@ -78,11 +78,12 @@ class Table:
     def outcomes(self, all_rows, expected, sample=False):
         """The rows' outcomes, in order, as they come in; all pieces of work run side by side."""
         begun = []
+        seed = int(os.environ.get("KAFKASIM_SEED", 0))
         for number, row in enumerate(all_rows):
             files = sorted(expected)
             if sample:  # each row another part, so that together they see most of it
-                stride = row.stride * (1 if "KAFKASIM_LONG" in os.environ else 6)
-                files = [file for file in files if pathlib.Path(file).stem not in LONG][number % stride::stride]
+                stride = row.stride * 6
+                files = [file for file in files if pathlib.Path(file).stem not in LONG][(number + seed) % stride::stride]
             pieces = [] if row.missing else row.jobs(files, self.workers)
             begun.append((row, [(piece, self.pool.submit(row.run, piece, expected, self.folder())) for piece in pieces]))
         for row, work in begun:

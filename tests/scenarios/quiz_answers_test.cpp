@@ -21,7 +21,6 @@ struct QuizLesson {
 
 struct Seeds {
   std::uint64_t first = 1, last = 1;
-  std::uint64_t events = 0;  // a lesson gets no further seed after this many events; 0: no limit
   std::uint64_t one_in = 1;  // the test samples one in this many lessons
 };
 
@@ -39,12 +38,9 @@ std::vector<Result> run_for_question(const QuizLesson& lesson, std::size_t quest
   return results;
 }
 
-// Returns the number of events that the runs took.
-std::uint64_t check_answers(QuizLesson& lesson, std::uint64_t seed) {
-  std::uint64_t events = 0;
+void check_answers(QuizLesson& lesson, std::uint64_t seed) {
   for (std::size_t i = 0; i < lesson.variants.front()->ask.size(); ++i) {
     const std::vector<Result> results = run_for_question(lesson, i, seed);
-    for (const Result& result : results) events += result.events;
     if (right_answers(results, i).size() == 1) continue;
     lesson.wrong += lesson.file + ", seed " + std::to_string(seed) + ": " + results.front().asked[i].question + "\n";
     for (const Result& result : results)
@@ -52,21 +48,16 @@ std::uint64_t check_answers(QuizLesson& lesson, std::uint64_t seed) {
         for (const auto& [line, value] : answer.figures)
           lesson.wrong += "  " + std::string{answer.holds ? "right" : "wrong"} + ": " + line + ": " + value + "\n";
   }
-  return events;
 }
 
 std::string wrong_answers(const Seeds& seeds) {
   std::vector<QuizLesson> lessons;
   for (const std::string& file : testing::shipped_scenarios())
-    if (const auto variants = testing::load(file);
-        !variants.front()->ask.empty() && (file.starts_with("course/") || testing::in_sample(file, seeds.one_in)))
-      lessons.push_back({file, variants, ""});
+    if (testing::in_sample(file, seeds.one_in)) lessons.push_back({file, testing::load(file), ""});
   std::string wrong;
   OrderedWork pieces;
   pieces.work = [&](std::size_t i) {
-    std::uint64_t events = 0;
-    for (std::uint64_t seed = seeds.first; seed <= seeds.last && (seeds.events == 0 || events < seeds.events); ++seed)
-      events += check_answers(lessons[i], seed);
+    for (std::uint64_t seed = seeds.first; seed <= seeds.last; ++seed) check_answers(lessons[i], seed);
   };
   pieces.done = [&](std::size_t i) {
     wrong += lessons[i].wrong;
@@ -91,12 +82,12 @@ TEST_CASE("every lesson has a question, and each question has an explanation and
 }
 
 TEST_CASE("exactly one answer to a lesson's question is right", "[scenarios]") {
-  CHECK(wrong_answers({.one_in = 12}) == "");
+  CHECK(wrong_answers({.one_in = 24}) == "");
 }
 
-// Short lessons get all 20 seeds and long lessons get fewer, so the test takes seconds instead of minutes.
-TEST_CASE("exactly one answer is right for further seeds, too", "[.][answers-of-further-seeds]") {
-  CHECK(wrong_answers({2, 20, 250'000}) == "");
+TEST_CASE("exactly one answer is right for further seeds, too", "[soak][answers-of-further-seeds]") {
+  CHECK(wrong_answers({testing::further_seed(), testing::further_seed(), 4}) == "");
+  CHECK(wrong_answers({.one_in = 4}) == "");
 }
 
 TEST_CASE("exactly one answer is right for seeds 2 to 20", "[.][answers-of-20-seeds]") {

@@ -10,11 +10,10 @@ using namespace kafkasim::sim;
 TEST_CASE("recorded experiments hold for other seeds", "[reality]") {
   for (const std::string& file : testing::shipped_scenarios("reality")) {
     if (!testing::in_sample(file, 24)) continue;
-    for (const std::uint64_t seed : {2, 3})
-      for (const auto& scenario : testing::load(file, seed)) {
-        INFO(file << ", seed " << seed);
-        CHECK(testing::run_and_judge(scenario) == "");
-      }
+    for (const auto& scenario : testing::load(file, testing::further_seed())) {
+      INFO(file << ", seed " << scenario->seed);
+      CHECK(testing::run_and_judge(scenario) == "");
+    }
   }
 }
 

@@ -15,13 +15,14 @@ namespace rules_test {
 
 using namespace kafkasim::sim;
 
-TEST_CASE("groups, transactions and logs keep Kafka's rules") {
+TEST_CASE("groups, transactions and logs keep Kafka's rules", "[table]") {
   std::vector<std::filesystem::path> files;
   const std::filesystem::path rules{KAFKASIM_SOURCE_DIR "/tests/scenarios/rules"};
   for (const auto& file : std::filesystem::recursive_directory_iterator{rules})
     if (file.is_regular_file()) files.push_back(file.path());
   std::sort(files.begin(), files.end());
   REQUIRE(files.size() > 30);
+  std::erase_if(files, [](const auto& file) { return !testing::runs_row(file.filename().string(), 4); });
   for (const std::filesystem::path& file : files) DYNAMIC_SECTION(file.lexically_relative(rules).string()) {
       const Loaded loaded = load_scenario_file(file.string(), {});
       // The comment "# warning: SETTING" allows the warnings that start with that setting.

@@ -10,13 +10,11 @@ import collections
 import concurrent.futures
 import csv
 import json
-import os
 import pathlib
 import re
 import subprocess
 import sys
 import tempfile
-import zlib
 
 import yaml
 
@@ -272,13 +270,10 @@ def main():
     parser = argparse.ArgumentParser(description=__doc__)
     parser.add_argument("program")
     parser.add_argument("files", nargs="*", type=pathlib.Path, help="scenario files; the default is every lesson")
-    parser.add_argument("--sample", type=int, default=1, help="run one in this many, unless KAFKASIM_LONG is set")
     parser.add_argument("--jobs", type=int, default=1)
     options = parser.parse_args()
     lessons = options.files or sorted(path for path in (ROOT / "scenarios").glob("*/*.yaml")
                                       if path.parent.name not in ("reality", "studies"))
-    if "KAFKASIM_LONG" not in os.environ:
-        lessons = lessons[zlib.crc32(os.environ.get("KAFKASIM_COMMIT", "").encode()) % options.sample::options.sample]
     compared, wrong = collections.Counter(), 0
     with concurrent.futures.ProcessPoolExecutor(options.jobs) as pool:
         for counts, differences in pool.map(check_lesson, [options.program] * len(lessons), lessons):

@@ -44,7 +44,7 @@ TEST_CASE("shipped scenarios hold and have the fingerprints on record", "[scenar
   std::string fresh;
   const char* const rewritten = std::getenv("KAFKASIM_REWRITE_FINGERPRINTS");
   for (const std::string& file : testing::shipped_scenarios()) {
-    if (rewritten == nullptr && file.starts_with("reality/") && !testing::in_sample(file, 16)) continue;
+    if (!testing::runs_row(file, file.starts_with("reality/") ? 16 : 6)) continue;
     for (const auto& scenario : testing::load(file)) {
       INFO(file << " " << scenario->variant);
       RunWatch watch;

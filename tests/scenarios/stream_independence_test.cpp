@@ -67,10 +67,10 @@ std::string offsets_topic() {
 }  // namespace
 
 TEST_CASE("an unrelated producer, group and topic do not change the acknowledgement times of other clients",
-          "[random_streams]") {
+          "[random_streams][soak]") {
   for (const std::string file : {"durability/acks-and-a-leader-crash.yaml", "latency/acks-1-is-not-read-sooner.yaml",
                                  "availability/frozen-follower.yaml", "latency/one-slow-follower.yaml"})
-    for (std::uint64_t seed = 1; seed <= testing::seed_count(1, 2); ++seed) {
+    for (const std::uint64_t seed : testing::seeds(1, 2)) {
       std::vector<std::string> sets{"cluster.brokers=4", offsets_topic()};
       for (const std::string& client : clients_of(lesson(file, seed, {}).at(0)))
         sets.push_back(client + ".bootstrap=[broker 1, broker 2, broker 3]");
@@ -93,7 +93,8 @@ TEST_CASE("an unrelated producer, group and topic do not change the acknowledgem
     }
 }
 
-TEST_CASE("a second producer on another partition and broker changes no acknowledgement time", "[random_streams]") {
+TEST_CASE("a second producer on another partition and broker changes no acknowledgement time",
+          "[random_streams][soak]") {
   const std::string one_producer = R"(
 name: one producer
 duration: 20s

@@ -1,11 +1,20 @@
 """What the tests of `kafkasim serve` share. The program must be on the PATH."""
 
 import json
+import os
 import pathlib
+import shutil
 import subprocess
+import tempfile
 
 ROOT = pathlib.Path(__file__).resolve().parents[2]
 EXAMPLES = ROOT / "docs" / "examples"
+
+# Before version 1.7, as on Ubuntu 22.04, the name of kcat is kafkacat.
+if not shutil.which("kcat") and (KAFKACAT := shutil.which("kafkacat")):
+    ALIASES = tempfile.TemporaryDirectory()  # it exists until the tests end
+    pathlib.Path(ALIASES.name, "kcat").symlink_to(KAFKACAT)
+    os.environ["PATH"] += os.pathsep + ALIASES.name
 
 # The leader of one partition crashes while the producer runs.
 LEADER_CRASH = """

@@ -1,4 +1,4 @@
-"""`kafkasim test` with confluent-kafka and kcat. With KAFKASIM_LONG, each bug is looked for ten times."""
+"""`kafkasim test` with confluent-kafka and kcat. Under tests/soak, the correct programs meet every schedule."""
 
 import json
 import os
@@ -14,7 +14,7 @@ from examples import BUGS, CLUSTER, check_examples, run_example
 from served import EXAMPLES, kafkasim
 
 PYTHON = [sys.executable, "-B", str(EXAMPLES / "bugs" / "bugs.py")]
-LONG = "KAFKASIM_LONG" in os.environ
+SOAK = os.environ.get("KAFKASIM_SEED", "0") != "0"
 KCAT = "kcat -b $KAFKA_BOOTSTRAP_SERVERS -q"
 SAFE = f"{KCAT} -P -t news -X enable.idempotence=true"
 READ = f"sleep 0.5; {KCAT} -X auto.offset.reset=earliest -e -G"
@@ -35,8 +35,8 @@ def bugs(report):
 
 
 def test_each_bug_is_found_and_no_correct_version_is_accused(tmp_path):
-    faulty = [(name, "faulty", False) for name in BUGS] * (10 if LONG else 1)
-    check_examples(tmp_path, PYTHON, faulty + [(name, "correct", LONG) for name in BUGS], at_once=8)
+    faulty = [(name, "faulty", False) for name in BUGS]
+    check_examples(tmp_path, PYTHON, faulty + [(name, "correct", SOAK) for name in BUGS], at_once=8)
 
 
 @pytest.mark.parametrize("name", ["weak_acks", "early_commit"])
@@ -80,7 +80,7 @@ def test_two_groups_with_one_client_id_are_not_accused(tmp_path):
     assert statuses(report) == {"baseline": "ok", "lost-commit-response": "ok", "kill-after-commit": "not_tested"}
 
 
-@pytest.mark.skipif(not LONG, reason="it waits for 11 s")
+@pytest.mark.skipif(not SOAK, reason="it waits for 11 s")
 def test_a_worker_that_restarts_slowly_is_not_accused(tmp_path):
     mark = '"$KAFKASIM_WITNESS.started"'
     worker = f"test -e {mark} && sleep 11; touch {mark}; exec {shlex.join(PYTHON)} early_commit correct"

@@ -212,7 +212,7 @@ topics: { t: { config: { retention.bytes: 1000000, segment.bytes: 1048576 } } }"
         return os.wait4(process.pid, 0)[2].ru_maxrss
 
 
-@pytest.mark.parametrize(("lines", "batch"), [(10_000, 500), (6_000, 1)][: 2 if "KAFKASIM_LONG" in os.environ else 1])
+@pytest.mark.parametrize(("lines", "batch"), [(10_000, 500), (6_000, 1)])
 def test_ten_times_the_data_takes_at_most_twice_the_memory(tmp_path, lines, batch):
     assert peak_memory(tmp_path, 10 * lines, batch) <= 2 * peak_memory(tmp_path, lines, batch)
 

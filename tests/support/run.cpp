@@ -4,6 +4,7 @@
 #include <cstdlib>
 #include <filesystem>
 #include <fstream>
+#include <numeric>
 #include <sstream>
 
 #include "sim/run/kernel/random.hpp"
@@ -62,12 +63,23 @@ std::string run_and_judge(std::shared_ptr<const Scenario> scenario) {
   return failures(*scenario, simulation);
 }
 
-bool long_run() { return std::getenv("KAFKASIM_LONG") != nullptr; }
+std::uint64_t soak_seed() {
+  const char* const seed = std::getenv("KAFKASIM_SEED");
+  return seed == nullptr ? 0 : std::stoull(seed);
+}
+
+std::vector<std::uint64_t> seeds(std::uint64_t few, std::uint64_t many) {
+  std::vector<std::uint64_t> drawn(soak_seed() == 0 ? few : many);
+  std::iota(drawn.begin(), drawn.end(), soak_seed() * many + 1);
+  return drawn;
+}
 
 bool in_sample(const std::string& name, std::uint64_t one_in) {
-  if (long_run()) return true;
-  const char* const commit = std::getenv("KAFKASIM_COMMIT");
-  return stream(1, (commit == nullptr ? "" : commit) + name).below(one_in) == 0;
+  return stream(1, name).below(one_in) == soak_seed() % one_in;
+}
+
+bool runs_row(const std::string& name, std::uint64_t one_in) {
+  return std::getenv("KAFKASIM_QUICK") == nullptr || in_sample(name, one_in);
 }
 
 }  // namespace kafkasim::sim::testing

@@ -1,6 +1,7 @@
 // Runs a scenario file as the command line would, for tests.
 #pragma once
 
+#include <cstdint>
 #include <memory>
 #include <string>
 #include <vector>
@@ -13,12 +14,17 @@ namespace kafkasim::sim::testing {
 /// Scenario files below scenarios/, relative, sorted.
 std::vector<std::string> shipped_scenarios(const std::string& below = "");
 
-/// True under `tests/run --long`.
-bool long_run();
-/// The number of seeds that a test repeats with: `all` under `tests/run --long`, and else `few`.
-inline std::uint64_t seed_count(std::uint64_t few, std::uint64_t all) { return long_run() ? all : few; }
-/// Selects about one name in `one_in`, and other names for each commit. `tests/run --long` selects all names.
+/// The seed that tests/soak has put into KAFKASIM_SEED. It is 0 under tests/run, whose tests are always the same.
+std::uint64_t soak_seed();
+/// The random seeds of a test: 1 to `few` under tests/run, and `many` fresh ones under tests/soak.
+std::vector<std::uint64_t> seeds(std::uint64_t few, std::uint64_t many);
+/// One of the seeds 2 to 20, for scenarios whose expectations are stated for the first 20 seeds.
+inline std::uint64_t further_seed() { return 2 + soak_seed() % 19; }
+/// Selects about one name in `one_in`. So many successive runs of tests/soak select each name once.
 bool in_sample(const std::string& name, std::uint64_t one_in);
+/// For the rows of a slow test with the tag [table]. CTest sets KAFKASIM_QUICK, which selects a sample. Otherwise all
+/// rows run.
+bool runs_row(const std::string& name, std::uint64_t one_in);
 
 /// One Scenario per variant of a shipped file. Any diagnostic fails the test.
 std::vector<std::shared_ptr<const Scenario>> load(const std::string& file, std::uint64_t seed = 0);

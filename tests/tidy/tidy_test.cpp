@@ -99,7 +99,7 @@ std::string hits(const std::vector<SourceFile>& files, const std::string& patter
 
 }  // namespace
 
-TEST_CASE("the arrow points from the world to the system", "[tidy]") {
+TEST_CASE("the arrow points from the world to the system", "[tidy][soak]") {
   const auto core = files_below({"core"}, kCode);
   CHECK(core.size() > 80);
   CHECK(
@@ -112,7 +112,7 @@ TEST_CASE("the arrow points from the world to the system", "[tidy]") {
   CHECK(hits(core, R"(std::c(out|err|log)\b|\bprintf\b)") == "");
 }
 
-TEST_CASE("nobody reads a clock or draws in a way that differs between platforms", "[tidy]") {
+TEST_CASE("nobody reads a clock or draws in a way that differs between platforms", "[tidy][soak]") {
   const auto code = files_below({"core", "sim"}, kCode);
   CHECK(
       hits(
@@ -124,7 +124,7 @@ TEST_CASE("nobody reads a clock or draws in a way that differs between platforms
              R"((system|steady|high_resolution)_clock|std::time\b|clock_gettime|gettimeofday)") == "");
 }
 
-TEST_CASE("state has a fixed order and is made of integers", "[tidy]") {
+TEST_CASE("state has a fixed order and is made of integers", "[tidy][soak]") {
   const auto state = files_below(kStateFolders, kCode);
   CHECK(hits(state, R"(std::unordered_|boost::unordered|absl::)") == "");
   CHECK(hits(state, R"(std::function\s*<)",
@@ -137,7 +137,7 @@ TEST_CASE("the playground's standard library has no std::ranges", "[tidy]") {
   CHECK(hits(files_below({"core", "sim"}, kCode), "std::ranges::") == "");
 }
 
-TEST_CASE("nothing is left half done", "[tidy]") {
+TEST_CASE("nothing is left half done", "[tidy][soak]") {
   const std::regex mark{
       "\\b(TO"
       "DO|FIX"
@@ -170,7 +170,7 @@ TEST_CASE("the top of the tree holds what the house says", "[tidy]") {
   }
 }
 
-TEST_CASE("the system cites the rules it follows", "[tidy]") {
+TEST_CASE("the system cites the rules it follows", "[tidy][soak]") {
   const std::string page = "core/rules.md";
   // As in "| R2.27 | The high watermark ... stands still. | `Partition` |": one whole sentence and where Kafka has it.
   const std::regex row{R"(\| (\S+) \| [A-Z`(].*\. \| \S.* \|)"};

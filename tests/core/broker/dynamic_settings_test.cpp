@@ -154,7 +154,7 @@ std::string recovery_threads(Cluster& cluster) {  // Recovery runs at startup, b
 
 }  // namespace
 
-TEST_CASE("each dynamic setting takes effect on running brokers", "[broker][settings]") {
+TEST_CASE("each dynamic setting takes effect on running brokers", "[broker][settings][soak]") {
   struct Case {
     const char* name;
     Change change;

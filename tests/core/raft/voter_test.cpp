@@ -197,16 +197,16 @@ class QuorumFixture : public Choices {
 
 TEST_CASE("a quorum has one leader per epoch and keeps every committed record", "[raft]") {
   int truncations = 0;
-  const auto seeds = static_cast<int>(sim::testing::seed_count(20, 100));
-  for (int seed = 1; seed <= seeds; ++seed) {
+  const std::vector<std::uint64_t> seeds = sim::testing::seeds(20, 100);
+  for (const std::uint64_t seed : seeds) {
     INFO("seed " << seed);
     BrokerConfig config;
     config.rules.quorum_pre_vote = seed % 3 != 0;
     config.rules.quorum_check = config.rules.quorum_leader_repeats_announcement = seed % 9 != 0;
-    QuorumFixture quorum{static_cast<std::uint64_t>(seed), 2 + seed % 4, config};
+    QuorumFixture quorum{seed, 2 + static_cast<int>(seed % 4), config};
     for (int fault = 0; fault < 25; ++fault) {
       quorum.random_fault();
-      quorum.run_for(200ms * (1 + (seed + fault * 7) % 15));
+      quorum.run_for(200ms * (1 + (static_cast<int>(seed % 15) + fault * 7) % 15));
     }
     quorum.run_for(6s);  // every shutdown ends
     const std::int64_t before = std::ssize(quorum.committed);
@@ -216,7 +216,7 @@ TEST_CASE("a quorum has one leader per epoch and keeps every committed record", 
     for (const NodeId id : quorum.ids()) CHECK(quorum.voter(id).high_watermark() > before);
     truncations += quorum.truncations;
   }
-  CHECK(truncations > seeds / 5);
+  CHECK(truncations > std::ssize(seeds) / 5);
 }
 
 TEST_CASE("an isolated voter forces an election only without pre-vote", "[raft]") {

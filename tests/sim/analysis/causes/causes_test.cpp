@@ -50,9 +50,10 @@ void check_case(const test::Case& row, const Result& result) {
   CHECK(test::unmet_patterns(json, row.expected) == "");
 }
 
-TEST_CASE("a problem has the right cause and cites the right facts", "[why][analysis]") {
-  const std::vector<test::Case> rows = test::read_cases(test::source_path("tests/sim/analysis/causes/causes.txt"));
+TEST_CASE("a problem has the right cause and cites the right facts", "[why][analysis][table]") {
+  std::vector<test::Case> rows = test::read_cases(test::source_path("tests/sim/analysis/causes/causes.txt"));
   REQUIRE(rows.size() > 100);
+  std::erase_if(rows, [](const test::Case& row) { return !testing::runs_row(row.title, 4); });
   std::vector<std::shared_ptr<const Scenario>> scenarios;
   for (const test::Case& row : rows) scenarios.push_back(testing::load_text(row.input).at(0));
   std::vector<std::optional<Result>> results(rows.size());
@@ -65,7 +66,7 @@ TEST_CASE("a problem has the right cause and cites the right facts", "[why][anal
   run_ordered(rows.size(), all_cores(), pieces);
 }
 
-TEST_CASE("scenarios of other tests and lessons have the causes that they are about", "[analysis]") {
+TEST_CASE("scenarios of other tests and lessons have the causes that they are about", "[analysis][soak]") {
   std::istringstream lines{test::read_text(test::source_path("tests/sim/analysis/causes/causes_in_files.list"))};
   for (std::string line; std::getline(lines, line);) {
     if (line.starts_with('#')) continue;

@@ -57,18 +57,21 @@ StoryLine note_line(Duration at, const std::string& text, int weight) {
 
 }  // namespace
 
-TEST_CASE("a story shows the events of a run with their reasons", "[story]") {
+TEST_CASE("a story shows the events of a run with their reasons", "[story][table]") {
   const std::string snapshot_path = test::source_path("tests/sim/analysis/story/wording.txt");
   std::vector<test::Case> snapshots = test::read_cases(snapshot_path);
   std::size_t compared = 0;
   for (const test::Case& story : test::read_cases(test::source_path("tests/sim/analysis/story/stories.txt"))) {
+    const auto is_its_snapshot = [&](const test::Case& snapshot) { return snapshot.title == story.title; };
+    if (std::none_of(snapshots.begin(), snapshots.end(), is_its_snapshot) && !testing::runs_row(story.title, 4))
+      continue;
     INFO(story.title);
     const std::vector<Result> results = run_story_case(story.input);
     const std::string lines = shown_lines(results);
     INFO(lines);
     CHECK(test::unmet_patterns(lines, story.expected) == "");
     for (test::Case& snapshot : snapshots) {
-      if (snapshot.title != story.title) continue;
+      if (!is_its_snapshot(snapshot)) continue;
       const std::string text = story_text(results, {});
       if (test::rewrites_cases()) snapshot.expected = text;
       CHECK(text == snapshot.expected);

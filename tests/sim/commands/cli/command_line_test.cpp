@@ -283,7 +283,7 @@ TEST_CASE("a result can be run again: the same bytes", "[cli]") {
   CHECK(run({"run", folder.file("")}).err.find("contains no saved run") != std::string::npos);
 }
 
-TEST_CASE("two scenarios of one name, and names that mean something to us", "[cli]") {
+TEST_CASE("two scenarios of one name, and names that mean something to us", "[cli][soak]") {
   const Folder folder;
   fs::create_directories(folder.file("x"));
   folder.write("x/one.yaml", "");
@@ -353,7 +353,7 @@ from 2 to 2 partitions per member
         std::string::npos);
 }
 
-TEST_CASE("schema, names and list speak of what is there", "[cli]") {
+TEST_CASE("schema, names and list speak of what is there", "[cli][soak]") {
   CHECK(run({"schema"}).out.find("draft-07") != std::string::npos);
   CHECK(run({"names"}).out.find("  acked(") != std::string::npos);
   CHECK(run({"list"}).out.find("scenarios/durability/") != std::string::npos);

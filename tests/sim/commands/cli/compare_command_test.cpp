@@ -79,7 +79,8 @@ TEST_CASE("compare: another seed is another run, also when no event shows it", "
              Catch::Contains(" events are identical, but the runs differ\n") && Catch::Contains("  fingerprint: "));
 }
 
-TEST_CASE("compare and plot: results of another version are named, and no difference by that alone", "[cli][compare]") {
+TEST_CASE("compare and plot: results of another version are named, and no difference by that alone",
+          "[cli][compare][soak]") {
   const Results results;
   results.run("a", "1");
   results.run("b", "1");

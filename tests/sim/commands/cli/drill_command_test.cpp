@@ -80,7 +80,7 @@ TEST_CASE("a drill ends at the end of the input or when the user quits", "[cli]"
   CHECK(contains(skipped.out, say("drill.skipped", {{"answer", "dozens"}})));
 }
 
-TEST_CASE("a drill rejects invalid answers, invalid options and files without questions", "[cli]") {
+TEST_CASE("a drill rejects invalid answers, invalid options and files without questions", "[cli][soak]") {
   const QuizFile file{kQuiz}, silent{"name: x\nduration: 1s\ntopics: { t: {} }\n"};
   struct Row {
     std::vector<std::string> arguments;
@@ -127,7 +127,7 @@ TEST_CASE("a drill resumes at the question that --from names", "[cli]") {
   CHECK_FALSE(contains(rest.out, "--from"));
 }
 
-TEST_CASE("drill --list filters questions by words and keeps the order of the index", "[cli]") {
+TEST_CASE("drill --list filters questions by words and keeps the order of the index", "[cli][soak]") {
   const testing::CliResult full_list = testing::run_cli({"drill", "--list"}),
                            filtered = testing::run_cli({"drill", "--list", "hot-key"});
   CHECK(full_list.code == exit_code::holds);

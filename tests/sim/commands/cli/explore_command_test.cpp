@@ -45,7 +45,8 @@ bool contains(const std::string& text, const std::string& part) { return text.fi
 
 }  // namespace
 
-TEST_CASE("explore compares the variants, and the expectations in each file that it writes pass", "[cli][explore]") {
+TEST_CASE("explore compares the variants, and the expectations in each file that it writes pass",
+          "[cli][explore][soak]") {
   const Folder folder;
   const testing::CliResult ran =
       testing::run_cli({"explore", folder.file("bills.yaml"), "--crash", "biller", "--out", folder.file("found")});

@@ -110,7 +110,7 @@ TEST_CASE("check names the fix for common misunderstandings", "[cli]") {
   }
 }
 
-TEST_CASE("drill shows a default that decides the answer", "[cli]") {
+TEST_CASE("drill shows a default that decides the answer", "[cli][soak]") {
   CHECK(occurrences(testing::run_cli({"drill", "power-loss-of-one-broker"}).out, "acks=all") > 0);
 }
 

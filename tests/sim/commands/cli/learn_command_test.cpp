@@ -11,6 +11,7 @@
 #include "sim/common/util/files.hpp"
 #include "sim/common/util/parallel.hpp"
 #include "sim/present/terminal/record_boxes.hpp"
+#include "tests/released/archive.hpp"
 #include "tests/support/catch.hpp"
 #include "tests/support/run.hpp"
 #include "tests/support/run_cli.hpp"
@@ -49,6 +50,16 @@ std::vector<RecordPicture> pictures_of(const std::shared_ptr<const Scenario>& sc
 }
 
 }  // namespace
+
+TEST_CASE("released: the progress of 8e1e34bc is read and kept", "[released][learn]") {
+  const Student student;
+  std::filesystem::create_directories(student.folder.path("kafkasim"));
+  std::filesystem::copy_file(released::archive() / "8e1e34bc/progress.json", student.file);
+  CHECK(Student::types(learn_command, {}, "1\nq\n").out.starts_with("1.3 "));
+  CHECK(read_json(student.file)["done"].strings() ==
+        std::vector<std::string>{"what-kafka-is", "direct-calls", "log-or-queue"});
+  CHECK(read_json(student.file)["missed"].strings() == std::vector<std::string>{"hot-key#1"});
+}
 
 TEST_CASE("the course continues where the student stopped", "[cli][learn]") {
   const Student student;
@@ -129,7 +140,7 @@ TEST_CASE("a missed question comes first until it is answered correctly", "[cli]
   CHECK(read_json(student.file)["missed"].strings().empty());
 }
 
-TEST_CASE("an interview has ten chapters, and a seed fixes its order", "[cli][learn]") {
+TEST_CASE("an interview has ten chapters, and a seed fixes its order", "[cli][learn][soak]") {
   const auto listed = [](const char* seed) {
     return testing::run_cli({"drill", "--interview", "--list", "--seed", seed}).out;
   };
@@ -160,7 +171,7 @@ ask:
   CHECK(cards.find("<script") == std::string::npos);
 }
 
-TEST_CASE("explain finds plurals, abbreviations and near misses", "[cli][learn]") {
+TEST_CASE("explain finds plurals, abbreviations and near misses", "[cli][learn][soak]") {
   const std::vector<Definition> definitions = all_definitions();
   for (const auto& [word, heading] : std::vector<std::pair<std::string, std::string>>{
            {"offsets", "Offset"},
@@ -187,7 +198,7 @@ TEST_CASE("explain finds plurals, abbreviations and near misses", "[cli][learn]"
   CHECK(listed.find("\n\n  who-does-what\n") == listed.find("\n\n"));
 }
 
-TEST_CASE("the last picture of each step agrees with the metrics of its run", "[learn]") {
+TEST_CASE("the last picture of each step agrees with the metrics of its run", "[learn][soak]") {
   for (const std::string& file : testing::shipped_scenarios())
     for (const auto& scenario : file.starts_with("course/") ? testing::load(file) : decltype(testing::load(file)){}) {
       INFO(file << " " << scenario->variant);

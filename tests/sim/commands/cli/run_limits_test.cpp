@@ -37,7 +37,7 @@ TEST_CASE("--max-events and --timeout stop each command with status 4", "[cli]")
   CHECK(testing::run_cli({"run", file, "--set", "duration=1s"}).code == exit_code::holds);  // no limit is left over
 }
 
-TEST_CASE("a list of records that would exhaust the memory ends the run with its place", "[cli]") {
+TEST_CASE("a list of records that would exhaust the memory ends the run with its place", "[cli][soak]") {
   const testing::Scratch scratch;
   const std::string base =
       "name: x\nduration: 2s\nproducers: { p: { topic: t, rate: 5/s } }\n"
@@ -76,7 +76,7 @@ TEST_CASE("a stopped command keeps the runs that it has finished", "[cli]") {
   CHECK_FALSE(std::filesystem::exists(scratch.path("o/long")));
 }
 
-TEST_CASE("why and explore end when a what-if run changes the course of a script", "[cli]") {
+TEST_CASE("why and explore end when a what-if run changes the course of a script", "[cli][soak]") {
   CHECK(testing::run_cli({"why", "idempotent-or-transactional"}).code == exit_code::holds);
   CHECK(testing::run_cli({"explore", "dead-letters-twice", "--crash", "billing"}).code == exit_code::fails);
 }

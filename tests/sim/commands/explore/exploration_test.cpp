@@ -65,7 +65,7 @@ std::pair<std::int64_t, std::int64_t> effects_of(const std::string& text) {
 }  // namespace
 
 TEST_CASE("the delivery mode decides whether a crash loses or duplicates output, and transactions do neither",
-          "[explore]") {
+          "[explore][soak]") {
   const Exploration at_least_once = explored("at-least-once"), at_most_once = explored("at-most-once");
   const Exploration transactional = explored("transactional");
   for (const Exploration* exploration : {&at_least_once, &at_most_once, &transactional}) {
@@ -107,7 +107,7 @@ TEST_CASE("output that was sent before its offsets were committed is duplicated 
   }
 }
 
-TEST_CASE("the scenario file of a crash point gives the same outcome as the forked run", "[explore]") {
+TEST_CASE("the scenario file of a crash point gives the same outcome as the forked run", "[explore][soak]") {
   for (const char* variant : {"at-least-once", "at-most-once", "transactional"}) {
     const Exploration found = explored(variant);
     const CrashScenario file{plan_for(variant, 1).file};
@@ -161,7 +161,7 @@ variants:
   }
 }
 
-TEST_CASE("an exploration does not depend on the number of threads", "[explore]") {
+TEST_CASE("an exploration does not depend on the number of threads", "[explore][soak]") {
   const std::vector<std::vector<std::string>> none{std::vector<std::string>(1000)};
   CHECK(exploration_json({explored("at-least-once", 1)}, none) ==
         exploration_json({explored("at-least-once", 3)}, none));

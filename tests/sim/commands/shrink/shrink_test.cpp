@@ -59,14 +59,14 @@ Scenario checked_output(const CliResult& shrunk) {
 
 }  // namespace
 
-TEST_CASE("a failure among 50 harmless faults shrinks to the two entries that it needs", "[shrink]") {
+TEST_CASE("a failure among 50 harmless faults shrinks to the two entries that it needs", "[shrink][soak]") {
   std::string text = kLoss;
   const std::string harmless[] = {"freeze: web", "degrade: web, latency: +5ms", "slow_disk: random broker, by: 2x",
                                   "isolate: web", "clock: web, by: +1ms"};
   for (std::size_t i = 0; i < 50; ++i) text += "  - { at: 1s..7s, " + harmless[i % 5] + ", for: 10ms..50ms }\n";
   const Scratch scratch;
   const std::string file = scratch.write(text);
-  for (std::uint64_t seed = 1; seed <= testing::seed_count(1, 3); ++seed) {
+  for (const std::uint64_t seed : testing::seeds(1, 3)) {
     const CliResult shrunk = run_cli({"shrink", file, "--seed", std::to_string(seed), "--jobs", "1"});
     INFO(shrunk.out);
     const Scenario small = checked_output(shrunk);
@@ -81,7 +81,7 @@ TEST_CASE("a failure among 50 harmless faults shrinks to the two entries that it
   }
 }
 
-TEST_CASE("the result of shrink does not depend on the threads, with or without a budget", "[shrink]") {
+TEST_CASE("the result of shrink does not depend on the threads, with or without a budget", "[shrink][soak]") {
   const Scratch scratch;
   const std::string file = scratch.write(kLoss);
   for (const char* runs : {"12", "2000"}) {
@@ -117,7 +117,7 @@ timeline:
     CHECK(machines(text, time) == machines(pinned, time));
 }
 
-TEST_CASE("a shrunk scenario does not fail merely because it has less load", "[shrink]") {
+TEST_CASE("a shrunk scenario does not fail merely because it has less load", "[shrink][soak]") {
   const Scratch scratch;
   const std::string file = scratch.write(R"(name: too few
 duration: 10s
@@ -156,7 +156,7 @@ TEST_CASE("an interrupted search gives a failing scenario and reports no checks"
   checked_output({exit_code::holds, shrunk_file(plan, *shrunk), ""});
 }
 
-TEST_CASE("a shrunk scenario has no private values and needs no other files", "[shrink]") {
+TEST_CASE("a shrunk scenario has no private values and needs no other files", "[shrink][soak]") {
   const Scratch scratch;
   scratch.write("acks=1\nssl.key.password=hunter2\n", "p.properties");
   scratch.write("90B\n100B\n400B\n", "sizes.csv");
@@ -178,7 +178,7 @@ TEST_CASE("a shrunk scenario has no private values and needs no other files", "[
   }
 }
 
-TEST_CASE("shrink selects an expectation, and prints nothing if there is no failure to keep", "[shrink]") {
+TEST_CASE("shrink selects an expectation, and prints nothing if there is no failure to keep", "[shrink][soak]") {
   const Scratch scratch;
   const std::string file = scratch.write(kLoss);
   for (const char* name : {"2", "lost", "lost(checkout)==0"})
@@ -246,7 +246,7 @@ timeline: [{ at: 3s, crash: broker 1 }, { at: 15s, expect: leader(orders-0) == 1
   CHECK(shrunk->differing_seeds > 0);
 }
 
-TEST_CASE("shrink lowers the load under a bound that is a metric, but not under a fixed bound", "[shrink]") {
+TEST_CASE("shrink lowers the load under a bound that is a metric, but not under a fixed bound", "[shrink][soak]") {
   const Scratch scratch;
   const std::string file = scratch.write(kLoad + "consumers: { billing: { topics: [orders] } }\n");
   const auto duration = [&](const std::string& expectation) {
@@ -256,7 +256,7 @@ TEST_CASE("shrink lowers the load under a bound that is a metric, but not under 
   CHECK(duration("999 < acked(checkout)") == 8s);
 }
 
-TEST_CASE("shrink removes the members before the one that crashes", "[shrink]") {
+TEST_CASE("shrink removes the members before the one that crashes", "[shrink][soak]") {
   const Scratch scratch;
   const std::string file = scratch.write(R"(name: pause
 duration: 12s

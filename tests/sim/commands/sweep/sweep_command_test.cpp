@@ -147,7 +147,7 @@ TEST_CASE("the summary has paired differences, binomial bounds and saturation", 
   CHECK(blocked.number(0, blocked.column("saturated_runs")) == 3);
 }
 
-TEST_CASE("a wrong sweep is an error before the first run", "[sweep]") {
+TEST_CASE("a wrong sweep is an error before the first run", "[sweep][soak]") {
   const std::pair<Words, std::string> table[] = {
       {{"--vary", "producers.q.rate=1/s,2/s"}, "'q'"},
       {{"--vary", "producers.p.config.lingerms=1,2"}, "linger.ms"},
@@ -252,7 +252,7 @@ TEST_CASE("the text explains differences only if a table has them", "[sweep]") {
 
 // The number of records of a Poisson producer has a known distribution. With five seeds, the normal distribution in
 // place of Student's would cover the mean in only 88 % of the sweeps.
-TEST_CASE("95 % of the confidence intervals contain the true value", "[.][many-seeds]") {
+TEST_CASE("95 % of the confidence intervals contain the true value", "[soak][many-seeds]") {
   const Study study{R"(name: poisson
 duration: 250ms
 settle: 250ms
@@ -344,7 +344,7 @@ TEST_CASE("merge names each shard that it cannot use", "[sweep]") {
   }
 }
 
-TEST_CASE("the pause that causes an election lies within the limits of the broker session", "[sweep]") {
+TEST_CASE("the pause that causes an election lies within the limits of the broker session", "[sweep][soak]") {
   const Study study{R"(name: pause
 duration: 18s
 topics: { t: {} }

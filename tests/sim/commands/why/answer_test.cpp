@@ -36,11 +36,11 @@ testing::CliResult ask(const std::string& command, const std::string& scenario =
   return answer;
 }
 
-TEST_CASE("an answer has the right cause, facts and fixes", "[why]") {
+TEST_CASE("an answer has the right cause, facts and fixes", "[why][table]") {
   const std::vector<test::Case> rows = test::read_cases(test::source_path("tests/sim/commands/why/questions.txt"));
   REQUIRE(rows.size() > 20);
   for (const test::Case& row : rows) {
-    if (!testing::in_sample(row.title + row.input, 3)) continue;
+    if (!testing::runs_row(row.title + row.input, 12)) continue;
     const testing::CliResult answer = ask(row.title + " --json", row.input);
     INFO(row.title << "\n" << row.input);
     INFO(answer.err);
@@ -50,7 +50,7 @@ TEST_CASE("an answer has the right cause, facts and fixes", "[why]") {
 }
 
 // KAFKASIM_REWRITE=1 stores the current wording.
-TEST_CASE("the wording of answers matches the snapshot", "[why]") {
+TEST_CASE("the wording of answers matches the snapshot", "[why][soak]") {
   const std::string path = test::source_path("tests/sim/commands/why/wording.txt");
   std::vector<test::Case> rows = test::read_cases(path);
   REQUIRE_FALSE(rows.empty());
@@ -90,7 +90,7 @@ expect: [second: acked(p) == 0]
   CHECK(test::unmet_patterns(ask("why - 1 --json --seeds 0", scenario).out, "why.check-failed") == "");
 }
 
-TEST_CASE("a question that cannot be answered is a usage error", "[why]") {
+TEST_CASE("a question that cannot be answered is a usage error", "[why][soak]") {
   struct Row {
     std::string command, arguments, message;
   };

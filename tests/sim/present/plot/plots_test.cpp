@@ -105,7 +105,7 @@ TEST_CASE("the lost records are those acknowledged while the followers were froz
   CHECK_FALSE(has_entry(durability({crash_run("acks-all")}).panels.front(), "lost"));
 }
 
-TEST_CASE("the backlog is known from time 0, and includes polled records", "[plot]") {
+TEST_CASE("the backlog is known from time 0, and includes polled records", "[plot][soak]") {
   const std::vector<RunData> runs = runs_of(kSlowConsumer);
   const Curve backlog = curve_of(runs.front().backlog, "g", 1, 1);
   CHECK(backlog.points.front().x == 0);
@@ -133,7 +133,7 @@ timeline: [{ at: 14s, crash: g/1 }]
   CHECK(at_17_s(runs.front().backlog) == Approx(at_17_s(runs.front().lag)).margin(1));
 }
 
-TEST_CASE("a record that two members hold counts once in the backlog", "[plot]") {
+TEST_CASE("a record that two members hold counts once in the backlog", "[plot][soak]") {
   for (const auto& [lesson, group, records] : {std::tuple{"F09-zombie-commit", "billing", 200},
                                                {"F09-zombie-commit", "loose", 200},
                                                {"T09-zombie-consumer", "biller", 1},
@@ -198,7 +198,7 @@ TEST_CASE("the overview starts with the loss, and lists only single measured val
   CHECK(lines.back() == "lost(p): 0");
 }
 
-TEST_CASE("the output of a pipeline leads the overview, and ends with the counts of result.json", "[plot]") {
+TEST_CASE("the output of a pipeline leads the overview, and ends with the counts of result.json", "[plot][soak]") {
   const std::vector<RunData> runs = runs_from("one-crash-three-promises");
   for (const RunData& run : runs)
     for (const std::string effect : {"once", "twice", "missing"})
@@ -227,7 +227,7 @@ TEST_CASE("the producers of queues have series, and the bars of one unit are pro
   CHECK(spare_lines(overview_chart(runs)) >= 0);
 }
 
-TEST_CASE("of many groups, the plot shows those that the scenario names", "[plot]") {
+TEST_CASE("of many groups, the plot shows those that the scenario names", "[plot][soak]") {
   const Panel panel = delivery(std::vector<RunData>{runs_from("a-late-reader").front()}).panels.front();
   CHECK(has_entry(panel, "audit processed"));
   CHECK(has_entry(panel, "rabbit-audit processed"));
@@ -267,7 +267,7 @@ producers: { z: { topic: t, rate: 50/s }, a: { topic: t, rate: 50/s } }
   }
 }
 
-TEST_CASE("any number of runs fits one overview, and the other plots get more pages", "[plot]") {
+TEST_CASE("any number of runs fits one overview, and the other plots get more pages", "[plot][soak]") {
   for (const std::size_t count : {1U, 2U, 4U, 5U, 7U, 60U}) {
     CAPTURE(count);
     std::vector<RunData> runs;

@@ -134,7 +134,7 @@ TEST_CASE("the pictures of durability and ordering have the counts of result.jso
   }
 }
 
-TEST_CASE("the partition of a crashed member pauses until the session expires", "[plot]") {
+TEST_CASE("the partition of a crashed member pauses until the session expires", "[plot][soak]") {
   const Recorded group{R"(
 name: member
 duration: 30s
@@ -174,7 +174,7 @@ timeline: [{ at: 0s, quota: limited, producer_byte_rate: 300KB/s }]
   }
 }
 
-TEST_CASE("plot -o writes the format of the extension, and keeps the old picture after an error", "[plot]") {
+TEST_CASE("plot -o writes the format of the extension, and keeps the old picture after an error", "[plot][soak]") {
   const std::string result = crash().folder.path("out"), picture = crash().folder.path("old.png");
   write_file(picture, "old");
   for (std::vector<std::string> arguments :

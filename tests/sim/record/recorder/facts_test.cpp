@@ -434,7 +434,7 @@ bool some_case_has(const std::string& words) {
   });
 }
 
-TEST_CASE("a run records the reasons for what happened", "[record]") {
+TEST_CASE("a run records the reasons for what happened", "[record][soak]") {
   const FactCase row = GENERATE(from_range(kFactCases));
   INFO(row.name);
   Simulation simulation{testing::load_text("name: facts\n" + row.yaml).front()};

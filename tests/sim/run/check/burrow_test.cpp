@@ -72,7 +72,7 @@ TEST_CASE("Burrow keeps ten commits, and ten log end offsets sampled every ten s
 }
 
 TEST_CASE("a crashed consumer has status STOP after it has lagged without commits for long enough (M-8)",
-          "[check][burrow]") {
+          "[check][burrow][soak]") {
   const auto broken = [](const char* process, const std::string& line) {
     std::string text = R"(
 name: nobody reads any more

@@ -101,7 +101,7 @@ TEST_CASE("the pause of a partition without an owner counts as time to notice", 
   CHECK_FALSE(splits.front().member);
 }
 
-TEST_CASE("pause_part() measures the parts of the pauses in a run", "[check][pauses]") {
+TEST_CASE("pause_part() measures the parts of the pauses in a run", "[check][pauses][soak]") {
   const std::string group = R"(
 name: pauses
 duration: 90s

@@ -53,7 +53,7 @@ std::vector<Case> standard_cases() {
 
 }  // namespace
 
-TEST_CASE("quantiles agree with the exact ones to 2e-4, deep into the tails", "[kernel][distribution]") {
+TEST_CASE("quantiles agree with the exact ones to 2e-4, deep into the tails", "[kernel][distribution][soak]") {
   const Share shares[] = {
       {1, 1'000'000'000},
       {1, 100'000},
@@ -118,7 +118,7 @@ TEST_CASE("tables are the same bits everywhere", "[kernel][distribution]") {
   }
 }
 
-TEST_CASE("draws have the distribution's moments", "[kernel][distribution]") {
+TEST_CASE("draws have the distribution's moments", "[kernel][distribution][soak]") {
   // Mean and standard deviation over a million draws. Pareto of shape 1.5 has no variance; shape 5 stands in.
   struct Moments {
     const char* name;
@@ -178,7 +178,7 @@ TEST_CASE("distributions are compared by content", "[kernel][distribution]") {
   CHECK(Distribution{} == Distribution::constant(std::int64_t{0}));
 }
 
-TEST_CASE("extreme parameters saturate instead of overflowing", "[kernel][distribution]") {
+TEST_CASE("extreme parameters saturate instead of overflowing", "[kernel][distribution][soak]") {
   const Distribution wild = Distribution::pareto(1'000'000'000'000, Share{1, 10});
   CHECK(wild.draw(0) == 1'000'000'000'000);
   CHECK(wild.quantile(Share{999, 1000}) == std::int64_t{1} << 62);

@@ -52,7 +52,7 @@ const Shape kShapes[] = {
 
 }  // namespace
 
-TEST_CASE("random schedules come out as from a plain sorted queue", "[kernel][event_queue]") {
+TEST_CASE("random schedules come out as from a plain sorted queue", "[kernel][event_queue][soak]") {
   for (const Shape& shape : kShapes)
     for (std::uint64_t seed = 1; seed <= 3; ++seed) DYNAMIC_SECTION(shape.name << ", seed " << seed) {
         Stream random{seed};

@@ -28,10 +28,10 @@ std::string text_of(const std::filesystem::path& path) {
 
 }  // namespace
 
-TEST_CASE("metrics have their known values, whatever the seed", "[measure][truths]") {
+TEST_CASE("metrics have their known values, whatever the seed", "[measure][truths][soak]") {
   REQUIRE(files().size() > 20);
   for (const auto& path : files())
-    for (std::uint64_t seed = 1; seed <= testing::seed_count(1, 2); ++seed) {
+    for (const std::uint64_t seed : testing::seeds(1, 2)) {
       INFO(path.filename().string() << ", seed " << seed);
       for (const auto& scenario : testing::load_text(text_of(path), seed))
         CHECK(testing::run_and_judge(scenario) == "");

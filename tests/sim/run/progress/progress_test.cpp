@@ -5,7 +5,7 @@
 
 namespace kafkasim::sim::progress_test {
 
-TEST_CASE("the peaks of lag and backlog are those of a plain computation", "[progress]") {
+TEST_CASE("the peaks of lag and backlog are those of a plain computation", "[progress][soak]") {
   const std::string base =
       "name: n\nduration: 20s\nproducers: { p: { topic: t, rate: poisson(30/s), key: uniform(200) } }\n";
   const std::string topic = "topics: { t: { partitions: 2 }, o: {} }\n";

@@ -85,7 +85,8 @@ void check_same_results(const View& with_gc, const View& without_gc) {
 
 }  // namespace
 
-TEST_CASE("applications that track records, and compaction, give the same results with fewer batches", "[retire]") {
+TEST_CASE("applications that track records, and compaction, give the same results with fewer batches",
+          "[retire][soak]") {
   struct Row {
     const char* what;
     const char* more;
@@ -245,7 +246,7 @@ consumers:
   CHECK(group.abandoned() >= group.delivered / 11);  // one key of ten fails
 }
 
-TEST_CASE("a long run forgets what was verified on all replicas", "[retire]") {
+TEST_CASE("a long run forgets what was verified on all replicas", "[retire][soak]") {
   Simulation forgets{load_text(kLong).front()};
   forgets.run();
   CHECK(payloads(forgets) < 10'000);  // of 24,000
@@ -257,7 +258,7 @@ TEST_CASE("a long run forgets what was verified on all replicas", "[retire]") {
   }
 }
 
-TEST_CASE("memory stays flat over simulated time", "[retire]") {
+TEST_CASE("memory stays flat over simulated time", "[retire][soak]") {
   struct Row {
     const char* what;
     const char* more;

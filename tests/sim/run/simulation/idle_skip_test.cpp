@@ -49,8 +49,8 @@ Duration skipped_in(const std::string& more) {
 
 }  // namespace
 
-TEST_CASE("skipping idle time changes no outcome", "[idle]") {
-  for (std::uint64_t seed = 1; seed <= testing::seed_count(1, 10); ++seed)
+TEST_CASE("skipping idle time changes no outcome", "[idle][soak]") {
+  for (const std::uint64_t seed : testing::seeds(1, 10))
     for (const auto& scenario : testing::load_text(idle_periods(), seed)) {
       if (scenario->variant != "faults-after-idle-periods" && !testing::in_sample(scenario->variant, 6)) continue;
       INFO(scenario->variant << ", seed " << seed);
@@ -90,7 +90,7 @@ producers: { p: { topic: t, rate: 1/s, count: 5 } }
   CHECK(run_recorded(scenario, {})->total.removed == 5);
 }
 
-TEST_CASE("a run skips nothing if its outcome can depend on the skipped work", "[idle]") {
+TEST_CASE("a run skips nothing if its outcome can depend on the skipped work", "[idle][soak]") {
   CHECK(skipped_in("") > 10min);
   for (const char* more : {
            "skip.idle: false",

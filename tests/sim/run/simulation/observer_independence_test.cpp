@@ -37,13 +37,13 @@ std::vector<std::string> some_lessons() {
 
 }  // namespace
 
-TEST_CASE("no metric changes a lesson, whatever its arguments are and whenever it is evaluated", "[asking]") {
+TEST_CASE("no metric changes a lesson, whatever its arguments are and whenever it is evaluated", "[asking][soak]") {
   for (const std::string& file : some_lessons()) {
     const auto scenario = load(file).front();
     INFO(file);
     Simulation plain{scenario};
     plain.run();
-    if (plain.events() > 300'000 && !testing::long_run()) continue;  // all metrics make each event expensive
+    if (plain.events() > 300'000 && testing::soak_seed() == 0) continue;  // all metrics make each event expensive
     Simulation observed{with_expectations(*with_timeline_expectations(*scenario), all_metric_calls(*scenario))};
     observed.run();
     CHECK(observed.fingerprint().hex() == plain.fingerprint().hex());
@@ -73,7 +73,7 @@ timeline:
   - { at: 150s, cut: broker 2, from: broker 1, for: 40s }
 )";
 
-TEST_CASE("dropping old records from the history changes neither disks, retention nor results", "[asking]") {
+TEST_CASE("dropping old records from the history changes neither disks, retention nor results", "[asking][soak]") {
   const auto plain = load_text(kLongRun).front();
   const auto observed = with_expectations(*plain, {"count(batches(t-0)) > 0", "in_log(live) >= 0 ever"});
   REQUIRE(gc_roots(*plain).empty());
@@ -115,7 +115,7 @@ timeline: [{ at: 1005ms, expect: sent(p) == 101 }]
   CHECK(fingerprint_of(plain) == fingerprint_of(observed));
 }
 
-TEST_CASE("neither logging nor result files change a run", "[asking]") {
+TEST_CASE("neither logging nor result files change a run", "[asking][soak]") {
   const auto scenario = load("durability/acks-and-a-leader-crash.yaml").front();
   const std::string plain = run_recorded(scenario, {})->fingerprint;
   const std::filesystem::path folder = std::filesystem::temp_directory_path() / "kafkasim-asking-test";

@@ -157,7 +157,7 @@ class Probe {
 
 }  // namespace
 
-TEST_CASE("each state member affects the hash, the printed state and comparisons", "[value][state]") {
+TEST_CASE("each state member affects the hash, the printed state and comparisons", "[value][state][soak]") {
   Simulation changed{testing::load_text(kBusy).front()};
   Simulation twin{testing::load_text(kBusy).front()};
   Probe probe{changed, twin};

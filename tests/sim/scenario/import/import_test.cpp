@@ -145,7 +145,8 @@ TEST_CASE("the files of other tools become valid scenarios without their secrets
     if (entry.path().extension() == ".txt") check_table(entry.path().string());
 }
 
-TEST_CASE("every setting of a generated file is in the scenario or is listed, and the scenario runs", "[import]") {
+TEST_CASE("every setting of a generated file is in the scenario or is listed, and the scenario runs",
+          "[import][soak]") {
   std::mt19937 random{1};
   for (int round = 0; round < 5; ++round)
     for (const GeneratedFormat& format : kGeneratedFormats) {

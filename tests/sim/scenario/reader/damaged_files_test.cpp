@@ -25,7 +25,7 @@ void check_sane(const std::string& text) {
 
 }  // namespace
 
-TEST_CASE("every truncation of an example", "[scenario]") {
+TEST_CASE("every truncation of an example", "[scenario][soak]") {
   for (const std::string& text : examples()) {
     REQUIRE(text.size() > 500);
     for (std::size_t length = 0; length < text.size(); ++length)
@@ -33,7 +33,7 @@ TEST_CASE("every truncation of an example", "[scenario]") {
   }
 }
 
-TEST_CASE("every swap of two neighbouring lines, every line left out", "[scenario]") {
+TEST_CASE("every swap of two neighbouring lines, every line left out", "[scenario][soak]") {
   for (const std::string& text : examples()) {
     std::vector<std::string> lines;
     for (std::size_t at = 0; at < text.size();) {
@@ -55,7 +55,7 @@ TEST_CASE("every swap of two neighbouring lines, every line left out", "[scenari
   }
 }
 
-TEST_CASE("every byte turned into one that YAML or the language cares about", "[scenario]") {
+TEST_CASE("every byte turned into one that YAML or the language cares about", "[scenario][soak]") {
   for (const std::string& text : examples())
     for (std::size_t i = 0; i < text.size(); i += 11)
       for (const char byte : {'\0', '{', '"', ':', '\xff'}) {

@@ -1,0 +1,223 @@
+"""The checks of tests/soak. A run of a check in the rotation should take less than a minute."""
+
+import dataclasses
+import glob
+import pathlib
+import re
+from collections.abc import Callable
+
+PYTHON = "/usr/bin/python3"
+PYTEST = [PYTHON, "-B", "-m", "pytest", "-q", "-p", "no:cacheprovider"]
+
+
+@dataclasses.dataclass(frozen=True)
+class Check:
+    name: str
+    about: str
+    command: Callable[[int], list[str]]  # the seed decides the inputs
+    needs: tuple[str, ...] = ("release",)  # keys of builds.STEPS; the first one names the build directory
+    statuses: tuple[int, ...] = (0,)
+    timeout: float = 900
+
+    @property
+    def folder(self) -> str:
+        return f"build/{self.needs[0]}/bin"
+
+
+def runs_for(items: list[str], size: int) -> int:
+    return -(-len(items) // size)
+
+
+def part(items: list[str], size: int, seed: int) -> list[str]:
+    """Returns at most `size` items. Successive seeds take each item once."""
+    runs = runs_for(items, size)
+    return items[seed % runs :: runs]
+
+
+def seeds(count: int, seed: int) -> list[str]:
+    return ["--seeds", f"{seed * count + 1}..{seed * count + count}"]
+
+
+def seeded(seed: int, *command: str) -> list[str]:
+    return ["env", f"KAFKASIM_SEED={seed}", *command]
+
+
+def files(pattern: str) -> list[str]:
+    return sorted(glob.glob(pattern, recursive=True))
+
+
+def stems(pattern: str) -> list[str]:
+    return sorted({pathlib.Path(file).stem for file in files(pattern)})
+
+
+def lessons() -> list[str]:
+    return [file for file in files("scenarios/*/*.yaml") if file.split("/")[1] not in ("reality", "studies")]
+
+
+def recorded_lessons() -> list[str]:
+    rows = pathlib.Path("tests/reality/lessons.csv").read_text().splitlines()[1:]
+    return sorted({row.split(";")[0].split()[0] for row in rows})
+
+
+def unit_tests(size: int, seed: int, containing: str = "") -> list[str]:
+    """Runs the files that match a regular expression. KAFKASIM_SEED rises once for each pass over them."""
+    paths = [pathlib.Path(file) for file in files("tests/**/*_test.cpp")]
+    names = sorted({path.stem for path in paths if re.search(containing, path.read_text())})
+    # With -#, Catch2 gives each test the name of its file as a tag.
+    selection = ",".join(f"[#{name}]~[.]" for name in part(names, size, seed))
+    return seeded(1 + seed // runs_for(names, size), "KAFKASIM_QUICK=1", "kafkasim_tests", "-#", selection)
+
+
+def chaos(*options: str) -> list[str]:
+    return ["kafkasim_chaos", "--jobs", "1", *options]
+
+
+def explanations(*options: str) -> list[str]:
+    return chaos("--explanations", "--sample", *options)
+
+
+def requests(count: int, seed: int) -> list[str]:
+    return ["kafkasim_requests", str(seed * count + 1), str(seed * count + count)]
+
+
+def lesson_runs(size: int, seed: int) -> list[str]:
+    return ["kafkasim", "run", "--quiet", "--jobs", "1", "--seed", str(seed), *part(lessons(), size, seed)]
+
+
+def script(path: str, *arguments: str) -> list[str]:
+    return [PYTHON, "-B", path, *arguments]
+
+
+PROGRAM, SANITIZED = "build/release/bin/kafkasim", "build/fuzz/bin/kafkasim"
+# The scripts of tests/run that also run under the sanitizers.
+SCRIPTS = ["chaos_found", "course", "file_names", "file_protection", "monitoring", "pytest_example"]
+
+
+def sanitized(name: str, about: str, command: Callable[[int], list[str]], statuses: tuple[int, ...] = (0,)) -> Check:
+    return Check(f"asan/{name}", about, command, ("fuzz",), statuses, timeout=1800)
+
+
+def fuzzer(target: str) -> Check:
+    options = ["20", "--no-build", "--target", target]
+    return Check(f"fuzz/{target}", "libFuzzer for 20 seconds",
+                 lambda seed: script("tests/fuzz/run", *options, "--seed", str(seed)), ("fuzz",), timeout=1800)
+
+
+# A new checkout starts in this order, so a short first call reaches each kind of check.
+ROTATION = [
+    Check("chaos", "random scenarios keep the invariants and settle", lambda seed: chaos("--lag", *seeds(40, seed))),
+    Check("explanations", "the findings of random scenarios with one feature",
+          lambda seed: explanations(*seeds(16, seed))),
+    sanitized("chaos", "random scenarios", lambda seed: chaos(*seeds(4, seed))),
+    Check("lessons", "lessons end without a bug for any seed", lambda seed: lesson_runs(40, seed), statuses=(0, 1)),
+    Check("released", "the scenarios and files of released versions",
+          lambda seed: seeded(seed, "kafkasim_tests", "[released]")),
+    Check("kills", "a killed command leaves whole files",
+          lambda seed: script("tests/files/kills", PROGRAM, "--every", "24", "--seed", str(seed))),
+    fuzzer("scenario"),
+    Check("unit", "the unit tests that draw seeds or samples",
+          lambda seed: unit_tests(4, seed, r"testing::(seeds|in_sample|further_seed)\(")),
+    sanitized("unit", "the unit tests", lambda seed: unit_tests(6, seed)),
+    Check("commands", "all commands on random scenarios",
+          lambda seed: script("tests/chaos/commands", PROGRAM, "--jobs", "1", *seeds(5, seed))),
+    Check("explanations/overlapping", "the findings of random scenarios with overlapping faults",
+          lambda seed: explanations("--overlapping", "--refuted", "1", *seeds(20, seed))),
+    Check("requests", "random requests of real clients", lambda seed: requests(20, seed)),
+    fuzzer("requests"),
+    Check("answers", "a lesson's question has one right answer for seeds 2 to 20",
+          lambda seed: seeded(seed, "kafkasim_tests", "[answers-of-further-seeds]")),
+    sanitized("lessons", "lessons", lambda seed: lesson_runs(4, seed), statuses=(0, 1)),
+    Check("determinism", "the fingerprints under other conditions",
+          lambda seed: seeded(seed, *script("tests/determinism", "release", "--no-build"))),
+    Check("mutations", "damaged copies of scenarios",
+          lambda seed: ["kafkasim_mutations", "--jobs", "1", "--most", "1000", "--seed", str(seed), "scenarios",
+                        "tests/fuzz/corpus"]),
+    fuzzer("import"),
+    Check("same-numbers", "the summary, the files and the report of a lesson agree",
+          lambda seed: script("tests/scenarios/same_numbers.py", PROGRAM, *part(lessons(), 10, seed))),
+    Check("lesson-commands", "why, state, explore, report and drill on lessons",
+          lambda seed: script("tests/chaos/lessons", PROGRAM, "--lessons", *part(lessons(), 5, seed))),
+    sanitized("commands", "all commands on random scenarios",
+              lambda seed: script("tests/chaos/commands", SANITIZED, "--jobs", "1", "--sanitized", "--seconds", "300",
+                                  *seeds(1, seed))),
+    Check("reality", "recorded experiments",
+          lambda seed: script("tests/reality/compare.py", "--check", "--jobs", "1",
+                              *part(stems("scenarios/reality/*.yaml"), 20, seed))),
+    Check("reality/lessons", "recorded lessons",
+          lambda seed: script("tests/reality/lessons.py", "--check", *part(recorded_lessons(), 4, seed))),
+    fuzzer("journal"),
+    Check("explanations/lessons", "the findings of lessons",
+          lambda seed: explanations("--refuted", "1", *part(lessons(), 8, seed))),
+    Check("explanations/claims", "the findings of random scenarios in the whole language",
+          lambda seed: explanations("--no-reruns", *seeds(30, seed))),
+    Check("docs", "the examples in the manual",
+          lambda seed: script("tests/docs/refresh", "--check", "--program", PROGRAM, "--only-examples-of",
+                              *(f"{stem}.md" for stem in part(stems("docs/*.md"), 6, seed)))),
+    Check("pages", "reports in a browser",
+          lambda seed: script("tests/page/pages.py", PROGRAM, "scenarios", *part([*lessons(), "hour"], 6, seed))),
+    sanitized("requests", "random requests of real clients", lambda seed: requests(2, seed)),
+    Check("applications", "kafkasim test finds the bugs of real applications",
+          lambda seed: seeded(seed, *PYTEST, "tests/serve/test_bugs.py")),
+    Check("clients", "real clients against kafkasim serve",
+          lambda seed: seeded(seed, *PYTEST, "tests/serve/test_clients.py")),
+    fuzzer("shards"),
+    sanitized("clients", "real clients against kafkasim serve",
+              lambda seed: [*PYTEST, "tests/serve/test_clients.py", "-k", "not memory"]),
+    Check("parsers", "random expressions and subscription patterns",
+          lambda seed: ["kafkasim_mutations", "--jobs", "1", "--parsers", "--most", "1000", "--seed", str(seed)]),
+    Check("truncation", "fast leader changes lose records only in old releases",
+          lambda seed: chaos("--truncation", *seeds(300, seed))),
+    Check("studies", "the statements of docs/studies.md",
+          lambda seed: script("tests/docs/studies.py", PROGRAM, "--study",
+                              *part(stems("scenarios/studies/*.yaml"), 1, seed)), timeout=3600),
+    fuzzer("results"),
+    sanitized("scripts", "the other tests of tests/run",
+              lambda seed: ["ctest", "--test-dir", "build/fuzz", "--output-on-failure", "--no-tests=error", "-R",
+                            f"^{part(SCRIPTS, 1, seed)[0]}$"]),
+    Check("fixed/fingerprints", "the expectations and fingerprints of all shipped scenarios",
+          lambda seed: ["kafkasim_tests", "[scenarios][determinism]"]),
+    Check("fixed/tables", "all rows of the unit tests with the tag [table]", lambda seed: ["kafkasim_tests", "[table]"]),
+    Check("fixed/unit", "the unit tests with the tag [soak]",
+          lambda seed: ["kafkasim_tests", "[soak]~[answers-of-further-seeds]~[many-seeds]"]),
+    Check("fixed/golden", "the recorded answers of Kafka's own classes", lambda seed: ["kafkasim_golden"]),
+    Check("fixed/schema", "the JSON Schema accepts the shipped scenarios",
+          lambda seed: script("tests/schema_check.py", PROGRAM, "scenarios")),
+    Check("fixed/pages", "the texts and controls of reports in a browser",
+          lambda seed: script("tests/page/pages.py", PROGRAM, "scenarios", "--some")),
+    Check("fixed/install", "cmake --install", lambda seed: ["tests/packages/check", "build/release", "--install-only"]),
+    Check("fixed/libraries", "a module calls only its dependencies",
+          lambda seed: script("tests/tidy/libraries", "build/release/objects.txt")),
+    Check("fixed/vocabulary", "messages and comments use Kafka's terms", lambda seed: script("tests/tidy/vocabulary")),
+    Check("intervals", "95 % of the confidence intervals of a sweep contain the true value",
+          lambda seed: ["kafkasim_tests", "[many-seeds]"]),
+    Check("mutants", "the determinism check detects deliberate bugs",
+          lambda seed: script("tests/determinism", "mutants", "--no-build")),
+    Check("tsan", "the commands with threads, under the thread sanitizer",
+          lambda seed: ["tests/threads", "build/tsan/bin/kafkasim"], ("tsan",), timeout=1800),
+]
+
+
+def fixed(name: str, about: str, command: list[str], *needs: str, hours: int = 1) -> Check:
+    return Check(name, about, lambda seed: command, ("release", *needs), timeout=3600 * hours)
+
+
+RELEASE = [
+    fixed("release/ssh", "a sweep over ssh", script("tests/cluster/over_ssh.py", PROGRAM), "cluster"),
+    fixed("release/slurm", "a sweep on Slurm", script("tests/cluster/on_slurm.py", PROGRAM), "cluster"),
+    fixed("release/packages", "the Debian package and the tarball", ["tests/packages/check", "build/release"]),
+    fixed("release/git", "an installation from a git URL", ["tests/packages/from_git"]),
+    fixed("release/clients", "clients from package registries", [*PYTEST, "tests/serve/test_registries.py"]),
+]
+
+BY_NAME = [
+    fixed("all/compilers", "the fingerprints with other compilers and libraries", ["tests/determinism"], "compilers",
+          hours=5),
+    fixed("all/tidy", "clang-tidy on all files", ["tests/tidy/run"], "tidy", hours=5),
+    fixed("all/overlapping", "the exact shares of refuted and unknown causes in 1,000 random scenarios",
+          ["kafkasim_chaos", "--explanations", "--overlapping", "--refuted", "1", "--seeds", "21..1020"], hours=3),
+    Check("all/lessons", "the exact shares of refuted and unknown causes in all lessons",
+          lambda seed: ["kafkasim_chaos", "--explanations", "--refuted", "1", *lessons()], timeout=3 * 3600),
+]
+
+GROUPS = {"The rotation": ROTATION, "With --release": RELEASE, "Only with --only, because they take hours": BY_NAME}
+ALL = ROTATION + RELEASE + BY_NAME

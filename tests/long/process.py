@@ -1,0 +1,78 @@
+"""One run of a check, with its timeout, its temporary files and its log."""
+
+import contextlib
+import os
+import pathlib
+import re
+import shlex
+import shutil
+import signal
+import subprocess
+import tempfile
+import time
+
+from .checks import Check
+
+SKIPPED = 77
+SANITIZER_REPORT = re.compile(rb"ERROR: \w+Sanitizer|WARNING: ThreadSanitizer|runtime error: ")
+
+
+class Process:
+    def __init__(self, check: Check, seed: int, folder: pathlib.Path) -> None:
+        self.check, self.seed = check, seed
+        self.log = folder / f"{check.name.replace('/', '-')}-{seed}.log"
+        self.scratch = pathlib.Path(tempfile.mkdtemp(prefix="soak-"))
+        # Reports go to files, because many tests accept any text on standard error, and the sanitizers' status 1.
+        reports = f"log_path='{self.scratch}/sanitizer'"
+        environment = {**os.environ, "TMPDIR": str(self.scratch), "ASAN_OPTIONS": reports, "TSAN_OPTIONS": reports}
+        environment["UBSAN_OPTIONS"] = f"{reports}:print_stacktrace=1"
+        environment["PATH"] = f"{os.path.abspath(check.folder)}{os.pathsep}{os.environ['PATH']}"
+        for name in ("KAFKASIM_SEED", "KAFKASIM_QUICK"):
+            environment.pop(name, None)
+        command = check.command(seed)
+        self.log.write_text(f"$ {shlex.join(command)}\n")
+        self.start = time.monotonic()
+        with self.log.open("ab") as output:
+            self.child = subprocess.Popen(command, env=environment, stdin=subprocess.DEVNULL, stdout=output,
+                                          stderr=output, start_new_session=True)
+
+    def seconds(self) -> float:
+        return time.monotonic() - self.start
+
+    def is_over(self) -> bool:
+        return self.child.poll() is not None or self.seconds() > self.check.timeout
+
+    def stop(self) -> bytes:
+        """Ends what the check has started, removes its temporary files, and returns the sanitizers' reports."""
+        for number in (signal.SIGINT, signal.SIGKILL):  # the first lets a test stop the servers in other groups
+            with contextlib.suppress(ProcessLookupError):
+                os.killpg(self.child.pid, number)
+            with contextlib.suppress(subprocess.TimeoutExpired):
+                self.child.wait(5)
+        reports = b"".join(file.read_bytes() for file in sorted(self.scratch.glob("sanitizer.*")))
+        shutil.rmtree(self.scratch, ignore_errors=True)
+        return reports
+
+    def finish(self) -> tuple[str, str]:
+        """Returns passed, skipped or failed, and the reason of a failure."""
+        status = self.child.poll()
+        reports = self.stop()
+        with self.log.open("ab") as output:
+            output.write(reports)
+        if SANITIZER_REPORT.search(reports):
+            return "failed", "a sanitizer reported an error"
+        if status is None:
+            return "failed", f"timeout after {self.check.timeout:g} s"
+        if status == SKIPPED:
+            return "skipped", ""
+        if status in self.check.statuses:
+            return "passed", ""
+        return "failed", f"signal {-status}" if status < 0 else f"exit status {status}"
+
+    def lines(self) -> list[str]:
+        return self.log.read_text(errors="replace").splitlines()[1:]
+
+    def repeat_command(self) -> str:
+        """A check whose seed does not determine its input, such as a fuzzer, prints its own command."""
+        own = [line.removeprefix("Repeat: ") for line in self.lines() if line.startswith("Repeat: ")]
+        return own[0] if own else f"tests/soak --only {self.check.name} --seed {self.seed}"
