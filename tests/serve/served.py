@@ -1,20 +1,14 @@
 """What the tests of `kafkasim serve` share. The program must be on the PATH."""
 
 import json
-import os
 import pathlib
 import shutil
 import subprocess
-import tempfile
+
+import pytest
 
 ROOT = pathlib.Path(__file__).resolve().parents[2]
 EXAMPLES = ROOT / "docs" / "examples"
-
-# Before version 1.7, as on Ubuntu 22.04, the name of kcat is kafkacat.
-if not shutil.which("kcat") and (KAFKACAT := shutil.which("kafkacat")):
-    ALIASES = tempfile.TemporaryDirectory()  # it exists until the tests end
-    pathlib.Path(ALIASES.name, "kcat").symlink_to(KAFKACAT)
-    os.environ["PATH"] += os.pathsep + ALIASES.name
 
 # The leader of one partition crashes while the producer runs.
 LEADER_CRASH = """
@@ -28,7 +22,15 @@ expect: [lost(app) == 0, skipped(billing) == 0, lag(billing) == 0]
 """
 
 
+def need_kcat():
+    """Ubuntu 22.04 has only the older kafkacat 1.6, in which `-G -e` does not exit at the end of the topic."""
+    if not shutil.which("kcat"):
+        pytest.skip("this test needs kcat")
+
+
 def kafkasim(*words, status=0, timeout=120):
+    if any("kcat -b" in str(word) for word in words):
+        need_kcat()
     done = subprocess.run(
         ["kafkasim", *map(str, words)], stdin=subprocess.DEVNULL, capture_output=True, text=True, timeout=timeout
     )

@@ -9,7 +9,7 @@ import subprocess
 import sys
 
 import pytest
-from served import EXAMPLES, LEADER_CRASH, ROOT, Served, kafkasim
+from served import EXAMPLES, LEADER_CRASH, ROOT, Served, kafkasim, need_kcat
 
 PYTHON = shlex.quote(sys.executable) + " -B"
 FAILOVER = (EXAMPLES / "failover.yaml").read_text()
@@ -197,6 +197,7 @@ def test_a_client_with_sasl_gets_a_warning(tmp_path):
 
 def peak_memory(folder, lines, batch):
     """Of the served run and its replay, while kcat writes lines of 1 kB."""
+    need_kcat()
     scenario = folder / "short.yaml"
     scenario.write_text("""name: short retention
 cluster: { config: { log.retention.check.interval.ms: 100, log.initial.task.delay.ms: 0 } }
@@ -236,6 +237,7 @@ kafkasim serve --port 9092 --listen 0.0.0.0 --advertise 192.0.2.1 --out result 2
 
 
 def test_an_application_on_another_machine_connects_only_with_listen(tmp_path):
+    need_kcat()
     unshare = ["unshare", "--net", *([] if os.geteuid() == 0 else ["--map-root-user"])]
     probe = f"{' '.join(unshare)} ip link add name near type veth"
     if subprocess.run(["sh", "-c", probe], capture_output=True).returncode != 0:
