@@ -82,7 +82,7 @@ TEST_CASE("released: plot draws a result directory", "[released]") {
 TEST_CASE("released: compare reads a result directory", "[released]") {
   const testing::CliResult same = testing::run_cli({"compare", result(), result()});
   CHECK(same.code == exit_code::holds);
-  CHECK_THAT(same.out, Catch::StartsWith("acks-all: ") && Catch::EndsWith(" events are identical\n"));
+  CHECK_THAT(same.out, Catch::StartsWith("acks-all: ") && Catch::Matchers::EndsWith(" events are identical\n"));
   const testing::CliResult today = testing::run_cli({"compare", result() + "/acks-all", fresh() + "/acks-all"});
   CHECK((today.code == exit_code::holds || today.code == exit_code::fails));
   CHECK_THAT(today.out, Catch::Contains(" identical"));
