@@ -65,8 +65,8 @@ PEAKS: list[tuple[str, float, float]] = [
 ]
 
 
-def output_of(*command: str | pathlib.Path) -> str:
-    return subprocess.run(command, check=True, stdout=subprocess.PIPE, text=True).stdout
+def output_of(*command: str | pathlib.Path, cwd: pathlib.Path | None = None) -> str:
+    return subprocess.run(command, cwd=cwd, check=True, stdout=subprocess.PIPE, text=True).stdout
 
 
 def run(program: str, scenario: pathlib.Path, out: pathlib.Path, *options: str) -> list[str]:
@@ -79,7 +79,8 @@ def load(out: pathlib.Path) -> int:
     """Converts the file to the database out/tsdb, and returns the number of samples in it."""
     output_of("promtool", "tsdb", "create-blocks-from", "openmetrics", out / "metrics.om", out / "tsdb")
     (out / "tsdb" / "wal").mkdir(exist_ok=True)  # `tsdb dump` needs it
-    return len(output_of("promtool", "tsdb", "dump", out / "tsdb").splitlines())
+    (out / "data").mkdir(exist_ok=True)  # version 2.53 needs it in the working directory
+    return len(output_of("promtool", "tsdb", "dump", out / "tsdb", cwd=out).splitlines())
 
 
 @contextlib.contextmanager

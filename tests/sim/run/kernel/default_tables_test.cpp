@@ -64,7 +64,12 @@ TEST_CASE("the stored quantile tables equal the computed ones", "[kernel][distri
   // changed, rebuild and regenerate a second time, because the tables are computed from the compiled-in points.
   if (const char* path = std::getenv("KAFKASIM_REWRITE_TABLES")) std::ofstream{path} << source();
   const std::vector<std::int64_t> normal = QuantileTable::normal_points();
-  CHECK(std::equal(normal.begin(), normal.end(), stored_normal_points().begin(), stored_normal_points().end()));
+  REQUIRE(normal.size() == stored_normal_points().size());
+  // Releases of Boost round the last bits of log() differently. Runs use only the stored points, in units of 2^-58.
+  std::int64_t difference = 0;
+  for (std::size_t i = 0; i < normal.size(); ++i)
+    difference = std::max<std::int64_t>(difference, std::abs(normal[i] - stored_normal_points()[i]));
+  CHECK(difference <= 16);
   REQUIRE(stored_tables().size() == std::size(kDefaults));
   for (const Parameters& parameters : kDefaults) {
     INFO("lognormal with median " << parameters[0]);
