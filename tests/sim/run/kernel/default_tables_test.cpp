@@ -1,6 +1,7 @@
 #include "sim/run/kernel/default_tables.hpp"
 
 #include <algorithm>
+#include <boost/version.hpp>
 #include <cstdlib>
 #include <fstream>
 #include <sstream>
@@ -69,7 +70,7 @@ TEST_CASE("the stored quantile tables equal the computed ones", "[kernel][distri
   std::int64_t difference = 0;
   for (std::size_t i = 0; i < normal.size(); ++i)
     difference = std::max<std::int64_t>(difference, std::abs(normal[i] - stored_normal_points()[i]));
-  CHECK(difference <= 16);
+  CHECK(difference <= (BOOST_VERSION == 107400 ? 0 : 16));  // Boost 1.74 computed the stored points
   REQUIRE(stored_tables().size() == std::size(kDefaults));
   for (const Parameters& parameters : kDefaults) {
     INFO("lognormal with median " << parameters[0]);
