@@ -37,8 +37,8 @@ expected_seconds() {
   # `serial` is the longest chain of steps, which more cores do not shorten.
   case $1 in
     program) cpu=500 serial=115 ;;
-    tests) cpu=250 serial=90 ;;
-    test_run) cpu=650 serial=230 ;;
+    tests) cpu=240 serial=90 ;;
+    test_run) cpu=190 serial=90 ;;
   esac
   if [ "$1" != test_run ] && ! uses_clang; then cpu=$((cpu * 3 / 2)) serial=$((serial * 3 / 2)); fi
   shared=$((cpu * 21 / 20 / $(cores)))

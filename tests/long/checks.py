@@ -1,4 +1,4 @@
-"""The checks of tests/soak. A run of a check in the rotation should take less than a minute."""
+"""The checks of tests/soak. A check with a seed should take about half a minute, so that a short call reaches many."""
 
 import dataclasses
 import glob
