@@ -13,4 +13,4 @@ file(GLOB found CONFIGURE_DEPENDS ${here}/found/*.yaml)
 kafkasim_test(chaos_found kafkasim_chaos ${found})
 kafkasim_test(chaos_explanations_acl kafkasim_chaos --explanations ${here}/denied-writes.yaml)
 kafkasim_test(chaos_explanations_claims kafkasim_chaos --explanations --no-reruns ${here}/retried-into-a-new-topic.yaml
-              ${PROJECT_SOURCE_DIR}/scenarios/course/acks-0.yaml)
+              ${here}/fault-after-the-expiry.yaml ${PROJECT_SOURCE_DIR}/scenarios/course/acks-0.yaml)

@@ -203,6 +203,11 @@ class DuplicateAnalysis {
                     {{"broker", broker}, {"at", append.stamp.at}, {"failed", batch.trail->done.at}}},
                    append.stamp);
     if (throttle != nullptr) Analyzer::cite(explanation, analyzer_.index.describe(*throttle));
+    // A request can stay in flight after its batch has expired. A fault in that time did not cause the failure.
+    const BatchTrail::Attempt* attempt = batch.failed_attempt();
+    if (attempt != nullptr && attempt->impairment &&
+        analyzer_.facts.impairments[*attempt->impairment].begin.at > batch.trail->done.at)
+      return;
     cite_attempt(explanation, batch, "");
   }
 
