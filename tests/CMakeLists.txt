@@ -126,7 +126,7 @@ add_subdirectory(docs)
 
 # tests/run builds only this target. The other programs are for tests/soak.
 add_custom_target(quick_tests)
-add_dependencies(quick_tests kafkasim kafkasim_tests kafkasim_chaos kafkasim_tables)
+add_dependencies(quick_tests kafkasim kafkasim_tests kafkasim_chaos kafkasim_requests kafkasim_tables)
 
 set(here ${CMAKE_CURRENT_SOURCE_DIR})
 set(program $<TARGET_FILE:kafkasim>)

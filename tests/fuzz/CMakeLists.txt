@@ -4,6 +4,8 @@ kafkasim_test_program(kafkasim_mutations attempt.cpp mutations.cpp parsers.cpp)
 
 # Random requests of real clients, with a whole cluster behind the gateway.
 kafkasim_test_program(kafkasim_requests ../support/scripted_client.cpp requests.cpp)
+# A simulated consumer deduplicates a record that was taken for a retry, and whose content recurs later.
+kafkasim_test(requests_replay kafkasim_requests 12142783491 12142783491)
 
 if(KAFKASIM_FUZZ)  # the libFuzzer program of tests/fuzz/run
   kafkasim_test_program(kafkasim_fuzzer ../support/scripted_client.cpp attempt.cpp fuzzer.cpp)

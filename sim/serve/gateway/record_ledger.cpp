@@ -40,6 +40,9 @@ RecordBatch RecordLedger::records_in(const std::string& bytes) const {
 }
 
 std::set<KeyHash> RecordLedger::wrong_guesses() const {
+  // A simulated consumer that deduplicates by id has acted on the guesses, so the replay must make the same ones.
+  for (const ConsumerDriver& driver : world_.consumers)
+    if (driver.member.deduplicate == Deduplicate::id) return {};
   std::set<KeyHash> wrong = repeated_;
   for (const auto& [content, where] : guesses_)
     if (world_.outside_history->applications.at(where.first).topics.at(where.second).are_usual()) wrong.insert(content);
