@@ -4,7 +4,8 @@ settle: 0s
 cluster:
   brokers: 2
   config: { log.cleaner.backoff.ms: 300, auto.leader.rebalance.enable: false }
-  brokers.config: { 2: { log.cleaner.backoff.ms: 600000 } }
+  # The first pass of a cleaner has a random time within its backoff. With a year, broker 2 does not clean in the run.
+  brokers.config: { 2: { log.cleaner.backoff.ms: 31536000000 } }
 topics:
   t: { assignment: [[1, 2]], config: { cleanup.policy: compact, segment.ms: 1000, min.cleanable.dirty.ratio: 0.01 } }
 producers: { p: { topic: t } }
