@@ -139,6 +139,8 @@ class GroupCoordinator {
   std::set<TopicPartition> unstable(GroupId id) const;
   /// Join, sync and session limits now running.
   const Deadlines& deadlines() const { return deadlines_; }
+  /// The time to which the timer is set.
+  const Instant& timer_deadline() const { return armed_; }
 
   friend bool operator==(const GroupCoordinator&, const GroupCoordinator&) = default;
   FIELDS(config_, shards_, deadlines_, writes_, marked_, partitions_, next_token_, armed_, consumer_)

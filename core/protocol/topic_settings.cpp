@@ -1,47 +1,23 @@
 #include "core/protocol/topic_settings.hpp"
 
 #include <algorithm>
-#include <iterator>
+
+#include "core/base/invariant.hpp"
+#include "core/protocol/settings/kafka_setting.hpp"
 
 namespace kafkasim {
 namespace {
 
-struct TopicRow {
-  std::string_view name;
-  void (*copy)(TopicConfig& to, const TopicConfig& from);
-};
-
-template <auto... Members>
-void copy_topic_setting(TopicConfig& to, const TopicConfig& from) {
-  ((to.*Members = from.*Members), ...);
+// Copies the settings whose bits are in `own`. The bit of a setting is the position of its row.
+void copy_topic_settings(TopicConfig& to, const TopicConfig& from, std::uint32_t own) {
+  for (const KafkaSetting& setting : modelled_topic_settings()) {
+    if ((own & 1) != 0) {
+      setting.details.member.of<TopicConfig>().copy(to, from);
+      if (setting.details.copy_for_topic != nullptr) setting.details.copy_for_topic(to, from);
+    }
+    own >>= 1;
+  }
 }
-
-constexpr TopicRow kTopicRows[] = {
-    {"min.insync.replicas", copy_topic_setting<&TopicConfig::min_insync_replicas>},
-    {"unclean.leader.election.enable", copy_topic_setting<&TopicConfig::unclean_leader_election_enable>},
-    {"max.message.bytes", copy_topic_setting<&TopicConfig::max_message_bytes>},
-    {"segment.bytes", copy_topic_setting<&TopicConfig::segment_bytes>},
-    {"flush.messages", copy_topic_setting<&TopicConfig::flush_messages>},
-    {"segment.ms", copy_topic_setting<&TopicConfig::segment_ms>},
-    {"retention.ms", copy_topic_setting<&TopicConfig::retention>},
-    {"retention.bytes", copy_topic_setting<&TopicConfig::retention_bytes>},
-    {"message.timestamp.type", copy_topic_setting<&TopicConfig::log_append_time>},
-    {"compression.type", copy_topic_setting<&TopicConfig::compression>},
-    {"message.timestamp.before.max.ms", copy_topic_setting<&TopicConfig::timestamp_before_max>},
-    {"message.timestamp.after.max.ms", copy_topic_setting<&TopicConfig::timestamp_after_max>},
-    {"segment.index.bytes", copy_topic_setting<&TopicConfig::segment_index_bytes>},
-    {"index.interval.bytes", copy_topic_setting<&TopicConfig::index_interval_bytes>},
-    {"flush.ms", copy_topic_setting<&TopicConfig::flush_interval>},
-    {"cleanup.policy", copy_topic_setting<&TopicConfig::deletes, &TopicConfig::compacts>},
-    {"min.cleanable.dirty.ratio", copy_topic_setting<&TopicConfig::min_cleanable_dirty_ratio>},
-    {"delete.retention.ms", copy_topic_setting<&TopicConfig::delete_retention>},
-    {"min.compaction.lag.ms", copy_topic_setting<&TopicConfig::min_compaction_lag>},
-    {"max.compaction.lag.ms", copy_topic_setting<&TopicConfig::max_compaction_lag>},
-    {"leader.replication.throttled.replicas", copy_topic_setting<&TopicConfig::leader_throttled>},
-    {"follower.replication.throttled.replicas", copy_topic_setting<&TopicConfig::follower_throttled>},
-};
-
-constexpr std::uint32_t bit_of(const TopicRow& row) { return std::uint32_t{1} << (&row - std::begin(kTopicRows)); }
 
 }  // namespace
 
@@ -54,9 +30,11 @@ bool ThrottledReplicas::contains(std::int32_t partition, BrokerId broker) const 
 
 std::uint32_t own_bit(std::string_view setting) {
   if (setting == "internal.segment.bytes") setting = "segment.bytes";
-  const TopicRow* row = std::find_if(std::begin(kTopicRows), std::end(kTopicRows),
-                                     [&](const TopicRow& candidate) { return candidate.name == setting; });
-  return row == std::end(kTopicRows) ? 0 : bit_of(*row);
+  const std::span<const KafkaSetting> rows = modelled_topic_settings();
+  INVARIANT(rows.size() <= 32, "TopicConfig::own has a bit for each topic setting");
+  for (std::size_t i = 0; i < rows.size(); ++i)
+    if (rows[i].name == setting) return std::uint32_t{1} << i;
+  return 0;
 }
 
 TopicConfig topic_defaults(const BrokerConfig& broker) {
@@ -112,17 +90,15 @@ void configure_internal_topic(TopicConfig& topic, const BrokerConfig& broker, bo
 }
 
 TopicConfig with_settings(TopicConfig topic, const TopicConfig& from, std::uint32_t own) {
-  for (const TopicRow& row : kTopicRows)
-    if ((own & bit_of(row)) != 0) row.copy(topic, from);
+  copy_topic_settings(topic, from, own);
   topic.own |= own;
   return topic;
 }
 
 TopicConfig on_broker(const TopicConfig& topic, const BrokerConfig& broker) {
-  const TopicConfig defaults = topic_defaults(broker);
-  TopicConfig merged = topic;
-  for (const TopicRow& row : kTopicRows)
-    if ((topic.own & bit_of(row)) == 0) row.copy(merged, defaults);
+  TopicConfig merged = topic_defaults(broker);
+  copy_topic_settings(merged, topic, topic.own);
+  merged.own = topic.own;
   return merged;
 }
 

@@ -140,7 +140,7 @@ void judge_run(const sim::Simulation& simulation, Outcome& outcome) {
 void record_again(const sim::Simulation& simulation, const sim::Scenario& scenario, Outcome& outcome) {
   const sim::Result result = *sim::run_recorded(std::make_shared<const sim::Scenario>(scenario), {});
   if (result.events_fingerprint != simulation.fingerprint().hex()) outcome.problems.emplace_back("the rerun differs");
-  if (result.total.sent != result.total.acked + result.total.failed + result.total.indeterminate)
+  if (result.total["sent"] != result.total["acked"] + result.total["failed"] + result.total["indeterminate"])
     outcome.problems.emplace_back("the sent records do not add up");
 }
 

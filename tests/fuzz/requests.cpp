@@ -209,7 +209,7 @@ std::string try_seed(std::uint64_t seed, const std::filesystem::path& folder) {
     RunWatch watch;
     watch.folder = folder;
     const Result result = *run_recorded(client.finish(), watch);
-    if (result.total.acked > result.total.sent) return "more records are acknowledged than sent";
+    if (result.total["acked"] > result.total["sent"]) return "more records are acknowledged than sent";
     for (const Finding& finding : result.findings)
       if (finding.kind == SymptomKind::lost && finding.explanation.cause == Cause::unknown)
         return "a loss has no cause: " + finding.symptom.text();

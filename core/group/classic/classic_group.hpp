@@ -135,6 +135,8 @@ class ClassicGroup {
   const std::set<MemberId>& pending_sync() const { return pending_sync_; }
   /// Since when nobody needs an offset of that topic that was committed at `committed` (R5.19); none: it is needed.
   std::optional<Instant> unused_since(TopicId topic, Instant committed) const;
+  /// By the coordinator's clock.
+  const Instant& state_since() const { return state_since_; }
   /// Why the latest rebalance began.
   RebalanceReason reason() const { return reason_; }
   /// It was empty, and waits for more members for group.initial.rebalance.delay.ms (R5.7).

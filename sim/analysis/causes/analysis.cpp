@@ -167,7 +167,7 @@ void analyze(const FactIndex& index, Result& result) {
       if (partition.compaction)
         for (const auto& [reader, records] : partition.compaction->unread)
           if (index.group_spec(reader).name == result.delivery[group].first)
-            result.delivery[group].second.compacted += records;
+            result.delivery[group].second.set("compacted", result.delivery[group].second["compacted"] + records);
 }
 
 std::vector<StoryLine> finding_lines(const FactIndex& index, const std::vector<Finding>& findings) {

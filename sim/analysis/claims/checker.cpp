@@ -185,16 +185,15 @@ std::vector<std::string> wrong_numbers(const Result& result) {
     compare("the findings on " + std::string{name(kind)} + " records of " + client, total, metric);
   };
   for (const auto& [producer, metrics] : result.records) {
-    add_up(SymptomKind::lost, producer, metrics.lost);
-    add_up(SymptomKind::duplicated, producer, metrics.duplicated);
-    add_up(SymptomKind::reordered, producer, metrics.reordered);
+    add_up(SymptomKind::lost, producer, metrics["lost"]);
+    add_up(SymptomKind::duplicated, producer, metrics["duplicated"]);
+    add_up(SymptomKind::reordered, producer, metrics["reordered"]);
     // A deletion also removes records that were not acknowledged, which the metric leaves out.
-    add_up(SymptomKind::removed, producer, metrics.removed, metrics.sent - metrics.acked);
+    add_up(SymptomKind::removed, producer, metrics["removed"], metrics["sent"] - metrics["acked"]);
   }
   for (const auto& [group, metrics] : result.delivery) {
-    add_up(SymptomKind::duplicated, group, metrics.redelivered);
-    add_up(SymptomKind::skipped, group,
-           metrics.skipped + metrics.unworked + metrics.abandoned + metrics.archived_unprocessed);
+    add_up(SymptomKind::duplicated, group, metrics["redelivered"]);
+    add_up(SymptomKind::skipped, group, metrics["skipped"] + metrics["never_processed"] + metrics.abandoned);
   }
   return wrong;
 }

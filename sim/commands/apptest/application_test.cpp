@@ -12,6 +12,7 @@
 #include "sim/common/util/files.hpp"
 #include "sim/common/util/parallel.hpp"
 #include "sim/present/terminal/shell_text.hpp"
+#include "sim/serve/server/child_process.hpp"
 
 namespace kafkasim::sim::apptest {
 namespace {
@@ -41,11 +42,6 @@ std::string last_lines(const fs::path& file) {
   return text;
 }
 
-// An uncaught exception ends a C++ program with SIGABRT.
-bool is_own_failure(const std::string& outcome) {
-  return outcome.starts_with("status ") || outcome.starts_with("signal 6");
-}
-
 std::string first_error(const fs::path& log) {
   std::ifstream in{log};
   for (std::string line; std::getline(in, line);)
@@ -57,16 +53,16 @@ std::string first_error(const fs::path& log) {
 std::string describe_baseline(const Observed& run, Duration took) {
   std::string text = say("test.baseline", {{"time", took}});
   for (const ObservedApplication& client : run.applications) {
-    const Message kind{client.transactions > 0    ? "test.transactions"
-                       : client.lacks_idempotence ? "test.no-idempotence"
-                                                  : "test.idempotence"};
-    if (client.sent > 0)
+    const Message kind{client["committed_transactions"] > 0 ? "test.transactions"
+                       : client["lacks_idempotence"] != 0   ? "test.no-idempotence"
+                                                            : "test.idempotence"};
+    if (client["sent"] > 0)
       text += " " + say("test.writes", {{"of", client.name},
-                                        {"count", client.sent},
+                                        {"count", client["sent"]},
                                         {"topics", client.topics},
                                         {"acks", client.acks},
                                         {"kind", kind}});
-    if (client.received > 0) text += " " + say("test.reads", {{"of", client.name}, {"count", client.received}});
+    if (client["received"] > 0) text += " " + say("test.reads", {{"of", client.name}, {"count", client["received"]}});
   }
   std::vector<std::string> groups;
   for (const ObservedGroup& group : run.groups) groups.push_back(group.name);
@@ -172,7 +168,7 @@ class ApplicationTest {
       result.detail = say("test.did-not-end", {{"time", limit_}, {"log", result.log}});
     } else if (!took_effect(schedule, *run.observed)) {
       result.detail = say(run.succeeded() ? "test.no-effect" : "test.failed-before", {{"log", result.log}});
-    } else if (!run.succeeded() && !is_own_failure(run.observed->failure)) {
+    } else if (!run.succeeded() && !wire::has_failed_by_itself(run.observed->failure)) {
       result.detail = say("test.ended-from-outside", {{"outcome", run.observed->failure}, {"log", result.log}});
     } else if (!run.succeeded()) {
       result.detail = say("test.failed-with", {{"outcome", run.observed->failure}});
@@ -185,9 +181,7 @@ class ApplicationTest {
 
   static bool took_effect(const Schedule& schedule, const Observed& run) {
     return !run.has_idle_entry &&
-           std::none_of(run.failed_expectations.begin(), run.failed_expectations.end(), [&](const std::string& text) {
-             return text == schedule.took_effect || text.starts_with("the entry '");
-           });
+           std::count(run.failed_expectations.begin(), run.failed_expectations.end(), schedule.took_effect) == 0;
   }
 
   // The two runs show whether the number of records is fixed, and whether the command can run twice at once.
@@ -236,8 +230,8 @@ class ApplicationTest {
     std::int64_t connections = 0, records = 0;
     for (const Observed* run : {&baseline_.first, &baseline_.second})
       for (const ObservedApplication& application : run->applications) {
-        connections += application.connections;
-        records += application.sent + application.received;
+        connections += application["connections"];
+        records += application["sent"] + application["received"];
       }
     if (records > 0 || result.status == Status::bug) return records > 0;
     result.status = Status::error;
@@ -247,12 +241,12 @@ class ApplicationTest {
 
   void add_notes() {
     const Observed& run = baseline_.first;
-    if (!options_.worker.empty() && run.applications.back().received == 0)
+    if (!options_.worker.empty() && run.applications.back()["received"] == 0)
       report_.notes.push_back(say("test.note.idle-worker"));
     for (const ObservedGroup& group : run.groups)
-      if (!group.processed || !group.skipped)
-        report_.notes.push_back(
-            say(group.processed ? "test.note.shared-fetches" : "test.note.stray-witness", {{"group", group.name}}));
+      if (!group.known("processed") || !group.known("skipped"))
+        report_.notes.push_back(say(group.known("processed") ? "test.note.shared-fetches" : "test.note.stray-witness",
+                                    {{"group", group.name}}));
     const std::int64_t first = run.applications.front().written(),
                        second = baseline_.second.applications.front().written();
     if (first + second > 0 && !options_.records)

@@ -47,22 +47,23 @@ class BugFinder {
   bool has_fixed_records(std::size_t index, std::int64_t equal) const {
     const ObservedApplication &first = baseline_.first.applications[index],
                               &second = baseline_.second.applications[index];
-    return has_fault() && first.equal_records + second.equal_records + first.resent + second.resent == 0 &&
+    return has_fault() && first["equal_records"] + second["equal_records"] + first["resent"] + second["resent"] == 0 &&
            first.written() == second.written() && run_.applications[index].written() - equal == first.written();
   }
 
   // A client that sets new timestamps in a retry looks like an application that sends a record again.
   void equal_records(std::size_t index, std::int64_t retried) {
     const ObservedApplication& application = run_.applications[index];
-    const std::int64_t others = application.transactions > 0 ? 0 : application.equal_records;  // those may be aborted
+    const std::int64_t others =
+        application["committed_transactions"] > 0 ? 0 : application["equal_records"];  // those may be aborted
     const bool is_fixed = has_fixed_records(index, others), is_sure = is_fixed || options_.unique_records;
-    if (!is_sure && has_fault() && baseline_.first.applications[index].equal_records > 0) return;
+    if (!is_sure && has_fault() && baseline_.first.applications[index]["equal_records"] > 0) return;
     const bool by_library = schedule_.kind == "lost-produce-response";  // no application has a timeout in it
-    const std::int64_t again = application.resent + (is_sure ? others : 0);
+    const std::int64_t again = application["resent"] + (is_sure ? others : 0);
     const std::size_t before = bugs_.size();
     add("duplicated", by_library ? retried : 0, application.name, "finding.duplicated");
     if (Bug* bug = add("resent", again + (by_library ? 0 : retried), application.name);
-        bug != nullptr && application.lacks_idempotence)
+        bug != nullptr && application["lacks_idempotence"] != 0)
       bug->cure = {"test.cure.resent-without-idempotence"};
     for (std::size_t i = before; i < bugs_.size(); ++i)
       if (is_fixed)
@@ -74,22 +75,22 @@ class BugFinder {
   void copies(std::size_t index) {
     const ObservedApplication& application = run_.applications[index];
     const bool waits_for_all = application.acks == std::vector<std::string>{"all"};
-    if (Bug* bug = add("lost", application.lost, application.name, "finding.lost"); bug != nullptr && waits_for_all)
+    if (Bug* bug = add("lost", application["lost"], application.name, "finding.lost"); bug != nullptr && waits_for_all)
       bug->cure = {"test.cure.lost-with-acks-all"};
-    if (schedule_.kind == "lagging-followers" && application.lost == 0 && application.sent > 0 && !waits_for_all)
+    if (schedule_.kind == "lagging-followers" && application["lost"] == 0 && application["sent"] > 0 && !waits_for_all)
       guess(add("weak-acks", 1, application.name), {"test.confirm.replicas"});
-    const std::int64_t proven = application.extra_copies - application.probable_retries;
+    const std::int64_t proven = application["extra_copies"] - application["probable_retries"];
     add("duplicated", proven, application.name, "finding.duplicated");
-    equal_records(index, application.extra_copies - std::max<std::int64_t>(proven, 0));
-    if (application.duplicated == 0)
-      guess(add("reordered", application.reordered, application.name, "finding.reordered"), {"test.confirm.order"});
+    equal_records(index, application["extra_copies"] - std::max<std::int64_t>(proven, 0));
+    if (application["duplicated"] == 0)
+      guess(add("reordered", application["reordered"], application.name, "finding.reordered"), {"test.confirm.order"});
   }
 
   // A command that fails has reported the fault. A worker that has not committed its input can still do the rest.
   void missing(std::size_t index) {
     const ObservedApplication& application = run_.applications[index];
     const bool is_worker = !options_.worker.empty() && application.name == kWorkerName;
-    const auto has_uncommitted = [](const ObservedGroup& group) { return group.has_uncommitted; };
+    const auto has_uncommitted = [](const ObservedGroup& group) { return group["has_uncommitted"] != 0; };
     if (!run_.failure.empty() || (is_worker && std::any_of(run_.groups.begin(), run_.groups.end(), has_uncommitted)))
       return;
     const ObservedApplication &first = baseline_.first.applications[index],
@@ -100,11 +101,11 @@ class BugFinder {
     const std::size_t before = bugs_.size();
     // With all records there, the application has sent other ones in the place of those that failed.
     if (fewer > 0 || !has_fault()) {
-      const std::int64_t usual = has_fault() ? first.abandoned_rejected : 0;
+      const std::int64_t usual = has_fault() ? first["abandoned_rejected"] : 0;
       Bug* rejected =
-          add("ignored-error", application.abandoned_rejected - usual, application.name, "finding.real.unstored");
+          add("ignored-error", application["abandoned_rejected"] - usual, application.name, "finding.real.unstored");
       if (fewer <= 0) guess(rejected, {"test.confirm.rejection"});
-      add("unfinished-send", application.abandoned_unfinished, application.name, "finding.real.unstored");
+      add("unfinished-send", application["abandoned_unfinished"], application.name, "finding.real.unstored");
     }
     // How many records a worker writes can depend on its timing, as with the cache of Kafka Streams.
     if (bugs_.size() > before || (!is_stated && (index > 0 || first.written() != second.written()))) return;
@@ -116,23 +117,23 @@ class BugFinder {
   }
 
   void reads(const ObservedApplication& application) {
-    add("aborted-read", application.aborted_reads, application.name);
+    add("aborted-read", application["aborted_reads"], application.name);
     if (has_fault()) return;  // a fault can delay any handler
-    add("poll-timeout", application.poll_timeouts, application.name, "story.real-group.poll-timeout");
-    if (application.aborted_reads == 0)
-      guess(add("uncommitted-read", application.uncommitted_reads, application.name), {"test.confirm.abort"});
+    add("poll-timeout", application["poll_timeouts"], application.name, "story.real-group.poll-timeout");
+    if (application["aborted_reads"] == 0)
+      guess(add("uncommitted-read", application["uncommitted_reads"], application.name), {"test.confirm.abort"});
   }
 
   void commits(const ObservedGroup& group) {
-    if (group.processed > 0 || baseline_.has_witness(group.name))
-      add("unprocessed", group.unprocessed.value_or(0), group.name);
-    const std::int64_t waiting = group.fetched.value_or(0) - group.refetched.value_or(0) - group.processed.value_or(0);
-    if (!options_.worker.empty() && run_.failure.empty() && group.has_uncommitted && waiting > 0)
+    if (group["processed"] > 0 || baseline_.has_witness(group.name))
+      add("unprocessed", group["unprocessed"], group.name);
+    const std::int64_t waiting = group["fetched"] - group["refetched"] - group["processed"];
+    if (!options_.worker.empty() && run_.failure.empty() && group["has_uncommitted"] != 0 && waiting > 0)
       guess(add("unfinished-worker", 1, group.name), {"test.confirm.worker"});
-    Bug* skipped = add("skipped", group.skipped.value_or(0), group.name);
+    Bug* skipped = add("skipped", group["skipped"], group.name);
     const std::vector<ObservedGroup>& before = baseline_.first.groups;
-    if (!has_fault() ||
-        std::any_of(before.begin(), before.end(), [](const ObservedGroup& earlier) { return earlier.skipped != 0; }))
+    if (!has_fault() || std::any_of(before.begin(), before.end(),
+                                    [](const ObservedGroup& earlier) { return earlier.known("skipped") != 0; }))
       guess(skipped, {"test.confirm.seek"});
   }
 

@@ -1,41 +1,25 @@
 #include "sim/commands/apptest/observed.hpp"
 
 #include <cctype>
+#include <span>
 
 #include "sim/common/util/files.hpp"
+#include "sim/run/expect/evaluate.hpp"
+#include "sim/scenario/model/outside_verbs.hpp"
 
 namespace kafkasim::sim::apptest {
 namespace {
 
-std::optional<std::int64_t> known(const JsonValue& value) {
-  const std::optional<std::uint64_t> number = value.unsigned_integer();
-  return number ? std::optional{static_cast<std::int64_t>(*number)} : std::nullopt;
-}
-
-ObservedApplication read_application(const std::string& name, const JsonValue& requests, const JsonValue& records) {
-  using Field = std::pair<const char*, std::int64_t ObservedApplication::*>;
-  using Of = ObservedApplication;
-  Of read{name, requests["topics"].strings(), requests["acks"].strings(),
-          requests["lacks_idempotence"].text() == "true", requests["commits_in_transactions"].text() == "true"};
-  for (const auto& [key, member] : {Field{"sent", &Of::sent}, Field{"lost", &Of::lost},
-                                    Field{"duplicated", &Of::duplicated}, Field{"reordered", &Of::reordered}})
-    read.*member = known(records[key]).value_or(0);
-  constexpr Field kOfRequests[] = {{"connections", &Of::connections},
-                                   {"committed_transactions", &Of::transactions},
-                                   {"stored", &Of::stored},
-                                   {"extra_copies", &Of::extra_copies},
-                                   {"probable_retries", &Of::probable_retries},
-                                   {"resent", &Of::resent},
-                                   {"equal_records", &Of::equal_records},
-                                   {"abandoned_rejected", &Of::abandoned_rejected},
-                                   {"abandoned_unfinished", &Of::abandoned_unfinished},
-                                   {"received", &Of::received},
-                                   {"offset_commits", &Of::offset_commits},
-                                   {"uncommitted_reads", &Of::uncommitted_reads},
-                                   {"aborted_reads", &Of::aborted_reads},
-                                   {"poll_timeouts", &Of::poll_timeouts}};
-  for (const auto& [key, member] : kOfRequests) read.*member = known(requests[key]).value_or(0);
-  return read;
+// Reads the counts and flags that `object` has.
+void read_figures(const JsonValue& object, std::span<const FigureRow> rows,
+                  std::span<std::optional<std::int64_t>> values) {
+  for (std::size_t i = 0; i < rows.size(); ++i) {
+    const JsonValue value = object[std::string{rows[i].key}];
+    if (const std::optional<std::uint64_t> number = value.unsigned_integer())
+      values[i] = static_cast<std::int64_t>(*number);
+    else if (value && rows[i].unit == FigureUnit::flag)
+      values[i] = value.text() == "true" ? 1 : 0;
+  }
 }
 
 std::string as_sentence(std::string text) {
@@ -49,22 +33,33 @@ std::string as_sentence(std::string text) {
 std::optional<Observed> read_observed(const std::filesystem::path& file) {
   const JsonValue result = read_json(file);
   Observed observed;
-  for (const std::string& name : result["applications"].keys())
-    observed.applications.push_back(read_application(name, result["applications"][name], result["records"][name]));
+  for (const std::string& name : result["applications"].keys()) {
+    ObservedApplication& application = observed.applications.emplace_back();
+    application.name = name;
+    application.topics = result["applications"][name]["topics"].strings();
+    application.acks = result["applications"][name]["acks"].strings();
+    for (const char* section : {"applications", "records"})
+      read_figures(result[section][name], figure_table::kApplication, application.values);
+  }
   if (observed.applications.empty()) return std::nullopt;
   for (const std::string& name : result["real_groups"].keys()) {
-    const JsonValue group = result["real_groups"][name];
-    observed.groups.push_back({name, known(group["skipped"]), known(group["processed"]), known(group["unprocessed"]),
-                               known(group["fetched"]), known(group["refetched"]),
-                               group["has_uncommitted"].text() == "true"});
+    ObservedGroup& group = observed.groups.emplace_back();
+    group.name = name;
+    read_figures(result["real_groups"][name], figure_table::kRealGroup, group.values);
   }
   for (const JsonValue& expectation : result["expectations"].elements()) {
     if (expectation["holds"].text() == "true") continue;
-    if (expectation["text"].string() == "the command succeeds") observed.failure = expectation["value"].string();
-    observed.failed_expectations.push_back(expectation["text"].string());
+    const std::string id = expectation["id"].string();
+    if (id == outcome_id(Outcome::Kind::command_succeeds))
+      observed.failure = expectation["value"].string();
+    else if (id == outcome_id(Outcome::Kind::entry_applied))
+      observed.has_idle_entry = true;
+    else
+      observed.failed_expectations.push_back(expectation["text"].string());
   }
   for (const JsonValue& entry : result["timeline"].elements())
-    if (entry["struck"].elements().empty() || entry["got"].string() == "no members") observed.has_idle_entry = true;
+    if (entry["struck"].elements().empty() || entry["got"].string() == verbs::RemoveMembers::kNoMembers)
+      observed.has_idle_entry = true;
   for (const char* list : {"findings", "story"})
     for (const JsonValue& line : result[list].elements())
       observed.reasons.try_emplace(line["message"]["id"].string(), as_sentence(line["why"].string()));

@@ -90,18 +90,18 @@ constexpr ScheduleRow kScheduleRows[] = {
 };
 
 bool concerns(const ScheduleRow& row, const ObservedApplication& application) {
-  const bool commits = application.offset_commits > 0 && application.received > 0;
+  const bool commits = application["offset_commits"] > 0 && application["received"] > 0;
   switch (row.concerns) {
     case Concerns::writer:
-      return application.sent > 0;
+      return application["sent"] > 0;
     case Concerns::acknowledged_writer:
-      return application.sent > 0 && application.acks != std::vector<std::string>{"0"};
+      return application["sent"] > 0 && application.acks != std::vector<std::string>{"0"};
     case Concerns::transactions:
-      return application.transactions > 0 && application.sent > 0;
+      return application["committed_transactions"] > 0 && application["sent"] > 0;
     case Concerns::any_client:
-      return application.sent + application.received > 0;
+      return application["sent"] + application["received"] > 0;
     case Concerns::coordinated:
-      return commits || application.transactions > 0;
+      return commits || application["committed_transactions"] > 0;
     case Concerns::committer:
     case Concerns::worker:
       return commits;
@@ -131,10 +131,10 @@ Schedule schedule_of(const ScheduleRow& row, const ObservedApplication& applicat
       {"WRITES", sent(records / 3)},
       {"LAST_WRITES", sent(records * 4 / 5)},
       {"READS", reads},
-      {"BEGINS", application.offset_commits > 0 && application.received > 0 ? reads
-                 : application.sent > 0                                     ? sent(records / 3)
-                                                                            : reads},
-      {"COMMIT", application.commits_in_transactions ? "TxnOffsetCommit" : "OffsetCommit"},
+      {"BEGINS", application["offset_commits"] > 0 && application["received"] > 0 ? reads
+                 : application["sent"] > 0                                        ? sent(records / 3)
+                                                                                  : reads},
+      {"COMMIT", application["commits_in_transactions"] != 0 ? "TxnOffsetCommit" : "OffsetCommit"},
       {"OUTAGE", seconds_node(outage).text}};
   Schedule schedule{std::string{row.kind}, std::string{row.kind},
                     say("test.schedule." + std::string{row.kind}, {{"time", outage}})};
@@ -195,9 +195,9 @@ void add_expectations(Node& root, const Schedule& schedule, const Baseline& base
   std::string reader;
   for (const ObservedApplication& application : baseline.first.applications) {
     const auto none = [&](const char* metric) { expect(std::string{metric} + "(" + application.name + ") == 0"); };
-    if (application.sent > 0)
+    if (application["sent"] > 0)
       for (const char* metric : {"lost", "duplicated", "resent", "abandoned"}) none(metric);
-    if (application.received == 0) continue;
+    if (application["received"] == 0) continue;
     reader = application.name;
     none("aborted_reads");
     if (schedule.name == kBaseline) none("poll_timeouts");
@@ -220,7 +220,7 @@ void add_expectations(Node& root, const Schedule& schedule, const Baseline& base
 
 bool Baseline::has_witness(const std::string& group) const {
   return std::any_of(first.groups.begin(), first.groups.end(), [&](const ObservedGroup& known) {
-    return known.processed > 0 && (known.name == group || first.groups.size() == 1);
+    return known["processed"] > 0 && (known.name == group || first.groups.size() == 1);
   });
 }
 
@@ -232,21 +232,21 @@ std::vector<std::string> schedule_kinds() {
 
 std::vector<Schedule> schedules_for(const Baseline& baseline, const TestOptions& options, bool early) {
   const bool has_witness = std::any_of(baseline.first.groups.begin(), baseline.first.groups.end(),
-                                       [](const ObservedGroup& group) { return group.processed > 0; });
+                                       [](const ObservedGroup& group) { return group["processed"] > 0; });
   std::vector<Schedule> schedules;
   for (const ScheduleRow& row : kScheduleRows) {
     if (!options.only.empty() && std::count(options.only.begin(), options.only.end(), row.kind) == 0) continue;
     const std::size_t before = schedules.size();
     for (std::size_t i = 0; i < baseline.first.applications.size(); ++i) {
       const ObservedApplication &first = baseline.first.applications[i], &second = baseline.second.applications[i];
-      const ObservedApplication& application = second.sent > first.sent ? second : first;
+      const ObservedApplication& application = second["sent"] > first["sent"] ? second : first;
       const bool is_first = schedules.size() == before;
       const bool is_worker = !options.worker.empty() && application.name == kWorkerName;
       if (!concerns(row, application) || (!is_first && row.concerns == Concerns::any_client) ||
           (row.concerns == Concerns::worker && !is_worker && (!options.worker.empty() || !is_first)))
         continue;
       Schedule& schedule = schedules.emplace_back(
-          schedule_of(row, application, early ? 0 : std::min(first.sent, second.sent), options.outage));
+          schedule_of(row, application, early ? 0 : std::min(first["sent"], second["sent"]), options.outage));
       if (!is_first) schedule.name += "-" + application.name;
       if (!is_first) schedule.title += " (" + application.name + ")";
       if (row.concerns == Concerns::worker && !(is_worker && has_witness))

@@ -38,6 +38,7 @@ struct Change {
   std::string_view name{};     // of a rule or a setting
   std::string_view section{};  // of a setting
   bool modelled = true;
+  bool adds_setting = false;  // the release that changed the default also added the setting
 };
 
 constexpr Change kOtherChanges[] = {
@@ -45,7 +46,7 @@ constexpr Change kOtherChanges[] = {
 };
 
 /// Whether the setting belongs to a feature of which `release` has at most a preview.
-bool is_preview_setting(const SettingLifetime& row, Release release) {
+bool is_preview_setting(const KafkaSetting& row, Release release) {
   if (row.name.starts_with("share.") || row.name.starts_with("group.share.")) return release < Release{4, 2};
   const bool of_consumer_protocol = row.section == Section::group || row.name.starts_with("group.consumer.") ||
                                     row.name == "group.protocol" || row.name == "group.remote.assignor" ||
@@ -54,29 +55,27 @@ bool is_preview_setting(const SettingLifetime& row, Release release) {
 }
 
 void add_new_settings(std::vector<Change>& changes, Release newer) {
-  for (const SettingLifetime& row : setting_lifetimes())
-    if (const KafkaSetting* setting = find_setting(row.section, row.name);
-        setting != nullptr && is_modelled(row.section, row.name) && !is_preview_setting(row, newer))
-      changes.push_back({Kind::new_setting, row.added, "", "", setting_in(row.added, *setting).fallback, row.name,
-                         section_name(row.section)});
+  for (const KafkaSetting& setting : kafka_settings())
+    if (const Release added = setting.details.added; setting.is_modelled() && !is_preview_setting(setting, newer))
+      changes.push_back({Kind::new_setting, added, "", "", setting_in(added, setting).fallback, setting.name,
+                         section_name(setting.section)});
 }
 
-/// Adds the changes of defaults. A new setting has the value `before` if it changed the behaviour.
-void add_default_changes(std::vector<Change>& changes, Release older, Release newer) {
-  for (const OlderDefault& row : older_defaults()) {
-    const KafkaSetting* setting = find_setting(row.section, row.name);
-    if (setting == nullptr) continue;
-    const std::string_view before = setting_in(older, *setting).fallback, after = setting_in(newer, *setting).fallback;
+/// Adds the changes of a setting's default. A new setting has the value `before` if it changed the behaviour.
+void add_default_changes(std::vector<Change>& changes, const KafkaSetting& setting, Release older, Release newer) {
+  for (const OlderDefault& row : setting.older_defaults()) {
+    const std::string_view before = setting_in(older, setting).fallback, after = setting_in(newer, setting).fallback;
     if (before == after) continue;
     Change change{Kind::setting_default,
                   row.changed,
                   row.ticket,
                   row.value,
-                  setting_in(row.changed, *setting).fallback,
-                  row.name,
-                  section_name(row.section),
-                  is_modelled(row.section, row.name)};
-    if (row.name == "enable.idempotence") {  // 3.0.0 and 3.1.0 ignore the new default
+                  setting_in(row.changed, setting).fallback,
+                  setting.name,
+                  section_name(setting.section),
+                  setting.is_modelled(),
+                  setting.details.added == row.changed};
+    if (setting.name == "enable.idempotence") {  // 3.0.0 and 3.1.0 ignore the new default
       change.before = before;
       change.after = after;
       if (older >= row.changed) {
@@ -112,7 +111,7 @@ std::vector<Change> changes_between(Release older, Release newer) {
   std::vector<Change> changes{std::begin(kOtherChanges), std::end(kOtherChanges)};
   for (Change& change : changes) change.modelled = change.kind != Kind::not_modelled;
   add_rule_changes(changes, older, newer);
-  add_default_changes(changes, older, newer);
+  for (const KafkaSetting& setting : kafka_settings()) add_default_changes(changes, setting, older, newer);
   add_new_settings(changes, newer);
   std::erase_if(changes, [&](const Change& change) { return change.release <= older || change.release > newer; });
   std::stable_sort(changes.begin(), changes.end(), [](const Change& a, const Change& b) {
@@ -161,11 +160,7 @@ std::vector<std::string> paragraphs_of(const Change& change) {
   if (change.kind == Kind::feature) return {std::string{change.after}};
   if (change.kind == Kind::new_setting) return {setting};
   if (change.kind == Kind::setting_default) {
-    const bool is_new =
-        std::any_of(setting_lifetimes().begin(), setting_lifetimes().end(), [&](const SettingLifetime& row) {
-          return row.name == change.name && section_name(row.section) == change.section && row.added == change.release;
-        });
-    return {setting + ": " + short_value(change.before) + (is_new ? " (no setting)" : "") + " -> " +
+    return {setting + ": " + short_value(change.before) + (change.adds_setting ? " (no setting)" : "") + " -> " +
             short_value(change.after) + (change.modelled ? "" : " (not modelled)")};
   }
   std::vector<std::string> paragraphs{"Before: " + std::string{change.before}, "After: " + std::string{change.after}};

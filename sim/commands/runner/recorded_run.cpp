@@ -166,7 +166,7 @@ std::optional<Result> run_recorded(std::shared_ptr<const Scenario> scenario, con
   StartUpMeter start_up{simulation.world()};
   if (watch.story && !scenario->consumers.empty()) observers.add(start_up);
   std::optional<FactRecorder> recorder;
-  if (watch.story) observers.add(recorder.emplace(simulation.world()));
+  if (watch.story || with_page) observers.add(recorder.emplace(simulation.world()));
   if (watch.observer != nullptr) observers.add(*watch.observer);
   simulation.observe(&observers);
   try {
@@ -183,8 +183,8 @@ std::optional<Result> run_recorded(std::shared_ptr<const Scenario> scenario, con
   const View view = simulation.view();
   const Verdict verdict = judge(view);
   Result result = make_result(simulation, verdict, evaluate_expectations(view, verdict), lag);
-  if (recorder) {
-    const Facts facts = recorder->finish(simulation.world());
+  const Facts facts = recorder ? recorder->finish(simulation.world()) : Facts{};
+  if (watch.story) {
     const FactIndex index{view, facts, verdict};
     analyze(index, result);
     if (watch.edit_findings) watch.edit_findings(result);
@@ -202,8 +202,9 @@ std::optional<Result> run_recorded(std::shared_ptr<const Scenario> scenario, con
   if (watch.pictures != nullptr) *watch.pictures = pictures.finish(view);
   if (page) {
     const std::pair<std::string, std::string> causes =
-        recorder && watch.causes ? watch.causes(*scenario, result) : std::pair<std::string, std::string>{"[]", "[]"};
-    std::string data = page_data(simulation.world(), verdict, result, *page, *series, pictures.finish(view), causes);
+        watch.story && watch.causes ? watch.causes(*scenario, result) : std::pair<std::string, std::string>{"[]", "[]"};
+    std::string data =
+        page_data(simulation.world(), facts, verdict, result, *page, *series, pictures.finish(view), causes);
     if (watch.folder) write_file(*watch.folder / kPageData, data);
     if (watch.page != nullptr) *watch.page = std::move(data);
   }

@@ -5,6 +5,7 @@
 
 #include "sim/commands/sweep/unit_number.hpp"
 #include "sim/common/text/number_format.hpp"
+#include "sim/scenario/schema/setting_path.hpp"
 
 namespace kafkasim::sim {
 
@@ -30,8 +31,8 @@ std::string aligned_table(std::vector<TextRow> rows, std::size_t first_number) {
 TextRow axis_headings(const SweepDefinition& sweep) {
   TextRow endings;
   for (const SweepAxis& axis : sweep.axes) {
-    const std::size_t config = axis.name.find(".config."), section = axis.name.find('.');
-    endings.push_back(axis.name.substr(config != std::string::npos ? config + 8 : section + 1));
+    const std::optional<SettingPath> path = setting_path(axis.name);
+    endings.emplace_back(path ? std::string{path->setting} : axis.name.substr(axis.name.find('.') + 1));
   }
   TextRow headings = endings;
   for (std::size_t i = 0; i < endings.size(); ++i)

@@ -341,31 +341,25 @@ std::string pipeline_path(const std::string& set, const Scenario& scenario) {
 // The rows have Java's names, except for the settings that only librdkafka has. Returns the change with the name of the
 // client's library, or "" if that library has no such setting.
 std::string for_library(const std::string& set, const Scenario& scenario) {
-  constexpr std::string_view kConfig = ".config.";
-  const std::size_t config = set.find(kConfig), sign = set.find_first_of("=<>");
-  const ClientConfig* client = config < sign ? client_at(std::string_view{set}.substr(0, config), scenario) : nullptr;
+  const std::optional<SettingPath> path = changed_setting(set);
+  const ClientConfig* client = path ? client_at(*path, scenario) : nullptr;
   if (client == nullptr) return set;
-  const std::size_t start = config + kConfig.size();
-  const std::string name = set.substr(start, sign - start);
-  const Section role = set.starts_with("producers.") ? Section::producer : Section::consumer;
-  if (find_setting(role, name) == nullptr)
-    return client->is_librdkafka() || !is_modelled(section_of(role, ClientKind::librdkafka), name) ? set : "";
+  const Section role = path->section;
+  const std::string owner{path->owner}, value = set.substr(set.find_first_of(kRelations));
+  if (find_setting(role, path->setting) == nullptr)
+    return client->is_librdkafka() || !is_modelled(section_of(role, ClientKind::librdkafka), path->setting) ? set : "";
   if (!client->is_librdkafka()) return set;
-  if (name == "max.poll.records") return set.substr(0, config) + ".consume" + set.substr(sign);
-  if (!has_same_value_in_librdkafka(role, name)) return "";
-  return set.substr(0, start) + std::string{librdkafka_equivalent(role, name)} + set.substr(sign);
+  if (path->setting == "max.poll.records") return owner + ".consume" + value;
+  if (!has_same_value_in_librdkafka(role, path->setting)) return "";
+  return owner + ".config." + std::string{librdkafka_equivalent(role, path->setting)} + value;
 }
 
 // Whether the change sets a setting or a value that the scenario's release does not have.
 bool needs_newer_release(std::string_view set, const Scenario& scenario) {
-  constexpr std::string_view kConfig = ".config.";
-  const std::size_t config = set.find(kConfig), sign = set.find_first_of("=<>");
-  if (sign == std::string_view::npos || config >= sign) return false;
-  Section section = set.starts_with("topics.") ? Section::topic : Section::broker;
-  if (const ClientConfig* client = client_at(set.substr(0, config), scenario))
-    section = section_of(set.starts_with("producers.") ? Section::producer : Section::consumer, client->kind);
-  const std::size_t start = config + kConfig.size();
-  return !missing_setting(scenario.release, section, set.substr(start, sign - start), set.substr(sign + 1)).empty();
+  const std::optional<SettingPath> path = changed_setting(set);
+  return path && !missing_setting(scenario.release, section_at(*path, scenario), path->setting,
+                                  set.substr(set.find_first_of(kRelations) + 1))
+                      .empty();
 }
 
 // Whether a row applies. A row with < or > does not apply if the setting is at or beyond the row's value already.
@@ -373,7 +367,7 @@ enum class Applicability : std::uint8_t { none, already_set, change };
 
 // Replaces the < or > of a row with =, and compares the row's value with the current one.
 Applicability resolve_comparison(std::string& set, const Scenario& scenario) {
-  const std::size_t sign = set.find_first_of("=<>");
+  const std::size_t sign = set.find_first_of(kRelations);
   if (sign == std::string::npos) return Applicability::none;
   const char relation = std::exchange(set[sign], '=');
   const std::string current = effective_value(set.substr(0, sign), scenario), proposed = set.substr(sign + 1);

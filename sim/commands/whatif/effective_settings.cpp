@@ -6,6 +6,7 @@
 #include "sim/record/result/symptom_kind.hpp"
 #include "sim/scenario/model/admin_verbs.hpp"
 #include "sim/scenario/schema/kafka_settings.hpp"
+#include "sim/scenario/schema/librdkafka_settings.hpp"
 #include "sim/scenario/schema/share_settings.hpp"
 
 namespace kafkasim::sim {
@@ -41,20 +42,17 @@ std::string entry_value(const Entry& entry, std::string_view path) {
 
 // The value of a Kafka setting such as "topics.orders.config.retention.ms". It is empty for any other path.
 std::string value_of_setting(std::string_view path, const Scenario& scenario) {
-  const std::size_t config = path.find(".config.");
-  if (config == std::string_view::npos) return "";
-  const std::string_view name = path.substr(config + 8), owner = path.substr(0, config);
-  if (owner == "cluster") return setting_value(setting_values(scenario.cluster.config), name);
-  const std::string_view section = owner.substr(0, owner.find('.')), client = owner.substr(owner.find('.') + 1);
-  if (section == "topics")
-    for (const TopicSpec& topic : scenario.topics)
-      if (topic.name == client) return setting_value(setting_values(topic.config), name);
-  if (section == "producers")
-    for (const ProducerSpec& producer : scenario.producers)
-      if (matches_client(producer.name, client)) return setting_value(setting_values(producer.config), name);
-  if (section == "consumers")
-    for (const GroupSpec& group : scenario.consumers)
-      if (group.name == client) return group_value(group, name, scenario);
+  const std::optional<SettingPath> parts = setting_path(path);
+  if (!parts) return "";
+  if (parts->owner == "cluster") return setting_value(setting_values(scenario.cluster.config), parts->setting);
+  for (const TopicSpec& topic : scenario.topics)
+    if (parts->top == "topics" && topic.name == parts->name)
+      return setting_value(setting_values(topic.config), parts->setting);
+  for (const ProducerSpec& producer : scenario.producers)
+    if (parts->top == "producers" && matches_client(producer.name, parts->name))
+      return setting_value(setting_values(producer.config), parts->setting);
+  for (const GroupSpec& group : scenario.consumers)
+    if (parts->top == "consumers" && group.name == parts->name) return group_value(group, parts->setting, scenario);
   return "";
 }
 
@@ -85,10 +83,15 @@ std::string assignment_text(const std::vector<std::vector<int>>& partitions) {
   return "[" + text + "]";
 }
 
+std::optional<SettingPath> changed_setting(std::string_view set) {
+  const std::size_t sign = set.find_first_of(kRelations);
+  return sign == std::string_view::npos ? std::nullopt : setting_path(set.substr(0, sign));
+}
+
 bool follow_timeline(std::string& set, const Scenario& scenario) {
-  const std::size_t config = set.find(".config."), sign = set.find_first_of("=<>");
-  if (config == std::string::npos || config > sign) return true;
-  const std::string owner = set.substr(0, config), name = set.substr(config + 8, sign - config - 8);
+  const std::optional<SettingPath> path = changed_setting(set);
+  if (!path) return true;
+  const std::string owner{path->owner}, name{path->setting};
   const Entry* latest = nullptr;
   for (const Entry& entry : scenario.timeline) {
     const auto* change = entry.get_if<verbs::AlterConfig>();
@@ -106,7 +109,8 @@ bool follow_timeline(std::string& set, const Scenario& scenario) {
   }
   if (latest == nullptr) return true;
   if (latest->id.empty()) return false;
-  set = "timeline." + latest->id + (latest->is<verbs::AlterConfig>() ? ".set." : ".config.") + set.substr(config + 8);
+  set = "timeline." + latest->id + (latest->is<verbs::AlterConfig>() ? ".set." : ".config.") + name +
+        set.substr(set.find_first_of(kRelations));
   return true;
 }
 
@@ -160,13 +164,17 @@ std::string effective_value(std::string_view path, const Scenario& scenario) {
   return value_of_setting(path, scenario);
 }
 
-const ClientConfig* client_at(std::string_view owner, const Scenario& scenario) {
-  const std::string_view name = owner.substr(owner.find('.') + 1);
+const ClientConfig* client_at(const SettingPath& path, const Scenario& scenario) {
   for (const ProducerSpec& producer : scenario.producers)
-    if (owner.starts_with("producers.") && matches_client(producer.name, name)) return &producer.config.client;
+    if (path.top == "producers" && matches_client(producer.name, path.name)) return &producer.config.client;
   for (const GroupSpec& group : scenario.consumers)
-    if (owner.starts_with("consumers.") && group.name == name) return &group.prototype.config.client;
+    if (path.top == "consumers" && group.name == path.name) return &group.prototype.config.client;
   return nullptr;
+}
+
+Section section_at(const SettingPath& path, const Scenario& scenario) {
+  const ClientConfig* client = client_at(path, scenario);
+  return client == nullptr ? path.section : section_of(path.section, client->kind);
 }
 
 }  // namespace kafkasim::sim

@@ -102,12 +102,6 @@ class NonDefaultSettings {
   std::vector<ConfigChange> changes_;
 };
 
-Section section_at(std::string_view path, const Scenario& scenario) {
-  if (const ClientConfig* client = client_at(path.substr(0, path.find(".config.")), scenario))
-    return section_of(path.starts_with("producers.") ? Section::producer : Section::consumer, client->kind);
-  return path.starts_with("topics.") ? Section::topic : Section::broker;
-}
-
 }  // namespace
 
 std::vector<ConfigChange> resets_to_defaults(const Symptom& symptom, const Scenario& scenario) {
@@ -116,17 +110,16 @@ std::vector<ConfigChange> resets_to_defaults(const Symptom& symptom, const Scena
 
 Explanation cause_of_setting(const Remedy& remedy, const Scenario& scenario) {
   const std::string& set = remedy.change.set;
-  const std::size_t sign = set.find('='), config = set.find(".config.");
-  if (config == std::string::npos) return {};  // the change is to a timeline entry
-  const std::string path = set.substr(0, sign), name = path.substr(config + 8), owner = path.substr(0, config);
-  const std::size_t dot = owner.find('.');
+  const std::optional<SettingPath> path = changed_setting(set);
+  if (!path) return {};  // the change is to a timeline entry
+  const std::size_t sign = set.find('=');
   return {.cause = Cause::setting_of_its_own,
           .reasons = {{"reason.own-setting",
-                       {{"setting", name},
-                        {"owner", dot == std::string::npos ? owner : owner.substr(dot + 1)},
-                        {"value", effective_value(path, scenario)},
+                       {{"setting", path->setting},
+                        {"owner", path->name.empty() ? path->owner : path->name},
+                        {"value", effective_value(set.substr(0, sign), scenario)},
                         {"default", set.substr(sign + 1)},
-                        {"meaning", setting_doc(section_at(path, scenario), name)}}}}};
+                        {"meaning", setting_doc(section_at(*path, scenario), path->setting)}}}}};
 }
 
 }  // namespace kafkasim::sim

@@ -27,7 +27,8 @@ ProducerCost producer_cost(const Result& result, const std::string& client) {
       cost.has_latency = true;
     }
   for (const auto& [name, records] : result.records)
-    if (!is_producer || matches_client(name, client)) cost.longest_outage = std::max(cost.longest_outage, records.gap);
+    if (!is_producer || matches_client(name, client))
+      cost.longest_outage = std::max(cost.longest_outage, Duration{records["outage"]});
   return cost;
 }
 
@@ -44,7 +45,7 @@ std::int64_t records_sent(const Result& result, const std::string& client) {
     if ((!is_producer || matches_client(name, client)) && !belongs_to_member(name) &&
         std::none_of(result.effects.begin(), result.effects.end(),
                      [&, &producer = name](const auto& pipeline) { return matches_client(producer, pipeline.first); }))
-      total += records.sent - records.resent;
+      total += records["sent"] - (records.resends ? records["failed"] : 0);
   return total;
 }
 
@@ -58,7 +59,7 @@ std::int64_t entries_applied(const Result& result) {
 std::int64_t reordered_in_log(const Result& result, const Symptom& symptom) {
   std::int64_t total = 0;
   for (const auto& [name, figures] : result.records)
-    if (symptom.kind == SymptomKind::reordered && matches_client(name, symptom.client)) total += figures.reordered;
+    if (symptom.kind == SymptomKind::reordered && matches_client(name, symptom.client)) total += figures["reordered"];
   return total;
 }
 
@@ -68,10 +69,10 @@ std::int64_t unprocessed(const Result& result) {
   std::int64_t total = 0;
   for (const auto& [name, delivery] : result.delivery) {
     // The application has also finished with records that it sent to another topic, skipped or deduplicated.
-    const std::int64_t finished = delivery.processed + delivery.sent_on + delivery.dead_lettered -
-                                  delivery.dead_lettered_again + delivery.abandoned +
-                                  std::max<std::int64_t>(0, delivery.deduplicated - delivery.redelivered);
-    total += delivery.unread + std::max<std::int64_t>(0, delivery.delivered - delivery.redelivered - finished);
+    const std::int64_t finished = delivery["processed"] + delivery["sent_on"] + delivery["dead_lettered"] -
+                                  delivery["dead_lettered_again"] + delivery.abandoned +
+                                  std::max<std::int64_t>(0, delivery["deduplicated"] - delivery["redelivered"]);
+    total += delivery["unread"] + std::max<std::int64_t>(0, delivery["delivered"] - delivery["redelivered"] - finished);
   }
   return total;
 }
@@ -104,7 +105,7 @@ void shift_timeline(Scenario& scenario, std::uint64_t step) {
 // Records that the group received for the first time.
 std::int64_t received(const Result& result, const std::string& group) {
   for (const auto& [name, delivery] : result.delivery)
-    if (name == group) return delivery.delivered - delivery.redelivered;
+    if (name == group) return delivery["delivered"] - delivery["redelivered"];
   return 0;
 }
 
@@ -276,7 +277,7 @@ class RemedyEvaluator {
   bool reads_nothing(const Result& after) const {
     return std::any_of(after.delivery.begin(), after.delivery.end(), [&](const auto& entry) {
       return severity_of(symptom_.kind) == SymptomSeverity::delay && entry.first == symptom_.client &&
-             entry.second.delivered == 0;
+             entry.second["delivered"] == 0;
     });
   }
 
@@ -289,7 +290,7 @@ class RemedyEvaluator {
       if (kind == SymptomKind::lag &&
           (severity == SymptomSeverity::duplication || severity == SymptomSeverity::reordering))
         if (const std::int64_t amount_before = amount(before, kind, ""), amount_after = amount(after, kind, "");
-            amount_after > 2 * amount_before && amount_after > after.total.sent / 5)
+            amount_after > 2 * amount_before && amount_after > after.total["sent"] / 5)
           return std::pair{kind, amount_after};
       if (severity_of(kind) > severity_of(symptom_.kind) || kind == symptom_.kind || kind == SymptomKind::passed)
         continue;
@@ -326,7 +327,7 @@ class RemedyEvaluator {
     // A backlog may grow a little.
     const std::int64_t behind = unprocessed(before);
     if (severity_of(symptom_.kind) != SymptomSeverity::loss &&
-        unprocessed(after) > behind + std::max(behind / 4, before.total.sent / 100))
+        unprocessed(after) > behind + std::max(behind / 4, before.total["sent"] / 100))
       return std::pair{SymptomKind::lag, unprocessed(after)};
     return std::nullopt;
   }

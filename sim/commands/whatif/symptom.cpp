@@ -160,7 +160,7 @@ std::optional<Symptom> measured(const Result& result, const std::string& client,
 std::optional<Symptom> lagging_group(const Result& result, const std::string& client) {
   constexpr std::int64_t kNegligible = 20;  // a lag of up to 1/20 of the sent records is ignored
   for (const auto& [group, delivery] : result.delivery)
-    if (matches_client(group, client) && delivery.unread > result.total.sent / kNegligible)
+    if (matches_client(group, client) && delivery["unread"] > result.total["sent"] / kNegligible)
       return named_symptom(result, SymptomKind::lag, 0, group);
   return std::nullopt;
 }
@@ -183,7 +183,7 @@ std::optional<Symptom> long_delay(const Result& result, const std::string& clien
 
 // Whether the symptom concerns less than 1 % of the records.
 bool is_minor(const Result& result, const Symptom& symptom) {
-  return amount(result, symptom.kind, symptom.client) * 100 < result.total.sent;
+  return amount(result, symptom.kind, symptom.client) * 100 < result.total["sent"];
 }
 
 }  // namespace
@@ -246,8 +246,9 @@ bool is_routine_delay(const Result& result, const Symptom& symptom) {
 bool keeps_up(const Result& result, std::string_view group, std::int64_t lag) {
   constexpr Duration kBetweenCommits = 8s;  // auto.commit.interval.ms plus a margin for the commit's response
   for (const auto& [name, delivery] : result.delivery)
-    if (name == group && delivery.unread * (result.simulated / 1s) > result.total.sent && !result.cut_off) return false;
-  return lag * (result.simulated / 1s) <= result.total.sent * (kBetweenCommits / 1s);
+    if (name == group && delivery["unread"] * (result.simulated / 1s) > result.total["sent"] && !result.cut_off)
+      return false;
+  return lag * (result.simulated / 1s) <= result.total["sent"] * (kBetweenCommits / 1s);
 }
 
 const ExpectationResult* expectation_of(const Result& result, const Symptom& symptom) {

@@ -1,6 +1,7 @@
 // The result document: the order of everything in it is fixed here.
 #include "sim/present/files/result_json.hpp"
 
+#include <span>
 #include <utility>
 
 #include "sim/common/text/number_format.hpp"
@@ -22,6 +23,41 @@ JsonText in_seconds(const std::optional<Instant>& value) { return in_seconds(val
 JsonText in_millis(Duration value) { return {millis_text(value)}; }
 JsonText event_or_null(std::uint64_t event) { return {event == 0 ? "null" : std::to_string(event)}; }
 constexpr auto text_or_null = &JsonScalar::or_null;
+
+// What decides about the figures that not every subject has.
+struct JsonSubject {
+  bool real = false, share_group = false;
+};
+
+// Adds the figures to the open object.
+void write_values(JsonWriter& json, std::span<const FigureRow> rows,
+                  std::span<const std::optional<std::int64_t>> values, JsonSubject subject) {
+  for (std::size_t i = 0; i < rows.size(); ++i) {
+    const FigureRow& row = rows[i];
+    if (row.json == InJson::never || (row.json == InJson::if_share_group && !subject.share_group)) continue;
+    const std::int64_t value = values[i].value_or(0);
+    if ((row.json == InJson::if_simulated && subject.real) || (row.json == InJson::or_null && !values[i]))
+      json.field(row.key, nullptr);
+    else if (row.unit == FigureUnit::duration)
+      json.field(row.key, in_seconds(Duration{value}));
+    else if (row.unit == FigureUnit::flag)
+      json.field(row.key, value != 0);
+    else
+      json.field(row.key, value);
+  }
+}
+
+template <const auto& Table>
+void write_figures(JsonWriter& json, const Figures<Table>& figures, JsonSubject subject = {}) {
+  write_values(json, Table, figures.values, subject);
+}
+
+template <const auto& Table>
+void write_object(JsonWriter& json, const Figures<Table>& figures, bool flat = false, JsonSubject subject = {}) {
+  json.begin_object(flat);
+  write_figures(json, figures, subject);
+  json.end_object();
+}
 
 void write_ids(JsonWriter& json, const std::vector<std::int64_t>& ids) {
   json.list(ids, [&](std::int64_t id) { json.integer(id); }, true);
@@ -65,7 +101,10 @@ void shown_values(JsonWriter& json, const Result& result) {
 
 void write_expectations(JsonWriter& json, const Result& result) {
   json.key("expectations").list(result.expectations, [&](const ExpectationResult& one) {
-    json.record({{"text", one.text}, {"holds", one.holds}, {"value", one.value}, {"at_s", in_seconds(one.at)}});
+    json.begin_object(true);
+    json.fields({{"text", one.text}, {"holds", one.holds}, {"value", one.value}, {"at_s", in_seconds(one.at)}});
+    if (one.kind != Outcome::Kind::expectation) json.field("id", outcome_id(one.kind));
+    json.end_object();
   });
   json.key("timeline").list(result.timeline, [&](const EntryResult& one) {
     json.record({{"id", text_or_null(one.id)},
@@ -97,27 +136,9 @@ void write_monitoring(JsonWriter& json, const MonitoringFigures& figures) {
 
 void write_queues(JsonWriter& json, const Result& result) {
   json.key("queues").begin_object();
-  json.key("queues").named(result.queues, [&](const QueueFigures& of) {
-    json.record({{"messages", of.messages}, {"dead_lettered", of.dead_lettered}}, false);
-  });
-  json.key("producers").named(result.senders, [&](const SenderFigures& of) {
-    json.record({{"sent", of.sent},
-                 {"acked", of.acked},
-                 {"failed", of.failed},
-                 {"indeterminate", of.indeterminate},
-                 {"lost", of.lost}},
-                false);
-  });
-  json.key("consumers").named(result.receivers, [&](const ReceiverFigures& of) {
-    json.record({{"delivered", of.delivered},
-                 {"redelivered", of.redelivered},
-                 {"processed", of.processed},
-                 {"processed_again", of.processed_again},
-                 {"processed_out_of_order", of.overtaken},
-                 {"failures", of.failures},
-                 {"unread", of.unread}},
-                false);
-  });
+  json.key("queues").named(result.queues, [&](const QueueFigures& of) { write_object(json, of); });
+  json.key("producers").named(result.senders, [&](const SenderFigures& of) { write_object(json, of); });
+  json.key("consumers").named(result.receivers, [&](const ReceiverFigures& of) { write_object(json, of); });
   json.end_object();
 }
 
@@ -144,92 +165,27 @@ void write_key_events(JsonWriter& json, const Result& result) {
 
 void write_outside(JsonWriter& json, const OutsideFigures& figures) {
   json.key("applications").named(figures.applications, [&](const OutsideApplicationFigures& of) {
-    std::int64_t repeats = 0;
-    for (const auto& [topic, counts] : of.topics) repeats += counts.repeats;
-    std::vector<std::string> acks;
-    for (const Acks used : of.acks) acks.push_back(used == Acks::all ? "all" : std::to_string(static_cast<int>(used)));
     json.begin_object();
-    json.fields({{"connections", of.connections},
-                 {"rejected_connections", of.rejected},
-                 {"requests", of.requests},
-                 {"probable_retries", of.probable_retries},
-                 {"committed_transactions", of.commits},
-                 {"aborted_transactions", of.aborts},
-                 {"longest_between_acks_s", in_seconds(of.longest_silence)},
-                 {"topics", of.topic_names},
-                 {"acks", acks},
-                 {"lacks_idempotence", of.lacks_idempotence},
-                 {"stored", of.stored},
-                 {"extra_copies", of.extra_copies},
-                 {"resent", of.resent},
-                 {"equal_records", repeats},
-                 {"abandoned_rejected", of.abandoned_rejected},
-                 {"abandoned_unfinished", of.abandoned_unfinished},
-                 {"received", of.received},
-                 {"offset_commits", of.offset_commits},
-                 {"commits_in_transactions", of.commits_in_transactions},
-                 {"uncommitted_reads", of.uncommitted_reads},
-                 {"aborted_reads", of.aborted_reads},
-                 {"poll_timeouts", of.poll_timeouts.size()}});
+    write_figures(json, of);
+    json.fields({{"topics", of.topics}, {"acks", of.acks}});
     json.key("error_responses").list(of.errors, [&](const auto& error) {
       json.record({{"request", error.first.first}, {"error", error.first.second}, {"count", error.second}});
     });
     json.end_object();
   });
-  json.key("real_groups").named(figures.groups, [&](const OutsideGroupFigures& of) {
-    json.record({{"fetched", of.fetched},
-                 {"refetched", of.refetched},
-                 {"skipped", of.skipped},
-                 {"fetched_and_lost", of.fetched_and_lost},
-                 {"processed", of.processed},
-                 {"processed_again", of.processed_again},
-                 {"unprocessed", of.unprocessed},
-                 {"lag", of.lag},
-                 {"has_uncommitted", of.has_uncommitted},
-                 {"rebalances", std::max<std::int64_t>(0, std::ssize(of.rebalances) - 1)}},
-                false);
-  });
+  json.key("real_groups").named(figures.groups, [&](const OutsideGroupFigures& of) { write_object(json, of); });
   json.field("behind_wall_clock_s", in_seconds(figures.behind));
 }
 
 void write_records(JsonWriter& json, const RecordFigures& of) {
-  const auto simulated = [&](std::int64_t value) { return of.outside ? JsonScalar{nullptr} : JsonScalar{value}; };
   const auto write_count = [&](std::int64_t count) { json.integer(count); };
   json.begin_object();
-  json.fields({{"sent", of.sent},
-               {"acked", of.acked},
-               {"failed", simulated(of.failed)},
-               {"failed_in_log", simulated(of.failed_in_log)},
-               {"indeterminate", of.indeterminate},
-               {"in_log", of.in_log},
-               {"lost", of.lost}});
-  json.fields({{"lost_unacked", simulated(of.lost_unacked)},
-               {"removed", of.removed},
-               {"duplicated", of.duplicated},
-               {"reordered", of.reordered},
-               {"reordered_by_key", simulated(of.reordered_by_key)},
-               {"split_keys", simulated(of.split_keys)},
-               {"not_taken", simulated(of.not_taken)}});
+  write_figures(json, of, {.real = of.outside});
   json.key("errors").named(of.errors, write_count, true);
   if (of.outside)
     json.field("exceptions", nullptr);
   else
     json.key("exceptions").named(of.exceptions, write_count, true);
-  json.end_object();
-}
-
-void write_delivery(JsonWriter& json, const DeliveryFigures& of) {
-  json.begin_object(true);
-  json.fields({{"delivered", of.delivered},
-               {"processed", of.processed},
-               {"redelivered", of.redelivered},
-               {"skipped", of.skipped},
-               {"out_of_order", of.out_of_order},
-               {"unread", of.unread}});
-  if (of.share)
-    json.fields({{"acquired", of.acquired},
-                 {"archived", of.archived},
-                 {"never_processed", of.unworked + of.archived_unprocessed}});
   json.end_object();
 }
 
@@ -246,11 +202,7 @@ void write_share_group(JsonWriter& json, const ShareGroupFigures& group) {
 
 void write_pipeline(JsonWriter& json, const EffectFigures& of) {
   json.begin_object(true);
-  json.fields({{"once", of.once},
-               {"twice", of.twice},
-               {"missing", of.missing},
-               {"waiting", of.waiting},
-               {"unfounded", of.unfounded}});
+  write_figures(json, of);
   if (!of.affected.empty())
     json.key("harmed").list(of.affected, [&](const AffectedInputFigures& one) {
       json.record({{"records", one.records},
@@ -380,11 +332,7 @@ void write_features(JsonWriter& json, const Result& result) {
                    {"start_s", in_seconds(one.span.begin)},
                    {"end_s", in_seconds(one.span.end)}});
     });
-  if (const auto& of = result.mirror)
-    json.key("mirror").record({{"mirrored", of->mirrored},
-                               {"duplicates", of->duplicates},
-                               {"not_mirrored", of->not_mirrored},
-                               {"lag", of->lag}});
+  if (result.mirror) write_object(json.key("mirror"), *result.mirror, true);
   if (result.outside) write_outside(json, *result.outside);
   if (result.monitoring) write_monitoring(json, *result.monitoring);
   if (!result.queues.empty() || !result.senders.empty() || !result.receivers.empty()) write_queues(json, result);
@@ -409,7 +357,9 @@ void write(JsonWriter& json, const Result& result) {
   for (const auto& [name, figures] : result.records) write_records(json.key(name), figures);
   write_records(json.key("total"), result.total);
   json.end_object();
-  json.key("delivery").named(result.delivery, [&](const DeliveryFigures& one) { write_delivery(json, one); });
+  json.key("delivery").named(result.delivery, [&](const DeliveryFigures& one) {
+    write_object(json, one, true, {.share_group = one.share});
+  });
   if (!result.effects.empty())
     json.key("effects").named(result.effects, [&](const EffectFigures& one) { write_pipeline(json, one); });
   write_latencies(json, result);

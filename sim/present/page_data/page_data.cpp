@@ -66,7 +66,7 @@ void write_asked(JsonWriter& json, const Result& result) {
 void write_effects(JsonWriter& json, const Result& result) {
   json.key("effects").named(result.effects, [&](const EffectFigures& of) {
     json.begin_object();
-    json.fields({{"group", of.group}, {"once", of.once}, {"twice", of.twice}, {"missing", of.missing}});
+    json.fields({{"group", of.group}, {"once", of["once"]}, {"twice", of["twice"]}, {"missing", of["missing"]}});
     json.key("harmed").list(of.affected, [&](const AffectedInputFigures& inputs) {
       json.record({{"records", inputs.records},
                    {"outputs", inputs.outputs},
@@ -108,12 +108,12 @@ void write_run(JsonWriter& json, const Result& result) {
   json.key("delivery").begin_object();
   for (const auto& [group, figures] : result.delivery) {
     json.key(group).begin_object();
-    json.fields({{"delivered", figures.delivered},
-                 {"redelivered", figures.redelivered},
-                 {"skipped", figures.skipped},
-                 {"out_of_order", figures.share ? figures.overtaken : figures.out_of_order},
-                 {"unread", figures.unread},
-                 {"unprocessed", figures.unworked + figures.archived_unprocessed}});
+    json.fields({{"delivered", figures["delivered"]},
+                 {"redelivered", figures["redelivered"]},
+                 {"skipped", figures["skipped"]},
+                 {"out_of_order", figures.share ? figures["processed_out_of_order"] : figures["out_of_order"]},
+                 {"unread", figures["unread"]},
+                 {"unprocessed", figures["never_processed"]}});
     const GroupFigures* membership = find_figures(result.groups, group);
     json.field("pause", JsonText{seconds(membership == nullptr ? Duration{} : membership->longest_pause())});
     json.end_object();
@@ -174,13 +174,13 @@ void write_faults(JsonWriter& json, const View& view, const FaultSeries& faults)
 void write_producer_metrics(JsonWriter& json, const Result& result, std::string_view producer) {
   json.key("counts").begin_object();
   if (const RecordFigures* counts = find_figures(result.records, producer)) {
-    json.fields({{"sent", counts->sent}, {"acked", counts->acked}});
-    if (!counts->outside) json.field("failed", counts->failed);
-    json.fields({{"lost", counts->lost},
-                 {"duplicated", counts->duplicated},
-                 {"reordered", counts->reordered},
-                 {"reordered_by_key", counts->reordered_by_key},
-                 {"split_keys", counts->split_keys}});
+    json.fields({{"sent", (*counts)["sent"]}, {"acked", (*counts)["acked"]}});
+    if (!counts->outside) json.field("failed", (*counts)["failed"]);
+    json.fields({{"lost", (*counts)["lost"]},
+                 {"duplicated", (*counts)["duplicated"]},
+                 {"reordered", (*counts)["reordered"]},
+                 {"reordered_by_key", (*counts)["reordered_by_key"]},
+                 {"split_keys", (*counts)["split_keys"]}});
   }
   json.end_object();
   const LatencyFigures* latency = find_figures(result.produce_latency, producer);
@@ -258,8 +258,8 @@ std::vector<std::size_t> shown_story_lines(const std::vector<StoryLine>& story) 
 
 namespace kafkasim::sim {
 
-std::string page_data(const World& world, const Verdict& verdict, const Result& result, PageRecorder& replay,
-                      const SeriesRecorder& series, const std::vector<RecordPicture>& pictures,
+std::string page_data(const World& world, const Facts& facts, const Verdict& verdict, const Result& result,
+                      PageRecorder& replay, const SeriesRecorder& series, const std::vector<RecordPicture>& pictures,
                       const std::pair<std::string, std::string>& explanations) {
   const View view{world};
   replay.finish(world, verdict, [&](const std::string& producer, TopicPartition tp, Instant acked) {
@@ -279,7 +279,7 @@ std::string page_data(const World& world, const Verdict& verdict, const Result& 
     json.key("causes").raw(explanations.first);
     json.key("findings").raw(explanations.second);
     page::write_faults(json, view, series.faults());
-    replay.write(json, world, verdict, resolution);
+    replay.write(json, world, facts, verdict, resolution);
     json.key("producers").begin_object();
     for (const auto& [host, history] : view.history().producers()) {
       json.key(view.history().host_name(host)).begin_object();

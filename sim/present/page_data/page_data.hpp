@@ -12,6 +12,7 @@ namespace kafkasim::sim {
 class PageRecorder;
 class SeriesRecorder;
 struct RecordPicture;
+struct Facts;
 struct Result;
 struct StoryLine;
 struct Verdict;
@@ -21,8 +22,8 @@ struct World;
 inline constexpr std::string_view kPageData = "page.json";
 
 /// `series` has finished. `explanations` has the values of the keys `causes` and `findings` as JSON.
-std::string page_data(const World& world, const Verdict& verdict, const Result& result, PageRecorder& replay,
-                      const SeriesRecorder& series, const std::vector<RecordPicture>& pictures,
+std::string page_data(const World& world, const Facts& facts, const Verdict& verdict, const Result& result,
+                      PageRecorder& replay, const SeriesRecorder& series, const std::vector<RecordPicture>& pictures,
                       const std::pair<std::string, std::string>& explanations);
 
 namespace page {

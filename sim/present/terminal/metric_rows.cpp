@@ -22,6 +22,8 @@ constexpr Duration kMinNotableWait = 100ms;
 std::int64_t known_lag(const LagFigures& lag, std::int64_t value) { return has_lag(lag) ? value : kUnmeasured; }
 
 class SummaryRows : public RowBuilder {
+  using enum FigureUnit;
+
  public:
   using RowBuilder::RowBuilder;
 
@@ -32,23 +34,11 @@ class SummaryRows : public RowBuilder {
       if (!is_active(client)) continue;
       subject_ = {is_in_group(client) ? "summary.subject.group-producers" : "summary.subject.producer",
                   {{"name", client.name}}};
-      const auto count = [&](const char* label, std::int64_t RecordFigures::*figure, const Weight& weight) {
-        add_count(label, &Result::records, client, figure, weight);
-      };
-      if (!is_in_group(client)) count("summary.row.acked", &RecordFigures::acked, {60, 60, {"acked", "sent"}});
-      count("summary.row.failed", &RecordFigures::failed, {0, 92, {"failed", "exceptions"}, kProblem});
-      count("summary.row.failed-in-log", &RecordFigures::failed_in_log, {0, 92, {"failed_in_log"}, kProblem});
-      count("summary.row.indeterminate", &RecordFigures::indeterminate,
-            {0, 80, {"indeterminate"}, kNeutral, "summary.note.indeterminate"});
-      count("summary.row.not-taken", &RecordFigures::not_taken,
-            {0, 90, {"not_taken"}, kProblem, "summary.note.not-taken"});
-      count("summary.row.lost", &RecordFigures::lost,
-            {is_in_group(client) ? 0 : 58, 98, {"lost"}, kProblem, "summary.note.lost"});
-      count("summary.row.duplicated", &RecordFigures::duplicated, {0, 93, {"duplicated"}, kProblem});
-      count("summary.row.reordered", &RecordFigures::reordered, {0, 93, {"reordered"}, kProblem});
-      count("summary.row.reordered-by-key", &RecordFigures::reordered_by_key, {0, 91, {"reordered"}, kProblem});
-      count("summary.row.split-keys", &RecordFigures::split_keys, {0, 90, {"split_keys"}, kProblem});
-      if (!is_in_group(client)) producer_times(client);
+      add_figures(&Result::records, client, producer_rows(client).rows);
+      if (!is_in_group(client)) {
+        latencies("summary.row.produce-latency", &Result::produce_latency, client, "latency");
+        split(client);
+      }
       compression(client);
       if (!is_in_group(client)) add_schema_rows(variants_, client.name, subject_, rows_);
     }
@@ -58,17 +48,17 @@ class SummaryRows : public RowBuilder {
     for (const Client& client : clients_of(variants_, &Result::delivery)) {
       subject_ = {is_share_group(client) ? "summary.subject.share-group" : "summary.subject.group",
                   {{"name", client.name}}};
-      deliveries(client);
+      add_figures(&Result::delivery, client, group_rows(client).rows);
       add_schema_rows(variants_, client.name, subject_, rows_);
       end_to_end(client);
       lag(client);
       add<GroupFigures>({"summary.row.rebalances"}, &Result::groups, client, {[](const GroupFigures& group) {
                           return std::max<std::int64_t>(0, std::ssize(group.rebalances) - 1);
                         }},
-                        {0, 40, {"rebalances", "generation"}});
+                        row_of(count, 0, 40, {"rebalances", "generation"}));
       add<GroupFigures>({"summary.row.pause"}, &Result::groups, client,
                         {[](const GroupFigures& group) { return group.longest_pause().count(); }},
-                        {0, 66, {"rebalance_pause", "paused_partition_seconds"}, kTime});
+                        row_of(duration, 0, 66, {"rebalance_pause", "paused_partition_seconds"}));
       recovery_breakdown(client);
     }
   }
@@ -76,39 +66,22 @@ class SummaryRows : public RowBuilder {
   void pipelines() {
     for (const Client& client : clients_of(variants_, &Result::effects)) {
       subject_ = {"summary.subject.pipeline", {{"name", client.name}}};
-      const auto count = [&](const char* label, std::int64_t EffectFigures::*figure, const Weight& weight) {
-        add_count(label, &Result::effects, client, figure, weight);
-      };
-      count("summary.row.effect-once", &EffectFigures::once, {96, 96, {"effects"}});
-      count("summary.row.effect-twice", &EffectFigures::twice, {95, 97, {"effects"}, kProblem});
-      count("summary.row.effect-missing", &EffectFigures::missing, {95, 97, {"effects"}, kProblem});
-      count("summary.row.effect-waiting", &EffectFigures::waiting, {0, 96, {"effects"}});
-      count("summary.row.effect-aborted", &EffectFigures::unfounded, {0, 97, {"effects"}, kProblem});
-      add_findings("summary.row.overcounted", "finding.overcounted", client, {0, 97, {"overcounted"}, kProblem});
-      add_findings("summary.row.undercounted", "finding.undercounted", client, {0, 97, {"undercounted"}, kProblem});
+      add_figures(&Result::effects, client);
+      add_findings("summary.row.overcounted", "finding.overcounted", client, row_of(problem, 0, 97, {"overcounted"}));
+      add_findings("summary.row.undercounted", "finding.undercounted", client,
+                   row_of(problem, 0, 97, {"undercounted"}));
     }
   }
 
   void queues() {
     for (const Client& client : clients_of(variants_, &Result::senders)) {
       subject_ = {"summary.subject.producer", {{"name", client.name}}};
-      const auto count = [&](const char* label, std::int64_t SenderFigures::*figure, const Weight& weight) {
-        add_count(label, &Result::senders, client, figure, weight);
-      };
-      count("summary.row.acked", &SenderFigures::acked, {60, 60, {"acked", "sent"}});
-      count("summary.row.failed", &SenderFigures::failed, {0, 92, {"failed"}, kProblem});
-      count("summary.row.indeterminate", &SenderFigures::indeterminate,
-            {0, 80, {"indeterminate"}, kNeutral, "summary.note.indeterminate"});
-      count("summary.row.lost", &SenderFigures::lost, {0, 98, {"lost"}, kProblem, "summary.note.lost-in-queue"});
+      add_figures(&Result::senders, client);
     }
     for (const Client& client : clients_of(variants_, &Result::receivers)) queue_consumer(client);
     for (const Client& client : clients_of(variants_, &Result::queues)) {
       subject_ = {"summary.subject.queue", {{"name", client.name}}};
-      add<QueueFigures>({"summary.row.messages"}, &Result::queues, client,
-                        {[](const QueueFigures& queue) { return queue.read ? 0 : queue.messages; }},
-                        {0, 78, {}, kNeutral, "summary.note.no-consumers"});
-      add_count("summary.row.dead-lettered", &Result::queues, client, &QueueFigures::dead_lettered,
-                {0, 90, {"dead_lettered"}, kProblem});
+      add_figures(&Result::queues, client);
     }
   }
 
@@ -147,21 +120,22 @@ class SummaryRows : public RowBuilder {
   // Whether these producers run in the members of a group, for example to write to a retry topic.
   static bool is_in_group(const Client& client) { return client.instances.front().ends_with("/sender"); }
 
-  void producer_times(const Client& client) {
+  Adjusted<RecordFigures> producer_rows(const Client& client) const {
+    const auto any = [&](auto&& test) { return any_figures(&Result::records, client, test); };
+    Adjusted<RecordFigures> rows;
     // A producer may wait some hundred milliseconds at its start, so only a second counts as an outage by itself.
-    const auto lasts = [&](Duration minimum) {
-      return any_records(client, [minimum](const RecordFigures& counts) { return counts.gap >= minimum; });
-    };
-    const int weight = lasts(1s) ? 56 : lasts(kMinNotableWait) ? 20 : 4;
-    add<RecordFigures>({has_partition_outage(client) ? "summary.row.partition-gap" : "summary.row.gap"},
-                       &Result::records, client, {[](const RecordFigures& counts) { return counts.gap.count(); }},
-                       {weight, weight, {"gap", "unavailable"}, kTime});
-    add<RecordFigures>({"summary.row.blocked"}, &Result::records, client, {[](const RecordFigures& counts) {
-                         return counts.blocked < kMinNotableWait ? 0 : counts.blocked.count();
-                       }},
-                       {0, 57, {}, kTime});
-    latencies("summary.row.produce-latency", &Result::produce_latency, client, "latency");
-    split(client);
+    FigureDisplay& outage = rows["outage"].display;
+    if (any([](const RecordFigures& of) { return Duration{of["outage"]} >= kMinNotableWait; })) outage.weight = 20;
+    if (any([](const RecordFigures& of) { return Duration{of["outage"]} >= 1s; })) outage.weight = 56;
+    if (any([](const RecordFigures& of) { return of["outage"] > of["gap"]; }))
+      outage.label = "summary.row.partition-gap";
+    if (!any([](const RecordFigures& of) { return Duration{of["blocked"]} >= kMinNotableWait; })) rows.hide("blocked");
+    if (!is_in_group(client)) return rows;
+    rows["lost"].display.weight_if_zero = 0;
+    rows.hide("acked");
+    rows.hide("outage");
+    rows.hide("blocked");
+    return rows;
   }
 
   void compression(const Client& client) {
@@ -187,118 +161,52 @@ class SummaryRows : public RowBuilder {
       return value.expression == "compression_ratio(" + client.name + ")";
     });
     if (has_value(ratio) && !in_show) rows_.push_back(std::move(ratio));
-    add_count("summary.row.recompressed", &Result::records, client, &RecordFigures::recompressed,
-              {0, 53, {"recompressed"}});
     if (has_value(payload)) rows_.push_back(std::move(payload));
   }
 
-  void deliveries(const Client& client) {
-    const auto count = [&](const char* label, std::int64_t DeliveryFigures::*figure, const Weight& weight) {
-      add_count(label, &Result::delivery, client, figure, weight);
-    };
-    count("summary.row.delivered", &DeliveryFigures::delivered, {54, 54, {"delivered", "read"}});
-    if (processed_differs(client)) count("summary.row.processed", &DeliveryFigures::processed, {0, 72, {"processed"}});
-    count("summary.row.redelivered", &DeliveryFigures::redelivered, {0, 91, {"redelivered"}, kProblem});
-    count("summary.row.never-processed", &DeliveryFigures::unworked,
-          {0,
-           95,
-           {"never_processed", "processed"},
-           kProblem,
-           is_share_group(client) ? "summary.note.accepted-first" : "summary.note.never-processed"});
-    // This row matters less if it only repeats the number of redelivered records.
-    count("summary.row.processed-again", &DeliveryFigures::processed_again,
-          {0, reprocessed_differs(client) ? 93 : 40, {"processed_again"}, kProblem});
-    count("summary.row.processed-out-of-order", &DeliveryFigures::overtaken,
-          {0, 93, {"processed_out_of_order"}, kProblem});
-    count("summary.row.archived", &DeliveryFigures::archived, {0, 94, {"archived"}, kProblem, "summary.note.archived"});
-    count("summary.row.acquired", &DeliveryFigures::acquired, {0, 70, {"acquired"}, kNeutral, "summary.note.acquired"});
-    count("summary.row.retried", &DeliveryFigures::retried, {0, 90, {"retried", "failures"}});
-    count("summary.row.sent-on", &DeliveryFigures::sent_on, {0, 89, {"sent_on"}});
-    count("summary.row.dead-lettered", &DeliveryFigures::dead_lettered,
-          {0, 92, {"dead_lettered", "dead_lettered_again"}});
-    count("summary.row.dead-lettered-again", &DeliveryFigures::dead_lettered_again,
-          {0, 93, {"dead_lettered_again"}, kProblem});
-    count("summary.row.given-up", &DeliveryFigures::given_up, {0, 94, {"given_up"}, kProblem});
-    count("summary.row.deduplicated", &DeliveryFigures::deduplicated, {0, 90, {"deduplicated"}});
-    count("summary.row.skipped", &DeliveryFigures::skipped, {0, 94, {"skipped"}, kProblem, "summary.note.skipped"});
-    count("summary.row.aborted-reads", &DeliveryFigures::aborted,
-          {0, 92, {"aborted_reads"}, kProblem, "summary.note.aborted-reads"});
-    count("summary.row.before-start", &DeliveryFigures::passed_over, {0, 24, {"skipped"}});
-    count("summary.row.compacted", &DeliveryFigures::compacted, {0, 62, {"delivered", "read"}});
-    count("summary.row.deleted-before-start", &DeliveryFigures::came_late, {0, 60, {"delivered", "skipped"}});
-    if (out_of_order(client))
-      count("summary.row.out-of-order", &DeliveryFigures::out_of_order, {0, 92, {"out_of_order"}, kProblem});
-    count("summary.row.unread", &DeliveryFigures::unread, {0, 78, {"unread"}});
+  Adjusted<DeliveryFigures> group_rows(const Client& client) const {
+    const auto any = [&](auto&& test) { return any_figures(&Result::delivery, client, test); };
+    Adjusted<DeliveryFigures> rows;
+    // These figures say little if they only repeat another one.
+    if (!any([](const DeliveryFigures& of) { return of["processed"] != of["delivered"]; })) rows.hide("processed");
+    if (!any([](const DeliveryFigures& of) { return of["processed_again"] != of["redelivered"]; }))
+      rows["processed_again"].display.weight = 40;
+    if (!any([](const DeliveryFigures& of) { return !of.share && of["out_of_order"] > of["redelivered"]; }))
+      rows.hide("out_of_order");
+    if (is_share_group(client)) rows["committed_unprocessed"].display.note = "summary.note.accepted-first";
+    return rows;
   }
 
   void queue_consumer(const Client& client) {
     subject_ = {"summary.subject.queue-consumer", {{"name", client.name}}};
-    const auto count = [&](const char* label, std::int64_t ReceiverFigures::*figure, const Weight& weight) {
-      add_count(label, &Result::receivers, client, figure, weight);
-    };
-    count("summary.row.delivered", &ReceiverFigures::delivered, {54, 54, {"delivered"}});
-    count("summary.row.processed", &ReceiverFigures::processed, {55, 55, {"processed"}});
-    count("summary.row.redelivered", &ReceiverFigures::redelivered, {0, 91, {"redelivered"}, kProblem});
-    count("summary.row.processed-again", &ReceiverFigures::processed_again, {0, 93, {"processed_again"}, kProblem});
-    const bool keyed = std::any_of(variants_.begin(), variants_.end(), [&](const Result& result) {
-      const ReceiverFigures* figures = find_figures(result.receivers, client.name);
-      return figures != nullptr && figures->keyed;
-    });
-    const Weight order{0, 93, {"processed_out_of_order"}, keyed ? kProblem : kNeutral};
-    if (keyed || has_expectation(order, client.name))
-      count("summary.row.processed-out-of-order", &ReceiverFigures::overtaken, order);
-    count("summary.row.unread", &ReceiverFigures::unread, {0, 78, {"unread"}});
+    Adjusted<ReceiverFigures> rows;
+    // Messages without keys have no order to keep.
+    if (!any_figures(&Result::receivers, client, [](const ReceiverFigures& of) { return of.keyed; })) {
+      rows["processed_out_of_order"].unit = count;
+      if (!has_expectation(rows["processed_out_of_order"], client.name)) rows.hide("processed_out_of_order");
+    }
+    add_figures(&Result::receivers, client, rows.rows);
   }
 
-  template <class Predicate>
-  bool any_records(const Client& client, Predicate&& test) const {
-    return std::any_of(variants_.begin(), variants_.end(), [&](const Result& result) {
-      return std::any_of(client.instances.begin(), client.instances.end(), [&](const std::string& instance) {
-        const RecordFigures* figures = find_figures(result.records, instance);
-        return figures != nullptr && test(*figures);
-      });
-    });
+  // Whether the test holds for an instance of the client in some variant.
+  template <class Values, class Predicate>
+  bool any_figures(const Named<Values> Result::*member, const Client& client, Predicate&& test) const {
+    for (const Result& result : variants_)
+      for (const std::string& instance : client.instances)
+        if (const Values* figures = find_figures(result.*member, instance); figures != nullptr && test(*figures))
+          return true;
+    return false;
   }
 
   // A producer that sends nothing in any variant gets no rows.
   bool is_active(const Client& client) const {
-    return any_records(
-        client, [](const RecordFigures& figures) { return !figures.outside && figures.sent + figures.not_taken > 0; });
-  }
-
-  // Whether the longest write outage of a partition exceeds that of the producer as a whole.
-  bool has_partition_outage(const Client& client) const {
-    return any_records(client, [](const RecordFigures& figures) { return figures.gap > figures.silence; });
+    return any_figures(&Result::records, client,
+                       [](const RecordFigures& of) { return !of.outside && of["sent"] + of["not_taken"] > 0; });
   }
 
   // In all variants that have the group.
   bool is_share_group(const Client& client) const {
-    return std::all_of(variants_.begin(), variants_.end(), [&](const Result& result) {
-      const DeliveryFigures* figures = find_figures(result.delivery, client.name);
-      return figures == nullptr || figures->share;
-    });
-  }
-
-  bool processed_differs(const Client& client) const {
-    return std::any_of(variants_.begin(), variants_.end(), [&](const Result& result) {
-      const DeliveryFigures* figures = find_figures(result.delivery, client.name);
-      return figures != nullptr && figures->processed != figures->delivered;
-    });
-  }
-
-  bool reprocessed_differs(const Client& client) const {
-    return std::any_of(variants_.begin(), variants_.end(), [&](const Result& result) {
-      const DeliveryFigures* figures = find_figures(result.delivery, client.name);
-      return figures != nullptr && figures->processed_again != figures->redelivered;
-    });
-  }
-
-  // Whether more records were delivered out of order than redelivery explains.
-  bool out_of_order(const Client& client) const {
-    return std::any_of(variants_.begin(), variants_.end(), [&](const Result& result) {
-      const DeliveryFigures* figures = find_figures(result.delivery, client.name);
-      return figures != nullptr && !figures->share && figures->out_of_order > figures->redelivered;
-    });
+    return !any_figures(&Result::delivery, client, [](const DeliveryFigures& of) { return !of.share; });
   }
 
   // A group catches up after the load ends, so the lag at the end of the run would say little.
@@ -308,9 +216,9 @@ class SummaryRows : public RowBuilder {
       const LagFigures* figures = find_figures(result.lag, client.name);
       const DeliveryFigures* read = find_figures(result.delivery, client.name);
       if (figures == nullptr || read == nullptr) continue;
-      uncommitted = uncommitted || (!has_lag(*figures) && read->delivered + read->unread > 0);
+      uncommitted = uncommitted || (!has_lag(*figures) && (*read)["delivered"] + (*read)["unread"] > 0);
       from_first_commit = from_first_commit || figures->at_first_commit;
-      below_unread = below_unread || read->unread > 2 * figures->max;
+      below_unread = below_unread || (*read)["unread"] > 2 * figures->max;
     }
     const char* const note = is_share_group(client) ? (uncommitted ? "summary.note.no-start-offset" : nullptr)
                              : uncommitted          ? "summary.note.no-commit"
@@ -322,7 +230,7 @@ class SummaryRows : public RowBuilder {
     const auto row = [&](const char* label, const std::vector<std::function<std::int64_t(const LagFigures&)>>& figures,
                          int weight, const char* remark) {
       add<LagFigures>({label}, &Result::lag, client, figures,
-                      {uncommitted ? 30 : 0, weight, {"lag"}, kNeutral, remark});
+                      row_of(count, uncommitted ? 30 : 0, weight, {"lag"}, remark));
     };
     if (variants_.size() == 1) return row("summary.row.lag", {maximum, last}, 52, note);
     row("summary.row.max-lag", {maximum}, 52, note);
@@ -338,7 +246,7 @@ class SummaryRows : public RowBuilder {
     if (!separate) return;
     latencies("summary.row.after-start-up", &Result::latency_after_start_up, client, "end_to_end");
     add<LatencyFigures>({"summary.row.start-up"}, &Result::start_up_latency, client,
-                        {[](const LatencyFigures& latency) { return latency.max.count(); }}, {0, 45, {}, kTime});
+                        {[](const LatencyFigures& latency) { return latency.max.count(); }}, row_of(duration, 0, 45));
   }
 
   // A single run has one row. Variants have a row for each percentile, which keeps the columns narrow.
@@ -352,7 +260,7 @@ class SummaryRows : public RowBuilder {
     const auto row = [&](const char* statistic,
                          const std::vector<std::function<std::int64_t(const LatencyFigures&)>>& figures, int weight) {
       add<LatencyFigures>({label, {{"statistic", statistic}}}, member, client, figures,
-                          {0, weight + bonus, {name}, kTime});
+                          row_of(duration, 0, weight + bonus, {name}));
     };
     const auto p50 = value(&LatencyFigures::p50), p99 = value(&LatencyFigures::p99), max = value(&LatencyFigures::max);
     if (variants_.size() == 1 && client.instances.size() == 1) return row("p50 / p99 / max", {p50, p99, max}, 55);
@@ -376,7 +284,7 @@ class SummaryRows : public RowBuilder {
     add<LatencyFigures>(
         {"summary.row.produce-latency", {{"statistic", "mean"}}}, &Result::produce_latency, client,
         {[](const LatencyFigures& latency) { return latency.count == 0 ? kUnmeasured : latency.mean.count(); }},
-        {0, 20, {}, kTime});
+        row_of(duration, 0, 20));
     for (std::size_t i = 0; i < kLatencyParts; ++i) {
       MetricRow row{.subject = subject_, .label = {kLabels[i]}, .weight = 18, .part = true};
       bool significant = false;

@@ -26,6 +26,12 @@ std::string count_cell(const std::vector<std::int64_t>& values) {
   return say("summary.cell.total", {{"total", sum}, {"low", *minimum}, {"high", *maximum}});
 }
 
+std::vector<std::string_view> metrics_of(const FigureRow& figure) {
+  std::vector<std::string_view> names{figure.metric.name, figure.display.related[0], figure.display.related[1]};
+  std::erase(names, std::string_view{});
+  return names;
+}
+
 }  // namespace
 
 bool RowBuilder::differ(const std::vector<std::int64_t>& values, bool durations) {
@@ -33,10 +39,10 @@ bool RowBuilder::differ(const std::vector<std::int64_t>& values, bool durations)
   return (*maximum - *minimum) * (durations ? kTimesDiffer : kCountsDiffer) > *maximum;
 }
 
-bool RowBuilder::has_expectation(const Weight& weight, const std::string& client) const {
+bool RowBuilder::has_expectation(const FigureRow& figure, const std::string& client) const {
   for (const Result& result : variants_)
     for (const ExpectationResult& expectation : result.expectations)
-      for (const std::string_view name : weight.names) {
+      for (const std::string_view name : metrics_of(figure)) {
         const std::size_t position = expectation.text.find(std::string{name} + "(" + client);
         const bool starts_word =
             position == 0 || (position != std::string::npos && expectation.text[position - 1] != '_');
@@ -45,7 +51,21 @@ bool RowBuilder::has_expectation(const Weight& weight, const std::string& client
   return false;
 }
 
-void RowBuilder::add_findings(const char* label, std::string_view id, const Client& client, const Weight& weight) {
+void RowBuilder::add_values(const std::string& client, std::span<const FigureRow> rows,
+                            const std::vector<std::vector<FigureValues>>& values) {
+  for (std::size_t row = 0; row < rows.size(); ++row) {
+    if (rows[row].display.label == nullptr) continue;
+    std::vector<Cell> cells;
+    for (const std::vector<FigureValues>& instances : values) {
+      std::vector<std::int64_t>& cell = cells.emplace_back(1).front();
+      for (const FigureValues& instance : instances)
+        if (instance[row] || rows[row].json != InJson::or_null) cell.push_back(instance[row].value_or(0));
+    }
+    add_cells({rows[row].display.label}, client, cells, rows[row]);
+  }
+}
+
+void RowBuilder::add_findings(const char* label, std::string_view id, const Client& client, const FigureRow& figure) {
   std::vector<Cell> cells;
   for (const Result& result : variants_) {
     std::int64_t total = 0;
@@ -53,11 +73,13 @@ void RowBuilder::add_findings(const char* label, std::string_view id, const Clie
       if (finding.client == client.name && finding.symptom.id() == id) total += finding.amount;
     cells.emplace_back(1).front().push_back(total);
   }
-  add_cells({label}, client.name, cells, weight);
+  add_cells({label}, client.name, cells, figure);
 }
 
 void RowBuilder::add_cells(const Message& label, const std::string& client, const std::vector<Cell>& cells,
-                           const Weight& weight) {
+                           const FigureRow& figure) {
+  const FigureDisplay& display = figure.display;
+  const bool is_time = figure.unit == FigureUnit::duration;
   MetricRow row{subject_, label};
   std::vector<std::vector<std::int64_t>> sums(cells.front().size());  // by metric and variant
   bool any = false;
@@ -67,24 +89,23 @@ void RowBuilder::add_cells(const Message& label, const std::string& client, cons
       sums[f].push_back(std::accumulate(cell[f].begin(), cell[f].end(), std::int64_t{0}));
       any = any || sums[f].back() != 0;
       if (cell[f].empty()) continue;
-      text += (f > 0 ? " / " : "") + (weight.kind == kTime ? duration_cell(cell[f]) : count_cell(cell[f]));
+      text += (f > 0 ? " / " : "") + (is_time ? duration_cell(cell[f]) : count_cell(cell[f]));
     }
     row.cells.push_back(text.empty() ? "-" : text);
   }
-  if (!any && weight.if_zero == 0) return;
-  row.weight = any ? weight.if_nonzero : weight.if_zero;
-  row.problem = weight.kind == kProblem;
-  if (weight.note != nullptr && (any || !row.problem)) row.note = {weight.note};
-  const bool differs = std::any_of(sums.begin(), sums.end(), [&](const std::vector<std::int64_t>& values) {
-    return differ(values, weight.kind == kTime);
-  });
-  if (const auto shown = shown_as(variants_, weight.names, client, sums.front()); shown && sums.size() == 1) {
+  if (!any && display.weight_if_zero == 0) return;
+  row.weight = any ? display.weight : display.weight_if_zero;
+  row.problem = figure.unit == FigureUnit::problem;
+  if (display.note != nullptr && (any || !row.problem)) row.note = {display.note};
+  const bool differs = std::any_of(sums.begin(), sums.end(),
+                                   [&](const std::vector<std::int64_t>& values) { return differ(values, is_time); });
+  if (const auto shown = shown_as(variants_, metrics_of(figure), client, sums.front()); shown && sums.size() == 1) {
     rows_[*shown].note = row.note;
     rows_[*shown].problem = row.problem;
     return;
   }
   row.weight += differs ? 20 : 0;
-  row.weight += has_expectation(weight, client) ? 25 : 0;
+  row.weight += has_expectation(figure, client) ? 25 : 0;
   rows_.push_back(std::move(row));
 }
 

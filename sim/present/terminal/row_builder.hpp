@@ -2,9 +2,11 @@
 #pragma once
 
 #include <algorithm>
+#include <array>
 #include <cstdint>
 #include <functional>
-#include <initializer_list>
+#include <optional>
+#include <span>
 #include <string>
 #include <string_view>
 #include <utility>
@@ -25,14 +27,19 @@ class RowBuilder {
   std::vector<MetricRow> take() { return std::move(rows_); }
 
  protected:
-  enum Kind : std::uint8_t { kNeutral, kProblem, kTime };  // a count, a count that should be 0, a duration
+  /// Describes a row that is no figure of figure_table.hpp. `metrics` are those whose expectations add weight.
+  static FigureRow row_of(FigureUnit unit, int weight_if_zero, int weight, std::array<std::string_view, 2> metrics = {},
+                          const char* note = nullptr) {
+    return {"", {}, unit, InJson::never, {nullptr, weight_if_zero, weight, note, metrics}};
+  }
 
-  struct Weight {
-    int if_zero = 0;                                  // weight if all values are 0; a weight of 0 omits the row
-    int if_nonzero = 0;                               // weight if a value is not 0
-    std::initializer_list<std::string_view> names{};  // an expectation on one of these metrics adds weight
-    Kind kind = kNeutral;
-    const char* note = nullptr;  // a message id
+  /// A copy of the rows of a table, for a client whose figures need other labels or weights.
+  template <class Values>
+  struct Adjusted {
+    std::vector<FigureRow> rows{std::begin(Values::kRows), std::end(Values::kRows)};
+
+    FigureRow& operator[](typename Values::Key key) { return rows[key.row]; }
+    void hide(typename Values::Key key) { rows[key.row].display.label = nullptr; }
   };
 
   /// A client of the scenario with all its instances.
@@ -41,8 +48,8 @@ class RowBuilder {
     std::vector<std::string> instances;
   };
 
-  template <class Figures>
-  static std::vector<Client> clients_of(const std::vector<Result>& variants, const Named<Figures> Result::*member) {
+  template <class Values>
+  static std::vector<Client> clients_of(const std::vector<Result>& variants, const Named<Values> Result::*member) {
     std::vector<Client> clients;
     for (const Result& result : variants)
       for (const auto& [name, figures] : result.*member) {
@@ -57,34 +64,46 @@ class RowBuilder {
   }
 
   /// Adds a row. Each cell has one value for each function in `figures`, separated by slashes.
-  template <class Figures>
-  void add(const Message& label, const Named<Figures> Result::*member, const Client& client,
-           const std::vector<std::function<std::int64_t(const Figures&)>>& figures, const Weight& weight) {
+  template <class Values>
+  void add(const Message& label, const Named<Values> Result::*member, const Client& client,
+           const std::vector<std::function<std::int64_t(const Values&)>>& figures, const FigureRow& figure) {
     std::vector<Cell> cells;
     for (const Result& result : variants_) {
       Cell& cell = cells.emplace_back(figures.size());
       for (const std::string& instance : client.instances) {
-        const Figures* source = find_figures(result.*member, instance);
+        const Values* source = find_figures(result.*member, instance);
         for (std::size_t f = 0; source != nullptr && f < figures.size(); ++f)
           if (const std::int64_t value = figures[f](*source); value != kUnmeasured) cell[f].push_back(value);
       }
     }
-    add_cells(label, client.name, cells, weight);
+    add_cells(label, client.name, cells, figure);
   }
 
-  template <class Figures>
-  void add_count(const char* label, const Named<Figures> Result::*member, const Client& client,
-                 std::int64_t Figures::*figure, const Weight& weight) {
-    add<Figures>({label}, member, client, {[figure](const Figures& figures) { return figures.*figure; }}, weight);
+  /// Adds a row for each figure that has a label.
+  template <class Values>
+  void add_figures(const Named<Values> Result::*member, const Client& client,
+                   std::span<const FigureRow> rows = Values::kRows) {
+    std::vector<std::vector<FigureValues>> values;
+    for (const Result& result : variants_) {
+      values.emplace_back();
+      for (const std::string& instance : client.instances)
+        if (const Values* source = find_figures(result.*member, instance)) values.back().emplace_back(source->values);
+    }
+    add_values(client.name, rows, values);
   }
+
+  using FigureValues = std::span<const std::optional<std::int64_t>>;
+  /// `values` has the figures of each instance in each variant.
+  void add_values(const std::string& client, std::span<const FigureRow> rows,
+                  const std::vector<std::vector<FigureValues>>& values);
 
   /// Adds a row with the total amount of the client's findings whose message has this id.
-  void add_findings(const char* label, std::string_view id, const Client& client, const Weight& weight);
+  void add_findings(const char* label, std::string_view id, const Client& client, const FigureRow& figure);
 
   /// Whether the values of the variants differ enough to give their row more weight.
   static bool differ(const std::vector<std::int64_t>& values, bool durations);
   /// Whether an expectation refers to one of the row's metrics for this client.
-  bool has_expectation(const Weight& weight, const std::string& client) const;
+  bool has_expectation(const FigureRow& figure, const std::string& client) const;
 
   const std::vector<Result>& variants_;
   std::vector<MetricRow> rows_;
@@ -93,7 +112,8 @@ class RowBuilder {
   /// For each metric of a row, the values of the instances for which it was measured in one variant.
   using Cell = std::vector<std::vector<std::int64_t>>;
 
-  void add_cells(const Message& label, const std::string& client, const std::vector<Cell>& cells, const Weight& weight);
+  void add_cells(const Message& label, const std::string& client, const std::vector<Cell>& cells,
+                 const FigureRow& figure);
 };
 
 }  // namespace kafkasim::sim

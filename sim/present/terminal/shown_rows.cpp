@@ -19,7 +19,7 @@ std::string shown_cell(const ShownValue& shown) {
   return (is_count(shown.value) ? grouped(std::stoll(shown.value)) : shown.value) + unit;
 }
 
-bool is_metric_of(const ShownValue& shown, std::initializer_list<std::string_view> metrics, const std::string& client) {
+bool is_metric_of(const ShownValue& shown, const std::vector<std::string_view>& metrics, const std::string& client) {
   ParseError error;
   const std::optional<Line> line = parse_line(shown.expression, error);
   if (!line || line->scope.kind != TimeScope::Kind::plain) return false;
@@ -53,9 +53,8 @@ std::vector<MetricRow> shown_rows(const std::vector<Result>& variants) {
   return rows;
 }
 
-std::optional<std::size_t> shown_as(const std::vector<Result>& variants,
-                                    std::initializer_list<std::string_view> metrics, const std::string& client,
-                                    const std::vector<std::int64_t>& values) {
+std::optional<std::size_t> shown_as(const std::vector<Result>& variants, const std::vector<std::string_view>& metrics,
+                                    const std::string& client, const std::vector<std::int64_t>& values) {
   for (std::size_t i = 0; i < variants.front().shown.size(); ++i) {
     const auto has_value = [i](const Result& result, std::int64_t value) {
       return i < result.shown.size() && result.shown[i].measured.is_number() &&

@@ -18,8 +18,7 @@ std::vector<MetricRow> shown_rows(const std::vector<Result>& variants);
 
 /// The index of the shown row that a built-in row would repeat. That row asks for one of `metrics`, for `client` or for
 /// all clients, and has the same value in every variant.
-std::optional<std::size_t> shown_as(const std::vector<Result>& variants,
-                                    std::initializer_list<std::string_view> metrics, const std::string& client,
-                                    const std::vector<std::int64_t>& values);
+std::optional<std::size_t> shown_as(const std::vector<Result>& variants, const std::vector<std::string_view>& metrics,
+                                    const std::string& client, const std::vector<std::int64_t>& values);
 
 }  // namespace kafkasim::sim

@@ -17,8 +17,8 @@ Message alert_overview(const Result& result) {
     Message text{"summary.alerts.none"};
     if (figures.first_affected != kNever)
       text = {"summary.alerts.none-affected", {{"time", figures.affected}, {"since", figures.first_affected}}};
-    if (result.total.failed > 0) text.set({"failed", result.total.failed});
-    if (result.total.lost > 0) text.set({"lost", result.total.lost});
+    if (result.total["failed"] > 0) text.set({"failed", result.total["failed"]});
+    if (result.total["lost"] > 0) text.set({"lost", result.total["lost"]});
     return text;
   }
   const AlertFigures& first = figures.alerts.front();

@@ -257,15 +257,15 @@ std::string spread(const std::vector<Result>& results, const TextOptions& option
   };
   static constexpr auto time = [](std::int64_t ns) { return short_duration(Duration{ns}); };
   // While one partition was silent others were not.
-  const bool in_part =
-      std::any_of(results.begin(), results.end(), [](const Result& at) { return at.total.gap > at.total.silence; });
+  const bool in_part = std::any_of(results.begin(), results.end(),
+                                   [](const Result& at) { return at.total["outage"] > at.total["gap"]; });
   const Figure figures[] = {
-      {"summary.row.failed", [](const Result& at) { return at.total.failed; }, grouped},
-      {"summary.row.lost", [](const Result& at) { return at.total.lost; }, grouped},
-      {"summary.row.duplicated", [](const Result& at) { return at.total.duplicated; }, grouped},
-      {"summary.row.reordered", [](const Result& at) { return at.total.reordered; }, grouped},
-      {in_part ? "summary.row.partition-gap" : "summary.row.gap",
-       [](const Result& at) -> std::int64_t { return at.total.gap.count(); }, time},
+      {"summary.row.failed", [](const Result& at) { return at.total["failed"]; }, grouped},
+      {"summary.row.lost", [](const Result& at) { return at.total["lost"]; }, grouped},
+      {"summary.row.duplicated", [](const Result& at) { return at.total["duplicated"]; }, grouped},
+      {"summary.row.reordered", [](const Result& at) { return at.total["reordered"]; }, grouped},
+      {in_part ? "summary.row.partition-gap" : "summary.row.gap", [](const Result& at) { return at.total["outage"]; },
+       time},
       {"summary.row.max-lag",
        [](const Result& at) {
          std::int64_t most = -1;  // no group has a committed offset

@@ -105,6 +105,19 @@ struct StartFact {
   Duration log_recovery{};  // of a broker after an unclean shutdown
 };
 
+/// The process of a host entered a phase. Every host begins as `down`. An impairment says why a process ended.
+struct ProcessFact {
+  enum class Phase : std::uint8_t {
+    down,
+    starting,
+    running,
+    stopping
+  };  // a broker is starting until it serves clients
+  Stamp stamp{};
+  HostIndex host = 0;
+  Phase phase = Phase::down;
+};
+
 /// A broker began work that took longer because of many partitions.
 struct PartitionWorkFact {
   Stamp stamp{};
@@ -386,6 +399,15 @@ struct RebalanceFact {
   std::vector<std::size_t> later_triggers{};  // decisions that raised the group epoch again, apart from removals
 };
 
+/// The group's coordinator changed its state.
+struct GroupStateFact {
+  Instant at{};
+  GroupStateChanged::State state = GroupStateChanged::State::empty;
+  Generation generation{};
+  std::int32_t members = 0;
+  bool consumer_protocol = false;
+};
+
 /// The reason why the member that last consumed a partition stopped doing so.
 struct Handover {
   HostIndex member = 0;
@@ -467,6 +489,7 @@ struct MissedMarkerFact {
 
 struct GroupFacts {
   TopicPartition offsets_partition{};  // of __consumer_offsets
+  std::vector<GroupStateFact> states;
   std::vector<RebalanceFact> rebalances;
   std::vector<PositionFact> positions;
   std::vector<StaleReadFact> stale_reads;
@@ -482,6 +505,7 @@ struct Facts {
   std::vector<ActionFact> actions;
   std::map<std::size_t, PollFact> polls;  // by timeline entry
   std::vector<StartFact> starts;
+  std::vector<ProcessFact> processes;
   std::vector<PartitionWorkFact> partition_work;
   std::vector<RegistrationFact> registrations;
   std::vector<FencingFact> fencings;

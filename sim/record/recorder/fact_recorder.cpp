@@ -131,7 +131,7 @@ void Recording::after_event() {
   if (!facts_.traffic_end.known() && world().phase != Phase::traffic) record_end_of_traffic();
   if (entry_ || (world().touched & domain::timeline) != 0) record_entries();
   if (!failed_now_.empty()) mark_fatal_failures();
-  if (entry_ || (world().touched & domain::hosts) != 0) record_processes();
+  if (std::exchange(broker_changed_, false) || entry_ || (world().touched & domain::hosts) != 0) record_processes();
   if (!logs_before_.empty()) compare_logs();
 }
 

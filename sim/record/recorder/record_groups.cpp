@@ -89,6 +89,7 @@ void Recording::on(HostIndex origin, const GroupStateChanged& note) {
   GroupFacts& group = facts_.groups[*index];
   GroupState& known = groups_[*index];
   const bool consumer_protocol = note.type == GroupType::consumer;
+  group.states.push_back({now_.at, note.state, note.generation, note.members, consumer_protocol});
   const bool starts =
       consumer_protocol ? starts_rebalance(note, known.epoch, known.members) : note.state == State::preparing_rebalance;
   if (RebalanceFact* open = open_rebalance(group)) {

@@ -19,6 +19,14 @@ Duration log_recovery_of(const World& world, const Host& host) {
   return time_of(host.broker()->disk().bytes_to_recover(threads), world.scenario().cluster.host.recovery_bytes);
 }
 
+ProcessFact::Phase phase_of(const Host& host) {
+  using enum ProcessFact::Phase;
+  if (host.state == ProcessState::down) return down;
+  if (host.state == ProcessState::starting) return starting;
+  if (host.state == ProcessState::stopping || host.stop_begun) return stopping;
+  return host.broker() != nullptr && !host.broker()->accepts_clients() ? starting : running;
+}
+
 }  // namespace
 
 void Recording::record_entries() {
@@ -55,6 +63,8 @@ void Recording::record_processes() {
     }
     if (!state.up && machine.up() && (now_.at > kStart || machine.generation > 0))
       facts_.starts.push_back({now_, machine.index, log_recovery_of(world(), machine)});
+    if (const ProcessFact::Phase phase = phase_of(machine); std::exchange(state.phase, phase) != phase)
+      facts_.processes.push_back({now_, machine.index, phase});
     state.up = machine.up();
     state.generation = machine.generation;
     const bool server = facts_.hosts[machine.index].is_server() || machine.role == Role::registry ||
@@ -102,6 +112,8 @@ void Recording::on(HostIndex origin, const BrokerRegistered& note) {
   if (std::exchange(hosts_[broker].rejected_generation, host(broker).generation) != host(broker).generation)
     facts_.registrations.push_back({now_, broker, broker_settings(world(), host(origin)).broker_session_timeout});
 }
+
+void Recording::on(HostIndex /*origin*/, const BrokerStateChanged& /*note*/) { broker_changed_ = true; }
 
 void Recording::on(HostIndex origin, const PartitionWork& note) {
   facts_.partition_work.push_back(

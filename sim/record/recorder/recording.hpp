@@ -83,6 +83,7 @@ class Recording {
   struct HostState {
     bool up = false;
     bool needs_repair = false;     // it is frozen, or a server that is down or stopping; see Facts::repaired
+    ProcessFact::Phase phase = ProcessFact::Phase::down;
     std::uint16_t generation = 0;  // Host::generation: identifies the host's process
     std::optional<std::uint16_t> rejected_generation{};  // the last process whose registration was rejected
     std::size_t driver = 0;                              // in World::producers or World::consumers
@@ -216,6 +217,7 @@ class Recording {
   void record_scripted_poll(HostIndex origin, const PollReturned& returned);
   void on(HostIndex origin, const BrokerRegistered& note);
   void on(HostIndex origin, const LogDirFailed& note);
+  void on(HostIndex origin, const BrokerStateChanged& note);
   void on(HostIndex origin, const PartitionWork& note);
 
   // record_partitions.cpp
@@ -328,6 +330,7 @@ class Recording {
   // The current event.
   Stamp now_{kStart, 0};
   std::uint16_t event_kind_ = 0;
+  bool broker_changed_ = false;  // a broker has reported a new state
   ConnectionId connection_ = 0;  // of its message; 0 if it has none
   std::optional<std::size_t> entry_;
   std::vector<LogSnapshot> logs_before_;

@@ -2,5 +2,6 @@
 kafkasim_module(replay
   DEPENDS recorder
   HOT ack_tracker.cpp curve.cpp page_recorder.cpp sequence_diagrams.cpp
-  SOURCES control_tracker.cpp editable_settings.cpp group_tracker.cpp host_tracker.cpp json_helpers.cpp log_tracker.cpp
-    open_transaction_tracker.cpp queue_tracker.cpp record_picture.cpp settings.cpp)
+  SOURCES control_tracker.cpp editable_settings.cpp group_tracker.cpp heartbeat_tracker.cpp json_helpers.cpp
+    log_tracker.cpp machine_states.cpp open_transaction_tracker.cpp partition_steps.cpp queue_tracker.cpp
+    record_picture.cpp settings.cpp)

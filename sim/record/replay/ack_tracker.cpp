@@ -103,8 +103,7 @@ void AckTracker::on(const World& world, HostIndex host, const LogAppended& note,
     const Payload* payload = world.history.payload(note.payload);
     Placement* placement = producer == nullptr ? nullptr : producer->placements.find(note.payload);
     if (placement == nullptr || payload == nullptr) return;
-    const bool has_followers = log->registrations.back().replicas.size() > 1;
-    *placement = {host, note.from.value(), has_followers ? kNever : world.now()};
+    *placement = {host, note.from.value(), log->has_followers ? kNever : world.now()};
     std::int64_t offset = note.from.value();
     for (const RecordRun& run : payload->runs) {
       add_range(*producer, note.partition, run, offset);
@@ -112,7 +111,7 @@ void AckTracker::on(const World& world, HostIndex host, const LogAppended& note,
     }
     if (payload->state == Payload::State::acked)  // with acks=0 the acknowledgement precedes the append
       if (LogTracker::Replica* replica = log->replica(host)) replica->acknowledged.add(world.now(), offset);
-    if (has_followers) unreplicated_[{host, note.partition}].emplace_back(note.to.value(), note.payload);
+    if (log->has_followers) unreplicated_[{host, note.partition}].emplace_back(note.to.value(), note.payload);
     return;
   }
   const LogTracker::Replica* follower = log->replica(host);

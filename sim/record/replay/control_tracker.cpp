@@ -2,6 +2,7 @@
 
 #include "sim/record/control/control_plane.hpp"
 #include "sim/record/replay/json_helpers.hpp"
+#include "sim/record/replay/machine_states.hpp"
 #include "sim/run/world/world.hpp"
 
 namespace kafkasim::sim::page {
@@ -16,10 +17,6 @@ void ControlTracker::sample(const World& world, Instant at) {
   const View view{world};
   const ControlPlane plane{view};
   next_ = later(at, interval_);
-  PlaneState state;
-  if (const Host* active = plane.active()) state = {active->index, plane.last_term()->epoch};
-  if (const std::optional<ControlBlock> block = plane.block()) state.block = block->wait.kind;
-  if (states_.empty() || states_.back().second != state) states_.emplace_back(at, state);
   for (const Host& host : world.hosts) {
     if (host.role != Role::broker && host.role != Role::controller) continue;
     NodeStep step{at};
@@ -39,15 +36,12 @@ void ControlTracker::sample(const World& world, Instant at) {
   }
 }
 
-void ControlTracker::write(JsonWriter& json, const World& world) const {
+void ControlTracker::write(JsonWriter& json, const World& world, const Facts& facts) const {
   if (!enabled_) return;
   const auto host_name = [&](std::optional<HostIndex> host) { return host ? world.hosts[*host].name : ""; };
   json.key("control").begin_object();
   json.field("zookeeper", world.scenario().cluster.zookeeper > 0);
-  json.key("states").begin_array();
-  for (const auto& [at, state] : states_)
-    json.row({time_json(at), host_name(state.active), state.epoch, state.block ? name(*state.block) : ""});
-  json.end_array();
+  write_controller_states(json, View{world}, facts);
   json.key("nodes").begin_object();
   for (const Host& host : world.hosts) {
     if (nodes_[host.index].empty()) continue;

@@ -1,16 +1,16 @@
-// Records the control plane over time: the active controller, each voter's role, and each broker's belief.
+// Records what each node believes about the control plane: the role of a voter, and the controller of a broker.
 #pragma once
 
 #include <cstdint>
 #include <optional>
 #include <string_view>
-#include <utility>
 #include <vector>
 
 #include "core/base/time.hpp"
-#include "sim/record/facts/waits.hpp"
+#include "sim/run/net/topology.hpp"
 
 namespace kafkasim::sim {
+struct Facts;
 struct World;
 class JsonWriter;
 }  // namespace kafkasim::sim
@@ -28,7 +28,7 @@ class ControlTracker {
     if (enabled_ && (changed || at >= next_)) sample(world, at);
   }
   /// Writes the key `control`.
-  void write(JsonWriter& json, const World& world) const;
+  void write(JsonWriter& json, const World& world, const Facts& facts) const;
 
  private:
   struct NodeState {
@@ -42,19 +42,12 @@ class ControlTracker {
     NodeState state{};
     std::int64_t log_end = 0;
   };
-  struct PlaneState {
-    std::optional<HostIndex> active{};
-    std::int64_t epoch = 0;
-    std::optional<WaitKind> block{};
-    friend bool operator==(const PlaneState&, const PlaneState&) = default;
-  };
 
   void sample(const World& world, Instant at);
 
   bool enabled_;
   Duration interval_;
   Instant next_ = kStart;
-  std::vector<std::pair<Instant, PlaneState>> states_;
   std::vector<std::vector<NodeStep>> nodes_;  // by host
 };
 

@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "core/base/stable_order.hpp"
+#include "sim/record/facts/facts.hpp"
 #include "sim/record/replay/json_helpers.hpp"
 #include "sim/record/replay/log_tracker.hpp"
 #include "sim/run/history/pause_parts.hpp"
@@ -15,6 +16,25 @@ namespace {
 constexpr std::size_t kMaxGroupChanges = 2000;  // limit of the states, the assignments and the joins of one group
 
 constexpr const char* kStates[] = {"empty", "joining", "sharing out", "working", "dead", "assigning", "reconciling"};
+
+// A share group has epochs, like a group of the consumer protocol, and it is stable whenever it has members.
+void write_group_states(JsonWriter& json, const ShareGroupHistory* share, std::vector<GroupStateFact> states) {
+  using State = GroupStateChanged::State;
+  if (share != nullptr)
+    for (const auto& change : share->changes)
+      states.push_back({change.source.at, change.note.members == 0 ? State::empty : State::stable,
+                        Generation{change.note.epoch}, change.note.members, true});
+  states.resize(std::min(states.size(), kMaxGroupChanges));
+  json.key("states").list(states, [&](const GroupStateFact& state) {
+    json.begin_array();
+    json.value(time_json(state.at));
+    json.string(kStates[static_cast<std::size_t>(state.state)]);
+    json.integer(state.generation.value());
+    json.integer(state.members);
+    if (state.consumer_protocol) json.string("consumer");
+    json.end_array();
+  });
+}
 
 // Writes the longest pauses. A pause lasts from a partition losing its owner until the new owner has caught up.
 void write_pauses(JsonWriter& json, const World& world, const std::string& group) {
@@ -91,13 +111,6 @@ void GroupTracker::joined(HostIndex member, Instant at) {
   group->joins.emplace_back(at, member);
 }
 
-void GroupTracker::on(const World& world, const GroupStateChanged& note) {
-  const std::string& name = world.plan->names->group(note.group);
-  for (Group& group : groups_)
-    if (group.name == name && group.states.size() < kMaxGroupChanges)
-      group.states.push_back({world.now(), note.state, note.generation.value(), note.members, note.type});
-}
-
 void GroupTracker::on(const World& world, HostIndex member, const PartitionsAssigned& note) {
   Group* group = find_group(member);
   if (group == nullptr || group->owners.size() >= kMaxGroupChanges) return;
@@ -116,20 +129,6 @@ void GroupTracker::on(const World& world, const TopicDeleted& note) {
       for (auto& [tp, curve] : *curves)
         if (tp.topic == note.topic) curve.add(world.now(), 0);
   }
-}
-
-// A share group has epochs, like a group of the consumer protocol, and it is stable whenever it has members.
-void GroupTracker::on(const World& world, const ShareGroupChanged& note) {
-  Group& group = groups_.at(static_cast<std::size_t>(note.group.value()));
-  if (group.states.size() < kMaxGroupChanges)
-    group.states.push_back({world.now(),
-                            note.members == 0 ? GroupStateChanged::State::empty : GroupStateChanged::State::stable,
-                            note.epoch, note.members, GroupType::consumer});
-}
-
-void GroupTracker::on(const World& world, HostIndex member, const ShareAssignmentChanged& note) {
-  if (Group* group = find_group(member); group->owners.size() < kMaxGroupChanges)
-    group->owners.push_back({world.now(), member, note.partitions});
 }
 
 void GroupTracker::on(const World& world, HostIndex member, const PartitionsRevoked& note) {
@@ -164,37 +163,31 @@ void GroupTracker::on(const World& world, HostIndex member, const OffsetsCommitt
 }
 
 void GroupTracker::write(JsonWriter& json, const World& world, const Group& group) const {
-  json.key("states").begin_array();
-  for (const State& state : group.states) {
-    json.begin_array();
-    json.value(time_json(state.at));
-    json.string(kStates[static_cast<std::size_t>(state.state)]);
-    json.integer(state.generation);
-    json.integer(state.members);
-    if (state.type == GroupType::consumer) json.string("consumer");
-    json.end_array();
-  }
-  json.end_array();
-  json.key("owners").begin_array();
-  for (const Assignment& assignment : group.owners) {
+  std::vector<Assignment> owners = group.owners;
+  if (group.share)
+    for (const auto& assigned : View{world}.share_history(group.name)->assignments)
+      if (owners.size() < kMaxGroupChanges)
+        owners.push_back({assigned.source.at, assigned.source.host, assigned.note.partitions});
+  json.key("owners").list(owners, [&](const Assignment& assignment) {
     json.begin_array();
     json.value(time_json(assignment.at));
     json.string(world.hosts[assignment.member].name);
     json.list(assignment.partitions, [&](const TopicPartition tp) { json.string(world.plan->names->name(tp)); });
     json.end_array();
-  }
-  json.end_array();
+  });
   json.key("joins").begin_array();
   for (const auto& [at, member] : group.joins) json.row({time_json(at), world.hosts[member].name});
   json.end_array();
 }
 
-void GroupTracker::write(JsonWriter& json, const World& world, const LogTracker& logs,
+void GroupTracker::write(JsonWriter& json, const World& world, const Facts& facts, const LogTracker& logs,
                          const Resolution& resolution) const {
   json.key("groups").begin_object();
-  for (const Group& group : groups_) {
+  for (std::size_t i = 0; i < groups_.size(); ++i) {
+    const Group& group = groups_[i];
     json.key(group.name).begin_object();
     if (group.share) json.field("share", true);
+    write_group_states(json, group.share ? View{world}.share_history(group.name) : nullptr, facts.groups[i].states);
     write(json, world, group);
     write_pauses(json, world, group.name);
     write_curves(json, "position", group.positions, *world.plan->names, logs, resolution);

@@ -1,5 +1,5 @@
-// Records each consumer group over time: its state, the assignment, the positions, the committed offsets, and the times
-// at which members joined.
+// Records the curves of the positions and commits of each group, the partitions that each member believes to own, and
+// the times at which members joined.
 #pragma once
 
 #include <cstdint>
@@ -15,6 +15,7 @@
 #include "sim/run/net/topology.hpp"
 
 namespace kafkasim::sim {
+struct Facts;
 struct World;
 class JsonWriter;
 }  // namespace kafkasim::sim
@@ -33,25 +34,17 @@ class GroupTracker {
   void update(const World& world, HostIndex host, Instant at);
   /// Records that the coordinator has handled a JoinGroup request of this member.
   void joined(HostIndex member, Instant at);
-  void on(const World& world, const GroupStateChanged& note);
   void on(const World& world, HostIndex member, const PartitionsAssigned& note);
   void on(const World& world, HostIndex member, const PartitionsRevoked& note);
   void on(const World& world, HostIndex member, const PositionSet& note);
   void on(const World& world, HostIndex member, const OffsetsCommitted& note);
-  void on(const World& world, const ShareGroupChanged& note);
   void on(const World& world, const TopicDeleted& note);
-  void on(const World& world, HostIndex member, const ShareAssignmentChanged& note);
 
   /// Writes the key `groups`.
-  void write(JsonWriter& json, const World& world, const LogTracker& logs, const Resolution& resolution) const;
+  void write(JsonWriter& json, const World& world, const Facts& facts, const LogTracker& logs,
+             const Resolution& resolution) const;
 
  private:
-  struct State {
-    Instant at{};
-    GroupStateChanged::State state = GroupStateChanged::State::empty;
-    std::int32_t generation = 0, members = 0;
-    GroupType type = GroupType::classic;
-  };
   /// The partitions that a member owns from `at` on.
   struct Assignment {
     Instant at{};
@@ -62,7 +55,6 @@ class GroupTracker {
     std::string name;
     bool manual = false;  // the partitions are assigned manually with assign()
     bool share = false;   // a share group: `positions` has the number of complete offsets
-    std::vector<State> states{};
     std::vector<Assignment> owners{};
     std::vector<std::pair<Instant, HostIndex>> joins{};  // the time and the sender of each JoinGroup request
     std::map<TopicPartition, Curve> positions{}, commits{};

@@ -4,6 +4,7 @@
 
 #include "core/base/stable_order.hpp"
 #include "sim/record/replay/json_helpers.hpp"
+#include "sim/record/replay/partition_steps.hpp"
 #include "sim/run/world/view.hpp"
 #include "sim/run/world/world.hpp"
 
@@ -11,16 +12,10 @@ namespace kafkasim::sim::page {
 namespace {
 
 constexpr std::size_t kMaxPartitions = 100;
-constexpr LeaderEpoch kDeletedEpoch{-2};  // the registration of a partition whose topic is deleted
 
 std::int64_t log_end(const View& view, TopicPartition tp, HostIndex host, std::int64_t fallback) {
   const core::Log* log = view.log(tp, view.host(host).node);
   return log == nullptr ? fallback : log->log_end().value();
-}
-
-std::vector<BrokerId> sorted_by_id(std::vector<BrokerId> brokers) {
-  std::sort(brokers.begin(), brokers.end());
-  return brokers;
 }
 
 }  // namespace
@@ -42,6 +37,7 @@ std::int64_t LogTracker::Partition::max_offset() const {
 
 void LogTracker::Partition::set_replicas(const World& world, const std::vector<BrokerId>& brokers,
                                          Duration min_plateau) {
+  has_followers = brokers.size() > 1;
   for (Replica& existing : replicas) {
     const bool stays = std::find(brokers.begin(), brokers.end(), world.hosts[existing.host].node) != brokers.end();
     if (!stays && !existing.moved) existing.end.add(world.now(), 0);
@@ -61,7 +57,7 @@ LogTracker::LogTracker(const World& world, Duration min_plateau) : min_plateau_{
   for (const TopicId topic : view.topics_of_interest()) topics_.insert(topic);
   for (const auto& [tp, registration] : view.metadata().partitions) {
     if (!topics_.contains(tp.topic)) continue;
-    Partition& partition = add(world, tp, registration, kStart);
+    Partition& partition = add(world, tp, registration);
     for (Replica& replica : partition.replicas) {
       replica.end.add(kStart, log_end(view, tp, replica.host, 0));
       partition.beliefs[replica.host].emplace_back(kStart, registration.leader);
@@ -72,12 +68,10 @@ LogTracker::LogTracker(const World& world, Duration min_plateau) : min_plateau_{
   }
 }
 
-LogTracker::Partition& LogTracker::add(const World& world, TopicPartition tp, const PartitionRegistration& registration,
-                                       Instant at) {
-  Partition partition{.tp = tp, .high_watermark = Curve{min_plateau_}};
-  const std::vector<BrokerId> brokers = sorted_by_id(registration.replicas);
-  partition.set_replicas(world, brokers, min_plateau_);
-  partition.registrations.push_back({at, registration.leader, registration.leader_epoch, registration.isr, brokers});
+LogTracker::Partition& LogTracker::add(const World& world, TopicPartition tp,
+                                       const PartitionRegistration& registration) {
+  Partition partition{.tp = tp, .high_watermark = Curve{min_plateau_}, .leader = registration.leader};
+  partition.set_replicas(world, registration.replicas, min_plateau_);
   return partitions_.emplace(tp, std::move(partition)).first->second;
 }
 
@@ -91,10 +85,7 @@ void LogTracker::update(const World& world, Instant at) {
   for (auto& [tp, partition] : partitions_)
     for (Replica& replica : partition.replicas) {
       const std::int64_t previous = replica.end.last(), current = log_end(view, tp, replica.host, previous);
-      if (current < previous) {
-        partition.truncations.push_back({at, replica.host, current, previous, true});
-        replica.end.add(at, current);
-      }
+      if (current < previous) replica.end.add(at, current);
       const core::Broker* broker = world.hosts[replica.host].broker();
       const bool offline = broker != nullptr && broker->disk().offline(tp);
       if (offline != replica.offline) replica.offline_changes.emplace_back(at, offline);
@@ -106,8 +97,6 @@ void LogTracker::on(const World& world, HostIndex host, const LogAppended& note)
   Partition* partition = find(note.partition);
   Replica* replica = partition == nullptr ? nullptr : partition->replica(host);
   if (replica == nullptr || replica->moved) return;
-  if (note.from.value() < replica->end.last())
-    partition->truncations.push_back({world.now(), host, note.from.value(), replica->end.last(), true});
   replica->end.add(world.now(), note.to.value());
 }
 
@@ -116,20 +105,14 @@ void LogTracker::on(const World& world, HostIndex host, const LogTruncated& note
   Replica* replica = partition == nullptr ? nullptr : partition->replica(host);
   if (replica == nullptr || note.to >= note.from) return;
   replica->end.add(world.now(), note.to.value());
-  partition->truncations.push_back({world.now(), host, note.to.value(), note.from.value(), false});
 }
 
 // Only the registered leader counts. The followers learn the high watermark later.
 bool LogTracker::on(const World& world, HostIndex host, const HighWatermarkMoved& note) {
   Partition* partition = find(note.partition);
-  if (partition == nullptr || partition->registrations.back().leader != world.hosts[host].node) return false;
+  if (partition == nullptr || partition->leader != world.hosts[host].node) return false;
   partition->high_watermark.add(world.now(), note.to.value());
   return true;
-}
-
-void LogTracker::on(const World& world, HostIndex /*host*/, const SegmentsDeleted& note) {
-  Partition* partition = find(note.partition);
-  if (partition != nullptr && note.leader) partition->log_starts.emplace_back(world.now(), note.log_start.value());
 }
 
 void LogTracker::on(const World& world, HostIndex host, const LogCompacted& note) {
@@ -150,18 +133,13 @@ void LogTracker::on(const World& world, HostIndex host, const LogCompacted& note
 void LogTracker::on(const World& world, HostIndex /*host*/, const PartitionChanged& note) {
   if (!topics_.contains(note.partition.topic)) return;
   Partition* partition = find(note.partition);
-  if (partition == nullptr) {
-    partition = &add(world, note.partition, note.after, kStart);
-    partition->registrations.front() = {};  // the partition did not exist before
-  }
+  if (partition == nullptr) partition = &add(world, note.partition, note.after);
   const TopicId topic = note.partition.topic;
   if (const MetadataImage& image = View{world}.metadata();
       note.before.replicas.empty() && image.incarnations.of(topic) > 0 && image.topics.contains(topic))
     partition->recreations.emplace_back(world.now(), image.effective_min_isr(topic));
-  const std::vector<BrokerId> brokers = sorted_by_id(note.after.replicas);
-  partition->set_replicas(world, brokers, min_plateau_);
-  partition->registrations.push_back(
-      {world.now(), note.after.leader, note.after.leader_epoch, note.after.isr, brokers});
+  partition->set_replicas(world, note.after.replicas, min_plateau_);
+  partition->leader = note.after.leader;
 }
 
 // The logs are empty from here on, because a broker's copy of a deleted topic is of no use.
@@ -176,8 +154,7 @@ void LogTracker::on(const World& world, const TopicDeleted& note) {
       partition->beliefs[replica.host].emplace_back(world.now(), BrokerId{});
     }
     partition->high_watermark.add(world.now(), 0);
-    if (!partition->log_starts.empty()) partition->log_starts.emplace_back(world.now(), 0);
-    partition->registrations.push_back({world.now(), {}, kDeletedEpoch, {}, {}});
+    partition->leader = {};
   }
 }
 
@@ -203,46 +180,27 @@ void LogTracker::on(const World& world, HostIndex host, const LeaderLearned& not
   if (Partition* partition = find(note.partition)) partition->beliefs[host].emplace_back(world.now(), note.leader);
 }
 
-std::set<TopicPartition> LogTracker::most_eventful() const {
+std::set<TopicPartition> LogTracker::most_eventful(const Facts& facts) const {
   std::vector<std::pair<std::size_t, TopicPartition>> ranks;
-  for (const auto& [tp, partition] : partitions_)
-    ranks.emplace_back(10 * partition.truncations.size() + partition.registrations.size(), tp);
+  for (const auto& [tp, partition] : partitions_) ranks.emplace_back(eventfulness(facts, tp), tp);
   stable_order(ranks, [](const auto& a, const auto& b) { return a.first > b.first; });
   std::set<TopicPartition> chosen;
   for (std::size_t i = 0; i < std::min(ranks.size(), kMaxPartitions); ++i) chosen.insert(ranks[i].second);
   return chosen;
 }
 
-void LogTracker::write(JsonWriter& json, const World& world, const Resolution& resolution) const {
-  const std::set<TopicPartition> chosen = most_eventful();
+void LogTracker::write(JsonWriter& json, const World& world, const Facts& facts, const Resolution& resolution) const {
+  const std::set<TopicPartition> chosen = most_eventful(facts);
   json.field("left_out", std::ssize(partitions_) - std::ssize(chosen));
   json.key("partitions").begin_object();
   for (const TopicPartition tp : chosen) {
     json.key(world.plan->names->name(tp)).begin_object();
     write(json, world, resolution, partitions_.at(tp));
+    write_partition_steps(json, View{world}, facts, tp, partitions_.at(tp).replicas.size());
     json.end_object();
   }
   json.end_object();
 }
-
-namespace {
-
-void write_registrations(JsonWriter& json, const auto& registrations, std::size_t all_replicas) {
-  const auto write_id = [&](BrokerId broker) { json.integer(broker.value()); };
-  json.key("registration").list(registrations, [&](const auto& registration) {
-    json.begin_array();
-    json.value(time_json(registration.at));
-    json.integer(registration.leader.value());
-    json.integer(registration.epoch.value());
-    json.list(registration.isr, write_id);
-    // The replicas are listed only if a reassignment makes them differ from the list of all replicas.
-    if (!registration.replicas.empty() && registration.replicas.size() != all_replicas)
-      json.list(registration.replicas, write_id);
-    json.end_array();
-  });
-}
-
-}  // namespace
 
 void LogTracker::write(JsonWriter& json, const World& world, const Resolution& resolution,
                        const Partition& partition) const {
@@ -256,7 +214,6 @@ void LogTracker::write(JsonWriter& json, const World& world, const Resolution& r
   };
   json.field("most", partition.max_offset());
   json.key("replicas").list(partition.replicas, [&](const Replica& replica) { json.integer(id(replica.host)); });
-  write_registrations(json, partition.registrations, partition.replicas.size());
   json.key("beliefs").begin_object();
   for (const auto& [host, beliefs] : partition.beliefs)
     json.key(world.hosts[host].name).list(beliefs, [&](const auto& belief) {
@@ -270,11 +227,6 @@ void LogTracker::write(JsonWriter& json, const World& world, const Resolution& r
     write_curve(json.key(broker), replica.acknowledged, tolerance, resolution.end);
   });
   write_curve(json.key("visible"), partition.high_watermark, tolerance, resolution.end);
-  json.key("cuts").list(partition.truncations, [&](const Truncation& cut) {
-    json.record(
-        {{"t", time_json(cut.at)}, {"broker", id(cut.host)}, {"from", cut.from}, {"to", cut.to}, {"lost", cut.lost}});
-  });
-  json.key("starts").list(partition.log_starts, write_step);
   if (std::any_of(partition.replicas.begin(), partition.replicas.end(),
                   [](const Replica& replica) { return !replica.compacted.empty(); }))
     by_broker("compacted", [&](const Replica& replica, const std::string& broker) {

@@ -1,5 +1,4 @@
-// Records each partition over time: the logs of its replicas, the leader and ISR that the controller has registered,
-// and the leader that each broker and client believes in.
+// Records the curves of each partition and its replicas, and the leader that each broker and client believes in.
 #pragma once
 
 #include <cstdint>
@@ -13,6 +12,7 @@
 #include "sim/run/net/topology.hpp"
 
 namespace kafkasim::sim {
+struct Facts;
 struct World;
 class JsonWriter;
 }  // namespace kafkasim::sim
@@ -20,14 +20,6 @@ class JsonWriter;
 namespace kafkasim::sim::page {
 
 struct Resolution;
-
-/// A log became shorter, either by truncation or because the broker lost data that was not flushed to disk.
-struct Truncation {
-  Instant at{};
-  HostIndex host = 0;
-  std::int64_t from = 0, to = 0;  // the removed offsets; `to` is exclusive
-  bool lost = false;              // caused by a power loss or a lost disk
-};
 
 /// The progress of the log cleaner at a given time.
 struct CompactionProgress {
@@ -47,22 +39,14 @@ class LogTracker {
     bool moved = false;  // a reassignment has moved the partition off this broker
     std::vector<CompactionProgress> compacted{};
   };
-  struct Registration {
-    Instant at{};
-    BrokerId leader;
-    LeaderEpoch epoch;
-    std::vector<BrokerId> isr;
-    std::vector<BrokerId> replicas;  // sorted by broker id
-  };
   struct Partition {
     TopicPartition tp;
     std::vector<Replica> replicas{};  // current and former replicas, sorted by broker id
     Curve high_watermark;
-    std::vector<Registration> registrations{};
+    BrokerId leader{};  // the one that the controller has registered
+    bool has_followers = false;
     /// By broker or client: the leader that it believes in, from each time on.
     std::map<HostIndex, std::vector<std::pair<Instant, BrokerId>>> beliefs{};
-    std::vector<Truncation> truncations{};
-    std::vector<std::pair<Instant, std::int64_t>> log_starts{};  // the log start offset after each deletion of segments
     std::vector<std::pair<Instant, std::int32_t>> recreations{};  // with the new topic's min.insync.replicas
 
     Replica* replica(HostIndex host);
@@ -76,13 +60,12 @@ class LogTracker {
   /// See Curve for `min_plateau`.
   LogTracker(const World& world, Duration min_plateau);
 
-  /// Detects lost data and offline log directories. Call it after an event that may have changed a host.
+  /// Samples logs that lost data, and offline log directories. Call it after an event that may have changed a host.
   void update(const World& world, Instant at);
   void on(const World& world, HostIndex host, const LogAppended& note);
   void on(const World& world, HostIndex host, const LogTruncated& note);
   /// Returns whether the note came from the registered leader. Other notes are ignored.
   bool on(const World& world, HostIndex host, const HighWatermarkMoved& note);
-  void on(const World& world, HostIndex host, const SegmentsDeleted& note);
   void on(const World& world, HostIndex host, const LogCompacted& note);
   void on(const World& world, HostIndex host, const PartitionChanged& note);
   void on(const World& world, const TopicDeleted& note);
@@ -94,12 +77,12 @@ class LogTracker {
   Partition* find(TopicPartition tp);
   const Partition* find(TopicPartition tp) const { return const_cast<LogTracker*>(this)->find(tp); }
   /// Writes the key `partitions`, and `left_out`: the number of partitions that were omitted as the least eventful.
-  void write(JsonWriter& json, const World& world, const Resolution& resolution) const;
+  void write(JsonWriter& json, const World& world, const Facts& facts, const Resolution& resolution) const;
 
  private:
-  Partition& add(const World& world, TopicPartition tp, const PartitionRegistration& registration, Instant at);
+  Partition& add(const World& world, TopicPartition tp, const PartitionRegistration& registration);
   void write(JsonWriter& json, const World& world, const Resolution& resolution, const Partition& partition) const;
-  std::set<TopicPartition> most_eventful() const;
+  std::set<TopicPartition> most_eventful(const Facts& facts) const;
 
   Duration min_plateau_;
   std::set<TopicId> topics_;

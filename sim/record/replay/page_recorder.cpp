@@ -7,9 +7,10 @@
 #include "sim/record/replay/ack_tracker.hpp"
 #include "sim/record/replay/control_tracker.hpp"
 #include "sim/record/replay/group_tracker.hpp"
-#include "sim/record/replay/host_tracker.hpp"
+#include "sim/record/replay/heartbeat_tracker.hpp"
 #include "sim/record/replay/json_helpers.hpp"
 #include "sim/record/replay/log_tracker.hpp"
+#include "sim/record/replay/machine_states.hpp"
 #include "sim/record/replay/open_transaction_tracker.hpp"
 #include "sim/record/replay/queue_tracker.hpp"
 #include "sim/record/replay/sequence_diagrams.hpp"
@@ -35,13 +36,19 @@ bool renews_broker_session(const World& world, const Connection& connection, con
   return broker != nullptr && broker->accepts_clients();
 }
 
+bool has_injected_fault(const World& world) {
+  for (std::size_t i = 0; i < world.timeline.entries.size(); ++i)
+    if (world.timeline.entries[i].applied_at != kNever && world.scenario().timeline[i].verb().fault) return true;
+  return false;
+}
+
 Duration step_of(const World& world) { return sampling_interval(world.scenario().duration.value_or(40s)) / 10; }
 
 }  // namespace
 
 struct PageRecorder::Trackers {
   explicit Trackers(const World& world)
-      : hosts{world},
+      : heartbeats{world},
         control{world, step_of(world)},
         logs{world, min_plateau_of(world)},
         acks{world, min_plateau_of(world), step_of(world)},
@@ -52,7 +59,8 @@ struct PageRecorder::Trackers {
   // Samples the state that the previous event changed.
   void update(const World& world) {
     if ((world.touched & (domain::hosts | domain::timeline)) != 0 || host_changed) {
-      hosts.update(world, at);
+      heartbeats.update(world);
+      fault_free = fault_free && !has_injected_fault(world);
       logs.update(world, at);
     }
     if ((world.touched & domain::consumers) != 0) groups.update(world, target, at);
@@ -62,7 +70,7 @@ struct PageRecorder::Trackers {
     host_changed = false;
   }
 
-  page::HostTracker hosts;
+  page::HeartbeatTracker heartbeats;
   page::ControlTracker control;
   page::LogTracker logs;
   page::AckTracker acks;
@@ -70,6 +78,8 @@ struct PageRecorder::Trackers {
   page::OpenTransactionTracker transactions;
   page::QueueTracker queues;
   page::SequenceDiagrams diagrams;
+
+  bool fault_free = true;
 
   // The event that is being executed.
   Instant at{};
@@ -82,15 +92,14 @@ PageRecorder::~PageRecorder() = default;
 
 bool PageRecorder::watches(std::size_t kind) const {
   constexpr std::size_t kKinds[] = {
-      kNoteKind<BatchClosed>,       kNoteKind<BatchSent>,          kNoteKind<BatchAcked>,
-      kNoteKind<RecordsRejected>,   kNoteKind<ConnectionLost>,     kNoteKind<LeaderLearned>,
-      kNoteKind<PositionSet>,       kNoteKind<PartitionsAssigned>, kNoteKind<PartitionsRevoked>,
-      kNoteKind<OffsetsCommitted>,  kNoteKind<BecameLeader>,       kNoteKind<BecameFollower>,
-      kNoteKind<LogAppended>,       kNoteKind<LogTruncated>,       kNoteKind<HighWatermarkMoved>,
-      kNoteKind<SegmentsDeleted>,   kNoteKind<BrokerStateChanged>, kNoteKind<GroupStateChanged>,
-      kNoteKind<BrokerFencing>,     kNoteKind<PartitionChanged>,   kNoteKind<LogDirFailed>,
-      kNoteKind<LogCompacted>,      kNoteKind<ShareGroupChanged>,  kNoteKind<ShareAssignmentChanged>,
-      kNoteKind<ControllerChanged>, kNoteKind<QuorumRoleChanged>,  kNoteKind<TopicDeleted>};
+      kNoteKind<BatchClosed>,      kNoteKind<BatchSent>,          kNoteKind<BatchAcked>,
+      kNoteKind<RecordsRejected>,  kNoteKind<ConnectionLost>,     kNoteKind<LeaderLearned>,
+      kNoteKind<PositionSet>,      kNoteKind<PartitionsAssigned>, kNoteKind<PartitionsRevoked>,
+      kNoteKind<OffsetsCommitted>, kNoteKind<BecameLeader>,       kNoteKind<BecameFollower>,
+      kNoteKind<LogAppended>,      kNoteKind<LogTruncated>,       kNoteKind<HighWatermarkMoved>,
+      kNoteKind<TopicDeleted>,     kNoteKind<BrokerStateChanged>, kNoteKind<GroupStateChanged>,
+      kNoteKind<BrokerFencing>,    kNoteKind<PartitionChanged>,   kNoteKind<LogDirFailed>,
+      kNoteKind<LogCompacted>,     kNoteKind<ControllerChanged>,  kNoteKind<QuorumRoleChanged>};
   return std::find(std::begin(kKinds), std::end(kKinds), kind) != std::end(kKinds);
 }
 
@@ -98,7 +107,7 @@ void PageRecorder::executing(const World& world, std::uint64_t number, const Eve
   Trackers& trackers = *trackers_;
   trackers.update(world);
   trackers.acks.sample(world, event.at);
-  trackers.diagrams.executing(world, number, event, trackers.hosts.fault_free() && world.incarnations.empty());
+  trackers.diagrams.executing(world, number, event, trackers.fault_free && world.incarnations.empty());
   trackers.at = event.at;
   trackers.target = event.target;
   if (event.kind == event_kind::packet) {
@@ -116,11 +125,11 @@ void PageRecorder::executing(const World& world, std::uint64_t number, const Eve
       holds_alternative<HeartbeatRequest>(*request) || holds_alternative<SyncGroupRequest>(*request) ||
       holds_alternative<ShareGroupHeartbeatRequest>(*request) ||
       holds_alternative<ConsumerGroupHeartbeatRequest>(*request) ||
-      (holds_alternative<OffsetCommitRequest>(*request) && !trackers.hosts.uses_consumer_protocol(sender)))
-    trackers.hosts.on_heartbeat(sender, event.at);
+      (holds_alternative<OffsetCommitRequest>(*request) && !trackers.heartbeats.uses_consumer_protocol(sender)))
+    trackers.heartbeats.on_heartbeat(sender, event.at);
 }
 
-void PageRecorder::skipped(const World& world, Instant from) { trackers_->hosts.on_skip(from, world.now()); }
+void PageRecorder::skipped(const World& world, Instant from) { trackers_->heartbeats.on_skip(from, world.now()); }
 
 void PageRecorder::noted(const World& world, HostIndex host, const Note& note) {
   Trackers& trackers = *trackers_;
@@ -138,8 +147,6 @@ void PageRecorder::noted(const World& world, HostIndex host, const Note& note) {
   } else if (const auto* truncated = get_if<LogTruncated>(&note)) {
     trackers.logs.on(world, host, *truncated);
     trackers.acks.on(host, *truncated);
-  } else if (const auto* deleted = get_if<SegmentsDeleted>(&note)) {
-    return trackers.logs.on(world, host, *deleted);
   } else if (const auto* compacted = get_if<LogCompacted>(&note)) {
     return trackers.logs.on(world, host, *compacted);
   } else if (const auto* change = get_if<PartitionChanged>(&note)) {
@@ -154,25 +161,17 @@ void PageRecorder::noted(const World& world, HostIndex host, const Note& note) {
     trackers.logs.on(world, host, *follows);
   } else if (const auto* learned = get_if<LeaderLearned>(&note)) {
     trackers.logs.on(world, host, *learned);
-  } else if (const auto* fencing = get_if<BrokerFencing>(&note)) {
-    trackers.hosts.on_fencing(fencing->broker, fencing->fenced, world.now());
-    trackers.host_changed = true;
-  } else if (const auto* state = get_if<GroupStateChanged>(&note)) {
-    trackers.groups.on(world, *state);
   } else if (const auto* assigned = get_if<PartitionsAssigned>(&note)) {
     trackers.groups.on(world, host, *assigned);
   } else if (const auto* revoked = get_if<PartitionsRevoked>(&note)) {
     trackers.groups.on(world, host, *revoked);
-  } else if (const auto* share_group = get_if<ShareGroupChanged>(&note)) {
-    return trackers.groups.on(world, *share_group);
-  } else if (const auto* assignment = get_if<ShareAssignmentChanged>(&note)) {
-    return trackers.groups.on(world, host, *assignment);
   } else if (const auto* position = get_if<PositionSet>(&note)) {
     return trackers.groups.on(world, host, *position);
   } else if (const auto* committed = get_if<OffsetsCommitted>(&note)) {
     return trackers.groups.on(world, host, *committed);
   } else if (holds_alternative<BrokerStateChanged>(note) || holds_alternative<LogDirFailed>(note) ||
-             holds_alternative<ControllerChanged>(note) || holds_alternative<QuorumRoleChanged>(note)) {
+             holds_alternative<BrokerFencing>(note) || holds_alternative<ControllerChanged>(note) ||
+             holds_alternative<QuorumRoleChanged>(note)) {
     trackers.host_changed = true;
   }
   trackers.diagrams.noted(world, host, note);
@@ -184,15 +183,16 @@ void PageRecorder::finish(const World& world, const Verdict& verdict, const Loss
   trackers_->acks.finish(View{world}, verdict, loss_time);
 }
 
-void PageRecorder::write(JsonWriter& json, const World& world, const Verdict& verdict,
+void PageRecorder::write(JsonWriter& json, const World& world, const Facts& facts, const Verdict& verdict,
                          const page::Resolution& resolution) const {
   const Trackers& trackers = *trackers_;
   page::write_settings(json, world);
-  trackers.hosts.write(json, world, world.now());
-  trackers.control.write(json, world);
-  trackers.logs.write(json, world, resolution);
+  page::write_machine_states(json, View{world}, facts);
+  trackers.heartbeats.write(json, world, world.now());
+  trackers.control.write(json, world, facts);
+  trackers.logs.write(json, world, facts, resolution);
   trackers.acks.write_record_outcomes(json, world, verdict);
-  trackers.groups.write(json, world, trackers.logs, resolution);
+  trackers.groups.write(json, world, facts, trackers.logs, resolution);
   trackers.transactions.write(json, world, trackers.logs, resolution.end);
   trackers.queues.write(json, resolution);
   trackers.diagrams.write(json, world);

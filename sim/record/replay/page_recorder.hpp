@@ -1,5 +1,5 @@
-// Observes a run and keeps the curves and steps from which the HTML report replays it. sim/present/page_data joins them
-// with the result of the analysis.
+// Observes a run for the HTML report. It keeps only what the facts lack: curves, and the beliefs of single processes.
+// sim/present/page_data joins them with the result of the analysis.
 #pragma once
 
 #include <functional>
@@ -10,6 +10,7 @@
 
 namespace kafkasim::sim {
 
+struct Facts;
 class JsonWriter;
 struct Verdict;
 namespace page {
@@ -31,7 +32,8 @@ class PageRecorder : public EventObserver {
   /// Call it once, after the last event. The next functions then add keys to the open JSON object.
   void finish(const World& world, const Verdict& verdict, const LossTime& loss_time);
   /// The settings, machines, partitions, records and groups.
-  void write(JsonWriter& json, const World& world, const Verdict& verdict, const page::Resolution& resolution) const;
+  void write(JsonWriter& json, const World& world, const Facts& facts, const Verdict& verdict,
+             const page::Resolution& resolution) const;
   void write_producer(JsonWriter& json, HostIndex producer, const page::Resolution& resolution) const;
   /// The messages that led to an event, if they were kept.
   void write_cause_diagram(JsonWriter& json, const World& world, std::uint64_t event) const;

@@ -2,22 +2,25 @@
 #pragma once
 
 #include <cstdint>
-#include <optional>
+#include <map>
+#include <string>
+#include <utility>
+#include <vector>
 
 #include "sim/record/result/result.hpp"
-#include "sim/run/check/outside.hpp"
-#include "sim/run/history/outside_history.hpp"
 
 namespace kafkasim::sim {
 
-struct OutsideGroupFigures : OutsideGroupVerdict {
-  std::optional<std::int64_t> lag;  // at the end
-  std::vector<OutsideRebalance> rebalances;
-  bool has_uncommitted = false;
+class View;
+
+struct OutsideGroupFigures : Figures<figure_table::kRealGroup> {
+  bool has_joined = false;  // it had a rebalance
 };
 
-struct OutsideApplicationFigures : OutsideApplication, OutsideApplicationVerdict {
-  std::vector<std::string> topic_names;  // those that it has written to
+struct OutsideApplicationFigures : Figures<figure_table::kApplication> {
+  std::vector<std::string> topics;  // those that it has written to
+  std::vector<std::string> acks;
+  std::map<std::pair<std::string, std::string>, std::int64_t> errors;  // responses, by request and error code
 };
 
 struct OutsideFigures {
@@ -28,6 +31,6 @@ struct OutsideFigures {
 };
 
 /// Does nothing without real applications.
-void add_outside_figures(const View& view, Result& result);
+void add_outside_figures(const View& view, const Verdict& verdict, Result& result);
 
 }  // namespace kafkasim::sim

@@ -6,6 +6,7 @@
 #include "core/group/coordinator.hpp"
 #include "sim/record/result/alert_figures.hpp"
 #include "sim/record/result/bottleneck.hpp"
+#include "sim/record/result/figure_reader.hpp"
 #include "sim/record/result/outside_figures.hpp"
 #include "sim/record/result/share_figures.hpp"
 #include "sim/run/check/divergence.hpp"
@@ -18,11 +19,11 @@
 #include "sim/run/metrics/outcome_fingerprint.hpp"
 #include "sim/run/progress/group_view.hpp"
 #include "sim/run/progress/progress.hpp"
-#include "sim/run/queues/queue_runtime.hpp"
 #include "sim/run/simulation/settled.hpp"
 #include "sim/run/simulation/simulation.hpp"
 #include "sim/run/world/mirror_state.hpp"
 #include "sim/run/world/producer_driver.hpp"
+#include "sim/run/world/queue_state.hpp"
 #include "sim/run/world/registry_state.hpp"
 #include "sim/run/world/timeline.hpp"
 
@@ -39,9 +40,11 @@ LatencyFigures latency_of(const LatencyHistogram& of) {
           of.max()};
 }
 
-// The value of a measured name for one group or producer, as `expect` would see it.
-std::int64_t measured(std::string_view name, const Subject& subject, const View& view, const Verdict& verdict) {
-  return find_names(name).front()->evaluate({view, subject, &verdict}).number;
+// The subject of the metrics of a queue, or of one of its clients.
+Subject numbered_subject(std::size_t number) {
+  Subject subject;
+  subject.number = static_cast<std::int64_t>(number);
+  return subject;
 }
 
 class Filler {
@@ -62,7 +65,8 @@ class Filler {
         if (const Instant applied = view_.timeline().entries[*entry].applied_at; applied != kNever) at = applied;
       result_.expectations.push_back({outcomes[i].text, outcomes[i].holds, outcomes[i].value, at,
                                       place.line > 0 ? place.file + ":" + std::to_string(place.line) : "", place.line,
-                                      outcomes[i].measured, outcomes[i].dimension, outcomes[i].gets.has_value()});
+                                      outcomes[i].measured, outcomes[i].dimension, outcomes[i].kind,
+                                      outcomes[i].gets.has_value()});
     }
   }
 
@@ -112,34 +116,23 @@ class Filler {
       const Host* host = view_.find(spec.name);
       const ProducerHistory* history = host == nullptr ? nullptr : view_.history().producer(host->index);
       if (history == nullptr) continue;
-      RecordFigures one;
-      one.sent = history->counts.sent;
-      one.acked = history->counts.acked;
-      one.failed = history->counts.failed;
-      one.indeterminate = one.sent - one.acked - one.failed;
-      if (spec.on_failure == OnSendFailure::resend) one.resent = one.failed;
-      one.silence = history->gap.longest(view_.now());
-      one.gap = one.silence;
+      RecordFigures one = producer_figures(host->index);
+      one.resends = spec.on_failure == OnSendFailure::resend;
+      Duration outage{one["gap"]};
       for (const auto& [tp, gap] : history->gap_by_partition)
-        one.gap = std::max(one.gap, outages_of(view_, host->index, tp).longest(view_.now()));
-      // A call that has not returned counts as far as it has come.
-      const ProducerDriver* driver = view_.producer_driver(host->index);
-      const bool stands = driver != nullptr && driver->blocked && !driver->calling;
-      one.blocked = std::max(history->blocked.max(), stands ? view_.now() - driver->blocked_since : Duration{});
-      one.not_taken = records_not_taken(view_, host->index);
+        outage = std::max(outage, outages_of(view_, host->index, tp).longest(view_.now()));
+      one.set("outage", outage.count());
       const auto& codecs = view_.history().compression();
       if (const auto work = codecs.find(host->index); work != codecs.end()) {
         one.uncompressed_bytes = work->second.uncompressed_bytes;
         one.compressed_bytes = work->second.compressed_bytes;
-        one.recompressed = work->second.recompressed;
-        one.assumes_payload = !spec.has_payload && one.compressed_bytes + one.recompressed > 0;
+        one.assumes_payload = !spec.has_payload && one.compressed_bytes + one["recompressed"] > 0;
       }
+      const ProducerDriver* driver = view_.producer_driver(host->index);
       const ClientKind kind =
           driver == nullptr ? ClientKind::java : view_.scenario().producers[driver->spec].config.client.kind;
-      for (const auto& [code, count] : history->errors) one.errors[std::string{name(code)}] += count;
       for (const auto& [code, count] : history->exceptions)
         one.exceptions[std::string{reported_name(kind, code)}] += count;
-      add_verdict(host->index, one);
       result_.total.add(one);
       result_.records.emplace_back(spec.name, std::move(one));
       result_.produce_latency.emplace_back(spec.name, latency_of(history->latency));
@@ -153,13 +146,8 @@ class Filler {
   void applications() {
     for (const auto& [host, history] : view_.history().producers()) {
       if (!history.outside) continue;
-      RecordFigures one;
+      RecordFigures one = producer_figures(host);
       one.outside = true;
-      one.sent = history.counts.sent;
-      one.acked = history.counts.acked;
-      one.indeterminate = one.sent - one.acked;
-      for (const auto& [code, count] : history.errors) one.errors[std::string{name(code)}] += count;
-      add_verdict(host, one);
       result_.total.add(one);
       result_.records.emplace_back(view_.host(host).name, std::move(one));
       result_.produce_latency.emplace_back(view_.host(host).name, latency_of(history.latency));
@@ -167,34 +155,27 @@ class Filler {
   }
 
   void groups() {
+    const FigureReader groups{figure_table::kGroup, {"G"}}, share_groups{figure_table::kGroup, {"share_group", "G"}};
     for (const GroupSpec& spec : view_.scenario().consumers) {
       const GroupHistory* history = view_.history().group(spec.name);
       if (history == nullptr) continue;
       Subject subject;
       subject.group = spec.name;
-      DeliveryFigures delivery{history->delivered,
-                               measured("processed", subject, view_, verdict_),
-                               history->redelivered,
-                               0,
-                               0,
-                               measured("unread", subject, view_, verdict_)};
-      if (const auto found = verdict_.groups.find(spec.name); found != verdict_.groups.end()) {
-        delivery.skipped = found->second.all.skipped.total();
-        delivery.out_of_order = found->second.all.out_of_order.total();
-      }
-      for (const Unworked& work : history->unworked()) delivery.unworked += work.records;
-      delivery.aborted = history->aborted_reads();
+      DeliveryFigures delivery;
+      (spec.share() ? share_groups : groups).read(view_, verdict_, subject, delivery.values);
+      delivery.set("committed_unprocessed", delivery["never_processed"]);
       delivery.abandoned = history->abandoned();
       delivery.comes_later = std::all_of(spec.members.begin(), spec.members.end(), [](const MemberSpec& member) {
         return member.manual_start || (member.start && member.start->low > 10s);
       });
       for (const auto& [tp, meter] : history->gap_by_partition)
         delivery.waited = std::max(delivery.waited, meter.longest(view_.now()));
-      if (!spec.members.empty() && spec.members.front().config.auto_offset_reset == OffsetReset::latest)
-        for (const auto& [tp, began] : history->began) delivery.passed_over += began;
-      else
-        for (const auto& [tp, began] : history->began) delivery.came_late += deleted_below(tp, began);
-      add_work(*history, delivery);
+      const bool from_end =
+          !spec.members.empty() && spec.members.front().config.auto_offset_reset == OffsetReset::latest;
+      std::int64_t before_start = 0;
+      for (const auto& [tp, began] : history->began) before_start += from_end ? began : deleted_below(tp, began);
+      delivery.set("before_start", from_end ? before_start : 0);
+      delivery.set("deleted_before_start", from_end ? 0 : before_start);
       if (spec.share()) result_.share_groups.emplace_back(spec.name, share_figures(view_, spec, delivery));
       result_.delivery.emplace_back(spec.name, delivery);
       result_.end_to_end_latency.emplace_back(spec.name, latency_of(history->end_to_end));
@@ -205,11 +186,9 @@ class Filler {
   void mirror() {
     if (view_.mirror() == nullptr) return;
     MirrorFigures& all = result_.mirror.emplace();
-    for (const auto& [tp, partition] : view_.mirror()->partitions) {
-      const MirrorCounts counts = mirror_counts(view_, tp);
-      all = {all.mirrored + counts.mirrored, all.duplicates + counts.duplicates, all.lag + counts.lag,
-             all.not_mirrored + counts.not_mirrored(), all.deleted + counts.deleted.size()};
-    }
+    FigureReader{figure_table::kMirror, {"tp"}}.read(view_, verdict_, {}, all.values);
+    for (const auto& [tp, partition] : view_.mirror()->partitions)
+      all.deleted += mirror_counts(view_, tp).deleted.size();
   }
 
   void schemas() {
@@ -221,8 +200,14 @@ class Filler {
   }
 
   void effects() {
+    const FigureReader pipelines{figure_table::kPipeline, {"pipeline"}};
     for (const auto& [pipeline, of] : verdict_.pipelines) {
-      EffectFigures one{of.once.total(), of.twice.total(), of.missing.total(), of.waiting, of.unfounded};
+      Subject subject;
+      subject.process = pipeline;
+      EffectFigures one;
+      pipelines.read(view_, verdict_, subject, one.values);
+      one.set("waiting", of.waiting);
+      one.set("unfounded", of.unfounded);
       for (const GroupSpec& group : view_.scenario().consumers)
         for (const MemberSpec& member : group.members)
           if (member.pipeline.name == pipeline) one.group = group.name;
@@ -238,43 +223,41 @@ class Filler {
 
   void queues() {
     const Scenario& scenario = view_.scenario();
-    const QueueSystems& room = view_.queues();
-    for (std::size_t i = 0; i < room.senders.size(); ++i) {
-      const QueueSender& of = room.senders[i];
-      result_.senders.emplace_back(scenario.senders[i].name, SenderFigures{of.sent, of.acked, of.failed,
-                                                                           of.sent - of.acked - of.failed, of.lost});
+    const QueueSystems& systems = view_.queues();
+    if (systems.servers.empty()) return;
+    const FigureReader senders{figure_table::kSender, {"sender"}}, receivers{figure_table::kReceivers, {"receivers"}},
+        queues{figure_table::kQueue, {"queue"}};
+    for (std::size_t i = 0; i < systems.senders.size(); ++i) {
+      SenderFigures& figures = result_.senders.emplace_back(scenario.senders[i].name, SenderFigures{}).second;
+      senders.read(view_, verdict_, numbered_subject(i), figures.values);
     }
-    for (std::size_t i = 0; i < room.groups.size(); ++i) {
-      const QueueGroup& of = room.groups[i];
-      result_.receivers.emplace_back(
-          scenario.receivers[i].name,
-          ReceiverFigures{of.delivered, of.redelivered, of.processed, of.processed_again, of.overtaken, of.failures,
-                          sim::queues::waiting_in(room.servers[of.server], i, view_.now()), has_keys(of.server)});
+    for (std::size_t i = 0; i < systems.groups.size(); ++i) {
+      ReceiverFigures& figures = result_.receivers.emplace_back(scenario.receivers[i].name, ReceiverFigures{}).second;
+      receivers.read(view_, verdict_, numbered_subject(i), figures.values);
+      figures.keyed = has_keys(systems.groups[i].server);
     }
-    for (std::size_t i = 0; i < room.servers.size(); ++i)
-      if (scenario.queues[i].kind != QueueKind::service)
-        result_.queues.emplace_back(scenario.queues[i].name,
-                                    QueueFigures{sim::queues::messages_in(room.servers[i], view_.now()),
-                                                 static_cast<std::int64_t>(room.servers[i].dead_lettered), is_read(i)});
+    for (std::size_t i = 0; i < systems.servers.size(); ++i) {
+      if (scenario.queues[i].kind == QueueKind::service) continue;
+      QueueFigures& figures = result_.queues.emplace_back(scenario.queues[i].name, QueueFigures{}).second;
+      queues.read(view_, verdict_, numbered_subject(i), figures.values);
+      figures.set("unconsumed", is_read(i) ? 0 : figures["messages"]);
+    }
   }
 
  private:
-  void add_verdict(HostIndex host, RecordFigures& figures) const {
-    const auto found = verdict_.producers.find(host);
-    if (found == verdict_.producers.end()) return;
-    const RecordVerdict& all = found->second.all;
-    figures.in_log = all.in_log.total();
-    figures.removed = all.removed;
-    figures.lost = all.lost.total();
-    figures.lost_unacked = all.lost_unacked.total();
-    figures.failed_in_log = all.failed_in_log.total();
-    figures.uncertain = all.uncertain.total();
-    figures.duplicated = all.duplicated.total();
-    figures.copied = found->second.duplicated_records.size();
-    figures.reordered = all.reordered.total();
-    figures.reordered_by_key = found->second.reordered_by_key.total();
-    figures.split_keys = found->second.split_keys;
-    figures.under_way = found->second.under_way;
+  // The figures that simulated producers and real applications have in common.
+  RecordFigures producer_figures(HostIndex host) const {
+    Subject subject;
+    subject.producers = {view_.host(host).name};
+    RecordFigures figures;
+    producers_.read(view_, verdict_, std::move(subject), figures.values);
+    for (const auto& [code, count] : view_.history().producer(host)->errors)
+      figures.errors[std::string{name(code)}] += count;
+    if (const auto found = verdict_.producers.find(host); found != verdict_.producers.end()) {
+      figures.uncertain = found->second.all.uncertain.total();
+      figures.under_way = found->second.under_way;
+    }
+    return figures;
   }
 
   // Records that were there once.
@@ -302,24 +285,6 @@ class Filler {
       if (!id.empty() && entries[i].id == id && view_.timeline().entries[i].applied_at != kNever)
         return view_.timeline().entries[i].applied_at;
     return std::nullopt;
-  }
-
-  static void add_work(const GroupHistory& history, DeliveryFigures& figures) {
-    const std::pair<WorkAct, std::int64_t DeliveryFigures::*> rows[] = {
-        {WorkAct::retried, &DeliveryFigures::retried},
-        {WorkAct::sent_on, &DeliveryFigures::sent_on},
-        {WorkAct::dead_lettered, &DeliveryFigures::dead_lettered},
-        {WorkAct::dead_lettered_again, &DeliveryFigures::dead_lettered_again},
-        {WorkAct::given_up, &DeliveryFigures::given_up},
-        {WorkAct::known, &DeliveryFigures::deduplicated},
-        {WorkAct::again, &DeliveryFigures::processed_again},
-        {WorkAct::overtaken, &DeliveryFigures::overtaken}};
-    const auto counts_once = [](WorkAct act) {
-      return act == WorkAct::sent_on || act == WorkAct::given_up || act == WorkAct::known;
-    };
-    for (const auto& [which, incident] : history.work)
-      for (const auto& [act, figure] : rows)
-        if (act == which.first) figures.*figure += counts_once(act) ? incident.distinct : incident.records;
   }
 
   GroupFigures group(const std::string& name, const GroupHistory& history) const {
@@ -406,11 +371,11 @@ class Filler {
     result.unavailable = outages.longest(view_.now());
     for (const GapMeter::Window& window : outages.windows(view_.now()))
       result.windows.push_back({window.begin, window.end});
-    for (const DeadTime& one : history.dead) {
-      const Instant end = std::min(one.end, view_.now());
-      result.dead += end - one.begin;
-      result.unnoticed += std::min(end, one.noticed) - one.begin;
-    }
+    Subject subject;
+    subject.topic = view_.names().topic(tp.topic);
+    subject.partition = tp.partition;
+    result.dead = Duration{dead_->evaluate({view_, subject, &verdict_}).number};
+    result.unnoticed = Duration{unnoticed_->evaluate({view_, subject, &verdict_}).number};
     const auto until_now = [&](Duration total, Instant since) {
       return since == kNever ? total : total + (view_.now() - since);
     };
@@ -423,23 +388,20 @@ class Filler {
   View view_;
   const Verdict& verdict_;
   Result& result_;
+  FigureReader producers_{figure_table::kProducer, {"R", "P"}};
+  const Name *dead_ = find_names("dead").front(), *unnoticed_ = find_names("unnoticed").front();
 };
 
 }  // namespace
 
 void RecordFigures::add(const RecordFigures& other) {
-  for (const auto member :
-       {&RecordFigures::sent, &RecordFigures::acked, &RecordFigures::failed, &RecordFigures::failed_in_log,
-        &RecordFigures::indeterminate, &RecordFigures::in_log, &RecordFigures::lost, &RecordFigures::lost_unacked,
-        &RecordFigures::removed, &RecordFigures::duplicated, &RecordFigures::reordered,
-        &RecordFigures::reordered_by_key, &RecordFigures::split_keys, &RecordFigures::not_taken})
-    this->*member += other.*member;
+  for (std::size_t row = 0; row < values.size(); ++row) {
+    const std::int64_t own = values[row].value_or(0), added = other.values[row].value_or(0);
+    values[row] = kRows[row].unit == FigureUnit::duration ? std::max(own, added) : own + added;
+  }
   for (const auto& [name, count] : other.errors) errors[name] += count;
   for (const auto& [name, count] : other.exceptions) exceptions[name] += count;
   outside = outside || other.outside;
-  gap = std::max(gap, other.gap);
-  silence = std::max(silence, other.silence);
-  blocked = std::max(blocked, other.blocked);
 }
 
 Duration GroupFigures::longest_pause() const {
@@ -509,7 +471,7 @@ Result make_result(const Simulation& simulation, const Verdict& verdict, const s
     result.lag.emplace_back(scenario.consumers[group].name, lag.finish(simulation.world(), group));
   filler.mirror();
   filler.schemas();
-  add_outside_figures(view, result);
+  add_outside_figures(view, verdict, result);
   filler.effects();
   filler.partitions();
   add_bottleneck(view, result);

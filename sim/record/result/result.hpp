@@ -14,6 +14,7 @@
 #include "core/base/special_members.hpp"
 #include "core/base/time.hpp"
 #include "sim/record/recorder/lag_meter.hpp"
+#include "sim/record/result/figure_table.hpp"
 #include "sim/record/result/finding.hpp"
 #include "sim/record/result/story_line.hpp"
 #include "sim/run/check/verdict.hpp"
@@ -29,12 +30,12 @@ class Simulation;
 struct MonitoringFigures;
 struct OutsideFigures;
 
-template <class Figures>
-using Named = std::vector<std::pair<std::string, Figures>>;  // in the scenario's order
+template <class T>
+using Named = std::vector<std::pair<std::string, T>>;  // in the scenario's order
 
 /// Returns null if no entry has this name. The names must be distinct.
-template <class Figures>
-const Figures* find_figures(const Named<Figures>& entries, std::string_view name) {
+template <class T>
+const T* find_figures(const Named<T>& entries, std::string_view name) {
   thread_local std::size_t found = 0;  // callers ask in the order of the entries, so a search starts at the last result
   for (std::size_t tried = 0; tried < entries.size(); ++tried) {
     const std::size_t at = (found + tried) % entries.size();
@@ -54,6 +55,7 @@ struct ExpectationResult {
   int line = 0;
   Value measured{};  // the value, to be compared with other runs'; not in the document
   Dimension dimension = Dimension::any;
+  Outcome::Kind kind = Outcome::Kind::expectation;
   bool of_call = false;  // a failed `gets` check; not in the document
 };
 
@@ -89,45 +91,26 @@ struct EntryResult {
   std::string got;  // "" = nothing was answered
 };
 
-struct RecordFigures {
-  std::int64_t sent = 0, acked = 0, failed = 0, failed_in_log = 0, indeterminate = 0, in_log = 0, lost = 0,
-               lost_unacked = 0;
-  std::int64_t removed = 0, duplicated = 0, reordered = 0, reordered_by_key = 0, split_keys = 0, not_taken = 0;
+struct RecordFigures : Figures<figure_table::kProducer> {
   std::map<std::string, std::int64_t> errors, exceptions;
   // Not in the document:
   std::int64_t uncertain = 0;  // see RecordVerdict
-  std::int64_t copied = 0;     // records that have further copies
-  std::int64_t resent = 0;     // sent again by the application, as they had failed
-  Duration gap{};              // longest time without an acknowledgement, be it in one partition
-  Duration silence{};          // ... in any
-  Duration blocked{};          // longest call of send()
   std::int64_t under_way = 0;  // of lost_unacked: their process runs and may yet send them
-  // The batches that the producer compressed, and the number that leaders recompressed.
-  std::int64_t uncompressed_bytes = 0, compressed_bytes = 0, recompressed = 0;
-  bool assumes_payload = false;  // a codec ran, and the scenario does not give `payload`
-  bool outside = false;          // of a real application: its requests show only some of these figures
+  std::int64_t uncompressed_bytes = 0, compressed_bytes = 0;  // of the batches that the producer compressed
+  bool assumes_payload = false;                               // a codec ran, and the scenario does not give `payload`
+  bool resends = false;                                       // the application sends each failed record again
+  bool outside = false;  // of a real application: its requests show only some of these figures
 
+  /// Adds up the counts, and keeps the longer of each time.
   void add(const RecordFigures& other);
 };
 
-struct DeliveryFigures {
-  std::int64_t delivered = 0, processed = 0, redelivered = 0, skipped = 0, out_of_order = 0, unread = 0;
+struct DeliveryFigures : Figures<figure_table::kGroup> {
+  bool share = false;  // of a share group
   // Not in the document:
-  std::int64_t unworked = 0;     // committed, and nobody will work through them
-  std::int64_t passed_over = 0;  // lay there when the group began at the end
-  std::int64_t came_late = 0;    // were deleted before the group came
-  std::int64_t aborted = 0;      // handed out, and their transaction was aborted
-  std::int64_t compacted = 0;    // taken by compaction before the group read them; known with the story
-  Duration waited{};             // the longest that records of a partition lay there and none came
-  bool comes_later = false;      // the scenario starts it in the middle of the run: what lay there waits for nobody
-  // ... of applications that look at each record:
-  std::int64_t retried = 0, sent_on = 0, dead_lettered = 0, dead_lettered_again = 0, given_up = 0, deduplicated = 0;
-  std::int64_t processed_again = 0, overtaken = 0;
+  Duration waited{};           // the longest that records of a partition lay there and none came
+  bool comes_later = false;    // the scenario starts it in the middle of the run: what lay there waits for nobody
   std::int64_t abandoned = 0;  // of given_up: not processed in a later delivery
-  // ... of share groups:
-  bool share = false;
-  std::int64_t acquired = 0, archived = 0;
-  std::int64_t archived_unprocessed = 0;  // of archived: never processed
 };
 
 /// Inputs of a pipeline with several outputs, or none, for the same reason.
@@ -139,31 +122,18 @@ struct AffectedInputFigures {
   Instant at = kNever;              // of the fault
 };
 
-/// Of a pipeline: how many of its inputs have that effect on committed output.
-struct EffectFigures {
-  std::int64_t once = 0, twice = 0, missing = 0;
-  std::int64_t waiting = 0;                      // not done yet
-  std::int64_t unfounded = 0;                    // outputs made from aborted input
+struct EffectFigures : Figures<figure_table::kPipeline> {
   std::vector<AffectedInputFigures> affected{};  // of those with another effect than one; known with the story
   std::string group{};                           // of its consumers; not in the document
 };
 
-/// Of a producer that uses queues or calls services.
-struct SenderFigures {
-  std::int64_t sent = 0, acked = 0, failed = 0, indeterminate = 0, lost = 0;
-};
+using SenderFigures = Figures<figure_table::kSender>;
 
-/// Of the consumers of a queue.
-struct ReceiverFigures {
-  std::int64_t delivered = 0, redelivered = 0, processed = 0, processed_again = 0, overtaken = 0, failures = 0,
-               unread = 0;
+struct ReceiverFigures : Figures<figure_table::kReceivers> {
   bool keyed = false;  // their messages have keys, whose order can be lost; not in the document
 };
 
-struct QueueFigures {
-  std::int64_t messages = 0, dead_lettered = 0;
-  bool read = true;  // it has consumers; not in the document
-};
+using QueueFigures = Figures<figure_table::kQueue>;
 
 struct LatencyFigures {
   std::int64_t count = 0;
@@ -175,8 +145,7 @@ struct LatencyFigures {
 using SplitFigures = std::array<LatencyFigures, kLatencyParts>;
 
 /// Of all mirrored partitions.
-struct MirrorFigures {
-  std::int64_t mirrored = 0, duplicates = 0, lag = 0, not_mirrored = 0;
+struct MirrorFigures : Figures<figure_table::kMirror> {
   std::int64_t deleted = 0;  // of not_mirrored: not by compaction; not in the document
 };
 

@@ -44,20 +44,20 @@ const SymptomKindRow& row(SymptomKind kind) { return kSymptomKindRows[static_cas
 std::int64_t producer_amount(const RecordFigures& figures, SymptomKind kind) {
   switch (kind) {
     case SymptomKind::lost:
-      return figures.lost;
+      return figures["lost"];
     case SymptomKind::failed:
       // A record that was still in flight at the end, or that was resent and stored, has not failed.
-      return figures.lost_unacked - figures.under_way + figures.not_taken;
+      return figures["lost_unacked"] - figures.under_way + figures["not_taken"];
     case SymptomKind::removed:
-      return figures.removed;
+      return figures["removed"];
     case SymptomKind::reordered:
-      return figures.reordered > figures.duplicated ? figures.reordered : 0;  // duplicates alone do not count
+      return figures["reordered"] > figures["duplicated"] ? figures["reordered"] : 0;  // duplicates alone do not count
     case SymptomKind::uncertain:
       return figures.uncertain;
     case SymptomKind::duplicated:
-      return figures.duplicated;
+      return figures["duplicated"];
     case SymptomKind::outage:
-      return figures.gap.count();
+      return figures["outage"];
     default:
       return 0;
   }
@@ -66,39 +66,40 @@ std::int64_t producer_amount(const RecordFigures& figures, SymptomKind kind) {
 std::int64_t group_amount(const DeliveryFigures& figures, SymptomKind kind) {
   switch (kind) {
     case SymptomKind::passed:
-      return figures.passed_over + figures.came_late;
+      return figures["before_start"] + figures["deleted_before_start"];
     case SymptomKind::skipped:
-      return figures.skipped + figures.unworked + figures.abandoned + figures.archived_unprocessed;
+      return figures["skipped"] + figures["never_processed"] + figures.abandoned;
     case SymptomKind::reordered:  // redeliveries alone do not count
-      if (figures.share) return figures.overtaken;
-      return std::max(figures.overtaken, figures.out_of_order > figures.redelivered ? figures.out_of_order : 0);
+      if (figures.share) return figures["processed_out_of_order"];
+      return std::max(figures["processed_out_of_order"],
+                      figures["out_of_order"] > figures["redelivered"] ? figures["out_of_order"] : 0);
     case SymptomKind::duplicated: {
       // If the application handles each record itself, the history knows which records it processed twice.
       const bool handles_each_record =
-          figures.deduplicated + figures.retried + figures.dead_lettered + figures.sent_on > 0;
-      return handles_each_record && !figures.share ? figures.processed_again : figures.redelivered;
+          figures["deduplicated"] + figures["retried"] + figures["dead_lettered"] + figures["sent_on"] > 0;
+      return handles_each_record && !figures.share ? figures["processed_again"] : figures["redelivered"];
     }
     case SymptomKind::outage:
       return figures.waited.count();
     case SymptomKind::aborted:
-      return figures.aborted;
+      return figures["aborted_reads"];
     default:
       return 0;
   }
 }
 
 std::int64_t sender_amount(const SenderFigures& figures, SymptomKind kind) {
-  return kind == SymptomKind::lost ? figures.lost : kind == SymptomKind::failed ? figures.failed : 0;
+  return kind == SymptomKind::lost ? figures["lost"] : kind == SymptomKind::failed ? figures["failed"] : 0;
 }
 
 std::int64_t receiver_amount(const ReceiverFigures& figures, SymptomKind kind) {
   switch (kind) {
     case SymptomKind::reordered:  // messages without keys have no order to keep
-      return figures.keyed ? figures.overtaken : 0;
+      return figures.keyed ? figures["processed_out_of_order"] : 0;
     case SymptomKind::duplicated:
-      return figures.processed_again;
+      return figures["processed_again"];
     case SymptomKind::lag:
-      return figures.unread;
+      return figures["unread"];
     default:
       return 0;
   }
@@ -107,8 +108,8 @@ std::int64_t receiver_amount(const ReceiverFigures& figures, SymptomKind kind) {
 // Only the output of a pipeline counts. Duplicates from its producers and redeliveries to its group are intermediate
 // steps.
 std::int64_t pipeline_amount(const EffectFigures& figures, SymptomKind kind) {
-  return kind == SymptomKind::duplicated ? figures.twice + figures.unfounded
-         : kind == SymptomKind::skipped  ? figures.missing
+  return kind == SymptomKind::duplicated ? figures["twice"] + figures["unfounded"]
+         : kind == SymptomKind::skipped  ? figures["missing"]
                                          : 0;
 }
 
@@ -155,7 +156,7 @@ void each_amount(const Result& result, SymptomKind kind, bool for_one_client, Vi
   if (kind == SymptomKind::lag) {
     // A group that never commits has no lag, but it can still leave records unread.
     std::map<std::string_view, std::int64_t> unread;
-    for (const auto& [name, figures] : result.delivery) unread.try_emplace(name, figures.unread);
+    for (const auto& [name, figures] : result.delivery) unread.try_emplace(name, figures["unread"]);
     for (const auto& [name, figures] : result.lag)
       visit(name, std::max(figures.with_traffic.value_or(0), unread[name]));
   }

@@ -12,6 +12,9 @@
 namespace kafkasim::sim {
 
 struct Outcome {
+  /// `serve` adds checks of the last two kinds to those of the scenario.
+  enum class Kind : std::uint8_t { expectation, entry_applied, command_succeeds };
+
   std::string text;  // the line as written; for `any`, a summary
   bool holds = false;
   std::string value;  // what was measured: the left side
@@ -19,7 +22,15 @@ struct Outcome {
   Value measured{};  // the same, to be compared with other runs'
   Dimension dimension = Dimension::any;
   std::optional<std::size_t> gets{};  // the timeline entry whose `gets` has failed
+  Kind kind = Kind::expectation;
 };
+
+/// The `id` of a check in result.json. The scenario's own checks have none.
+constexpr std::string_view outcome_id(Outcome::Kind kind) {
+  return kind == Outcome::Kind::entry_applied      ? "entry-applied"
+         : kind == Outcome::Kind::command_succeeds ? "command-succeeds"
+                                                   : "";
+}
 
 /// The scenario's `expect` list, then timeline lines as they were judged and waits that failed.
 std::vector<Outcome> evaluate_expectations(const View& view, const Verdict& verdict);

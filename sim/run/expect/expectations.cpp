@@ -56,11 +56,17 @@ void add_serve_outcomes(const View& view, std::vector<Outcome>& outcomes) {
   for (std::size_t i = 0; i < view.scenario().timeline.size(); ++i) {
     const Entry& entry = view.scenario().timeline[i];
     if (!entry.verb().only_observes && view.timeline().entries[i].status == EntryStatus::waiting)
-      outcomes.push_back({"the entry '" + std::string{entry.verb().name} + "' is applied", false,
-                          "the traffic ended before it", entry.place});
+      outcomes.push_back({.text = "the entry '" + std::string{entry.verb().name} + "' is applied",
+                          .value = "the traffic ended before it",
+                          .place = entry.place,
+                          .kind = Outcome::Kind::entry_applied});
   }
   if (const std::optional<std::string>& command = view.outside()->command)
-    outcomes.push_back({"the command succeeds", command->empty(), command->empty() ? "status 0" : *command, {}});
+    outcomes.push_back({.text = "the command succeeds",
+                        .holds = command->empty(),
+                        .value = command->empty() ? "status 0" : *command,
+                        .place = {},
+                        .kind = Outcome::Kind::command_succeeds});
 }
 
 }  // namespace

@@ -3,6 +3,7 @@
 #include <boost/mp11/algorithm.hpp>
 #include <string_view>
 #include <type_traits>
+#include <utility>
 
 #include "core/base/tagged_union.hpp"
 #include "core/broker/quorum/quorum_observer.hpp"
@@ -63,6 +64,28 @@ template <class T>
 constexpr bool kMayHoldInstant = !std::is_scalar_v<T> && !LeftOut<T> && !std::is_same_v<T, Duration> &&
                                  !std::is_same_v<T, TopicPartition> && (!IsNumbered<T> || kIsA<T, std::optional>);
 
+struct SpecialInstant {
+  const Instant* instant = nullptr;
+  InstantUse use = InstantUse::other;
+};
+
+// The member of an object that has a special use, if it has one.
+template <class T>
+SpecialInstant special_instant(const T& value) {
+  if constexpr (std::is_same_v<T, core::GroupCoordinator>)
+    return {&value.timer_deadline(), InstantUse::group_timer};
+  else if constexpr (std::is_same_v<T, core::GroupShard>)
+    return {&value.sweep_at, InstantUse::offsets_sweep};
+  else if constexpr (std::is_same_v<T, core::ClassicGroup>)
+    return {&value.state_since(), InstantUse::offsets_retained};
+  else if constexpr (std::is_same_v<T, core::CommittedOffset> || std::is_same_v<T, OffsetCommitRecord>)
+    return {&value.committed_at, InstantUse::offsets_retained};
+  else if constexpr (std::is_same_v<T, TransactionRecord>)
+    return {&value.updated, InstantUse::transaction_update};
+  else
+    return {};
+}
+
 class InstantFinder {
  public:
   explicit InstantFinder(StateInstants& found) : found_{found} {}
@@ -70,10 +93,10 @@ class InstantFinder {
   void host(Host& machine) {
     host_ = &machine;
     const std::uint64_t path = path_to(0, machine.index);
-    walk(machine.program, path_to(path, 0), "");
+    walk(machine.program, path_to(path, 0));
     for (std::size_t i = 0; i < machine.timers.size(); ++i) {
       if (!is_set(machine.timers[i].deadline)) continue;
-      walk(machine.timers[i].deadline, path_to(path, i + 1), "timer");
+      walk(machine.timers[i].deadline, path_to(path, i + 1));
       found_.held.back().timer = true;
       found_.held.back().key = static_cast<std::int32_t>(i);
     }
@@ -81,12 +104,13 @@ class InstantFinder {
   }
 
   template <class T>
-  void walk(const T& value, std::uint64_t path, const char* name) {
+  void walk(const T& value, std::uint64_t path) {
     if constexpr (std::is_same_v<T, Instant>) {
       if (!is_set(value)) return;
       // FIELDS shows members as const, but the World that has them is not.
       Instant* const place = fixed_ > 0 ? nullptr : const_cast<Instant*>(&value);
-      found_.held.push_back({path, value, place, name, host_, key_, queued_ > 0});
+      const InstantUse use = &value == special_.instant ? special_.use : InstantUse::other;
+      found_.held.push_back({path, value, place, use, host_, key_, queued_ > 0});
     } else if constexpr (!kMayHoldInstant<T>) {
       return;
     } else if constexpr (std::is_same_v<T, Boxed<core::Consumer::Librdkafka>> ||
@@ -96,19 +120,21 @@ class InstantFinder {
       group_deadlines(value, path);
     } else if constexpr (HasFields<T>) {
       inspect(value);
+      const SpecialInstant outer = std::exchange(special_, special_instant(value));
       fields(value, path);
+      special_ = outer;
     } else if constexpr (kIsA<T, std::optional> || kIsA<T, Boxed>) {
-      if (value) walk(*value, path, name);
+      if (value) walk(*value, path);
     } else if constexpr (IsTaggedUnion<T>) {
-      value.visit([&](const auto& held) { this->walk(held, path_to(path, value.index()), name); });
+      value.visit([&](const auto& held) { this->walk(held, path_to(path, value.index())); });
     } else if constexpr (IsPair<T>) {
-      walk(value.first, path_to(path, 0), name);
-      walk(value.second, path_to(path, 1), name);
+      walk(value.first, path_to(path, 0));
+      walk(value.second, path_to(path, 1));
     } else if constexpr (IsRange<T>) {
       const bool shared = kIsA<T, SharedDeque> || kIsA<T, SharedMap>, queue = kIsA<T, RingBuffer>;
       fixed_ += shared;
       queued_ += queue;
-      elements(value, path, name);
+      elements(value, path);
       fixed_ -= shared;
       queued_ -= queue;
     }
@@ -122,8 +148,8 @@ class InstantFinder {
     std::uint64_t number = 0;
 
     template <class T>
-    void operator()(const char* name, const T& member) {
-      if constexpr (std::is_same_v<T, Instant> || kMayHoldInstant<T>) finder.walk(member, path_to(path, number), name);
+    void operator()(const char* /*name*/, const T& member) {
+      if constexpr (std::is_same_v<T, Instant> || kMayHoldInstant<T>) finder.walk(member, path_to(path, number));
       ++number;
     }
   };
@@ -134,15 +160,15 @@ class InstantFinder {
   }
 
   template <class T>
-  void key(const T& value, std::uint64_t path, const char* name) {
+  void key(const T& value, std::uint64_t path) {
     ++fixed_;
-    walk(value, path_to(path, 0), name);
+    walk(value, path_to(path, 0));
     --fixed_;
   }
 
   // An id stays with its element. Other keys, such as the tags of requests, do not recur, so the position counts.
   template <class T>
-  void elements(const T& range, std::uint64_t path, const char* name) {
+  void elements(const T& range, std::uint64_t path) {
     std::uint64_t position = 0;
     for (const auto& element : range) {
       std::uint64_t here = path_to(path, position++);
@@ -150,12 +176,12 @@ class InstantFinder {
         if constexpr (IsNumbered<typename T::key_type>)
           here = path_to(path, static_cast<std::uint64_t>(element.first.value()));
         if constexpr (std::is_same_v<typename T::key_type, std::int32_t>) key_ = element.first;
-        key(element.first, here, name);
-        walk(element.second, path_to(here, 1), name);
+        key(element.first, here);
+        walk(element.second, path_to(here, 1));
       } else if constexpr (requires { typename T::key_type; }) {
-        key(element, here, name);
+        key(element, here);
       } else {
-        walk(element, here, name);
+        walk(element, here);
       }
     }
   }
@@ -164,7 +190,7 @@ class InstantFinder {
     const std::size_t first = found_.held.size();
     fields(deadlines, path);
     for (std::size_t i = first; i < found_.held.size(); ++i) {
-      found_.held[i].name = kGroupDeadline;
+      found_.held[i].use = InstantUse::group_deadline;
       found_.held[i].queued = true;
     }
     found_.group_deadlines.push_back(const_cast<core::Deadlines*>(&deadlines));
@@ -183,6 +209,7 @@ class InstantFinder {
   }
 
   StateInstants& found_;
+  SpecialInstant special_;  // of the innermost object
   const Host* host_ = nullptr;
   std::int32_t key_ = 0;
   int fixed_ = 0, queued_ = 0;  // the number of such containers around the current value
@@ -195,8 +222,8 @@ StateInstants instants_of(World& world) {
   found.held.reserve(1024);
   InstantFinder finder{found};
   for (Host& host : world.hosts) finder.host(host);
-  finder.walk(world.zookeeper, path_to(0, world.hosts.size()), "");
-  finder.walk(world.consumers, path_to(0, world.hosts.size() + 1), "");
+  finder.walk(world.zookeeper, path_to(0, world.hosts.size()));
+  finder.walk(world.consumers, path_to(0, world.hosts.size() + 1));
   return found;
 }
 

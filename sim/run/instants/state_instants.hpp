@@ -15,14 +15,21 @@ namespace kafkasim::sim {
 struct Host;
 struct World;
 
-/// HeldInstant::name of the values in StateInstants::group_deadlines.
-inline constexpr const char* kGroupDeadline = "group deadline";
+/// The instants that a skip treats in a special way.
+enum class InstantUse : std::uint8_t {
+  other,
+  group_timer,         // a group coordinator's copy of the deadline of its timer
+  group_deadline,      // in StateInstants::group_deadlines
+  offsets_sweep,       // the next search for expired offsets in the partition `key` of __consumer_offsets
+  offsets_retained,    // offsets.retention.minutes counts from it
+  transaction_update,  // transactional.id.expiration.ms counts from it
+};
 
 struct HeldInstant {
   std::uint64_t path = 0;  // a hash of the way to the member; it is the same in a later listing
   Instant value{};
   Instant* place = nullptr;    // null if it cannot be changed in place: it is a key, or copies of the run share it
-  const char* name = "";       // of the member
+  InstantUse use = InstantUse::other;
   const Host* host = nullptr;  // null for the ZooKeeper ensemble and for applications
   std::int32_t key = 0;        // in the innermost map with integer keys, or the index of a TimerSlot
   bool queued = false;         // in a queue, where the same path can lead to another element later

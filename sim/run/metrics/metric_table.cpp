@@ -81,15 +81,20 @@ Value lag_of(const Asked& asked, LagKind kind) {
 
 std::vector<HostIndex> producers_of(const Asked& asked) {
   std::vector<HostIndex> hosts;
-  for (const Host& host : asked.view.hosts()) {
-    const auto& named = asked.subject.producers;
-    if (host.role != Role::producer && (host.role != Role::outside || named.empty())) continue;
-    if (named.empty() || std::find(named.begin(), named.end(), host.name) != named.end()) hosts.push_back(host.index);
-  }
+  if (asked.subject.producers.empty())
+    for (const Host& host : asked.view.hosts())
+      if (host.role == Role::producer) hosts.push_back(host.index);
+  for (const std::string& name : asked.subject.producers)
+    if (const Host* host = asked.view.find(name);
+        host != nullptr && (host->role == Role::producer || host->role == Role::outside))
+      hosts.push_back(host->index);
+  std::sort(hosts.begin(), hosts.end());
+  hosts.erase(std::unique(hosts.begin(), hosts.end()), hosts.end());
   return hosts;
 }
 
 std::int64_t records_not_taken(const View& view, HostIndex producer) {
+  if (view.producer_driver(producer) == nullptr) return 0;  // a real application
   const ProducerDriver& driver = *view.producer_driver(producer);
   return view.history().producer(producer)->not_taken + held_up_by_hand(driver) +
          held_up(view.host(producer), view.scenario().producers[driver.spec], driver, view.now());

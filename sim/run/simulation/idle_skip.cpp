@@ -142,14 +142,12 @@ Instant next_activity(const World& world, const std::vector<Event>& events, bool
 // It is not listed: a skip makes it fire, and the coordinator then sets it again for its next deadline.
 bool is_group_timer(const TimerSlot& slot) { return slot.key == TimerKey{TimerKind::group, 0}; }
 
-bool is_named(const HeldInstant& held, std::string_view name) { return held.name[0] == name[0] && held.name == name; }
-
 // Adds the pending events to the listing, and removes the instants that no skip concerns.
 StateInstants list_instants(World& world, std::vector<Event>& events) {
   StateInstants state = instants_of(world);
   std::erase_if(state.held, [](const HeldInstant& held) {
     if (held.timer) return !held.host->up() || is_group_timer(held.host->timers[held.key]);
-    return held.host != nullptr && is_named(held, "armed_") &&
+    return held.use == InstantUse::group_timer &&
            std::any_of(held.host->timers.begin(), held.host->timers.end(),
                        [&](const TimerSlot& slot) { return is_group_timer(slot) && slot.deadline == held.value; });
   });
@@ -159,7 +157,6 @@ StateInstants list_instants(World& world, std::vector<Event>& events) {
       state.held.push_back({.path = (std::uint64_t{event.target} << 32 | seen[event.target]++) * 0x9e37'79b9'7f4a'7c15,
                             .value = event.at,
                             .place = &event.at,
-                            .name = "event",
                             .timer = true});
   return state;
 }
@@ -171,9 +168,9 @@ std::vector<Instant> expiries_of(const World& world, const StateInstants& state)
   std::vector<Instant> expiries;
   const BrokerConfig& config = world.scenario().cluster.config;
   for (const HeldInstant& held : state.held) {
-    if (is_named(held, "committed_at") || is_named(held, "state_since_"))
-      expiries.push_back(later(held.value, config.offsets_retention));
-    if (is_named(held, "updated")) expiries.push_back(later(held.value, config.transactional_id_expiration));
+    if (held.use == InstantUse::offsets_retained) expiries.push_back(later(held.value, config.offsets_retention));
+    if (held.use == InstantUse::transaction_update)
+      expiries.push_back(later(held.value, config.transactional_id_expiration));
   }
   for (const Host& host : world.hosts) {
     if (host.broker() == nullptr) continue;
@@ -210,7 +207,7 @@ std::optional<std::vector<InstantRole>> roles_of(const World& world, const std::
   };
   for (const HeldInstant& held : state.held) {
     const std::array<Instant, 3>& seen = values.at(held.path);
-    if (is_named(held, "sweep_at") || is_periodic(seen)) continue;
+    if (held.use == InstantUse::offsets_sweep || is_periodic(seen)) continue;
     // Work with a period between one and two windows could be taken for periodic in one process, but not in its peer.
     const bool unclear = held.timer && seen[0] != seen[2] && seen[0] != kNever && seen[2] - seen[0] < 2 * kIdleWindow;
     if (held.queued || unclear) return std::nullopt;
@@ -285,7 +282,7 @@ SkipPlan plan_skip(const World& world, const IdleWatch& watch, const StateInstan
   plan.periodic.reserve(state.held.size());
   std::vector<Instant> timers, deadlines;  // those that are not periodic; a timer fires by itself
   for (const HeldInstant& held : state.held) {
-    if (is_named(held, "sweep_at")) {
+    if (held.use == InstantUse::offsets_sweep) {
       if (sweep_matters(world, held)) timers.push_back(held.value);
       continue;
     }
@@ -297,7 +294,7 @@ SkipPlan plan_skip(const World& world, const IdleWatch& watch, const StateInstan
       if (held.value >= now - grace) (held.timer ? timers : deadlines).push_back(held.value);
     } else if (held.place != nullptr) {
       plan.periodic.push_back(held.place);
-    } else if (!is_named(held, kGroupDeadline)) {
+    } else if (held.use != InstantUse::group_deadline) {
       return {{}, now};
     }
   }

@@ -27,7 +27,7 @@ bool verbs::RemoveMembers::apply(World& world, std::size_t index) {
   bool found = false;
   for (const HostIndex application : resolve_applications(world, index))
     found |= world.outside->remove_members(application);
-  if (!found) world.timeline.entries[index].got = "no members";
+  if (!found) world.timeline.entries[index].got = kNoMembers;
   return true;
 }
 

@@ -26,8 +26,8 @@ std::string likely_setting(Section section, std::string_view name) {
 
 // Whether `release` has a setting that the newest release has removed.
 bool had_setting(Release release, Section section, std::string_view name) {
-  const SettingLifetime* lifetime = find_lifetime(section, name);
-  return lifetime != nullptr ? lifetime->exists_in(release) : release < kFirstReleaseWithoutZooKeeper;
+  const KafkaSetting* setting = find_in_any_release(section, name);
+  return setting != nullptr ? setting->exists_in(release) : release < kFirstReleaseWithoutZooKeeper;
 }
 
 bool is_removed_connection_setting(std::string_view name) {
@@ -129,7 +129,7 @@ std::optional<std::string> ImportedConfig::checked_value(Section section, std::s
   }
   if (is_kraft && was_removed(name) && is_modelled(section, name)) return rejected("it applies only to ZooKeeper mode");
   const KafkaSetting* setting = find_setting(section, name);
-  const bool is_removed = was_removed(name) || (setting == nullptr && find_lifetime(section, name) != nullptr);
+  const bool is_removed = was_removed(name) || (setting == nullptr && find_in_any_release(section, name) != nullptr);
   const bool is_address = name.starts_with("advertised.") || name == "host.name" || name == "port";
   if (is_removed && !had_setting(release.number, section, name))
     return rejected("", is_address ? OmissionKind::deployment : OmissionKind::removed);

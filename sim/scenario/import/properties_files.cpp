@@ -14,7 +14,7 @@ namespace {
 using Properties = std::vector<Property>;
 
 bool has_setting(Section section, const std::string& name) {
-  return find_setting(section, name) != nullptr || find_lifetime(section, name) != nullptr ||
+  return find_in_any_release(section, name) != nullptr ||
          (section == Section::broker && (was_removed(name) || is_listener_setting(name)));
 }
 

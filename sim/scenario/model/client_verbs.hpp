@@ -72,7 +72,6 @@ struct Slow final : Action {
                               .weight = 90,
                               .words = {"is set to process slowly", "are set to process slowly",
                                         "is set to normal speed again", "are set to normal speed again"},
-                              .machine_state = "slow",
                               .fault = true,
                               .undoable = true,
                               .allowed_on_pipelines = true};

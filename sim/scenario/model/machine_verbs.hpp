@@ -41,7 +41,6 @@ struct SlowDisk final : DiskFault {
       .name = "slow_disk",
       .weight = 95,
       .words = {"has a slow disk", "have slow disks", "has normal disk speed again", "have normal disk speed again"},
-      .machine_state = "slow disk",
       .affects = Affects::disks,
       .fault = true,
       .undoable = true};
@@ -67,7 +66,6 @@ struct FillDisk final : DiskFailure {
       .name = "fill_disk",
       .weight = 100,
       .words = {"has a full disk", "have full disks", "has free disk space again", "have free disk space again"},
-      .machine_state = "full disk",
       .affects = Affects::disks,
       .fault = true,
       .undoable = true};
@@ -86,7 +84,6 @@ struct FailDisk final : DiskFailure {
       .name = "fail_disk",
       .weight = 100,
       .words = {"has a disk failure", "have disk failures", "has a working disk again", "have working disks again"},
-      .machine_state = "failed disk",
       .affects = Affects::disks,
       .fault = true,
       .undoable = true};
@@ -174,7 +171,6 @@ struct Clock final : Action {
       .name = "clock",
       .weight = 90,
       .words = {"has clock skew", "have clock skew", "has the correct time again", "have the correct time again"},
-      .machine_state = "wrong clock",
       .fault = true,
       .undoable = true};
   static constexpr Option kKeys[] = {

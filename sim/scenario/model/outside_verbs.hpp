@@ -33,6 +33,7 @@ struct RemoveMembers final : Action {
        "timeout.",
        "{ when: received(worker) >= 100, remove_members: worker }"},
   };
+  static constexpr std::string_view kNoMembers = "no members";  // its result if there was none
 
   static void read(ActionReader& in);
   static bool apply(World& world, std::size_t index);

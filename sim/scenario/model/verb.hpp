@@ -30,7 +30,6 @@ struct Verb {
   std::string_view name;  // as scenario files write it
   int weight = 90;        // 0 to 100; a shortened event log keeps the lines with the highest weights
   VerbWords words{};
-  std::string_view machine_state{};  // the label of a running target in the HTML report while the entry is active
   Affects affects = Affects::other;
 
   bool fault = false;           // plots and reports mark it as a fault

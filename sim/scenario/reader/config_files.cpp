@@ -81,9 +81,8 @@ class ConfigFiles {
     diagnostics_.add_source(path, *text);
     std::vector<std::string> ignored;
     for (const Property& property : parse_properties(*text)) {
-      const bool known = find_setting(section, property.key) != nullptr || is_listener_setting(property.key) ||
-                         was_removed(property.key) || find_lifetime(section, property.key) != nullptr ||
-                         is_librdkafka_setting(section, property.key) ||
+      const bool known = find_in_any_release(section, property.key) != nullptr || is_listener_setting(property.key) ||
+                         was_removed(property.key) || is_librdkafka_setting(section, property.key) ||
                          (section == Section::consumer && find_setting(Section::group, property.key) != nullptr);
       if (known)
         add_property(property, section, {path, property.line, property.column}, map);

@@ -9,6 +9,7 @@
 #include "sim/scenario/schema/librdkafka_settings.hpp"
 #include "sim/scenario/schema/option_table.hpp"
 #include "sim/scenario/schema/releases.hpp"
+#include "sim/scenario/schema/setting_path.hpp"
 #include "sim/scenario/schema/share_settings.hpp"
 #include "sim/scenario/sections/section_readers.hpp"
 #include "sim/scenario/yaml/private_values.hpp"
@@ -72,11 +73,11 @@ const Node* owning_node(const Node& tree, std::string_view path) {
 
 // The value that a librdkafka client gives to the setting at `path` under its other name, or null.
 const Node* under_alias(const Node* client, std::string_view path) {
-  const std::size_t at = path.find("config.");
+  const std::optional<SettingPath> parts = setting_path(path);
   const Node* config = library_of(client) == ClientKind::librdkafka ? client->find("config") : nullptr;
-  if (config == nullptr || at == std::string_view::npos) return nullptr;
+  if (config == nullptr || !parts) return nullptr;
   for (const Field& field : config->fields)
-    if (canonical_name(field.key) == canonical_name(path.substr(at + 7))) return &field.value;
+    if (canonical_name(field.key) == canonical_name(parts->setting)) return &field.value;
   return nullptr;
 }
 
@@ -86,14 +87,9 @@ std::optional<std::string> default_value(const std::string& path, ClientKind kin
   for (const NamedRule& rule : named_rules())
     if (path == "rules." + std::string{rule.name}) return rules_of(release).*rule.member ? "true" : "false";
   const std::string_view section = std::string_view{path}.substr(0, path.find('.'));
-  if (const std::size_t at = path.find("config."); at != std::string::npos) {
-    const bool of_producer = section == "producers" || path.find(".producer.config.") != std::string::npos;
-    const Section owner = of_producer                                        ? Section::producer
-                          : section == "consumers" || section == "pipelines" ? Section::consumer
-                          : section == "topics"                              ? Section::topic
-                                                                             : Section::broker;
+  if (const std::optional<SettingPath> parts = setting_path(path)) {
     const KafkaSetting* setting =
-        find_setting(kind == ClientKind::java ? owner : section_of(owner, kind), std::string_view{path}.substr(at + 7));
+        find_setting(kind == ClientKind::java ? parts->section : section_of(parts->section, kind), parts->setting);
     if (setting == nullptr || setting->fallback.empty()) return std::nullopt;
     if (kind == ClientKind::librdkafka && has_derived_default(setting->name)) return std::nullopt;
     if (is_newer_setting(release, setting->section, setting->name)) return std::nullopt;
@@ -136,7 +132,7 @@ std::string short_path(const std::string& path) {
     if (dot != std::string::npos)
       return path.substr(10, members - 10) + "/" + rest.substr(0, dot) + " " + short_path("." + rest.substr(dot + 1));
   }
-  if (const std::size_t at = path.find("config."); at != std::string::npos) return path.substr(at + 7);
+  if (const std::optional<SettingPath> parts = setting_path(path)) return std::string{parts->setting};
   if (path.starts_with("timeline.")) return path.substr(9);
   std::string_view longest;  // keys may contain dots
   for (const Option& option : option_table())
@@ -221,10 +217,10 @@ class DifferenceTable {
 
 // Whether `path` is a setting that this group's kind of consumer does not have, so that no default applies.
 bool is_foreign_setting(const Node* group, std::string_view path) {
-  const std::size_t config = path.find("config.");
-  if (group == nullptr || config == std::string_view::npos) return false;
+  const std::optional<SettingPath> parts = setting_path(path);
+  if (group == nullptr || !parts) return false;
   const Node* share = group->find("share");
-  const std::string_view name = path.substr(config + 7);
+  const std::string_view name = parts->setting;
   return share != nullptr && read_boolean(share->text).value ? is_refused_by_share_consumers(name)
                                                              : name.starts_with("share.");
 }
@@ -296,12 +292,12 @@ void describe_clients(Scenario& scenario, const Node& tree, const std::string& s
 }  // namespace
 
 bool is_excluded_by_protocol(const Node& tree, const std::string& path) {
-  const std::size_t at = path.find("config.");
-  if (at == std::string::npos) return false;
-  const std::string name = path.substr(at + 7);
+  const std::optional<SettingPath> parts = setting_path(path);
+  if (!parts) return false;
+  const std::string_view name = parts->setting;
   if (name != "partition.assignment.strategy" && name != "session.timeout.ms" && name != "heartbeat.interval.ms")
     return false;
-  const Node* protocol = at_path(tree, path.substr(0, at) + "config.group.protocol");
+  const Node* protocol = at_path(tree, std::string{parts->owner} + ".config.group.protocol");
   return protocol != nullptr && protocol->text == "consumer";
 }
 

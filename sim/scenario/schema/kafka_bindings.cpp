@@ -1,11 +1,9 @@
-// The modelled settings: Kafka's name, the member it sets, what it does.
+// Converts between the texts of the modelled settings and the members that hold their values.
 #include <algorithm>
 #include <cmath>
 #include <limits>
 #include <utility>
-#include <variant>
 
-#include "core/base/invariant.hpp"
 #include "core/broker/channels.hpp"
 #include "core/group/assignor/assignor.hpp"
 #include "sim/scenario/literals/iso_duration.hpp"
@@ -21,37 +19,9 @@ namespace kafkasim::sim {
 
 namespace {
 
-template <class Config>
-struct Binding {
-  std::string_view name;
-  std::variant<Duration Config::*, std::int32_t Config::*, std::int64_t Config::*, bool Config::*> member;
-  std::string_view doc;
-};
-
-struct Special {
-  Section section;
-  std::string_view name;
-  std::string_view doc;
-};
-
-#include "sim/scenario/schema/kafka_bindings.inc"
-
-template <class Config, std::size_t N>
-const Binding<Config>* find_binding(const Binding<Config> (&table)[N], std::string_view name) {
-  for (const Binding<Config>& binding : table)
-    if (binding.name == name) return &binding;
-  return nullptr;
-}
-
 /// In nanoseconds: Kafka names it in the setting.
 std::int64_t unit_of(std::string_view name) {
   return name.ends_with(".minutes") ? 60'000'000'000 : name.ends_with(".seconds") ? 1'000'000'000 : 1'000'000;
-}
-
-/// Whether a negative time turns the limit or the periodic task off. Any other negative time acts like 0.
-bool negative_is_endless(std::string_view name) {
-  return name == "retention.ms" || name == "connections.max.idle.ms" || name == "log.flush.scheduler.interval.ms" ||
-         name == "replica.high.watermark.checkpoint.interval.ms";
 }
 
 /// The longest time that is stored for a setting. Backoffs and periods are doubled and added to the current time, so
@@ -65,23 +35,6 @@ Duration longest_stored(std::string_view name) {
   return grows || period ? kTenYears : kNever.time_since_epoch();
 }
 
-/// Kafka's validators accept smaller values, but no broker or client works with them.
-constexpr std::pair<std::string_view, std::int64_t> kLeastUsable[] = {
-    {"broker.heartbeat.interval.ms", 0},
-    {"broker.session.timeout.ms", 1},
-    {"controlled.shutdown.retry.backoff.ms", 0},
-    {"heartbeat.interval.ms", 0},
-    {"initial.broker.registration.timeout.ms", 0},
-    {"log.flush.interval.ms", 0},
-    {"replica.lag.time.max.ms", 0},
-    {"replica.socket.timeout.ms", 1},
-    {"request.timeout.ms", 1},
-    {"session.timeout.ms", 1},
-    {"socket.connection.setup.timeout.max.ms", 1},
-    {"socket.connection.setup.timeout.ms", 1},
-    {"zookeeper.connection.timeout.ms", 0},
-};
-
 /// Why the simulator cannot run with this number; empty if it can.
 std::string unusable_number(Section section, std::string_view name, std::string_view text) {
   const KafkaSetting* setting = find_setting(section, name);
@@ -90,9 +43,8 @@ std::string unusable_number(Section section, std::string_view name, std::string_
   if (!number) return {};
   if ((name == "socket.receive.buffer.bytes" || name == "send.buffer.bytes") && *number < 1 && *number != -1)
     return "'" + std::string(name) + "' must be at least 1, or -1 for the system default: Java rejects other sizes";
-  for (const auto& [bounded, least] : kLeastUsable)
-    if (name == bounded && *number < least)
-      return "'" + std::string(name) + "' must be at least " + std::to_string(least) + " in the simulator";
+  if (const std::optional<std::int64_t> least = setting->details.least; least && *number < *least)
+    return "'" + std::string(name) + "' must be at least " + std::to_string(*least) + " in the simulator";
   return {};
 }
 
@@ -115,54 +67,48 @@ ThrottledReplicas throttled_replicas(std::string_view text) {
   return replicas;
 }
 
-template <class Config>
-void store(Config& config, const Binding<Config>& binding, const KafkaSetting& setting, std::string_view text) {
-  if (const auto* flag = std::get_if<bool Config::*>(&binding.member)) {
-    config.*(*flag) = text.starts_with('t') || text.starts_with('T');
-    return;
-  }
-  const std::int64_t number = setting_number(setting, text).value_or(0);
-  if (const auto* small = std::get_if<std::int32_t Config::*>(&binding.member))
-    config.*(*small) = static_cast<std::int32_t>(number);
-  if (const auto* large = std::get_if<std::int64_t Config::*>(&binding.member)) config.*(*large) = number;
-  if (const auto* span = std::get_if<Duration Config::*>(&binding.member)) {
-    const std::int64_t unit = unit_of(setting.name);
-    const Duration longest = longest_stored(setting.name);
-    if (number < 0)
-      config.*(*span) = negative_is_endless(setting.name) ? kNever.time_since_epoch() : Duration{};
-    else
-      config.*(*span) = number > longest.count() / unit ? longest : Duration{number * unit};
-    // Kafka's clients compare whole milliseconds, so they do not rebootstrap twice within one.
-    if (number == 0 && setting.name == "metadata.recovery.rebootstrap.trigger.ms") config.*(*span) = 1ms;
-  }
+Duration time_of(const KafkaSetting& setting, std::int64_t number) {
+  if (number < 0) return setting.details.negative_is_endless ? kNever.time_since_epoch() : Duration{};
+  // Kafka's clients compare whole milliseconds, so they do not rebootstrap twice within one.
+  if (number == 0 && setting.name == "metadata.recovery.rebootstrap.trigger.ms") return 1ms;
+  const std::int64_t unit = unit_of(setting.name);
+  const Duration longest = longest_stored(setting.name);
+  return number > longest.count() / unit ? longest : Duration{number * unit};
 }
 
-template <class Config, std::size_t N>
-bool store_if_bound(Config& config, const Binding<Config> (&table)[N], Section section, std::string_view name,
-                    std::string_view text) {
-  const Binding<Config>* binding = find_binding(table, name);
-  if (binding == nullptr) return false;
+/// Returns false if the setting's row names no member of `Config`.
+template <class Config>
+bool store_if_bound(Config& config, Section section, std::string_view name, std::string_view text) {
   const KafkaSetting* setting = find_setting(section, name);
-  INVARIANT(setting != nullptr, "a modelled setting is a real one");
-  store(config, *binding, *setting, text);
-  return true;
+  if (setting == nullptr) return false;
+  const MemberOf<Config>& member = setting->details.member.of<Config>();
+  const std::int64_t number = setting_number(*setting, text).value_or(0);
+  if (member.flag != nullptr) config.*member.flag = text.starts_with('t') || text.starts_with('T');
+  if (member.int32 != nullptr) config.*member.int32 = static_cast<std::int32_t>(number);
+  if (member.int64 != nullptr) config.*member.int64 = number;
+  if (member.time != nullptr) config.*member.time = time_of(*setting, number);
+  return member.is_set();
 }
 
 template <class Config>
-std::string setting_text(const Config& config, const Binding<Config>& binding) {
-  if (const auto* flag = std::get_if<bool Config::*>(&binding.member)) return config.*(*flag) ? "true" : "false";
-  if (const auto* small = std::get_if<std::int32_t Config::*>(&binding.member)) return std::to_string(config.*(*small));
-  if (const auto* large = std::get_if<std::int64_t Config::*>(&binding.member))
-    return config.*(*large) == kUnlimited ? "-1" : std::to_string(config.*(*large));
-  const Duration span = config.*(*std::get_if<Duration Config::*>(&binding.member));
-  const std::int64_t unit = unit_of(binding.name);
-  return span == kNever.time_since_epoch() ? "-1" : std::to_string(span.count() / unit);
+std::string setting_text(const Config& config, const KafkaSetting& setting) {
+  const MemberOf<Config>& member = setting.details.member.of<Config>();
+  if (member.flag != nullptr) return config.*member.flag ? "true" : "false";
+  if (member.int32 != nullptr) return std::to_string(config.*member.int32);
+  if (member.int64 != nullptr) return config.*member.int64 == kUnlimited ? "-1" : std::to_string(config.*member.int64);
+  const Duration span = config.*member.time;
+  return span == kNever.time_since_epoch() ? "-1" : std::to_string(span.count() / unit_of(setting.name));
 }
 
-template <class Config, std::size_t N>
-void add_values(SettingValues& values, const Config& config, const Binding<Config> (&table)[N]) {
-  for (const Binding<Config>& binding : table)
-    if (!binding.name.starts_with("internal.")) values.emplace_back(binding.name, setting_text(config, binding));
+/// Adds the settings of the section whose rows name a member of `Config`.
+template <class Config>
+void add_values(SettingValues& values, const Config& config, Section section) {
+  for (const KafkaSetting& setting : section == Section::broker  ? modelled_broker_settings()
+                                     : section == Section::topic ? modelled_topic_settings()
+                                                                 : modelled_client_settings())
+    if (setting.section == section && setting.details.member.of<Config>().is_set() &&
+        !setting.name.starts_with("internal."))
+      values.emplace_back(setting.name, setting_text(config, setting));
 }
 
 std::vector<std::string> split(std::string_view text) {
@@ -274,9 +220,10 @@ void use_consumer_protocol_values(SettingValues& values, const ConsumerConfig& c
   });
   values.emplace_back("group.protocol", "consumer");
   if (!config.group_remote_assignor.empty()) values.emplace_back("group.remote.assignor", config.group_remote_assignor);
-  for (const Binding<ConsumerGroupConfig>& binding : kConsumerGroup)
-    if (config.group.*std::get<Duration ConsumerGroupConfig::*>(binding.member) >= Duration{})
-      values.emplace_back(binding.name, setting_text(config.group, binding));
+  for (const KafkaSetting& setting : modelled_client_settings())
+    if (const auto time = setting.details.member.of<ConsumerGroupConfig>().time;
+        time != nullptr && config.group.*time >= Duration{})
+      values.emplace_back(setting.name, setting_text(config.group, setting));
 }
 
 }  // namespace
@@ -285,15 +232,8 @@ bool is_modelled(Section section, std::string_view name) { return !setting_doc(s
 
 std::string_view setting_doc(Section section, std::string_view name) {
   if (is_librdkafka(section)) return librdkafka_setting_doc(role_of(section), name);
-  if (const std::string_view doc = share_setting_doc(section, name); !doc.empty()) return doc;
-  for (const Special& special : kSpecial)
-    if (special.section == section && special.name == name) return special.doc;
-  const auto doc = [](const auto* binding) { return binding == nullptr ? std::string_view{} : binding->doc; };
-  if (section == Section::broker) return doc(find_binding(kBroker, name));
-  if (section == Section::topic) return doc(find_binding(kTopic, name));
-  if (section == Section::group) return doc(find_binding(kConsumerGroup, name));
-  if (const auto* shared = find_binding(kClient, name)) return shared->doc;
-  return section == Section::producer ? doc(find_binding(kProducer, name)) : doc(find_binding(kConsumer, name));
+  const KafkaSetting* setting = find_setting(section, name);
+  return setting == nullptr ? std::string_view{} : setting->details.doc;
 }
 
 std::string apply_setting(BrokerConfig& config, std::string_view name, std::string_view text) {
@@ -328,8 +268,8 @@ std::string apply_setting(BrokerConfig& config, std::string_view name, std::stri
     config.log_cleaner_io_max_bytes = most < kAll ? static_cast<std::int64_t>(std::max(most, 0.0)) : kUnlimited;
   }
   if (std::string problem = apply_group_protocol_setting(config, name, text); !problem.empty()) return problem;
-  apply_share_setting(config.share, name, text);
-  store_if_bound(config, kBroker, Section::broker, name, text);
+  store_if_bound(config.share, Section::broker, name, text);
+  store_if_bound(config, Section::broker, name, text);
   if (name == "num.replica.fetchers" && config.num_replica_fetchers > core::kMaxFetchers)
     return not_modelled("more than " + std::to_string(core::kMaxFetchers) + " fetcher threads");
   return {};
@@ -345,7 +285,7 @@ std::string apply_setting(TopicConfig& config, std::string_view name, std::strin
     config.deletes = text.find("delete") != std::string_view::npos;
     config.compacts = text.find("compact") != std::string_view::npos;
   }
-  store_if_bound(config, kTopic, Section::topic, name, text);
+  store_if_bound(config, Section::topic, name, text);
   return {};
 }
 
@@ -361,8 +301,8 @@ std::string apply_java_setting(ProducerConfig& config, std::string_view name, st
            std::string(kRoundRobinPartitioner);
   // Which one it is, the world knows: it numbers them all.
   if (name == "transactional.id" && text != "null") config.transactional_id = TransactionalId{0};
-  if (!store_if_bound(config, kProducer, Section::producer, name, text))
-    store_if_bound(config.client, kClient, Section::producer, name, text);
+  if (!store_if_bound(config, Section::producer, name, text))
+    store_if_bound(config.client, Section::producer, name, text);
   return {};
 }
 
@@ -393,19 +333,19 @@ std::string apply_java_setting(ConsumerConfig& config, std::string_view name, st
   if (name == "group.protocol")
     config.group_protocol = lower_case(text) == "consumer" ? GroupProtocol::consumer : GroupProtocol::classic;
   if (name == "group.remote.assignor") config.group_remote_assignor = text == "null" ? "" : text;
-  if (store_if_bound(config.group, kConsumerGroup, Section::group, name, text)) return {};
+  if (store_if_bound(config.group, Section::group, name, text)) return {};
   if (name == "group.instance.id" && text.empty()) return "the value must not be empty: the client refuses to start";
   if (name == "group.instance.id") config.group_instance_id = text == "null" ? "" : text;
   if (name == "client.rack") config.client_rack = text == "null" ? "" : text;
-  if (!store_if_bound(config, kConsumer, Section::consumer, name, text))
-    store_if_bound(config.client, kClient, Section::consumer, name, text);
+  if (!store_if_bound(config, Section::consumer, name, text))
+    store_if_bound(config.client, Section::consumer, name, text);
   return {};
 }
 
 SettingValues setting_values(const BrokerConfig& config) {
   SettingValues values;
   if (config.rack_aware_selector) values.emplace_back("replica.selector.class", kRackAwareSelector);
-  add_values(values, config, kBroker);
+  add_values(values, config, Section::broker);
   add_security_protocol(values, "security.inter.broker.protocol", config.inter_broker_protocol);
   add_stored_codec(values, config.compression);
   if (config.group_consumer_migration_policy != MigrationPolicy::bidirectional)
@@ -414,9 +354,15 @@ SettingValues setting_values(const BrokerConfig& config) {
   return without_newer_settings(std::move(values), config.rules.release, Section::broker);
 }
 
+SettingValues setting_values(const ShareBrokerConfig& config) {
+  SettingValues values;
+  add_values(values, config, Section::broker);
+  return values;
+}
+
 SettingValues setting_values(const TopicConfig& config) {
   SettingValues values;
-  add_values(values, config, kTopic);
+  add_values(values, config, Section::topic);
   add_stored_codec(values, config.compression);
   return values;
 }
@@ -444,9 +390,9 @@ SettingValues other_setting_values(const TopicConfig& config) {
 SettingValues java_setting_values(const ProducerConfig& config) {
   SettingValues values{{"acks", config.acks == Acks::all ? "all" : config.acks == Acks::leader ? "1" : "0"}};
   values.emplace_back("metadata.recovery.strategy", recovery_strategy(config.client));
-  add_values(values, config, kProducer);
+  add_values(values, config, Section::producer);
   if (config.compression != Codec::none) values.emplace_back("compression.type", name(config.compression));
-  add_values(values, config.client, kClient);
+  add_values(values, config.client, Section::producer);
   add_security_protocol(values, "security.protocol", config.client.security_protocol);
   return values;
 }
@@ -464,8 +410,8 @@ SettingValues java_setting_values(const ConsumerConfig& config) {
   values.emplace_back("partition.assignment.strategy", assignors);
   if (!config.group_instance_id.empty()) values.emplace_back("group.instance.id", config.group_instance_id);
   if (!config.client_rack.empty()) values.emplace_back("client.rack", config.client_rack);
-  add_values(values, config, kConsumer);
-  add_values(values, config.client, kClient);
+  add_values(values, config, Section::consumer);
+  add_values(values, config.client, Section::consumer);
   add_security_protocol(values, "security.protocol", config.client.security_protocol);
   if (config.group_protocol == GroupProtocol::consumer) use_consumer_protocol_values(values, config);
   return values;

@@ -4,7 +4,9 @@
 #include <array>
 #include <limits>
 #include <map>
+#include <tuple>
 
+#include "core/base/invariant.hpp"
 #include "sim/scenario/literals/hints.hpp"
 #include "sim/scenario/literals/java_double.hpp"
 #include "sim/scenario/literals/number_parser.hpp"
@@ -13,10 +15,6 @@
 namespace kafkasim::sim {
 
 namespace {
-
-constexpr KafkaSetting kSettings[] = {
-#include "sim/scenario/schema/kafka_settings.inc"
-};
 
 bool is_integer(SettingType type) {
   return type == SettingType::integer16 || type == SettingType::integer32 || type == SettingType::integer64;
@@ -116,18 +114,40 @@ std::string_view section_name(Section section) {
   return kNames[static_cast<std::size_t>(section)];
 }
 
-std::span<const KafkaSetting> kafka_settings() { return kSettings; }
+std::span<const KafkaSetting> kafka_settings() {
+  static const std::vector<KafkaSetting> kAll = [] {
+    std::map<std::tuple<Section, bool, std::string_view>, const KafkaSetting*> sorted;
+    for (const std::span<const KafkaSetting> table :
+         {modelled_broker_settings(), modelled_topic_settings(), modelled_client_settings(), unmodelled_settings()})
+      for (const KafkaSetting& row : table) {
+        const bool is_new = sorted.emplace(std::tuple{row.section, row.is_removed(), row.name}, &row).second;
+        INVARIANT(is_new, "a setting has one row");
+      }
+    std::vector<KafkaSetting> all;
+    all.reserve(sorted.size());
+    for (const auto& [order, row] : sorted) all.push_back(*row);
+    return all;
+  }();
+  return kAll;
+}
 
 const KafkaSetting* find_setting(Section section, std::string_view name) {
   static const auto kByName = [] {
     std::map<std::pair<Section, std::string_view>, const KafkaSetting*> by_name;
-    for (const KafkaSetting& setting : kSettings) by_name.emplace(std::pair(setting.section, setting.name), &setting);
+    for (const KafkaSetting& setting : kafka_settings())
+      by_name.emplace(std::pair(setting.section, setting.name), &setting);
     for (const KafkaSetting& setting : librdkafka_settings())
       by_name.emplace(std::pair(setting.section, setting.name), &setting);
     return by_name;
   }();
   const auto found = kByName.find(std::pair(section, name));
   return found == kByName.end() ? nullptr : found->second;
+}
+
+const KafkaSetting* find_in_any_release(Section section, std::string_view name) {
+  for (const KafkaSetting& setting : removed_settings())
+    if (setting.section == section && setting.name == name) return &setting;
+  return find_setting(section, name);
 }
 
 std::vector<std::string> setting_names(Section section) {
@@ -138,7 +158,7 @@ std::vector<std::string> setting_names(Section section) {
 }
 
 std::optional<Section> other_section(Section section, std::string_view name) {
-  for (const KafkaSetting& setting : kSettings)
+  for (const KafkaSetting& setting : kafka_settings())
     if (setting.section != section && setting.name == name) return setting.section;
   return std::nullopt;
 }

@@ -1,4 +1,4 @@
-// Kafka's own settings: all real names, and those the simulator models.
+// Finds Kafka's settings, and converts their values from and to text. Their rows are in core/protocol/settings.
 #pragma once
 
 #include <cstdint>
@@ -9,31 +9,9 @@
 #include <utility>
 #include <vector>
 
-#include "core/protocol/config.hpp"
+#include "core/protocol/settings/kafka_setting.hpp"
 
 namespace kafkasim::sim {
-
-/// Whose settings. `group` settings stand in a consumer's config (groups of the new protocols).
-enum class Section : std::uint8_t {
-  broker,
-  topic,
-  producer,
-  consumer,
-  group,
-  librdkafka_producer,
-  librdkafka_consumer
-};
-
-enum class SettingType : std::uint8_t { integer16, integer32, integer64, number, boolean, string, list };
-
-/// One real setting of the newest Kafka.
-struct KafkaSetting {
-  Section section;
-  std::string_view name;
-  SettingType type;
-  std::string_view fallback;  // Kafka's default; "required", "null"
-  std::string_view valid;     // as Kafka's validator prints itself; "" = anything
-};
 
 std::string_view section_name(Section section);
 
@@ -42,6 +20,9 @@ std::span<const KafkaSetting> kafka_settings();
 
 /// The setting, or nullptr when Kafka has none of that name in that section.
 const KafkaSetting* find_setting(Section section, std::string_view name);
+
+/// Like find_setting(), but it also finds the rows of removed_settings().
+const KafkaSetting* find_in_any_release(Section section, std::string_view name);
 
 std::vector<std::string> setting_names(Section section);
 
@@ -74,6 +55,7 @@ SettingValues setting_values(const BrokerConfig& config);
 SettingValues setting_values(const TopicConfig& config);
 SettingValues setting_values(const ProducerConfig& config);
 SettingValues setting_values(const ConsumerConfig& config);
+SettingValues setting_values(const ShareBrokerConfig& config);
 
 /// The settings that setting_values() leaves out for a topic, or omits if they have their default.
 SettingValues other_setting_values(const TopicConfig& config);

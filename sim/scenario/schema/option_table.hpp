@@ -1,5 +1,5 @@
 // The one table of everything a scenario file may say: feeds the reader and its hints, `--set`, the JSON Schema and the
-// tables of the documentation. Kafka's own settings stand in kafka_settings.hpp.
+// tables of the documentation. Kafka's own settings are in core/protocol/settings.
 #pragma once
 
 #include <span>

@@ -17,68 +17,6 @@ constexpr Release kSeries[] = {{0, 10, 2}, {0, 11, 0}, {1, 0, 2}, {1, 1, 1}, {2,
 /// The last bug-fix release of the series that went on after the release in kSeries.
 constexpr Release kLaterReleases[] = {{3, 9, 2}, {4, 0, 2}, {4, 1, 2}, {4, 2, 1}, {4, 3, 1}};
 
-constexpr SettingLifetime kLifetimes[] = {
-#include "sim/scenario/schema/setting_lifetimes.inc"
-};
-
-constexpr std::string_view kMaxInt = "2147483647";
-constexpr std::string_view kMaxLong = "9223372036854775807";
-
-constexpr OlderDefault kOlderDefaults[] = {
-    {Section::broker, "delete.topic.enable", {1, 0}, "KIP-162", "false"},
-    {Section::broker, "fetch.max.bytes", {2, 5}, "KIP-541", kMaxInt},
-    {Section::broker, "group.consumer.assignment.interval.ms", {4, 3}, "KIP-1263", "0"},
-    {Section::broker, "group.consumer.migration.policy", {4, 0}, "KIP-848", "disabled"},
-    {Section::broker, "group.coordinator.append.linger.ms", {4, 2}, "KIP-1224", "5"},
-    {Section::broker, "group.coordinator.append.linger.ms", {4, 0}, "KIP-848", "10"},
-    {Section::broker, "group.coordinator.rebalance.protocols", {4, 1}, "KIP-1071", "classic,consumer"},
-    {Section::broker, "group.coordinator.rebalance.protocols", {4, 0}, "KIP-848", "classic"},
-    {Section::broker, "group.coordinator.threads", {4, 0}, "KIP-848", "1"},
-    {Section::broker, "group.initial.rebalance.delay.ms", {0, 11}, "KIP-134", "0"},
-    {Section::broker, "group.max.session.timeout.ms", {2, 3}, "KIP-345", "300000"},
-    {Section::broker, "group.share.assignment.interval.ms", {4, 3}, "KIP-1263", "0"},
-    {Section::broker, "group.share.partition.max.record.locks", {4, 1}, "KIP-932", "200"},
-    {Section::broker, "log.message.timestamp.after.max.ms", {4, 0}, "KIP-1030", kMaxLong},
-    {Section::broker, "message.max.bytes", {2, 5}, "KAFKA-4203", "1000012"},
-    {Section::broker, "num.recovery.threads.per.data.dir", {4, 0}, "KIP-1030", "1"},
-    {Section::broker, "offsets.retention.minutes", {2, 0}, "KIP-186", "1440"},
-    {Section::broker, "producer.id.expiration.ms", {3, 4}, "KIP-854", "604800000"},
-    {Section::broker, "replica.fetch.response.max.bytes", {0, 10, 1}, "KIP-74", kMaxInt},
-    {Section::broker, "replica.lag.time.max.ms", {2, 5}, "KIP-537", "10000"},
-    {Section::broker, "transaction.abort.timed.out.transaction.cleanup.interval.ms", {2, 5}, "KIP-447", "60000"},
-    {Section::broker, "transaction.partition.verification.enable", {3, 6}, "KIP-890", "false"},
-    {Section::broker, "unclean.leader.election.enable", {0, 11}, "KIP-106", "true"},
-    {Section::broker, "zookeeper.session.timeout.ms", {2, 5}, "KIP-537", "6000"},
-    {Section::topic, "max.message.bytes", {2, 5}, "KAFKA-4203", "1000012"},
-    {Section::topic, "message.timestamp.after.max.ms", {4, 0}, "KIP-1030", kMaxLong},
-    {Section::topic, "unclean.leader.election.enable", {0, 11}, "KIP-106", "true"},
-    {Section::producer, "acks", {3, 0}, "KIP-679", "1"},
-    {Section::producer, "enable.idempotence", {3, 0}, "KIP-679", "false"},
-    {Section::producer, "linger.ms", {4, 0}, "KIP-1030", "0"},
-    {Section::producer, "metadata.recovery.rebootstrap.trigger.ms", {4, 0}, "KIP-1102", kMaxLong},
-    {Section::producer, "metadata.recovery.strategy", {4, 0}, "KIP-1102", "none"},
-    {Section::producer, "retries", {2, 1}, "KIP-91", "0"},
-    // Without the setting, Linux gives up after 127 s.
-    {Section::producer, "socket.connection.setup.timeout.max.ms", {2, 8}, "", "127000"},
-    {Section::producer, "socket.connection.setup.timeout.ms", {2, 7}, "KIP-601", "127000"},
-    {Section::consumer, "default.api.timeout.ms", {2, 0}, "KIP-266", kMaxInt},
-    {Section::consumer, "fetch.max.bytes", {0, 10, 1}, "KIP-74", kMaxInt},
-    {Section::consumer, "max.poll.records", {0, 10, 1}, "KIP-62", kMaxInt},
-    {Section::consumer, "metadata.recovery.rebootstrap.trigger.ms", {4, 0}, "KIP-1102", kMaxLong},
-    {Section::consumer, "metadata.recovery.strategy", {4, 0}, "KIP-1102", "none"},
-    {Section::consumer,
-     "partition.assignment.strategy",
-     {3, 0},
-     "KIP-726",
-     "org.apache.kafka.clients.consumer.RangeAssignor"},
-    {Section::consumer, "request.timeout.ms", {2, 0}, "KIP-266", "305000"},
-    {Section::consumer, "request.timeout.ms", {0, 10, 1}, "KIP-62", "40000"},
-    {Section::consumer, "session.timeout.ms", {3, 0}, "KIP-735", "10000"},
-    {Section::consumer, "session.timeout.ms", {0, 10, 1}, "KIP-62", "30000"},
-    {Section::consumer, "socket.connection.setup.timeout.max.ms", {2, 8}, "", "127000"},
-    {Section::consumer, "socket.connection.setup.timeout.ms", {2, 7}, "KIP-601", "127000"},
-};
-
 /// A value that is newer than its setting. For librdkafka, it is a value that needs newer brokers.
 struct NewerValue {
   Section section;
@@ -126,8 +64,10 @@ bool contains_ignoring_case(std::string_view text, std::string_view lower_part) 
 
 template <class Config>
 void apply_older_defaults(Config& config, Section section, Release release) {
-  for (const OlderDefault& row : kOlderDefaults)
-    if (row.section == section && release < row.changed) apply_setting(config, row.name, row.value);
+  if (release >= kNewestRelease) return;
+  for (const KafkaSetting& setting : kafka_settings())
+    for (const OlderDefault& older : setting.older_defaults())
+      if (setting.section == section && release < older.changed) apply_setting(config, setting.name, older.value);
 }
 
 /// librdkafka follows only the rules that involve the brokers.
@@ -163,26 +103,16 @@ Read<Release> read_release(std::string_view text) {
                              "3.0 to 3.9, or 4.0 to 4.3");
 }
 
-std::span<const SettingLifetime> setting_lifetimes() { return kLifetimes; }
-
-const SettingLifetime* find_lifetime(Section section, std::string_view name) {
-  for (const SettingLifetime& row : kLifetimes)
-    if (row.section == section && row.name == name) return &row;
-  return nullptr;
-}
-
 bool is_newer_setting(Release release, Section section, std::string_view name) {
   if (release == kNewestRelease) return false;
-  const SettingLifetime* lifetime = find_lifetime(section, name);
-  return lifetime != nullptr && release < lifetime->added;
+  const KafkaSetting* setting = find_in_any_release(section, name);
+  return setting != nullptr && release < setting->details.added;
 }
-
-std::span<const OlderDefault> older_defaults() { return kOlderDefaults; }
 
 KafkaSetting setting_in(Release release, const KafkaSetting& setting) {
   KafkaSetting older = setting;
-  for (const OlderDefault& row : kOlderDefaults)
-    if (release < row.changed && row.section == setting.section && row.name == setting.name) older.fallback = row.value;
+  for (const OlderDefault& row : setting.older_defaults())
+    if (release < row.changed) older.fallback = row.value;
   if (setting.section == Section::producer && setting.name == "enable.idempotence" &&
       ignores_default_idempotence(release))
     older.fallback = "false";
@@ -208,7 +138,7 @@ std::string missing_setting(Release release, Section section, std::string_view n
   }
   if (!is_newer_setting(release, section, name)) return {};
   return missing_feature(release, std::string{section_name(section)} + " setting " + in_quotes(name),
-                         find_lifetime(section, name)->added);
+                         find_in_any_release(section, name)->details.added);
 }
 
 BrokerConfig broker_defaults(const Rules& rules) {

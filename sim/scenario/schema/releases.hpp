@@ -1,9 +1,6 @@
 // The Kafka releases that a scenario can name, and the settings and defaults of each.
-//
-// kafka_settings.hpp describes the newest release. The tables here describe how the older releases differ from it.
 #pragma once
 
-#include <span>
 #include <string>
 #include <string_view>
 
@@ -22,36 +19,8 @@ inline constexpr int kDefaultZooKeeperServers = 3;
 /// Reads "2.8", "2.8.2" or "0.11.0.3". Two numbers stand for a bug-fix release of that series, mostly the last.
 Read<Release> read_release(std::string_view text);
 
-/// A setting that not every release has.
-struct SettingLifetime {
-  Section section;
-  std::string_view name;
-  Release added;
-  Release removed{255};  // the default is above every release
-
-  bool exists_in(Release release) const { return added <= release && release < removed; }
-};
-
-std::span<const SettingLifetime> setting_lifetimes();
-
-/// Null if the setting has no row, because every release has it or because Kafka has no such setting.
-const SettingLifetime* find_lifetime(Section section, std::string_view name);
-
 /// Whether the setting came with a release after `release`.
 bool is_newer_setting(Release release, Section section, std::string_view name);
-
-/// The value of a setting before a release changed its default. If that release added the setting, older releases
-/// behave as if it had this value.
-struct OlderDefault {
-  Section section;
-  std::string_view name;
-  Release changed;
-  std::string_view ticket;
-  std::string_view value;
-};
-
-/// The rows of one setting are ordered from the newest change to the oldest.
-std::span<const OlderDefault> older_defaults();
 
 /// The setting with the default and the valid values that it has in `release`.
 KafkaSetting setting_in(Release release, const KafkaSetting& setting);

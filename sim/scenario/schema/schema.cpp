@@ -75,12 +75,10 @@ Json definitions() {
 
 /// The release that added the setting, and its older defaults.
 std::string history_of(const KafkaSetting& setting) {
-  const SettingLifetime* lifetime = find_lifetime(setting.section, setting.name);
-  const bool is_newer = lifetime != nullptr && lifetime->added > Release{0, 10};
-  std::string text = is_newer ? " Since Kafka " + release_name(lifetime->added) + "." : "";
-  for (const OlderDefault& row : older_defaults())
-    if (row.section == setting.section && row.name == setting.name && !(is_newer && row.changed <= lifetime->added))
-      text += " Before Kafka " + release_name(row.changed) + ": " + std::string{row.value} + ".";
+  const Release added = setting.details.added;
+  std::string text = added > Release{0, 10} ? " Since Kafka " + release_name(added) + "." : "";
+  for (const OlderDefault& row : setting.older_defaults())
+    if (row.changed > added) text += " Before Kafka " + release_name(row.changed) + ": " + std::string{row.value} + ".";
   return text;
 }
 

@@ -1,4 +1,4 @@
-// The modelled settings of share groups (KIP-932): those of brokers, of groups and of share consumers.
+// The modelled settings of share groups (KIP-932): those of groups and of share consumers.
 #pragma once
 
 #include <string>
@@ -10,12 +10,8 @@ namespace kafkasim::sim {
 
 struct MemberSpec;
 
-/// A sentence on what the setting does; empty if it is not a modelled setting of share groups.
-std::string_view share_setting_doc(Section section, std::string_view name);
-
 /// These set a value that check_setting() has accepted, and ignore other names. The last one returns what is wrong
 /// with the value all the same, or an empty text.
-void apply_share_setting(ShareBrokerConfig& config, std::string_view name, std::string_view text);
 void apply_share_setting(ShareConsumerConfig& config, std::string_view name, std::string_view text);
 std::string apply_share_setting(ShareGroupConfig& config, std::string_view name, std::string_view text);
 
@@ -26,6 +22,5 @@ bool is_refused_by_share_consumers(std::string_view name);
 SettingValues member_setting_values(const MemberSpec& member, const ShareBrokerConfig& broker);
 /// The settings of a share consumer that has only default values.
 SettingValues default_share_member_values(const ShareBrokerConfig& broker);
-SettingValues share_setting_values(const ShareBrokerConfig& config);
 
 }  // namespace kafkasim::sim

@@ -75,27 +75,11 @@ bool is_deployment_setting(std::string_view name) {
 }
 
 bool was_removed(std::string_view name) {
-  constexpr std::string_view kNames[] = {"inter.broker.protocol.version",
-                                         "log.message.format.version",
-                                         "message.format.version",
-                                         "log.message.timestamp.difference.max.ms",
-                                         "message.timestamp.difference.max.ms",
-                                         "message.downconversion.enable",
-                                         "log.message.downconversion.enable",
-                                         "control.plane.listener.name",
-                                         "broker.id.generation.enable",
-                                         "reserved.broker.max.id",
-                                         "delegation.token.master.key",
-                                         "offsets.commit.required.acks",
-                                         "controlled.shutdown.max.retries",
-                                         "controlled.shutdown.retry.backoff.ms",
-                                         "leader.imbalance.per.broker.percentage",
-                                         "host.name",
-                                         "port",
-                                         "advertised.host.name",
-                                         "advertised.port"};
-  return name.starts_with("zookeeper.") || name.starts_with("password.encoder.") ||
-         std::find(std::begin(kNames), std::end(kNames), name) != std::end(kNames);
+  if (name.starts_with("zookeeper.") || name.starts_with("password.encoder.")) return true;
+  for (const Section section : {Section::broker, Section::topic})
+    if (const KafkaSetting* setting = find_in_any_release(section, name))
+      return setting->details.removed <= Release{4, 0};
+  return false;
 }
 
 }  // namespace kafkasim::sim

@@ -55,12 +55,11 @@ void unknown_setting(Context& context, const Field& field, Section section) {
       context.release < Release{4, 0})
     return context.no_effect(field.place,
                              "'zookeeper.connect' has no effect; 'cluster.zookeeper' selects ZooKeeper mode");
-  const SettingLifetime* lifetime = find_lifetime(section, field.key);
-  if (lifetime != nullptr ? lifetime->exists_in(context.release)
-                          : was_removed(field.key) && context.release < Release{4, 0})
+  const KafkaSetting* older = find_in_any_release(section, field.key);
+  if (older != nullptr ? older->exists_in(context.release) : was_removed(field.key) && context.release < Release{4, 0})
     return sum_up(context, {&field});
-  if (lifetime != nullptr || was_removed(field.key)) {
-    const Release removed = lifetime != nullptr ? lifetime->removed : Release{4, 0};
+  if (older != nullptr || was_removed(field.key)) {
+    const Release removed = older != nullptr ? older->details.removed : Release{4, 0};
     context.no_effect(field.place,
                       in_quotes(field.key) +
                           (context.release < removed ? " is not a setting of Kafka " + release_name(context.release)

@@ -136,45 +136,6 @@ class BrokerRules {
   std::vector<Violation> violations_;
 };
 
-/// The dynamic settings that are not modelled, apart from those of listeners.
-constexpr std::string_view kUnmodelledDynamic[] = {"background.threads",
-                                                   "compression.gzip.level",
-                                                   "compression.lz4.level",
-                                                   "compression.zstd.level",
-                                                   "config.providers",
-                                                   "cordoned.log.dirs",
-                                                   "follower.fetch.last.tiered.offset.enable",
-                                                   "group.coordinator.cached.buffer.max.bytes",
-                                                   "group.share.assignment.interval.ms",
-                                                   "group.streams.assignment.interval.ms",
-                                                   "log.cleaner.dedupe.buffer.size",
-                                                   "log.cleaner.io.buffer.load.factor",
-                                                   "log.cleaner.io.buffer.size",
-                                                   "log.cleaner.threads",
-                                                   "log.local.retention.bytes",
-                                                   "log.local.retention.ms",
-                                                   "log.preallocate",
-                                                   "log.roll.jitter.ms",
-                                                   "log.segment.delete.delay.ms",
-                                                   "max.connection.creation.rate",
-                                                   "max.connections",
-                                                   "max.connections.per.ip",
-                                                   "max.connections.per.ip.overrides",
-                                                   "metric.reporters",
-                                                   "principal.builder.class",
-                                                   "remote.fetch.max.wait.ms",
-                                                   "remote.list.offsets.request.timeout.ms",
-                                                   "remote.log.index.file.cache.total.size.bytes",
-                                                   "remote.log.manager.copier.thread.pool.size",
-                                                   "remote.log.manager.copy.max.bytes.per.second",
-                                                   "remote.log.manager.expiration.thread.pool.size",
-                                                   "remote.log.manager.fetch.max.bytes.per.second",
-                                                   "remote.log.manager.follower.thread.pool.size",
-                                                   "remote.log.reader.threads",
-                                                   "replica.alter.log.dirs.io.max.bytes.per.second",
-                                                   "share.coordinator.cached.buffer.max.bytes",
-                                                   "super.users"};
-
 std::optional<Violation> remote_storage_violation(const Context& context, const UserSettings& user,
                                                   const TopicConfig& config, bool complete) {
   if (!spells_true(effective_text(Section::topic, user.texts, "remote.storage.enable"))) return std::nullopt;
@@ -236,8 +197,8 @@ bool is_dynamic(std::string_view broker_setting) {
   if (is_modelled(Section::broker, broker_setting)) return dynamic_bit(broker_setting) != 0;
   for (const std::string_view prefix : {"ssl.", "sasl.", "listener"})
     if (broker_setting.starts_with(prefix)) return true;
-  return std::find(std::begin(kUnmodelledDynamic), std::end(kUnmodelledDynamic), broker_setting) !=
-         std::end(kUnmodelledDynamic);
+  const KafkaSetting* setting = find_setting(Section::broker, broker_setting);
+  return setting != nullptr && setting->details.dynamic;
 }
 
 std::optional<Violation> topic_violation(const Context& context, const UserSettings& user, const TopicConfig& config,

@@ -43,10 +43,10 @@ void check_setting_names(Context& context, const UserSettings& user, bool share,
 
 // Brokers reject a group setting outside the minimum and maximum of their own configuration.
 void check_share_bounds(Context& context, const UserSettings& user, const MemberSpec& member) {
-  ShareBrokerConfig broker;
-  for (const auto& [name, text] : context.cluster_settings.texts) apply_share_setting(broker, name, text);
-  const SettingValues bounds = share_setting_values(broker);
-  const SettingValues values = member_setting_values(member, broker);
+  BrokerConfig broker;
+  for (const auto& [name, text] : context.cluster_settings.texts) apply_setting(broker, name, text);
+  const SettingValues bounds = setting_values(broker.share);
+  const SettingValues values = member_setting_values(member, broker.share);
   for (const auto& [name, place] : user.places) {
     if (!is_share_group_setting(name)) continue;
     const std::string suffix = name.substr(name.find('.'));

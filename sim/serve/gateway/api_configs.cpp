@@ -106,7 +106,7 @@ class Alteration {
     if (value.view().size() > kLongestValue) return fail(ErrorCode::INVALID_CONFIG, "The value is too long: " + name);
     if (operation != kSet && (setting == nullptr || setting->type != SettingType::list))
       return fail(ErrorCode::INVALID_CONFIG, "Only a list can be appended to or subtracted from: " + name);
-    if (request_.broker && setting != nullptr && !is_alterable(name))
+    if (request_.broker && setting != nullptr && !setting->details.dynamic)
       return fail(ErrorCode::INVALID_REQUEST, "A running broker cannot change this setting: " + name);
     const std::string text =
         operation == kSet ? value.text() : changed_list(current_list(*setting), value.view(), operation == kAppend);

@@ -17,74 +17,9 @@ namespace {
 
 constexpr int kFromTopic = 1, kFromBroker = 2, kFromAllBrokers = 3, kFromFile = 4, kFromDefault = 5;  // sources
 
-// The broker setting that gives the default of a topic setting, unless that is "log." and the name, or the same name.
-constexpr std::pair<std::string_view, std::string_view> kBrokerNames[] = {
-    {"delete.retention.ms", "log.cleaner.delete.retention.ms"},
-    {"file.delete.delay.ms", "log.segment.delete.delay.ms"},
-    {"flush.messages", "log.flush.interval.messages"},
-    {"flush.ms", "log.flush.interval.ms"},
-    {"max.compaction.lag.ms", "log.cleaner.max.compaction.lag.ms"},
-    {"max.message.bytes", "message.max.bytes"},
-    {"min.cleanable.dirty.ratio", "log.cleaner.min.cleanable.ratio"},
-    {"min.compaction.lag.ms", "log.cleaner.min.compaction.lag.ms"},
-    {"segment.index.bytes", "log.index.size.max.bytes"},
-    {"segment.jitter.ms", "log.roll.jitter.ms"},
-    {"segment.ms", "log.roll.ms"}};
-
-// The second setting counts if the first one is not set.
-constexpr std::pair<std::string_view, std::string_view> kFallbacks[] = {
-    {"log.flush.interval.ms", "log.flush.scheduler.interval.ms"},
-    {"log.retention.ms", "log.retention.minutes"},
-    {"log.retention.minutes", "log.retention.hours"},
-    {"log.roll.jitter.ms", "log.roll.jitter.hours"},
-    {"log.roll.ms", "log.roll.hours"}};
-
-// These tables have the beginnings of names. Kafka 4.3 lists the first ones only if they are set.
-constexpr std::string_view kUnlisted[] = {"allow.everyone.",
-                                          "controlled.shutdown.max.",
-                                          "controlled.shutdown.retry.",
-                                          "controller.performance.",
-                                          "follower.replication.",
-                                          "group.consumer.regex.",
-                                          "group.share.initialize.",
-                                          "group.share.persister.",
-                                          "leader.imbalance.per.",
-                                          "leader.replication.",
-                                          "log.initial.task.",
-                                          "producer.id.expiration.check.",
-                                          "remote.log.index.file.cache.ttl.",
-                                          "remote.log.manager.task.retry.",
-                                          "replica.alter.log.dirs.io.",
-                                          "server.max.startup.",
-                                          "share.coordinator.cold.",
-                                          "share.coordinator.state.topic.prune.",
-                                          "super.users",
-                                          "unclean.leader.election.interval.",
-                                          "unstable.",
-                                          "zookeeper."};
-// A scenario can change all security settings, but Kafka describes these as read-only.
-constexpr std::string_view kReadOnly[] = {"allow.everyone.",   "sasl.client.",      "sasl.login.c",
-                                          "sasl.login.read.",  "sasl.login.retry.", "sasl.mechanism.controller.",
-                                          "sasl.oauthbearer.", "sasl.server.",      "ssl.allow.",
-                                          "ssl.principal."};
-
-bool begins_with_any(std::string_view name, std::span<const std::string_view> beginnings) {
-  return std::any_of(beginnings.begin(), beginnings.end(),
-                     [name](std::string_view start) { return name.starts_with(start); });
-}
-
-template <std::size_t N>
-std::string_view partner(const std::pair<std::string_view, std::string_view> (&table)[N], std::string_view name) {
-  for (const auto& [first, second] : table)
-    if (first == name) return second;
-  return {};
-}
-
-const KafkaSetting* broker_setting_for(std::string_view topic_setting) {
-  for (const std::string& name : {std::string{partner(kBrokerNames, topic_setting)},
-                                  "log." + std::string{topic_setting}, std::string{topic_setting}})
-    if (const KafkaSetting* setting = find_setting(Section::broker, name)) return setting;
-  return nullptr;
+// The broker setting that applies if this one is not set, or null.
+const KafkaSetting* inherited_setting(const KafkaSetting& setting) {
+  return find_setting(Section::broker, setting.details.inherits);
 }
 
 bool is_sensitive(std::string_view name) {
@@ -117,7 +52,8 @@ SettingMap texts_of(const TopicConfig& config) {
 SettingMap texts_of(const BrokerConfig& config) {
   SettingMap texts;
   for (const auto& [name, value] : other_setting_values(topic_defaults(config)))
-    if (const KafkaSetting* setting = broker_setting_for(name)) texts[std::string{setting->name}] = value;
+    if (const KafkaSetting* setting = inherited_setting(*find_setting(Section::topic, name)))
+      texts[std::string{setting->name}] = value;
   for (const auto& [name, value] : setting_values(config)) texts[name] = value;
   texts["num.partitions"] = std::to_string(config.num_partitions);
   texts["default.replication.factor"] = std::to_string(config.default_replication_factor);
@@ -169,7 +105,7 @@ class BrokerLevels {
       const std::uint32_t bit = dynamic_bit(name);
       if (setting == nullptr || ((dynamic({}).own | dynamic(broker.id()).own) & bit) != 0) continue;
       const std::string* fallback = find_text(defaults, name);
-      if (file_.contains(name) || ((fallback == nullptr || *fallback != value) && !has_fallback_in_file(name)))
+      if (file_.contains(name) || ((fallback == nullptr || *fallback != value) && !has_fallback_in_file(*setting)))
         file_[name] = text_in(broker.replicas().config(), *setting, find_text(file_, name));
     }
   }
@@ -177,8 +113,7 @@ class BrokerLevels {
   Synonyms synonyms(const KafkaSetting& first) const {
     Synonyms found;
     for (const int source : {kFromBroker, kFromAllBrokers, kFromFile, kFromDefault})
-      for (const KafkaSetting* setting = &first; setting != nullptr;
-           setting = find_setting(Section::broker, partner(kFallbacks, setting->name)))
+      for (const KafkaSetting* setting = &first; setting != nullptr; setting = inherited_setting(*setting))
         if (std::optional<std::string> value = value_at(source, *setting);
             value && (setting == &first || !found.empty()))
           found.push_back({setting->name, std::move(*value), source});
@@ -190,10 +125,9 @@ class BrokerLevels {
     return broker_.image().settings.contains(id) ? broker_.image().settings.at(id) : DynamicSettings{};
   }
 
-  bool has_fallback_in_file(std::string_view name) const {
-    while (!(name = partner(kFallbacks, name)).empty())
-      if (file_.contains(std::string{name})) return true;
-    return false;
+  bool has_fallback_in_file(const KafkaSetting& setting) const {
+    const KafkaSetting* next = inherited_setting(setting);
+    return next != nullptr && (file_.contains(std::string{next->name}) || has_fallback_in_file(*next));
   }
 
   void add_identity() {
@@ -247,7 +181,7 @@ void add_setting(const Call& call, const KafkaSetting& setting, const std::optio
                         setting.name.ends_with(".policy.class.name");
   Data& answer = parent.add("configs").set_text("name", std::string{setting.name}).set("sensitive", is_secret);
   answer.set("source", synonyms.empty() ? kFromDefault : synonyms.front().source);
-  answer.set("read_only", setting.section == Section::broker && !is_alterable(setting.name));
+  answer.set("read_only", setting.section == Section::broker && !setting.details.dynamic);
   if (value && !is_secret) answer.set_text("value", *value);
   if (!answer.has("synonyms")) return;
   answer.set("type", is_secret ? kPassword : is_class ? kClass : kWireTypes[static_cast<int>(setting.type)]);
@@ -259,10 +193,6 @@ void add_setting(const Call& call, const KafkaSetting& setting, const std::optio
 }
 
 }  // namespace
-
-bool is_alterable(std::string_view name) {
-  return !begins_with_any(name, kReadOnly) && (is_dynamic(name) || name == "group.share.assignment.interval.ms");
-}
 
 std::string log_dir_path(std::int32_t index) { return "/var/lib/kafka/data-" + std::to_string(index + 1); }
 
@@ -288,7 +218,7 @@ void add_topic_settings(const Call& call, const core::Broker& broker, const Topi
   const TopicConfig in_force = on_broker(config, broker.replicas().config());
   for (const KafkaSetting& setting : kafka_settings()) {
     if (!is_wanted(setting, Section::topic, request)) continue;
-    const KafkaSetting* of_broker = broker_setting_for(setting.name);
+    const KafkaSetting* of_broker = inherited_setting(setting);
     Synonyms synonyms = of_broker == nullptr ? Synonyms{} : levels.synonyms(*of_broker);
     const std::string* own = find_text(written, setting.name);
     const std::uint32_t bit = own_bit(setting.name);
@@ -307,7 +237,7 @@ void add_broker_settings(const Call& call, const core::Broker& broker, bool of_a
     Synonyms synonyms = levels.synonyms(setting);
     if (of_all) std::erase_if(synonyms, [](const Synonym& synonym) { return synonym.source != kFromAllBrokers; });
     const bool is_set = !synonyms.empty() && synonyms.front().source != kFromDefault;
-    if (!is_set && (of_all || (request["keys"].size() == 0 && begins_with_any(setting.name, kUnlisted)))) continue;
+    if (!is_set && (of_all || (request["keys"].size() == 0 && setting.details.unlisted))) continue;
     add_setting(call, setting, synonyms.empty() ? std::nullopt : std::optional{synonyms.front().value}, synonyms,
                 parent);
   }

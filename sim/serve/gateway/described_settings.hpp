@@ -27,8 +27,6 @@ struct WrittenSettings {
 
 /// The text as Kafka prints it after parsing. It must be valid for the setting.
 std::string parsed_text(const KafkaSetting& setting, std::string_view text);
-/// Whether a client can change this setting of a running broker.
-bool is_alterable(std::string_view name);
 std::string log_dir_path(std::int32_t index);
 
 /// These add to `configs` of `parent`. `request` is a resource of DescribeConfigs, or null for all settings.

@@ -15,6 +15,9 @@
 extern char** environ;  // NOLINT(readability-redundant-declaration): only some systems declare it
 
 namespace kafkasim::sim::wire {
+
+// Journals store an outcome as one of these words and a number.
+constexpr const char *kExited = "status ", *kKilled = "signal ";
 namespace {
 
 std::vector<char*> c_strings(const std::vector<std::string>& words) {
@@ -69,7 +72,11 @@ const std::optional<std::string>& ChildProcess::outcome() {
     return outcome_;
   return outcome_ = info.si_status == 0
                         ? ""
-                        : (info.si_code == CLD_EXITED ? "status " : "signal ") + std::to_string(info.si_status);
+                        : (info.si_code == CLD_EXITED ? kExited : kKilled) + std::to_string(info.si_status);
+}
+
+bool has_failed_by_itself(std::string_view outcome) {
+  return outcome.starts_with(kExited) || outcome.starts_with(kKilled + std::to_string(SIGABRT));
 }
 
 void ChildProcess::terminate() const { ::kill(has_own_group_ ? -pid_ : pid_, SIGTERM); }

@@ -7,6 +7,7 @@
 #include <map>
 #include <optional>
 #include <string>
+#include <string_view>
 #include <vector>
 
 namespace kafkasim::sim::wire {
@@ -37,5 +38,8 @@ class ChildProcess {
   bool has_own_group_;
   std::optional<std::string> outcome_;
 };
+
+/// Whether the outcome is a status other than 0, or SIGABRT, with which an uncaught exception ends a C++ program.
+bool has_failed_by_itself(std::string_view outcome);
 
 }  // namespace kafkasim::sim::wire

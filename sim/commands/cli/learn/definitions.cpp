@@ -78,16 +78,13 @@ Definition setting_definition(const KafkaSetting& setting) {
                         {doc.empty() ? "kafkasim accepts this setting, but does not model it." : plain_text_of(doc),
                          "Default: " + shown(setting.fallback)}};
   if (!setting.valid.empty()) definition.paragraphs.push_back("Valid values: " + std::string{setting.valid});
-  const SettingLifetime* lifetime = find_lifetime(setting.section, setting.name);
-  if (lifetime != nullptr && lifetime->added > Release{0, 10, 0})
-    definition.paragraphs.push_back("Added in Kafka " + release_name(lifetime->added) + ".");
-  for (const OlderDefault& older : older_defaults())
-    if (older.section == setting.section && older.name == setting.name)
-      definition.paragraphs.push_back(
-          "Before Kafka " + release_name(older.changed) +
-          (older.ticket.empty() ? "" : " (" + std::string{older.ticket} + ")") +
-          (lifetime != nullptr && lifetime->added == older.changed ? ", it behaved like " : ", the default was ") +
-          shown(older.value) + ".");
+  const Release added = setting.details.added;
+  if (added > Release{0, 10, 0}) definition.paragraphs.push_back("Added in Kafka " + release_name(added) + ".");
+  for (const OlderDefault& older : setting.older_defaults())
+    definition.paragraphs.push_back("Before Kafka " + release_name(older.changed) +
+                                    (older.ticket.empty() ? "" : " (" + std::string{older.ticket} + ")") +
+                                    (added == older.changed ? ", it behaved like " : ", the default was ") +
+                                    shown(older.value) + ".");
   return definition;
 }
 

@@ -109,7 +109,8 @@ TEST_CASE("a number that is not the measure of its finding is reported", "[analy
   CHECK(wrong_numbers(result).empty());
   for (Finding& finding : result.findings)
     if (finding.kind == SymptomKind::latency && finding.scope == Finding::Scope::p99) finding.amount *= 2;
-  result.records.front().second.lost += 1;
+  RecordFigures& figures = result.records.front().second;
+  figures.set("lost", figures["lost"] + 1);
   CHECK(wrong_numbers(result).size() == 2);
 }
 

@@ -215,9 +215,9 @@ TEST_CASE("the last picture of each step agrees with the metrics of its run", "[
           for (const auto& record : group.received) received[group.name] += record.count;
       }
       const Result result = *run_recorded(scenario, {});
-      if (pictures.back().partitions.front().leader >= 0) CHECK(missing == result.total.lost);
-      CHECK(duplicates == result.total.duplicated);
-      for (const auto& [group, figures] : result.delivery) CHECK(received[group] == figures.delivered);
+      if (pictures.back().partitions.front().leader >= 0) CHECK(missing == result.total["lost"]);
+      CHECK(duplicates == result.total["duplicated"]);
+      for (const auto& [group, figures] : result.delivery) CHECK(received[group] == figures["delivered"]);
     }
 }
 

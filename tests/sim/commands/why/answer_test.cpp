@@ -3,6 +3,7 @@
 
 #include <filesystem>
 #include <fstream>
+#include <nlohmann/json.hpp>
 #include <sstream>
 #include <string>
 #include <vector>
@@ -66,6 +67,25 @@ TEST_CASE("the wording of answers matches the snapshot", "[why][soak]") {
 TEST_CASE("an answer does not depend on the number of threads", "[why]") {
   const std::string command = "why queue --seeds 2 --jobs ";
   CHECK(ask(command + "1").out == ask(command + "2").out);
+}
+
+TEST_CASE("the name of a topic does not change an answer", "[why]") {
+  const auto changes_for = [](const std::string& topic) {
+    const std::string scenario = "name: x\nduration: 25s\ntopics: { " + topic +
+                                 ": { config: { retention.ms: 2000, segment.ms: 1000 } } }\n"
+                                 "cluster: { config: { log.retention.check.interval.ms: 1000, "
+                                 "log.initial.task.delay.ms: 1000 } }\n"
+                                 "producers: { p: { topic: " +
+                                 topic + ", rate: 5/s } }\nconsumers: { g: { topics: [" + topic +
+                                 "], start: 10s, config: { auto.offset.reset: earliest } } }\n";
+    std::string changes = nlohmann::json::parse(ask("why - skipped --json --seeds 0", scenario).out)["changes"].dump();
+    for (std::size_t at = changes.find(topic); at != std::string::npos; at = changes.find(topic))
+      changes.replace(at, topic.size(), "T");
+    return changes;
+  };
+  const std::string plain = changes_for("events");
+  CHECK_THAT(plain, Catch::Contains("topics.T.config.retention.ms=20000"));
+  CHECK(changes_for("app.config.events") == plain);
 }
 
 TEST_CASE("an answer without a problem still names the failed expectations", "[why]") {

@@ -59,7 +59,8 @@ Ids literal_ids() {
   }
   for (const Template& entry : templates()) prefixes.insert(first_word(entry.id));
   Ids others{"run.failed", "run.not_taken", "run.throughput", "state.store"};
-  add_literals(test::read_text(test::source_path("sim/scenario/schema/kafka_settings.inc")), others);
+  for (const std::string rows : {"broker", "topic", "client", "other"})
+    add_literals(test::read_text(test::source_path("core/protocol/settings/" + rows + "_rows.cpp")), others);
   add_literals(test::read_text(test::source_path("sim/scenario/schema/librdkafka_settings.inc")), others);
   std::erase_if(literals, [&](const std::string& literal) {
     if (others.contains(literal) || literal.ends_with(".csv") || literal.ends_with(".json")) return true;

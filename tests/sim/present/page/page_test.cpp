@@ -55,6 +55,16 @@ timeline:
 
 }  // namespace
 
+TEST_CASE("the report shows a broker that halts on a full disk as halted", "[page]") {
+  const PageJson data = page_of(R"(name: halt
+duration: 10s
+cluster: { brokers: 1, disk: { capacity: 5MB } }
+topics: { t: {} }
+producers: { p: { topic: t, rate: 20/s, value.size: 100KB, config: { delivery.timeout.ms: 31000 } } }
+)");
+  CHECK_THAT(states(data, "broker 1"), Catch::Contains("halted") && !Catch::Contains("crashed"));
+}
+
 TEST_CASE("a curve stays close to every step with few points", "[page]") {
   page::Curve curve{100ms};
   std::vector<std::pair<Instant, std::int64_t>> steps;

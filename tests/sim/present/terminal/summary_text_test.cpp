@@ -22,7 +22,7 @@ TEST_CASE("variants stand side by side, their story is told once", "[report]") {
   fast.variant = "acks-1";
   safe.delivery.clear();
   fast.delivery.clear();
-  safe.records.front().second.lost = 0;
+  safe.records.front().second.set("lost", 0);
   safe.expectations = {{"acked(checkout) > 0", true, "60000", std::nullopt, "crash.yaml:21", 21}};
   fast.expectations = {{"lost(checkout) > 0", true, "4004", std::nullopt, "crash.yaml:20", 20},
                        safe.expectations.front()};
@@ -96,7 +96,7 @@ TEST_CASE("many seeds: spread, and the first that fails", "[report]") {
   Result good = sample_result(), bad = sample_result();
   good.seed = 1;
   good.expectations.clear();
-  good.total.lost = 0;
+  good.total.set("lost", 0);
   bad.seed = 2;
   bad.shown.back().measured = Value::integer(1300);
   good.shown.push_back({"who leads", "2", Value::word("2")});

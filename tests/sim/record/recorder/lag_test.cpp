@@ -91,7 +91,7 @@ timeline: [{ at: 10s, crash: broker 1 }]
 )")
                             .front();
   const auto result = run_recorded(scenario, {});
-  CHECK(result->records.front().second.blocked > 28s);
+  CHECK(Duration{result->records.front().second["blocked"]} > 28s);
 }
 
 }  // namespace kafkasim::sim::lag_test

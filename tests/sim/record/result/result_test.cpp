@@ -200,9 +200,9 @@ TEST_CASE("the total adds up", "[report]") {
   RecordFigures total;
   total.add(sample_result().total);
   total.add(sample_result().total);
-  CHECK(total.lost == 8008);
+  CHECK(total["lost"] == 8008);
   CHECK(total.errors.at("NETWORK_EXCEPTION") == 10);
-  CHECK(total.gap == 8600ms);
+  CHECK(Duration{total["outage"]} == 8600ms);
 }
 
 }  // namespace kafkasim::sim

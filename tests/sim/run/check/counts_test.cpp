@@ -24,8 +24,8 @@ pipelines: { w: { from: [t], to: o, state.store: {}, config: { auto.offset.reset
 timeline: [{ at: 8s, acl: topic o, deny: [write], for: 2s }]
 )");
   const RecordFigures& outputs = *find_figures(result.records, "w");
-  CHECK(outputs.failed == 2);
-  CHECK(outputs.failed_in_log + outputs.lost_unacked == outputs.failed);
+  CHECK(outputs["failed"] == 2);
+  CHECK(outputs["failed_in_log"] + outputs["lost_unacked"] == outputs["failed"]);
 }
 
 TEST_CASE("a record at the offset of a lost record is another input", "[counts]") {
@@ -111,8 +111,8 @@ producers: { p: { topic: t, rate: 20/s, key: sequence(5) } }
 show: [removed(p)]
 topics: { t: { config: )" + config +
                                   " } }\n" + faults);
-  CHECK(result.total.in_log + result.total.removed + result.total.lost + result.total.lost_unacked == 600);
-  CHECK(result.shown.front().measured.number == result.total.removed);
+  CHECK(result.total["in_log"] + result.total["removed"] + result.total["lost"] + result.total["lost_unacked"] == 600);
+  CHECK(result.shown.front().measured.number == result.total["removed"]);
 }
 
 TEST_CASE("a leader that restarts without its log does not make the followers' records new", "[counts]") {
@@ -149,7 +149,7 @@ mirror: { config: { emit.checkpoints.interval.seconds: 2, offset.flush.interval.
                      milliseconds + " } }");
   };
   const Result seldom = with_flush_interval("60000"), often = with_flush_interval("100");
-  REQUIRE(seldom.delivery.front().second.redelivered != often.delivery.front().second.redelivered);
+  REQUIRE(seldom.delivery.front().second["redelivered"] != often.delivery.front().second["redelivered"]);
   CHECK(same_events(seldom.fingerprint, often.fingerprint));
   CHECK(seldom.fingerprint.substr(0, 8) != often.fingerprint.substr(0, 8));
 }

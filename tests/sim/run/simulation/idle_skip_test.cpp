@@ -28,15 +28,15 @@ std::multiset<std::string> outcome_of(const Result& result) {
   for (const Finding& finding : result.findings)
     if (finding.weight > 0) outcome.emplace(finding.symptom.id());
   for (const auto& [name, partition] : result.partitions) add(name.c_str(), partition.isr_expands);
-  add("acked", result.total.acked);
-  add("failed", result.total.failed);
-  add("lost", result.total.lost);
-  add("removed", result.total.removed);
-  add("in the log", result.total.in_log);
+  add("acked", result.total["acked"]);
+  add("failed", result.total["failed"]);
+  add("lost", result.total["lost"]);
+  add("removed", result.total["removed"]);
+  add("in the log", result.total["in_log"]);
   for (const auto& [group, delivery] : result.delivery) {
-    add("delivered", delivery.delivered);
-    add("redelivered", delivery.redelivered);
-    add("unread", delivery.unread);
+    add("delivered", delivery["delivered"]);
+    add("redelivered", delivery["redelivered"]);
+    add("unread", delivery["unread"]);
   }
   return outcome;
 }
@@ -87,7 +87,7 @@ cluster: { brokers: 1, zookeeper: 1 }
 topics: { t: {} }
 producers: { p: { topic: t, rate: 1/s, count: 5 } }
 )").front();
-  CHECK(run_recorded(scenario, {})->total.removed == 5);
+  CHECK(run_recorded(scenario, {})->total["removed"] == 5);
 }
 
 TEST_CASE("a run skips nothing if its outcome can depend on the skipped work", "[idle][soak]") {

@@ -102,8 +102,8 @@ TEST_CASE("each release has the settings and defaults that were recorded from it
   REQUIRE(defaults.size() > 4000);
   for (const RecordedDefault& recorded : defaults) {
     INFO(release_name(recorded.release) << " " << recorded.name << " " << recorded.value);
-    const SettingLifetime* lifetime = find_lifetime(recorded.section, recorded.name);
-    CHECK((lifetime == nullptr || lifetime->exists_in(recorded.release)) == (recorded.value != "-"));
+    const KafkaSetting* row = find_in_any_release(recorded.section, recorded.name);
+    CHECK((row == nullptr || row->exists_in(recorded.release)) == (recorded.value != "-"));
     if (recorded.value == "-" || recorded.value == "null" || !is_modelled(recorded.section, recorded.name)) continue;
     if (recorded.section == Section::group || recorded.name == "group.id") continue;
     CHECK(is_in_effect(recorded));

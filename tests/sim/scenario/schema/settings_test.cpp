@@ -2,6 +2,7 @@
 #include "core/protocol/topic_settings.hpp"
 #include "sim/scenario/schema/kafka_settings.hpp"
 #include "sim/scenario/schema/option_table.hpp"
+#include "sim/scenario/schema/setting_path.hpp"
 #include "tests/support/catch.hpp"
 
 namespace kafkasim::sim {
@@ -22,6 +23,30 @@ Config with_all_defaults(Section section, Config config) {
 }
 
 }  // namespace
+
+TEST_CASE("a path leads to its setting, whatever the names in it are", "[scenario]") {
+  struct Row {
+    std::string_view path, name, setting;
+    Section section;
+  };
+  const Row rows[] = {
+      {"cluster.config.num.io.threads", "", "num.io.threads", Section::broker},
+      {"topics.orders.config.retention.ms", "orders", "retention.ms", Section::topic},
+      {"topics.app.config.events.config.retention.ms", "app.config.events", "retention.ms", Section::topic},
+      {"topics.config.config.segment.ms", "config", "segment.ms", Section::topic},
+      {"producers.config.config.acks", "config", "acks", Section::producer},
+      {"consumers.g.config.session.timeout.ms", "g", "session.timeout.ms", Section::consumer},
+  };
+  for (const Row& row : rows) {
+    INFO(row.path);
+    const std::optional<SettingPath> parts = setting_path(row.path);
+    REQUIRE(parts);
+    CHECK(parts->name == row.name);
+    CHECK(parts->setting == row.setting);
+    CHECK(parts->section == row.section);
+  }
+  CHECK_FALSE(setting_path("topics.app.config.events.partitions"));
+}
 
 TEST_CASE("the defaults of the configuration structs are those of Kafka 4.3", "[scenario]") {
   CHECK(with_all_defaults(Section::broker, BrokerConfig{}) == BrokerConfig{});
@@ -54,12 +79,37 @@ TEST_CASE("every setting reaches its own member", "[scenario]") {
   }
 }
 
-// Without that row, alter_config would silently ignore the setting.
-TEST_CASE("every modelled topic setting has a row in core/protocol/topic_settings.cpp", "[scenario]") {
-  for (const KafkaSetting& setting : kafka_settings()) {
-    if (setting.section != Section::topic || !is_modelled(setting.section, setting.name)) continue;
+// Without its members, alter_config would silently ignore the setting.
+TEST_CASE("the row of every modelled topic setting names its members", "[scenario]") {
+  for (const KafkaSetting& setting : modelled_topic_settings()) {
     INFO(setting.name);
-    CHECK(own_bit(setting.name) != 0);
+    CHECK(setting.details.member.of<TopicConfig>().is_set() != (setting.details.copy_for_topic != nullptr));
+  }
+}
+
+TEST_CASE("a setting inherits only from a broker setting that exists", "[scenario]") {
+  for (const KafkaSetting& setting : kafka_settings()) {
+    INFO(setting.name);
+    CHECK((setting.details.inherits.empty() || find_setting(Section::broker, setting.details.inherits) != nullptr));
+  }
+}
+
+TEST_CASE("a name does not change where the setting of a path begins", "[scenario]") {
+  struct Row {
+    std::string_view path, name, setting;
+  };
+  for (const Row& row : {Row{"topics.orders.config.retention.ms", "orders", "retention.ms"},
+                         {"topics.app.config.events.config.retention.ms", "app.config.events", "retention.ms"},
+                         {"topics.config.config.config.segment.ms", "config.config", "segment.ms"},
+                         {"topics.app.config.partitions", "", ""},
+                         {"producers.config.config.acks", "config", "acks"},
+                         {"producers.config.rate", "", ""},
+                         {"producers.myconfig.rate", "", ""},
+                         {"cluster.config.config.providers", "", "config.providers"}}) {
+    INFO(row.path);
+    const SettingPath parts = setting_path(row.path).value_or(SettingPath{});
+    CHECK(parts.name == row.name);
+    CHECK(parts.setting == row.setting);
   }
 }
 

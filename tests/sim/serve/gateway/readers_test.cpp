@@ -61,10 +61,10 @@ TEST_CASE("the counts of a group are right or unknown", "[serve]") {
     std::istringstream steps{std::string{"write "} + row.steps};
     for (std::string step; steps >> step;) perform_step(script, step);
     const OutsideGroupFigures group = script.verdict().outside->groups.front().second;
-    CHECK(group.fetched.value_or(kUnknown) == row.fetched);
-    CHECK(group.refetched.value_or(kUnknown) == row.refetched);
-    CHECK(group.skipped.value_or(kUnknown) == row.skipped);
-    CHECK(group.fetched_and_lost == 0);
+    CHECK(group.known("fetched").value_or(kUnknown) == row.fetched);
+    CHECK(group.known("refetched").value_or(kUnknown) == row.refetched);
+    CHECK(group.known("skipped").value_or(kUnknown) == row.skipped);
+    CHECK(group.known("fetched_and_lost") == 0);
   }
 }
 

@@ -81,9 +81,9 @@ TEST_CASE("a record of a new transaction is not a retry", "[serve]") {
     script.ask(26, 3, [&](Data& request) { session.sign(request).set("commit", round); });
   }
   const Result result = script.verdict();
-  CHECK(result.total.sent == 2);
-  CHECK(result.total.acked == 1);
-  CHECK(result.total.duplicated == 0);
+  CHECK(result.total["sent"] == 2);
+  CHECK(result.total["acked"] == 1);
+  CHECK(result.total["duplicated"] == 0);
 }
 
 TEST_CASE("records of a transaction count as aborted reads when it aborts", "[serve]") {
@@ -102,9 +102,9 @@ TEST_CASE("records of a transaction count as aborted reads when it aborts", "[se
     script.ask(26, 5, [&](Data& request) { session.sign(request).set("commit", commits ? 1 : 0); });
     const Result result = script.verdict();
     const OutsideApplicationFigures& application = result.outside->applications.front().second;
-    CHECK(application.uncommitted_reads == 2);
-    CHECK(application.aborted_reads == (commits ? 0 : 2));
-    CHECK(application.stored == (commits ? 2 : 0));
+    CHECK(application["uncommitted_reads"] == 2);
+    CHECK(application["aborted_reads"] == (commits ? 0 : 2));
+    CHECK(application["stored"] == (commits ? 2 : 0));
   }
 }
 

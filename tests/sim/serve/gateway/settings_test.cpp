@@ -66,7 +66,7 @@ TEST_CASE("every dynamic broker setting is described as a client has set it, and
   Script script;
   for (const KafkaSetting& setting : kafka_settings()) {
     if (setting.section != Section::broker || !is_modelled(Section::broker, setting.name)) continue;
-    if (!is_alterable(setting.name) || setting.name == "min.insync.replicas") continue;  // it has rules of its own
+    if (!setting.details.dynamic || setting.name == "min.insync.replicas") continue;  // it has rules of its own
     const Described before = describe(script, kBroker, "1", setting.name);
     CAPTURE(setting.name);
     CHECK(before ==

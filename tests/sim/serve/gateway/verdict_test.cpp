@@ -40,10 +40,10 @@ TEST_CASE("a retry is recognized however the client packs it", "[serve]") {
     script.produce(row.first);
     script.produce(row.second);
     const Result result = script.verdict();
-    CHECK(result.total.sent == row.sent);
-    CHECK(result.total.duplicated == row.duplicated);
-    CHECK(result.total.lost == 0);
-    CHECK(result.outside->applications.front().second.probable_retries == row.probable);
+    CHECK(result.total["sent"] == row.sent);
+    CHECK(result.total["duplicated"] == row.duplicated);
+    CHECK(result.total["lost"] == 0);
+    CHECK(result.outside->applications.front().second["probable_retries"] == row.probable);
     CHECK(has_cause(result, Cause::retry_after_lost_answer) == (row.duplicated > 0));
     CHECK(!has_cause(result, Cause::several_in_flight_without_idempotence));
   }
@@ -53,8 +53,8 @@ TEST_CASE("a record that equals an acknowledged one is a new record", "[serve]")
   Script script;
   for (int i = 0; i < 3; ++i) script.produce(batch_of({"same"}));
   const Result result = script.verdict();
-  CHECK(result.total.acked == 3);
-  CHECK(result.total.duplicated == 0);
+  CHECK(result.total["acked"] == 3);
+  CHECK(result.total["duplicated"] == 0);
 }
 
 TEST_CASE("equal records count as a retry or a resend only if the others differ", "[serve]") {
@@ -90,10 +90,10 @@ TEST_CASE("equal records count as a retry or a resend only if the others differ"
         header.base_sequence += row.idempotent ? 1 : 0;
       }
     const Result result = script.verdict();
-    CHECK(result.total.duplicated == row.duplicated);
-    CHECK(application_of(result).extra_copies == row.duplicated);
-    CHECK(application_of(result).resent == row.resent);
-    CHECK(application_of(result).abandoned_unfinished == 0);
+    CHECK(result.total["duplicated"] == row.duplicated);
+    CHECK(application_of(result)["extra_copies"] == row.duplicated);
+    CHECK(application_of(result)["resent"] == row.resent);
+    CHECK(application_of(result)["abandoned_unfinished"] == 0);
   }
 }
 
@@ -103,7 +103,7 @@ TEST_CASE("resends that wait in the client are recognized by their timestamps", 
     script.produce(batch_of({"a"}));
     script.client.wait(1s);
     for (const std::int64_t copy : {1, 2, 3}) script.produce(batch_of({"a"}, {}, copy * apart));
-    CHECK(application_of(script.verdict()).resent == (apart == 300 ? 3 : 0));
+    CHECK(application_of(script.verdict())["resent"] == (apart == 300 ? 3 : 0));
   }
 }
 
@@ -112,8 +112,8 @@ TEST_CASE("the copies in a topic still count after a client has deleted it", "[s
   for (const char* value : {"a", "a", "b"}) script.produce(batch_of({value}));
   script.ask(20, 5, [](Data& request) { request.push_text("names", "t"); });
   const Result result = script.verdict();
-  CHECK(application_of(result).extra_copies == 1);
-  CHECK(application_of(result).stored == 2);
+  CHECK(application_of(result)["extra_copies"] == 1);
+  CHECK(application_of(result)["stored"] == 2);
 }
 
 TEST_CASE("a record that no attempt has stored is abandoned, unless it is sent again", "[serve]") {
@@ -125,9 +125,9 @@ TEST_CASE("a record that no attempt has stored is abandoned, unless it is sent a
       script.produce(batch_of({"a", "b"}, {.producer_id = 7, .producer_epoch = 0, .base_sequence = 0}));
       if (again) script.produce(batch_of({"a", "b"}, {.producer_id = 7, .producer_epoch = 1, .base_sequence = 0}, 9));
       const Result result = script.verdict();
-      CHECK(application_of(result).abandoned_unfinished == (!again && fault == drop ? 2 : 0));
-      CHECK(application_of(result).abandoned_rejected == (!again && fault == reject ? 2 : 0));
-      CHECK(application_of(result).resent == 0);
+      CHECK(application_of(result)["abandoned_unfinished"] == (!again && fault == drop ? 2 : 0));
+      CHECK(application_of(result)["abandoned_rejected"] == (!again && fault == reject ? 2 : 0));
+      CHECK(application_of(result)["resent"] == 0);
       CHECK(has_cause(result, Cause::not_sent_again) == !again);
     }
 }
@@ -186,7 +186,7 @@ TEST_CASE("a member has exceeded max.poll.interval.ms if it says so, or if it co
       request.set_text("group", "g").add("members").set_text("member", member).set_text("reason", row.reason);
     });
     if (row.joins_again) script.join(2s);
-    CHECK(application_of(script.verdict()).poll_timeouts.size() == row.timeouts);
+    CHECK(application_of(script.verdict())["poll_timeouts"] == static_cast<std::int64_t>(row.timeouts));
   }
 }
 
@@ -218,8 +218,8 @@ TEST_CASE("a run forgets the batches that every replica has removed", "[serve]")
     script.produce(batch_of({std::to_string(i)}, {.producer_id = 7, .producer_epoch = 0, .base_sequence = i}, i * 100));
   CHECK(script.client.simulation().world().outside_history->batches.size() < kBatches / 2);
   const Result result = script.verdict();
-  CHECK(result.total.lost == 0);
-  CHECK(application_of(result).stored == kBatches);
+  CHECK(result.total["lost"] == 0);
+  CHECK(application_of(result)["stored"] == kBatches);
 }
 
 TEST_CASE("a topic can be deleted after the run has forgotten its deleted records", "[serve]") {
@@ -232,23 +232,23 @@ TEST_CASE("a topic can be deleted after the run has forgotten its deleted record
   script.client.wait(60s);
   CHECK(script.client.simulation().world().history.producers().begin()->second.payloads.size() == 0);
   const Result result = script.verdict();
-  CHECK(result.total.lost == 0);
-  CHECK(application_of(result).stored == 3);
+  CHECK(result.total["lost"] == 0);
+  CHECK(application_of(result)["stored"] == 3);
 }
 
 TEST_CASE("only the records of one producer have an order", "[serve]") {
   SECTION("a retry after a later batch") {
     Script script{"timeline: [{ at: 0s, drop: Produce request, from: app, count: 1 }]"};
     for (const char* value : {"a", "b", "a"}) script.produce(batch_of({value}));
-    CHECK(script.verdict().total.reordered == 1);
+    CHECK(script.verdict().total["reordered"] == 1);
   }
   SECTION("a request that another producer overtakes") {
     Script script{"timeline: [{ at: 0s, hold: Produce request, from: app, count: 1, for: 150ms }]"};
     script.produce(batch_of({"a"}), -1, 0);
     script.produce(batch_of({"b"}), -1, 1);
     const Result result = script.verdict();
-    CHECK(result.total.acked == 2);
-    CHECK(result.total.reordered == 0);
+    CHECK(result.total["acked"] == 2);
+    CHECK(result.total["reordered"] == 0);
   }
 }
 
@@ -258,8 +258,8 @@ TEST_CASE("acks=1 loses what no follower has fetched", "[serve]") {
     script.produce(batch_of({"a", "b"}), acks);
     script.client.wait(15s);
     const Result result = script.verdict();
-    CHECK(result.total.acked == (acks == 1 ? 2 : 0));
-    CHECK(result.total.lost == result.total.acked);
+    CHECK(result.total["acked"] == (acks == 1 ? 2 : 0));
+    CHECK(result.total["lost"] == result.total["acked"]);
     CHECK(has_cause(result, Cause::acked_by_leader_alone) == (acks == 1));
   }
 }
@@ -272,8 +272,8 @@ TEST_CASE("new records with old sequence numbers are acknowledged and lost", "[s
     script.produce(batch_of({second}, header));
     script.produce(batch_of({"a"}, header));
     const Result result = script.verdict();
-    CHECK(result.total.in_log == 1);
-    CHECK(result.total.lost == (second == "b" ? 1 : 0));
+    CHECK(result.total["in_log"] == 1);
+    CHECK(result.total["lost"] == (second == "b" ? 1 : 0));
     CHECK(has_cause(result, Cause::sequence_reused) == (second == "b"));
   }
 }
@@ -301,7 +301,7 @@ TEST_CASE("records that a client deletes are not lost", "[serve]") {
     Script script;
     for (const char* value : {"a", "b"}) script.produce(batch_of({value, value}));
     script.ask(21, 2, [&](Data& request) { Script::partition_in(request).set("offset", before); });
-    CHECK(script.verdict().total.lost == 0);
+    CHECK(script.verdict().total["lost"] == 0);
   }
 }
 
@@ -311,11 +311,11 @@ TEST_CASE("a group's fetches and commits show what it has skipped and fetched ag
   for (const std::int64_t offset : {0, 1, 4}) script.fetch(offset);
   script.commit(6);
   const OutsideGroupFigures group = script.verdict().outside->groups.front().second;
-  CHECK(group.fetched == 5);
-  CHECK(group.refetched == 1);
-  CHECK(group.skipped == 2);
-  CHECK(group.lag == 2);
-  CHECK(!group.processed);
+  CHECK(group.known("fetched") == 5);
+  CHECK(group.known("refetched") == 1);
+  CHECK(group.known("skipped") == 2);
+  CHECK(group.known("lag") == 2);
+  CHECK(!group.known("processed"));
 }
 
 TEST_CASE("bad input closes only its own connection", "[serve]") {
@@ -331,7 +331,7 @@ TEST_CASE("bad input closes only its own connection", "[serve]") {
     CHECK(script.client.open == std::set{1});
     CHECK(script.client.warnings.size() == warnings + 1);
   }
-  CHECK(script.verdict().outside->applications.front().second.rejected == 4);
+  CHECK(script.verdict().outside->applications.front().second["rejected_connections"] == 4);
 }
 
 }  // namespace kafkasim::sim::wire::verdict_test

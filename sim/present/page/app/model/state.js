@@ -51,7 +51,7 @@ export const sum = values => values.reduce((a, b) => a + b, 0);
 
 /** The leader epoch in the registration of a partition whose topic is deleted. */
 export const DELETED_EPOCH = -2;
-const DOWN = new Set(["crashed", "without power", "stopped", "starting", "not started"]);
+const DOWN = new Set(["crashed", "halted", "exited", "without power", "stopped", "starting", "not started"]);
 const WORKING = new Set(["running", "stopping", "slow", "slow disk", "bad link", "wrong clock", "full disk", "failed disk",
   "partly cut off"]);
 

@@ -48,7 +48,8 @@ export function sentence(text, name) {
  * @type {Record<string, [string, string]>}
  */
 const STATES = {
-  crashed: ["crashed", "has crashed"], "without power": ["no power", "has lost power"],
+  crashed: ["crashed", "has crashed"], halted: ["halted", "has halted"], exited: ["exited", "has exited"],
+  "without power": ["no power", "has lost power"],
   "cut off": ["isolated", "is isolated by a network partition"], "partly cut off": ["partly isolated", "is partly isolated by a network partition"],
   "slow disk": ["slow disk", "has a slow disk"], "full disk": ["full disk", "has a full disk"], "failed disk": ["failed disk", "has a failed disk"],
   "bad link": ["degraded link", "has a degraded network link"], "wrong clock": ["clock skew", "has a skewed clock"],

@@ -4,7 +4,7 @@ import { make, setText } from "../common/dom.js";
 import { isBlocked, heartbeatStatus, ownerState, machineState, ownerOf, shareMembers, stepAt } from "../model/state.js";
 import { brokerColour, describeController, describeControlRole, joinWithAnd, pluralize, sentence, stateLabel } from "../model/text.js";
 
-const SYMBOLS = { running: "", crashed: "✕", "without power": "✕", frozen: "‖", "cut off": "⊘", "partly cut off": "⊘", starting: "↻", stopping: "■", stopped: "■", "not started": "○" };
+const SYMBOLS = { running: "", crashed: "✕", halted: "✕", exited: "✕", "without power": "✕", frozen: "‖", "cut off": "⊘", "partly cut off": "⊘", starting: "↻", stopping: "■", stopped: "■", "not started": "○" };
 
 const MAX_BROKERS = 18;  // a larger cluster shows only its impaired brokers
 
