@@ -83,7 +83,7 @@ TEST_CASE("the name of a topic does not change an answer", "[why]") {
       changes.replace(at, topic.size(), "T");
     return changes;
   };
-  const std::string plain = changes_for("events");
+  const std::string plain = changes_for("orders");
   CHECK_THAT(plain, Catch::Contains("topics.T.config.retention.ms=20000"));
   CHECK(changes_for("app.config.events") == plain);
 }
