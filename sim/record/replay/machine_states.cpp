@@ -56,6 +56,10 @@ class MachineHistory {
     }
     for (const auto& [at, change] : changes) {
       apply(change);
+      // A process that restarts at once has a step without length.
+      for (const ProcessFact* process : change.processes)
+        if (process->phase == ProcessFact::Phase::down && phases_[process->host] != ProcessFact::Phase::down)
+          states[process->host].emplace_back(at, ends_[facts.hosts[process->host].process].value_or("stopped"));
       add_steps(at);
     }
   }

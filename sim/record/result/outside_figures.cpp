@@ -40,7 +40,7 @@ void add_request_figures(const View& view, HostIndex host, OutsideApplicationFig
 void add_outside_figures(const View& view, const Verdict& verdict, Result& result) {
   const OutsideHistory* history = view.outside();
   if (history == nullptr) return;
-  auto all = std::make_shared<OutsideFigures>();
+  auto outside = std::make_shared<OutsideFigures>();
   const FigureReader applications{figure_table::kApplication, {"application", "R"}};
   for (const auto& [host, application] : history->applications) {
     Subject subject;
@@ -48,7 +48,7 @@ void add_outside_figures(const View& view, const Verdict& verdict, Result& resul
     OutsideApplicationFigures figures;
     applications.read(view, verdict, subject, figures.values);
     add_request_figures(view, host, figures);
-    all->applications.emplace_back(subject.producers.front(), std::move(figures));
+    outside->applications.emplace_back(subject.producers.front(), std::move(figures));
   }
   const FigureReader groups{figure_table::kRealGroup, {"real_group"}};
   for (const auto& [id, group] : history->groups) {
@@ -58,11 +58,11 @@ void add_outside_figures(const View& view, const Verdict& verdict, Result& resul
     groups.read(view, verdict, subject, figures.values);
     figures.set("has_uncommitted", has_uncommitted_records(view, id) ? 1 : 0);
     figures.has_joined = !group.rebalances.empty();
-    all->groups.emplace_back(printable_line(subject.group), figures);
+    outside->groups.emplace_back(printable_line(subject.group), figures);
   }
-  all->has_witness = history->has_witness;
-  all->behind = history->behind;
-  result.outside = std::move(all);
+  outside->has_witness = history->has_witness;
+  outside->behind = history->behind;
+  result.outside = std::move(outside);
 }
 
 }  // namespace kafkasim::sim
