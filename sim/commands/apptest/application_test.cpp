@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <fstream>
 #include <ostream>
+#include <utility>
 
 #include "sim/commands/apptest/served_processes.hpp"
 #include "sim/commands/apptest/test_folder.hpp"

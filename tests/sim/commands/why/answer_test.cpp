@@ -78,7 +78,9 @@ TEST_CASE("the name of a topic does not change an answer", "[why]") {
                                  "producers: { p: { topic: " +
                                  topic + ", rate: 5/s } }\nconsumers: { g: { topics: [" + topic +
                                  "], start: 10s, config: { auto.offset.reset: earliest } } }\n";
-    std::string changes = nlohmann::json::parse(ask("why - skipped --json --seeds 0", scenario).out)["changes"].dump();
+    const nlohmann::json answer = nlohmann::json::parse(ask("why - skipped --json --seeds 0", scenario).out);
+    std::string changes;
+    for (const nlohmann::json& change : answer["changes"]) changes += change["set"].dump() + change["outcome"].dump();
     for (std::size_t at = changes.find(topic); at != std::string::npos; at = changes.find(topic))
       changes.replace(at, topic.size(), "T");
     return changes;
