@@ -162,7 +162,7 @@ ROTATION = [
           lambda seed: script("tests/page/pages.py", PROGRAM, "scenarios", *part([*lessons(), "hour"], 6, seed))),
     sanitized("requests", "random requests of real clients", lambda seed: requests(2, seed)),
     Check("applications", "kafkasim test finds the bugs of real applications",
-          lambda seed: seeded(seed, *PYTEST, "tests/serve/test_bugs.py")),
+          lambda seed: seeded(seed, *PYTEST, "tests/serve/test_bugs.py", "tests/serve/test_services.py")),
     Check("clients", "real clients against kafkasim serve",
           lambda seed: seeded(seed, *PYTEST, "tests/serve/test_clients.py")),
     fuzzer("shards"),
@@ -213,6 +213,7 @@ RELEASE = [
     fixed("release/packages", "the Debian package and the tarball", ["tests/packages/check", "build/release"]),
     fixed("release/git", "an installation from a git URL", ["tests/packages/from_git"]),
     fixed("release/clients", "clients from package registries", [*PYTEST, "tests/serve/test_registries.py"]),
+    fixed("release/cures", "the cures of `test` with each library", [*PYTEST, "tests/serve/test_cures.py"]),
 ]
 
 BY_NAME = [

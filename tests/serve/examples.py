@@ -1,4 +1,4 @@
-"""Runs `kafkasim test` on the eight examples of docs/examples/bugs."""
+"""Runs `kafkasim test` on the examples of docs/examples/bugs."""
 
 import concurrent.futures
 import json
@@ -17,15 +17,18 @@ BUGS = {
     "early_commit": ("unprocessed", "kill-after-commit"),
     "slow_handler": ("poll-timeout", "baseline"),
     "read_uncommitted": ("aborted-read", "baseline"),
+    "relay": ("redelivered", "kill-before-commit"),
 }
 
 
 def run_example(folder, program, name, version, *options):
     """Returns the report. `program` has the words that start the examples of one client library."""
     command = [*program, name, version]
-    if name == "early_commit":
-        options, command = (*options, "--worker", shlex.join(command)), [*program, "weak_acks", "correct"]
-    done = kafkasim("test", CLUSTER, "--json", "--out", folder, *options, "--", *command, status=None, timeout=600)
+    if name in ("early_commit", "relay"):
+        words = ["--worker", shlex.join(command), "--feed", "orders"]
+    else:
+        words = ["--", *command]
+    done = kafkasim("test", CLUSTER, "--json", "--out", folder, *options, *words, status=None, timeout=600)
     report = json.loads(done.stdout)
     assert report["exit_status"] == done.returncode
     return report

@@ -18,6 +18,9 @@ SOAK = os.environ.get("KAFKASIM_SEED", "0") != "0"
 KCAT = "kcat -b $KAFKA_BOOTSTRAP_SERVERS -q"
 SAFE = f"{KCAT} -P -t news -X enable.idempotence=true"
 READ = f"sleep 0.5; {KCAT} -X auto.offset.reset=earliest -e -G"
+UNSAFE = f"{KCAT} -P -t news"
+FIVE_STORED = f'test "$({KCAT} -C -t news -e | wc -l)" = 5'
+REJECTED, LOST_RESPONSE = ["--only", "rejected-records"], ["--only", "lost-produce-response"]
 NO_COMMITS = f"{READ} g -X enable.auto.offset.store=false news"
 
 
@@ -45,10 +48,16 @@ def test_the_printed_command_repeats_the_bug(tmp_path, name):
     assert json.loads((tmp_path / "result.json").read_text()) == report
     suite = ElementTree.parse(tmp_path / "junit.xml").getroot()[0]
     assert [case.get("name") for case in suite if case.find("failure") is not None] == [BUGS[name][1]]
-    words = shlex.split(report["schedules"][1]["repeat"])
-    result = json.loads(kafkasim("serve", "--json", *words[2:], status=1).stdout)
-    failed = [check["text"] for check in result["expectations"] if not check["holds"]]
-    assert [text.split("(")[0] for text in failed] == [BUGS[name][0]]
+    again = json.loads(kafkasim("test", "--json", *shlex.split(report["schedules"][1]["repeat"])[2:], status=1).stdout)
+    assert (statuses(again), bugs(again)) == (statuses(report), bugs(report))
+    assert (tmp_path / "runs" / BUGS[name][1] / "journal").exists()
+
+
+def test_a_schedule_is_a_scenario_for_serve(tmp_path):
+    report = run_example(tmp_path, PYTHON, "weak_acks", "faulty", "--only", "lagging-followers")
+    words = [report["schedules"][1]["scenario"], "--json", "--", *PYTHON, "weak_acks", "faulty"]
+    checks = json.loads(kafkasim("serve", *words, status=1).stdout)["expectations"]
+    assert "lost(app) == 0" in [check["text"] for check in checks if not check["holds"]]
 
 
 @pytest.mark.parametrize(
@@ -67,6 +76,15 @@ def test_the_printed_command_repeats_the_bug(tmp_path, name):
         (f"seq 5 | {SAFE}; true", ["--only", "rejected-records"], 1, {("ignored-error", True)}),
         (f"seq 5 | {SAFE}", ["--only", "rejected-records"], 0, set()),
         (f"seq 5 | {SAFE}", ["--only", "long-outage", "--timeout", "2s"], 4, set()),
+        (f"seq 5 | {SAFE}", [*REJECTED, "--strict"], 1, {("failed", True)}),
+        (f"seq 5 | {SAFE} || kill -SEGV $$", REJECTED, 1, {("crashed", True)}),
+        (f"seq 5 | {SAFE} || sleep 100", [*REJECTED, "--patience", "1s", "--outage", "1s"], 1, {("hang", True)}),
+        (f"seq 5 | {SAFE}", [*REJECTED, "--check", FIVE_STORED], 0, {("check-failed", False)}),
+        (f"seq 5 | {SAFE}", [*LOST_RESPONSE, "--check", FIVE_STORED], 0, set()),
+        (f"seq 5 | {SAFE}", ["--check", "false"], 1, {("check-failed", True)}),
+        # The command's own assertion fails after all its records are acknowledged.
+        (f"seq 5 | {UNSAFE}; {FIVE_STORED}", [*LOST_RESPONSE, "--ignore", "duplicated"], 0, {("failed", False)}),
+        (f"seq 5 | {SAFE}", ["--patience", "1s", "--worker", f"{KCAT} -L; sleep 9"], 2, set()),
     ],
 )
 def test_exit_status(tmp_path, script, options, status, found):
@@ -89,16 +107,16 @@ def test_a_worker_that_restarts_slowly_is_not_accused(tmp_path):
     assert statuses(report) == {"baseline": "ok", "kill-after-commit": "ok"}
 
 
-def test_every_schedule_has_an_effect_on_a_producer_and_a_worker(tmp_path):
-    report = run_example(tmp_path, PYTHON, "early_commit", "correct", "--outage", "1s", "--jobs", "4")
-    assert len(report["schedules"]) == 13
-    assert set(statuses(report).values()) == {"ok", "reported"}
+def test_every_schedule_has_an_effect_on_a_relay(tmp_path):
+    report = run_example(tmp_path, PYTHON, "relay", "correct", "--outage", "1s", "--jobs", "4")
+    assert len(report["schedules"]) == 15
+    assert set(statuses(report).values()) <= {"ok", "reported"}
 
 
 def test_a_fault_that_finds_no_target_is_not_tested(tmp_path):
     (tmp_path / "one.yaml").write_text("name: one replica\ntopics: { news: { replication.factor: 1 } }\n")
     only = ["--only", "too-few-replicas", "--only", "forced-rebalance"]
-    report = run_test(tmp_path, f"seq 5 | {SAFE}", tmp_path / "one.yaml", *only, status=0)
+    report = run_test(tmp_path, f"seq 5 | {SAFE}", tmp_path / "one.yaml", *only, status=2)
     assert statuses(report) == {"baseline": "ok", "too-few-replicas": "not_tested", "forced-rebalance": "not_tested"}
 
 

@@ -1,4 +1,4 @@
-// Eight bugs with Kafka's Java client, each in a faulty and a correct version. Usage: Bugs NAME faulty|correct
+// Ten bugs with Kafka's Java client, each in a faulty and a correct version. Usage: Bugs NAME faulty|correct
 //
 //   javac -cp 'lib/*' Bugs.java      (lib has kafka-clients and slf4j-api)
 //   kafkasim test cluster.yaml -- java -cp '.:lib/*' Bugs weak_acks faulty
@@ -47,6 +47,7 @@ public class Bugs {
     var all = with(settings);
     all.putAll(Map.of("group.id", "mail", "auto.offset.reset", "earliest", "enable.auto.commit", false,
         "heartbeat.interval.ms", 300));
+    all.putAll(settings);
     var consumer = new KafkaConsumer<>(all, new StringDeserializer(), new StringDeserializer());
     consumer.subscribe(List.of("orders"));
     return consumer;
@@ -129,6 +130,39 @@ public class Bugs {
     }
   }
 
+  // A worker.
+  static void lateStart(boolean correct) throws Exception {
+    var consumer = subscribe(Map.of("auto.offset.reset", correct ? "earliest" : "latest"));
+    var witness = new PrintWriter(new FileWriter(System.getenv("KAFKASIM_WITNESS"), true), true);
+    while (true) {
+      var records = consumer.poll(Duration.ofMillis(200));
+      for (var record : records) witness.println(record.topic() + "-" + record.partition() + "@" + record.offset());
+      if (!records.isEmpty()) commit(consumer);
+    }
+  }
+
+  // A worker: it writes one invoice for each order.
+  static void relay(boolean correct) {
+    var producer = producer(Map.of("transactional.id", "relay"));
+    producer.initTransactions();
+    var consumer = subscribe(Map.of("isolation.level", "read_committed", "max.poll.records", 20));
+    while (true) {
+      var records = consumer.poll(Duration.ofMillis(200));
+      if (records.isEmpty()) continue;
+      producer.beginTransaction();
+      try {
+        for (var record : records) producer.send(new ProducerRecord<>("invoices", "invoice for " + record.value()));
+        if (correct) producer.sendOffsetsToTransaction(records.nextOffsets(), consumer.groupMetadata());
+        producer.commitTransaction();
+      } catch (KafkaException failed) {
+        producer.abortTransaction();
+        for (var partition : records.partitions()) consumer.seek(partition, records.records(partition).get(0).offset());
+        continue;
+      }
+      if (!correct) commit(consumer);
+    }
+  }
+
   public static void main(String[] arguments) throws Exception {
     boolean correct = arguments[1].equals("correct");
     switch (arguments[0]) {
@@ -140,6 +174,8 @@ public class Bugs {
       case "early_commit" -> earlyCommit(correct);
       case "slow_handler" -> slowHandler(correct);
       case "read_uncommitted" -> readUncommitted(correct);
+      case "late_start" -> lateStart(correct);
+      case "relay" -> relay(correct);
       default -> throw new IllegalArgumentException(arguments[0]);
     }
   }

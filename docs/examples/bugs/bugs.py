@@ -1,4 +1,4 @@
-"""Eight bugs with confluent-kafka, each in a faulty and a correct version. Usage: bugs.py NAME faulty|correct
+"""Ten bugs with confluent-kafka, each in a faulty and a correct version. Usage: bugs.py NAME faulty|correct
 
     kafkasim test cluster.yaml -- python3 bugs.py weak_acks faulty
     kafkasim test cluster.yaml --worker 'python3 bugs.py early_commit faulty' -- python3 bugs.py weak_acks correct
@@ -10,7 +10,7 @@ import time
 from collections.abc import Iterator
 from typing import Any
 
-from confluent_kafka import Consumer, KafkaException, Producer  # type: ignore
+from confluent_kafka import Consumer, KafkaException, Producer, TopicPartition  # type: ignore
 
 SERVERS = {"bootstrap.servers": os.environ["KAFKA_BOOTSTRAP_SERVERS"], "reconnect.backoff.max.ms": 500}
 SAFE = {"acks": "all", "enable.idempotence": True}
@@ -137,6 +137,45 @@ def read_uncommitted(correct: bool) -> None:
         pass
     commit(consumer)
     consumer.close()
+
+
+def late_start(correct: bool) -> None:
+    """A worker."""
+    consumer = subscribe({"auto.offset.reset": "earliest" if correct else "latest"})
+    with open(os.environ["KAFKASIM_WITNESS"], "a", buffering=1) as witness:
+        while True:
+            records = poll(consumer, 20)
+            for record in records:
+                witness.write(f"{record.topic()}-{record.partition()}@{record.offset()}\n")
+            if records:
+                commit(consumer)
+
+
+def relay(correct: bool) -> None:
+    """A worker: it writes one invoice for each order."""
+    producer = Producer(SERVERS | {"transactional.id": "relay"})
+    producer.init_transactions()
+    consumer = subscribe({"isolation.level": "read_committed"})
+    while True:
+        if not (records := poll(consumer, 20)):
+            continue
+        producer.begin_transaction()
+        try:
+            for record in records:
+                producer.produce("invoices", b"invoice for " + record.value())
+            if correct:
+                ends = {record.partition(): record.offset() + 1 for record in records}
+                offsets = [TopicPartition("orders", *end) for end in ends.items()]
+                producer.send_offsets_to_transaction(offsets, consumer.consumer_group_metadata())
+            producer.commit_transaction()
+        except KafkaException:
+            producer.abort_transaction()
+            for partition in consumer.committed(consumer.assignment()):
+                partition.offset = max(partition.offset, 0)
+                consumer.seek(partition)
+            continue
+        if not correct:
+            commit(consumer)
 
 
 if __name__ == "__main__":

@@ -1,10 +1,11 @@
 #include "sim/commands/apptest/application_test.hpp"
 
 #include <algorithm>
-#include <fstream>
 #include <ostream>
 #include <utility>
 
+#include "sim/commands/apptest/command_words.hpp"
+#include "sim/commands/apptest/cures.hpp"
 #include "sim/commands/apptest/served_processes.hpp"
 #include "sim/commands/apptest/test_folder.hpp"
 #include "sim/commands/apptest/test_report.hpp"
@@ -12,8 +13,8 @@
 #include "sim/common/text/number_format.hpp"
 #include "sim/common/util/files.hpp"
 #include "sim/common/util/parallel.hpp"
-#include "sim/present/terminal/shell_text.hpp"
-#include "sim/serve/server/child_process.hpp"
+#include "sim/present/files/result_directory.hpp"
+#include "sim/scenario/model/outside_spec.hpp"
 
 namespace kafkasim::sim::apptest {
 namespace {
@@ -29,30 +30,34 @@ struct Run {
   ServedEnd end{};
   bool ended = false;
 
-  bool succeeded() const { return observed && observed->failure.empty() && !end.timed_out; }
+  bool succeeded() const { return observed && observed->outcome.text().empty() && !end.timed_out; }
 };
 
-std::string last_lines(const fs::path& file) {
-  constexpr std::streamoff kMostBytes = 2000;
-  std::ifstream in{file, std::ios::ate};
-  const bool is_cut = in.tellg() > kMostBytes;
-  in.seekg(is_cut ? std::streamoff{in.tellg()} - kMostBytes : 0);
-  std::string text, line;
-  if (is_cut) std::getline(in, line);
-  while (std::getline(in, line)) text += "  | " + printable_line(line) + "\n";
-  return text;
+std::int64_t total_of(const Observed& run, ObservedApplication::Key figure) {
+  std::int64_t total = 0;
+  for (const ObservedApplication& application : run.applications) total += application[figure];
+  return total;
 }
 
-std::string first_error(const fs::path& log) {
-  std::ifstream in{log};
-  for (std::string line; std::getline(in, line);)
-    if (line.starts_with("kafkasim: ") && line.find("error: ") != std::string::npos)
-      return line.substr(line.find("error: ") + 7);
-  return "";
+bool has_connected(const Run& run) { return run.observed && total_of(*run.observed, "connections") > 0; }
+
+bool has_proven_bug(const ScheduleResult& result) {
+  return std::any_of(result.bugs.begin(), result.bugs.end(), [](const Bug& bug) { return bug.is_proven; });
+}
+
+bool took_effect(const Schedule& schedule, const Observed& run) {
+  constexpr double kLastResponse = 0.03;  // in seconds; the work from before the fault still arrives
+  if (run.has_idle_entry ||
+      std::count(run.failed_expectations.begin(), run.failed_expectations.end(), schedule.took_effect) > 0)
+    return false;
+  if (schedule.entries.empty() || !schedule.took_effect.empty()) return true;
+  return run.fault_at && (!run.outcome.command.empty() || !run.worker_failure().empty() ||
+                          run.find(schedule.application)->last_work_s > *run.fault_at + kLastResponse);
 }
 
 std::string describe_baseline(const Observed& run, Duration took) {
   std::string text = say("test.baseline", {{"time", took}});
+  if (run.fed > 0) text += " " + say("test.feeds", {{"count", run.fed}});
   for (const ObservedApplication& client : run.applications) {
     const Message kind{client["committed_transactions"] > 0 ? "test.transactions"
                        : client["lacks_idempotence"] != 0   ? "test.no-idempotence"
@@ -78,9 +83,10 @@ class ApplicationTest {
         terminal_{terminal},
         base_{base_scenario(options)},
         folder_{options.out},
-        jobs_{!options.witness.empty() ? 1
-              : options.jobs > 0       ? options.jobs
-                                       : std::clamp<std::size_t>(all_cores(), 2, 4)},
+        jobs_{!options.processes.witness.empty() || options.port > 0 ? 1
+              : options.jobs > 0                                     ? options.jobs
+              : !options.processes.check.empty()                     ? 1
+                                                                     : std::clamp<std::size_t>(all_cores(), 2, 4)},
         processes_{options.timeout} {}
 
   int run() {
@@ -109,40 +115,59 @@ class ApplicationTest {
                          [status](const ScheduleResult& result) { return result.status == status; });
     };
     if (ServedProcesses::interrupted()) return exit_code::interrupted;
-    if (has(Status::error)) return exit_code::usage;
+    if (has(Status::error) || !report_.error.empty()) return exit_code::usage;
     return has(Status::bug) ? exit_code::fails : is_incomplete_ ? exit_code::limit : exit_code::holds;
   }
 
-  // The words after `serve`, without those for the output.
-  std::vector<std::string> serve_words(const std::string& schedule, const std::string& run, bool with_witness) const {
-    std::vector<std::string> words{folder_.schedule(schedule)};
-    if (words.front().starts_with('-')) words.front().insert(0, "./");
-    const std::string witness = !options_.witness.empty() ? options_.witness
-                                : with_witness            ? folder_.of_run(run, ".witness").string()
-                                                          : "";
-    for (const auto& [option, value] : {std::pair{"--witness", witness},
-                                        {"--worker", options_.worker},
-                                        {"--listen", options_.listen},
-                                        {"--advertise", options_.advertise}})
-      if (!value.empty()) words.insert(words.end(), {option, value});
-    words.emplace_back("--");
-    words.insert(words.end(), options_.command.begin(), options_.command.end());
-    return words;
+  // A worker that finishes its input without faults gets the time to recover. Others never finish, and get less.
+  ServedJob job_of(const std::string& schedule, const std::string& run) const {
+    wire::ProcessOptions processes = options_.processes;
+    if (processes.witness.empty()) processes.witness = folder_.of_run(run, ".witness");
+    if (schedule != kBaseline && baseline_.has_finished_input()) processes.patience = patience();
+    ServedJob job{{program_, "serve", fs::absolute(folder_.schedule(schedule)), "--quiet", "--restart-worker", "--out",
+                   fs::absolute(folder_.of_run(run, ""))},
+                  folder_.of_run(run, ".log"),
+                  schedule == kBaseline ? options_.timeout : limit_};
+    for (std::string& word : shared_words(options_, processes)) job.command.push_back(std::move(word));
+    return job;
+  }
+
+  // Longer than the default timeouts of sessions, requests and transactions.
+  Duration patience() const {
+    return options_.processes.patience.value_or(std::clamp<Duration>(options_.timeout / 4, 5s, 90s));
+  }
+
+  // The journal appears with the first connection.
+  void give_hints(Duration spent) {
+    constexpr Duration kForConnection = 5s, kForEnd = 20s;
+    if (spent < kForConnection || has_given_hint_) return;
+    const bool has_journal = fs::exists(folder_.of_run(kBaseline, "") / kJournalFile);
+    if (has_journal && (spent < kForEnd || !options_.processes.worker.empty())) return;
+    has_given_hint_ = true;
+    progress(has_journal
+                 ? Message{"test.progress.still-runs", {{"time", kForEnd}, {"advice", Message{"test.use-worker"}}}}
+                 : Message{"test.progress.no-connection", {{"time", kForConnection}, {"advice", address_advice()}}});
+  }
+
+  Message address_advice() const {
+    return options_.port > 0 ? Message{"test.use-this-port", {{"port", std::to_string(options_.port)}}}
+                             : Message{"test.use-port"};
   }
 
   // `runs[i]` is a run of `schedules[i]`.
-  void serve(const std::vector<std::string>& schedules, std::vector<Run>& runs, Duration limit,
+  void serve(const std::vector<std::string>& schedules, std::vector<Run>& runs,
              const std::function<void(std::size_t)>& done) {
     std::vector<ServedJob> jobs;
     for (std::size_t i = 0; i < runs.size(); ++i) {
-      const fs::path out = fs::absolute(folder_.of_run(runs[i].name, ""));
-      fs::remove_all(out);
-      ServedJob& job = jobs.emplace_back(
-          ServedJob{{program_, "serve", "--quiet", "--out", out}, folder_.of_run(runs[i].name, ".log"), limit});
-      for (std::string& word : serve_words(schedules[i], runs[i].name, true)) job.command.push_back(std::move(word));
+      fs::remove_all(folder_.of_run(runs[i].name, ""));
+      jobs.push_back(job_of(schedules[i], runs[i].name));
+      if (runs[i].name == kBaseline) jobs.back().still_runs = [this](Duration spent) { give_hints(spent); };
     }
     processes_.run(jobs, jobs_, [&](std::size_t i, ServedEnd end) {
-      runs[i] = {runs[i].name, read_observed(folder_.of_run(runs[i].name, "") / "result.json"), end, true};
+      runs[i] = {runs[i].name, read_observed(folder_.of_run(runs[i].name, "") / "result.json", options_.processes), end,
+                 true};
+      if (runs[i].observed) runs[i].observed->log = read_run_log(jobs[i].log);
+      if (runs[i].observed && end.timed_out) runs[i].observed->timed_out = jobs[i].limit;
       done(i);
     });
   }
@@ -151,28 +176,33 @@ class ApplicationTest {
     ScheduleResult result{.schedule = schedule,
                           .took = run.end.took,
                           .file = folder_.schedule(schedule.name),
-                          .log = folder_.of_run(run.name, ".log")};
-    const bool with_witness = !options_.worker.empty() || (run.observed && !run.observed->groups.empty());
-    result.repeat = "kafkasim serve";
-    for (const std::string& word : serve_words(schedule.name, run.name, with_witness))
-      result.repeat += " " + shell_word(word);
+                          .log = folder_.of_run(run.name, ".log"),
+                          .repeat = repeat_command(options_, schedule.kind)};
     if (!run.observed) {
-      result.detail = say("test.no-result", {{"error", first_error(result.log)}, {"log", result.log}});
+      result.detail = say("test.no-result", {{"error", read_run_log(result.log).error}, {"log", result.log}});
       if (!run.end.timed_out) result.status = Status::error;
       return result;
     }
+    const wire::RunOutcome& outcome = run.observed->outcome;
+    const std::string failure = outcome.command.empty() ? run.observed->worker_failure() : outcome.command;
     result.recording = folder_.of_run(run.name, "");
     result.bugs = find_bugs(schedule, *run.observed, baseline_, options_);
-    if (std::any_of(result.bugs.begin(), result.bugs.end(), [](const Bug& bug) { return bug.is_proven; })) {
+    if (has_proven_bug(result)) {
       result.status = Status::bug;
     } else if (run.end.timed_out) {
       result.detail = say("test.did-not-end", {{"time", limit_}, {"log", result.log}});
+    } else if (!outcome.feed.empty() || !(failure.empty() || wire::is_exit_status(failure))) {
+      result.detail = say("test.ended-from-outside", {{"outcome", outcome.text()}, {"log", result.log}});
     } else if (!took_effect(schedule, *run.observed)) {
-      result.detail = say(run.succeeded() ? "test.no-effect" : "test.failed-before", {{"log", result.log}});
-    } else if (!run.succeeded() && !wire::has_failed_by_itself(run.observed->failure)) {
-      result.detail = say("test.ended-from-outside", {{"outcome", run.observed->failure}, {"log", result.log}});
-    } else if (!run.succeeded()) {
-      result.detail = say("test.failed-with", {{"outcome", run.observed->failure}});
+      const bool advises_feed = !options_.processes.worker.empty() && options_.processes.feeds.empty();
+      result.detail = say(!failure.empty() ? "test.failed-before"
+                          : advises_feed   ? "test.no-effect-on-worker"
+                                           : "test.no-effect",
+                          {{"log", result.log}});
+    } else if (!failure.empty()) {
+      result.detail = say(
+          "test.failed-with",
+          {{"who", Message{outcome.command.empty() ? "test.the-worker" : "test.the-command"}}, {"outcome", failure}});
       result.status = result.bugs.empty() ? Status::reported : Status::warning;
     } else {
       result.status = result.bugs.empty() ? Status::ok : Status::warning;
@@ -180,20 +210,23 @@ class ApplicationTest {
     return result;
   }
 
-  static bool took_effect(const Schedule& schedule, const Observed& run) {
-    return !run.has_idle_entry &&
-           std::count(run.failed_expectations.begin(), run.failed_expectations.end(), schedule.took_effect) == 0;
-  }
-
   // The two runs show whether the number of records is fixed, and whether the command can run twice at once.
   std::vector<Run> serve_baselines() {
     std::vector<Run> runs{{kBaseline}, {kSecondBaseline}};
-    serve({kBaseline, kBaseline}, runs, options_.timeout, [](std::size_t) {});
-    if (jobs_ == 1 || stopped() || (runs[0].succeeded() && runs[1].succeeded())) return runs;
+    if (jobs_ == 1) {  // the second run is of no use after a failure
+      std::vector<Run> first{runs[0]}, second{runs[1]};
+      serve({kBaseline}, first, [](std::size_t) {});
+      if (first[0].succeeded()) serve({kBaseline}, second, [](std::size_t) {});
+      return {first[0], first[0].succeeded() ? second[0] : first[0]};
+    }
+    serve({kBaseline, kBaseline}, runs, [](std::size_t) {});
+    if (stopped() || (runs[0].succeeded() && runs[1].succeeded()) ||
+        !(has_connected(runs[0]) || has_connected(runs[1])))
+      return runs;
     jobs_ = 1;
     progress({"test.progress.alone"});
     std::vector<Run> alone{{kBaseline}};
-    serve({kBaseline}, alone, options_.timeout, [](std::size_t) {});
+    serve({kBaseline}, alone, [](std::size_t) {});
     if (!alone[0].succeeded()) return {alone[0], alone[0]};
     report_.notes.push_back(say("test.note.one-job"));
     return serve_baselines();
@@ -207,50 +240,75 @@ class ApplicationTest {
     std::vector<Run> runs = serve_baselines();
     if (!runs[0].ended || !runs[1].ended) {
       is_incomplete_ = true;
-      report_.schedules.push_back({.schedule = schedule, .detail = why_stopped()});
+      const bool may_be_service =
+          !ServedProcesses::interrupted() && !runs[0].ended && options_.processes.worker.empty();
+      report_.schedules.push_back(
+          {.schedule = schedule, .detail = why_stopped() + (may_be_service ? " " + say("test.use-worker") : "")});
       return false;
     }
     if (runs[0].succeeded() && !runs[1].succeeded()) std::swap(runs[0], runs[1]);
-    if (runs[0].observed) baseline_ = {*runs[0].observed, runs[1].observed.value_or(*runs[0].observed)};
+    if (runs[0].observed)
+      baseline_ = {*runs[0].observed, runs[1].observed.value_or(*runs[0].observed),
+                   std::max(runs[0].end.took, runs[1].end.took)};
     ScheduleResult& result = report_.schedules.emplace_back(result_of(schedule, runs[0]));
-    if (!runs[0].succeeded()) {
-      terminal_.err << last_lines(result.log);
+    if (!runs[0].observed) result.status = Status::error;
+    if (const std::string obstacle = runs[0].observed ? obstacle_in(result) : ""; !obstacle.empty()) {
       result.status = Status::error;
-      if (runs[0].observed)
-        result.detail = say("test.fails-without-fault", {{"outcome", runs[0].observed->failure}, {"log", result.log}});
+      result.detail = obstacle;
+      result.bugs.clear();
+    }
+    if (result.status == Status::error) {
+      for (const std::string& line : read_run_log(result.log).application) terminal_.err << "  | " << line << "\n";
       return false;
     }
     if (ScheduleResult second = result_of(schedule, runs[1]); second.status > result.status) result = std::move(second);
     report_.baseline = describe_baseline(baseline_.first, runs[0].end.took);
-    limit_ = 2 * (std::max(runs[0].end.took, runs[1].end.took) + options_.outage) + 20s;
+    // `serve` itself stops a worker that is idle for the patience.
+    limit_ = 2 * baseline_.took + options_.outage + patience() +
+             (options_.processes.worker.empty() ? Duration{} : patience() + wire::kTerminationTime);
     folder_.write_schedule(kBaseline, schedule_text(base_, schedule, &baseline_, options_));
-    return has_traffic(result);
+    return has_records() && (runs[0].succeeded() || result.status != Status::bug);
   }
 
-  bool has_traffic(ScheduleResult& result) {
-    std::int64_t connections = 0, records = 0;
-    for (const Observed* run : {&baseline_.first, &baseline_.second})
-      for (const ObservedApplication& application : run->applications) {
-        connections += application["connections"];
-        records += application["sent"] + application["received"];
-      }
-    if (records > 0 || result.status == Status::bug) return records > 0;
-    result.status = Status::error;
-    result.detail = say(connections == 0 ? "test.no-connection" : "test.no-records");
-    return false;
+  bool has_records() const {
+    return total_of(baseline_.first, "sent") + total_of(baseline_.first, "received") +
+               total_of(baseline_.second, "sent") + total_of(baseline_.second, "received") >
+           0;
+  }
+
+  // Why the runs without faults allow no test, or "". A check that fails is a bug instead.
+  std::string obstacle_in(const ScheduleResult& result) const {
+    const Observed& run = baseline_.first;
+    const ObservedApplication* worker = options_.processes.worker.empty() ? nullptr : run.find(kWorkerName);
+    const bool has_no_client =
+        total_of(run, "connections") == 0 || (worker != nullptr && (*worker)["connections"] == 0);
+    const std::string no_client = say(
+        "test.no-connection",
+        {{"who", Message{worker == nullptr ? "test.the-command" : "test.the-worker"}}, {"advice", address_advice()}});
+    if (!run.outcome.command.empty() || !run.outcome.feed.empty() ||
+        (!run.outcome.worker.empty() && run.outcome.worker != wire::kNoFetch))
+      return say("test.fails-without-fault", {{"outcome", run.outcome.text()}, {"log", result.log}}) +
+             (run.log.mentions_terminal() ? " " + say("test.no-terminal")
+              : has_no_client             ? " " + no_client
+                                          : "");
+    if (worker == nullptr && (has_records() || has_proven_bug(result))) return "";
+    if (has_no_client) return no_client + (worker == nullptr ? " " + say("test.may-not-flush") : "");
+    if (worker == nullptr) return say("test.no-records") + " " + say("test.may-not-flush");
+    if ((*worker)["received"] > 0 && (*baseline_.second.find(kWorkerName))["received"] > 0) return "";
+    return options_.processes.feeds.empty()
+               ? say("test.idle-worker", {{"cure", library_cure(Cure::reset, worker->libraries)}})
+               : say("test.idle-worker-with-feed");
   }
 
   void add_notes() {
     const Observed& run = baseline_.first;
-    if (!options_.worker.empty() && run.applications.back()["received"] == 0)
-      report_.notes.push_back(say("test.note.idle-worker"));
     for (const ObservedGroup& group : run.groups)
       if (!group.known("processed") || !group.known("skipped"))
         report_.notes.push_back(say(group.known("processed") ? "test.note.shared-fetches" : "test.note.stray-witness",
                                     {{"group", group.name}}));
     const std::int64_t first = run.applications.front().written(),
                        second = baseline_.second.applications.front().written();
-    if (first + second > 0 && !options_.records)
+    if (first + second > 0 && !options_.records && !options_.processes.command.empty())
       report_.notes.push_back(say(first == second ? "test.note.records" : "test.note.records-vary",
                                   {{"first", first}, {"second", second}}));
   }
@@ -275,6 +333,11 @@ class ApplicationTest {
         result.detail = why_stopped();
         is_incomplete_ = true;
       }
+    const auto is_tested = [](const ScheduleResult& result) { return result.status != Status::not_tested; };
+    if (!is_incomplete_ && report_.schedules.front().status != Status::bug &&
+        options_.only != std::vector<std::string>{kBaseline} &&
+        std::none_of(report_.schedules.begin() + 1, report_.schedules.end(), is_tested))
+      report_.error = say("test.nothing-tested");
   }
 
   // Returns the schedules whose fault had no effect.
@@ -287,7 +350,7 @@ class ApplicationTest {
     }
     std::vector<std::size_t> missed;
     std::size_t ended = 0;
-    serve(names, runs, limit_, [&](std::size_t i) {
+    serve(names, runs, [&](std::size_t i) {
       ScheduleResult& result = report_.schedules[due[i] + 1] = result_of(schedules[due[i]], runs[i]);
       if (result.status == Status::not_tested && runs[i].succeeded()) missed.push_back(due[i]);
       if (result.status == Status::ok) fs::remove_all(std::exchange(result.recording, ""));
@@ -310,7 +373,7 @@ class ApplicationTest {
   ServedProcesses processes_;
   Baseline baseline_;
   Duration limit_{};  // of one run
-  bool is_incomplete_ = false;
+  bool is_incomplete_ = false, has_given_hint_ = false;
   TestReport report_;
 };
 

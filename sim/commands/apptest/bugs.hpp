@@ -13,7 +13,7 @@ struct Bug {
   bool is_proven = true;
   std::int64_t count = 0;
   std::string evidence;
-  Message cure;
+  std::string cure{};
   Message confirmation{};  // of a guess: what the user must add
 };
 

@@ -1,10 +1,13 @@
 #include "sim/commands/apptest/observed.hpp"
 
+#include <algorithm>
 #include <cctype>
 #include <span>
+#include <sstream>
 
 #include "sim/common/util/files.hpp"
 #include "sim/run/expect/evaluate.hpp"
+#include "sim/scenario/model/outside_spec.hpp"
 #include "sim/scenario/model/outside_verbs.hpp"
 
 namespace kafkasim::sim::apptest {
@@ -22,6 +25,11 @@ void read_figures(const JsonValue& object, std::span<const FigureRow> rows,
   }
 }
 
+std::optional<double> seconds_in(const JsonValue& value) {
+  double seconds = 0;
+  return std::istringstream{value.text()} >> seconds ? std::optional{seconds} : std::nullopt;
+}
+
 std::string as_sentence(std::string text) {
   if (text.empty()) return text;
   text.front() = static_cast<char>(std::toupper(static_cast<unsigned char>(text.front())));
@@ -30,11 +38,42 @@ std::string as_sentence(std::string text) {
 
 }  // namespace
 
-std::optional<Observed> read_observed(const std::filesystem::path& file) {
+const ObservedApplication* Observed::find(std::string_view name) const {
+  const auto found = std::find_if(applications.begin(), applications.end(),
+                                  [name](const ObservedApplication& one) { return one.name == name; });
+  return found == applications.end() ? nullptr : &*found;
+}
+
+std::int64_t Observed::input_of(std::size_t application) const {
+  std::int64_t records = fed;
+  for (std::size_t i = 0; i < applications.size(); ++i)
+    if (i != application) records += applications[i]["stored"] + applications[i]["extra_copies"];
+  return records;
+}
+
+bool Observed::has_finished_input() const {
+  const ObservedApplication* worker = find(kWorkerName);
+  return (worker == nullptr || (*worker)["unread"] == 0) &&
+         std::none_of(groups.begin(), groups.end(),
+                      [](const ObservedGroup& group) { return group["has_uncommitted"] != 0; });
+}
+
+std::string Observed::worker_failure() const {
+  return outcome.worker.empty() && has_failed_worker ? "status other than 0" : outcome.worker;
+}
+
+std::optional<Observed> read_observed(const std::filesystem::path& file, const wire::ProcessOptions& processes) {
   const JsonValue result = read_json(file);
   Observed observed;
   for (const std::string& name : result["applications"].keys()) {
+    if (name == kFeedName && !processes.feeds.empty()) {
+      observed.fed = static_cast<std::int64_t>(result["applications"][name]["stored"].unsigned_integer().value_or(0));
+      continue;
+    }
+    if (name == kCheckName && !processes.check.empty()) continue;
     ObservedApplication& application = observed.applications.emplace_back();
+    application.libraries = result["applications"][name]["libraries"].strings();
+    application.last_work_s = seconds_in(result["applications"][name]["last_work_s"]).value_or(0);
     application.name = name;
     application.topics = result["applications"][name]["topics"].strings();
     application.acks = result["applications"][name]["acks"].strings();
@@ -51,15 +90,22 @@ std::optional<Observed> read_observed(const std::filesystem::path& file) {
     if (expectation["holds"].text() == "true") continue;
     const std::string id = expectation["id"].string();
     if (id == outcome_id(Outcome::Kind::command_succeeds))
-      observed.failure = expectation["value"].string();
+      observed.outcome = wire::RunOutcome::of(expectation["value"].string());
     else if (id == outcome_id(Outcome::Kind::entry_applied))
       observed.has_idle_entry = true;
     else
       observed.failed_expectations.push_back(expectation["text"].string());
   }
-  for (const JsonValue& entry : result["timeline"].elements())
-    if (entry["struck"].elements().empty() || entry["got"].string() == verbs::RemoveMembers::kNoMembers)
+  for (const JsonValue& entry : result["timeline"].elements()) {
+    if (const std::string id = entry["id"].string(); id.starts_with(wire::kRestartId)) {
+      observed.has_failed_worker = observed.has_failed_worker || id.ends_with(wire::kFailureId);
+      continue;
+    }
+    if (!observed.fault_at) observed.fault_at = seconds_in(entry["at_s"]);
+    if (entry["struck"].elements().empty() ||
+        (entry["id"].string() == "fault" && entry["got"].string() == verbs::RemoveMembers::kNoMembers))
       observed.has_idle_entry = true;
+  }
   for (const char* list : {"findings", "story"})
     for (const JsonValue& line : result[list].elements())
       observed.reasons.try_emplace(line["message"]["id"].string(), as_sentence(line["why"].string()));

@@ -8,13 +8,17 @@
 #include <string>
 #include <vector>
 
+#include "sim/commands/apptest/run_log.hpp"
 #include "sim/record/result/figure_table.hpp"
+#include "sim/serve/server/outcome.hpp"
+#include "sim/serve/server/process_options.hpp"
 
 namespace kafkasim::sim::apptest {
 
 struct ObservedApplication : Figures<figure_table::kApplication> {
   std::string name;
-  std::vector<std::string> topics, acks;
+  std::vector<std::string> topics, acks, libraries;
+  double last_work_s = 0;
 
   /// The distinct records that are safe, or that count as `lost`.
   std::int64_t written() const { return (*this)["stored"] - (*this)["resent"] + (*this)["lost"]; }
@@ -25,15 +29,31 @@ struct ObservedGroup : Figures<figure_table::kRealGroup> {
 };
 
 struct Observed {
-  std::vector<ObservedApplication> applications;  // the first one is that of the command
+  std::vector<ObservedApplication>
+      applications;  // without feed and check; the first one is that of the command, if any
   std::vector<ObservedGroup> groups;
-  std::string failure;                           // how the command has failed; "" if it has succeeded
+  std::int64_t fed = 0;  // records
+  wire::RunOutcome outcome;
+  bool has_failed_worker = false;                // it was restarted after a status other than 0
+  std::optional<double> fault_at;                // of the first entry that was applied, in seconds
   bool has_idle_entry = false;                   // a timeline entry was not applied, or found nothing to act on
   std::vector<std::string> failed_expectations;  // the texts of the scenario's own
   std::map<std::string, std::string> reasons;    // the reason of the first finding or event with each message id
+  // The caller sets these:
+  RunLog log;
+  std::optional<Duration> timed_out;  // the limit that the run has exceeded
+
+  /// Null if there is none with this name.
+  const ObservedApplication* find(std::string_view name) const;
+  /// The records that the feed and the other applications have stored.
+  std::int64_t input_of(std::size_t application) const;
+  /// The worker has no unread records, and no group has uncommitted ones.
+  bool has_finished_input() const;
+  /// The outcome of the worker, or else that of one of its earlier processes.
+  std::string worker_failure() const;
 };
 
 /// Returns nothing if the file is missing or is not the result of a served run.
-std::optional<Observed> read_observed(const std::filesystem::path& file);
+std::optional<Observed> read_observed(const std::filesystem::path& file, const wire::ProcessOptions& processes);
 
 }  // namespace kafkasim::sim::apptest

@@ -7,8 +7,12 @@
 #include "core/base/invariant.hpp"
 #include "sim/commands/runner/load.hpp"
 #include "sim/commands/shrink/scenario_tree.hpp"
+#include "sim/common/text/number_format.hpp"
 #include "sim/common/util/output_error.hpp"
+#include "sim/scenario/literals/number_parser.hpp"
 #include "sim/scenario/model/outside_spec.hpp"
+#include "sim/serve/gateway/names.hpp"
+#include "sim/serve/server/feed.hpp"
 
 namespace kafkasim::sim::apptest {
 namespace {
@@ -31,7 +35,8 @@ struct ScheduleRow {
 };
 
 // APP is the application. WRITES holds after a third of its records, LAST_WRITES after four fifths, and READS with its
-// first fetched record. Each holds before a broker gets that request. The targets name no topic and no group, because
+// first fetched record. AIMED holds with the commit for which the feed keeps records in progress.
+// Each holds before a broker gets that request. The targets name no topic and no group, because
 // many tests choose new names in each run. A short `hold` lets even a single request meet the fault that follows.
 constexpr std::string_view kCaught = "held(fault) >= 1";
 constexpr ScheduleRow kScheduleRows[] = {
@@ -76,16 +81,20 @@ constexpr ScheduleRow kScheduleRows[] = {
      Concerns::committer,
      kCaught,
      {"{ id: fault, when: offset_commits(APP) >= 1, drop: COMMIT response, to: APP, count: 1 }"}},
-    {"forced-rebalance", Concerns::committer, "", {"{ when: READS, remove_members: APP }"}},
+    {"forced-rebalance", Concerns::committer, "", {"{ id: fault, when: READS, remove_members: APP }"}},
     {"kill-after-commit",
      Concerns::worker,
      "",
-     {"{ id: fault, when: offset_commits(APP) >= 1, kill_worker: APP }",
+     {"{ id: fault, when: AIMED, kill_worker: APP }", "{ after: fault, delay: 50ms, remove_members: APP }"}},
+    {"kill-before-commit",
+     Concerns::worker,
+     "",
+     {"{ id: fault, when: AIMED, drop: COMMIT request, from: APP, count: 1 }", "{ after: fault, kill_worker: APP }",
       "{ after: fault, delay: 50ms, remove_members: APP }"}},
     {"kill-after-fetch",
      Concerns::worker,
      "",
-     {"{ id: fault, when: READS, lasting: 100ms, kill_worker: APP }",
+     {"{ id: fault, when: READS, lasting: MOMENT, kill_worker: APP }",
       "{ after: fault, delay: 50ms, remove_members: APP }"}},
 };
 
@@ -120,8 +129,10 @@ std::string filled(std::string_view pattern, const std::vector<std::pair<std::st
   return text;
 }
 
-Schedule schedule_of(const ScheduleRow& row, const ObservedApplication& application, std::int64_t records,
-                     Duration outage) {
+Schedule schedule_of(const ScheduleRow& row, const ObservedApplication& application, std::int64_t records, bool early,
+                     const TestOptions& options) {
+  const Duration outage = options.outage;
+  const std::int64_t commit = early || options.processes.feeds.empty() ? 1 : wire::kAimedCommit;
   const auto sent = [&](std::int64_t count) {
     return "sent(" + application.name + ") >= " + std::to_string(std::max<std::int64_t>(count, 1));
   };
@@ -131,13 +142,15 @@ Schedule schedule_of(const ScheduleRow& row, const ObservedApplication& applicat
       {"WRITES", sent(records / 3)},
       {"LAST_WRITES", sent(records * 4 / 5)},
       {"READS", reads},
+      {"AIMED", "offset_commits(" + application.name + ") >= " + std::to_string(commit)},
+      {"MOMENT", early ? "1ms" : "100ms"},
       {"BEGINS", application["offset_commits"] > 0 && application["received"] > 0 ? reads
                  : application["sent"] > 0                                        ? sent(records / 3)
                                                                                   : reads},
       {"COMMIT", application["commits_in_transactions"] != 0 ? "TxnOffsetCommit" : "OffsetCommit"},
       {"OUTAGE", seconds_node(outage).text}};
   Schedule schedule{std::string{row.kind}, std::string{row.kind},
-                    say("test.schedule." + std::string{row.kind}, {{"time", outage}})};
+                    say("test.schedule." + std::string{row.kind}, {{"time", outage}}), application.name};
   for (const std::string_view entry : row.entries)
     if (!entry.empty()) schedule.entries.push_back(filled(entry, words));
   schedule.took_effect = filled(row.took_effect, words);
@@ -174,6 +187,23 @@ void shorten_timeouts(Node& root, const Scenario& scenario) {
                  "{ group.consumer.heartbeat.interval.ms: 500, group.consumer.min.heartbeat.interval.ms: 500 }");
 }
 
+constexpr std::int64_t kTestPartitions = 3;
+
+void add_topics(Node& root, const Scenario& scenario, const TestOptions& options) {
+  std::vector<std::string> wanted = options.topics;
+  for (const std::string& feed : options.processes.feeds) wanted.push_back(wire::feed_topic(feed));
+  for (const std::string& option : wanted) {
+    const auto [name, partitions] = topic_option(option);
+    if (std::none_of(scenario.topics.begin(), scenario.topics.end(),
+                     [&topic = name](const TopicSpec& declared) { return declared.name == topic; }))
+      add_defaults(section(section(root, "topics"), name), "{ partitions: " + std::to_string(partitions) + " }");
+  }
+  // A relay may write to the partition that it has read.
+  if (!options.processes.feeds.empty())
+    add_defaults(section(section(root, "cluster"), "config"),
+                 "{ num.partitions: " + std::to_string(kTestPartitions) + " }");
+}
+
 // An expression can name it, and both runs have it.
 bool is_nameable(const std::string& group, const Baseline& baseline, const Node& root) {
   const auto is_plain = [](unsigned char letter) {
@@ -187,7 +217,7 @@ bool is_nameable(const std::string& group, const Baseline& baseline, const Node&
                      [&](const ObservedGroup& other) { return other.name == group; });
 }
 
-// They make `kafkasim serve` fail for the bugs that `kafkasim test` finds in this schedule.
+// They make `kafkasim serve` fail for those bugs that one run shows without a baseline.
 void add_expectations(Node& root, const Schedule& schedule, const Baseline& baseline, const TestOptions& options) {
   Node list = parsed("[]");
   const auto expect = [&list](const std::string& text) { list.items.push_back(scalar_node(text)); };
@@ -196,7 +226,9 @@ void add_expectations(Node& root, const Schedule& schedule, const Baseline& base
   for (const ObservedApplication& application : baseline.first.applications) {
     const auto none = [&](const char* metric) { expect(std::string{metric} + "(" + application.name + ") == 0"); };
     if (application["sent"] > 0)
-      for (const char* metric : {"lost", "duplicated", "resent", "abandoned"}) none(metric);
+      for (const char* metric : {"lost", "duplicated"}) none(metric);
+    if (application["sent"] > 0 && application["received"] == 0)  // otherwise a redelivery can explain these
+      for (const char* metric : {"resent", "abandoned"}) none(metric);
     if (application["received"] == 0) continue;
     reader = application.name;
     none("aborted_reads");
@@ -241,18 +273,17 @@ std::vector<Schedule> schedules_for(const Baseline& baseline, const TestOptions&
       const ObservedApplication &first = baseline.first.applications[i], &second = baseline.second.applications[i];
       const ObservedApplication& application = second["sent"] > first["sent"] ? second : first;
       const bool is_first = schedules.size() == before;
-      const bool is_worker = !options.worker.empty() && application.name == kWorkerName;
+      const bool is_worker = !options.processes.worker.empty() && application.name == kWorkerName;
       if (!concerns(row, application) || (!is_first && row.concerns == Concerns::any_client) ||
-          (row.concerns == Concerns::worker && !is_worker && (!options.worker.empty() || !is_first)))
+          (row.concerns == Concerns::worker && !is_worker && (!options.processes.worker.empty() || !is_first)))
         continue;
       Schedule& schedule = schedules.emplace_back(
-          schedule_of(row, application, early ? 0 : std::min(first["sent"], second["sent"]), options.outage));
+          schedule_of(row, application, early ? 0 : std::min(first["sent"], second["sent"]), early, options));
       if (!is_first) schedule.name += "-" + application.name;
       if (!is_first) schedule.title += " (" + application.name + ")";
-      if (row.concerns == Concerns::worker && !(is_worker && has_witness))
-        schedule.needs = {is_worker     ? "test.needs.witness"
-                          : has_witness ? "test.needs.worker"
-                                        : "test.needs.worker-and-witness"};
+      const bool shows_work = has_witness || !options.processes.check.empty() || application["sent"] > 0;
+      if (row.concerns == Concerns::worker && !(is_worker && shows_work))
+        schedule.needs = {is_worker ? "test.needs.witness" : "test.needs.worker"};
     }
     if (schedules.size() == before && !options.only.empty())
       schedules.push_back({.name = std::string{row.kind},
@@ -261,6 +292,16 @@ std::vector<Schedule> schedules_for(const Baseline& baseline, const TestOptions&
                            .needs = {"test.needs.requests"}});
   }
   return schedules;
+}
+
+std::pair<std::string, std::int64_t> topic_option(const std::string& option) {
+  constexpr std::int64_t kMostPartitions = 1000;
+  const std::string name = option.substr(0, option.find(':'));
+  const auto count = read_integer(name == option ? std::to_string(kTestPartitions) : option.substr(name.size() + 1));
+  if (!wire::is_legal_topic_name(name) || !count.ok() || count.value < 1 || count.value > kMostPartitions)
+    throw OutputError{"--topic: '" + printable_line(option) +
+                      "' is not NAME or NAME:PARTITIONS, such as invoices:3, with at most 1000 partitions"};
+  return {name, count.value};
 }
 
 Node base_scenario(const TestOptions& options) {
@@ -281,9 +322,14 @@ Node base_scenario(const TestOptions& options) {
   }
   shorten_timeouts(root, *scenario);
   Node& outside = section(root, "outside");
-  if (outside.fields.empty())
+  const wire::ProcessOptions& processes = options.processes;
+  // With a fixed address, the command and the worker use the same ports, so they are one application.
+  if (outside.fields.empty() && !processes.command.empty() && (processes.worker.empty() || options.port == 0))
     section(outside, scenario->outside ? scenario->outside->applications.front().name : "app");
-  if (!options.worker.empty()) section(outside, kWorkerName);
+  if (!processes.worker.empty()) section(outside, kWorkerName);
+  if (!processes.feeds.empty()) section(outside, kFeedName);
+  if (!processes.check.empty()) section(outside, kCheckName);
+  add_topics(root, *scenario, options);
   return root;
 }
 

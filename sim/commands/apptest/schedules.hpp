@@ -2,6 +2,7 @@
 #pragma once
 
 #include <string>
+#include <utility>
 #include <vector>
 
 #include "sim/commands/apptest/observed.hpp"
@@ -16,7 +17,9 @@ inline constexpr const char* kBaseline = "baseline";
 /// The two runs without faults.
 struct Baseline {
   Observed first, second;
+  Duration took{};  // the longer one
 
+  bool has_finished_input() const { return first.has_finished_input() && second.has_finished_input(); }
   /// The witness file had lines for this group. A group with a new name in each run counts if it is the only one.
   bool has_witness(const std::string& group) const;
 };
@@ -25,8 +28,9 @@ struct Schedule {
   std::string name;  // of its file
   std::string kind;  // the name without that of an application
   std::string title{};
+  std::string application{};  // that its fault concerns
   std::vector<std::string> entries{};
-  std::string took_effect{};  // a condition; if it is empty, the entries only have to be applied
+  std::string took_effect{};  // a condition; if it is empty, the application must have worked after the fault
   Message needs{};            // why it cannot run
 };
 
@@ -35,6 +39,8 @@ std::vector<std::string> schedule_kinds();
 /// Those that concern the applications of the baseline. `early`: the faults begin with the first record.
 std::vector<Schedule> schedules_for(const Baseline& baseline, const TestOptions& options, bool early);
 
+/// The name and the partitions of an option NAME[:PARTITIONS]. Throws OutputError.
+std::pair<std::string, std::int64_t> topic_option(const std::string& option);
 /// The user's cluster or the default one, with short timeouts and with the applications. Throws OutputError.
 Node base_scenario(const TestOptions& options);
 /// `baseline` is null before it has run.

@@ -16,6 +16,8 @@
 #include <utility>
 
 #include "sim/serve/server/child_process.hpp"
+#include "sim/serve/server/outcome.hpp"
+#include "sim/serve/server/process_options.hpp"
 
 namespace kafkasim::sim::apptest {
 namespace {
@@ -29,7 +31,11 @@ extern "C" void count_stop_signal(int) { stop_signals = stop_signals + 1; }
 
 struct Running {
   Running(std::size_t its_index, const ServedJob& job)
-      : index{its_index}, process{job.command, {.log = job.log, .has_own_group = true}} {}
+      : index{its_index},
+        process{job.command,
+                {.variables = {{wire::kTestVariable, std::to_string(::getpid())}},
+                 .log = job.log,
+                 .has_own_session = true}} {}
 
   std::size_t index;
   wire::ChildProcess process;
@@ -75,8 +81,8 @@ bool ServedProcesses::interrupted() { return stop_signals > 0; }
 
 void ServedProcesses::run(const std::vector<ServedJob>& jobs, std::size_t at_once,
                           const std::function<void(std::size_t, ServedEnd)>& done) const {
-  // `serve` waits 10 s for its command, and then it writes the result.
-  constexpr Duration kForResult = 20s, kForExit = 2s;
+  // `serve` waits for its command and its check, and then it writes the result.
+  constexpr Duration kForResult = wire::kTerminationTime + wire::kCheckTime + 20s, kForExit = 2s;
   std::list<Running> running;
   for (std::size_t next = 0;; std::this_thread::sleep_for(10ms)) {
     const bool stops = interrupted() || out_of_time();
@@ -88,6 +94,7 @@ void ServedProcesses::run(const std::vector<ServedJob>& jobs, std::size_t at_onc
         job.terminated = now;
         job.process.terminate();
       }
+      if (jobs[job.index].still_runs && !stops) jobs[job.index].still_runs(now - job.began);
       const bool is_late =
           job.terminated && (stop_signals > 1 || now > *job.terminated + (stops ? kForExit : kForResult));
       if (!job.process.outcome() && !is_late) return false;

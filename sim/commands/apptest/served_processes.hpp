@@ -17,6 +17,7 @@ struct ServedJob {
   std::vector<std::string> command;
   std::filesystem::path log;
   Duration limit{};
+  std::function<void(Duration)> still_runs{};  // is called often, with the time since the start
 };
 
 struct ServedEnd {

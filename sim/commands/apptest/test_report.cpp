@@ -75,7 +75,7 @@ void add_details(Lines& lines, const Bug& bug, const ScheduleResult& where, cons
   lines.field("test.label.when", say("test.when", {{"title", where.schedule.title}, {"also", also}}));
   lines.field("test.label.evidence", bug.evidence);
   if (!bug.is_proven) lines.field("test.label.confirm", bug.confirmation.text());
-  lines.field("test.label.cure", bug.cure.text());
+  lines.field("test.label.cure", bug.cure);
   lines.field("test.label.repeat", where.repeat, false);
   lines.field("test.label.recorded", where.recording.empty() ? "" : "kafkasim run " + shell_word(where.recording),
               false);
@@ -161,8 +161,9 @@ std::string report_text(const TestReport& report, std::size_t columns, bool colo
   for (const auto& [why, names] : untested)
     lines.add("--    ", kIndent, say("test.not-tested", {{"names", listed(names)}, {"why", why}}));
   for (const std::string& note : report.notes) lines.add("note  ", kIndent, note);
+  if (!report.error.empty()) lines.add(style(Colour::red, "ERROR") + " ", kIndent, report.error);
   const auto proven = std::count_if(bugs.begin(), bugs.end(), [](const Found& other) { return other.bug->is_proven; });
-  if (count_of(report, Status::error) == 0)
+  if (count_of(report, Status::error) == 0 && report.error.empty())
     lines.add("", 0,
               say("test.total", {{"bugs", proven},
                                  {"warnings", std::ssize(bugs) - proven},
@@ -180,6 +181,7 @@ std::string report_json(const TestReport& report) {
                {"exit_status", report.exit_status},
                {"seconds", JsonText{seconds_text(report.took)}},
                {"baseline", report.baseline},
+               {"error", JsonScalar::or_null(report.error)},
                {"notes", report.notes}});
   json.key("schedules").list(report.schedules, [&](const ScheduleResult& result) {
     json.begin_object();
@@ -198,7 +200,7 @@ std::string report_json(const TestReport& report) {
                    {"count", bug.count},
                    {"text", say("test.bug." + bug.id)},
                    {"evidence", bug.evidence},
-                   {"cure", bug.cure.text()},
+                   {"cure", bug.cure},
                    {"confirm", JsonScalar::or_null(bug.is_proven ? "" : bug.confirmation.text())}},
                   false);
     });
@@ -212,12 +214,15 @@ std::string report_junit(const TestReport& report) {
   const auto attribute = [](const char* key, std::size_t value) {
     return " " + std::string{key} + "=\"" + std::to_string(value) + "\"";
   };
+  const std::size_t whole = report.error.empty() ? 0 : 1;
   std::string text =
       "<?xml version=\"1.0\" encoding=\"UTF-8\"?>\n<testsuites>\n  <testsuite name=\"kafkasim test\"" +
-      attribute("tests", report.schedules.size()) + attribute("failures", count_of(report, Status::bug)) +
-      attribute("errors", count_of(report, Status::error)) +
+      attribute("tests", report.schedules.size() + whole) + attribute("failures", count_of(report, Status::bug)) +
+      attribute("errors", count_of(report, Status::error) + whole) +
       attribute("skipped", count_of(report, Status::not_tested)) + " time=\"" + seconds_text(report.took) + "\">\n";
   for (const ScheduleResult& result : report.schedules) text += junit_case(result);
+  if (whole > 0)
+    text += junit_case({.schedule = {"all schedules", ""}, .status = Status::error, .detail = report.error});
   return text + "  </testsuite>\n</testsuites>\n";
 }
 

@@ -27,6 +27,7 @@ struct TestReport {
   std::string baseline;                   // what the applications do, in words
   std::vector<ScheduleResult> schedules;  // the first one is the baseline
   std::vector<std::string> notes;
+  std::string error;  // why the test as a whole has no verdict
   int exit_status = 0;
   Duration took{};
 };

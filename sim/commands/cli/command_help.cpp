@@ -202,10 +202,12 @@ std::span<const CommandText> command_texts() {
        "response. "
        "It prints each bug with its evidence, its cure, and the command that repeats it.\n\n"
        "The words after `--` are the command. It runs without a shell, many times, and finds the addresses in "
-       "KAFKA_BOOTSTRAP_SERVERS. It must exit with a status other than 0 if it could not do its work.",
+       "KAFKA_BOOTSTRAP_SERVERS. It must exit with a status other than 0 if it could not do its work. A service that "
+       "never ends needs no such command: give it to `--worker`, and name its input topic in `--feed`.",
        {{"Test a producer with acks=all",
          "kafkasim test --only lagging-followers -- sh -c 'echo hello | kcat -b $KAFKA_BOOTSTRAP_SERVERS -P -t news'"}},
-       "0 if it finds no bug, 1 for a bug, 2 if the command fails without any fault, and 4 at the time limit."},
+       "0 if it finds no bug, 1 for a bug, 2 if the application fails without any fault or nothing could be tested, "
+       "and 4 at the time limit."},
       {"serve",
        "Let real Kafka clients connect to a simulated cluster",
        "Runs a scenario in real time, and serves Kafka's protocol on 127.0.0.1. The timeline and `kafkasim tell` "
@@ -217,7 +219,8 @@ std::span<const CommandText> command_texts() {
        {{"List the brokers with kcat", "kafkasim serve --port 0 -- sh -c 'kcat -b $KAFKA_BOOTSTRAP_SERVERS -L'"},
         {"Keep the journal of a run",
          "kafkasim serve --port 0 --out served -- sh -c 'echo hello | kcat -b $KAFKA_BOOTSTRAP_SERVERS -t news'"}},
-       "0 if all expectations hold, 1 if one fails, if the command fails, or if a timeline entry was never applied."},
+       "0 if all expectations hold, 1 if one fails, if the command, the worker or the check fails, or if a timeline "
+       "entry was never applied, and 130 if Ctrl-C ends the command or the feed."},
       {"tell",
        "Inject a fault into a running `kafkasim serve`",
        "Adds one timeline entry to a running `kafkasim serve`, and returns when it is applied. The word `end` ends "

@@ -202,9 +202,9 @@ int run_command_line(int argc, const char* const* argv, std::ostream& out, std::
     const bool has_command = argc > 1 && takes_command(argv[1]) && dashes != argv + argc;
     if (argc > 3 && argv[1] == std::string_view{"test"} && !has_command && *argv[2] != '-' && *argv[3] != '-')
       throw CLI::ValidationError("test", "write -- before the command of your application");
-    if (has_command) arguments.test.command = arguments.serve.command = {dashes + 1, argv + argc};
+    if (has_command) arguments.test.processes.command = arguments.serve.processes.command = {dashes + 1, argv + argc};
     app.parse(has_command ? static_cast<int>(dashes - argv) : argc, argv);
-    if (has_command && arguments.serve.command.empty()) throw CLI::ValidationError("--", "needs a command");
+    if (has_command && arguments.serve.processes.command.empty()) throw CLI::ValidationError("--", "needs a command");
     if ((app.get_subcommand("run")->count("--out") > 0 && arguments.run.out.empty()) ||
         (app.get_subcommand("explore")->count("--out") > 0 && arguments.explore.out.empty()))
       throw CLI::ValidationError("--out", "needs a directory");

@@ -9,8 +9,6 @@
 
 namespace kafkasim::sim {
 
-inline constexpr const char* kJournalFile = "journal";
-
 struct SavedRun {
   std::vector<std::string> files;    // the saved scenarios, relative to the directory
   std::vector<std::string> written;  // the saved scenarios and their data files

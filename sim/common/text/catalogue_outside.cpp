@@ -13,6 +13,7 @@ std::span<const Template> outside_templates() {
       {"serve.first-variant", "the variant {variant} is served; --variant chooses another"},
       {"serve.journal", "{file} gets all requests, including the content of your records"},
       {"serve.journal-kept", "no client has connected, so {file} is not written and the earlier result stays"},
+      {"serve.replays", "replaying {time} of requests for the verdict"},
       {"serve.entry", "{verb}[: {hosts}]"},
       {"serve.entry-ends", "end of {entry}"},
       {"serve.runs-again", "the process of {host} runs again"},

@@ -12,6 +12,9 @@
 
 namespace kafkasim::sim {
 
+/// In the directory of a served run.
+inline constexpr const char* kJournalFile = "journal";
+
 /// New files are written to a hidden staging folder below the directory (DIR) and then moved into place together. DIR
 /// itself is never renamed, because it may be a mount point, the working directory or a link, or have a read-only
 /// parent. Only unchanged files of the FileList are replaced. If the object is destroyed before publish() or add(), DIR

@@ -5,6 +5,7 @@
 #include <ostream>
 
 #include "sim/common/text/number_format.hpp"
+#include "sim/scenario/model/outside_spec.hpp"
 #include "sim/scenario/model/scenario.hpp"
 
 namespace kafkasim::sim {
@@ -57,20 +58,30 @@ void Progress::put(const std::string& line) {
 
 std::size_t Progress::room() const { return static_cast<std::size_t>(std::max(20, terminal_.err_columns)) - 1; }
 
+namespace {
+
+std::optional<Duration> length_of_traffic(const Scenario& scenario) {
+  return scenario.outside && scenario.outside->replayed ? scenario.outside->replayed : scenario.duration;
+}
+
+}  // namespace
+
 double share_done(const Scenario& scenario, Instant now) {
-  if (!scenario.duration || *scenario.duration <= Duration{}) return 0;
-  return std::min(1.0, static_cast<double>((now - kStart).count()) / static_cast<double>(scenario.duration->count()));
+  const std::optional<Duration> length = length_of_traffic(scenario);
+  if (!length || *length <= Duration{}) return 0;
+  return std::min(1.0, static_cast<double>((now - kStart).count()) / static_cast<double>(length->count()));
 }
 
 void Progress::show(const Scenario& scenario, std::uint64_t events, Instant now, double share) {
   if (!due()) return;
   std::string line = scenario.variant.empty() ? "" : scenario.variant + ", ";
-  line += "seed " + std::to_string(scenario.seed) + ": " + short_duration(now - kStart);
-  const bool settles = scenario.duration && now - kStart > *scenario.duration;  // the traffic is over
-  if (scenario.duration && !settles) line += " of " + short_duration(*scenario.duration);
+  line += (scenario.outside ? "replay" : "seed " + std::to_string(scenario.seed)) + ": " + short_duration(now - kStart);
+  const std::optional<Duration> length = length_of_traffic(scenario);
+  const bool settles = length && now - kStart > *length;  // the traffic is over
+  if (length && !settles) line += " of " + short_duration(*length);
   line += settles ? " simulated, in the settle phase" : " simulated";
   const std::string work = ", " + grouped(static_cast<std::int64_t>(events)) + " events";
-  const std::string left = scenario.duration ? time_left(spent(), share) : "";
+  const std::string left = length ? time_left(spent(), share) : "";
   if (width(line) + width(work) + width(left) <= room()) line += work;
   put(line + left);
 }

@@ -1,5 +1,7 @@
 #include "sim/record/result/outside_figures.hpp"
 
+#include <algorithm>
+
 #include "sim/common/text/number_format.hpp"
 #include "sim/record/result/figure_reader.hpp"
 #include "sim/run/check/outside.hpp"
@@ -29,6 +31,12 @@ void add_request_figures(const View& view, HostIndex host, OutsideApplicationFig
   figures.set("lacks_idempotence", application.lacks_idempotence ? 1 : 0);
   figures.set("commits_in_transactions", application.commits_in_transactions ? 1 : 0);
   figures.set("equal_records", equal_records);
+  figures.set("equal_copies", verdict.equal_copies);
+  figures.set("content_hash", static_cast<std::int64_t>(verdict.content_hash >> 12));  // exact in JavaScript, too
+  figures.set("unread", unread_records(view, host));
+  const Instant witnessed = application.received > 0 ? view.outside()->last_witness : kStart;
+  figures.set("last_work_s", (std::max(application.last_work, witnessed) - kStart).count());
+  figures.libraries.assign(application.libraries.begin(), application.libraries.end());
   figures.set("extra_copies", verdict.extra_copies);
   figures.set("abandoned_rejected", verdict.abandoned_rejected);
   figures.set("abandoned_unfinished", verdict.abandoned_unfinished);

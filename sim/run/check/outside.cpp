@@ -2,6 +2,7 @@
 
 #include <algorithm>
 #include <map>
+#include <set>
 
 #include "core/log/log.hpp"
 #include "core/replication/partition.hpp"
@@ -58,6 +59,13 @@ bool is_streams_topic(std::string_view topic, const std::string& group) {
                                            "-subscription-response-topic"};
   return topic.starts_with(group + "-") && std::any_of(std::begin(kEndings), std::end(kEndings),
                                                        [topic](std::string_view end) { return topic.ends_with(end); });
+}
+
+bool has_commit(const View& view, TopicId topic) {
+  for (const auto& [id, group] : view.outside()->groups)
+    for (const auto& [log, reading] : group.partitions)
+      if (log.first.topic == topic && reading.committed_at != kNever) return true;
+  return false;
 }
 
 void add_all(IntervalSet& to, const IntervalSet& records) {
@@ -142,6 +150,14 @@ OutsideApplicationVerdict judge_outside_application(const View& view, HostIndex 
   }
   for (const auto& [log, epochs] : application.uncommitted)
     for (const auto& [epoch, offsets] : epochs) verdict.uncommitted_reads += offsets.size();
+  std::set<KeyHash> distinct;
+  for (std::size_t number = 0; number < application.contents.size(); ++number) {
+    if (!total.records.contains(static_cast<std::int64_t>(number))) continue;
+    if (distinct.insert(application.contents[number]).second)
+      verdict.content_hash += application.contents[number];
+    else
+      ++verdict.equal_copies;
+  }
   add_all(total.records, total.aborted);
   count_abandoned(view, host, std::move(total.records), verdict);
   return verdict;
@@ -174,6 +190,25 @@ bool has_uncommitted_records(const View& view, GroupId group) {
   const auto& readings = view.outside()->groups.at(group).partitions;
   return std::any_of(readings.begin(), readings.end(),
                      [&](const auto& reading) { return has_uncommitted_records(view, group, reading.first); });
+}
+
+std::int64_t unread_records(const View& view, HostIndex host) {
+  const OutsideApplication& application = view.outside()->applications.at(host);
+  std::set<TopicId> topics;
+  for (const auto& [log, position] : application.positions) topics.insert(log.first.topic);
+  std::int64_t unread = 0;
+  for (const TopicId topic : topics) {
+    // An application reads its own changelog only when it starts, and commits no offset for it.
+    if (application.topics.contains(topic) && !has_commit(view, topic)) continue;
+    for (const TopicPartition tp : view.partitions(topic)) {
+      const core::Log* log = authoritative_log(view, tp);
+      const auto position = application.positions.find({tp, view.metadata().incarnations.of(topic)});
+      const std::int64_t from = position == application.positions.end() ? 0 : position->second;
+      if (log == nullptr || from >= log->log_end().value()) continue;
+      for (const auto& [epoch, offsets] : records_between(*log, from, log->log_end().value())) unread += offsets.size();
+    }
+  }
+  return unread;
 }
 
 OutsideGroupVerdict judge_outside_group(const View& view, GroupId group, std::optional<OutsideLog> only) {

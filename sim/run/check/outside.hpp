@@ -27,6 +27,9 @@ std::optional<OutsideLogFacts> outside_log_facts(const View& view, GroupId group
 bool has_uncommitted_records(const View& view, GroupId group, const OutsideLog& read);
 bool has_uncommitted_records(const View& view, GroupId group);
 
+/// The records beyond the application's fetches, in all partitions of the topics that it reads.
+std::int64_t unread_records(const View& view, HostIndex host);
+
 /// The counts are in records, and include the topics that clients have deleted.
 struct OutsideApplicationVerdict {
   std::int64_t stored = 0;        // distinct ones that a log has or had, without those of aborted transactions
@@ -36,6 +39,9 @@ struct OutsideApplicationVerdict {
   // Neither acknowledged, nor stored, nor followed by an equal record. `rejected`: with an error that is not retriable.
   std::int64_t abandoned_rejected = 0, abandoned_unfinished = 0;
   std::int64_t uncommitted_reads = 0, aborted_reads = 0;
+  // Of the stored records among OutsideApplication::contents:
+  std::int64_t equal_copies = 0;  // those that equal an earlier one
+  KeyHash content_hash = 0;       // the sum of the distinct contents
 };
 
 OutsideApplicationVerdict judge_outside_application(const View& view, HostIndex host);

@@ -79,6 +79,10 @@ struct OutsideApplication {
   std::int64_t commits = 0, aborts = 0;                                // of transactions
   std::map<std::pair<std::string, std::string>, std::int64_t> errors;  // responses, by request and error code
 
+  std::set<std::string> libraries;  // the client libraries that its requests show
+
+  static constexpr std::size_t kMostContents = 100'000;
+  std::vector<KeyHash> contents;  // of its first records, by their numbers
   std::set<Acks> acks;
   bool lacks_idempotence = false;  // some batch had no producer id
   std::map<TopicId, OutsideRepeats> topics;
@@ -91,7 +95,9 @@ struct OutsideApplication {
   bool commits_in_transactions = false;
   std::map<OutsideLog, OffsetsByEpoch> uncommitted;  // records of transactions, fetched with read_uncommitted
   std::vector<OutsidePollTimeout> poll_timeouts;
-  Instant last_work{}, last_idle_fetch{};  // work is a produced batch, a received record, or such a commit
+  std::map<OutsideLog, std::int64_t> positions;  // the highest that its fetches have reached
+  Instant last_fetch{}, last_new_record{};       // a request, and a response that moves a position
+  Instant last_work{};                           // work is a produced batch, a received record, or such a commit
 
   // Of the latest requests, for targets. Only one of the last two is known.
   TopicPartition last_partition;
@@ -99,10 +105,10 @@ struct OutsideApplication {
   TransactionalId last_transactional_id;
 
   friend bool operator==(const OutsideApplication&, const OutsideApplication&) = default;
-  FIELDS(connections, requests, rejected, probable_retries, longest_silence, last_acked, commits, aborts, errors, acks,
-         lacks_idempotence, topics, resends, sent_again, before_deletion, received, offset_commits,
-         commits_in_transactions, uncommitted, poll_timeouts, last_work, last_idle_fetch, last_partition, last_group,
-         last_transactional_id)
+  FIELDS(connections, requests, rejected, probable_retries, longest_silence, last_acked, commits, aborts, errors,
+         libraries, contents, acks, lacks_idempotence, topics, resends, sent_again, before_deletion, received,
+         offset_commits, commits_in_transactions, uncommitted, poll_timeouts, positions, last_fetch, last_new_record,
+         last_work, last_partition, last_group, last_transactional_id)
 };
 
 /// What the checks of a group need from a partition's log.
@@ -165,6 +171,7 @@ struct OutsideHistory {
   std::map<TransactionalId, HostIndex> transactional_ids;
   std::vector<OutsideTimeout> timeouts;
   bool has_witness = false;
+  Instant last_witness{};              // the time of its latest line
   bool ended = false;                  // no more input comes
   std::optional<std::string> command;  // how the command ended; "" is success
   Duration behind{};                   // the most by which the simulation was behind the wall clock
@@ -177,7 +184,8 @@ struct OutsideHistory {
   void on(const TransactionStateChanged& note, Instant now, std::uint64_t event);
 
   friend bool operator==(const OutsideHistory&, const OutsideHistory&) = default;
-  FIELDS(applications, batches, continues, groups, transactional_ids, timeouts, has_witness, ended, command, behind)
+  FIELDS(applications, batches, continues, groups, transactional_ids, timeouts, has_witness, last_witness, ended,
+         command, behind)
 };
 
 }  // namespace kafkasim::sim

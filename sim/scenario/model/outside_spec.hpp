@@ -5,6 +5,7 @@
 #include <cstddef>
 #include <map>
 #include <memory>
+#include <optional>
 #include <string>
 #include <string_view>
 #include <vector>
@@ -16,8 +17,8 @@ namespace kafkasim::sim {
 class OutsideClients;
 struct World;
 
-/// The application that `serve --worker` runs.
-inline constexpr std::string_view kWorkerName = "worker";
+/// The applications of `serve --worker`, `--feed` and `--check`.
+inline constexpr std::string_view kWorkerName = "worker", kFeedName = "feed", kCheckName = "check";
 
 struct ApplicationSpec {
   std::string name;
@@ -39,6 +40,7 @@ struct OutsideSpec {
   std::map<int, std::map<std::string, std::string>> broker_settings;  // the modelled ones of the file, by broker
   /// So many entries at the end of the timeline come from `kafkasim tell`. They wait for their input.
   std::size_t told = 0;
+  std::optional<Duration> replayed{};           // the length of the journal, in a replay
   std::shared_ptr<const OutsideSource> source;  // null if the scenario is only checked
 
   bool has_application(std::string_view name) const {

@@ -10,6 +10,23 @@ namespace {
 // The ACL operations as bits. Real clients may do everything.
 constexpr std::int64_t kTopicOperations = 0xdf8, kClusterOperations = 0x1fa0;
 
+// Returns "" if the request does not show the library. Before version 3, it has no name of the software,
+// and the version and the default client.id are the only signs.
+std::string_view library_of(int version, std::string_view software, std::string_view client_id) {
+  constexpr std::pair<std::string_view, std::string_view> kSigns[] = {{"apache-kafka-java", "java"},
+                                                                      {"rdkafka", "librdkafka"},
+                                                                      {"confluent-kafka", "librdkafka"},
+                                                                      {"aiokafka", "aiokafka"},
+                                                                      {"kafka-python", "kafka-python"},
+                                                                      {"kafkajs", "kafkajs"},
+                                                                      {"sarama", "sarama"},
+                                                                      {"kgo", "franz-go"},
+                                                                      {"kafka-go", "kafka-go"}};
+  for (const auto& [sign, library] : kSigns)
+    if ((software.empty() ? client_id : software).find(sign) != std::string_view::npos) return library;
+  return version == 2 ? "kafkajs" : version == 0 && client_id.empty() ? "kafka-go" : "";
+}
+
 void add_feature(Call& call, const char* name, std::int64_t highest, std::int64_t level) {
   constexpr int kFirstWithMinimumZero = 4;
   if (call.version >= kFirstWithMinimumZero) call.out.add("supported").set_text("name", name).set("max", highest);
@@ -95,6 +112,9 @@ void find_one_coordinator(Call& call, std::string_view key, Data& answer) {
 }  // namespace
 
 void api_versions(Call& call) {
+  if (const std::string_view library = library_of(call.version, call.in["software"].view(), call.sender.client_id);
+      !library.empty())
+    call.application().libraries.emplace(library);
   // Old releases of librdkafka need Produce version 0 in the list before they compress (KAFKA-18659).
   for (const Api& api : apis())
     if (api.journal <= call.shared.journal.version)

@@ -35,19 +35,19 @@ void add_fetched_ranges(const Batch& batch, std::int64_t offset, std::vector<Fet
 void count_received(const Call& call, const FetchedParts& parts) {
   OutsideApplication& application = call.application();
   const std::int64_t before = application.received;
-  bool answered = true;
   for (const auto& [tp, part] : parts) {
-    answered = answered && part.answered;
+    if (std::int64_t& position = application.positions[{tp, part.incarnation}];
+        !part.ranges.empty() && part.ranges.back().end > position) {
+      position = part.ranges.back().end;
+      application.last_new_record = call.world().now();
+    }
     if (part.answered)
       call.shared.groups.fetched(call.sender, part.groups, {tp, part.incarnation}, part.offset, part.ranges);
     for (const FetchedRange& range : part.ranges) application.received += range.end - range.begin;
     for (const FetchedRange& range : part.uncommitted)
       application.uncommitted[{tp, part.incarnation}][range.epoch].insert(range.begin, range.end);
   }
-  if (application.received > before)
-    application.last_work = call.world().now();
-  else if (answered)
-    application.last_idle_fetch = call.world().now();
+  if (application.received > before) application.last_work = call.world().now();
   call.world().touched |= domain::consumers;
 }
 
@@ -148,6 +148,9 @@ void fetch(Call& call) {
         request.partitions.push_back({tp, Offset{offset}, epoch_of(asked["current_epoch"]),
                                       epoch_of(asked["last_epoch"]), Offset{},
                                       std::max(asked["max_bytes"].int32(), 0)});
+        std::int64_t& position = call.application().positions[{tp, request.incarnations.of(tp.topic)}];
+        position = std::max(position, offset);
+        call.application().last_fetch = call.world().now();
         (*parts)[tp] = {offset, request.incarnations.of(tp.topic),
                         call.shared.groups.readers(call.sender, call.broker, tp)};
         return ErrorCode::NONE;

@@ -339,6 +339,7 @@ void Gateway::forget(std::int32_t connection) {
 
 // A line is "orders-0@42", or "billing orders-0@42".
 void Gateway::witness(std::string_view lines) {
+  shared_.world.outside_history->last_witness = shared_.world.now();
   while (!lines.empty()) {
     const std::string_view line = lines.substr(0, lines.find('\n'));
     lines.remove_prefix(std::min(lines.size(), line.size() + 1));

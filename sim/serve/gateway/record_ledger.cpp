@@ -130,6 +130,7 @@ void RecordLedger::note_new_record(const Attempt& attempt, KeyHash content, std:
   OutsideApplication& application = world_.outside_history->applications.at(attempt.application);
   Recent& last = recent(attempt.application, content);
   Recent next{content, timestamp, number};
+  if (application.contents.size() < OutsideApplication::kMostContents) application.contents.push_back(content);
   if (last.content == content) {
     // Several resends can wait in the client behind the first copy. They are a timeout apart.
     const bool is_next_resend =

@@ -32,6 +32,7 @@ std::shared_ptr<const Scenario> with_journal(const Scenario& scenario, Replay re
   auto served = std::make_shared<Scenario>(scenario);
   if (replay.journal->version < 3) use_fixed_times(*served);
   auto outside = std::make_shared<OutsideSpec>(*scenario.outside);
+  if (outlet == nullptr) outside->replayed = replay.journal->last_at() - kStart;
   outside->source = std::make_shared<JournalSource>(std::move(replay), outlet);
   served->outside = std::move(outside);
   return served;

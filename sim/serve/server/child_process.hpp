@@ -7,7 +7,6 @@
 #include <map>
 #include <optional>
 #include <string>
-#include <string_view>
 #include <vector>
 
 namespace kafkasim::sim::wire {
@@ -15,9 +14,10 @@ namespace kafkasim::sim::wire {
 struct ChildOptions {
   std::map<std::string, std::string> variables{};  // in addition to the environment
   bool output_to_stderr = false;
-  std::filesystem::path log{};  // gets both output streams; empty: they are inherited
-  /// It leads a new process group, which gets all its signals. It has no standard input.
-  bool has_own_group = false;
+  std::filesystem::path log{};  // gets standard error, and standard output is discarded; empty: both are inherited
+  /// It leads a new session and process group, which gets all its signals. It has no standard input and no terminal,
+  /// so a prompt for a password fails at once.
+  bool has_own_session = false;
 };
 
 /// The destructor kills a process that still runs, and all that remains of its own group.
@@ -32,14 +32,14 @@ class ChildProcess {
   /// Nothing while it runs. Then "" for the status 0, or else a few words such as "status 2".
   const std::optional<std::string>& outcome();
   void terminate() const;
+  /// With its own session: whether a process that has inherited its open files still runs.
+  bool has_descendants() const;
 
  private:
   pid_t pid_ = 0;
   bool has_own_group_;
+  int lifeline_ = -1;  // a pipe whose other end only those processes have
   std::optional<std::string> outcome_;
 };
-
-/// Whether the outcome is a status other than 0, or SIGABRT, with which an uncaught exception ends a C++ program.
-bool has_failed_by_itself(std::string_view outcome);
 
 }  // namespace kafkasim::sim::wire

@@ -1,9 +1,12 @@
 #include "sim/serve/server/session.hpp"
 
+#include <unistd.h>
+
 #include <algorithm>
 #include <cctype>
 #include <chrono>
 #include <csignal>
+#include <cstdlib>
 #include <map>
 #include <numeric>
 #include <optional>
@@ -14,12 +17,11 @@
 #include "sim/run/simulation/simulation.hpp"
 #include "sim/scenario/model/outside_spec.hpp"
 #include "sim/serve/gateway/gateway.hpp"
-#include "sim/serve/server/child_process.hpp"
 #include "sim/serve/server/control_socket.hpp"
 #include "sim/serve/server/growing_files.hpp"
 #include "sim/serve/server/live_log.hpp"
+#include "sim/serve/server/processes.hpp"
 #include "sim/serve/server/sockets.hpp"
-#include "sim/serve/server/worker.hpp"
 
 namespace kafkasim::sim::wire {
 namespace {
@@ -28,7 +30,6 @@ using WallClock = std::chrono::steady_clock;
 
 constexpr Duration kTick = 10ms;                // how often files and the child process are looked at
 constexpr Duration kDrainTime = 1s;             // for the last requests of a command that has ended
-constexpr Duration kTerminationTime = 10s;      // for a command to end after SIGTERM
 constexpr std::int64_t kMaxFrame = 100 << 20;   // the default of socket.request.max.bytes
 constexpr std::size_t kMaxUnwritten = 4 << 20;  // a client that does not read is not read from
 constexpr std::size_t kMaxControlLine = 16 << 10;
@@ -45,7 +46,7 @@ std::string explain_frame_size(std::string_view start, std::int64_t size) {
   return "a request of " + std::to_string(size) + " bytes is announced, so this is not a Kafka client";
 }
 
-class Session final : public Outlet {
+class Session final : public Outlet, public ProcessHost {
  public:
   Session(const Scenario& scenario, const SessionSettings& settings, const SessionHooks& hooks, std::ostream& out,
           std::ostream& err)
@@ -64,15 +65,11 @@ class Session final : public Outlet {
     std::filesystem::remove(control_path_, ignored);
   }
 
-  Replay run() {
+  Served run() {
     open_ports();
-    if (!settings_.witness.empty()) witness_.emplace(settings_.witness);
-    if (settings_.command.empty())
-      prompt_.emplace();
-    else
-      child_.emplace(settings_.command, ChildOptions{variables(0), settings_.keeps_stdout_clean});
-    if (!settings_.worker.empty())
-      worker_.emplace(settings_.worker, ChildOptions{variables(worker_application()), settings_.keeps_stdout_clean});
+    if (journal_->has_witness) witness_.emplace(settings_.processes.witness);
+    if (!has_input()) prompt_.emplace();
+    processes_.emplace(settings_, world().scenario(), *this, err_);
     print_addresses();
     while (!is_over()) {
       sockets_.wait(started_ ? std::min(kTick, simulation_.next_at() - elapsed()) : kTick);
@@ -82,14 +79,41 @@ class Session final : public Outlet {
   }
 
   void write(std::int32_t connection, std::string&& bytes) override {
-    if (clients_.contains(connection)) sockets_.write(connection, std::move(bytes));
+    if (clients_.contains(connection))
+      sockets_.write(connection, std::move(bytes));
+    else if (Feed* feed = processes_->feed())
+      feed->on_response(connection, bytes);
   }
   void close(std::int32_t connection, bool orderly) override {
-    if (clients_.erase(connection) > 0) sockets_.close(connection, orderly);
+    if (clients_.erase(connection) > 0)
+      sockets_.close(connection, orderly);
+    else if (Feed* feed = processes_->feed())
+      feed->on_closed(connection);
   }
   void warn(const std::string& text) override { err_ << "kafkasim: warning: " << printable_line(text) << std::endl; }
-  void kill_worker() override {
-    if (worker_) worker_->restart(simulation_.now());
+  void kill_worker() override { processes_->kill_worker(simulation_.now()); }
+
+  std::map<std::string, std::string> variables(std::string_view application) const override {
+    std::map<std::string, std::string> values{{"KAFKA_BOOTSTRAP_SERVERS", addresses(index_of(application))},
+                                              {kControlVariable, control_path_}};
+    for (std::size_t i = 0; i < applications().size(); ++i) values[variable_of(applications()[i].name)] = addresses(i);
+    if (witness_) values["KAFKASIM_WITNESS"] = std::filesystem::absolute(settings_.processes.witness);
+    return values;
+  }
+  void add_entry(const std::string& entry) override {
+    std::string problem;
+    if (world().phase == Phase::traffic && !tell(entry, problem)) warn(problem);
+  }
+  std::int32_t open_feed(BrokerId broker) override {
+    std::size_t port = index_of(kFeedName) * brokers_;
+    for (const Host& host : world().hosts)
+      port += host.role == Role::broker && host.index < View{world()}.broker_host(broker)->index ? 1 : 0;
+    const std::int32_t connection = sockets_.reserve_connection();
+    record({.kind = Input::Kind::open, .connection = connection, .port = static_cast<std::int32_t>(port)});
+    return connection;
+  }
+  void send_feed(std::int32_t connection, std::string frame) override {
+    record({.kind = Input::Kind::frame, .connection = connection, .bytes = std::move(frame)});
   }
 
  private:
@@ -102,13 +126,14 @@ class Session final : public Outlet {
     auto journal = std::make_shared<Journal>();
     journal->limits = settings.limits;
     journal->host = settings.advertised_host;
-    journal->has_witness = !settings.witness.empty();
+    journal->has_witness = !settings.processes.witness.empty();
     return journal;
   }
 
   const World& world() const { return simulation_.world(); }
   const Gateway& gateway() const { return static_cast<const Gateway&>(*world().outside); }
   const std::vector<ApplicationSpec>& applications() const { return world().scenario().outside->applications; }
+  bool has_input() const { return settings_.processes.has_input(); }
   Instant elapsed() const { return kStart + std::chrono::duration_cast<Duration>(WallClock::now() - *started_); }
 
   // --- start ------------------------------------------------------------------------------------------------------
@@ -142,25 +167,18 @@ class Session final : public Outlet {
     return text;
   }
 
-  std::size_t worker_application() const {
+  // The first application stands in for one that the scenario lacks.
+  std::size_t index_of(std::string_view application) const {
     for (std::size_t i = 0; i < applications().size(); ++i)
-      if (applications()[i].name == kWorkerName) return i;
+      if (applications()[i].name == application) return i;
     return 0;
   }
 
-  std::map<std::string, std::string> variables(std::size_t application) const {
-    std::map<std::string, std::string> values{{"KAFKA_BOOTSTRAP_SERVERS", addresses(application)},
-                                              {kControlVariable, control_path_}};
-    for (std::size_t i = 0; i < applications().size(); ++i) values[variable_of(applications()[i].name)] = addresses(i);
-    if (witness_) values["KAFKASIM_WITNESS"] = std::filesystem::absolute(settings_.witness);
-    return values;
-  }
-
   void print_addresses() {
-    if (settings_.quiet && child_) return;
+    if (settings_.quiet && has_input()) return;
     for (std::size_t i = 0; i < applications().size(); ++i)
       out_ << say("serve.addresses", {{"application", applications()[i].name}, {"addresses", addresses(i)}}) << "\n";
-    if (!child_ && !settings_.quiet) out_ << say("serve.hint") << "\n";
+    if (!has_input() && !settings_.quiet) out_ << say("serve.hint") << "\n";
     out_.flush();
   }
 
@@ -200,15 +218,19 @@ class Session final : public Outlet {
   void check_journal(const std::string& problem) {
     if (!problem.empty()) warn("the journal cannot be written, so the run ends: " + problem);
     const bool is_full = settings_.max_journal_bytes && journal_->size() > *settings_.max_journal_bytes;
-    if (is_full && !stopping_) warn("the journal has reached its limit, so the run ends; raise --max-journal");
+    if (is_full && !journal_is_full_) warn("the journal has reached its limit, so the run ends; raise --max-journal");
     if (is_full || !problem.empty()) stop("stopped at the end of the journal");
     journal_is_full_ = journal_is_full_ || is_full;
   }
 
-  void hand_in(Input input) {
+  void record(Input input) {
     start_clock(input);
     input.at = now_;
     check_journal(journal_->append(input));
+  }
+
+  void hand_in(Input input) {
+    record(std::move(input));
     catch_up();
   }
 
@@ -273,7 +295,13 @@ class Session final : public Outlet {
       if (end > begin) tell(lines.substr(begin, std::min(end - begin, kMaxControlLine)), problem);
       err_ << problem << std::flush;
     }
-    if (sockets_.signals() > 0) stop("interrupted before its end");
+    if (std::exchange(signals_, sockets_.signals()) < sockets_.signals()) {
+      if (signals_ > 2 || processes_->is_work_over()) processes_->abort();
+      stop("interrupted before its end");
+    }
+    if (settings_.parent && ::getppid() != *settings_.parent) end_with_parent();
+    processes_->follow(View{world(), now_});
+    catch_up();
   }
 
   void read_witness() {
@@ -281,7 +309,6 @@ class Session final : public Outlet {
       std::string lines = witness_->take_lines();
       if (lines.empty()) return;
       hand_in({.kind = Input::Kind::witness, .bytes = std::move(lines)});
-      worker_busy_at_ = now_;
     }
   }
 
@@ -354,46 +381,22 @@ class Session final : public Outlet {
 
   // --- the end ----------------------------------------------------------------------------------------------------
 
-  // `failure` is the command's outcome if it still runs. If that is empty, the user has stopped it.
-  void stop(const std::string& failure) {
-    if (stopping_) return;
-    stopping_ = WallClock::now();
-    if (worker_) worker_->terminate();
-    if (!child_ || child_->outcome()) return;
-    stopped_command_ = failure;
-    child_->terminate();
+  void stop(const std::string& failure) { processes_->stop(failure); }
+
+  // `kafkasim test` gives this process its own group, which includes the command and what that has started.
+  void end_with_parent() {
+    processes_.reset();
+    ::unlink(control_path_.c_str());
+    if (::getpgrp() == ::getpid()) ::kill(0, SIGKILL);
+    std::_Exit(EXIT_FAILURE);
   }
 
-  // An entry that follows an applied one by `after` is still to come.
-  bool fault_has_begun() const {
-    const std::vector<Entry>& entries = world().scenario().timeline;
-    for (std::size_t i = 0; i < entries.size() && world().phase == Phase::traffic; ++i)
-      for (std::size_t first = 0; entries[i].when.kind == When::Kind::after && first < entries.size(); ++first)
-        if (entries[first].id == entries[i].when.id && world().timeline.entries[first].applied_at != kNever &&
-            world().timeline.entries[i].status == EntryStatus::waiting)
-          return true;
-    return false;
-  }
-
-  // The worker goes on after a successful command, until it has done its work.
-  void follow_worker() {
-    if (!worker_ || !child_ || stopping_ || !worker_->runs()) return;
-    if (!child_->outcome()) return void(worker_busy_at_ = now_);
-    const HostIndex application = View{world()}.find(applications()[worker_application()].name)->index;
-    if (!worker_alone_) worker_alone_ = WallClock::now();
-    const bool is_done = started_ ? worker_->is_done(View{world(), now_}, application, worker_busy_at_)
-                                  : WallClock::now() > *worker_alone_ + Worker::kPatience;
-    if (is_done || !child_->outcome()->empty()) stop("");
-  }
-
-  // A process that is told to end can still commit and leave its group.
   bool is_over() {
     if (simulation_.over()) stop("still running after the duration and the settle time");
-    follow_worker();
-    if ((child_ && !child_->outcome()) || (worker_ && worker_->runs() && (child_ || stopping_)))
-      return stopping_ &&
-             (simulation_.over() || sockets_.signals() > 2 || WallClock::now() > *stopping_ + kTerminationTime);
-    if (!child_) return stopping_ || (world().phase != Phase::traffic && clients_.empty());
+    if (!has_input() && world().phase != Phase::traffic && clients_.empty()) stop("");
+    if (simulation_.over() && !processes_->is_work_over()) processes_->abort();
+    if (!processes_->is_over()) return false;
+    if (!has_input() || signals_ > 2) return true;
     if (!command_ended_) {
       command_ended_ = WallClock::now();
       return false;  // connections may still wait to be accepted
@@ -402,24 +405,19 @@ class Session final : public Outlet {
            WallClock::now() > *command_ended_ + kDrainTime;
   }
 
-  Replay finish() {
+  Served finish() {
     read_witness();
-    JournalSummary summary{.fingerprint = {}, .command = {}, .behind = behind_};
-    if (child_ && stopped_command_ != "") summary.command = stopped_command_ ? stopped_command_ : child_->outcome();
-    if (worker_ && summary.command.value_or("").empty() && !worker_->failure().empty())
-      summary.command = worker_->failure();
-    worker_.reset();
-    if (child_ && !child_->outcome()) child_.reset();
+    JournalSummary summary{.fingerprint = {}, .command = processes_->outcome(), .behind = behind_};
     for (const int number : {SIGINT, SIGTERM}) std::signal(number, SIG_DFL);  // the journal has all requests
-    while (started_ && child_ && !stopped_command_ && fault_has_begun() && simulation_.step())
+    while (started_ && has_input() && !processes_->was_cut_short() && world().phase == Phase::traffic &&
+           fault_has_begun(View{world()}) && simulation_.step())
       now_ = std::max(now_, simulation_.now());
-    stop("");
     hand_in({.kind = Input::Kind::end});
     while (!clients_.empty()) close(clients_.begin()->first, true);
     simulation_.run();
     summary.fingerprint = simulation_.fingerprint().hex();
     check_journal(journal_->append(summary));
-    return {journal_, gateway().hindsight()};
+    return {{journal_, gateway().hindsight()}, has_input() && signals_ > 0};
   }
 
   const SessionSettings& settings_;
@@ -433,23 +431,22 @@ class Session final : public Outlet {
   std::size_t brokers_ = 0;
   std::filesystem::path control_path_;
   std::optional<LineReader> witness_, prompt_;
-  std::optional<ChildProcess> child_;
-  std::optional<Worker> worker_;
+  std::optional<Processes> processes_;
 
   std::map<std::int32_t, std::pair<std::string, std::size_t>> clients_;  // the bytes read, and how many are handed in
   std::map<std::int32_t, Teller> tellers_;
   std::vector<std::string> told_;
-  std::optional<WallClock::time_point> started_, stopping_, command_ended_, worker_alone_;
+  std::optional<WallClock::time_point> started_, command_ended_;
   WallClock::time_point next_tick_{};
-  Instant now_ = kStart, worker_busy_at_ = kStart;
+  Instant now_ = kStart;
   Duration behind_{};
-  std::optional<std::string> stopped_command_;  // see stop()
   bool journal_is_full_ = false, too_many_connections_ = false;
+  int signals_ = 0;  // that have been handled
 };
 
 }  // namespace
 
-Replay serve(const Scenario& scenario, const SessionSettings& settings, const SessionHooks& hooks, std::ostream& out,
+Served serve(const Scenario& scenario, const SessionSettings& settings, const SessionHooks& hooks, std::ostream& out,
              std::ostream& err) {
   return Session{scenario, settings, hooks, out, err}.run();
 }

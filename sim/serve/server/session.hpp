@@ -1,6 +1,8 @@
 // Runs a scenario at the speed of the wall clock, with real clients on its ports.
 #pragma once
 
+#include <sys/types.h>
+
 #include <cstdint>
 #include <filesystem>
 #include <functional>
@@ -11,6 +13,8 @@
 #include <vector>
 
 #include "sim/serve/gateway/replay.hpp"
+#include "sim/serve/server/feed.hpp"
+#include "sim/serve/server/process_options.hpp"
 
 namespace kafkasim::sim::wire {
 
@@ -18,10 +22,11 @@ struct SessionSettings {
   std::int32_t port = 0;             // the first one; 0: the system chooses all
   std::string listen{kLoopback}, advertised_host{kLoopback};
   std::optional<std::int32_t> advertised_port{};  // the first one, if clients reach the ports through a mapping
-  std::string worker;                             // a shell command; empty: none
-  std::vector<std::string> command;  // empty: none, and timeline entries are read from standard input
-  std::filesystem::path witness;     // empty: none
-  GatewayLimits limits;
+  ProcessOptions processes{};                     // without an input, timeline entries are read from standard input
+  std::vector<FeedRecord> feed{};                 // the records of `processes.feeds`
+  bool restarts_worker = false;                   // if it ends by itself after a fault
+  std::optional<pid_t> parent{};                  // the run is killed when this is no longer its parent process
+  GatewayLimits limits{};
   std::int64_t max_connections = 1024;
   std::optional<std::int64_t> max_journal_bytes{};
   bool quiet = false;               // only the addresses and warnings are printed
@@ -36,8 +41,13 @@ struct SessionHooks {
   std::function<std::shared_ptr<const Scenario>(const std::vector<std::string>& told, std::string& problem)> load;
 };
 
+struct Served {
+  Replay replay;
+  bool was_interrupted = false;  // a signal has ended its command or its feed
+};
+
 /// Returns when the traffic has ended and the cluster has settled. Throws OutputError and InvariantViolation.
-Replay serve(const Scenario& scenario, const SessionSettings& settings, const SessionHooks& hooks, std::ostream& out,
+Served serve(const Scenario& scenario, const SessionSettings& settings, const SessionHooks& hooks, std::ostream& out,
              std::ostream& err);
 
 }  // namespace kafkasim::sim::wire

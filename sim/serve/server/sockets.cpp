@@ -187,6 +187,8 @@ void Sockets::wait(std::chrono::nanoseconds longest) {
 
 std::vector<Sockets::Accepted> Sockets::take_accepted() { return std::exchange(state_->accepted, {}); }
 
+std::int32_t Sockets::reserve_connection() { return ++state_->last_connection; }
+
 int Sockets::signals() const { return state_->signals; }
 
 bool Sockets::read(std::int32_t connection, std::string& buffer) {

@@ -35,6 +35,8 @@ class Sockets {
   /// Returns when a socket has something new, or after `longest`.
   void wait(std::chrono::nanoseconds longest);
   std::vector<Accepted> take_accepted();
+  /// A number for a connection without a socket. Call take_accepted() first, because the numbers must ascend.
+  std::int32_t reserve_connection();
   /// The number of signals so far.
   int signals() const;
 

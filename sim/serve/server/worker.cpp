@@ -3,16 +3,32 @@
 #include <algorithm>
 
 #include "sim/run/check/outside.hpp"
+#include "sim/serve/server/process_options.hpp"
 
 namespace kafkasim::sim::wire {
+namespace {
+
+constexpr Duration kLongestBacklog = 10s;  // of committed records; SIGTERM lets the worker finish the rest
+
+bool has_processed_all(const View& view) {
+  std::int64_t fetched = 0, processed = 0;
+  for (const auto& [id, group] : view.outside()->groups)
+    for (const auto& [log, reading] : group.partitions) {
+      fetched += reading.fetches - reading.refetches;
+      processed += reading.witnessed - reading.witnessed_again;
+    }
+  return processed >= fetched;
+}
+
+}  // namespace
 
 Worker::Worker(std::string command, ChildOptions options) : command_{std::move(command)}, options_{std::move(options)} {
-  options_.has_own_group = true;
+  options_.has_own_session = true;
   restart(kStart);
 }
 
 void Worker::restart(Instant now) {
-  if (terminated_ || (process_ && !failure().empty())) return;
+  if (terminated_) return;
   process_.emplace(std::vector<std::string>{"sh", "-c", command_}, options_);
   started_ = now;
 }
@@ -23,20 +39,38 @@ void Worker::terminate() {
   process_->terminate();
 }
 
-std::string Worker::failure() {
-  return terminated_ || process_->outcome().value_or("").empty() ? "" : *process_->outcome() + " of the worker";
+std::string Worker::failure() { return terminated_ ? "" : process_->outcome().value_or(""); }
+
+Instant Worker::last_active(const View& view, HostIndex application, Instant since) const {
+  return std::max(
+      {since, started_, view.outside()->last_witness, view.outside()->applications.at(application).last_work});
+}
+
+bool Worker::has_fetched(const View& view, HostIndex application) const {
+  constexpr Duration kLastRequest = 20ms;  // the requests of a killed process can still be on their way
+  return view.outside()->applications.at(application).last_fetch > started_ + kLastRequest;
 }
 
 bool Worker::is_done(const View& view, HostIndex application, Instant since) const {
-  constexpr Duration kLastFetch = 200ms;  // a killed process can still get a response
-  const OutsideApplication& requests = view.outside()->applications.at(application);
-  const Instant last = std::max({since, started_ + kLastFetch, requests.last_work});
-  const Instant active = std::max(requests.last_work, requests.last_idle_fetch);
-  const bool restarts = active > kStart && active <= started_ + kLastFetch;
-  if (view.now() > last + (restarts ? kRestartPatience : kPatience)) return true;
+  constexpr Duration kQuiet = 500ms;
+  // A worker that sends heartbeat records, or that reads its input again and again, is never quiet.
+  const Instant progress = std::max({since, started_, view.outside()->applications.at(application).last_new_record});
+  return has_fetched(view, application) &&
+         (view.now() > last_active(view, application, since) + kQuiet || view.now() > progress + kLongestBacklog) &&
+         !has_work_left(view, application);
+}
+
+bool Worker::is_stalled(const View& view, HostIndex application, Instant since, Duration patience) const {
+  const Duration idle = view.now() - last_active(view, application, since);
+  if (started_ > kStart && !has_fetched(view, application)) return idle > std::max(patience, kStartTime);
+  return idle > patience ||
+         (idle > kDefaultPatience && has_processed_all(view) && unread_records(view, application) == 0);
+}
+
+bool has_work_left(const View& view, HostIndex application) {
   for (const auto& [id, group] : view.outside()->groups)
-    if (has_uncommitted_records(view, id)) return false;
-  return requests.last_idle_fetch > last;
+    if (has_uncommitted_records(view, id)) return true;
+  return unread_records(view, application) > 0;
 }
 
 }  // namespace kafkasim::sim::wire

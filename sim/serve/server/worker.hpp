@@ -11,28 +11,36 @@ namespace kafkasim::sim::wire {
 
 class Worker {
  public:
-  static constexpr Duration kPatience = 10s;
-  /// Until the first fetch of a restarted process. A JVM on a busy machine needs more than kPatience for that.
-  static constexpr Duration kRestartPatience = 40s;
+  /// Until the first fetch of a process. A JVM on a busy machine needs that long.
+  static constexpr Duration kStartTime = 40s;
 
   /// Starts the command with `sh -c`.
   Worker(std::string command, ChildOptions options);
 
-  /// Kills its processes and starts the command again, unless it has failed or has been told to end.
+  /// Kills its processes and starts the command again, unless it has been told to end.
   void restart(Instant now);
   void terminate();
-  bool runs() { return !process_->outcome(); }
+  /// After terminate(), this includes the processes that its shell has started.
+  bool runs() { return !process_->outcome() || (terminated_ && process_->has_descendants()); }
   /// "" unless it has failed before it was told to end.
   std::string failure();
-  /// Whether it has found no more records after `since` and has committed all, or has done nothing for kPatience.
+  /// Whether it has fetched and committed the records of each partition, and has been idle for a moment after `since`.
   bool is_done(const View& view, HostIndex application, Instant since) const;
+  /// Whether it has been idle for `patience`, or for less if the witness file shows that only a commit is left.
+  bool is_stalled(const View& view, HostIndex application, Instant since, Duration patience) const;
 
  private:
+  Instant last_active(const View& view, HostIndex application, Instant since) const;
+  bool has_fetched(const View& view, HostIndex application) const;
+
   std::string command_;
   ChildOptions options_;
   std::optional<ChildProcess> process_;
   Instant started_ = kStart;
   bool terminated_ = false;
 };
+
+/// Whether the application has unread records, or any group has uncommitted ones.
+bool has_work_left(const View& view, HostIndex application);
 
 }  // namespace kafkasim::sim::wire

@@ -71,11 +71,29 @@ void add_limits(CLI::App& command, Arguments& arguments) {
       ->check(check_time);
 }
 
+template <class Time>
+void add_time(CLI::App& command, const char* name, Time& time, const char* text) {
+  command
+      .add_option_function<std::string>(
+          name, [&time](const std::string& given) { time = std::min<Duration>(read_timeout(given).value, 24h); }, text)
+      ->option_text("TIME")
+      ->check(check_time);
+}
+
 template <class Options>
 void add_application_options(CLI::App& command, Options& options) {
-  add(command, "--worker", "COMMAND", options.worker,
-      "A shell command that runs a consumer beside the main command. kafkasim can kill it and start it again.")
-      ->check([](const std::string& text) -> std::string { return text.empty() ? "needs a command" : ""; });
+  const auto check_command = [](const std::string& text) -> std::string {
+    return text.empty() ? "needs a command" : "";
+  };
+  add(command, "--worker", "COMMAND", options.processes.worker,
+      "A shell command that runs a service, such as a consumer. kafkasim can kill it, start it again and stop it.")
+      ->check(check_command);
+  add(command, "--feed", "TOPIC[=FILE]", options.processes.feeds,
+      "Send the worker its input: each line of the file, or 200 records such as {\"id\": 1}. You can repeat this "
+      "option.");
+  add(command, "--check", "COMMAND", options.processes.check,
+      "A shell command that checks the result after the work, such as a count of rows. It must exit with status 0.")
+      ->check(check_command);
   add(command, "--listen", "ADDRESS", options.listen,
       "Listen on this IP address instead of 127.0.0.1, such as 0.0.0.0. There is no authentication.");
   add(command, "--advertise", "HOST", options.advertise,
@@ -83,32 +101,36 @@ void add_application_options(CLI::App& command, Options& options) {
 }
 
 void describe_test(CLI::App& test, TestOptions& options) {
-  const auto add_time = [&test](const char* name, Duration& time, const char* text) {
-    test.add_option_function<std::string>(
-            name, [&time](const std::string& given) { time = std::min<Duration>(read_timeout(given).value, 24h); },
-            text)
-        ->option_text("TIME")
-        ->check(check_time);
-  };
   test.add_option("FILE", options.file,
                   "A scenario file with the cluster and the topics. The default is three brokers.");
   add_application_options(test, options);
-  add(test, "--witness", "FILE", options.witness,
+  add(test, "--topic", "NAME[:PARTITIONS]", options.topics,
+      "Create this topic before each run. The default is 3 partitions. You can repeat this option.");
+  test.add_flag(
+      "--strict", options.strict,
+      "Each failure of the command or the worker is a bug, as for a test suite. It is no report of the fault.");
+  add(test, "--port", "N", options.port,
+      "Serve a fixed address, such as localhost:9092. The other ports follow it. It implies --jobs 1.")
+      ->check(CLI::Range(0, 65'535));
+  add(test, "--witness", "FILE", options.processes.witness,
       "The witness file, if the application cannot read its name from KAFKASIM_WITNESS. It implies --jobs 1.");
   add(test, "--records", "N", options.records, "A successful command writes at least N records. Fewer are a bug.")
       ->check(CLI::Range(std::int64_t{1}, std::int64_t{1} << 50));
   test.add_flag("--unique-records", options.unique_records,
-                "No two records of a topic are meant to be equal. Equal ones are a bug.");
-  add_time("--outage", options.outage,
+                "No two records of a topic are meant to be equal. Equal ones are a bug, also after a redelivery.");
+  add_time(test, "--outage", options.outage,
            "The length of the long faults. Make it longer than your timeouts. The default is 5s.");
   add(test, "--only", "SCHEDULE", options.only,
       "Run only this schedule after the baseline. You can repeat this option.");
   add(test, "--ignore", "BUG", options.ignored,
       "Accept this kind of bug, such as `duplicated`. You can repeat this option.");
-  add(test, "--jobs", "N", options.jobs, "The number of runs at once. The default is the number of cores, from 2 to 4.")
+  add(test, "--jobs", "N", options.jobs,
+      "The number of runs at once. The default is the number of cores, from 2 to 4, and 1 with --check.")
       ->check(check_number)
       ->check(CLI::Range(1, 64));
-  add_time("--timeout", options.timeout, "The time limit of the whole test. The default is 10min.");
+  add_time(test, "--patience", options.processes.patience,
+           "How long the application may need to recover from a fault. The default is 90s, or a quarter of --timeout.");
+  add_time(test, "--timeout", options.timeout, "The time limit of the whole test. The default is 10min.");
   add(test, "-o,--out", "DIR", options.out,
       "The directory for the schedules, logs and reports. The default is kafkasim-test.");
   test.add_flag("--json", options.json, "Print the content of result.json instead of the text.");
@@ -126,9 +148,13 @@ void describe_serve(CLI::App& serve, CLI::App& tell, Arguments& arguments) {
       "The first port; the others follow it. With 0 the system chooses them. The default is 0 with a FILE, and else "
       "9092.")
       ->check(CLI::Range(0, 65'535));
-  add(serve, "--witness", "FILE", options.witness,
+  add(serve, "--witness", "FILE", options.processes.witness,
       "A file to which the application appends a line such as orders-0@42 for each record that it has processed.");
   add_application_options(serve, options);
+  serve.add_flag("--restart-worker", options.restarts_worker,
+                 "Start the worker again if it exits after a fault, as a supervisor does.");
+  add_time(serve, "--patience", options.processes.patience,
+           "How long the worker may be idle while it has work left. The default is 10s.");
   add(serve, "-o,--out", "DIR", options.run.out,
       "Write the journal and the result to this directory. The journal contains your records.");
   add(serve, "--variant", "NAME", options.run.variants, "Serve this variant instead of the first one.")->expected(1);

@@ -4,6 +4,7 @@
 
 #include <algorithm>
 #include <cctype>
+#include <cstdlib>
 #include <filesystem>
 #include <ostream>
 
@@ -24,6 +25,7 @@
 #include "sim/scenario/model/outside_verbs.hpp"
 #include "sim/scenario/yaml/diagnostic_text.hpp"
 #include "sim/serve/server/control_socket.hpp"
+#include "sim/serve/server/outcome.hpp"
 #include "sim/serve/server/session.hpp"
 #include "sim/serve/server/sockets.hpp"
 #include "sim/serve/wire/journal.hpp"
@@ -34,6 +36,7 @@ namespace {
 namespace fs = std::filesystem;
 
 constexpr std::int32_t kKafkaPort = 9092;
+constexpr std::int64_t kQuickReplayBytes = 1 << 20;  // a smaller journal replays in about a second
 constexpr std::string_view kDefaultScenario = R"(name: three brokers for real clients
 cluster:
   brokers: 3
@@ -43,10 +46,12 @@ cluster:
 // The file of the default scenario, which exists as long as this object.
 class DefaultScenario {
  public:
-  explicit DefaultScenario(bool has_worker) : folder_{wire::control_folder() / std::to_string(::getpid())} {
+  explicit DefaultScenario(const wire::ProcessOptions& processes)
+      : folder_{wire::control_folder() / std::to_string(::getpid())} {
     fs::create_directory(folder_);
-    write_file(file(), std::string{kDefaultScenario} +
-                           (has_worker ? "outside: { app: {}, worker: {} }\n" : "outside: { app: {} }\n"));
+    write_file(file(), std::string{kDefaultScenario} + "outside: { app: {}" +
+                           (processes.worker.empty() ? "" : ", worker: {}") +
+                           (processes.check.empty() ? "" : ", check: {}") + " }\n");
   }
   DefaultScenario(const DefaultScenario&) = delete;
   DefaultScenario& operator=(const DefaultScenario&) = delete;
@@ -146,6 +151,13 @@ void read_advertised(std::string text, wire::SessionSettings& settings) {
 
 }  // namespace
 
+void check_processes(const wire::ProcessOptions& options) {
+  if (!options.feeds.empty() && options.worker.empty())
+    throw OutputError{"--feed needs a service that reads the records; add --worker COMMAND"};
+  if (!options.check.empty() && !options.has_input())
+    throw OutputError{"--check runs after the work; add a command after --, or --worker COMMAND --feed TOPIC"};
+}
+
 void read_addresses(const ServeOptions& options, wire::SessionSettings& settings, const Terminal& terminal) {
   if (!options.listen.empty() && options.listen != "localhost") settings.listen = options.listen;
   const wire::AddressKind kind = wire::kind_of_address(settings.listen);
@@ -161,14 +173,19 @@ namespace {
 wire::SessionSettings session_settings(const ServeOptions& options, const Terminal& terminal) {
   wire::SessionSettings settings{
       .port = options.port.value_or(options.run.files.empty() ? kKafkaPort : 0),
-      .worker = options.worker,
-      .command = options.command,
-      .witness = options.witness,
+      .processes = options.processes,
+      .feed = wire::read_feeds(options.processes.feeds),
+      .restarts_worker = options.restarts_worker,
       .limits = {read_size(options.max_batch).value, options.max_names, options.max_partitions},
       .max_connections = options.max_connections,
       .quiet = options.run.quiet,
       .keeps_stdout_clean = options.run.json};
   if (!options.max_journal.empty()) settings.max_journal_bytes = read_size(options.max_journal).value;
+  if (const char* test = std::getenv(wire::kTestVariable)) {
+    settings.parent = static_cast<pid_t>(read_integer(test).value);
+    settings.keeps_stdout_clean = true;  // the log of a test has only the output of the user's processes
+    ::unsetenv(wire::kTestVariable);
+  }
   read_addresses(options, settings, terminal);
   return settings;
 }
@@ -176,23 +193,30 @@ wire::SessionSettings session_settings(const ServeOptions& options, const Termin
 }  // namespace
 
 int serve_command(const ServeOptions& options, const Terminal& terminal) {
+  const wire::ProcessOptions& processes = options.processes;
+  check_processes(processes);
   RunOptions run = options.run;
   std::optional<DefaultScenario> default_scenario;
-  run.files = {run.files.empty() ? default_scenario.emplace(!options.worker.empty()).file().string()
+  run.files = {run.files.empty() ? default_scenario.emplace(processes).file().string()
                                  : scenario_file(run.files.front())};
   std::vector<std::string> texts;
   const ScenarioPtr scenario = load_served(run, terminal, texts);
   if (!scenario) return exit_code::usage;
   for (const MetricUse& use : metric_uses(*scenario))
-    if (options.witness.empty() && needs_witness(*use.name))
+    if (processes.witness.empty() && needs_witness(*use.name))
       throw OutputError{
           use.place.file + ":" + std::to_string(use.place.line) + ": '" + std::string{use.name->name} +
           "' cannot be known from requests; let the application list its records, and add --witness FILE"};
   for (const Entry& entry : scenario->timeline)
-    if (entry.is<verbs::KillWorker>() && options.worker.empty())
+    if (entry.is<verbs::KillWorker>() && processes.worker.empty())
       throw OutputError{entry.place.file + ":" + std::to_string(entry.place.line) +
                         ": 'kill_worker' needs --worker COMMAND"};
-  require_replaceable(options.witness, FileAuthor::unknown, "--witness");  // the application writes to it
+  for (const std::string& feed : processes.feeds)
+    if (const std::string topic = wire::feed_topic(feed);
+        std::none_of(scenario->topics.begin(), scenario->topics.end(),
+                     [&topic](const TopicSpec& declared) { return declared.name == topic; }))
+      throw OutputError{"--feed: the scenario has no topic '" + topic + "'; declare it under `topics` in a file"};
+  require_replaceable(processes.witness, FileAuthor::unknown, "--witness");  // the application writes to it
   const wire::SessionSettings settings = session_settings(options, terminal);
   std::optional<Recording> recording;
   if (!run.out.empty()) recording.emplace(run, texts);
@@ -216,9 +240,12 @@ int serve_command(const ServeOptions& options, const Terminal& terminal) {
   const wire::SessionHooks hooks{begin_journal, [&](const std::vector<std::string>& told, std::string& problem) {
                                    return load_told(run, texts.front(), told, problem);
                                  }};
+  bool was_interrupted = false;
   try {
     std::ostream& live = run.json ? terminal.err : terminal.out;
-    run.replay = std::make_shared<wire::Replay>(wire::serve(*scenario, settings, hooks, live, terminal.err));
+    wire::Served served = wire::serve(*scenario, settings, hooks, live, terminal.err);
+    run.replay = std::make_shared<wire::Replay>(std::move(served.replay));
+    was_interrupted = served.was_interrupted;
     if (!run.quiet) live << "\n";
   } catch (const InvariantViolation& broken) {
     terminal.err << "kafkasim: internal error: " << broken.what() << "\n";
@@ -231,7 +258,10 @@ int serve_command(const ServeOptions& options, const Terminal& terminal) {
     run.sets.clear();
     run.seed.reset();
   }
-  return run_command(run, terminal);
+  if (const wire::Journal& journal = *run.replay->journal; !run.quiet && journal.size() > kQuickReplayBytes)
+    terminal.err << "kafkasim: " << say("serve.replays", {{"time", journal.last_at() - kStart}}) << std::endl;
+  const int status = run_command(run, terminal);
+  return was_interrupted && status <= exit_code::fails ? exit_code::interrupted : status;
 }
 
 int tell_command(const std::vector<std::string>& words, std::optional<std::int32_t> port, const Terminal& terminal) {

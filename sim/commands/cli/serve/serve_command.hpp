@@ -14,8 +14,8 @@ namespace kafkasim::sim {
 struct ServeOptions {
   RunOptions run;  // of the verdict; without a file, the default cluster is served
   std::optional<std::int32_t> port;
-  std::vector<std::string> command;
-  std::string witness, worker;
+  wire::ProcessOptions processes;
+  bool restarts_worker = false;
   std::string listen, advertise;  // empty: the default
   std::string max_batch = "64MiB", max_journal;
   std::int64_t max_connections = 1024, max_names = 10'000, max_partitions = 10'000;
@@ -27,6 +27,9 @@ struct SessionSettings;
 
 /// Checks --listen and --advertise, and warns if other machines can connect. Throws OutputError.
 void read_addresses(const ServeOptions& options, wire::SessionSettings& settings, const Terminal& terminal);
+
+/// Throws OutputError if an option lacks one that it needs.
+void check_processes(const wire::ProcessOptions& options);
 
 int serve_command(const ServeOptions& options, const Terminal& terminal);
 int test_command(TestOptions options, const Terminal& terminal);

@@ -25,8 +25,13 @@ void check_names(const char* option, const std::vector<std::string>& given, cons
 }  // namespace
 
 int test_command(TestOptions options, const Terminal& terminal) {
-  if (options.command.empty())
-    throw OutputError{"`test` needs the command of your application after --, as in `kafkasim test -- pytest tests`"};
+  check_processes(options.processes);
+  if (!options.processes.has_input())
+    throw OutputError{options.processes.worker.empty()
+                          ? "`test` needs the command of your application after --, as in `kafkasim test -- pytest "
+                            "tests`. For a service, write `kafkasim test --worker COMMAND --feed TOPIC`"
+                          : "--worker needs input; add --feed TOPIC, or a command after -- that writes it"};
+  wire::read_feeds(options.processes.feeds);
   if (options.out.empty()) throw OutputError{"--out needs a directory"};
   for (std::string& name : options.only)  // a schedule for a second application has that name at its end
     for (const std::string& kind : apptest::schedule_kinds())
@@ -38,14 +43,15 @@ int test_command(TestOptions options, const Terminal& terminal) {
   addresses.advertise = options.advertise;
   wire::SessionSettings settings;
   read_addresses(addresses, settings, terminal);
-  if (settings.advertised_port) throw OutputError{"--advertise: `test` uses free ports, so give only the host"};
+  if (settings.advertised_port)
+    throw OutputError{"--advertise: `test` advertises the ports that it listens on, so give only the host"};
   if (!options.file.empty()) {
     bool failed = false;
     load_files({options.file = scenario_file(options.file)}, {.sets = {}, .seed = {}, .served = true}, terminal,
                failed);
     if (failed) return exit_code::usage;
   }
-  require_replaceable(options.witness, FileAuthor::unknown, "--witness");  // the application writes to it
+  require_replaceable(options.processes.witness, FileAuthor::unknown, "--witness");  // the application writes to it
   return apptest::test_application(options, own_program(), terminal);
 }
 

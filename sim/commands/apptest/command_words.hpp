@@ -1,0 +1,16 @@
+// The command lines that `kafkasim test` runs and prints.
+#pragma once
+
+#include <string>
+#include <vector>
+
+#include "sim/commands/apptest/test_options.hpp"
+
+namespace kafkasim::sim::apptest {
+
+/// The options that `serve` and `test` share, and then the user's command.
+std::vector<std::string> shared_words(const TestOptions& options, const wire::ProcessOptions& processes);
+/// A shell command that repeats the test with one kind of schedule. It keeps the files of this test.
+std::string repeat_command(const TestOptions& options, const std::string& kind);
+
+}  // namespace kafkasim::sim::apptest

@@ -1,0 +1,196 @@
+#include "sim/serve/server/processes.hpp"
+
+#include <unistd.h>
+
+#include <algorithm>
+#include <cerrno>
+#include <cstdlib>
+#include <cstring>
+#include <ostream>
+
+#include "sim/common/text/number_format.hpp"
+#include "sim/common/util/output_error.hpp"
+#include "sim/run/history/outside_history.hpp"
+#include "sim/run/world/world.hpp"
+#include "sim/scenario/model/outside_spec.hpp"
+#include "sim/scenario/model/outside_verbs.hpp"
+
+namespace kafkasim::sim::wire {
+namespace {
+
+bool has_applied_entry(const View& view) {
+  const auto& entries = view.timeline().entries;
+  return std::any_of(entries.begin(), entries.end(), [](const EntryState& one) { return one.applied_at != kNever; });
+}
+
+bool has_recovered(const View& view) {
+  const auto& entries = view.timeline().entries;
+  return !fault_has_begun(view) && std::none_of(entries.begin(), entries.end(), [](const EntryState& one) {
+    return one.status == EntryStatus::started;
+  }) && std::all_of(view.hosts().begin(), view.hosts().end(), [](const Host& host) {
+    return host.role != Role::broker || host.up();
+  });
+}
+
+}  // namespace
+
+bool fault_has_begun(const View& view) {
+  const std::vector<Entry>& entries = view.scenario().timeline;
+  for (std::size_t i = 0; i < entries.size(); ++i)
+    for (std::size_t first = 0; entries[i].when.kind == When::Kind::after && first < entries.size(); ++first)
+      if (entries[first].id == entries[i].when.id && view.timeline().entries[first].applied_at != kNever &&
+          view.timeline().entries[i].status == EntryStatus::waiting)
+        return true;
+  return false;
+}
+
+Processes::Scratch::Scratch() {
+  const char* chosen = std::getenv("TMPDIR");
+  std::string name = std::string{chosen != nullptr && *chosen != '\0' ? chosen : "/tmp"} + "/kafkasim-run-XXXXXX";
+  if (::mkdtemp(name.data()) == nullptr) throw OutputError{name + ": " + std::strerror(errno) + "; set TMPDIR"};
+  path = std::filesystem::absolute(name);
+}
+
+Processes::Scratch::~Scratch() {
+  std::error_code ignored;
+  std::filesystem::remove_all(path, ignored);
+}
+
+Processes::Processes(const SessionSettings& settings, const Scenario& scenario, ProcessHost& host, std::ostream& err)
+    : settings_{settings}, host_{host}, err_{err} {
+  const ProcessOptions& options = settings.processes;
+  const bool kills = std::any_of(scenario.timeline.begin(), scenario.timeline.end(),
+                                 [](const Entry& entry) { return entry.is<verbs::KillWorker>(); });
+  if (!settings.feed.empty()) feed_.emplace(settings.feed, kills, host);
+  if (!options.command.empty() || !options.worker.empty()) scratch_.emplace();
+  if (!options.command.empty()) command_.emplace(options.command, child_options(""));
+  if (!options.worker.empty()) worker_.emplace(options.worker, child_options(kWorkerName));
+}
+
+ChildOptions Processes::child_options(std::string_view application) const {
+  ChildOptions options{host_.variables(application), settings_.keeps_stdout_clean};
+  options.variables["KAFKASIM_TMP"] = scratch_->path;
+  return options;
+}
+
+bool Processes::has_input_ended() {
+  return settings_.processes.has_input() && (!command_ || command_->outcome()) && (!feed_ || feed_->has_ended());
+}
+
+void Processes::stop(const std::string& failure) {
+  if (stopping_ || work_ended_) return;
+  stopping_ = WallClock::now();
+  if (worker_) worker_->terminate();
+  if (!settings_.processes.has_input() || has_input_ended()) return;
+  stopped_input_ = command_ && !command_->outcome().value_or("").empty() ? *command_->outcome() : failure;
+  if (command_) command_->terminate();
+}
+
+void Processes::abort() {
+  if (!work_ended_) end_work();
+  if (!is_over_ && !settings_.processes.check.empty()) outcome_.check = "an interruption";
+  check_.reset();
+  is_over_ = true;
+}
+
+void Processes::kill_worker(Instant now) {
+  if (worker_ && worker_->failure().empty()) worker_->restart(now);
+}
+
+void Processes::follow_feed(const View& view, HostIndex worker) {
+  feed_->follow(view, worker);
+  const Duration patience = std::max(Worker::kStartTime, settings_.processes.patience.value_or(kDefaultPatience));
+  if (!feed_->failure().empty() || (!feed_->has_begun() && WallClock::now() > began_ + patience)) stop("");
+}
+
+// As a supervisor does. The members are removed, so that the new process need not wait for their session timeout.
+bool Processes::restarts_worker(const View& view, HostIndex worker) {
+  constexpr int kMostRestarts = 30;
+  constexpr Duration kBackoff = 500ms;
+  if (restart_at_ != kNever) {
+    if (view.now() >= restart_at_) worker_->restart(std::exchange(restart_at_, kNever));
+    return true;
+  }
+  const std::string failure = worker_->failure();
+  if (!settings_.restarts_worker || restarts_ == kMostRestarts || !has_applied_entry(view) ||
+      is_death_by_signal(failure) || (failure.empty() && has_input_ended() && !has_work_left(view, worker)))
+    return false;
+  const std::string id = std::string{kRestartId} + std::to_string(++restarts_);
+  restart_at_ = view.now() + kBackoff;
+  host_.add_entry("id: " + id + (failure.empty() ? "" : std::string{kFailureId}) +
+                  ", note: the worker has exited with " + (failure.empty() ? "status 0" : failure) +
+                  " and starts again");
+  host_.add_entry("id: " + id + "-leaves, remove_members: " + view.host(worker).name);
+  return true;
+}
+
+// The worker goes on after a successful command, until it has done its work.
+void Processes::follow_worker(const View& view, HostIndex worker) {
+  if (command_ && !command_->outcome().value_or("").empty()) return stop("");
+  if (!worker_->runs()) {
+    if (!restarts_worker(view, worker) && feed_) stop("");
+    return;
+  }
+  if (!has_input_ended()) return void(last_input_ = view.now());
+  if (!input_ended_) input_ended_ = WallClock::now();
+  const Duration patience = settings_.processes.patience.value_or(kDefaultPatience);
+  if (view.now() == kStart
+          ? WallClock::now() > *input_ended_ + patience
+          : ((!feed_ || feed_->is_fetched_by(view, worker)) && worker_->is_done(view, worker, last_input_)) ||
+                worker_->is_stalled(view, worker, last_input_, patience))
+    stop("");
+}
+
+void Processes::end_work() {
+  work_ended_ = WallClock::now();
+  outcome_.command = stopped_input_.value_or(command_ ? command_->outcome().value_or("") : "");
+  if (worker_ && restart_at_ == kNever) outcome_.worker = worker_->failure();
+  if (feed_) outcome_.feed = feed_->failure();
+  if (feed_ && !feed_->has_begun() && outcome_.text().empty()) outcome_.worker = kNoFetch;
+  worker_.reset();
+  if (command_ && !command_->outcome()) command_.reset();
+}
+
+// The check may read from the cluster, so it waits for the end of the faults.
+void Processes::follow_check(const View& view) {
+  constexpr Duration kForRecovery = 10s;
+  if (settings_.processes.check.empty()) return void(is_over_ = true);
+  if (!check_) {
+    if (!has_recovered(view) && WallClock::now() < *work_ended_ + kForRecovery) return;
+    ChildOptions options = child_options(kCheckName);
+    options.has_own_session = true;
+    err_ << kCheckLine << std::endl;
+    check_.emplace(std::vector<std::string>{"sh", "-c", settings_.processes.check}, options);
+    check_began_ = WallClock::now();
+  }
+  if (!check_->outcome() && WallClock::now() < *check_began_ + kCheckTime) return;
+  outcome_.check = check_->outcome().value_or("a timeout");
+  check_.reset();
+  is_over_ = true;
+}
+
+// A process that is told to end can still commit and leave its group.
+void Processes::follow(const View& view) {
+  if (is_over_) return;
+  if (work_ended_) return follow_check(view);
+  if (!stopping_ && worker_ && settings_.processes.has_input()) {
+    const Host* named = view.find(kWorkerName);
+    const HostIndex worker = view.scenario().outside->has_application(kWorkerName)
+                                 ? named->index
+                                 : view.outside()->applications.begin()->first;
+    if (feed_) follow_feed(view, worker);
+    if (!stopping_) follow_worker(view, worker);
+  }
+  const bool runs = (command_ && !command_->outcome()) || (worker_ && worker_->runs());
+  if (stopping_ ? !runs || WallClock::now() > *stopping_ + kTerminationTime
+                : !runs && restart_at_ == kNever && has_input_ended())
+    end_work();
+}
+
+std::optional<std::string> Processes::outcome() const {
+  const std::string text = outcome_.text();
+  const bool has_none = !settings_.processes.has_input() || stopped_input_ == "";
+  return text.empty() && has_none ? std::nullopt : std::optional{text};
+}
+
+}  // namespace kafkasim::sim::wire

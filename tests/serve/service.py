@@ -1,0 +1,105 @@
+"""Services for test_services.py. Usage: service.py NAME"""
+
+import os
+import pathlib
+import signal
+import sys
+import time
+from concurrent.futures import ThreadPoolExecutor
+
+from confluent_kafka import Consumer, KafkaException, Producer
+
+SERVERS = {"bootstrap.servers": os.environ["KAFKA_BOOTSTRAP_SERVERS"]}
+ROWS = pathlib.Path(os.environ["KAFKASIM_TMP"]) / "rows"
+stop = []
+
+
+def batches(settings=None, commits=True, paused_for=0):
+    """Commits each batch after the caller has handled it."""
+    group = {"group.id": "g", "auto.offset.reset": "earliest", "enable.auto.commit": False}
+    consumer = Consumer(SERVERS | group | {"heartbeat.interval.ms": 200} | (settings or {}))
+    paused = []
+
+    def assigned(_, partitions):
+        consumer.assign(partitions)
+        if paused_for:
+            paused.extend(partitions[1:])
+            consumer.pause(paused)
+
+    consumer.subscribe(["orders"], on_assign=assigned)
+    resume_at = time.time() + paused_for
+    while not stop:
+        if paused and time.time() > resume_at:
+            consumer.resume(paused)
+            paused.clear()
+        if records := [record for record in consumer.consume(20, 0.05) if not record.error()]:
+            yield records
+            try:
+                if commits:
+                    consumer.commit(asynchronous=False)
+            except KafkaException:
+                pass
+    consumer.close()
+
+
+def add_row(record, pause=0):
+    time.sleep(pause)
+    with ROWS.open("ab") as rows:
+        rows.write((record.key() or b"") + b"|" + record.value() + b"\n")
+
+
+def sink(**options):
+    for records in batches(**options):
+        for record in records:
+            add_row(record)
+
+
+def one_by_one():
+    sink(paused_for=6)
+
+
+def pool():
+    """Auto commit covers the records that still wait for a thread."""
+    with ThreadPoolExecutor(4) as threads:
+        for records in batches({"enable.auto.commit": True, "auto.commit.interval.ms": 2000}, commits=False):
+            for record in records:
+                threads.submit(add_row, record, 0.02)
+
+
+def slow_exit():
+    sink()
+    time.sleep(1.5)
+    ROWS.with_name("closed").touch()
+
+
+def relay(on_error=lambda: sys.exit(1)):
+    producer, errors = Producer(SERVERS | {"enable.idempotence": True}), []
+    for records in batches():
+        for record in records:
+            producer.produce("invoices", record.value(), on_delivery=lambda error, _: error and errors.append(error))
+        producer.flush()
+        if errors:
+            on_error()
+
+
+def stuck_relay():
+    signal.signal(signal.SIGTERM, signal.SIG_DFL)
+    relay(on_error=lambda: time.sleep(1000))
+
+
+def buffering_relay():
+    """It commits a batch, and writes it only with the next one."""
+    producer, held, count = Producer(SERVERS | {"enable.idempotence": True}), [], 0
+    for records in batches():
+        count += len(records)
+        due, held = (held + records, []) if count >= 200 else (held, records)
+        for record in due:
+            producer.produce("invoices", record.value())
+        producer.flush()
+    for record in held:
+        producer.produce("invoices", record.value())
+    producer.flush()
+
+
+signal.signal(signal.SIGTERM, lambda *_: stop.append(True))
+globals()[sys.argv[1]]()

@@ -1,0 +1,126 @@
+"""`kafkasim test` with services, fixed addresses, terminals and signals."""
+
+import concurrent.futures
+import json
+import os
+import pathlib
+import pty
+import shlex
+import signal
+import socket
+import subprocess
+import sys
+import time
+
+import pytest
+from served import kafkasim
+from test_bugs import bugs, statuses
+
+SERVICE = shlex.join([sys.executable, "-B", str(pathlib.Path(__file__).with_name("service.py"))])
+EACH_ONCE = ["--jobs", "2", "--check", 'test "$(wc -l < $KAFKASIM_TMP/rows)" = 200']
+AT_LEAST_ONCE = ["--jobs", "2", "--check", 'test "$(sort -u $KAFKASIM_TMP/rows | wc -l)" = 200']
+# The service, the schedule, more options, the status of the schedule, and its bugs.
+SERVICES = [
+    ("pool", "kill-after-commit", AT_LEAST_ONCE, "bug", {("check-failed", True)}),
+    ("stuck_relay", "rejected-records", ["--patience", "4s"], "bug", {("unfinished-worker", True)}),
+    ("one_by_one", "lost-commit-response", EACH_ONCE, "ok", set()),
+    ("sink", "kill-before-commit", EACH_ONCE, "bug", {("check-failed", True)}),
+    ("sink", "kill-before-commit", AT_LEAST_ONCE, "ok", set()),
+    ("sink", "kill-before-commit", [], "not_tested", set()),
+    ("relay", "kill-before-commit", [], "warning", {("redelivered", False)}),
+    ("relay", "kill-before-commit", ["--unique-records"], "bug", {("redelivered", True)}),
+    ("relay", "rejected-records", ["--ignore", "redelivered"], "reported", set()),
+    ("buffering_relay", "kill-after-commit", [], "bug", {("missing", True)}),
+]
+
+
+def run_service(folder, name, *options, feed="orders", status=None):
+    words = ["--json", "--out", folder / "out", "--worker", f"{SERVICE} {name}; true", "--feed", feed, *options]
+    return json.loads(kafkasim("test", *words, status=status).stdout)
+
+
+def wait_for(condition):
+    deadline = time.time() + 30
+    while not condition():
+        assert time.time() < deadline
+        time.sleep(0.05)
+
+
+def is_running(pid):
+    try:
+        return pathlib.Path(f"/proc/{pid}/stat").read_text().split()[2] != "Z"
+    except OSError:
+        return False
+
+
+def test_the_verdicts_of_services(tmp_path):
+    def verdict(number):
+        name, schedule, options, _, _ = SERVICES[number]
+        words = ["--json", "--out", tmp_path / str(number), "--worker", f"{SERVICE} {name}", "--feed", "orders"]
+        report = json.loads(kafkasim("test", *words, "--only", schedule, *options, status=None).stdout)
+        return statuses(report).get(schedule), bugs(report), report["exit_status"]
+
+    with concurrent.futures.ThreadPoolExecutor(5) as threads:
+        found = list(threads.map(verdict, range(len(SERVICES))))
+    assert found == [(status, its, {"bug": 1, "not_tested": 2}.get(status, 0)) for *_, status, its in SERVICES]
+
+
+def test_a_file_is_fed_and_the_worker_can_drain_behind_its_shell(tmp_path):
+    (tmp_path / "input").write_bytes(b"\xef\xbb\xbfa\tone\r\n\r\ntwo words\r\nb\t\tthree")
+    check = f"test -e $KAFKASIM_TMP/closed && LC_ALL=C sort $KAFKASIM_TMP/rows > {tmp_path}/rows"
+    options = ["--only", "baseline", "--jobs", "2", "--check", check]
+    run_service(tmp_path, "slow_exit", *options, feed=f"orders={tmp_path}/input", status=0)
+    assert (tmp_path / "rows").read_bytes() == b"a|one\nb|\tthree\n|two words\n"
+
+
+@pytest.mark.parametrize(
+    "words",
+    [
+        ["--feed", "orders"],
+        ["--worker", "true"],
+        ["--worker", "true", "--feed", "two words"],
+        ["--worker", "true", "--feed", "orders=missing.txt"],
+        ["--worker", "true", "--feed", "orders=/dev/null"],
+        ["--topic", "invoices:0", "--", "true"],
+    ],
+)
+def test_bad_options_write_nothing(tmp_path, words):
+    kafkasim("test", "--out", tmp_path / "out", *words, status=2)
+    assert not (tmp_path / "out").exists()
+
+
+def test_a_fixed_address(tmp_path):
+    with socket.socket() as probe:
+        probe.bind(("127.0.0.1", 0))
+        port = 20_000 + probe.getsockname()[1] % 10_000  # the system does not choose ports in this range
+    script = f"echo a | kcat -b 127.0.0.1:{port} -P -t t -X acks=1"
+    words = ["--json", "--out", tmp_path, "--port", port, "--only", "lagging-followers", "--", "sh", "-c", script]
+    assert bugs(json.loads(kafkasim("test", *words, status=1).stdout)) == {("lost", True)}
+
+
+def test_a_prompt_for_a_password_fails_at_once(tmp_path):
+    pid, terminal = pty.fork()
+    if pid == 0:
+        os.execvp("kafkasim", ["kafkasim", "test", "--out", str(tmp_path), "--", "sh", "-c", "read x < /dev/tty"])
+    assert os.waitstatus_to_exitcode(os.waitpid(pid, 0)[1]) == 2
+    os.close(terminal)
+    assert "terminal" in json.loads((tmp_path / "result.json").read_text())["schedules"][0]["detail"]
+
+
+@pytest.mark.skipif(sys.platform != "linux", reason="it reads /proc")
+def test_all_processes_end_when_the_test_is_killed(tmp_path):
+    pids = tmp_path / "pids"
+    script = f"echo $$ $PPID >> {pids}; exec sleep 100"
+    words = ["kafkasim", "test", "--jobs", "1", "--out", tmp_path / "out", "--worker", script, "--", "sh", "-c", script]
+    with subprocess.Popen(words) as process:
+        wait_for(lambda: pids.exists() and len(pids.read_text().split()) == 4)
+        process.kill()
+    wait_for(lambda: not any(map(is_running, pids.read_text().split())))
+
+
+def test_an_interrupted_serve_exits_with_130(tmp_path):
+    started = tmp_path / "started"
+    with subprocess.Popen(["kafkasim", "serve", "--port", "0", "--", "sh", "-c", f"touch {started}; exec sleep 100"]) as run:
+        wait_for(started.exists)
+        run.send_signal(signal.SIGINT)
+        assert run.wait(30) == 130
