@@ -49,7 +49,8 @@ def program(library):
 )
 def test_the_cure_removes_the_bug(tmp_path, library, name):
     options = ["--only", BUGS[name][1], "--outage", "3s", "--topic", "invoices"]
-    faulty, correct = (run_example(tmp_path / one, program(library), name, one, *options) for one in ("faulty", "correct"))
+    versions = ("faulty", "correct")
+    faulty, correct = (run_example(tmp_path / one, program(library), name, one, *options) for one in versions)
     assert (problem_of(faulty, name, "faulty"), problem_of(correct, name, "correct")) == ("", "")
     cures = [bug["cure"] for one in faulty["schedules"] for bug in one["bugs"] if bug["id"] == BUGS[name][0]]
     assert f"With {NAMES.get(library, library)}:" in cures[0]
@@ -60,7 +61,8 @@ def test_the_cure_removes_the_bug(tmp_path, library, name):
 def test_a_worker_that_starts_after_its_input(tmp_path, library, version, status):
     worker = "sleep 4; exec " + shlex.join([*program(library), "late_start", version])
     command = [*program(library), "weak_acks", "correct"]
-    kafkasim("test", CLUSTER, "--out", tmp_path, "--only", "baseline", "--worker", worker, "--", *command, status=status)
+    options = ["--out", tmp_path, "--only", "baseline", "--worker", worker]
+    kafkasim("test", CLUSTER, *options, "--", *command, status=status)
 
 
 @pytest.mark.parametrize("library", ["kafkajs", "sarama", "franz-go", "kafka-go"])

@@ -120,7 +120,8 @@ def test_all_processes_end_when_the_test_is_killed(tmp_path):
 
 def test_an_interrupted_serve_exits_with_130(tmp_path):
     started = tmp_path / "started"
-    with subprocess.Popen(["kafkasim", "serve", "--port", "0", "--", "sh", "-c", f"touch {started}; exec sleep 100"]) as run:
+    command = ["sh", "-c", f"touch {started}; exec sleep 100"]
+    with subprocess.Popen(["kafkasim", "serve", "--port", "0", "--", *command]) as run:
         wait_for(started.exists)
         run.send_signal(signal.SIGINT)
         assert run.wait(30) == 130

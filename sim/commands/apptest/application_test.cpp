@@ -1,5 +1,7 @@
 #include "sim/commands/apptest/application_test.hpp"
 
+#include <unistd.h>
+
 #include <algorithm>
 #include <ostream>
 #include <utility>
@@ -122,12 +124,15 @@ class ApplicationTest {
   // A worker that finishes its input without faults gets the time to recover. Others never finish, and get less.
   ServedJob job_of(const std::string& schedule, const std::string& run) const {
     wire::ProcessOptions processes = options_.processes;
-    if (processes.witness.empty()) processes.witness = folder_.of_run(run, ".witness");
+    // With an empty witness file, the replay would count each record as unprocessed.
+    if (processes.witness.empty() && (schedule == kBaseline || baseline_.has_witness_lines()))
+      processes.witness = folder_.of_run(run, ".witness");
     if (schedule != kBaseline && baseline_.has_finished_input()) processes.patience = patience();
     ServedJob job{{program_, "serve", fs::absolute(folder_.schedule(schedule)), "--quiet", "--restart-worker", "--out",
                    fs::absolute(folder_.of_run(run, ""))},
                   folder_.of_run(run, ".log"),
                   schedule == kBaseline ? options_.timeout : limit_};
+    job.variables = {{wire::kTestVariable, std::to_string(::getpid())}, {"KAFKASIM_WITNESS", "/dev/null"}};
     for (std::string& word : shared_words(options_, processes)) job.command.push_back(std::move(word));
     return job;
   }

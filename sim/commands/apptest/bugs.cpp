@@ -28,6 +28,8 @@ constexpr std::pair<std::string_view, Cure> kBugRows[] = {{"lost", Cure::acks},
                                                           {"failed", Cure::none},
                                                           {"check-failed", Cure::none}};
 
+std::int64_t distinct_records(const ObservedApplication& of) { return of["stored"] - of["equal_copies"] + of["lost"]; }
+
 class BugFinder {
  public:
   BugFinder(const Schedule& schedule, const Observed& run, const Baseline& baseline, const TestOptions& options)
@@ -193,8 +195,7 @@ class BugFinder {
     const ObservedApplication &first = baseline_.first.applications[index],
                               &second = baseline_.second.applications[index];
     const auto count = [&](const ObservedApplication& of) {
-      return is_worker(of) && first["equal_copies"] == 0 ? of["stored"] - of["equal_copies"] + of["lost"]
-                                                         : of.written();
+      return is_worker(of) && first["equal_copies"] == 0 ? distinct_records(of) : of.written();
     };
     const bool is_stated = index == 0 && options_.records;
     const std::int64_t expected = is_stated ? *options_.records : std::min(count(first), count(second));
@@ -242,7 +243,7 @@ class BugFinder {
   // It is proven if the worker finishes the same input without faults, because `serve` has then waited for long.
   void unfinished_worker() {
     const auto worker = std::find_if(run_.applications.begin(), run_.applications.end(),
-                                     [this](const ObservedApplication& one) { return is_worker(one); });
+                                     [this](const ObservedApplication& application) { return is_worker(application); });
     if (worker == run_.applications.end() || run_.timed_out || !run_.outcome.command.empty() ||
         wire::is_death_by_signal(run_.outcome.worker))
       return;
@@ -251,6 +252,10 @@ class BugFinder {
       if (group["has_uncommitted"] != 0)
         (baseline_.has_witness(group.name) ? certain : possible) += std::max<std::int64_t>(
             group["fetched"] - group["refetched"] - group["processed"] + group["processed_again"], 0);
+    if (const auto index = static_cast<std::size_t>(worker - run_.applications.begin());
+        has_fault() && certain == 0 && follows_from_input(index))
+      certain = std::clamp<std::int64_t>(
+          distinct_records(baseline_.first.applications[index]) - distinct_records(*worker), 0, possible);
     if (!options_.processes.check.empty()) possible = 0;
     if (certain + possible == 0) return;
     Bug* bug = add_bug(
@@ -302,10 +307,6 @@ class BugFinder {
       set_cure(bug, {"test.cure.check-without-fault"}, Cure::none);
       return;
     }
-    const std::int64_t again =
-        reader()["received"] -
-        baseline_.first.applications[static_cast<std::size_t>(&reader() - run_.applications.data())]["received"];
-    if (again > 0) bug->evidence += " " + say("test.evidence.read-again", {{"of", reader().name}, {"count", again}});
     if (!options_.strict && !run_.outcome.command.empty() && !has_done_all()) guess(bug, {"test.confirm.check"});
   }
 

@@ -40,7 +40,7 @@ std::string as_sentence(std::string text) {
 
 const ObservedApplication* Observed::find(std::string_view name) const {
   const auto found = std::find_if(applications.begin(), applications.end(),
-                                  [name](const ObservedApplication& one) { return one.name == name; });
+                                  [name](const ObservedApplication& application) { return application.name == name; });
   return found == applications.end() ? nullptr : &*found;
 }
 

@@ -230,6 +230,11 @@ void add_expectations(Node& root, const Schedule& schedule, const Baseline& base
     if (application["sent"] > 0 && application["received"] == 0)  // otherwise a redelivery can explain these
       for (const char* metric : {"resent", "abandoned"}) none(metric);
     if (application["received"] == 0) continue;
+    if (application.name == kWorkerName && application["stored"] > 0 &&
+        application["content_hash"] == (*baseline.second.find(kWorkerName))["content_hash"])
+      expect("stored(worker) " +
+             std::string{application["committed_transactions"] > 0 || options.unique_records ? "== " : ">= "} +
+             std::to_string(application["stored"]));
     reader = application.name;
     none("aborted_reads");
     if (schedule.name == kBaseline) none("poll_timeouts");
@@ -250,6 +255,11 @@ void add_expectations(Node& root, const Schedule& schedule, const Baseline& base
 
 }  // namespace
 
+bool Baseline::has_witness_lines() const {
+  return std::any_of(first.groups.begin(), first.groups.end(),
+                     [](const ObservedGroup& group) { return group["processed"] > 0; });
+}
+
 bool Baseline::has_witness(const std::string& group) const {
   return std::any_of(first.groups.begin(), first.groups.end(), [&](const ObservedGroup& known) {
     return known["processed"] > 0 && (known.name == group || first.groups.size() == 1);
@@ -263,8 +273,6 @@ std::vector<std::string> schedule_kinds() {
 }
 
 std::vector<Schedule> schedules_for(const Baseline& baseline, const TestOptions& options, bool early) {
-  const bool has_witness = std::any_of(baseline.first.groups.begin(), baseline.first.groups.end(),
-                                       [](const ObservedGroup& group) { return group["processed"] > 0; });
   std::vector<Schedule> schedules;
   for (const ScheduleRow& row : kScheduleRows) {
     if (!options.only.empty() && std::count(options.only.begin(), options.only.end(), row.kind) == 0) continue;
@@ -281,7 +289,8 @@ std::vector<Schedule> schedules_for(const Baseline& baseline, const TestOptions&
           schedule_of(row, application, early ? 0 : std::min(first["sent"], second["sent"]), early, options));
       if (!is_first) schedule.name += "-" + application.name;
       if (!is_first) schedule.title += " (" + application.name + ")";
-      const bool shows_work = has_witness || !options.processes.check.empty() || application["sent"] > 0;
+      const bool shows_work =
+          baseline.has_witness_lines() || !options.processes.check.empty() || application["sent"] > 0;
       if (row.concerns == Concerns::worker && !(is_worker && shows_work))
         schedule.needs = {is_worker ? "test.needs.witness" : "test.needs.worker"};
     }

@@ -20,6 +20,7 @@ struct Baseline {
   Duration took{};  // the longer one
 
   bool has_finished_input() const { return first.has_finished_input() && second.has_finished_input(); }
+  bool has_witness_lines() const;
   /// The witness file had lines for this group. A group with a new name in each run counts if it is the only one.
   bool has_witness(const std::string& group) const;
 };

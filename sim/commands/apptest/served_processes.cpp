@@ -16,7 +16,6 @@
 #include <utility>
 
 #include "sim/serve/server/child_process.hpp"
-#include "sim/serve/server/outcome.hpp"
 #include "sim/serve/server/process_options.hpp"
 
 namespace kafkasim::sim::apptest {
@@ -31,11 +30,7 @@ extern "C" void count_stop_signal(int) { stop_signals = stop_signals + 1; }
 
 struct Running {
   Running(std::size_t its_index, const ServedJob& job)
-      : index{its_index},
-        process{job.command,
-                {.variables = {{wire::kTestVariable, std::to_string(::getpid())}},
-                 .log = job.log,
-                 .has_own_session = true}} {}
+      : index{its_index}, process{job.command, {.variables = job.variables, .log = job.log, .has_own_session = true}} {}
 
   std::size_t index;
   wire::ChildProcess process;

@@ -6,6 +6,7 @@
 #include <chrono>
 #include <filesystem>
 #include <functional>
+#include <map>
 #include <string>
 #include <vector>
 
@@ -17,6 +18,7 @@ struct ServedJob {
   std::vector<std::string> command;
   std::filesystem::path log;
   Duration limit{};
+  std::map<std::string, std::string> variables{};
   std::function<void(Duration)> still_runs{};  // is called often, with the time since the start
 };
 

@@ -26,10 +26,7 @@ std::vector<Found> distinct_bugs(const TestReport& report) {
   for (const bool proven : {true, false})
     for (const ScheduleResult& result : report.schedules)
       for (const Bug& bug : result.bugs) {
-        const auto has_its_cure = [](const Found& other) { return other.bug->id == "unfinished-send"; };
-        if (bug.is_proven != proven ||
-            (!proven && bug.id == "missing" && std::any_of(bugs.begin(), bugs.end(), has_its_cure)))
-          continue;
+        if (bug.is_proven != proven) continue;
         const auto known =
             std::find_if(bugs.begin(), bugs.end(), [&](const Found& other) { return other.bug->id == bug.id; });
         if (known == bugs.end())

@@ -146,10 +146,9 @@ std::span<const Template> test_templates() {
        "A failure can also be a correct report of the fault. If it is always a bug, add --strict."},
       {"test.bug.check-failed", "your check fails"},
       {"test.evidence.check-failed", "{who} ended with {outcome}.[ Its last output is \"{output}\".]"},
-      {"test.evidence.read-again", "{of} fetched {count:record} more than without faults."},
       {"test.cure.check-failed",
-       "If something is counted twice, make the handler idempotent, as with a unique key. If something is missing, "
-       "commit an offset only after its record is processed."},
+       "Let the check print what it finds. If something is missing, commit an offset only after its record is "
+       "processed. If something is counted twice, make the handler idempotent, as with a unique key."},
       {"test.cure.check-without-fault",
        "It fails without any fault. If it sees the data of earlier runs, keep that data in $KAFKASIM_TMP, or let the "
        "check delete it."},
@@ -219,8 +218,8 @@ std::span<const Template> test_templates() {
       {"test.label.recorded", "replay"},
       {"test.when", "{title}[; also in {also}]"},
       {"test.reported",
-       "{names}: the application exited with a failure, which counts as a report of the fault. If a failure is a bug, "
-       "as in a test suite, add --strict."},
+       "{names}: the application exited with a failure, which counts as a report of the fault. A worker is then "
+       "started again. The logs have the reasons. If a failure is a bug, as in a test suite, add --strict."},
       {"test.not-tested", "not tested: {names}. {why}"},
       {"test.total",
        "{bugs} {bugs?bug|bugs} and {warnings} {warnings?warning|warnings}; {tested} of {schedules} schedules tested in "

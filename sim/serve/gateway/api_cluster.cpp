@@ -113,7 +113,7 @@ void find_one_coordinator(Call& call, std::string_view key, Data& answer) {
 
 void api_versions(Call& call) {
   if (const std::string_view library = library_of(call.version, call.in["software"].view(), call.sender.client_id);
-      !library.empty())
+      !library.empty() && !call.out["error"].flag())  // a request with an unknown version is not read
     call.application().libraries.emplace(library);
   // Old releases of librdkafka need Produce version 0 in the list before they compress (KAFKA-18659).
   for (const Api& api : apis())

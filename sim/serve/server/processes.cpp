@@ -20,13 +20,14 @@ namespace {
 
 bool has_applied_entry(const View& view) {
   const auto& entries = view.timeline().entries;
-  return std::any_of(entries.begin(), entries.end(), [](const EntryState& one) { return one.applied_at != kNever; });
+  return std::any_of(entries.begin(), entries.end(),
+                     [](const EntryState& entry) { return entry.applied_at != kNever; });
 }
 
 bool has_recovered(const View& view) {
   const auto& entries = view.timeline().entries;
-  return !fault_has_begun(view) && std::none_of(entries.begin(), entries.end(), [](const EntryState& one) {
-    return one.status == EntryStatus::started;
+  return !fault_has_begun(view) && std::none_of(entries.begin(), entries.end(), [](const EntryState& entry) {
+    return entry.status == EntryStatus::started;
   }) && std::all_of(view.hosts().begin(), view.hosts().end(), [](const Host& host) {
     return host.role != Role::broker || host.up();
   });
