@@ -148,6 +148,8 @@ kafkasim_test(small_stack ${here}/small_stack ${program})
 kafkasim_test(setup ${here}/packages/setup_check)
 kafkasim_test(soak ${pytest} ${here}/long/test_soak.py)
 kafkasim_test(pytest_example ${pytest} ${PROJECT_SOURCE_DIR}/docs/examples)
+kafkasim_test(long_runs ${pytest} ${here}/focus/test_long_runs.py)
+kafkasim_test(pasted ${pytest} ${here}/sim/scenario/import/test_pasted.py)
 kafkasim_test(budget ${pytest} ${here}/budget/test_check.py)
 kafkasim_test(layers ${python} ${here}/tidy/layers)
 set_tests_properties(kafkasim_tests whole_runs PROPERTIES COST 100)  # they start first

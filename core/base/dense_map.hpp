@@ -48,10 +48,30 @@ class DenseMap : public boost::container::flat_map<Key, T> {
   std::size_t expected_index(Key key) const { return this->empty() ? 0 : number(key) - number(this->begin()->first); }
   bool is_at(std::size_t index, Key key) const { return index < this->size() && this->nth(index)->first == key; }
 
-  [[gnu::noinline]] typename Base::iterator search(Key key) { return Base::find(key); }
-  [[gnu::noinline]] T& search_or_add(Key key) { return Base::operator[](key); }
+  [[gnu::noinline]] typename Base::iterator search(Key key) {
+    // The partitions of a later topic are often consecutive, too. Any one of them then gives the index of all.
+    if constexpr (std::same_as<Key, TopicPartition>)
+      for (std::size_t low = 0, high = this->size(); low < high;) {
+        const std::size_t middle = (low + high) / 2;
+        const TopicPartition probe = this->nth(middle)->first;
+        if (probe.topic == key.topic) {
+          if (const std::size_t index = middle + number(key) - number(probe); is_at(index, key))
+            return this->nth(index);
+          break;
+        }
+        if (probe.topic < key.topic)
+          low = middle + 1;
+        else
+          high = middle;
+      }
+    return Base::find(key);
+  }
+  [[gnu::noinline]] T& search_or_add(Key key) {
+    const auto found = search(key);
+    return found != this->end() ? found->second : Base::operator[](key);
+  }
   [[gnu::noinline]] T& search_known(Key key) {
-    const auto found = Base::find(key);
+    const auto found = search(key);
     INVARIANT(found != this->end(), "who is asked for is known");
     return found->second;
   }

@@ -1,6 +1,6 @@
 # Speed, not correctness: built on request (add_subdirectory from the tests), never run by the test programs.
 kafkasim_executable(kafkasim_bench)
-target_sources(kafkasim_bench PRIVATE lane.cpp main.cpp phold.cpp pieces.cpp workloads.cpp)
+target_sources(kafkasim_bench PRIVATE main.cpp phold.cpp pieces.cpp workloads.cpp)
 # Where Debian's libns3-dev is installed: ns-3's best scheduler on the same events. (Its .pc file wants more than is there.)
 find_path(NS3_INCLUDE ns3/priority-queue-scheduler.h)
 find_library(NS3_CORE ns3-core)

@@ -42,10 +42,6 @@ std::vector<Benchmark> phold_benchmarks();
 /// kernel/fingerprint: folding one event into it.
 std::vector<Benchmark> piece_benchmarks();
 
-/// lane/2m, lane/1m: the message flow of linkedin/2m-writes and cluster/1m-rec-s over flat arrays, the ceiling of
-/// those.
-std::vector<Benchmark> lane_benchmarks();
-
 /// Whole runs of tests/bench/workloads/*.yaml (LinkedIn's rows, one million records a second, chaos, large groups), the
 /// copy of a running simulation and a run that writes its trace.
 std::vector<Benchmark> workload_benchmarks();

@@ -219,6 +219,7 @@ RELEASE = [
 BY_NAME = [
     fixed("all/compilers", "the fingerprints with other compilers and libraries", ["tests/determinism"], "compilers",
           hours=5),
+    fixed("all/focus", "focused runs against the full runs of 21 scenarios", script("tests/focus/compare", PROGRAM)),
     fixed("all/tidy", "clang-tidy on all files", ["tests/tidy/run"], "tidy", hours=5),
     fixed("all/overlapping", "the exact share of unknown causes in 1,000 random scenarios",
           ["kafkasim_chaos", "--explanations", "--overlapping", "--seeds", "21..1020"], hours=3),

@@ -8,6 +8,7 @@
 #include "sim/commands/sweep/sweep_text.hpp"
 #include "sim/commands/sweep/text_table.hpp"
 #include "sim/common/text/number_format.hpp"
+#include "sim/run/simulation/focus_limits.hpp"
 #include "sim/run/simulation/gc_roots.hpp"
 
 namespace kafkasim::sim {
@@ -40,6 +41,33 @@ void tell_memory(const Scenario& scenario, std::ostream& out) {
   }
 }
 
+// A run needs memory for each replica, for the records that something keeps, and for those that a group has not read.
+void warn_of_memory(const Scenario& scenario, const Terminal& terminal) {
+  constexpr std::int64_t kGigabyte = 1 << 30, kBytesPerReplica = 20 << 10;  // measured with tests/bench/growth
+  std::int64_t replicas = 0;
+  for (const TopicSpec& topic : scenario.topics) replicas += std::int64_t{topic.partitions} * topic.replication_factor;
+  std::int64_t largest = replicas * kBytesPerReplica;
+  std::string reason = "it has " + grouped(replicas) + " replicas";
+  const auto consider = [&](const GcRoot& root, double share) {
+    const auto bytes =
+        static_cast<std::int64_t>(static_cast<double>(estimate_kept_records(root, scenario).bytes) * share);
+    if (bytes > largest) std::tie(largest, reason) = std::pair{bytes, root.reason};
+  };
+  for (const std::vector<GcRoot>& roots : {gc_roots(scenario), late_consumer_roots(scenario)})
+    for (const GcRoot& root : roots) consider(root, 1);
+  for (const GroupSpec& group : scenario.consumers)
+    if (const double load = busiest_member_load(scenario, group); load > 1 && !group.topics.empty())
+      consider({.place = {},
+                .reason = "'" + group.name + "' falls behind, and its backlog stays in memory",
+                .topic = group.topics.front()},
+               1 - 1 / load);
+  if (largest < kGigabyte) return;
+  terminal.err << printable_line(scenario.file + ": warning: the run may need about " + planned_size_text(largest) +
+                                 " of memory, because " + reason +
+                                 "; shorten the duration, or lower the rates or the partitions")
+               << "\n";
+}
+
 }  // namespace
 
 int check_command(const std::vector<std::string>& names, const std::vector<std::string>& sets,
@@ -63,7 +91,9 @@ int check_command(const std::vector<std::string>& names, const std::vector<std::
     terminal.out << "\n";
     if (needs_axes) terminal.out << "  it is valid only with the values of its axes; give them to `run` with --set\n";
     // Variants have most of it in common.
-    if (!variants.empty()) tell_memory(*variants.front(), terminal.out);
+    if (variants.empty()) continue;
+    tell_memory(*variants.front(), terminal.out);
+    warn_of_memory(*variants.front(), terminal);
   }
   return failed ? exit_code::usage : exit_code::holds;
 }

@@ -180,7 +180,8 @@ std::span<const CommandText> command_texts() {
       {"import",
        "Make a scenario from real configuration files",
        "Reads the properties files of Kafka and librdkafka, Docker Compose files, Kubernetes resources, Helm values, "
-       "and the configuration of Spring Boot and Quarkus. It "
+       "and the configuration of Spring Boot and Quarkus. It also reads the output of kafka-topics, kafka-configs and "
+       "kafka-consumer-groups with `--describe`, and the log of a Java client. It "
        "writes a scenario to standard output. It lists the settings that it omitted on standard error.",
        {{"Import a broker configuration", "kafkasim import server.properties > my-cluster.yaml"},
         {"Import a Compose file", "kafkasim import docker-compose.yml"},

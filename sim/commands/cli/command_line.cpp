@@ -106,6 +106,7 @@ int dispatch(const CLI::App& app, Arguments& arguments, const Terminal& terminal
   const CommandLimits limits{arguments.max_events, arguments.timeout.empty()
                                                        ? std::nullopt
                                                        : std::optional{read_timeout(arguments.timeout).value}};
+  arguments.run.keeps_partial = true;
   if (app.got_subcommand("run")) return run_command(arguments.run, terminal);
   if (app.got_subcommand("serve")) return serve_command(arguments.serve, terminal);
   if (app.got_subcommand("test")) return test_command(arguments.test, terminal);

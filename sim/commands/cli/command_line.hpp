@@ -31,6 +31,8 @@ struct RunOptions {
   std::size_t jobs = 0;                                          // threads for variants and seeds; 0 = all cores
   bool json = false;
   bool quiet = false;
+  bool focus = false;
+  bool keeps_partial = false;  // see RunWatch
   bool stats = false;      // what each run cost, on standard error
   std::string story;       // "all": lesser events too
   std::string figures;     // "all": not only those that differ or matter

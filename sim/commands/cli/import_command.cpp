@@ -1,4 +1,6 @@
 // `kafkasim import`: makes a scenario from the configuration files of a real cluster.
+#include <unistd.h>
+
 #include <algorithm>
 #include <filesystem>
 #include <map>
@@ -92,15 +94,20 @@ void show_left_out(const ImportedConfig& found, const Terminal& terminal) {
 
 }  // namespace
 
-int import_command(const std::vector<std::string>& files, const std::string& cluster,
+int import_command(const std::vector<std::string>& names, const std::string& cluster,
                    const std::vector<std::string>& profiles, const Terminal& terminal) {
+  if (names.empty() && ::isatty(STDIN_FILENO) != 0)
+    throw OutputError{"`import` needs a file; write `kafkasim import -` to paste text, and end it with Ctrl-D"};
+  const std::vector<std::string> files = names.empty() ? std::vector<std::string>{"-"} : names;
   ImportedConfig found = import_files(files, {cluster, profiles});
   const std::string scenario =
-      found.empty() ? "" : write_scenario(found, std::filesystem::path{files.front()}.stem().string());
+      found.empty()
+          ? ""
+          : write_scenario(found, files.front() == "-" ? "" : std::filesystem::path{files.front()}.stem().string());
   terminal.out << scenario;
   show_left_out(found, terminal);
   if (scenario.empty())
-    throw OutputError{printable_line(files.front()) +
+    throw OutputError{printable_line(files.front() == "-" ? kStandardInput : files.front()) +
                       (files.size() > 1 ? " and the other files contain" : " contains") +
                       " no broker, topic or client settings; import the files that configure Kafka or its clients"};
   return exit_code::holds;

@@ -1,4 +1,5 @@
 // Ctrl-C and --timeout. Both ask long work to stop. If it has not stopped two seconds later, they end the process.
+// A run that prepares a partial result gets the time that it needs, until a second Ctrl-C.
 #pragma once
 
 #include <cstdint>

@@ -27,6 +27,8 @@
 #include "sim/present/terminal/progress.hpp"
 #include "sim/present/terminal/shell_text.hpp"
 #include "sim/present/terminal/summary_text.hpp"
+#include "sim/record/result/coverage.hpp"
+#include "sim/run/simulation/focus_limits.hpp"
 #include "sim/run/world/observers.hpp"
 
 namespace kafkasim::sim {
@@ -69,6 +71,12 @@ class Runner {
       const bool whole =
           options_.seeds ? std::all_of(files.begin(), files.end(), [this](const auto& file) { return all_seeds(file); })
                          : variants(files);
+      if (const auto partial = std::find_if(results_.begin(), results_.end(), std::mem_fn(&Result::is_partial));
+          partial != results_.end()) {
+        if (page_) write_page(files.front().front(), texts);
+        if (options_.json) terminal_.out << result_document(results_);
+        throw RunStopped{partial->coverage->stop->reason, partial->coverage->stop->position};
+      }
       if (!whole) stop_if_interrupted();
       if (output_) tell(output_->publish(results_));
       if (page_) write_page(files.front().front(), texts);
@@ -87,6 +95,9 @@ class Runner {
 
  private:
   std::size_t threads() const { return options_.jobs == 0 ? all_cores() : options_.jobs; }
+
+  // A journal has only the requests of the whole run.
+  bool keeps_partial() const { return options_.keeps_partial && !options_.replay; }
 
   std::optional<std::uint64_t> first_seed() const {
     return options_.seeds ? std::optional{options_.seeds->first} : options_.seed;
@@ -107,7 +118,7 @@ class Runner {
     std::string words;
     for (const PageSource& source : contents.sources) words += " " + shell_word(source.file);
     contents.command = "kafkasim run" + words + " --seed " + std::to_string(first->seed) + set_options(options_.sets) +
-                       variant_words();
+                       variant_words() + (options_.focus ? " --focus" : "");
     page_->write(page_html(contents, first->name));
     if (runs_ > kMaxPageRuns) tell(say("run.report.truncated", {{"shown", kMaxPageRuns}, {"runs", runs_}}));
     if (!options_.json && !options_.quiet)
@@ -154,7 +165,7 @@ class Runner {
   static std::optional<std::string> what_to_ask(const std::vector<Result>& results) {
     for (const Result& result : results)
       for (std::size_t i = 0; i < result.expectations.size(); ++i)
-        if (!result.expectations[i].holds && !expectation_symptom(result, i).unrelated)
+        if (!result.coverage && !result.expectations[i].holds && !expectation_symptom(result, i).unrelated)
           return " " + std::to_string(i + 1) +
                  (result.variant.empty() ? "" : " --variant " + shell_word(result.variant));
     const bool harmed = std::any_of(results.begin(), results.end(), [](const Result& result) {
@@ -210,6 +221,7 @@ class Runner {
     std::optional<CostMeter> cost;
     if (options_.stats) observers.add(cost.emplace());
     if (closely) watched.observer = &observers;
+    watched.keeps_partial = keeps_partial();
     watched.go_on = [&](std::uint64_t events, Instant now) {
       run.events = events;
       run.now = now;
@@ -232,7 +244,8 @@ class Runner {
   // The answer of a lesson describes the lesson as it is shipped, so a changed or failed run does not end with it.
   TextOptions summary_options(const Scenario& scenario, const std::vector<Result>& results) const {
     TextOptions text = text_options(next(scenario, results));
-    text.lesson = !options_.all && options_.sets.empty() && !scenario.question.empty() && !scenario.about.empty() &&
+    text.lesson = !options_.all && !options_.focus && options_.sets.empty() && !scenario.question.empty() &&
+                  !scenario.about.empty() &&
                   std::all_of(results.begin(), results.end(), [](const Result& one) { return one.holds(); }) &&
                   is_shipped_scenario(scenario.file);
     if (!text.lesson || output_) return text;
@@ -254,6 +267,10 @@ class Runner {
 
   std::vector<SuggestedCommand> next(const Scenario& scenario, const std::vector<Result>& results) const {
     if (output_) return {};  // told once, when everything is in place
+    if (options_.focus)
+      return {{"kafkasim run " + shell_word(short_name(scenario.file)) + set_options(options_.sets) + variant_words() +
+               " --focus --out DIR; kafkasim plot DIR"}};
+    if (std::any_of(results.begin(), results.end(), std::mem_fn(&Result::is_partial))) return {};
     if (options_.replay) return replay_suggestions(results);
     const bool holds = std::all_of(results.begin(), results.end(), [](const Result& one) { return one.holds(); });
     std::string same = set_options(options_.sets);
@@ -290,7 +307,7 @@ class Runner {
       for (std::size_t i = 0; i < all.size(); ++i) done += i < awaited ? 1 : share_done(*all[i], runs[i].now);
       const Variant& run = runs[awaited];
       progress_.show(*all[awaited], run.events, run.now, done / static_cast<double>(all.size()));
-      return !interrupted();
+      return keeps_partial() || !interrupted();
     };
     const auto take = [&](std::size_t i) {
       awaited = std::min(i + 1, all.size() - 1);
@@ -298,14 +315,17 @@ class Runner {
       terminal_.err << runs[i].log.str();
       if (!runs[i].result) return false;
       if (i < pages) {
-        pages_.push_back({label(*all[i]), std::move(runs[i].page), options_.remedies ? remedies(all[i]) : ""});
-        if (interrupted()) return false;
+        pages_.push_back(
+            {label(*all[i]), std::move(runs[i].page), options_.remedies && !interrupted() ? remedies(all[i]) : ""});
+        if (interrupted() && !runs[i].result->is_partial()) return pages_.pop_back(), false;
       }
       results.push_back(std::move(*runs[i].result));
       if (output_) output_->mark_finished(folder(all[i]));
       if (results.size() == file->size()) tell_variants(*file++, results);
       return true;
     };
+    progress_.advise(say(options_.focus || !focus_obstacle(*all.front()).reason.empty() ? "run.quicker.smaller"
+                                                                                        : "run.quicker.focus"));
     const ProgressLine line{progress_};
     bool whole = true;
     const auto keep_unfinished_file = [&] {
@@ -329,6 +349,7 @@ class Runner {
       keep_unfinished_file();
       throw;
     }
+    if (std::any_of(results.begin(), results.end(), std::mem_fn(&Result::is_partial))) tell_variants(*file, results);
     keep_unfinished_file();
     return whole;
   }
@@ -418,10 +439,10 @@ class Runner {
       terminal_.out << seeds_text(results, text_options({}));
       for (const Result& result : results)
         if (!result.holds()) {
-          terminal_.out << commands_text(
-              {"run.next.replay-label"},
-              {{replay_command(short_name(scenario.file), result.seed, options_.sets) + variant_words()}},
-              text_options({}));
+          terminal_.out << commands_text({"run.next.replay-label"},
+                                         {{replay_command(short_name(scenario.file), result.seed, options_.sets) +
+                                           variant_words() + (options_.focus ? " --focus" : "")}},
+                                         text_options({}));
           if (const auto asked = what_to_ask({result}))
             terminal_.out << commands_text({"run.next.why-label"},
                                            {{"kafkasim why " + shell_word(short_name(scenario.file)) + *asked +

@@ -92,8 +92,9 @@ std::string RunOutput::publish_finished(const std::vector<Result>& results) {
   std::set<std::string> complete{finished_.begin(), finished_.end()};
   complete.insert("scenario");
   std::vector<fs::path> unfinished;
-  for (const auto& entry : fs::directory_iterator{directory_.path()})
-    if (!complete.contains(entry.path().filename().string())) unfinished.push_back(entry.path());
+  for (const auto& entry : fs::directory_iterator{directory_.path()})  // a single run has no folder of its own
+    if (!complete.contains("") && !complete.contains(entry.path().filename().string()))
+      unfinished.push_back(entry.path());
   for (const fs::path& path : unfinished) fs::remove_all(path);
   publish(results);
   return say("run.stopped.saved", {{"count", finished_.size()}, {"directory", options_.out}});

@@ -5,6 +5,7 @@
 #include <utility>
 
 #include "sim/commands/cli/serve/served_run.hpp"
+#include "sim/common/text/message.hpp"
 #include "sim/common/util/files.hpp"
 #include "sim/common/util/input_files.hpp"
 #include "sim/common/util/json_value.hpp"
@@ -77,6 +78,7 @@ void save_run(const RunOptions& options, const SavedRun& saved, const std::vecto
     json.key("seeds").raw("[" + std::to_string(options.seeds->first) + ", " + std::to_string(options.seeds->second) +
                           "]");
   if (!options.start_date.empty()) json.key("start_date").string(options.start_date);
+  if (options.focus) json.key("focus").boolean(true);
   if (saved.has_journal) json.key("journal").string(kJournalFile);
   write_strings(json, "runs", runs);
   json.end_object();
@@ -124,11 +126,16 @@ RunOptions with_saved_run(RunOptions options, const Terminal& terminal) {
   sets.insert(sets.end(), options.sets.begin(), options.sets.end());
   options.sets = std::move(sets);
   take_seeds(document, options);
+  options.focus = options.focus || document["focus"].text() == "true";
   if (options.start_date.empty()) options.start_date = document["start_date"].string();
   if (options.variants.empty()) options.variants = document["variants"].strings();
   if (const std::string program = document["program"].string(); !program.empty() && program != program_name())
     terminal.err << from << " was written by " << program << ", but this is " << program_name()
                  << ", so the results may differ\n";
+  const JsonValue results = read_json(fs::path{from} / "result.json");
+  const std::vector<JsonValue> runs = results["verdict"].string().empty() ? results.elements() : std::vector{results};
+  if (std::any_of(runs.begin(), runs.end(), [](const JsonValue& run) { return run["verdict"].string() == "partial"; }))
+    terminal.err << say("run.partial-repeated", {{"directory", from}}) << "\n";
   return options;
 }
 

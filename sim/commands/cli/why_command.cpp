@@ -14,6 +14,7 @@
 #include "sim/commands/cli/interrupt.hpp"
 #include "sim/commands/runner/load.hpp"
 #include "sim/commands/runner/recorded_run.hpp"
+#include "sim/commands/whatif/focused_reruns.hpp"
 #include "sim/commands/whatif/rerun_metric.hpp"
 #include "sim/commands/whatif/timeline_entries.hpp"
 #include "sim/commands/whatif/what_if_run.hpp"
@@ -173,15 +174,19 @@ class WhyCommand {
     if (answer.from_journal) return answer;
     // What-if runs need something to measure. They also must not prevent something that an expectation asks for.
     if (symptom.expects_more) return answer;
-    answer.symptom = with_metric(*scenario_, before, symptom);
+    const std::optional<FocusedBaseline> focused = focused_baseline(*scenario_, before, symptom);
+    const Result& baseline = focused ? focused->result : before;
+    answer.symptom = focused ? focused->symptom : with_metric(*scenario_, before, symptom);
+    if (focused) answer.left_out = focused->paused;
     if (!symptom.expectation && symptom.metric.empty()) return answer;
-    compare_variants(answer);
-    const WhatIfPlan plan = plan_of(answer, before);
+    WhatIfPlan plan = plan_of(answer, baseline);
+    if (focused) plan.focus = focused->scenario.focus;
+    compare_variants(answer, plan);
     if (plan.shortened) answer.shortened_to = plan.extra_seeds;
-    Remedies remedies = find_remedies(plan, before, symptom, *scenario_, finding);
+    Remedies remedies = find_remedies(plan, baseline, symptom, focused ? focused->scenario : *scenario_, finding);
     answer.remedies = std::move(remedies.remedies);
     answer.blame = std::move(remedies.blame);
-    if (!plan.shortened && severity_of(symptom.kind) != SymptomSeverity::delay && finding.to != kNever &&
+    if (!plan.shortened && !focused && severity_of(symptom.kind) != SymptomSeverity::delay && finding.to != kNever &&
         !answer.blame.needed.empty())
       answer.fault_window =
           find_fault_window(plan, before, symptom, answer.blame.needed, std::max(finding.to, finding.stamp.at));
@@ -189,14 +194,16 @@ class WhyCommand {
   }
 
   // An expectation has its value in the first run of each variant. A metric needs another run.
-  void compare_variants(Answer& answer) {
+  void compare_variants(Answer& answer, const WhatIfPlan& plan) {
     const Symptom& symptom = answer.symptom;
     std::vector<std::optional<std::int64_t>> values(results_.size());
     const auto measure = [&](std::size_t i) {
       if (results_[i].variant == answer.variant || symptom.number > 0) return;
       if (expectation_of(results_[i], symptom) != nullptr) return void(values[i] = 0);
       if (!has_metric(*runs_.variants[i], symptom)) return;
-      if (const WhatIfRun run = run_what_if(*runs_.variants[i], symptom); !run.unfinished) values[i] = run.remaining;
+      Scenario variant = *runs_.variants[i];
+      variant.focus = plan.focus;
+      if (const WhatIfRun run = run_what_if(std::move(variant), symptom); !run.unfinished) values[i] = run.remaining;
     };
     run_ordered(results_.size(), jobs(), {measure, [](std::size_t) { return true; }, go_on()});
     for (std::size_t i = 0; i < results_.size(); ++i)

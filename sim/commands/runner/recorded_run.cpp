@@ -1,6 +1,7 @@
 #include "sim/commands/runner/recorded_run.hpp"
 
 #include <algorithm>
+#include <chrono>
 
 #include "core/base/invariant.hpp"
 #include "sim/analysis/causes/analysis.hpp"
@@ -10,6 +11,7 @@
 #include "sim/common/text/number_format.hpp"
 #include "sim/common/util/files.hpp"
 #include "sim/common/util/json_writer.hpp"
+#include "sim/common/util/output_error.hpp"
 #include "sim/common/util/run_limits.hpp"
 #include "sim/present/files/hgrm.hpp"
 #include "sim/present/files/result_json.hpp"
@@ -20,6 +22,7 @@
 #include "sim/record/recorder/start_up_meter.hpp"
 #include "sim/record/replay/page_recorder.hpp"
 #include "sim/record/replay/record_picture.hpp"
+#include "sim/record/result/coverage.hpp"
 #include "sim/record/trace/trace_log.hpp"
 #include "sim/run/history/history.hpp"
 #include "sim/run/history/pause_parts.hpp"
@@ -130,6 +133,20 @@ void add_labels(const Scenario& scenario, Result& result) {
   }
 }
 
+// Ends the traffic, and lets the run settle for a second of real time.
+EarlyStop end_early(Simulation& simulation) {
+  const auto deadline = std::chrono::steady_clock::now() + 1s;
+  const StopReason reason = run_limits.requested;
+  run_limits.reports_partial = true;
+  EarlyStop stop{
+      reason, simulation.now(), simulation.world().scenario().duration, {}, stop_position(simulation.world(), reason)};
+  simulation.end_traffic_now();
+  while (simulation.step())
+    if (simulation.world().phase != Phase::traffic && std::chrono::steady_clock::now() > deadline)
+      simulation.stop_settling();
+  return stop;
+}
+
 }  // namespace
 
 std::vector<std::string> recorded_files(const Scenario& scenario) {
@@ -174,12 +191,20 @@ std::optional<Result> run_recorded(std::shared_ptr<const Scenario> scenario, con
   if (watch.story || with_page) observers.add(recorder.emplace(simulation.world()));
   if (watch.observer != nullptr) observers.add(*watch.observer);
   simulation.observe(&observers);
+  std::optional<EarlyStop> stop;
   try {
-    while (simulation.step())
-      if (simulation.events() % kGlanceEvery == 0 && watch.go_on &&
-          !watch.go_on(simulation.events(), simulation.now()) &&
-          run_limits.requested != StopReason::timeout)  // the watchdog stops the run and names the pending work
+    if (watch.keeps_partial) simulation.ignore_stop_requests();
+    while (simulation.step()) {
+      if (simulation.events() % kGlanceEvery != 0) continue;
+      if (simulation.focus().has_backlog_without_fault())
+        throw OutputError{
+            say("run.focus.refused", {{"place", scenario->file}, {"reason", Message{"run.focus.backlog"}}})};
+      if (watch.keeps_partial && run_limits.requested != StopReason::none)
+        stop = end_early(simulation);
+      else if (watch.go_on && !watch.go_on(simulation.events(), simulation.now()) && !watch.keeps_partial &&
+               run_limits.requested != StopReason::timeout)  // the watchdog stops the run and names the pending work
         return std::nullopt;
+    }
   } catch (const InvariantViolation& broken) {
     throw InvariantViolation{std::string{broken.what()} + "\n  seed " + std::to_string(scenario->seed) +
                              ", simulated time " + clock_text(simulation.now()) + ", event " +
@@ -188,6 +213,7 @@ std::optional<Result> run_recorded(std::shared_ptr<const Scenario> scenario, con
   const View view = simulation.view();
   const Verdict verdict = judge(view);
   Result result = make_result(simulation, verdict, evaluate_expectations(view, verdict), lag);
+  add_coverage(simulation, std::move(stop), result);
   const Facts facts = recorder ? recorder->finish(simulation.world()) : Facts{};
   if (watch.story) {
     const FactIndex index{view, facts, verdict};

@@ -42,6 +42,8 @@ struct RunWatch {
   std::function<void(Result&)> edit_findings{};
   /// Now and then: events so far and simulated time. False stops the run.
   std::function<bool(std::uint64_t, Instant)> go_on;
+  /// After Ctrl-C or --timeout, the run settles briefly and returns a partial result.
+  bool keeps_partial = false;
 };
 
 /// The result; nothing when it was stopped. Throws InvariantViolation (seed, simulated time and event added to its

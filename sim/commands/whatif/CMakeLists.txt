@@ -3,4 +3,5 @@ kafkasim_module(whatif
   DEPENDS story reader
   HOT what_if_run.cpp
   SOURCES blame.cpp config_change.cpp effective_settings.cpp expectation_symptom.cpp fault_window.cpp fix_table.cpp
+    focused_reruns.cpp
     non_default_settings.cpp prefix_snapshot.cpp remedy.cpp rerun_metric.cpp symptom.cpp timeline_entries.cpp)

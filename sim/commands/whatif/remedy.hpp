@@ -60,6 +60,7 @@ struct WhatIfPlan {
   std::function<bool()> go_on;  // called in the caller's thread; returns false to stop
   /// The first and last seed to search. The default is the seeds after `seed`.
   std::optional<std::pair<std::uint64_t, std::uint64_t>> extra_seed_range{};
+  std::optional<std::vector<LoadPause>> focus{};  // for Scenario::focus of each run
   bool shortened = false;  // set by shorten_search()
 };
 

@@ -42,6 +42,7 @@ WhatIfRun finish_what_if(Simulation& simulation, LagMeter& lag, const Symptom& s
   const View view = simulation.view();
   const Verdict verdict = judge(view);
   WhatIfRun run{make_result(simulation, verdict, evaluate_expectations(view, verdict), lag)};
+  run.pauses = simulation.focus().pauses();
   if (symptom.metric.empty()) return run;
   const std::optional<std::int64_t> value = whole_number(run.result.shown.back());
   if (!value && !symptom.expectation) return {.result = {}, .unfinished = true};
@@ -52,7 +53,10 @@ WhatIfRun finish_what_if(Simulation& simulation, LagMeter& lag, const Symptom& s
 std::optional<Scenario> load_with_change(const WhatIfPlan& plan, const std::string& set, std::uint64_t seed) {
   Loaded loaded = load_scenario_file(plan.file, {plan.sets, seed, set, plan.variant});
   for (Scenario& scenario : loaded.scenarios)
-    if (scenario.variant == plan.variant && !is_overridden_by_member(set, scenario)) return std::move(scenario);
+    if (scenario.variant == plan.variant && !is_overridden_by_member(set, scenario)) {
+      scenario.focus = plan.focus;
+      return std::move(scenario);
+    }
   return std::nullopt;
 }
 

@@ -22,6 +22,7 @@ struct WhatIfRun {
   std::int64_t remaining = 0;  // the value of the symptom's metric
   /// The run exceeded its budget, or the metric has no value. It proves nothing; `result` is empty.
   bool unfinished = false;
+  std::vector<LoadPause> pauses{};  // of a focused run
 };
 /// A count, or a time in nanoseconds. Returns nothing if the metric has no value.
 std::optional<std::int64_t> whole_number(const ShownValue& shown);

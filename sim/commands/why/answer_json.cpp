@@ -100,6 +100,7 @@ std::string answer_json(const Answer& answer) {
   json.key("changes").begin_array();
   for (const Remedy& remedy : answer.remedies) write_remedy(json, remedy, answer.symptom.kind);
   json.end_array();
+  if (answer.left_out > Duration{}) json.field("reruns_left_out_s", JsonText{seconds_text(answer.left_out)});
   if (answer.fault_window) {
     json.key("danger").record({{"fault", answer.fault_window->fault},
                                {"struck_s", JsonText{seconds_text(answer.fault_window->original_time - kStart)}},

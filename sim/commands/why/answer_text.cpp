@@ -187,6 +187,7 @@ std::string answer_text(const Answer& answer, std::size_t columns, bool all_chan
   std::vector<Message> notes;
   if (answer.from_journal) notes.push_back({"why.journal.not-tried"});
   if (answer.fault_window) notes.push_back(fault_window_message(*answer.fault_window));
+  if (answer.left_out > Duration{}) notes.push_back({"why.focused", {{"time", answer.left_out}}});
   if (answer.shortened_to > 0) notes.push_back({"why.shortened", {{"seeds", answer.shortened_to + 1}}});
   for (const auto& [kind, headline] : answer.other_symptoms)
     notes.push_back({"why.besides", {{"headline", headline}, {"harm", name(kind)}}});

@@ -124,6 +124,8 @@ constexpr Template kSummaryTemplates[] = {
     {"summary.assignment.idle", "no partitions"},
     {"summary.assignment.stale", "{owned} (still claims {lost})"},
 
+    {"summary.checks.partial", "partial result"},
+    {"summary.checks.none-judged", "no check judged"},
     {"summary.checks.none", "no checks"},
     {"summary.checks.passed", "{count:check} passed"},
     {"summary.checks.failed", "{failed} of {count:check} failed"},

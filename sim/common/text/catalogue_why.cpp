@@ -61,6 +61,9 @@ std::span<const Template> why_templates() {
        "The problem occurs for some injection times of {fault} between {from} and {to}[{limit}]. This run injects it "
        "at {at}."},
       {"why.danger-limit", ", and possibly outside this tested range"},
+      {"why.focused",
+       "This run is long, so the reruns leave out the load for {time} in which the cluster is stable, as "
+       "`run --focus` does. They show the same problem, but its amount can differ."},
       {"why.shortened",
        "This run is long, so the search was shortened: at most {seeds} random seeds for each fix, and no time range of "
        "the fault. Add --seeds 4 for the full search."},

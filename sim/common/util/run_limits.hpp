@@ -18,6 +18,7 @@ struct RunLimits {
 
   std::atomic<StopReason> requested{StopReason::none};  // set by a signal handler
   std::atomic<std::uint64_t> max_events{kUnlimited};    // per run
+  std::atomic<bool> reports_partial{false};             // a stopped run is still preparing its result
   std::atomic<int> writers{0};                          // the number of WritingResults objects
 };
 

@@ -9,6 +9,7 @@
 #include "sim/common/util/version.hpp"
 #include "sim/present/files/message_json.hpp"
 #include "sim/record/result/alert_figures.hpp"
+#include "sim/record/result/coverage.hpp"
 #include "sim/record/result/outside_figures.hpp"
 #include "sim/record/result/reasons.hpp"
 #include "sim/record/result/result.hpp"
@@ -97,6 +98,21 @@ void shown_values(JsonWriter& json, const Result& result) {
     json.end_object();
   }
   json.end_object();
+}
+
+void write_coverage(JsonWriter& json, const Coverage& coverage) {
+  json.field("caveat", text_or_null(coverage.title() ? coverage.title().text() : ""));
+  if (const std::optional<EarlyStop>& stop = coverage.stop)
+    json.key("partial").record({{"reason", stop->reason == StopReason::timeout ? "timeout" : "interrupt"},
+                                {"stopped_at_s", in_seconds(stop->at)},
+                                {"entries_not_applied", stop->entries}});
+  if (coverage.is_focused)
+    json.key("left_out").list(coverage.pauses, [&](const LoadPause& pause) {
+      json.record({{"begin_s", in_seconds(pause.begin)}, {"end_s", in_seconds(pause.end)}});
+    });
+  json.key("not_judged").list(coverage.unjudged, [&](const ExpectationResult& one) {
+    json.record({{"text", one.text}, {"value", one.value}});
+  });
 }
 
 void write_expectations(JsonWriter& json, const Result& result) {
@@ -350,7 +366,10 @@ void write(JsonWriter& json, const Result& result) {
                {"seed", JsonText{std::to_string(result.seed)}},
                {"fingerprint", result.fingerprint},
                {"events_fingerprint", result.events_fingerprint},
-               {"verdict", result.holds() ? "holds" : "fails"}});
+               {"verdict", result.is_partial() ? "partial"
+                           : result.holds()    ? "holds"
+                                               : "fails"}});
+  if (result.coverage) write_coverage(json, *result.coverage);
   write_expectations(json, result);
   write_key_events(json, result);
   json.key("records").begin_object();

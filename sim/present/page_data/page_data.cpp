@@ -11,6 +11,7 @@
 #include "sim/record/replay/json_helpers.hpp"
 #include "sim/record/replay/page_recorder.hpp"
 #include "sim/record/replay/record_picture.hpp"
+#include "sim/record/result/coverage.hpp"
 #include "sim/record/result/reasons.hpp"
 #include "sim/record/result/result.hpp"
 #include "sim/run/history/history.hpp"
@@ -90,7 +91,9 @@ void write_line_findings(JsonWriter& json, const StoryLine& line, const std::vec
 void write_run(JsonWriter& json, const Result& result) {
   json.fields({{"format", kFormat},
                {"version", program_version()},
-               {"scenario", result.scenario},
+               {"scenario",
+                result.scenario +
+                    (result.coverage && result.coverage->title() ? " (" + result.coverage->title().text() + ")" : "")},
                {"about", result.question + (result.question.empty() || result.about.empty() ? "" : " ") + result.about},
                {"variant", result.variant},
                {"kafka", result.kafka}});

@@ -314,9 +314,14 @@ std::vector<Panel> timeline_strips(RunColumns columns, const Axis& x, double wid
   std::vector<std::vector<EventLane>> lanes;
   for (const std::span<const RunData> runs : columns) {
     EventLane lane{"", Palette::black, Palette::pale_grey, 4};
-    for (const auto& [mark, names] : shared_marks(runs, x)) {
+    const std::vector<SharedMark> marks = shared_marks(runs, x);
+    for (const auto& [mark, names] : marks) {
+      // Another run can have this fault at another time or for another duration.
+      const bool is_unique = std::count_if(marks.begin(), marks.end(), [&label = mark.label](const SharedMark& other) {
+                               return other.mark.label == label;
+                             }) == 1;
       std::string only;
-      for (const std::string& name : names) only += (only.empty() ? " (only in " : ", ") + name;
+      for (const std::string& name : names) only += (!only.empty() ? ", " : is_unique ? " (only in " : " (in ") + name;
       lane.events.push_back({mark.begin, mark.end, mark.label + (names.size() < runs.size() ? only + ")" : "")});
     }
     lanes.push_back({lane});

@@ -136,6 +136,18 @@ std::string name_of(std::span<const RunData> runs, const RunData& run) {
 Chart empty_slide(const std::vector<RunData>& runs, const SlideOptions& options) {
   Chart chart;
   chart.heading = options.title.empty() ? heading_of(runs) : options.title;
+  constexpr std::size_t kFewestSamples = 10;  // with fewer, the lines would show changes at wrong times
+  for (const RunData& run : runs)
+    if (run.result["verdict"].string() == "partial" && run.throughput.rows.size() < kFewestSamples)
+      throw OutputError{
+          "the run stopped too early for a plot, because its samples are spread over the planned duration; run it "
+          "again with a shorter `duration`"};
+  // It comes first, because a long heading loses its end.
+  std::string caveat;
+  for (const RunData& run : runs)
+    if (const std::string own = run.result["caveat"].string(); !own.empty())
+      caveat = caveat.empty() || caveat == own ? own : own.substr(0, own.find(':'));  // without the runs' own times
+  if (!caveat.empty()) chart.heading.insert(0, "(" + caveat + ") ");
   chart.slide = true;
   chart.shape = options.height / options.width * 16 / 9;
   chart.scale = options.width / 1920;

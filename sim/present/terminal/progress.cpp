@@ -81,7 +81,9 @@ void Progress::show(const Scenario& scenario, std::uint64_t events, Instant now,
   if (length && !settles) line += " of " + short_duration(*length);
   line += settles ? " simulated, in the settle phase" : " simulated";
   const std::string work = ", " + grouped(static_cast<std::int64_t>(events)) + " events";
-  const std::string left = length ? time_left(spent(), share) : "";
+  std::string left = length ? time_left(spent(), share) : "";
+  if (!quicker_.empty() && !scenario.outside && (spent() > 1min || (share > 0 && spent() / share > 1min)))
+    left += "; " + quicker_;
   if (width(line) + width(work) + width(left) <= room()) line += work;
   put(line + left);
 }

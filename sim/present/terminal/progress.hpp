@@ -5,6 +5,7 @@
 #include <cstddef>
 #include <cstdint>
 #include <string>
+#include <utility>
 
 #include "core/base/time.hpp"
 #include "sim/present/terminal/terminal.hpp"
@@ -30,6 +31,8 @@ class Progress {
   void show_bar(std::size_t done, std::size_t of, const char* noun, std::size_t failed);
   /// Work whose end nobody knows: how long it has taken so far.
   void show_search(const std::string& what);
+  /// What show() adds when the work will take more than a minute.
+  void advise(std::string quicker) { quicker_ = std::move(quicker); }
   void clear();
 
  private:
@@ -45,6 +48,7 @@ class Progress {
   const Clock::time_point begin_ = Clock::now();
   Clock::time_point next_ = begin_ + std::chrono::seconds{1};
   bool shown_ = false;
+  std::string quicker_;
 };
 
 /// Takes the line away on every way out of a scope.

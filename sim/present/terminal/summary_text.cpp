@@ -6,9 +6,11 @@
 
 #include "core/base/stable_order.hpp"
 #include "sim/common/text/number_format.hpp"
+#include "sim/present/terminal/coverage_text.hpp"
 #include "sim/present/terminal/metric_rows.hpp"
 #include "sim/present/terminal/outside_rows.hpp"
 #include "sim/present/terminal/style.hpp"
+#include "sim/record/result/coverage.hpp"
 #include "sim/record/result/reasons.hpp"
 
 namespace kafkasim::sim {
@@ -199,9 +201,16 @@ std::string closing(const std::vector<Result>& variants, const TextOptions& opti
                                    [](const ExpectationResult* one) { return one == nullptr || one->holds; });
     ++(holds ? held : failed);
   }
-  const std::string verdict = say(held + failed == 0 ? "summary.checks.none"
-                                  : failed == 0      ? "summary.checks.passed"
-                                                     : "summary.checks.failed",
+  const bool has_unjudged = std::any_of(variants.begin(), variants.end(), [](const Result& result) {
+    return result.coverage && !result.coverage->unjudged.empty();
+  });
+  const bool is_partial =
+      std::any_of(variants.begin(), variants.end(), [](const Result& result) { return result.is_partial(); });
+  const std::string verdict = say(is_partial                           ? "summary.checks.partial"
+                                  : held + failed == 0 && has_unjudged ? "summary.checks.none-judged"
+                                  : held + failed == 0                 ? "summary.checks.none"
+                                  : failed == 0                        ? "summary.checks.passed"
+                                                                       : "summary.checks.failed",
                                   {{"failed", failed}, {"count", held + failed}});
   std::string prints, text;
   std::uint64_t events = 0;
@@ -217,7 +226,7 @@ std::string closing(const std::vector<Result>& variants, const TextOptions& opti
   if (variants.size() > 1) totals.set({"runs", variants.size()});
   if (skipped >= 1min) totals.set({"skipped", Duration{skipped / 1min * 1min}});
   const std::string run = totals.text();
-  text = "  " + style(failed == 0 ? Colour::green : Colour::red, verdict);
+  text = "  " + style(is_partial ? Colour::yellow : failed == 0 ? Colour::green : Colour::red, verdict);
   if (2 + width(verdict) + 3 + width(run) <= options.columns)
     text += "   " + style(Colour::dim, run) + "\n";
   else
@@ -422,15 +431,17 @@ std::string summary_text(const std::vector<Result>& results, const TextOptions& 
          after_empty_line(story_text(variants, options)) + after_empty_line(charts_text(variants, options)) +
          after_empty_line(alerts_text(variants, options)) + after_empty_line(table_text(variants, options)) +
          after_empty_line(load_text(variants, options)) + after_empty_line(assignment_table_text(variants, options)) +
-         after_empty_line(expectations_text(variants, options)) + pending(variants, options) +
-         closing(variants, options);
+         after_empty_line(expectations_text(variants, options)) + after_empty_line(coverage_text(variants, options)) +
+         pending(variants, options) + closing(variants, options);
 }
 
 std::string quiet_text(const Result& raw, const TextOptions& options) {
   const Result result = shown_safely(raw);
   const Style style{options.coloured};
-  std::string text = (result.holds() ? style(Colour::green, "ok  ") : style(Colour::red, "FAIL")) + "  " + result.file +
-                     (result.variant.empty() ? "" : " [" + result.variant + "]") + "  " +
+  std::string text = (result.is_partial() ? style(Colour::yellow, "PART")
+                      : result.holds()    ? style(Colour::green, "ok  ")
+                                          : style(Colour::red, "FAIL")) +
+                     "  " + result.file + (result.variant.empty() ? "" : " [" + result.variant + "]") + "  " +
                      say("summary.seed", {{"seed", std::to_string(result.seed)}}) + "  " +
                      result.fingerprint.substr(0, 8) +
                      (result.outside ? style(Colour::red, outside_problems(result)) : "") + "\n";
@@ -438,7 +449,7 @@ std::string quiet_text(const Result& raw, const TextOptions& options) {
     if (!one.holds)
       text += "      " + one.place + (one.place.empty() ? "" : ": ") + one.text + "   " +
               style(Colour::red, one.value) + "\n";
-  return text;
+  return text + coverage_text({result}, options);
 }
 
 namespace {

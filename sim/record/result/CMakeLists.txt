@@ -2,5 +2,5 @@
 kafkasim_module(result
   DEPENDS recorder simulation
   HOT cause.cpp finding.cpp
-  SOURCES alert_figures.cpp bottleneck.cpp figure_reader.cpp outside_figures.cpp reasons.cpp result.cpp
-    share_figures.cpp symptom_kind.cpp)
+  SOURCES alert_figures.cpp bottleneck.cpp coverage.cpp figure_reader.cpp outside_figures.cpp reasons.cpp
+    result.cpp share_figures.cpp symptom_kind.cpp)

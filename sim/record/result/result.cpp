@@ -6,6 +6,7 @@
 #include "core/group/coordinator.hpp"
 #include "sim/record/result/alert_figures.hpp"
 #include "sim/record/result/bottleneck.hpp"
+#include "sim/record/result/coverage.hpp"
 #include "sim/record/result/figure_reader.hpp"
 #include "sim/record/result/outside_figures.hpp"
 #include "sim/record/result/share_figures.hpp"
@@ -408,8 +409,11 @@ const PauseFigures* GroupFigures::longest_recovery() const {
   return longest;
 }
 
+bool Result::is_partial() const { return coverage && coverage->stop; }
+
 bool Result::holds() const {
-  return std::all_of(expectations.begin(), expectations.end(), [](const ExpectationResult& one) { return one.holds; });
+  return !is_partial() &&
+         std::all_of(expectations.begin(), expectations.end(), [](const ExpectationResult& one) { return one.holds; });
 }
 
 std::vector<std::size_t> right_answers(const std::vector<Result>& variants, std::size_t question) {

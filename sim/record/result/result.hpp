@@ -27,6 +27,7 @@
 namespace kafkasim::sim {
 
 class Simulation;
+struct Coverage;
 struct MonitoringFigures;
 struct OutsideFigures;
 
@@ -271,6 +272,7 @@ struct Result {
   std::vector<Anomaly> anomalies;
   std::shared_ptr<const MonitoringFigures> monitoring;  // null without alert rules
   std::shared_ptr<const OutsideFigures> outside;        // null without real applications
+  std::shared_ptr<const Coverage> coverage;             // null unless the run was stopped or focused
   std::vector<std::string> pending;
   bool cut_off = false;  // it ended with the traffic: what is pending is no trouble; not in the document
   std::uint64_t events = 0;
@@ -287,6 +289,9 @@ struct Result {
   std::vector<Finding> controller_outages;
   Duration longest_controller_outage{};
 
+  /// Ctrl-C or --timeout has ended the run early.
+  bool is_partial() const;
+  /// It is false for a partial result.
   bool holds() const;
 };
 

@@ -2,5 +2,5 @@
 kafkasim_module(kernel
   DEPENDS base
   USES PkgConfig::XXHASH
-  HOT chooser.cpp distribution.cpp event_queue.cpp random.cpp random_streams.cpp scheduler.cpp
-  SOURCES default_tables.cpp quantile_table.cpp)
+  HOT chooser.cpp distribution.cpp event_queue.cpp quantile_table.cpp random.cpp random_streams.cpp scheduler.cpp
+  SOURCES default_tables.cpp)

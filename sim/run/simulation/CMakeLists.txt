@@ -2,4 +2,5 @@
 kafkasim_module(simulation
   DEPENDS monitoring instants
   HOT history_gc.cpp idle_skip.cpp reader_needs.cpp simulation.cpp watchdog.cpp
-  SOURCES build_catalogue.cpp build_storage.cpp build_world.cpp gc_roots.cpp pipeline_gc.cpp settled.cpp)
+  SOURCES build_catalogue.cpp build_storage.cpp build_world.cpp focus.cpp focus_limits.cpp gc_roots.cpp
+    pipeline_gc.cpp settled.cpp)

@@ -16,6 +16,7 @@
 #include "sim/run/metrics/metric_table.hpp"
 #include "sim/run/monitoring/alerts.hpp"
 #include "sim/run/simulation/build_world.hpp"
+#include "sim/run/simulation/focus_limits.hpp"
 #include "sim/run/simulation/history_gc.hpp"
 #include "sim/run/simulation/idle_skip.hpp"
 #include "sim/run/simulation/settled.hpp"
@@ -59,6 +60,7 @@ Simulation::Simulation(std::shared_ptr<const Scenario> scenario) : world_{build_
   patience_ = patience_of(world_);
   if (world_.scenario().duration)
     world_.scheduler.schedule(kStart + *world_.scenario().duration, kDurationOver, event_kind::end, 0);
+  if (world_.scenario().focus && focus_obstacle(world_.scenario()).reason.empty()) next_focus_check_ = kStart;
   if (const OutsideSpec* outside = world_.scenario().outside.get()) {
     if (!outside->source)
       throw OutputError{world_.scenario().file + ": the scenario has real applications; run it with `kafkasim serve`"};
@@ -122,6 +124,10 @@ bool Simulation::step() {
       end_step(kDurationOver);
     }
   }
+  if (now() >= next_focus_check_) [[unlikely]] {
+    next_focus_check_ = focus_.follow(world_);
+    if ((world_.touched & world_.metric_history.domains) != 0) record_changes(world_.metric_history, view());
+  }
   if (now() >= next_idle_check_) [[unlikely]] {
     Instant limit = inspected_at_ >= now() ? inspected_at_ : kNever;
     if (!world_.scenario().duration && !world_.timeline.over)
@@ -144,6 +150,19 @@ bool Simulation::timeline_is_over() const {
 void Simulation::run() {
   while (step()) {
   }
+}
+
+void Simulation::end_traffic_now() {
+  if (world_.phase != Phase::traffic) return;
+  auto shorter = std::make_shared<Scenario>(world_.scenario());
+  shorter->duration = now() - kStart;
+  go_on_with(std::move(shorter));
+  world_.scheduler.schedule(now(), kDurationOver, event_kind::end, 0);
+}
+
+void Simulation::stop_settling() {
+  INVARIANT(world_.phase != Phase::traffic, "the traffic has ended");
+  world_.phase = Phase::over;
 }
 
 void Simulation::schedule_dormant_entry(std::shared_ptr<const Scenario> scenario, std::size_t entry) {

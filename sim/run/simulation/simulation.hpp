@@ -5,6 +5,7 @@
 #include <memory>
 #include <string>
 
+#include "sim/run/simulation/focus.hpp"
 #include "sim/run/simulation/idle_skip.hpp"
 #include "sim/run/simulation/watchdog.hpp"
 #include "sim/run/world/observer.hpp"
@@ -40,6 +41,14 @@ class Simulation {
   /// The caller will inspect the state at this instant, so the run does not skip the idle time around it.
   void inspect_at(Instant at) { inspected_at_ = at; }
 
+  /// Ctrl-C and --timeout no longer stop the run. The caller can then end it with the next two functions.
+  void ignore_stop_requests() { watchdog_.ignore_requests(); }
+  /// The traffic ends with the next event, as if the scenario had that duration. The run then settles.
+  void end_traffic_now();
+  /// Ends a run that settles, whatever is still pending.
+  void stop_settling();
+
+  const Focus& focus() const { return focus_; }
   bool over() const { return world_.phase == Phase::over; }
   Instant now() const { return world_.now(); }
   /// Of the next event; kNever when there is none.
@@ -65,6 +74,8 @@ class Simulation {
   Instant inspected_at_ = kNever;
   Instant next_idle_check_ = kStart;
   IdleMemory idle_;
+  Instant next_focus_check_ = kNever;
+  Focus focus_;
 };
 
 }  // namespace kafkasim::sim

@@ -47,11 +47,15 @@ const char* advice_for(Role role) {
 
 }  // namespace
 
+std::string stop_position(const World& world, StopReason reason) {
+  return run_position(world) + (reason == StopReason::timeout ? pending_work(world) : "");
+}
+
 void Watchdog::check(const World& world, const Event& event) {
   const std::uint64_t events = world.scheduler.executing(), max_events = run_limits.max_events;
   countdown_ = events > max_events ? 1 : std::min(kStepsPerCheck - 1, max_events - events) + 1;
-  if (const StopReason reason = run_limits.requested; reason != StopReason::none)
-    throw RunStopped{reason, run_position(world) + (reason == StopReason::timeout ? pending_work(world) : "")};
+  if (const StopReason reason = run_limits.requested; reason != StopReason::none && obeys_requests_)
+    throw RunStopped{reason, stop_position(world, reason)};
   if (events > max_events)
     throw RunStopped{StopReason::event_limit, "--max-events " + std::to_string(max_events) +
                                                   " was reached: " + run_position(world) + pending_work(world)};

@@ -88,6 +88,17 @@ bool Traffic::ramp_tick() {
     };
     if (!silent && reached(length - 1)) {
       std::int64_t low = -1, high = length - 1;
+      // The last tick and the rate at that time give a close guess, which only shortens the search.
+      if (const std::int64_t last = ticks_ > 0 ? nanoseconds(next_at_ - origin_) : -1; last >= 0 && last < high) {
+        const Int128 rate = step.from_milli + (endless ? 0 : Int128{step.to_milli - step.from_milli} * last / length);
+        const auto guess = static_cast<std::int64_t>(
+            std::min<Int128>(last + Int128{burst_} * kRateSpan / std::max<Int128>(rate, 1), high));
+        for (std::int64_t margin = 4; margin < high - low; margin *= 16) {
+          for (const std::int64_t probe : {guess - margin, guess + margin})
+            if (low < probe && probe < high) (reached(probe) ? high : low) = probe;
+          if (high - low <= 2 * margin) break;
+        }
+      }
       while (high - low > 1) {
         const std::int64_t middle = low + (high - low) / 2;
         (reached(middle) ? high : low) = middle;

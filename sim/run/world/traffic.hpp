@@ -31,6 +31,13 @@ class Traffic {
   std::int64_t ticks_due(Instant now) const;
   /// `ticks` ticks were used (1 unless even).
   void advance(std::int64_t ticks);
+  /// Whether its mean rate is the same at all times.
+  bool is_steady() const { return rate_.kind != RateSpec::Kind::on_off && rate_.kind != RateSpec::Kind::steps; }
+  /// Moves all later ticks.
+  void postpone(Duration gap) {
+    origin_ += gap;
+    next_at_ = later(next_at_, gap);
+  }
 
   friend bool operator==(const Traffic&, const Traffic&) = default;
   FIELDS(rate_, burst_, origin_, next_at_, ticks_, step_, stream_)

@@ -1,4 +1,4 @@
-# Converts the files of other tools to a scenario: Compose, Kubernetes, applications and properties files.
+# Converts the files of other tools to a scenario: Compose, Kubernetes, applications, properties and pasted text.
 kafkasim_module(import
   DEPENDS reader text
   SOURCES cluster_plan.cpp cluster_selection.cpp file_formats.cpp foreign_files.cpp imported_config.cpp
@@ -10,4 +10,4 @@ kafkasim_module(import
     compose/images.cpp compose/interpolation.cpp compose/project.cpp compose/shell.cpp compose/shell_syntax.cpp
     compose/shell_words.cpp compose/tools.cpp kubernetes/bitnami_chart.cpp kubernetes/confluent.cpp
     kubernetes/helm_values.cpp kubernetes/manifests.cpp kubernetes/resources.cpp kubernetes/strimzi.cpp
-    kubernetes/strimzi_users.cpp kubernetes/workloads.cpp)
+    kubernetes/strimzi_users.cpp kubernetes/workloads.cpp pasted/pasted_import.cpp pasted/pasted_text.cpp)

@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <utility>
 
+#include "core/base/stable_order.hpp"
 #include "sim/scenario/import/imported_nodes.hpp"
 #include "sim/scenario/schema/option_table.hpp"
 #include "sim/scenario/schema/releases.hpp"
@@ -45,9 +46,12 @@ class ClusterPlanner {
     }
     share_settings();
     if (controller_config_) take_controller_settings();
+    for (const auto& [name, value] : imported_.cluster_settings) plan_.config[name] = value;
     if (!imported_.nodes.empty())  // the defaults of a scenario differ from Kafka's
       for (const char* name : kTopicDefaults) plan_.config.try_emplace(name, "1");
-    if (!describes_every_broker()) add_brokers();
+    const bool is_complete = describes_every_broker();
+    add_known_brokers(is_complete);
+    if (!is_complete) add_brokers();
     if (is_kraft()) count_controllers();
     if (!imported_.nodes.empty()) state_replication();
     check_racks();
@@ -185,6 +189,37 @@ class ClusterPlanner {
     const int quorum = std::max(voters_, quorum_servers_);
     if (combined_ > 0 && quorum > 0) return combined_ + dedicated_ >= quorum;
     return brokers() > 1;
+  }
+
+  // The brokers that the tools of a running cluster show. The scenario numbers them in the order of their ids.
+  void add_known_brokers(bool is_complete) {
+    if (imported_.broker_ids.empty()) return;
+    const auto with_id = [this](const std::string& id) {
+      return std::find_if(plan_.brokers.begin(), plan_.brokers.end(),
+                          [&id](const auto& it) { return it.real_id == id; });
+    };
+    const bool is_deployment =
+        is_complete && std::ssize(imported_.broker_ids) <= brokers() &&
+        std::none_of(imported_.nodes.begin(), imported_.nodes.end(), [](const auto& it) { return it.is_sample; });
+    const int described = brokers();
+    for (const int id : imported_.broker_ids)
+      if (with_id(std::to_string(id)) != plan_.brokers.end())
+        continue;
+      else if (const auto unnamed = with_id(""); unnamed != plan_.brokers.end())
+        unnamed->real_id = std::to_string(id);
+      else if (!is_deployment && brokers() < kMostBrokers)
+        plan_.brokers.push_back({std::to_string(id), "", {}});
+    if (brokers() > described)
+      imported_.remark("The scenario has the " + with_count(brokers(), "broker") +
+                       " that the files name. If your cluster has more, raise cluster.brokers.");
+    stable_order(plan_.brokers, [](const PlannedBroker& a, const PlannedBroker& b) {
+      return std::pair{a.real_id.size() - 1, a.real_id} < std::pair{b.real_id.size() - 1, b.real_id};  // "" is last
+    });
+    std::vector<std::string> renamed;
+    for (std::size_t i = 0; i < plan_.brokers.size(); ++i)
+      if (const std::string& id = plan_.brokers[i].real_id; !id.empty() && id != std::to_string(i + 1))
+        renamed.push_back(id + " is broker " + std::to_string(i + 1));
+    if (!renamed.empty()) imported_.remark("A scenario numbers its brokers from 1: id " + with_commas(renamed) + ".");
   }
 
   void add_brokers() {

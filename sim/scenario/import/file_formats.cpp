@@ -22,8 +22,10 @@ namespace fs = std::filesystem;
 std::string text_of_file(const std::string& path) {
   if (std::error_code ignored; fs::is_directory(path, ignored))
     refuse_file(path, "this is a folder; name the files in it, such as compose.yaml or server.properties");
-  const auto content = read_text_file(path);
-  if (!content) refuse_file(path, unreadable_reason(path));
+  constexpr std::size_t kMaxPastedBytes = 64 << 20;  // the topics of a large cluster, or the log of a client
+  const auto content = read_text_file(path == kStandardInput ? "/dev/stdin" : path, kMaxPastedBytes);
+  if (!content || (content->size() > kMaxFileBytes && !is_pasted_text(*content)))
+    refuse_file(path, path == kStandardInput ? "the text is too long; import a part of it" : unreadable_reason(path));
   std::string text = *content;
   if (text.starts_with("\xff\xfe") || text.starts_with("\xfe\xff"))
     refuse_file(path, "this is UTF-16 text; save it as UTF-8");
@@ -38,6 +40,8 @@ std::string text_of_file(const std::string& path) {
 InputFile load_input(const std::string& path) {
   const fs::path name = fs::path{path}.filename();
   InputFile file{path, text_of_file(path), name.string(), in_lower_case(name.extension().string()), {}};
+  file.is_pasted = is_pasted_text(file.text);
+  if (file.is_pasted) return file;
   if (file.name.starts_with(".env")) file.extension = ".env";
   const bool yaml = file.extension == ".yaml" || file.extension == ".yml" || file.extension == ".json";
   ForeignYaml parsed;
@@ -57,9 +61,10 @@ InputFile load_input(const std::string& path) {
 }
 
 void read_input_files(const std::vector<InputFile>& files, ImportedConfig& imported) {
-  InputFiles compose, kubernetes, applications, properties, shell;
+  InputFiles pasted, compose, kubernetes, applications, properties, shell;
   for (const InputFile& file : files) {
-    InputFiles* group = is_compose_file(file)       ? &compose
+    InputFiles* group = file.is_pasted              ? &pasted
+                        : is_compose_file(file)     ? &compose
                         : is_kubernetes_file(file)  ? &kubernetes
                         : is_application_file(file) ? &applications
                         : is_properties_file(file)  ? &properties
@@ -81,19 +86,21 @@ void read_input_files(const std::vector<InputFile>& files, ImportedConfig& impor
   for (std::size_t i = deployed; i < imported.nodes.size(); ++i) imported.nodes[i].is_sample = true;
   read_application_files(applications, imported);
   select_cluster(imported);
+  read_pasted_files(pasted, imported);
 }
 
 }  // namespace
 
 ImportedConfig import_files(const std::vector<std::string>& paths, const ImportOptions& options) {
   std::vector<InputFile> files;
-  for (const std::string& path : paths)
-    if (std::none_of(files.begin(), files.end(), [&](const InputFile& file) { return file.path == path; }))
+  for (const std::string& given : paths)
+    if (const std::string path = given == "-" ? kStandardInput : given;
+        std::none_of(files.begin(), files.end(), [&](const InputFile& file) { return file.path == path; }))
       files.push_back(load_input(path));
   ImportedConfig survey, imported;
   survey.options = imported.options = options;
   read_input_files(files, survey);
-  imported.release = choose_release(survey.nodes, imported.remarks);
+  imported.release = choose_release(survey, imported.remarks);
   read_input_files(files, imported);
   return imported;
 }

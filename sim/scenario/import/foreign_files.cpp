@@ -16,6 +16,9 @@ struct ForeignKind {
 constexpr std::string_view kBrokerFiles = "import the brokers' server.properties or their Compose file";
 constexpr std::string_view kCopySettings = "copy its Kafka settings to a properties file and import that";
 
+constexpr std::string_view kClientLog =
+    "import the application's log, whose ProducerConfig and ConsumerConfig values are those that it really uses";
+
 constexpr ForeignKind kForeignKinds[] = {
     {"dockerfile containerfile .dockerfile", "", "a Dockerfile",
      "import the Compose file that runs the image, or the properties file that it copies"},
@@ -29,7 +32,7 @@ constexpr ForeignKind kForeignKinds[] = {
      "source code", kCopySettings},
     {".md .rst .adoc .html .htm", "", "a document", "save the configuration in it as a file and import that"},
     {".xml .toml", "", "XML or TOML", kCopySettings},
-    {".log", "", "a log", kBrokerFiles},
+    {".log", "", "a log without ProducerConfig or ConsumerConfig values", kBrokerFiles},
     {".pem .crt .key", "", "a certificate or a key", kBrokerFiles},
     {".avsc .proto", "", "a schema of records", "describe schema changes with the scenario key `schemas`"},
     {"", "clusters source.cluster.alias", "a MirrorMaker configuration",
@@ -65,7 +68,31 @@ std::vector<std::string> top_level_keys(const InputFile& file) {
   return keys;
 }
 
+// It has a block that begins with a line such as `kafka-clients {`. JAAS files have such lines, too.
+bool is_hocon(const InputFile& file) {
+  if (file.extension == ".hocon" || file.name == "application.conf" || file.name == "reference.conf") return true;
+  if (file.extension == ".sh" || file.text.starts_with("#!") || file.text.find("LoginModule") != std::string::npos ||
+      (!file.documents.empty() && file.documents.front().is_map() && file.extension != ".conf") ||
+      file.extension == ".yaml" || file.extension == ".yml" || file.extension == ".json")
+    return false;
+  const std::vector<std::string> lines = list_items(file.text, '\n');
+  return std::count(lines.begin(), lines.end(), "}") > 0 &&
+         std::any_of(lines.begin(), lines.end(), [](const std::string& line) {
+           const std::size_t end = in_lower_case(line).find_first_not_of("abcdefghijklmnopqrstuvwxyz0123456789._-");
+           return end > 0 && line.ends_with('{') && line.find_first_not_of(" \t=:", end) == line.size() - 1;
+         });
+}
+
 }  // namespace
+
+bool has_property_blocks(const InputFile& file) {
+  for (const Node& document : file.documents)
+    for (const Field& field : document.fields)
+      if (field.value.is_text() && field.value.text.find('\n') != std::string::npos &&
+          field.value.text.find('=') != std::string::npos)
+        return true;
+  return false;
+}
 
 std::string describe_foreign_file(const InputFile& file) {
   const std::string name = in_lower_case(file.name);
@@ -82,6 +109,14 @@ std::string describe_foreign_file(const InputFile& file) {
   if (!file.documents.empty() && has("name") && (has("topics") || has("queues")) &&
       (has("producers") || has("consumers") || has("timeline") || has("duration")))
     return foreign_text("a kafkasim scenario", "use it with kafkasim run");
+  const bool has_spring = has("spring") || has("spring.");
+  if (!has_spring && (has("micronaut") || has("micronaut.") || has("kafka.producers.") || has("kafka.consumers.") ||
+                      (!file.documents.empty() && !is_kubernetes_file(file) &&
+                       (find_below(&file.documents.front(), {"kafka", "producers", "default"}) != nullptr ||
+                        find_below(&file.documents.front(), {"kafka", "consumers", "default"}) != nullptr))))
+    return foreign_text("a Micronaut configuration", kClientLog);
+  if (has("akka.") || has("pekko.") || is_hocon(file))
+    return foreign_text("HOCON, as Akka and Pekko use it", kClientLog);
   // The files of applications and brokers can have such keys among their own.
   if (has("services") || has("kind") || has("process.roles") || has("log.dirs") || has("broker.id") ||
       file.extension == ".sh" || is_application_file(file) || is_kubernetes_file(file))
@@ -105,8 +140,8 @@ std::string describe_foreign_file(const InputFile& file) {
 
 std::string describe_unknown_file(const InputFile& file) {
   constexpr std::string_view kSupported =
-      "import a Kafka properties file, a Compose file, Kubernetes resources, Helm values, or a Spring Boot or Quarkus "
-      "configuration";
+      "import a Kafka properties file, a Compose file, Kubernetes resources, Helm values, a Spring Boot or Quarkus "
+      "configuration, a client's log, or the --describe output of Kafka's tools";
   const auto mentions = [&](std::string_view text) { return file.text.find(text) != std::string::npos; };
   if (parse_properties(file.text).empty()) return "the file is empty or has only comments; " + std::string{kSupported};
   if (mentions("LoginModule") && mentions("{")) return foreign_text("a JAAS file", kBrokerFiles);
@@ -118,6 +153,9 @@ std::string describe_unknown_file(const InputFile& file) {
     return foreign_text("an Ansible file", kBrokerFiles);
   if (file.text.starts_with("#!") || file.extension == ".sh")
     return foreign_text("a script that neither sets KAFKA_ variables nor creates topics", kBrokerFiles);
+  if (has_property_blocks(file))
+    return foreign_text("YAML with blocks of properties, such as a benchmark's",
+                        "save each block as a properties file, such as producer.properties, and import those");
   if (!file.documents.empty() && file.documents.front().is_map())
     return foreign_text("YAML of an unknown tool", kSupported);
   return "found no Kafka settings; " + std::string{kSupported};

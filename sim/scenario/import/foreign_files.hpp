@@ -13,4 +13,7 @@ std::string describe_foreign_file(const InputFile& file);
 /// Describes a file that no reader accepts.
 std::string describe_unknown_file(const InputFile& file);
 
+/// Whether the file is YAML, and one of its top-level values is a text with lines such as `acks=all`.
+bool has_property_blocks(const InputFile& file);
+
 }  // namespace kafkasim::sim

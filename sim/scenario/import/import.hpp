@@ -8,6 +8,9 @@
 
 namespace kafkasim::sim {
 
+/// What messages call the file "-".
+inline constexpr const char* kStandardInput = "standard input";
+
 /// Reads files in any supported format. Throws OutputError if a file is unreadable or its format is not recognized.
 ImportedConfig import_files(const std::vector<std::string>& paths, const ImportOptions& options);
 

@@ -6,6 +6,7 @@
 #include <initializer_list>
 #include <map>
 #include <optional>
+#include <set>
 #include <string>
 #include <string_view>
 #include <utility>
@@ -155,6 +156,9 @@ class ImportedConfig {
   ImportedRelease release;  // it decides which settings are valid
   std::vector<ImportedNode> nodes;
   std::vector<ImportedTopic> topics;
+  std::set<int> broker_ids;               // of the brokers that a running cluster has, as far as its tools show them
+  ImportedSettings cluster_settings;      // of a running cluster; they override the files of its brokers
+  std::set<std::string> client_versions;  // of Kafka, from the logs of clients
   std::vector<ImportedUser> users;
   std::vector<ImportedClient> producers, consumers;
   std::vector<ApplicationEnvironment> environments;        // for read_application_files()
@@ -167,7 +171,8 @@ class ImportedConfig {
 
   /// Whether the files contain nothing that a scenario can describe.
   bool empty() const {
-    return nodes.empty() && topics.empty() && users.empty() && producers.empty() && consumers.empty();
+    return nodes.empty() && topics.empty() && users.empty() && producers.empty() && consumers.empty() &&
+           broker_ids.empty() && cluster_settings.empty();
   }
 
   /// Returns the value for the scenario, or records an omission and returns nullopt. `written` is the name that the
@@ -201,6 +206,8 @@ class ImportedConfig {
   std::map<std::string, UnsetVariables> unset_variables_;  // by the name of the setting in the file
 };
 
+/// Returns the Kafka version of a client that logs this version, such as "3.7.1" or "7.6.0-ccs".
+std::string kafka_version_of_client(std::string_view version);
 /// Returns the Kafka version in the tag of an image, or "" if the tag has none or the publisher is unknown.
 std::string kafka_version_of_image(std::string_view image);
 

@@ -23,7 +23,8 @@ ImportedSettings checked_settings(const ImportedNode& node, ImportedConfig& impo
 /// have several clusters and the options select none of them.
 void select_cluster(ImportedConfig& imported);
 
-/// Chooses the release and the mode that the nodes describe. `remarks` gets the assumptions behind the choice.
-ImportedRelease choose_release(const std::vector<ImportedNode>& nodes, std::vector<std::string>& remarks);
+/// Chooses the release and the mode that the nodes describe, or else the release of the clients. `remarks` gets the
+/// assumptions behind the choice.
+ImportedRelease choose_release(const ImportedConfig& found, std::vector<std::string>& remarks);
 
 }  // namespace kafkasim::sim

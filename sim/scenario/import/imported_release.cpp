@@ -78,7 +78,13 @@ std::string kafka_version_of_image(std::string_view image) {
   return "";
 }
 
-ImportedRelease choose_release(const std::vector<ImportedNode>& nodes, std::vector<std::string>& remarks) {
+std::string kafka_version_of_client(std::string_view version) {
+  const bool is_confluent = version.ends_with("-ccs") || version.ends_with("-ce");
+  return is_confluent ? release_in_confluent_platform(leading_version(version)) : leading_version(version);
+}
+
+ImportedRelease choose_release(const ImportedConfig& found, std::vector<std::string>& remarks) {
+  const std::vector<ImportedNode>& nodes = found.nodes;
   std::set<std::string> versions;
   bool has_roles = false;
   int named = 0;
@@ -92,6 +98,11 @@ ImportedRelease choose_release(const std::vector<ImportedNode>& nodes, std::vect
     named = std::max(named, node.zookeeper_servers > 0 ? node.zookeeper_servers : listed);
   }
   ImportedRelease release = oldest_release(versions, remarks);
+  std::vector<std::string> ignored;
+  const ImportedRelease of_clients = oldest_release(found.client_versions, ignored);
+  const bool follows_clients = versions.empty() && !found.client_versions.empty() &&
+                               (!has_roles || of_clients.number >= kKraftIsProductionReady);
+  if (follows_clients) release = of_clients;
   if (!has_roles || release.number < kFirstReleaseWithKraft) {
     const int servers = named == 0 && release.number < kKraftIsProductionReady ? kDefaultZooKeeperServers : named;
     release.zookeeper_servers = std::min(servers, static_cast<int>(find_option("cluster/zookeeper")->high));
@@ -107,12 +118,15 @@ ImportedRelease choose_release(const std::vector<ImportedNode>& nodes, std::vect
   const bool has_unknown = std::any_of(versions.begin(), versions.end(), [](const std::string& version) {
     return !read_release(version).ok() && !read_release(series_of(version)).ok();
   });
-  if (versions.empty() || lacks_version || has_unknown)
+  if (follows_clients)
+    remarks.emplace_back(
+        "The brokers are assumed to have the release of the clients. Set the key kafka to your release.");
+  else if (versions.empty() || lacks_version || has_unknown)
     remarks.push_back(
         std::string{"The release of "} + (versions.size() > (has_unknown ? 1U : 0U) ? "some nodes" : "Kafka") +
         " is not known from the files, so " + (release.name.empty() ? std::string{kNewestSeries} : release.name) +
         " is assumed. Set the key kafka to your release.");
-  if (!release.name.empty())
+  if (!release.name.empty() && !follows_clients)
     remarks.push_back("The clients are assumed to have the defaults and the rules of Kafka " + release.name + ".");
   return release;
 }

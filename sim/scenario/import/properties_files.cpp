@@ -2,6 +2,7 @@
 #include <algorithm>
 
 #include "sim/scenario/import/compose/variables.hpp"
+#include "sim/scenario/import/foreign_files.hpp"
 #include "sim/scenario/import/readers.hpp"
 #include "sim/scenario/literals/properties.hpp"
 #include "sim/scenario/schema/librdkafka_settings.hpp"
@@ -130,7 +131,7 @@ bool is_properties_file(const InputFile& file) {
                        [](const Field& it) { return it.value.is_map(); });
   });
   return known > 0 && known * 10 >= properties.size() && malformed * 2 <= properties.size() && !is_nested &&
-         file.extension != ".sh" && file.extension != ".json";
+         !has_property_blocks(file) && file.extension != ".sh" && file.extension != ".json";
 }
 
 void read_properties_files(const InputFiles& files, ImportedConfig& imported) {

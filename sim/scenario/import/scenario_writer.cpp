@@ -194,6 +194,7 @@ class ScenarioWriter {
       put_field(map, name, std::move(node));
       original_topics_.push_back(topic.name);
       topics_.push_back(name);
+      if (value_in(topic.config, "cleanup.policy").find("compact") != std::string::npos) compacted_.insert(topic.name);
     }
     return map;
   }
@@ -201,8 +202,11 @@ class ScenarioWriter {
   // Returns the scenario's names of the topics that a client uses, and records that it needs a permission for them.
   std::vector<std::string> use_topics(const ImportedClient& client, const std::string& operation) {
     // complete_topics_and_clients() ensures that there is such a topic.
-    const auto first = static_cast<std::size_t>(
+    auto first = static_cast<std::size_t>(
         std::find_if_not(original_topics_.begin(), original_topics_.end(), is_system_topic) - original_topics_.begin());
+    // A compacted topic rejects the records of a producer without keys.
+    for (std::size_t i = topics_.size(); i-- > 0;)
+      if (!is_system_topic(original_topics_[i]) && !compacted_.contains(original_topics_[i])) first = i;
     const bool has_internal = std::any_of(original_topics_.begin(), original_topics_.end(), is_system_topic);
     if (client.topics.empty() && topics_.size() > 1)
       remark(operation == "write" ? "A producer without a known topic is assumed to write to " + topics_.at(first) + "."
@@ -329,7 +333,7 @@ class ScenarioWriter {
   Node variants_ = map_node();
   std::map<std::string, std::string> variant_of_;      // by profile
   std::vector<std::string> original_topics_, topics_;  // the names of the topics in the files and in the scenario
-  std::set<std::string> taken_;
+  std::set<std::string> taken_, compacted_;
   std::map<std::string, int> partitions_;  // by topic, for name_problem()
 };
 

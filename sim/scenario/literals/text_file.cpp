@@ -8,14 +8,14 @@
 
 namespace kafkasim::sim {
 
-std::optional<std::string> read_text_file(const std::string& path) {
+std::optional<std::string> read_text_file(const std::string& path, std::size_t most_bytes) {
   std::ifstream file{path, std::ios::binary};
   if (!file.is_open()) return std::nullopt;
   note_input(path);
-  std::string text(kMaxFileBytes + 1, '\0');
-  file.read(text.data(), static_cast<std::streamsize>(text.size()));
-  text.resize(static_cast<std::size_t>(file.gcount()));
-  if (file.bad() || text.size() > kMaxFileBytes) return std::nullopt;
+  std::string text;
+  for (char chunk[1 << 14]; file && text.size() <= most_bytes;)
+    text.append(chunk, static_cast<std::size_t>(file.read(chunk, sizeof chunk).gcount()));
+  if (file.bad() || text.size() > most_bytes) return std::nullopt;
   normalize_line_ends(text);
   return text;
 }

@@ -10,7 +10,7 @@ namespace kafkasim::sim {
 inline constexpr std::size_t kMaxFileBytes = std::size_t{1} << 20;
 
 /// Returns the text with normalized line ends, or nullopt if the file is unreadable or larger than kMaxFileBytes.
-std::optional<std::string> read_text_file(const std::string& path);
+std::optional<std::string> read_text_file(const std::string& path, std::size_t most_bytes = kMaxFileBytes);
 
 /// Converts the line ends of a text that uses only CR, as classic Mac OS did, to LF.
 void normalize_line_ends(std::string& text);

@@ -356,6 +356,11 @@ struct Trait {
   friend bool operator==(const Trait&, const Trait&) = default;
 };
 
+/// A time in which the producers of a focused run send nothing.
+struct LoadPause {
+  Instant begin{}, end{};
+};
+
 // --- the whole ---------------------------------------------------------------------------------------------------
 
 struct Scenario {
@@ -373,6 +378,8 @@ struct Scenario {
   std::optional<Duration> duration;  // none: until the timeline has run
   Duration settle = 2min;
   bool skip_idle = true;  // the run may skip long idle periods
+  /// Set by `--focus`; no file has it. If the list is not empty, the load may pause only within its times.
+  std::optional<std::vector<LoadPause>> focus;
   ClusterSpec cluster;
   std::vector<TopicSpec> topics;  // in file order; internal topics listed by the user included
   /// The topics that a broker may create when a client asks for them: undeclared ones, and those that an entry deletes.

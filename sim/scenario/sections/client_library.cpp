@@ -1,6 +1,8 @@
 #include "sim/scenario/sections/client_library.hpp"
 
 #include <algorithm>
+#include <cctype>
+#include <utility>
 #include <vector>
 
 #include "sim/scenario/schema/librdkafka_settings.hpp"
@@ -35,9 +37,52 @@ std::string advice_for_java(const Context& context, std::string_view equivalent)
   return ", and a share group has Java clients; " + (usable ? "write " + in_quotes(equivalent) : "remove it");
 }
 
+// The libraries that have no model, and how their defaults differ from those of the Java clients.
+constexpr std::pair<std::string_view, std::string_view> kOtherLibraries[] = {
+    {"kafkajs",
+     "enable.idempotence: false, linger.ms: 0 and retries: 5 for a producer. A consumer needs session.timeout.ms: "
+     "30000, isolation.level: read_committed, the RoundRobinAssignor and 'commit: sync'. KafkaJS has no "
+     "max.poll.interval.ms, and sends no heartbeat while a handler runs"},
+    {"sarama",
+     "acks: 1, enable.idempotence: false, linger.ms: 0 and retries: 3 for a producer. A consumer needs "
+     "session.timeout.ms: 10000 and auto.commit.interval.ms: 1000. sarama has no max.poll.interval.ms, and hashes keys "
+     "with FNV-1a"},
+    {"kafka-python",
+     "acks: 1, enable.idempotence: false, linger.ms: 0 and retries: 0 for a producer of version 2.0, and "
+     "session.timeout.ms: 10000 for its consumer. Version 3 is closer to Java's defaults"},
+    {"aiokafka",
+     "acks: 1, enable.idempotence: false and linger.ms: 0 for a producer, and session.timeout.ms: 10000 and the "
+     "RoundRobinAssignor for a consumer. aiokafka sends no heartbeat while its event loop is blocked"},
+    {"franz-go",
+     "the CooperativeStickyAssignor and auto.offset.reset: earliest for a consumer. franz-go has no "
+     "max.poll.interval.ms, and retries records without a time limit"},
+    {"kafka-go",
+     "acks: 0, enable.idempotence: false and linger.ms: 1000 for a producer. A consumer needs session.timeout.ms: "
+     "30000, auto.offset.reset: earliest and 'commit: before' for ReadMessage. kafka-go has no max.poll.interval.ms "
+     "and no transactions"}};
+
+// Returns "" for a library that has a model, and for an unknown word.
+std::string advice_for_library(std::string word) {
+  for (char& letter : word)
+    letter = letter == '_' ? '-' : static_cast<char>(std::tolower(static_cast<unsigned char>(letter)));
+  if (word.starts_with("confluent") || word == "node-rdkafka" || word == "rdkafka" || word == "kcat")
+    return " is built on librdkafka; write 'client: librdkafka'";
+  for (const auto& [library, differences] : kOtherLibraries)
+    if (word == library)
+      return " has no model. The nearest one is 'client: java'. For the defaults of this library, set " +
+             std::string{differences} + ". `kafkasim test` runs the real library";
+  return "";
+}
+
 }  // namespace
 
 ClientKind read_client(Context& context, const SectionReader& section, const std::string& name) {
+  const Node* given = section.text("client");
+  if (given == nullptr) return ClientKind::java;
+  if (const std::string advice = advice_for_library(given->text); !advice.empty()) {
+    context.error(given->place, in_quotes(given->text) + advice);
+    return ClientKind::java;
+  }
   std::string word;
   if (!section.read("client", word) || word != "librdkafka") return ClientKind::java;
   context.librdkafka_clients.insert(name);

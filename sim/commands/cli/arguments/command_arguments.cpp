@@ -202,6 +202,9 @@ void describe_run(CLI::App& run, Arguments& arguments) {
   add(run, "-o,--out", "DIR", options.out,
       "Write the result, events, time series, latencies and the scenario to this directory. Only files that kafkasim "
       "wrote there before are replaced.");
+  run.add_flag(
+      "--focus", options.focus,
+      "Leave out the load while the cluster is healthy and no fault is near. A long run then ends much sooner.");
   add(run, "--start-date", "DATE", options.start_date,
       "The date at which the run starts in DIR/metrics.om, as 2026-03-01 or 2026-03-01T12:00:00Z. The default is "
       "2026-01-01.")
@@ -446,7 +449,9 @@ void describe(CLI::App& app, Arguments& arguments) {
                                               "A question, search words, or the name of a lesson or folder.");
   command("list").add_flag("--all", arguments.all_hits,
                            "Show all hits instead of the best ones, or all lessons instead of the subjects.");
-  command("import").add_option("FILE", arguments.import_files, "Configuration files of one system.")->required();
+  command("import").add_option(
+      "FILE", arguments.import_files,
+      "Files of one system, or the output of its tools. With `-` or no file, it reads standard input.");
   add(command("import"), "--cluster", "NAME", arguments.import_cluster,
       "The cluster to import, if the files have several.");
   add(command("import"), "--profile", "NAME", arguments.import_profiles,

@@ -28,8 +28,16 @@ std::shared_ptr<const wire::Journal> load_journal(const std::string& file, const
 std::vector<std::vector<ScenarioPtr>> load_run(RunOptions& options, std::optional<std::uint64_t> seed,
                                                const Terminal& terminal, bool& failed,
                                                std::vector<std::string>& texts) {
-  if (!options.replay && options.journal.empty())
-    return load_files(options.files, {options.sets, seed}, terminal, failed, &texts);
+  if (!options.replay && options.journal.empty()) {
+    std::vector<std::vector<ScenarioPtr>> files =
+        load_files(options.files, {options.sets, seed}, terminal, failed, &texts);
+    for (std::size_t i = 0; options.focus && i < files.size(); ++i) {
+      keep_variants(files[i], options.variants);
+      set_focus(files[i]);
+    }
+    return files;
+  }
+  if (options.focus) reject_journal(options, "--focus");
   const auto journal = options.replay ? options.replay->journal : load_journal(options.journal, terminal);
   const LoadOptions served{.sets = options.sets, .seed = seed, .served = true, .told = journal->told()};
   // `serve` has printed the warnings.

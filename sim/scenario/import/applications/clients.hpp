@@ -67,8 +67,8 @@ struct SpringUsage {
 AppProperties merge_spring(const Application& application, const std::vector<std::string>& active, SpringUsage& usage,
                            ImportedConfig& imported);
 AppClients read_spring_clients(AppProperties& properties, ImportedConfig& imported);
-/// Sets the commits of a listener container. `ack_mode` may be null.
-void apply_container(ImportedClient& consumer, AppProperty* ack_mode, AppProperties& properties,
+/// Sets the commits of a listener container. `ack_mode` may be null. A batch listener gets all records of a poll.
+void apply_container(ImportedClient& consumer, AppProperty* ack_mode, bool takes_batches, AppProperties& properties,
                      ImportedConfig& imported);
 /// Reads the bindings of Spring Cloud Stream. The drafts have the settings of spring.kafka.
 void read_bindings(const ClientDraft& producer, const ClientDraft& consumer, AppProperties& properties,

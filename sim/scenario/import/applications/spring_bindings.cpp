@@ -87,7 +87,8 @@ struct StreamBinding {
     if (client.name.empty()) client.name = name;
     client.topics = topics();
     client.instances = take_concurrency(common("consumer.concurrency"), properties, imported);
-    apply_container(client, extended("consumer.ackmode"), properties, imported);
+    const bool takes_batches = letters_of(properties.take_text(common("consumer.batchmode"), imported)) == "true";
+    apply_container(client, extended("consumer.ackmode"), takes_batches, properties, imported);
     return client;
   }
 };

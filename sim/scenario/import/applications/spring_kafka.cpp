@@ -9,6 +9,7 @@ namespace {
 ClientDraft boot_client(Section section, AppProperties& properties, ImportedConfig& imported) {
   const std::string prefix = "spring.kafka." + std::string{section_name(section)} + ".";
   ClientDraft draft{section, properties, imported};
+  draft.set("security.protocol", properties.find("spring.kafka.security.protocol"));
   for (const auto& [name, property] : properties.below("spring.kafka.properties."))
     if (section == Section::consumer && name == "isolation.level")
       omit_property(*property, "Spring Boot overrides it with consumer.isolation-level, by default read_uncommitted",
@@ -50,7 +51,9 @@ ImportedClient template_producer(const ClientDraft& draft, AppProperties& proper
 ImportedClient listener_group(const ClientDraft& draft, AppProperties& properties, ImportedConfig& imported) {
   ImportedClient consumer = draft.finish();
   consumer.instances = take_concurrency(properties.find("spring.kafka.listener.concurrency"), properties, imported);
-  apply_container(consumer, properties.find("spring.kafka.listener.ackmode"), properties, imported);
+  const bool takes_batches =
+      letters_of(properties.take_text(properties.find("spring.kafka.listener.type"), imported)) == "batch";
+  apply_container(consumer, properties.find("spring.kafka.listener.ackmode"), takes_batches, properties, imported);
   for (const auto& [key, property] : properties.below("spring.kafka.listener."))
     if (contains_any(key, {"missingtopicsfatal", "monitorinterval", "nopollthreshold", "eventinterval", "threadname"}))
       omit_property(*property, "", imported, OmissionKind::deployment);
@@ -63,15 +66,17 @@ ImportedClient listener_group(const ClientDraft& draft, AppProperties& propertie
 
 }  // namespace
 
-void apply_container(ImportedClient& consumer, AppProperty* ack_mode, AppProperties& properties,
+void apply_container(ImportedClient& consumer, AppProperty* ack_mode, bool takes_batches, AppProperties& properties,
                      ImportedConfig& imported) {
   if (setting_of(consumer, "enable.auto.commit") == "true") {
     if (ack_mode != nullptr) omit_property(*ack_mode, "it needs enable.auto.commit=false", imported);
     return;
   }
   const std::string mode = letters_of(properties.take_text(ack_mode, imported));
-  const bool each_record = mode == "record" || mode == "manualimmediate";
+  const bool each_record = !takes_batches && (mode == "record" || mode == "manualimmediate");
   consumer.commit = each_record ? "sync.record" : "sync";
+  if (takes_batches && mode == "record")
+    omit_property(*ack_mode, "Spring refuses it for a batch listener; offsets are committed after each poll", imported);
   if (!mode.empty() && mode != "record" && mode != "batch")
     omit_property(*ack_mode,
                   std::string{mode.starts_with("manual") ? "the listener's code decides" : "not modelled"} +
@@ -93,6 +98,8 @@ AppClients read_spring_clients(AppProperties& properties, ImportedConfig& import
                                        (has("consumer.") || has_common_setting(Section::consumer, properties)));
   if (has("streams.")) {
     ClientDraft output{Section::producer, properties, imported}, input{Section::consumer, properties, imported};
+    for (ClientDraft* draft : {&output, &input})
+      draft->set("security.protocol", properties.find("spring.kafka.security.protocol"));
     output.set_below("spring.kafka.properties.", true);
     input.set_below("spring.kafka.properties.", true);
     AppProperty* id = properties.find("spring.kafka.streams.applicationid");

@@ -26,6 +26,8 @@ constexpr SpringName kProducerNames[] = {
     {"clientid", "client.id"},
     {"compressiontype", "compression.type"},
     {"retries", "retries"},
+    {"security.protocol", "security.protocol"},
+    {"securityprotocol", "security.protocol"},
     {"transactionidprefix", "transactional.id"},
 };
 
@@ -41,6 +43,8 @@ constexpr SpringName kConsumerNames[] = {
     {"isolationlevel", "isolation.level"},
     {"maxpollinterval", "max.poll.interval.ms"},
     {"maxpollrecords", "max.poll.records"},
+    {"security.protocol", "security.protocol"},
+    {"securityprotocol", "security.protocol"},
 };
 
 struct SpringUnit {

@@ -57,9 +57,11 @@ class BitnamiChart {
   }
 
   void read() {
-    if (chart_ == 0) chart_ = guess_chart();
+    const bool is_guessed = chart_ == 0;
+    if (is_guessed) chart_ = guess_chart();
     read_mode();
     state_assumptions();
+    if (is_guessed && !is_old()) state_mixed_keys();
     const std::size_t first = imported_.nodes.size();
     if (is_old())
       read_old_nodes();
@@ -116,6 +118,21 @@ class BitnamiChart {
     if (!base_.version.empty()) return;
     base_.version = chart_ < 23 ? "3.4" : is_old() ? "3.5" : chart_ < 32 ? "3.9" : "4.0";
     imported_.remark("The values name no version of Kafka, so " + base_.version + " is assumed.");
+  }
+
+  // Only the installed chart decides which of these keys count, and the values do not name it.
+  void state_mixed_keys() {
+    std::vector<std::string> older, newer;
+    if (has("replicaCount")) older.emplace_back("replicaCount");
+    for (const ChartSetting& setting : kOldChartSettings)
+      if (has(setting.key)) older.emplace_back(setting.key);
+    for (const char* key :
+         {"controller", "broker", "listeners", "extraConfig", "extraConfigYaml", "overrideConfiguration"})
+      if (has(key)) newer.emplace_back(key);
+    if (older.empty() || newer.empty()) return;
+    imported_.remark("The values have keys of two generations of the chart, and the scenario ignores the older ones: " +
+                     with_commas(older) + ". If `helm list` shows chart 23 or older, remove " + with_commas(newer) +
+                     " from a copy of the values, and import that.");
   }
 
   // Appends the settings of a key that holds a properties file or a map.

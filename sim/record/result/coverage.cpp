@@ -1,0 +1,41 @@
+#include "sim/record/result/coverage.hpp"
+
+#include <utility>
+
+#include "sim/run/simulation/focus_limits.hpp"
+#include "sim/run/simulation/simulation.hpp"
+
+namespace kafkasim::sim {
+
+Duration Coverage::paused() const {
+  Duration total{};
+  for (const LoadPause& pause : pauses) total += pause.end - pause.begin;
+  return total;
+}
+
+Message Coverage::title() const {
+  if (stop) return {"coverage.title.partial", {{"time", (stop->at - kStart) / 100ms * Duration{100ms}}}};
+  return pauses.empty() ? Message{} : Message{"coverage.title.focused", {{"time", paused()}}};
+}
+
+void add_coverage(const Simulation& simulation, std::optional<EarlyStop> stop, Result& result) {
+  const Scenario& scenario = simulation.world().scenario();
+  if (!stop && !scenario.focus) return;
+  Coverage coverage{std::move(stop), scenario.focus.has_value(), simulation.focus().pauses(), {}};
+  if (coverage.stop) {
+    for (LoadPause& pause : coverage.pauses) pause.end = std::min(pause.end, coverage.stop->at);
+    for (std::size_t i = 0; i < scenario.timeline.size(); ++i)
+      if (const Entry& entry = scenario.timeline[i]; simulation.world().timeline.entries[i].applied_at == kNever)
+        coverage.stop->entries.push_back(std::string{entry.verb().name} + " (line " + std::to_string(entry.place.line) +
+                                         ")");
+  }
+  for (ExpectationResult& expectation : std::exchange(result.expectations, {})) {
+    const bool is_judged = !coverage.stop && (coverage.pauses.empty() ||
+                                              is_unchanged_by_focus(scenario, expectation.text, expectation.line));
+    (is_judged ? result.expectations : coverage.unjudged).push_back(std::move(expectation));
+  }
+  if (coverage.stop || !coverage.pauses.empty()) result.asked.clear();
+  result.coverage = std::make_shared<const Coverage>(std::move(coverage));
+}
+
+}  // namespace kafkasim::sim
