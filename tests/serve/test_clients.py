@@ -144,7 +144,7 @@ def test_bad_bytes_close_only_their_connection(tmp_path):
         ("", "true", 0),
         ("", "exit 7", 1),
         ("", "kafkasim tell 'crash: broker 1, for: 10ms'; sleep 4", 0),
-        ("", "kill -INT $PPID; exec sleep 60", 1),
+        ("", "kill -INT $PPID; exec sleep 60", 130),
         ("timeline: [{ when: acked(app) > 0, crash: broker 1 }]", "true", 1),
         ("", "kafkasim tell 'crash: broker 9' || test $? = 2", 0),
         ("", "kafkasim tell 'crash: app' || test $? = 2", 0),
