@@ -56,7 +56,8 @@ void warn_of_memory(const Scenario& scenario, const Terminal& terminal) {
   for (const std::vector<GcRoot>& roots : {gc_roots(scenario), late_consumer_roots(scenario)})
     for (const GcRoot& root : roots) consider(root, 1);
   for (const GroupSpec& group : scenario.consumers)
-    if (const double load = busiest_member_load(scenario, group); load > 1 && !group.topics.empty())
+    if (const double load = static_cast<double>(busiest_member_load(scenario, group)) / 1000;
+        load > 1 && !group.topics.empty())
       consider({.place = {},
                 .reason = "'" + group.name + "' falls behind, and its backlog stays in memory",
                 .topic = group.topics.front()},

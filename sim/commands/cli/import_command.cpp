@@ -94,21 +94,21 @@ void show_left_out(const ImportedConfig& found, const Terminal& terminal) {
 
 }  // namespace
 
-int import_command(const std::vector<std::string>& names, const std::string& cluster,
+int import_command(const std::vector<std::string>& files, const std::string& cluster,
                    const std::vector<std::string>& profiles, const Terminal& terminal) {
-  if (names.empty() && ::isatty(STDIN_FILENO) != 0)
+  if (files.empty() && ::isatty(STDIN_FILENO) != 0)
     throw OutputError{"`import` needs a file; write `kafkasim import -` to paste text, and end it with Ctrl-D"};
-  const std::vector<std::string> files = names.empty() ? std::vector<std::string>{"-"} : names;
-  ImportedConfig found = import_files(files, {cluster, profiles});
+  const std::vector<std::string> paths = files.empty() ? std::vector<std::string>{"-"} : files;
+  ImportedConfig found = import_files(paths, {cluster, profiles});
   const std::string scenario =
       found.empty()
           ? ""
-          : write_scenario(found, files.front() == "-" ? "" : std::filesystem::path{files.front()}.stem().string());
+          : write_scenario(found, paths.front() == "-" ? "" : std::filesystem::path{paths.front()}.stem().string());
   terminal.out << scenario;
   show_left_out(found, terminal);
   if (scenario.empty())
-    throw OutputError{printable_line(files.front() == "-" ? kStandardInput : files.front()) +
-                      (files.size() > 1 ? " and the other files contain" : " contains") +
+    throw OutputError{printable_line(paths.front() == "-" ? kStandardInput : paths.front()) +
+                      (paths.size() > 1 ? " and the other files contain" : " contains") +
                       " no broker, topic or client settings; import the files that configure Kafka or its clients"};
   return exit_code::holds;
 }

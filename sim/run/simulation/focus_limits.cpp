@@ -4,6 +4,7 @@
 #include <limits>
 
 #include "sim/run/expect/metric_uses.hpp"
+#include "sim/run/kernel/wide.hpp"
 #include "sim/run/metrics/metric_table.hpp"
 #include "sim/run/simulation/gc_roots.hpp"
 #include "sim/run/world/traffic.hpp"
@@ -36,7 +37,7 @@ std::string obstacle_in_producer(const ProducerSpec& producer) {
 }
 
 std::string obstacle_in_group(const Scenario& scenario, const GroupSpec& group) {
-  constexpr double kHighLoad = 0.95;
+  constexpr std::int64_t kHighLoad = 950;
   if (group.share()) return "the backlog of the share group '" + group.name + "' is not watched";
   for (const MemberSpec& member : group.members) {
     if (member.failure.given || member.slow.given)
@@ -66,8 +67,9 @@ FocusObstacle obstacle_in_storage(const Scenario& scenario) {
 
 }  // namespace
 
-double busiest_member_load(const Scenario& scenario, const GroupSpec& group) {
-  double load = 0;
+std::int64_t busiest_member_load(const Scenario& scenario, const GroupSpec& group) {
+  constexpr Wide kScale = 1'000'000'000, kHighest = 1'000'000'000;  // a rate is per 1,000 s, and a time is in ns
+  Wide load = 0;
   const auto members = std::max<std::int64_t>(std::ssize(group.members), 1);
   std::int64_t longest = 0;
   for (const MemberSpec& member : group.members)
@@ -81,10 +83,10 @@ double busiest_member_load(const Scenario& scenario, const GroupSpec& group) {
                              producer.key.kind == KeySpec::Kind::zipf ||
                              producer.partition.kind == PartitionChoice::Kind::fixed;
       const std::int64_t own = is_skewed ? topic.partitions : (topic.partitions + members - 1) / members;
-      load += static_cast<double>(producer.rate.per_1000s) * static_cast<double>(longest * own) / 1e12 /
-              static_cast<double>(topic.partitions * std::ssize(producer.topics));
+      load += static_cast<Wide>(producer.rate.per_1000s) * static_cast<Wide>(longest) /
+              static_cast<Wide>(topic.partitions * std::ssize(producer.topics)) * static_cast<Wide>(own);
     }
-  return load;
+  return static_cast<std::int64_t>(std::min(load / kScale, kHighest));
 }
 
 FocusObstacle focus_obstacle(const Scenario& scenario) {

@@ -1,6 +1,7 @@
 // What a run with `--focus` cannot show, because it leaves out most of the load.
 #pragma once
 
+#include <cstdint>
 #include <string>
 #include <string_view>
 
@@ -20,7 +21,7 @@ struct FocusObstacle {
 FocusObstacle focus_obstacle(const Scenario& scenario);
 /// Whether an expression uses only metrics that the healthy time does not change, such as losses, outages and peaks.
 bool is_unchanged_by_focus(const Scenario& scenario, std::string_view expression, int line);
-/// The share of its time that the busiest member needs for the steady rates of the scenario. Above 1, it falls behind.
-double busiest_member_load(const Scenario& scenario, const GroupSpec& group);
+/// The thousandths of its time that the busiest member needs for the steady rates. Above 1,000, it falls behind.
+std::int64_t busiest_member_load(const Scenario& scenario, const GroupSpec& group);
 
 }  // namespace kafkasim::sim

@@ -28,16 +28,16 @@ complete -c kafkasim -n "__fish_seen_subcommand_from run why state explore shrin
 for option in variant set seed max-batch max-journal max-connections max-names max-partitions
   complete -c kafkasim -n "__fish_seen_subcommand_from serve" -l $option -x
 end
-complete -c kafkasim -n "__fish_seen_subcommand_from serve tell" -l port -x
+complete -c kafkasim -n "__fish_seen_subcommand_from serve test tell" -l port -x
 complete -c kafkasim -n "__fish_seen_subcommand_from serve test" -l witness -l out -r
-for option in worker listen advertise
+for option in worker feed check patience listen advertise
   complete -c kafkasim -n "__fish_seen_subcommand_from serve test" -l $option -x
 end
-for option in records outage only ignore jobs timeout
+for option in topic records outage only ignore jobs timeout
   complete -c kafkasim -n "__fish_seen_subcommand_from test" -l $option -x
 end
-complete -c kafkasim -n "__fish_seen_subcommand_from test" -l json -l unique-records
-complete -c kafkasim -n "__fish_seen_subcommand_from serve" -l json -l quiet
+complete -c kafkasim -n "__fish_seen_subcommand_from test" -l json -l unique-records -l strict
+complete -c kafkasim -n "__fish_seen_subcommand_from serve" -l json -l quiet -l restart-worker
 complete -c kafkasim -n "__fish_seen_subcommand_from plot report compare" -a '(__fish_complete_directories)'
 complete -c kafkasim -n "__fish_seen_subcommand_from import" -l cluster -x
 complete -c kafkasim -n "__fish_seen_subcommand_from import" -l profile -x
@@ -69,6 +69,7 @@ complete -c kafkasim -n "__fish_seen_subcommand_from run" -l events -x -a 'short
 complete -c kafkasim -n "__fish_seen_subcommand_from run" -l metrics -x -a 'few all'
 complete -c kafkasim -n "__fish_seen_subcommand_from run" -l out -r
 complete -c kafkasim -n "__fish_seen_subcommand_from run" -l start-date -x
+complete -c kafkasim -n "__fish_seen_subcommand_from run" -l focus
 complete -c kafkasim -n "__fish_seen_subcommand_from run" -l report -r -F
 complete -c kafkasim -n "__fish_seen_subcommand_from run" -l log -x -a 'trace debug info warn error off'
 complete -c kafkasim -n "__fish_seen_subcommand_from sweep merge" -F
