@@ -84,7 +84,7 @@ const examples = {
     let joined;
     await new Promise((resolve) => {
       const eachBatch = async ({ batch, heartbeat }) => {
-        joined ??= second.run({ eachBatch });
+        joined = joined || second.run({ eachBatch });
         for (const { offset } of batch.messages) {
           if (!handled.has(offset)) await sleep(350);
           handled.add(offset);
