@@ -1,13 +1,15 @@
 #!/usr/bin/env python3
 """Tests the parts of tests/reality/record that need no cluster. Exits with 77 without PyYAML."""
 import importlib.util
+import pathlib
 import sys
 import unittest
+from unittest import mock
 
 if not importlib.util.find_spec("yaml"):
     sys.exit(77)
 
-from rig import metrics, scenario, timeline
+from rig import machines, metrics, scenario, timeline, values
 from rig.cluster import Partition
 from rig.machines import Event
 
@@ -57,6 +59,18 @@ variants: { v: { producers.p.config: { acks: 1 }, cluster.config.num.io.threads:
         self.assertEqual((found.config, found.timeline[0]["for"], found.topics["t"]["replicas"]),
                          ({"num.io.threads": "1"}, "5s", 2))
 
+    def test_passes_settings_as_kafka_reads_them(self):
+        cooperative = "org.apache.kafka.clients.consumer.CooperativeStickyAssignor"
+        for name, written, passed in [
+            ("partition.assignment.strategy", "cooperative-sticky", cooperative),
+            ("partition.assignment.strategy", "CooperativeStickyAssignor", cooperative),
+            ("partition.assignment.strategy", cooperative, cooperative),
+            ("leader.imbalance.check.interval.seconds", "2min", "120"),
+            ("group.remote.assignor", "null", None),
+        ]:
+            with self.subTest(written):
+                self.assertEqual(values.settings({name: written}).get(name), passed)
+
     def test_numbers_the_members_that_join(self):
         found = read("consumers: { g: { topics: t, members: 2 } }\ntimeline: [{ join: g, members: 2 }, { join: g }]")
         self.assertEqual([entry["added"] for entry in found.timeline], [["g/3", "g/4"], ["g/5"]])
@@ -75,7 +89,11 @@ class Measuring(unittest.TestCase):
     def test_pauses_end_with_an_assignment_or_the_run(self):
         history = events("0 a assigned t-0 t-1;1 a frozen;3 a resumed;4 a revoked t-1;7 b assigned t-1;"
                          "8 a lost t-1;9 a down")
-        self.assertEqual(metrics.pauses(history, 20), [2, 2, 3, 11])
+        self.assertEqual(metrics.pauses(history, 20), [("t-0", 2), ("t-1", 2), ("t-1", 3), ("t-0", 11)])
+
+    def test_the_pause_of_a_removed_member_begins_with_its_last_record(self):
+        history = events("0 a assigned t-0 t-1;2 a polled t-0;6 a polled t-1;9 b assigned t-0 t-1;14 a lost t-0 t-1")
+        self.assertEqual(metrics.pauses(history, 20), [("t-0", 7)])
 
     def test_a_partition_is_dead_until_the_election(self):
         partition = Partition([], [], [(0, "b1"), (10, "b2")])
@@ -88,6 +106,29 @@ class Measuring(unittest.TestCase):
         found = metrics.Run(read("producers: { p: { topic: t } }"), history, {}, 5).of_producer("p")
         names = ("acked", "lost", "duplicated", "reordered", "failed_in_log")
         self.assertEqual([found[f"{name}(p)"] for name in names], [3, 1, 1, 1, 1])
+
+
+class Starting(unittest.IsolatedAsyncioTestCase):
+    @staticmethod
+    def broker(status, was_stopped):
+        server = machines.Server("broker 1", None, pathlib.Path("unused"), None)
+        server.process = mock.Mock(was_stopped=was_stopped, failure=lambda: machines.RigError("ended"))
+        server.process.child.poll.return_value = status
+        server.process.runs.return_value = status is None
+        server.processes = [server.process]
+        server.launch = mock.Mock()
+        return server
+
+    async def test_a_start_waits_for_the_end_of_a_shutdown(self):
+        server = self.broker(None, was_stopped=True)
+        server.process.runs.side_effect = [True, True, False, False]
+        await server.start()
+        server.launch.assert_called_once()
+
+    def test_a_broker_that_ends_by_itself_is_an_error(self):
+        self.broker(-9, was_stopped=True).check()
+        self.broker(None, was_stopped=False).check()
+        self.assertRaises(machines.RigError, self.broker(1, was_stopped=False).check)
 
 
 if __name__ == "__main__":

@@ -114,6 +114,7 @@ final class Member extends Application implements ConsumerRebalanceListener {
       consumer = opened;
       if (plan.get("assign").isNull()) consumer.subscribe(texts(plan.get("topics")), this);
       else consumer.assign(texts(plan.get("assign")).stream().map(Application::partition).toList());
+      report("open");
       for (int generation = -1; !closing; ) {
         sleepUntil(System.nanoTime() + sleep.getAndSet(0));
         long next = System.nanoTime() + nanos(plan.get("poll.every").asDouble());

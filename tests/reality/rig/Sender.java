@@ -150,6 +150,7 @@ final class Sender extends Application {
   void run() {
     long due = System.nanoTime();
     producer = open(settings(plan.get("config")));
+    report("open");
     if (!transaction.isMissingNode()) producer.initTransactions();
     for (int number = 0; number < plan.get("count").asInt() && !finishing(); ) {
       JsonNode current = rate;

@@ -25,6 +25,7 @@ class Partition:
     replicas: list[str]
     isr: list[str]
     leaders: list[tuple[float, str]]  # each leader since its election; "broker -1" stands for none
+    isr_changed: float = 0
 
 
 def brokers_in(ids: str) -> list[str]:
@@ -104,7 +105,7 @@ class Cluster:
             elif change := CHANGE.match(line):
                 partition, at = self.known[change[2]], int(change[1]) / 1000 + to_monotonic
                 if isr := re.search(r"\bisr: \[.*?\] -> \[(.*?)\]", change[3]):
-                    partition.isr = brokers_in(isr[1])
+                    partition.isr, partition.isr_changed = brokers_in(isr[1]), at
                 if elected := re.search(r"\bleader: \S+ -> (-?\d+)", change[3]):
                     partition.leaders.append((at, f"broker {elected[1]}"))
                 elif "leaderEpoch:" in change[3]:

@@ -2,6 +2,7 @@
 import asyncio
 import json
 import pathlib
+import re
 import signal
 import subprocess
 import time
@@ -14,7 +15,9 @@ from rig.network import Network
 # Many processes share few cores, so each one starts as cheaply as it can.
 JAVA = ["java", "-Xmx512m", "-XX:+UseSerialGC", "-XX:TieredStopAtLevel=1", "-XX:-UsePerfData",
         "-XX:+UnlockDiagnosticVMOptions", "-XX:-BytecodeVerificationRemote"]
-LOGGING = """appender.file.type=File
+# Without its shutdown hook, log4j goes on writing during a controlled shutdown.
+LOGGING = """shutdownHook=disable
+appender.file.type=File
 appender.file.name=file
 appender.file.fileName={file}
 appender.file.layout.type=PatternLayout
@@ -24,6 +27,8 @@ rootLogger.appenderRef.file.ref=file
 logger.partitions.name=org.apache.kafka.controller.ReplicationControlManager
 logger.partitions.level=DEBUG
 """
+LOGGED = {"retried": re.compile(r"(\d+) .*Got error produce response .* Error: (\w+)"),
+          "epoch": re.compile(r"(\d+) .*ProducerId set to \d+ with epoch (\d+)")}
 
 
 class Event(NamedTuple):
@@ -64,6 +69,7 @@ class Process:
         self.log, self.output = Tail(folder / "kafka.log"), Tail(folder / "output")
         self.log.lines()
         self.events: list[Event] = []
+        self.was_stopped = False  # by the recorder
         (folder / "log4j2.properties").write_text(LOGGING.format(file=self.log.path))
         command = ["ip", "netns", "exec", network.namespace[machine], "setpriv", "--pdeathsig", "KILL", *JAVA,
                    f"-Dlog4j2.configurationFile={folder}/log4j2.properties", "-cp", classes, *main]
@@ -73,6 +79,10 @@ class Process:
 
     def runs(self) -> bool:
         return self.child.poll() is None
+
+    def failure(self) -> RigError:
+        return RigError(f"{self.machine} has ended with status {self.child.returncode}:\n"
+                        f"{(self.folder / 'errors').read_text()[:1500]}{self.log.path.read_text()[-1000:]}")
 
     def kill(self) -> None:
         self.child.kill()
@@ -89,11 +99,16 @@ class Process:
             self.events.append(Event(int(at) / 1e9, self.machine, kind, fields))
         return self.events
 
+    def logged(self) -> list[Event]:
+        """The events of a producer that only its log shows."""
+        to_monotonic = time.monotonic() - time.time()
+        return [Event(int(found[1]) / 1000 + to_monotonic, self.machine, kind, [found[2]])
+                for line in self.log.lines() for kind, pattern in LOGGED.items() if (found := pattern.match(line))]
+
     async def reaches(self, condition: Callable[[], object]) -> None:
         await until(lambda: not self.runs() or condition(), f"a step of {self.machine}")
         if not self.runs() and not condition():
-            raise RigError(f"{self.machine} has ended:\n{(self.folder / 'errors').read_text()[:1500]}"
-                           f"{self.log.path.read_text()[-1000:]}")
+            raise self.failure()
 
     async def reports(self, kind: str) -> None:
         await self.reaches(lambda: any(event.kind == kind for event in self.read()))
@@ -118,6 +133,7 @@ class Machine:
     def signal(self, number: signal.Signals, kind: str) -> None:
         if self.process and self.runs():
             self.process.child.send_signal(number)
+            self.process.was_stopped |= number in (signal.SIGKILL, signal.SIGTERM)
             self.note(kind)
 
     async def crash(self) -> None:
@@ -128,6 +144,18 @@ class Machine:
         await until(lambda: not self.runs(), f"the exit of {self.name}")
 
     async def start(self) -> None:
+        """As in the simulator, a machine that is shutting down starts when its process has ended."""
+        if self.process and self.process.was_stopped:
+            await self.exit()
+        if not self.runs():
+            self.process = self.launch()
+            self.note("up")
+
+    def launch(self) -> Process:
+        raise NotImplementedError
+
+    def check(self) -> None:
+        """Raises RigError if a process has not come up, because the run then shows another scenario."""
         raise NotImplementedError
 
     async def shutdown(self) -> None:
@@ -135,16 +163,29 @@ class Machine:
 
 
 class Server(Machine):
-    async def start(self) -> None:
-        if not self.runs():
-            self.process = Process(self.name, self.network, self.folder, self.jars.kafka,
-                                   ["kafka.Kafka", f"{self.folder}/server.properties"])
-            self.processes.append(self.process)
-            self.note("up")
+    is_up = False
+
+    def launch(self) -> Process:
+        self.is_up = False
+        self.processes.append(Process(self.name, self.network, self.folder, self.jars.kafka,
+                                      ["kafka.Kafka", f"{self.folder}/server.properties"]))
+        return self.processes[-1]
+
+    def check(self) -> None:
+        for process in self.processes:
+            if not process.was_stopped and process.child.poll() not in (None, 0):
+                raise process.failure()
 
     async def started(self) -> None:
-        process = self.processes[-1]
-        await process.reaches(lambda: any("Kafka Server started" in line for line in process.log.lines()))
+        await self.processes[-1].reaches(self.has_started)
+
+    def has_started(self) -> bool:
+        self.is_up |= any("Kafka Server started" in line for line in self.processes[-1].log.lines())
+        return self.is_up
+
+    def check_started(self) -> None:
+        if not self.has_started():
+            raise RigError(f"{self.name} has not come up:\n{self.processes[-1].log.path.read_text()[-1000:]}")
 
     async def shutdown(self) -> None:
         self.signal(signal.SIGTERM, "stopping")
@@ -169,13 +210,18 @@ class Application(Machine):
         self.prepared.append(process)
         return process
 
-    async def start(self) -> None:
-        if not self.runs():
-            if not self.prepared:
-                self.prepare()
-            self.process, self.current = self.prepared.pop(0), dict(self.command)
-            self.process.tell(self.command | {"process.id": self.process.child.pid})
-            self.note("up")
+    def launch(self) -> Process:
+        if not self.prepared:
+            self.prepare()
+        process, self.current = self.prepared.pop(0), dict(self.command)
+        process.tell(self.command | {"process.id": process.child.pid})
+        return process
+
+    def check(self) -> None:
+        """A client that has come up may end by itself, as a fenced producer does."""
+        for process in self.processes:
+            if not process.runs() and not process.was_stopped and all(event.kind != "open" for event in process.read()):
+                raise process.failure()
 
     def tell(self, command: dict) -> None:
         if self.process:
@@ -183,5 +229,7 @@ class Application(Machine):
 
     async def shutdown(self) -> None:
         self.tell({"do": "close"})
+        if self.process:
+            self.process.was_stopped = True
         await self.exit()
         self.note("down")

@@ -8,6 +8,7 @@ from rig.machines import Event
 from rig.scenario import Scenario, targets_of
 
 Metrics = dict[str, float | None]  # by expression; times are in seconds
+SILENCE_S = 5  # as in the simulator, a shorter time without a record counts as the processing of a batch
 
 
 def behind(items: Iterable[tuple[object, int]]) -> int:
@@ -37,13 +38,20 @@ def longest_outage(events: list[Event]) -> float:
     return longest if since is None else max(longest, last_failure - since)
 
 
-def pauses(events: list[Event], end: float) -> list[float]:
-    """The times in which a partition of a group was revoked, or its owner was down or frozen."""
+def pauses(events: list[Event], end: float) -> list[tuple[str, float]]:
+    """The times in which a partition of a group was revoked, or its owner was down, frozen or removed."""
     owners: dict[str, str] = {}
+    polled: dict[str, float] = {}
     since: dict[str, float] = {}
     found = []
     for event in events:
+        if event.kind == "polled":
+            polled[event.fields[0]] = event.at
         if event.kind == "assigned":
+            for partition in event.fields:
+                was_removed = owners.get(partition, event.machine) != event.machine
+                if was_removed and polled.get(partition, event.at) + SILENCE_S <= event.at:
+                    since.setdefault(partition, polled[partition])
             owners |= dict.fromkeys(event.fields, event.machine)
         named = event.kind in ("assigned", "revoked", "lost")
         if not named and event.kind not in ("down", "frozen", "resumed"):
@@ -52,10 +60,10 @@ def pauses(events: list[Event], end: float) -> list[float]:
             if event.kind not in ("assigned", "resumed"):
                 since.setdefault(partition, event.at)
             elif partition in since:
-                found.append(event.at - since.pop(partition))
+                found.append((partition, event.at - since.pop(partition)))
             if event.kind in ("revoked", "lost", "down"):
                 del owners[partition]
-    return found + [end - begin for begin in since.values()]
+    return found + [(partition, end - begin) for partition, begin in since.items()]
 
 
 def time_without_leader(partition: Partition, events: list[Event], end: float) -> float:
@@ -87,6 +95,9 @@ class Run:
             if event.kind == "sent":
                 self.sent.setdefault(event.fields[0], event)
 
+    def if_checked(self, metrics: Metrics) -> Metrics:
+        return {metric: value for metric, value in metrics.items() if metric in self.scenario.checks}
+
     def events_of(self, owner: str) -> list[Event]:
         names = {client.name for client in self.scenario.clients if client.owner == owner}
         return [event for event in self.events if event.machine in names]
@@ -101,7 +112,11 @@ class Run:
         order = (((partition, record.split(":")[0]), int(record.split(":")[1]))
                  for record, partition in first_copies.items())
         instances = {event.machine for event in events}
-        return {f"acked({name})": len(acked), f"failed({name})": len(failed),
+        retried = collections.Counter(event.fields[0] for event in events if event.kind == "retried")
+        epochs = [int(event.fields[0]) for event in events if event.kind == "epoch"]
+        optional: Metrics = {f"errors({name}, NOT_ENOUGH_REPLICAS)": retried["NOT_ENOUGH_REPLICAS"],
+                    f"producer_epoch({name})": epochs[-1] if epochs else -1}
+        return {**self.if_checked(optional), f"acked({name})": len(acked), f"failed({name})": len(failed),
                 f"failed_in_log({name})": sum(record in copies for record in failed),
                 f"lost({name})": sum(record not in copies for record in acked),
                 f"duplicated({name})": copies.total() - len(copies), f"reordered({name})": behind(order),
@@ -130,9 +145,12 @@ class Run:
             generations = [int(event.fields[0]) for event in events if event.kind == "generation"]
             found[f"generation({name})"] = max(generations, default=None)
         if command["topics"] and not self.can_be_unreachable(name):
-            times = pauses(events, self.end)
-            found |= {f"rebalance_pause({name})": max(times, default=0),
-                      f"paused_partition_seconds({name})": math.fsum(times)}
+            paused = pauses(events, self.end)
+            found |= {f"rebalance_pause({name})": max((time for _, time in paused), default=0),
+                      f"paused_partition_seconds({name})": math.fsum(time for _, time in paused)}
+            found |= self.if_checked({f"rebalance_pause({name}, {partition})":
+                                      max((time for paused_one, time in paused if paused_one == partition), default=0)
+                                      for partition in self.partitions})
         return found
 
     def can_be_unreachable(self, group: str) -> bool:
@@ -152,4 +170,8 @@ class Run:
             found |= self.of_producer(owner) if command["do"] == "produce" else self.of_group(owner, command)
         for topic in self.scenario.topics:
             found |= self.of_topic(topic)
+        if all(len(state.isr) == len(state.replicas) for state in self.partitions.values()):
+            full = max(state.isr_changed for state in self.partitions.values())
+            found |= self.if_checked({f"elapsed({event.fields[0]}, under_replicated() == 0)": full - event.at
+                                      for event in self.events if event.kind == "entry"})
         return found

@@ -49,6 +49,7 @@ class Scenario:
     topics: dict[str, dict]
     clients: list[Client]
     timeline: list[dict]  # each entry has its verb under "verb"
+    checks: str           # the text of `expect` and `show`
 
 
 class Section:
@@ -247,7 +248,7 @@ def read_scenario(text: str, variant: str, release: str) -> Scenario:
         if "duration" not in file:
             top.refused.append("a scenario without `duration`")
         scenario = Scenario(top.read("duration", values.seconds, "0"), top.read("settle", values.seconds, "2min"),
-                            brokers, config, topics, clients, timeline)
+                            brokers, config, topics, clients, timeline, f"{file.get('expect')} {file.get('show')}")
     if top.refused:
         raise Refused(*dict.fromkeys(top.refused))
     return scenario

@@ -11,10 +11,10 @@ from collections.abc import Coroutine
 
 from rig import values
 from rig.cluster import CONTROLLER, Cluster
-from rig.install import RigError
-from rig.machines import until
+from rig.machines import Event
 from rig.scenario import Client, Scenario
 
+LONGEST_START_S = 60  # of a broker in a cluster without faults
 QUIET_S = 2  # a group without committed offsets has caught up if it gets no record for this long
 
 
@@ -42,6 +42,7 @@ class Timeline:
         self.tasks: list[asyncio.Task] = []
         self.has_run: dict[str, asyncio.Event] = collections.defaultdict(asyncio.Event)
         self.acted_on: dict[str, list[str]] = {}
+        self.entries: list[Event] = []  # those with an id
         self.cuts: list[tuple[str, set[tuple[str, str]]]] = []  # the id of the entry and its links
 
     def coordinator_of(self, name: str) -> list[str]:
@@ -140,6 +141,7 @@ class Timeline:
         if "id" in entry:
             self.acted_on[entry["id"]] = names
             self.has_run[entry["id"]].set()
+            self.entries.append(Event(time.monotonic(), "timeline", "entry", [entry["id"]]))
         if verb == "heal":
             self.heal([cut for cut in self.cuts if entry["heal"] in ("all", cut[0])])
         elif verb in ("isolate", "cut", "partition"):
@@ -182,17 +184,23 @@ class Timeline:
             machine.signal(signal.SIGCONT, "resumed")
         for server in self.cluster.servers.values():
             await server.start()
-        last_busy = time.monotonic()
-
-        def is_settled() -> bool:
-            nonlocal last_busy
+        last_busy = begin = time.monotonic()
+        # The consumer lag is a sample, which may be older than the last record.
+        while time.monotonic() < min(last_busy + 0.5, begin + self.scenario.settle):
+            await self.pass_time(0.05)
             if any(len(partition.isr) < len(partition.replicas) for partition in self.cluster.partitions().values()) \
                     or not all(self.has_caught_up(client) for client in self.scenario.clients):
                 last_busy = time.monotonic()
-            return time.monotonic() > last_busy + 0.5  # the lag is a sample, which may be older than the last record
+        if time.monotonic() > begin + LONGEST_START_S:
+            for server in self.cluster.servers.values():
+                server.check_started()
 
-        with contextlib.suppress(RigError):
-            await until(is_settled, "the settle phase", self.scenario.settle)
+    async def pass_time(self, duration: float) -> None:
+        end = time.monotonic() + duration
+        while (left := end - time.monotonic()) > 0:
+            await asyncio.sleep(min(left, 1))
+            for machine in self.cluster.machines.values():
+                machine.check()
 
     async def run(self) -> None:
         begin = time.monotonic()
@@ -212,7 +220,7 @@ class Timeline:
                 scripts.append([])
             scripts[-1].append(entry)
         running = [asyncio.create_task(self.run_script(script)) for script in scripts]
-        await asyncio.sleep(self.scenario.duration)
+        await self.pass_time(self.scenario.duration)
         end_tasks(running)
         if self.scenario.settle > 0:
             await self.settle()

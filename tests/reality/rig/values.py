@@ -6,8 +6,8 @@ import statistics
 
 SECONDS = {"": 1, "ns": 1e-9, "us": 1e-6, "µs": 1e-6, "ms": 1e-3, "s": 1, "min": 60, "h": 3600, "d": 86400}
 BYTES = {"": 1, "B": 1, "KB": 10**3, "MB": 10**6, "KiB": 2**10, "MiB": 2**20}
-ASSIGNORS = {"range": "Range", "roundrobin": "RoundRobin", "sticky": "Sticky",
-             "cooperative-sticky": "CooperativeSticky"}
+ASSIGNORS = {"range": "RangeAssignor", "roundrobin": "RoundRobinAssignor", "sticky": "StickyAssignor",
+             "cooperative-sticky": "CooperativeStickyAssignor"}
 QUANTILES = [(step + 0.5) / 1000 for step in range(1000)]
 
 
@@ -101,10 +101,12 @@ def settings(config: object) -> dict[str, str]:
     plain = {}
     for name, value in config.items():
         items = [item.strip() for item in ",".join(names(value)).split(",")]
-        if name.endswith(".ms") and items[0][-1:].isalpha():
-            items = [str(round(seconds(value) * 1000))]
+        if items == ["null"]:
+            continue
+        if (unit := {"ms": 0.001, "seconds": 1}.get(name.rpartition(".")[2])) and items[0][-1:].isalpha():
+            items = [str(round(seconds(value) / unit))]
         if name == "partition.assignment.strategy":
-            items = [f"org.apache.kafka.clients.consumer.{ASSIGNORS[item]}Assignor" if item in ASSIGNORS else item
-                     for item in items]
+            classes = [ASSIGNORS.get(item, item) for item in items]
+            items = [item if "." in item else f"org.apache.kafka.clients.consumer.{item}" for item in classes]
         plain[name] = ",".join(item.lower() if item.lower() in ("true", "false") else item for item in items)
     return plain
