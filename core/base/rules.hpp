@@ -18,6 +18,8 @@ struct Rules {
   /// A broker's start, a leader change and a classic heartbeat take fixed times. Journals of versions 1 and 2 were
   /// recorded so, and their clients cannot react to other times.
   bool fixed_times = false;
+  /// A KRaft broker changes its metadata cache and all its replicas at once, as in journals of versions 1 to 3.
+  bool atomic_metadata = false;
 #define RULE(name, ...) bool name = true;
 #include "core/base/rules.inc"
 #undef RULE
@@ -37,6 +39,7 @@ struct Rules {
   void each_field(Visitor&& visit) const {
     visit("release", release);
     visit("fixed_times", fixed_times);
+    visit("atomic_metadata", atomic_metadata);
 #define RULE(name, ...) visit(#name, name);
 #include "core/base/rules.inc"
 #undef RULE

@@ -251,7 +251,7 @@ void Broker::on_timer(TimerKey key, Turn& turn) {
   } else if (key.kind == TimerKind::share) {
     shares_->on_timer(key, replicas_, turn);
   } else if (key == kApplyTimer) {
-    apply_held_metadata(turn);
+    on_apply_timer(turn);
   } else if (key == kLoadTimer) {
     if (!finish_loading(turn)) return;
     publish_first(turn);

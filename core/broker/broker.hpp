@@ -5,6 +5,7 @@
 #include <cstdint>
 #include <optional>
 #include <string>
+#include <utility>
 #include <vector>
 
 #include "core/base/boxed.hpp"
@@ -53,8 +54,10 @@ class Broker {
   /// How long the scan of the logs takes that an unclean stop left (R1.36).
   void set_recovery_time(Duration time) { recovery_time_ = time; }
   void set_partition_costs(const PartitionCosts& costs) { costs_ = costs; }
-  /// What the broker is busy with because it has many partitions, if anything.
+  /// The loading of many logs or the metadata change that the broker is busy with, if any.
   const std::optional<PartitionWork>& partition_work() const { return work_; }
+  /// Its metadata cache has a change that some of its replicas do not have yet.
+  bool changes_replicas() const { return changes_.has_value(); }
   /// The time that its partitions add to a clean shutdown.
   Duration closing_time() const;
 
@@ -134,8 +137,8 @@ class Broker {
   friend bool operator==(const Broker&, const Broker&) = default;
   FIELDS(id_, file_, zookeeper_, known_incarnations_, life_cycle_, observer_, replicas_, fetchers_, producer_ids_,
          forwarder_, coordinators_, verifier_, transaction_version_, verifies_, heartbeat_phase_, recovery_time_,
-         costs_, work_, held_metadata_, formed_, caught_up_, load_time_over_, published_, terminated_, shares_,
-         controller_)
+         costs_, work_, held_metadata_, changes_, changed_topics_, formed_, caught_up_, load_time_over_, published_,
+         terminated_, shares_, controller_)
   NOT_STATE(catalogue_, shared_metadata_)
 
  private:
@@ -151,8 +154,11 @@ class Broker {
   };
   FetcherTurn with_fetchers(Turn& turn) { return {turn, replicas_, zookeeper_ ? BrokerEpoch{} : life_cycle_.epoch()}; }
   void on_metadata(MetadataFetchResponse&& response, Turn& turn);
+  void finish_metadata(bool settings_may_differ, Turn& turn);
   void publish_first(Turn& turn);
   void publish(const std::vector<TopicPartition>& changed, bool long_ago, Turn& turn);
+  void follow_replicas(const std::vector<ReplicaManager::Transition>& transitions, bool long_ago, Duration spent,
+                       Turn& turn);
   MetadataResponse metadata(const MetadataRequest& request) const;
   // quorum/broker_quorum.cpp
   void on_observer_response(ChannelId channel, Correlation correlation, Response&& response, Turn& turn);
@@ -176,7 +182,12 @@ class Broker {
   bool has_unrecovered_logs() const;
   PartitionWork work_for(const std::vector<MetadataRecord>& records) const;
   void receive_metadata(MetadataFetchResponse&& response, Turn& turn);
-  void apply_held_metadata(Turn& turn);
+  void on_apply_timer(Turn& turn);
+  // broker_replica_changes.cpp
+  bool changes_in_turn() const { return !zookeeper_ && !file_.rules.atomic_metadata; }
+  /// These two return true while replicas remain to be changed. kApplyTimer then runs.
+  bool begin_replica_changes(const std::vector<TopicPartition>& changed, Turn& turn);
+  bool change_replicas(Turn& turn);
   // broker_topics.cpp
   /// Deletes the replicas and the committed offsets of deleted topics. Call it after each change of the image.
   void follow_deletions(Turn& turn);
@@ -211,6 +222,18 @@ class Broker {
   PartitionCosts costs_;
   std::optional<PartitionWork> work_;
   std::optional<MetadataFetchResponse> held_metadata_;  // takes effect when `work_` ends
+  /// A metadata change that the cache has, and some replicas do not.
+  struct ReplicaChanges {
+    Instant begin{}, end{};
+    std::vector<TopicPartition> leaders{};                  // their fetchers stop at `begin`
+    std::vector<std::pair<Instant, TopicPartition>> due{};  // in the order of time
+    std::size_t done = 0;
+    std::vector<ReplicaManager::Transition> transitions{};  // of the replicas that are done
+    friend bool operator==(const ReplicaChanges&, const ReplicaChanges&) = default;
+    FIELDS(begin, end, leaders, due, done, transitions)
+  };
+  std::optional<ReplicaChanges> changes_;
+  std::vector<TopicId> changed_topics_;  // their settings take effect after the replicas have changed
   bool formed_ = false;
   bool caught_up_ = false;       // the observer has reached the committed end once
   bool load_time_over_ = false;  // logs and publishers are ready

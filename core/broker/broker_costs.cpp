@@ -4,31 +4,12 @@
 #include <utility>
 
 #include "core/broker/broker.hpp"
+#include "core/broker/partition_count.hpp"
 
 namespace kafkasim::core {
 namespace {
 
-constexpr std::int32_t kIncludedInternalPartitions = 50;
 constexpr std::int64_t kIncludedSegmentsPerPartition = 100;
-
-/// Counts partitions, and the part of them that the fixed times do not include.
-class PartitionCount {
- public:
-  PartitionCount(const Catalogue& catalogue, const PartitionCosts& costs)
-      : catalogue_{&catalogue}, included_{costs.included} {}
-
-  void add(TopicPartition tp) {
-    ++all_;
-    if (tp.partition < kIncludedInternalPartitions && catalogue_->is_internal(tp.topic)) ++included_;
-  }
-  std::int64_t all() const { return all_; }
-  std::int64_t charged() const { return std::max<std::int64_t>(0, all_ - included_); }
-
- private:
-  const Catalogue* catalogue_;
-  std::int64_t included_;
-  std::int64_t all_ = 0;
-};
 
 PartitionCount stored_logs(const LogDir& disk, const Catalogue& catalogue, const PartitionCosts& costs) {
   PartitionCount logs{catalogue, costs};
@@ -88,7 +69,7 @@ PartitionWork Broker::work_for(const std::vector<MetadataRecord>& records) const
     if (change == nullptr || !seen.insert(change->partition).second) continue;
     changed.add(change->partition);
     const std::vector<BrokerId>& replicas = change->registration.replicas;
-    if (std::find(replicas.begin(), replicas.end(), id_) == replicas.end()) continue;
+    if (changes_in_turn() || std::find(replicas.begin(), replicas.end(), id_) == replicas.end()) continue;
     hosted.add(change->partition);
     if (!disk().replicas.contains(change->partition)) created.add(change->partition);
   }
@@ -98,16 +79,20 @@ PartitionWork Broker::work_for(const std::vector<MetadataRecord>& records) const
 
 // One thread applies metadata, so the broker fetches no further records until it has finished.
 void Broker::receive_metadata(MetadataFetchResponse&& response, Turn& turn) {
-  if (held_metadata_) return;
+  if (held_metadata_ || changes_) return;
   const PartitionWork work = published_ ? work_for(response.records) : PartitionWork{};
   if (work.time == Duration{}) return on_metadata(std::move(response), turn);
   held_metadata_ = std::move(response);
   work_ = work;
-  turn.out.note(work);
+  if (!changes_in_turn()) turn.out.note(work);
   turn.out.timer(kApplyTimer, later(turn.now, work.time));
 }
 
-void Broker::apply_held_metadata(Turn& turn) {
+void Broker::on_apply_timer(Turn& turn) {
+  if (changes_) {
+    if (!change_replicas(turn)) finish_metadata(true, turn);
+    return;
+  }
   work_.reset();
   on_metadata(*std::exchange(held_metadata_, std::nullopt), turn);
 }

@@ -24,16 +24,24 @@ void Broker::on_metadata(MetadataFetchResponse&& response, Turn& turn) {
   if (!image().incarnations.empty())
     std::erase_if(changed, [this](TopicPartition tp) { return image().partition(tp) == nullptr; });
   follow_deletions(turn);
-  life_cycle_.metadata_replayed(image().end - 1);
   if (image().end >= response.high_watermark) caught_up_ = true;
+  for (const MetadataRecord& record : response.records)
+    if (const auto* topic = get_if<TopicRecord>(&record)) changed_topics_.push_back(topic->topic);
   const bool settings_may_differ = !published_ || !response.records.empty();
-  if (published_) {
-    publish({changed.begin(), changed.end()}, false, turn);
-  } else {
+  if (!published_) {
     publish_first(turn);
+  } else if (!changes_in_turn()) {
+    publish({changed.begin(), changed.end()}, false, turn);
+  } else if (begin_replica_changes({changed.begin(), changed.end()}, turn)) {
+    return;
   }
-  for (const MetadataRecord& record : response.records)  // settings come last: what changed before saw the old ones
-    if (const auto* topic = get_if<TopicRecord>(&record)) replicas_.reconfigure(topic->topic, turn);
+  finish_metadata(settings_may_differ, turn);
+}
+
+// Settings come last, so the changes of the replicas saw the old ones.
+void Broker::finish_metadata(bool settings_may_differ, Turn& turn) {
+  life_cycle_.metadata_replayed(image().end - 1);
+  for (const TopicId topic : std::exchange(changed_topics_, {})) replicas_.reconfigure(topic, turn);
   if (published_ && settings_may_differ) follow_settings(turn);
   observer_.fetch_from(image().end, turn);
 }
@@ -76,10 +84,14 @@ void Broker::follow_settings(Turn& turn) {
 
 // R3.34: the image is in place already; then leaders, followers, fetchers, coordinators.
 void Broker::publish(const std::vector<TopicPartition>& changed, bool long_ago, Turn& turn) {
-  const std::vector<ReplicaManager::Transition> transitions = replicas_.apply(changed, turn);
+  follow_replicas(replicas_.apply(changed, turn), long_ago, {}, turn);
+}
+
+void Broker::follow_replicas(const std::vector<ReplicaManager::Transition>& transitions, bool long_ago, Duration spent,
+                             Turn& turn) {
   FetcherTurn in = with_fetchers(turn);
   fetchers_.apply(transitions, life_cycle_.state() == BrokerLifecycle::State::pending_shutdown, in);
-  coordinators_.apply(transitions, long_ago, replicas_, turn);
+  coordinators_.apply(transitions, long_ago, spent, replicas_, turn);
   if (shares_) shares_->apply(transitions, long_ago, replicas_, turn);
 }
 

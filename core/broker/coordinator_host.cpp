@@ -21,7 +21,7 @@ std::int32_t records_in(const RecordContents& contents) {
   return static_cast<std::int32_t>(get<TransactionRecords>(contents).size());
 }
 
-// R3.34: a broker changes all its replicas before a coordinator begins to load. Only groups have a recording of this.
+// R3.34: the least time from a metadata change until a coordinator loads. Only groups have a recording of this.
 template <class Coordinator>
 Duration delay_before_load(Turn& turn) {
   if (!std::is_same_v<Coordinator, GroupCoordinator>) return {};
@@ -99,15 +99,15 @@ void CoordinatorHost::start(bool long_ago, Turn& turn) {
   if (transactions_.log.topic().known()) transactions_.coordinator.start(long_ago, turn);
 }
 
-void CoordinatorHost::apply(const std::vector<ReplicaManager::Transition>& transitions, bool at_once,
+void CoordinatorHost::apply(const std::vector<ReplicaManager::Transition>& transitions, bool at_once, Duration spent,
                             ReplicaManager& replicas, Turn& turn) {
-  apply(groups_, transitions, at_once, replicas, turn);
-  apply(transactions_, transitions, at_once, replicas, turn);
+  apply(groups_, transitions, at_once, spent, replicas, turn);
+  apply(transactions_, transitions, at_once, spent, replicas, turn);
 }
 
 template <class Coordinator>
 void CoordinatorHost::apply(Hosted<Coordinator>& hosted, const std::vector<ReplicaManager::Transition>& transitions,
-                            bool at_once, ReplicaManager& replicas, Turn& turn) {
+                            bool at_once, Duration spent, ReplicaManager& replicas, Turn& turn) {
   if (const std::int32_t count = replicas.image().partition_count(hosted.log.topic()); count > 0)
     hosted.coordinator.set_partitions(count);
   std::optional<Duration> delay;
@@ -125,7 +125,8 @@ void CoordinatorHost::apply(Hosted<Coordinator>& hosted, const std::vector<Repli
       if (!delay)
         delay =
             at_once || replicas.config().rules.fixed_times ? Duration::zero() : delay_before_load<Coordinator>(turn);
-      const Duration cost = at_once ? Duration::zero() : *delay + load_time(partition.log().size_bytes());
+      const Duration cost =
+          at_once ? Duration::zero() : std::max(*delay - spent, Duration{}) + load_time(partition.log().size_bytes());
       hosted.log.begin_load(number, partition.leader_epoch(), later(turn.now, cost));
     }
   }

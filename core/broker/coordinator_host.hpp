@@ -27,9 +27,10 @@ class CoordinatorHost {
 
   /// The process begins. `long_ago`: it has run for long.
   void start(bool long_ago, Turn& turn);
-  /// Leadership changes of any topic. `at_once`: a broker that has led for long has loaded long ago.
-  void apply(const std::vector<ReplicaManager::Transition>& transitions, bool at_once, ReplicaManager& replicas,
-             Turn& turn);
+  /// Leadership changes of any topic. `at_once`: a broker that has led for long has loaded long ago. `spent`: the time
+  /// that the broker has needed for its replicas.
+  void apply(const std::vector<ReplicaManager::Transition>& transitions, bool at_once, Duration spent,
+             ReplicaManager& replicas, Turn& turn);
   void on_topic_deleted(TopicId topic, Turn& turn) { groups_.coordinator.on_topic_deleted(topic, turn); }
   /// These replicas are gone: their directory is offline.
   void resign(const std::vector<TopicPartition>& gone, Turn& turn);
@@ -86,7 +87,7 @@ class CoordinatorHost {
   };
   template <class Coordinator>
   void apply(Hosted<Coordinator>& hosted, const std::vector<ReplicaManager::Transition>& transitions, bool at_once,
-             ReplicaManager& replicas, Turn& turn);
+             Duration spent, ReplicaManager& replicas, Turn& turn);
   template <class Coordinator>
   void resign(Hosted<Coordinator>& hosted, TopicPartition tp, Turn& turn);
   template <class Coordinator>

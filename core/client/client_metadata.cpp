@@ -208,14 +208,17 @@ void ClientMetadata::on_response(const MetadataResponse& response, Turn& turn) {
   trying_since_ = kNever;
   update_requested_ = topics_added_;
   failures_ = 0;
-  last_success_ = turn.now;
+  // L-47: librdkafka's timer is periodic, so other refreshes do not move it.
+  const bool keeps_phase = config_.is_librdkafka() && last_success_ != kNever;
+  last_success_ = keeps_phase ? turn.now - (turn.now - last_success_) % config_.metadata_max_age : turn.now;
   ++no_progress_;
   ++version_;
   nodes_ = response.brokers;
   if (response.incarnations != incarnations_) forget_deleted_topics(response.incarnations, turn);
+  bool is_missing = false;
   for (const TopicId topic : response.unknown) {
     partition_counts_.erase(topic);
-    if (has_element(topics_, topic)) request_update();  // it may be created any moment
+    if (has_element(topics_, topic)) is_missing = true;
   }
   unauthorized_ = response.unauthorized;
   if (unauthorized_)
@@ -239,6 +242,10 @@ void ClientMetadata::on_response(const MetadataResponse& response, Turn& turn) {
     if (learn(tp, seen, turn)) no_progress_ = 0;
     if (partition.error != ErrorCode::NONE && invalidates_metadata(partition.error)) request_update();
   }
+  // A missing topic may be created at any moment. librdkafka asks again only while it has no other one (L-47).
+  const auto is_known = [this](TopicId topic) { return knows(topic); };
+  if (is_missing && (!config_.is_librdkafka() || std::none_of(topics_.begin(), topics_.end(), is_known)))
+    request_update();
   for (const auto& [tp, racks] : response.racks) racks_[tp] = racks;
   for (const auto& [tp, replicas] : response.online) online_[tp] = replicas;
   last_refresh_ = turn.now;

@@ -248,11 +248,11 @@ struct DamageFound {
   friend bool operator==(const DamageFound&, const DamageFound&) = default;
   FIELDS(partition, from, to, last_epoch, fatal)
 };
-/// A broker begins work that takes longer because it concerns many partitions (R3.60).
+/// A broker begins to load many logs, or to apply a metadata change to its replicas (R3.60).
 struct PartitionWork {
   enum class Kind : std::uint8_t { loading, applying } kind = Kind::loading;
   std::int64_t partitions = 0;  // loading: its logs; applying: the changed partitions in the cluster
-  Duration time{};              // in addition to the fixed time of a small cluster
+  Duration time{};              // loading: in addition to the fixed time of a small cluster
   friend bool operator==(const PartitionWork&, const PartitionWork&) = default;
   FIELDS(kind, partitions, time)
 };

@@ -6,9 +6,10 @@ name: A leader crash loses acknowledged records with acks=0 and acks=1, not with
 about: |
   With acks=0 a record counts as sent once it is written to the socket. acks=1 waits for the leader. acks=all waits for
   all in-sync replicas. Here the followers stall, and the leader crashes 2 s later. The new leader lacks the records of
-  those 2 s, so acks=0 and acks=1 lose about 4,000 acknowledged records. With acks=all those records were never
-  acknowledged, so the producer retries them and nothing is lost. The cost is a longer write outage: writes stop when
-  the followers stall, and not only during the failover.
+  those 2 s, so acks=0 and acks=1 lose about 4,000 acknowledged records. acks=0 can lose several hundred more, if the
+  producer writes to the new leader before that broker is ready. With acks=all those records were never acknowledged,
+  so the producer retries them and nothing is lost. The cost is a longer write outage: writes stop when the followers
+  stall, and not only during the failover.
 duration: 30s
 topics:
   orders: { assignment: [[1, 2, 3]], config: { min.insync.replicas: 2 } }
@@ -31,7 +32,7 @@ expect:
   - acks-all: [lost(checkout) == 0, duplicated(checkout) == 0, reordered(checkout) == 0]
   - gap(checkout) < 14s
   - unread(billing) == 0
-  - acks-0: lost(checkout) < 4400
+  - acks-0: lost(checkout) < 5000
   - acks-1: gap(checkout) < elapsed(pause, leader(orders-0) == 2)
   - acks-all: gap(checkout) > elapsed(pause, leader(orders-0) == 2)
 plots: [lost, acknowledged]

@@ -31,7 +31,7 @@ expect:
   - kraft-30: ["elapsed(elected, controller_ready()) == 0s", "elapsed(back, under_replicated() == 0) < 6.5s"]
   - kraft-3000:
       - elapsed(elected, controller_ready()) == 0s
-      - dead(orders) - unnoticed(orders) between 1.7s and 2s
+      - dead(audit) - unnoticed(audit) between 1.5s and 2.1s
       - elapsed(back, under_replicated() == 0) between 25s and 32s
   - zookeeper-30: ["elapsed(elected, controller_ready()) < 0.35s", "elapsed(back, under_replicated() == 0) < 6.5s"]
   - zookeeper-3000:
@@ -39,7 +39,7 @@ expect:
       - elapsed(back, under_replicated() == 0) between 25s and 32s
 show:
   - load time of the new controller: elapsed(elected, controller_ready())
-  - time for the brokers to apply the failover: dead(orders) - unnoticed(orders)
+  - time for the brokers to apply the failover: dead(audit) - unnoticed(audit)
   - time from the start to a full ISR: elapsed(back, under_replicated() == 0)
 ask:
   - question: A KRaft broker with 30 small partitions is back in all ISRs 4 s after its start. How long does it take with 3,000?

@@ -6,7 +6,7 @@
   compare.py --check    Runs seeds 1 and 2. Also fails if a metric is outside its simulated range in that table.
   compare.py NAME...    Runs only these experiments and prints their rows. --check also accepts names.
 
-The first two also fail if more than MOST_DEVIATING metrics differ, or if a page has other counts.
+The first two also fail if more metrics differ than agreement.py allows, or if a page has other counts.
 To measure a metric, the script adds it to the expectations of a temporary copy of the scenario.
 """
 import argparse
@@ -20,6 +20,8 @@ import subprocess
 import sys
 import tempfile
 
+import agreement
+
 ROOT = pathlib.Path(__file__).resolve().parents[2]
 FILES = ROOT / "scenarios" / "reality"
 PAGE = FILES / "README.md"
@@ -27,10 +29,7 @@ BEGIN, END = "<!-- table: tests/reality/compare.py -->\n", "<!-- end of table --
 UNITS = {"ns": 1e-9, "us": 1e-6, "ms": 1e-3, "s": 1.0, "min": 60.0, "h": 3600.0}
 PRECISION_S = 0.05  # of the recorded times
 TOLERANCE = 0.03    # of counts and times: the machine of the recordings was shared
-MOST_DEVIATING = 88  # lower it when the model improves, and never raise it
-MOST_TOO_SHORT = 7  # likewise
-COUNTS = re.compile(r"For \d+ of the \d+ compared metrics")
-PAGES_WITH_COUNTS = (ROOT / "README.md", ROOT / "docs" / "accuracy.md")
+MOST_TOO_SHORT = 7  # lower it when the model improves, and never raise it
 
 
 class Figure:
@@ -129,20 +128,6 @@ def rewrite_table(figures, page):
     page.write_text(before + BEGIN + table(figures) + END + rest.split(END)[1])
 
 
-def count_problems(rewrite):
-    """Compares the number of rows that differ with its limit and with the docs."""
-    rows = PAGE.read_text().split(BEGIN)[1].split(END)[0].splitlines()[2:]
-    deviating = sum(row.endswith("| differs |") for row in rows)
-    sentence = f"For {deviating} of the {len(rows)} compared metrics"
-    wrong = [f"{deviating} metrics differ, but at most {MOST_DEVIATING} may"] if deviating > MOST_DEVIATING else []
-    for page in PAGES_WITH_COUNTS:
-        if rewrite:
-            page.write_text(COUNTS.sub(sentence, page.read_text()))
-        if COUNTS.findall(page.read_text()) != [sentence]:
-            wrong.append(f"{page.name} must say once: {sentence}")
-    return wrong
-
-
 def too_short(figures):
     """The recorded durations whose simulated median in the table is below its lower bound."""
     cells = [[cell.strip() for cell in line.split("|")[1:-1]] for line in PAGE.read_text().splitlines()]
@@ -177,7 +162,7 @@ def main():
     else:
         rewrite_table(figures, PAGE)
     if options.check or not options.names:
-        wrong += count_problems(rewrite=not options.check)
+        wrong += agreement.problems(rewrite=not options.check)
         if len(short := too_short(recorded)) > MOST_TOO_SHORT:
             wrong += [f"at most {MOST_TOO_SHORT} durations may be below their lower bound:", *short]
     print("\n".join(wrong) or f"{len(experiments)} experiments passed with seeds {seeds}", file=sys.stderr)

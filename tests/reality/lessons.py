@@ -5,7 +5,7 @@
   lessons.py --check    Runs seeds 1 and 2, and fails if a metric is outside its simulated range on that page.
                         With FILE..., as lessons.csv names them, it runs only these.
 
-Both fail if more than MOST_DEVIATING metrics differ.
+Both fail if more metrics differ than agreement.py allows.
 """
 import argparse
 import csv
@@ -17,14 +17,15 @@ import subprocess
 import sys
 import tempfile
 
+import agreement
 import compare
 
 ROOT = compare.ROOT
 RECORDED = pathlib.Path(__file__).with_name("lessons.csv")
 PAGE = compare.FILES / "lessons.md"
 PROGRAM = ROOT / "build" / "release" / "bin" / "kafkasim"
-MOST_DEVIATING = 14  # lower it when the model improves, and raise it only for the rows of a new recording
-COUNTS = re.compile(r"for \d+ of the \d+ metrics of \d+ further scenarios")
+# The brokers' logs show this time on the recording machine, where all processes are new and share two cores.
+HOST = "cluster.host.replica.first=5ms..15ms"
 
 
 def scenario_text(file: pathlib.Path) -> str:
@@ -44,7 +45,8 @@ def simulate(program: str, text: str, variant: str, figures: list[compare.Figure
         file.write(text)
         file.flush()
         shown = json.dumps([figure.measure for figure in figures])
-        command = [program, "run", file.name, "--seeds", seeds, "--json", "--set", f"show={shown}"]
+        command = [program, "run", file.name, "--seeds", seeds, "--json", "--set", f"show={shown}",
+                   "--set", HOST]
         done = subprocess.run(command + (["--variant", variant] if variant else []), capture_output=True, text=True)
     if done.returncode not in (0, 1):
         sys.exit(f"kafkasim exited with status {done.returncode}: {done.stderr}")
@@ -71,20 +73,6 @@ def save(added: list[compare.Figure]) -> None:
     temporary.replace(RECORDED)
 
 
-def count_problems(rewrite: bool) -> list[str]:
-    rows = PAGE.read_text().split(compare.BEGIN)[1].split(compare.END)[0].splitlines()[2:]
-    deviating = sum(row.endswith("| differs |") for row in rows)
-    files = {row.split()[1] for row in rows}
-    sentence = f"for {deviating} of the {len(rows)} metrics of {len(files)} further scenarios"
-    wrong = [f"{deviating} metrics differ, but at most {MOST_DEVIATING} may"] if deviating > MOST_DEVIATING else []
-    for page in compare.PAGES_WITH_COUNTS:
-        if rewrite:
-            page.write_text(COUNTS.sub(sentence, page.read_text()))
-        if COUNTS.findall(page.read_text()) != [sentence]:
-            wrong.append(f"{page.name} must say once: {sentence}")
-    return wrong
-
-
 def main() -> int:
     parser = argparse.ArgumentParser(description=__doc__, formatter_class=argparse.RawDescriptionHelpFormatter)
     parser.add_argument("--check", action="store_true")
@@ -103,7 +91,7 @@ def main() -> int:
     wrong = compare.outside_of_page(everything, PAGE) if options.check else []
     if not options.check:
         compare.rewrite_table(everything, PAGE)
-    wrong += count_problems(rewrite=not options.check)
+    wrong += agreement.problems(rewrite=not options.check)
     print("\n".join(wrong) or f"{len(experiments)} lessons and variants compared", file=sys.stderr)
     return 1 if wrong else 0
 

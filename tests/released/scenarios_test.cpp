@@ -104,17 +104,11 @@ TEST_CASE("released: the expectations in the scenarios of 0.1.0 hold", "[release
 
 // Another test runs the files that are still shipped unchanged.
 TEST_CASE("released: the expectations in the scenarios of later releases hold", "[released][soak]") {
-  // Each of these fails one expectation. No recording of a real cluster decides whether the old result was wrong.
-  const auto is_undecided = [](const std::string& file) {
-    return file.starts_with("f1cbb78a/") &&
-           (file.ends_with("/rolling-deploy.yaml") || file.ends_with("-eager-stop-the-world.yaml") ||
-            file.ends_with("/why-not-a-million-partitions.yaml"));
-  };
   std::string failures;
   for (const std::string commit : {"881f1ef", "f1cbb78a", "8e1e34bc"})
     for (const std::string& file : files_in(commit + "/scenarios")) {
       const fs::path shipped = fs::path{KAFKASIM_SOURCE_DIR} / file.substr(commit.size() + 1);
-      if (testing::in_sample(file, 8) && text_of(archive() / file) != text_of(shipped) && !is_undecided(file))
+      if (testing::in_sample(file, 8) && text_of(archive() / file) != text_of(shipped))
         failures += failed_expectations(file, 0);
     }
   CHECK(failures == "");

@@ -60,13 +60,16 @@ void FetcherManager::resize(std::int32_t fetchers, bool leaving, FetcherTurn& in
   apply(moved, leaving, in);
 }
 
+void FetcherManager::pause(std::vector<TopicPartition> partitions) {
+  if (partitions.empty()) return;
+  std::sort(partitions.begin(), partitions.end());
+  for (auto& [key, thread] : threads_) thread.remove(partitions);
+}
+
 void FetcherManager::remove(const std::vector<TopicPartition>& gone, Turn& turn) {
-  std::vector<TopicPartition> ascending = gone;
-  std::sort(ascending.begin(), ascending.end());
-  for (auto& [key, thread] : threads_) {
-    thread.remove(ascending);
+  pause(gone);
+  for (auto& [key, thread] : threads_)
     if (thread.idle()) thread.stop(turn);
-  }
   std::erase_if(threads_, [](const auto& entry) { return entry.second.idle(); });
 }
 

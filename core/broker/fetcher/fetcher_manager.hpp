@@ -23,6 +23,8 @@ class FetcherManager {
   void apply(const std::vector<ReplicaManager::Transition>& transitions, bool leaving, FetcherTurn& in);
   /// Another num.replica.fetchers: every partition goes to the thread that is its own now.
   void resize(std::int32_t fetchers, bool leaving, FetcherTurn& in);
+  /// Stops fetching these partitions. Their threads stay until the next apply().
+  void pause(std::vector<TopicPartition> partitions);
   /// These replicas are gone: their directory is offline.
   void remove(const std::vector<TopicPartition>& gone, Turn& turn);
   void stop(Turn& turn);

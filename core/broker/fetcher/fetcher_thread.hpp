@@ -54,6 +54,7 @@ class FetcherThread {
   const std::vector<TopicPartition>& partitions() const { return partitions_; }
   /// Partitions that it leaves out after an error, and until when (replica.fetch.backoff.ms).
   const std::map<TopicPartition, Instant>& delayed_until() const { return delayed_until_; }
+  bool has(TopicPartition tp) const;
 
   friend bool operator==(const FetcherThread&, const FetcherThread&) = default;
   FIELDS(self_, incarnations_, leader_, fetcher_, config_, client_, state_, partitions_, delayed_until_, requested_,
@@ -77,7 +78,6 @@ class FetcherThread {
   void fail(FetcherTurn& in);
   void delay(TopicPartition tp, Turn& turn);
   bool ready(TopicPartition tp, const Turn& turn) const;
-  bool has(TopicPartition tp) const;
   TimerKey timer() const { return {TimerKind::fetcher, leader_.value() * kMaxFetchers + fetcher_}; }
   NetworkClient fresh_client() const;
   void arm(Turn& turn);

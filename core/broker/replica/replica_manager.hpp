@@ -48,6 +48,8 @@ class ReplicaManager {
     Partition::Role role = Partition::Role::none;
     BrokerId leader;                 // whom to follow
     bool leader_epoch_grew = false;  // fetchers restart, coordinators load
+    friend bool operator==(const Transition&, const Transition&) = default;
+    FIELDS(partition, role, leader, leader_epoch_grew)
   };
   /// Brings this broker's replicas of these partitions to what the image says: leaders first (R3.34).
   std::vector<Transition> apply(const std::vector<TopicPartition>& changed, Turn& turn);

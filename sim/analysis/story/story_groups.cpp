@@ -92,7 +92,9 @@ class GroupNarrator {
     if (fact.decided.decision != Decision::rejoin_for_metadata || !index_.view.metadata().incarnations.empty())
       return reason;
     const Duration age = index_.view.consumer_driver(fact.host)->member.config.client.metadata_max_age;
-    return clauses({reason, {"story.metadata-max-age", {{"age", age}}}});
+    const bool librdkafka = index_.uses_librdkafka(fact.host);
+    return clauses(
+        {reason, {librdkafka ? "story.metadata-max-age.librdkafka" : "story.metadata-max-age", {{"age", age}}}});
   }
 
   void explain(StoryLine& line, const std::vector<std::size_t>& decisions) {

@@ -138,7 +138,7 @@ std::span<const Template> finding_templates() {
        "{broker} accepted a later batch, so librdkafka reported the earlier records as delivered too"},
       {"loss.last-in-sync", "the ISR had shrunk to {broker}"},
       {"loss.not-flushed", "{brokers} had not flushed them to disk"},
-      {"loss.former-leader", "{broker} did not know that it was no longer the leader[ ({leader} led since {at})]"},
+      {"loss.former-leader", "{broker} had not applied the leader change yet[ ({leader} was elected at {at})]"},
       {"loss.truncated-to-high-watermark",
        "{broker} had them and truncated its log to its high watermark, offset {offset}, at {at}"},
       {"loss.truncated-to-epoch-end",

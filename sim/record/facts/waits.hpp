@@ -135,8 +135,8 @@ enum class WaitKind : std::uint8_t {
   cold_read,          // host: the broker, peer: the client whose fetch reads from disk and not from the page cache
   encrypting,         // host: a broker or client whose network thread encrypts or decrypts for TLS
   copying,            // host: a broker whose network thread copies records, because zero copy is off
-  loading_logs,       // host: a starting broker, observed: its logs, limit: the time that they add -> impaired
-  applying_metadata,  // host: a broker, observed: the changed partitions, limit: the time that they add
+  loading_logs,       // host: a starting broker, observed: its logs, limit: the time that they take -> impaired
+  applying_metadata,  // host: a broker, observed: the changed partitions, limit: the time that they take
   damaged_log,        // host: a broker, partition. A fetch has reached invalid bytes in its log -> impaired
 
   // Share groups. Their `consume` stands for the records that are not complete, and follows the first of them.

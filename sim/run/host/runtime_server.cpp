@@ -64,10 +64,18 @@ bool server_end_alive(const World& world, const Connection& on) {
 
 // R3.34: a broker holds a partition's lock while the replica becomes a follower. Several requests of a producer can
 // queue up meanwhile. They all fail, and their retries can be stored in another order.
-[[gnu::noinline]] Duration wait_for_demotion(const Host& server, const ProduceRequest& request, Instant ready) {
+// A broker that is about to lead is slow, too: no real producer got more than two rejections from it, 30 ms apart.
+[[gnu::noinline]] Duration wait_for_role_change(const World& world, const Host& server, const ProduceRequest& request,
+                                                Instant ready) {
+  constexpr int kReplicasPerRejection = 4;
+  const core::Broker& broker = *server.broker();
   for (const ProduceRequest::Partition& part : request.partitions) {
-    const core::Partition* replica = server.broker()->replicas().partition(part.partition);
-    if (replica != nullptr && !replica->is_leader()) return server.demoting_until - ready;
+    const core::Partition* replica = broker.replicas().partition(part.partition);
+    if (replica == nullptr || replica->is_leader()) continue;
+    const PartitionRegistration* next = broker.image().partition(part.partition);
+    if (broker.changes_replicas() && next != nullptr && next->leader == broker.id())
+      return world.scenario().cluster.host.partition.first_high * kReplicasPerRejection;
+    return std::max(server.demoting_until - ready, Duration{});
   }
   return {};
 }
@@ -94,8 +102,8 @@ void serve(World& world, Host& server, const Connection& on, std::uint32_t handl
     server.load.produced.add(envelope.bytes, world.now());
     if (!appends_at_full_speed(world, server) || appends_use_disk(world, server)) [[unlikely]]
       work += wait_for_disk(world, server, request, choices, thread, work);
-    if (thread < server.demoting_until) [[unlikely]]
-      work += wait_for_demotion(server, get<ProduceRequest>(request), thread);
+    if (thread < server.demoting_until || server.broker()->changes_replicas()) [[unlikely]]
+      work += wait_for_role_change(world, server, get<ProduceRequest>(request), thread);
   }
   const Instant done = server.io_threads.run(thread, work);
   envelope.began = done - work;

@@ -101,8 +101,12 @@ class LagUpdate {
 
   void follow_commits() {
     const core::GroupCoordinator* coordinator = view_.coordinator(id_);
-    // A coordinator writes no note when it has loaded its offsets.
-    group_.commits_changed = coordinator != nullptr && coordinator->loading(group_.offsets_partition.partition);
+    // A coordinator writes no note when it is elected after the changes of the replicas, or has loaded its offsets.
+    const auto is_unsettled = [&] {
+      return coordinator->loading(group_.offsets_partition.partition) ||
+             view_.broker(view_.metadata().partition(group_.offsets_partition)->leader)->changes_replicas();
+    };
+    group_.commits_changed = coordinator != nullptr && is_unsettled();
     const core::Partition* leader = view_.leader_replica(group_.offsets_partition);
     const bool leads = coordinator != nullptr && !group_.commits_changed && leader != nullptr && leader->is_leader();
     if (!leads || !read_new_commits(coordinator->committed(id_), *leader)) {

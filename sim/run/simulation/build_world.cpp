@@ -110,6 +110,7 @@ struct Builder {
     auto plan = std::make_shared<Plan>();
     plan->scenario = std::move(from);
     plan->hooks = kHooks;
+    plan->costs.atomic_metadata = scenario.rules.atomic_metadata;
     plan->names = build_catalogue(scenario);
     plan->index = name_index;
     plan->fsync = distribution_of(scenario.cluster.disk.fsync);

@@ -71,13 +71,14 @@ void lose_patience_later(World& world, std::size_t index) {
                                 static_cast<std::uint32_t>(index));
 }
 
-// Every broker in service has what the controller has committed.
+// Every broker in service has applied what the controller has committed.
 bool brokers_know(const World& world) {
   const MetadataImage& truth = View{world}.metadata();
   return std::all_of(world.hosts.begin(), world.hosts.end(), [&truth](const Host& host) {
     if (host.broker() == nullptr || !host.up() || host.frozen) return true;
     const BrokerRegistration* registered = truth.broker(host.broker()->id());
-    return registered == nullptr || registered->fenced || host.broker()->image().end >= truth.end;
+    if (registered == nullptr || registered->fenced) return true;
+    return host.broker()->image().end >= truth.end && !host.broker()->changes_replicas();
   });
 }
 

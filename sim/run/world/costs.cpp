@@ -28,9 +28,7 @@ Duration HostCosts::serve(const Request& message, std::int64_t bytes, Choices& c
 
 Duration HostCosts::handle(const Response& response, std::int64_t bytes, Choices& choices) const {
   if (const auto* metadata = get_if<MetadataFetchResponse>(&response)) {
-    if (metadata->records.empty()) return {};
-    // The mean of two draws keeps the recorded range, but two brokers are rarely at opposite ends of it. No recorded
-    // leader change lost more than one record at 40 records/s.
+    if (metadata->records.empty() || !atomic_metadata) return {};
     const Duration first = draw_cost(publish, choices);
     return (first + draw_cost(publish, choices)) / 2;
   }

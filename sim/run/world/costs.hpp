@@ -10,9 +10,8 @@
 
 namespace kafkasim::sim {
 
-/// Service times of brokers and controllers. All are estimates except `publish`. On a real cluster, partitions resumed
-/// 33 to 72 ms after a fencing (mean 50 ms). The controller's linger time, its fsync and one fetch take 28 ms of that,
-/// which is the same for all brokers. Two brokers applied a record 1 to 36 ms apart (median 8 to 10 ms).
+/// Service times of brokers and controllers. All are estimates except `publish`, which was recorded with few
+/// partitions. A broker needs the mean of two draws of it for a LeaderAndIsr request, and with Rules::atomic_metadata.
 struct HostCosts {
   struct Share {
     std::int64_t numerator;
@@ -25,6 +24,7 @@ struct HostCosts {
   Distribution append = Distribution::lognormal(20'000, kP99, 200'000);   // per batch written
   Distribution publish = Distribution::uniform(5'000'000, 39'000'000);    // a broker applies a metadata change
   std::int64_t copy_bytes_per_second = 2'000'000'000;                     // memory copies, checksums
+  bool atomic_metadata = false;
 
   /// Picoseconds of a network thread for each byte, measured with the JDK on a loopback socket. kDecrypt is what TLS
   /// adds to a plaintext read. kSendfile counts as busy time, and delays nothing.

@@ -33,7 +33,7 @@ struct HostSpec {
   std::int64_t recovery_bytes = 100 << 20;  // per second and log directory thread
   std::int64_t page_cache_bytes = std::int64_t{8} << 30;
   bool zero_copy = true;
-  PartitionCosts partition;
+  PartitionCosts partition{.first_low = 3ms, .first_high = 5ms};
 };
 
 /// Occasional slow disk writes. `p99.9 200ms` means that one write in a thousand stalls for 200 ms.

@@ -95,6 +95,10 @@ constexpr Option kClusterRows[] = {
     {"cluster/host/zero.copy", K::boolean, "true",
      "Whether brokers send fetched records with sendfile on plaintext connections. `false` is a thought experiment in "
      "which the network thread copies each byte. See throughput.md.", "false"},
+    {"cluster/host/replica.first", K::draw, "3ms..5ms",
+     "The time that a KRaft broker needs for each of the first 50 replicas of a metadata change, such as a leader "
+     "change. The work around them takes 6 to 10 times this value. New JVMs that shared two cores needed 5 to 15 ms "
+     "under load.", "500us..1ms"},
     {"cluster/host/partitions.included", K::count, "100",
      "The number of partitions whose cost the fixed times include. The following keys apply to each further "
      "partition. The first 50 partitions of each internal topic are always included.", "0", "", 0, 1'000'000},
@@ -102,8 +106,8 @@ constexpr Option kClusterRows[] = {
      "The time for each changed partition until a broker has read a metadata change. It includes the controller's "
      "work.", "10us", "", 0, 10'000'000'000},
     {"cluster/host/replica.change", K::duration, "600us",
-     "The time that a broker needs to apply a new leader or ISR to one of its replicas.", "100us", "", 0,
-     10'000'000'000},
+     "The time that a broker needs to apply a new leader or ISR to one of its replicas. In KRaft mode, a replica "
+     "that it leads takes 1.5 times as long.", "100us", "", 0, 10'000'000'000},
     {"cluster/host/replica.create", K::duration, "15ms",
      "The time that a broker needs to create the log of a new replica.", "2ms", "", 0, 10'000'000'000},
     {"cluster/host/log.open", K::duration, "12ms",

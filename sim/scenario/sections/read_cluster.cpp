@@ -31,6 +31,10 @@ void read_host(Context& context, const Node* node, HostSpec& host) {
   section.read("zero.copy", host.zero_copy);
   section.read("partitions.included", host.partition.included);
   section.read("partition.metadata", host.partition.metadata);
+  DurationRange first{host.partition.first_low, host.partition.first_high};
+  section.read("replica.first", first);
+  host.partition.first_low = first.low;
+  host.partition.first_high = first.high;
   section.read("replica.change", host.partition.change);
   section.read("replica.create", host.partition.create);
   section.read("log.open", host.partition.open);

@@ -19,18 +19,19 @@ class JournalSource final : public OutsideSource {
   Outlet* outlet_;
 };
 
-void use_fixed_times(Scenario& scenario) {
-  scenario.rules.fixed_times = scenario.cluster.config.rules.fixed_times = true;
-  for (auto& [broker, config] : scenario.cluster.broker_configs) config.rules.fixed_times = true;
+void use_rule(Scenario& scenario, bool Rules::*rule) {
+  scenario.rules.*rule = scenario.cluster.config.rules.*rule = true;
+  for (auto& [broker, config] : scenario.cluster.broker_configs) config.rules.*rule = true;
   for (GroupSpec& group : scenario.consumers)
-    for (MemberSpec& member : group.members) member.config.client.rules.fixed_times = true;
+    for (MemberSpec& member : group.members) member.config.client.rules.*rule = true;
 }
 
 }  // namespace
 
 std::shared_ptr<const Scenario> with_journal(const Scenario& scenario, Replay replay, Outlet* outlet) {
   auto served = std::make_shared<Scenario>(scenario);
-  if (replay.journal->version < 3) use_fixed_times(*served);
+  if (replay.journal->version < 3) use_rule(*served, &Rules::fixed_times);
+  if (replay.journal->version < 4) use_rule(*served, &Rules::atomic_metadata);
   auto outside = std::make_shared<OutsideSpec>(*scenario.outside);
   if (outlet == nullptr) outside->replayed = replay.journal->last_at() - kStart;
   outside->source = std::make_shared<JournalSource>(std::move(replay), outlet);

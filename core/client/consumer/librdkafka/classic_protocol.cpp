@@ -86,7 +86,14 @@ void Consumer::Librdkafka::on_classic_response(Consumer& self, const consumer::P
     doubt_coordinator(error);
     if (self.member_.changed_since(request) || self.member_.state() != MemberState::stable) return;
     if (error == ErrorCode::NONE || error == ErrorCode::REBALANCE_IN_PROGRESS) session_deadline_ = session_end;
-    if (error == ErrorCode::REBALANCE_IN_PROGRESS) self.member_.request_rejoin();
+    if (error == ErrorCode::REBALANCE_IN_PROGRESS) {
+      self.member_.request_rejoin();
+      const auto is_missing = [&self](TopicId topic) { return !self.metadata_.knows(topic); };
+      if (!self.matching_ && std::any_of(self.topics_.begin(), self.topics_.end(), is_missing)) {
+        self.metadata_.ask_at_once();  // L-47
+        awaited_metadata_ = self.metadata_.version();
+      }
+    }
     return on_membership_error(self, request, error, turn);
   }
   if (error == ErrorCode::FENCED_INSTANCE_ID) return fail(self, error, turn);

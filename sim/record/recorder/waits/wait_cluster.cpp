@@ -28,7 +28,7 @@ Wait isr_change_wait(HostIndex leader, const Host& follower, const core::Partiti
           .observed = has_broker(replica.isr(), follower.node) ? 0 : 1};
 }
 
-// The wait of a broker that is busy with many partitions.
+// The wait of a broker that loads many logs or changes its replicas.
 std::optional<Wait> partition_work_of(const Host& host) {
   if (host.broker() == nullptr || host.frozen) return std::nullopt;
   const std::optional<PartitionWork>& work = host.broker()->partition_work();
@@ -325,6 +325,10 @@ void WaitReader::expand_follower(const Wait& wait) {
     return static_cast<void>(blame_process(follower));
   if (copy == nullptr || copy->leader_epoch() < replica.leader_epoch() || barred)
     return add(Wait{.kind = WaitKind::controller, .host = wait.peer});
+  // A follower starts its fetchers when it has changed all its replicas.
+  const auto& threads = follower.broker()->fetchers().threads();
+  const auto fetches = [&wait](const auto& thread) { return thread.second.has(wait.partition); };
+  if (std::none_of(threads.begin(), threads.end(), fetches) && add(partition_work_of(follower))) return;
   if (replica.log().is_unreadable(copy->log().log_end()))
     return add(Wait{.kind = WaitKind::damaged_log, .host = wait.host, .partition = wait.partition});
   expand_replica_fetch(wait);

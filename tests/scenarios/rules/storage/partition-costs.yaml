@@ -2,6 +2,7 @@ name: Each key of the partition costs adds its time, and the included partitions
 settle: 0s
 cluster:
   host:
+    replica.first: 0s
     partitions.included: 10
     partition.metadata: 100ms
     replica.change: 200ms
@@ -13,7 +14,7 @@ topics: { t: { partitions: 20 } }
 timeline:
   - { at: 1s, crash: broker 3 }
   - wait: 20s
-  - expect: [dead(t) - unnoticed(t) between 3s and 3.1s]     # 10 * (100 ms + 200 ms)
+  - expect: [dead(t) - unnoticed(t) between 1s and 1.1s]     # 10 * 100 ms; the leaders come first, and are included
   - { id: unclean, start: broker 3 }
   - wait: under_replicated() == 0
   - wait: 10s

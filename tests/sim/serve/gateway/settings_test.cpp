@@ -21,11 +21,15 @@ Described describe(Script& script, int type, const std::string& resource, std::s
 // Without a value, it deletes the setting.
 ErrorCode alter(Script& script, int type, const std::string& resource, std::string_view setting,
                 const std::optional<std::string>& value, int key = kIncremental) {
-  const Data* response = script.ask(key, 1, [&](Data& request) {
+  const auto fill = [&](Data& request) {
     Data& change = request.add("resources").set("type", type).set_text("name", resource).add("configs");
     change.set_text("name", std::string{setting});
     value ? change.set_text("value", *value) : change.set("operation", 1);
-  });
+  };
+  const Data* response = script.ask(key, 1, fill);
+  // A broker with fewer network threads can close the connection before it answers.
+  if (response == nullptr && setting == "num.network.threads") response = script.ask(key, 1, fill);
+  REQUIRE(response != nullptr);
   return static_cast<ErrorCode>((*(*response)["resources"].begin())["error"].number());
 }
 

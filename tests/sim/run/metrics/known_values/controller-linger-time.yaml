@@ -9,6 +9,6 @@ variants:
   long: { cluster.config: { controller.quorum.append.linger.ms: 300 } }
   none: { cluster: { config: { controller.quorum.append.linger.ms: 0 }, disk: { fsync: 0s } } }
 expect:
-  - default: elapsed(term, believes(broker 2, leader(t-0)) == 2) between 32ms and 70ms
-  - long: elapsed(term, believes(broker 2, leader(t-0)) == 2) between 307ms and 345ms
-  - none: elapsed(term, believes(broker 2, leader(t-0)) == 2) between 5ms and 42ms
+  - default: elapsed(term, believes(broker 2, leader(t-0)) == 2) between 27ms and 31ms
+  - long: elapsed(term, believes(broker 2, leader(t-0)) == 2) between 302ms and 306ms
+  - none: elapsed(term, believes(broker 2, leader(t-0)) == 2) between 0ms and 3ms
