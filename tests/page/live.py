@@ -150,6 +150,7 @@ def check_reruns(browser: Browser, program: Program, page: pathlib.Path) -> list
 
     browser.size(1280)
     browser.open(page)
+    browser.keys("2")  # the run acks-1
     path = "producers.checkout.config.acks"
     changed = rerun(lambda: press(browser, f"[data-path='{path}'] button:last-child"))
     expect("acks=all in the run acks-1", changed, program.fingerprints(FLAGSHIP, "--set", f"{path}=all")[1])
