@@ -188,7 +188,8 @@ TEST_CASE("the system cites the rules it follows", "[tidy][soak]") {
   for (const SourceFile& file :
        files_below({"core", "sim", "tests"}, {".cpp", ".hpp", ".inc", ".txt", ".md", ".yaml", ".jsonl", ".py"}))
     for (std::size_t i = 0; i < file.lines.size(); ++i) {
-      if (file.path.ends_with("queries.jsonl")) break;  // names of lessons look like the ids of rules
+      // Names of lessons look like the ids of rules.
+      if (file.path.ends_with("queries.jsonl") || file.path.ends_with("corrected.txt")) break;
       const std::string& line = file.lines[i];
       if (!has_pair(line, [](int next) { return next == '-' || std::isdigit(next) != 0 ? 1 : 0; })) continue;
       const std::string place = file.path + ":" + std::to_string(i + 1);
