@@ -19,6 +19,7 @@ dependencies:
   - zlib
   - lz4-c
   - snappy
+  - openssl>=3
   - gperftools
   # Plots and reports. The d3 package of conda-forge lacks d3.min.js, so run `npm install -g d3@5` in the environment.
   - gnuplot

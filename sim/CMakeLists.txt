@@ -18,7 +18,7 @@ kafkasim_stage(run kernel net disk history world host queues workload progress c
 kafkasim_stage(record facts control recorder result trace openmetrics replay)
 kafkasim_stage(analysis claims causes story)
 kafkasim_stage(present terminal files page page_data NATIVE plot)
-kafkasim_stage(serve NATIVE wire gateway server)
+kafkasim_stage(serve NATIVE wire gateway security server)
 kafkasim_stage(commands runner whatif why search NATIVE state explore shrink sweep sweepplot apptest cli)
 if(EMSCRIPTEN)
   add_subdirectory(commands/web)

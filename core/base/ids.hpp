@@ -25,7 +25,7 @@ class Id {
   Rep value_ = Rep{-1};
 };
 
-/// Broker, controller or client node as Kafka numbers it (brokers 1.., controllers 101..).
+/// Broker, controller or client node as Kafka numbers it (brokers from 0 or 1, controllers 101..).
 using BrokerId = Id<struct BrokerIdTag, std::int32_t>;
 /// A topic; names are in the Catalogue.
 using TopicId = Id<struct TopicIdTag, std::int32_t>;

@@ -20,6 +20,8 @@ struct Rules {
   bool fixed_times = false;
   /// A KRaft broker changes its metadata cache and all its replicas at once, as in journals of versions 1 to 3.
   bool atomic_metadata = false;
+  /// A new replica takes as long as one that changes its leader, as in journals of version 4.
+  bool slow_new_replicas = false;
 #define RULE(name, ...) bool name = true;
 #include "core/base/rules.inc"
 #undef RULE
@@ -40,6 +42,7 @@ struct Rules {
     visit("release", release);
     visit("fixed_times", fixed_times);
     visit("atomic_metadata", atomic_metadata);
+    visit("slow_new_replicas", slow_new_replicas);
 #define RULE(name, ...) visit(#name, name);
 #include "core/base/rules.inc"
 #undef RULE

@@ -13,8 +13,8 @@ AclResource acl_resource(TransactionalId id) { return {AclResource::Type::transa
 // The check of one request.
 class AclCheck {
  public:
-  AclCheck(const Authorizer& authorizer, const std::string& principal, Request& request)
-      : authorizer_{authorizer}, principal_{principal}, request_{request} {}
+  AclCheck(const Authorizer& authorizer, const std::string& principal, const Catalogue& names, Request& request)
+      : authorizer_{authorizer}, principal_{principal}, names_{names}, request_{request} {}
 
   Authorization take_result() { return std::move(result_); }
 
@@ -22,7 +22,7 @@ class AclCheck {
     if (request.all) {  // the response omits the topics that the client may not describe, without an error
       std::vector<TopicId> visible;
       for (const auto& [topic, config] : image.topics)
-        if (!authorizer_.denial(principal_, acl_resource(topic), AclOperation::describe)) visible.push_back(topic);
+        if (!denial_of(acl_resource(topic), AclOperation::describe)) visible.push_back(topic);
       if (visible.size() < image.topics.size()) request = {std::move(visible), request.racks};
       return;
     }
@@ -84,11 +84,14 @@ class AclCheck {
   }
 
  private:
+  std::optional<AclDenial> denial_of(AclResource resource, AclOperation operation) const {
+    return authorizer_.denial(principal_, resource, name_of(names_, resource), operation);
+  }
+
   // A request without this kind of resource has an unknown id.
   template <class Id>
   bool allows(Id id, AclOperation operation) {
-    const std::optional<AclDenial> denial =
-        id.known() ? authorizer_.denial(principal_, acl_resource(id), operation) : std::nullopt;
+    const std::optional<AclDenial> denial = id.known() ? denial_of(acl_resource(id), operation) : std::nullopt;
     if (denial && (result_.denials.empty() || result_.denials.back() != *denial)) result_.denials.push_back(*denial);
     return !denial;
   }
@@ -134,6 +137,7 @@ class AclCheck {
 
   const Authorizer& authorizer_;
   const std::string& principal_;
+  const Catalogue& names_;
   Request& request_;
   Authorization result_;
 };
@@ -149,7 +153,29 @@ void add_denied_partitions(Message* response, const std::vector<TopicPartition>&
   }
 }
 
+bool applies_to(const Acl& acl, std::string_view principal) {
+  constexpr std::string_view kUser = "User:";
+  if (!acl.principal.starts_with(kUser) || (acl.host != "*" && acl.host != kClientAddress)) return false;
+  const std::string_view name = std::string_view{acl.principal}.substr(kUser.size());
+  return name == "*" || name == principal;
+}
+
+bool grants(const Acl& acl, AclOperation operation) {
+  using enum AclOperation;
+  const int implying = operation == describe ? acl_bit(read) | acl_bit(write) | acl_bit(remove) | acl_bit(alter)
+                       : operation == describe_configs ? acl_bit(alter_configs)
+                                                       : 0;
+  return includes(acl.allowed, operation) || (acl.allowed & implying) != 0;
+}
+
 }  // namespace
+
+const std::string& name_of(const Catalogue& names, AclResource resource) {
+  const std::vector<std::string>& list = resource.type == AclResource::Type::topic   ? names.topics
+                                         : resource.type == AclResource::Type::group ? names.groups
+                                                                                     : names.transactional_ids;
+  return list.at(static_cast<std::size_t>(resource.id));
+}
 
 void Authorizer::add(Acl acl) {
   remove(acl.id);
@@ -160,29 +186,30 @@ void Authorizer::remove(std::size_t id) {
   std::erase_if(acls_, [id](const Acl& acl) { return acl.id == id; });
 }
 
-std::optional<AclDenial> Authorizer::denial(const std::string& principal, AclResource resource,
+std::optional<AclDenial> Authorizer::denial(const std::string& principal, AclResource resource, std::string_view name,
                                             AclOperation operation) const {
-  const int implied =
-      operation == AclOperation::describe ? acl_bit(AclOperation::read) | acl_bit(AclOperation::write) : 0;
   const Acl* first = nullptr;
   bool allowed = !open_only_without_acls_;
   for (const Acl& acl : acls_) {
-    if (acl.resource != resource) continue;
+    if (acl.type != resource.type || !acl.covers(name)) continue;
     if (first == nullptr) first = &acl;
-    if (acl.principal != "*" && acl.principal != principal) continue;
-    if ((acl.denied & acl_bit(operation)) != 0) return AclDenial{acl.id, resource, operation, false};
-    allowed = allowed || (acl.allowed & (acl_bit(operation) | implied)) != 0;
+    if (!applies_to(acl, principal)) continue;
+    if (includes(acl.denied, operation)) return AclDenial{acl.id, resource, operation, false, acl.since};
+    allowed = allowed || grants(acl, operation);
   }
   if (allowed || first == nullptr) return std::nullopt;
-  return AclDenial{first->id, resource, operation, true};
+  return AclDenial{first->id, resource, operation, true, first->since};
+}
+
+bool Authorizer::allows_on_cluster(const std::string& principal, AclOperation operation) const {
+  return open_only_without_acls_ && !denial(principal, {AclResource::Type::cluster}, kClusterResource, operation);
 }
 
 Authorization Authorizer::authorize(const std::string& principal, Request& request, const MetadataImage& image,
-                                    bool creates_topics) const {
-  AclCheck check{*this, principal, request};
-  // Create on the cluster is enough for an automatic creation, and the cluster has no ACL.
+                                    const Catalogue& names, bool creates_topics) const {
+  AclCheck check{*this, principal, names, request};
   if (auto* metadata = get_if<MetadataRequest>(&request))
-    check.check_metadata(*metadata, image, creates_topics && !open_only_without_acls_);
+    check.check_metadata(*metadata, image, creates_topics && !allows_on_cluster(principal, AclOperation::create));
   check.check_data();
   check.check_group();
   check.check_transaction();

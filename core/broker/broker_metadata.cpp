@@ -38,7 +38,7 @@ void Broker::on_metadata(MetadataFetchResponse&& response, Turn& turn) {
   finish_metadata(settings_may_differ, turn);
 }
 
-// Settings come last, so the changes of the replicas saw the old ones.
+// The settings of the broker come last, so the changes of the replicas saw the old ones.
 void Broker::finish_metadata(bool settings_may_differ, Turn& turn) {
   life_cycle_.metadata_replayed(image().end - 1);
   for (const TopicId topic : std::exchange(changed_topics_, {})) replicas_.reconfigure(topic, turn);

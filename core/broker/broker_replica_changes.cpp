@@ -39,7 +39,13 @@ bool Broker::begin_replica_changes(const std::vector<TopicPartition>& changed, T
 
   const auto percent = static_cast<std::int64_t>(turn.choices.below(Choice::metadata_delay, 101));
   const Duration first = costs_.first_low + (costs_.first_high - costs_.first_low) * percent / 100;
-  Duration time = first * (kPreparation + (leaders.empty() ? 0 : kFetcherWait));
+  // A new replica has no fetcher to stop. A real broker accepted a write right after CreateTopics in 25 of 25 tries.
+  const auto takes_time = [this](TopicPartition tp) {
+    return file_.rules.slow_new_replicas || disk().replicas.contains(tp);
+  };
+  const bool has_leaders = std::any_of(leaders.begin(), leaders.end(), takes_time);
+  const bool has_followers = std::any_of(followers.begin(), followers.end(), takes_time);
+  Duration time = first * ((has_leaders || has_followers ? kPreparation : 0) + (has_leaders ? kFetcherWait : 0));
   ReplicaChanges changes{.begin = later(turn.now, time), .leaders = leaders};
   PartitionCount hosted{*catalogue_, costs_}, created = hosted;
   for (std::vector<TopicPartition>* partitions : {&leaders, &followers}) {
@@ -51,13 +57,13 @@ bool Broker::begin_replica_changes(const std::vector<TopicPartition>& changed, T
     }
     std::sort(order.begin(), order.end());
     for (const auto& [is_new, bucket, tp] : order) {
-      if (hosted.all() < PartitionCosts::kFirstReplicas) time += first;
+      if (hosted.all() < PartitionCosts::kFirstReplicas && takes_time(tp)) time += first;
       if (hosted.add(tp)) time += partitions == &leaders ? costs_.change * 3 / 2 : costs_.change;
       if (is_new && created.add(tp)) time += costs_.create;
       changes.due.emplace_back(later(turn.now, time), tp);
     }
   }
-  if (!followers.empty()) time += first * kFetcherWait;
+  if (has_followers) time += first * kFetcherWait;
   changes.end = later(turn.now, time);
   changes_ = std::move(changes);
   work_ = PartitionWork{PartitionWork::Kind::applying, std::ssize(changed), time};

@@ -28,6 +28,8 @@ class QuotaTable {
   /// The most specific entry wins. It returns nothing if the table is empty, because brokers then measure no rates.
   std::optional<AppliedQuota> find(const QuotaEntity& client) const;
 
+  const std::map<QuotaEntity, std::int64_t>& limits() const { return limits_; }
+
   friend bool operator==(const QuotaTable&, const QuotaTable&) = default;
   FIELDS(limits_)
 

@@ -240,7 +240,7 @@ void CoordinatorHost::append(Hosted<Coordinator>& hosted, PendingWrite&& write, 
   batch.set_records(records_in(*write.records));
   batch.size_bytes = write.size_bytes;
   batch.max_timestamp = turn.wall;
-  batch.payload = PayloadId{-self_.value(), next_serial_++};
+  batch.payload = PayloadId::of_broker(self_.value(), next_serial_++);
   batch.contents = std::move(write.records);
   if (write.producer_id.known()) {
     batch.producer_id = write.producer_id;

@@ -99,11 +99,11 @@ ErrorCode alter_brokers(const MetadataImage& image, const IncrementalAlterConfig
 
 ErrorCode alter_group(BrokerConfig current, const IncrementalAlterConfigsRequest& request, Write& write) {
   const ConsumerGroupConfig effective =
-      request.set_on_group.over(current.consumer_groups[request.group])
+      request.set_on_group.over(request.replaces_group ? ConsumerGroupConfig{} : current.consumer_groups[request.group])
           .over({current.group_consumer_session_timeout, current.group_consumer_heartbeat_interval});
   if (request.invalid_config || effective.heartbeat_interval >= effective.session_timeout)
     return ErrorCode::INVALID_CONFIG;
-  write.push_back({GroupSettingsRecord{request.group, request.set_on_group}});
+  write.push_back({GroupSettingsRecord{request.group, request.set_on_group, request.replaces_group}});
   return ErrorCode::NONE;
 }
 

@@ -157,7 +157,8 @@ void GroupCoordinator::on_offset_commit(RequestToken from, const OffsetCommitReq
     GroupRecords records;
     records.reserve(request.partitions.size());
     for (const OffsetCommitRequest::Partition& one : request.partitions)
-      records.push_back({OffsetCommitRecord{request.group, one.partition, one.offset, one.leader_epoch, turn.wall}});
+      records.push_back({OffsetCommitRecord{
+          request.group, one.partition, one.offset, one.leader_epoch, turn.wall, {}, one.metadata}});
     write(*to.shard, to.partition, WriteInFlight::Kind::offsets, GroupMetadataRecord{request.group, {}, {}, {}, {}},
           std::move(records), turn.now);
   }
@@ -187,7 +188,7 @@ void GroupCoordinator::on_txn_offset_commit(RequestToken from, const TxnOffsetCo
     records.reserve(request.partitions.size());
     for (const OffsetCommitRequest::Partition& one : request.partitions)
       records.push_back({OffsetCommitRecord{request.group, one.partition, one.offset, one.leader_epoch, turn.wall,
-                                            request.producer_id}});
+                                            request.producer_id, one.metadata}});
     write(*to.shard, to.partition, WriteInFlight::Kind::offsets, GroupMetadataRecord{request.group, {}, {}, {}, {}},
           std::move(records), turn.now);
     writes_.back().producer_id = request.producer_id;

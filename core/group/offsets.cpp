@@ -13,7 +13,7 @@ void GroupOffsets::add_pending(std::uint64_t write, const GroupRecords& records)
     if (const auto* record = get_if<OffsetCommitRecord>(&one.value))
       added->second.push_back({record->group,
                                record->partition,
-                               {record->offset, record->leader_epoch, record->committed_at},
+                               {record->offset, record->leader_epoch, record->committed_at, record->metadata},
                                record->producer_id});
     else if (const auto* gone = get_if<OffsetTombstone>(&one.value))
       added->second.push_back({gone->group, gone->partition, {}, {}});
@@ -81,8 +81,10 @@ bool GroupOffsets::unstable(GroupId group, TopicPartition partition) const {
 }
 
 void GroupOffsets::replay(const OffsetCommitRecord& record) {
-  make_visible(
-      {record.group, record.partition, {record.offset, record.leader_epoch, record.committed_at}, record.producer_id});
+  make_visible({record.group,
+                record.partition,
+                {record.offset, record.leader_epoch, record.committed_at, record.metadata},
+                record.producer_id});
 }
 
 void GroupOffsets::replay(const OffsetTombstone& record) { make_visible({record.group, record.partition, {}, {}}); }

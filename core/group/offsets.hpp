@@ -18,8 +18,9 @@ struct CommittedOffset {
   Offset offset;
   LeaderEpoch leader_epoch;  // of the last consumed record, -1 = not told (KIP-320)
   Instant committed_at{};
+  std::int32_t metadata = 0;  // as in the request
   friend bool operator==(const CommittedOffset&, const CommittedOffset&) = default;
-  FIELDS(offset, leader_epoch, committed_at)
+  FIELDS(offset, leader_epoch, committed_at, metadata)
 };
 
 using CommittedOffsets = std::map<TopicPartition, CommittedOffset>;

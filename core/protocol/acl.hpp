@@ -9,18 +9,37 @@
 
 namespace kafkasim {
 
-enum class AclOperation : std::uint8_t { read, write, describe, create };
-inline constexpr std::string_view kAclOperationNames[] = {"read", "write", "describe", "create"};
+/// A scenario can name those up to `all`.
+enum class AclOperation : std::uint8_t {
+  read,
+  write,
+  describe,
+  create,
+  all,
+  remove,
+  alter,
+  cluster_action,
+  describe_configs,
+  alter_configs,
+  idempotent_write,
+  create_tokens,
+  describe_tokens,
+  two_phase_commit
+};
+inline constexpr std::string_view kAclOperationNames[] = {"read", "write", "describe", "create", "all"};
 
 /// A set of operations, with one bit for each.
-using AclOperations = std::uint8_t;
+using AclOperations = std::uint16_t;
 constexpr AclOperations acl_bit(AclOperation operation) {
   return static_cast<AclOperations>(1 << static_cast<int>(operation));
 }
-inline constexpr AclOperations kAllAclOperations = 0xf;
+constexpr bool includes(AclOperations operations, AclOperation operation) {
+  return (operations & (acl_bit(operation) | acl_bit(AclOperation::all))) != 0;
+}
 
 struct AclResource {
-  enum class Type : std::uint8_t { topic, group, transactional_id };
+  /// A scenario can name the first three.
+  enum class Type : std::uint8_t { topic, group, transactional_id, cluster, delegation_token, user };
   static constexpr std::string_view kTypeNames[] = {"topic", "group", "transactional.id"};
 
   Type type = Type::topic;
@@ -28,7 +47,8 @@ struct AclResource {
 
   /// The error of a request that is denied because of this resource.
   ErrorCode error() const {
-    return type == Type::topic   ? ErrorCode::TOPIC_AUTHORIZATION_FAILED
+    return type == Type::cluster ? ErrorCode::CLUSTER_AUTHORIZATION_FAILED
+           : type == Type::topic ? ErrorCode::TOPIC_AUTHORIZATION_FAILED
            : type == Type::group ? ErrorCode::GROUP_AUTHORIZATION_FAILED
                                  : ErrorCode::TRANSACTIONAL_ID_AUTHORIZATION_FAILED;
   }

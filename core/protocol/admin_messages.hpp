@@ -122,8 +122,9 @@ struct IncrementalAlterConfigsRequest {
   std::uint32_t deleted = 0;  // of `set` or `set_on_brokers`, which has their defaults: they are no longer set
   GroupId group{};            // instead of a topic
   ConsumerGroupConfig set_on_group{};
+  bool replaces_group = false;  // the settings that `set_on_group` lacks are deleted
   friend bool operator==(const IncrementalAlterConfigsRequest&, const IncrementalAlterConfigsRequest&) = default;
-  FIELDS(topic, set, invalid_config, broker, set_on_brokers, deleted, group, set_on_group)
+  FIELDS(topic, set, invalid_config, broker, set_on_brokers, deleted, group, set_on_group, replaces_group)
 };
 
 struct IncrementalAlterConfigsResponse {

@@ -29,6 +29,10 @@ inline constexpr std::int32_t kBatchHeaderBytes = 61;  // all fields before the 
 struct PayloadId {
   std::int32_t client = -1;
   std::uint32_t serial = 0;
+  /// The id of a batch that a broker writes itself. Broker 0 has no negative, so it takes the lowest number.
+  static constexpr PayloadId of_broker(std::int32_t broker, std::uint32_t serial) {
+    return {broker == 0 ? INT32_MIN : -broker, serial};
+  }
   friend constexpr bool operator==(const PayloadId&, const PayloadId&) = default;
   friend constexpr auto operator<=>(const PayloadId& a, const PayloadId& b) { return a.rank() <=> b.rank(); }
   FIELDS(client, serial)

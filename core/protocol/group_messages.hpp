@@ -169,8 +169,9 @@ struct OffsetCommitRequest {
     TopicPartition partition;
     Offset offset;
     LeaderEpoch leader_epoch;
+    std::int32_t metadata = 0;  // stands for the text of a real client; 0 is none
     friend bool operator==(const Partition&, const Partition&) = default;
-    FIELDS(partition, offset, leader_epoch)
+    FIELDS(partition, offset, leader_epoch, metadata)
   };
   GroupId group;
   Generation generation;  // or the member epoch; unknown = no membership

@@ -20,8 +20,9 @@ struct OffsetCommitRecord {
   LeaderEpoch leader_epoch;
   Instant committed_at{};    // by the coordinator's clock
   ProducerId producer_id{};  // known: it counts from the commit marker of that producer's transaction on (R4.12)
+  std::int32_t metadata = 0;  // as in the request
   friend bool operator==(const OffsetCommitRecord&, const OffsetCommitRecord&) = default;
-  FIELDS(group, partition, offset, leader_epoch, committed_at, producer_id)
+  FIELDS(group, partition, offset, leader_epoch, committed_at, producer_id, metadata)
 };
 
 /// The committed offset is gone.

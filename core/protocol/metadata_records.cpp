@@ -36,7 +36,7 @@ void MetadataImage::replay(const MetadataRecord& record) {
     if (!changed->broker.known())
       for (auto& [id, config] : topics.edit()) config = with_cluster_defaults(config, changed->set);
   } else if (const auto* group = get_if<GroupSettingsRecord>(&record)) {
-    group_settings[group->group] = group->set.over(group_settings[group->group]);
+    group_settings[group->group] = group->replaces ? group->set : group->set.over(group_settings[group->group]);
   } else if (const auto* removed = get_if<RemoveTopicRecord>(&record)) {
     auto& all = partitions.edit();
     all.erase(all.lower_bound({removed->topic, 0}), all.lower_bound({TopicId{removed->topic.value() + 1}, 0}));

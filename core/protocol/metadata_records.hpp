@@ -100,8 +100,9 @@ struct BrokerSettingsRecord {
 struct GroupSettingsRecord {
   GroupId group;
   ConsumerGroupConfig set;
+  bool replaces = false;  // the settings that `set` lacks are deleted
   friend bool operator==(const GroupSettingsRecord&, const GroupSettingsRecord&) = default;
-  FIELDS(group, set)
+  FIELDS(group, set, replaces)
 };
 
 /// Deletes a topic with its partitions and settings.

@@ -40,6 +40,12 @@ find_library(SNAPPY_LIBRARY snappy DOC "libsnappy (Debian: libsnappy-dev)" REQUI
 add_library(kafkasim_snappy INTERFACE)
 target_include_directories(kafkasim_snappy SYSTEM INTERFACE ${SNAPPY_INCLUDE_DIR})
 target_link_libraries(kafkasim_snappy INTERFACE ${SNAPPY_LIBRARY})
+# Without OpenSSL the program builds, and the options for SASL and TLS say what is missing.
+find_package(OpenSSL 3)
+add_library(kafkasim_openssl INTERFACE)
+if(OPENSSL_FOUND)
+  target_link_libraries(kafkasim_openssl INTERFACE OpenSSL::SSL)
+endif()
 if(NOT TARGET yaml-cpp::yaml-cpp)  # before version 0.8
   add_library(yaml-cpp::yaml-cpp ALIAS yaml-cpp)
 endif()

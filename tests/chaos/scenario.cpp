@@ -3,6 +3,8 @@
 #include <algorithm>
 #include <vector>
 
+#include "sim/run/expect/condition.hpp"
+#include "sim/scenario/reader/reader.hpp"
 #include "tests/chaos/clients.hpp"
 #include "tests/chaos/control_plane.hpp"
 #include "tests/chaos/faults.hpp"
@@ -305,6 +307,21 @@ std::string single_feature_scenario(std::uint64_t seed) {
   return draft.scenario();
 }
 
+namespace {
+
+// The scenario stays as it is if it names the last broker, which would no longer exist.
+std::string with_brokers_from_zero(const std::string& text) {
+  constexpr std::string_view kCluster = "\ncluster: { ";
+  const std::size_t at = text.find(kCluster);
+  if (at == std::string::npos) return text;
+  const std::string changed = std::string{text}.insert(at + kCluster.size(), "first.broker: 0, ");
+  sim::Loaded loaded = sim::load_scenario("chaos.yaml", changed);
+  for (const sim::Scenario& scenario : loaded.scenarios) sim::check_conditions(scenario, loaded.diagnostics);
+  return sim::has_errors(loaded.diagnostics) ? text : changed;
+}
+
+}  // namespace
+
 std::string scenario_text(std::uint64_t seed) {
   Draws draws{~seed};
   Options options;
@@ -322,7 +339,7 @@ std::string scenario_text(std::uint64_t seed) {
   // Not every client of the applications can fail over or read a damaged log.
   if (draws.one_in(2) && !draft.contains("fail_over") && !draft.contains("damage"))
     add_features(draft, applications(), seed);
-  return draft.scenario();
+  return seed % 3 == 0 && draft.cast().brokers > 1 ? with_brokers_from_zero(draft.scenario()) : draft.scenario();
 }
 
 }  // namespace kafkasim::chaos

@@ -16,6 +16,7 @@
 #include "sim/present/plot/plots.hpp"
 #include "sim/run/kernel/fingerprint.hpp"
 #include "sim/scenario/reader/reader.hpp"
+#include "sim/serve/security/client_connection.hpp"
 #include "tests/fuzz/attempt.hpp"
 #include "tests/support/run_cli.hpp"
 #include "tests/support/scratch.hpp"
@@ -123,6 +124,34 @@ void requests(std::string_view input) {
   client.wait(50ms);
 }
 
+// The first byte selects SASL, TLS and the size of the pieces in which the others arrive. Without the password, no
+// request but ApiVersions may pass SASL, and nothing passes TLS, whose handshake has random values.
+void connection(std::string_view input) {
+  static const wire::KeyPair kOwn = wire::issue_certificate("fuzz", {}, nullptr);
+  static const auto kTls = wire::make_tls_server(kOwn, kOwn.chain);
+  static const wire::Users kUsers = [] {
+    wire::Users users;
+    users.add("alice", "pencil");
+    return users;
+  }();
+  if (input.empty()) return;
+  const auto mode = static_cast<unsigned char>(input.front());
+  const bool has_sasl = (mode & 1U) != 0, has_tls = (mode & 2U) != 0;
+  const bool has_access = !has_tls && (!has_sasl || input.find("pencil") != std::string_view::npos);
+  wire::ClientConnection client{{.tls = has_tls ? kTls.get() : nullptr, .users = has_sasl ? &kUsers : nullptr}, kStart};
+  const std::size_t piece = mode < 4 ? input.size() : mode / 4U;
+  for (std::size_t at = 1; at < input.size() && client.wants_bytes(); at += piece) {
+    client.received() += input.substr(at, piece);
+    while (const std::optional<wire::Input> next = client.next(kStart, true)) {
+      const bool is_served =
+          next->kind == wire::Input::Kind::frame && !next->bytes.starts_with(std::string_view{"\0\x12", 2});
+      if (!has_access && (is_served || next->kind == wire::Input::Kind::authenticated))
+        throw std::logic_error{"a client has access without its password"};
+    }
+    client.take_output();
+  }
+}
+
 void journal(std::string_view input) {
   std::string bytes = with_valid_batches(std::string{input});
   for (std::size_t at = wire::kJournalMagic.size() + 2;
@@ -193,9 +222,9 @@ void results(std::string_view input) {
 
 extern "C" int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size) {  // NOLINT(*-identifier-naming)
   using namespace kafkasim::sim::fuzz;
-  static const std::map<std::string, void (*)(std::string_view)> kTargets{{"scenario", scenario}, {"import", import},
-                                                                          {"requests", requests}, {"journal", journal},
-                                                                          {"shards", shards},     {"results", results}};
+  static const std::map<std::string, void (*)(std::string_view)> kTargets{
+      {"scenario", scenario},     {"import", import}, {"requests", requests}, {"journal", journal},
+      {"connection", connection}, {"shards", shards}, {"results", results}};
   static const char* const kName = std::getenv("KAFKASIM_FUZZ_TARGET");
   try {
     kTargets.at(kName != nullptr ? kName : "scenario")({reinterpret_cast<const char*>(data), size});

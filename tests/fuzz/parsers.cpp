@@ -229,6 +229,8 @@ void compare_with_std_regex([[maybe_unused]] const std::string& pattern) {
   const bool lookahead = has("(?=") || has("(?!");
   if (lookahead && (has("^") || has("\\b") || has("\\B"))) return;
   if (pattern.size() > 60 || has("\\c") || has("[.") || has("[=")) return;
+  for (const char* escape : {"\\Q", "\\A", "\\z", "\\p", "\\P"})  // these are plain letters in ECMAScript
+    if (has(escape)) return;
   const TopicPattern own_pattern{pattern};
   if (!own_pattern.problem().empty() || own_pattern.size() > 200) return;
   std::regex reference;

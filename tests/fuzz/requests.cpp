@@ -5,10 +5,12 @@
 //
 // Values come from earlier responses, so that groups, producers and transactions get beyond their first request.
 #include <algorithm>
+#include <bit>
 #include <filesystem>
 #include <iostream>
 #include <random>
 
+#include "core/base/client_quota.hpp"
 #include "sim/commands/runner/recorded_run.hpp"
 #include "sim/scenario/reader/reader.hpp"
 #include "tests/support/scripted_client.hpp"
@@ -40,6 +42,9 @@ timeline:
   - { at: 2s..9s, power_loss: random broker, for: 1s }
   - { at: 1s..9s, freeze: random broker, for: 1s }
   - { at: 1s..9s, isolate: app, for: 500ms }
+  - { at: 1s..9s, reject: Produce, error: REQUEST_TIMED_OUT, topic: a, count: 3 }
+  - { at: 1s..9s, reject: Produce, error: NOT_LEADER_OR_FOLLOWER, topic: b, for: 300ms }
+  - { at: 1s..9s, reject: Fetch, error: OFFSET_OUT_OF_RANGE, topic: b, count: 3 }
 cluster:
   config: { offsets.topic.num.partitions: 2, transaction.state.log.num.partitions: 2, log.cleaner.backoff.ms: 500,
     group.initial.rebalance.delay.ms: 0, group.min.session.timeout.ms: 100, log.retention.check.interval.ms: 1000 }
@@ -115,7 +120,11 @@ class RandomClient {
     if (name == "acks") return below(3) - 1;
     if (name == "max_bytes") return chance(4) ? 100 : 1 << 20;
     if (name == "offset") return below(chance(2) ? 5 : 60);
-    if (name == "type" && width == 1) return pick<std::int64_t>({0, 0, 1, 1, 2, 2, 4});
+    if (name == "pattern" || name == "permission" || name == "match") return 1 + below(3);
+    if (name == "operation" && chance(2)) return 1 + below(8);
+    if (name == "iterations") return 4096;
+    if (name == "value") return std::bit_cast<std::int64_t>(pick<double>({0.5, 300, 20'000}));
+    if (name == "type" && width == 1) return pick<std::int64_t>({0, 0, 1, 1, 2, 2, 3, 4, 32});
     if (name.ends_with("timeout")) return pick<std::int64_t>({0, 200, 1000, 3000});
     if (name == "max_wait") return below(200);
     if (name == "index") return below(chance(8) ? 4 : 2);
@@ -157,6 +166,10 @@ class RandomClient {
     if (name == "records") return records();
     if (field.type == Layout::Type::bytes && name == "metadata") return embedded(wire::subscription_layout());
     if (name == "assignment") return embedded(wire::assignment_layout());
+    if (name == "principal") return pick<std::string>({"User:*", "User:ANONYMOUS", "User:p"});
+    if (name == "host") return "*";
+    if (name == "kind") return pick<std::string>({"user", "client-id", "ip"});
+    if (parent == "quotas") return std::string{kQuotaNames[below(kQuotaTypes)]};
     if (name == "protocol_type") return "consumer";
     if (name == "regex") return pick<std::string>({"", "a|c", ".*", "("});
     if (name == "assignor") return pick<std::string>({"uniform", "range"});
@@ -164,9 +177,9 @@ class RandomClient {
     if (parent == "configs" && name == "name")
       return pick<std::string>({"cleanup.policy", "retention.ms", "min.insync.replicas", "segment.ms",
                                 "max.message.bytes", "message.timestamp.type", "compression.type", "num.io.threads",
-                                "preallocate"});
+                                "preallocate", "consumer.session.timeout.ms"});
     if (parent == "configs")
-      return pick<std::string>({"compact", "delete", "1", "2", "100", "LogAppendTime", "gzip", "-1"});
+      return pick<std::string>({"compact", "delete", "1", "2", "100", "LogAppendTime", "gzip", "-1", "50000"});
     if (name == "name" || name == "names" || name == "subscription")
       return pick<std::string>({"a", "a", "b", "b", "c", "d"});
     if (name == "member")

@@ -192,7 +192,7 @@ def test_the_one_line_verdict_names_a_loss_that_no_expectation_asks_for(tmp_path
 
 def test_a_client_with_sasl_gets_a_warning(tmp_path):
     sasl = "-X security.protocol=SASL_PLAINTEXT -X sasl.mechanism=PLAIN -X sasl.username=u -X sasl.password=p"
-    assert "warning: SASL" in Served(tmp_path, PLAIN, f"kcat -b $B -L -m 1 {sasl} || true").stderr
+    assert "--security SASL_PLAINTEXT" in Served(tmp_path, PLAIN, f"kcat -b $B -L -m 1 {sasl} || true").stderr
 
 
 def peak_memory(folder, lines, batch):
@@ -258,7 +258,7 @@ def test_brokers_advertise_the_ports_of_a_mapping():
         kafkasim("serve", "--port", 0, *options, "--", "true", status=2)
 
 
-# The files in journal-1/ and journal-2/ must never be regenerated.
+# The files in these folders must never be regenerated.
 def test_a_released_journal_replays():
     def replay(version, status):
         done = kafkasim("run", ROOT / f"tests/released/journal-{version}", "--json", status=status)
@@ -269,3 +269,5 @@ def test_a_released_journal_replays():
     assert (records["acked"], records["lost"]) == (400, 148)
     assert replay(2, status=1)["real_groups"]["mail"]["unprocessed"] == 20
     assert replay(3, status=0)["records"]["app"]["in_log"] == 40
+    assert replay(4, status=0)["records"]["app"]["in_log"] == 40
+    assert replay(5, status=0)["records"]["app"]["in_log"] == 40

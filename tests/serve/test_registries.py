@@ -174,8 +174,8 @@ def test_the_suite_of_franz_go(tmp_path):
 
 def test_the_suite_of_kafka_python(tmp_path):
     scenario = """name: the settings of the suite's own broker
-cluster: { brokers: 1, config: { group.initial.rebalance.delay.ms: 0, num.partitions: 4,
-                                 group.min.session.timeout.ms: 1000 } }"""
+cluster: { brokers: 1, first.broker: 0,
+           config: { group.initial.rebalance.delay.ms: 0, num.partitions: 4, group.min.session.timeout.ms: 1000 } }"""
     folder = python_folder()
     # The source package lacks this module, which starts brokers.
     stub = "from unittest.mock import MagicMock\nExternalService = SpawnedService = MagicMock()\n"

@@ -1,3 +1,6 @@
+if(OPENSSL_FOUND)
+  set(security_tests serve/security/connection_test.cpp)
+endif()
 kafkasim_unit_tests(sim
   analysis/causes/causes_test.cpp analysis/claims/checker_test.cpp analysis/story/story_test.cpp
   commands/cli/command_line_test.cpp commands/cli/compare_command_test.cpp commands/cli/drill_command_test.cpp
@@ -20,9 +23,11 @@ kafkasim_unit_tests(sim
   scenario/reader/bad_input_test.cpp scenario/reader/damaged_files_test.cpp scenario/reader/differences_test.cpp
   scenario/reader/load.cpp scenario/reader/overrides_test.cpp scenario/reader/reader_test.cpp
   scenario/reader/rejected_files_test.cpp scenario/schema/releases_test.cpp scenario/schema/schema_test.cpp
-  scenario/schema/settings_test.cpp scenario/verbs/verbs_test.cpp scenario/yaml/private_values_test.cpp
+  scenario/schema/settings_test.cpp scenario/verbs/verbs_test.cpp
+  scenario/literals/pattern_test.cpp scenario/yaml/private_values_test.cpp
+  serve/gateway/access_test.cpp
   serve/gateway/readers_test.cpp serve/gateway/responses_test.cpp serve/gateway/settings_test.cpp
-  serve/gateway/verdict_test.cpp serve/wire/wire_test.cpp)
+  serve/gateway/verdict_test.cpp serve/wire/wire_test.cpp ${security_tests})
 kafkasim_unit_tests(run
   run/check/burrow_test.cpp run/check/compaction_test.cpp run/check/counts_test.cpp run/check/delivery_test.cpp
   run/disk/disk_queue_test.cpp run/progress/progress_test.cpp

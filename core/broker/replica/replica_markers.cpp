@@ -42,7 +42,7 @@ std::vector<ReplicaManager::GroupMarker> ReplicaManager::on_markers(RequestToken
       part.partition = tp;
       part.batch = marker_batch({marker.commit, marker.coordinator_epoch, marker.producer_id}, marker.producer_epoch);
       part.batch.max_timestamp = turn.wall;
-      part.batch.payload = PayloadId{-self_.value(), next_marker_++};
+      part.batch.payload = PayloadId::of_broker(self_.value(), next_marker_++);
       parked.partitions.push_back(
           append_part(part, Acks::all, {0, false, rules_.markers_need_newer_epoch ? marker.transaction_version : 0},
                       appended, turn));

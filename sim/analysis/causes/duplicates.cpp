@@ -180,6 +180,7 @@ class DuplicateAnalysis {
                    {attempt->error == ErrorCode::NETWORK_EXCEPTION ? "copy.real.unanswered" : "copy.real.rejected",
                     {{"error", name(attempt->error)}}},
                    attempt->sent);
+    if (attempt->is_injected) Analyzer::cite(explanation, {"reason.real.injected"});
     analyzer_.cite_decision(explanation, attempt->rejection);
     analyzer_.cite(explanation, attempt->impairment);
     if (!duplicated) Analyzer::cite(explanation, {"copy.real.overtaken"});

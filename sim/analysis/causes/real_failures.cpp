@@ -24,6 +24,7 @@ Finding unstored_finding(const Analyzer& analyzer, HostIndex application, TopicP
                  {unanswered ? "reason.real.unanswered" : "reason.real.rejected",
                   {{"broker", analyzer.index.name(last.broker)}, {"error", name(last.error)}}},
                  last.sent);
+  if (last.is_injected) Analyzer::cite(explanation, {"reason.real.injected"});
   analyzer.cite_decision(explanation, last.rejection);
   analyzer.cite(explanation, last.impairment);
   return finding;
@@ -64,6 +65,7 @@ void cite_first_attempt(const Analyzer& analyzer, HostIndex application, Payload
       {first->error == ErrorCode::NETWORK_EXCEPTION ? "reason.real.first-unanswered" : "reason.real.first-rejected",
        {{"broker", analyzer.index.name(first->broker)}, {"error", name(first->error)}}},
       first->sent);
+  if (first->is_injected) Analyzer::cite(explanation, {"reason.real.injected"});
   analyzer.cite_decision(explanation, first->rejection);
   analyzer.cite(explanation, first->impairment);
 }

@@ -6,11 +6,12 @@
 #include <cstdint>
 #include <vector>
 
-#include "sim/record/result/finding.hpp"
 #include "sim/analysis/causes/fact_index.hpp"
 #include "sim/analysis/story/story.hpp"
 #include "sim/record/recorder/labels.hpp"
+#include "sim/record/result/finding.hpp"
 #include "sim/run/world/timeline.hpp"
+#include "sim/scenario/model/outside_verbs.hpp"
 #include "sim/scenario/model/scenario.hpp"
 
 namespace kafkasim::sim {
@@ -44,6 +45,7 @@ void narrate_groups(Narration& story);
 void narrate_share_groups(Narration& story);
 void narrate_mirror(Narration& story);
 void narrate_outside(Narration& story);
+Message injection_message(const verbs::Reject& reject);
 void narrate_clients(Narration& story);
 void narrate_applications(Narration& story);
 void narrate_restores(Narration& story);

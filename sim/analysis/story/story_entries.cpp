@@ -152,6 +152,7 @@ class EntryMessages {
     if (const auto* degrade = entry_.get_if<verbs::Degrade>())
       return {"story.degrade", {{"to", targets(degrade->to)}, {"changes", degradations(*degrade)}}};
     if (entry_.is<verbs::Hold, verbs::Drop>()) return intercepted(entry_.get<verbs::MessageFault>());
+    if (const auto* reject = entry_.get_if<verbs::Reject>()) return injection_message(*reject);
     if (const auto* release = entry_.get_if<verbs::Release>()) return {"story.release", {{"id", release->id}}};
     if (const auto* heal = entry_.get_if<verbs::Heal>())
       return {heal->all_faults ? "story.heal-all" : "story.heal", {{"id", heal->id}}};
@@ -279,7 +280,7 @@ class EntryMessages {
     if (!change.group.empty())
       return {"story.admin.alter-group", {{"group", change.group}, {"settings", change.settings}}};
     if (change.broker)
-      return {*change.broker == 0 ? "story.admin.alter-all-brokers" : "story.admin.alter-broker",
+      return {*change.broker < 0 ? "story.admin.alter-all-brokers" : "story.admin.alter-broker",
               {{"broker", std::to_string(*change.broker)}, {"settings", change.settings}}};
     std::vector<Message> changes;
     for (const std::string& setting : change.settings)

@@ -44,6 +44,16 @@ void narrate_application(Narration& story, HostIndex host, const OutsideApplicat
 
 }  // namespace
 
+Message injection_message(const verbs::Reject& reject) {
+  return {"story.reject",
+          {present_if(reject.count != kUnlimited, {"count", reject.count}),
+           {"request", reject.request},
+           {"single", reject.count == 1},
+           present_if(!reject.client.empty(), {"client", printable_line(reject.client)}),
+           present_if(!reject.topic.empty(), {"topic", printable_line(reject.topic)}),
+           {"error", name(reject.error)}}};
+}
+
 void narrate_outside(Narration& story) {
   const View& view = story.index.view;
   if (view.outside() == nullptr) return;

@@ -32,6 +32,11 @@ std::vector<std::string> shared_words(const TestOptions& options, const wire::Pr
   if (options.port > 0) add_option_words(words, "--port", std::to_string(options.port));
   add_option_words(words, "--listen", options.listen);
   add_option_words(words, "--advertise", options.advertise);
+  add_option_words(words, "--security", options.security.protocol);
+  add_option_words(words, "--users", options.security.users);
+  add_option_words(words, "--certificate", options.security.certificate);
+  add_option_words(words, "--key", options.security.key);
+  add_option_words(words, "--truststore", options.security.truststore);
   if (!processes.command.empty()) words.emplace_back("--");
   words.insert(words.end(), processes.command.begin(), processes.command.end());
   return words;

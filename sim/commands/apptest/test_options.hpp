@@ -7,6 +7,7 @@
 #include <vector>
 
 #include "core/base/time.hpp"
+#include "sim/serve/security/security_options.hpp"
 #include "sim/serve/server/process_options.hpp"
 
 namespace kafkasim::sim {
@@ -14,6 +15,7 @@ namespace kafkasim::sim {
 struct TestOptions {
   std::string file;  // with the cluster and the topics; empty: three brokers
   wire::ProcessOptions processes;
+  wire::SecurityOptions security;
   std::string listen, advertise;    // as for `serve`
   std::int32_t port = 0;            // the first one; 0: free ones
   std::vector<std::string> topics;  // NAME[:PARTITIONS]

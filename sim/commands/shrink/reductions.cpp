@@ -267,7 +267,8 @@ Edits drop_and_retarget(const Node& root, const Scenario& scenario) {
   for (const TreeValue& value : values_of(root)) {
     const std::optional<EmbeddedNumber> target = is_broker_target(value) ? number_in(value) : std::nullopt;
     for (std::size_t dropped = 0; target && dropped < value.path[1]; ++dropped)
-      for (int broker = 1; broker <= std::min<int>(scenario.cluster.brokers, kMostBrokers); ++broker)
+      for (int broker = scenario.cluster.first_broker;
+           broker <= std::min<int>(scenario.cluster.last_broker(), kMostBrokers); ++broker)
         edits.emplace_back([retarget = replacement(value, target->with(broker)), dropped](Node& tree) {
           retarget(tree);
           remove_entries(tree, dropped, 1);

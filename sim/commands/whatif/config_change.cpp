@@ -109,7 +109,8 @@ class Placeholders {
     if (throttled_move_ != nullptr) throttled_move_name_ = path_name(scenario, *throttled_move_);
     if (const auto schemas = scenario.registry.topics.find(topic); schemas != scenario.registry.topics.end())
       last_schema_ = std::to_string(schemas->second.size() + 1);
-    brokers_ = scenario.cluster.brokers;
+    first_broker_ = scenario.cluster.first_broker;
+    last_broker_ = scenario.cluster.last_broker();
     stalls_ = scenario.cluster.disk.stalls.has_value();
     capacity_ = scenario.cluster.disk.capacity_bytes.value_or(0);
     deciding_broker_ = finding.deciding_broker.value();
@@ -292,7 +293,7 @@ class Placeholders {
     for (std::vector<int>& replicas : replica_lists) {
       if (remove_deciding_broker)
         replicas.erase(std::remove(replicas.begin(), replicas.end(), deciding_broker_), replicas.end());
-      for (int id = 1; !remove_deciding_broker && id <= brokers_ && replicas.size() < 3; ++id)
+      for (int id = first_broker_; !remove_deciding_broker && id <= last_broker_ && replicas.size() < 3; ++id)
         if (std::find(replicas.begin(), replicas.end(), id) == replicas.end()) replicas.push_back(id);
       if (replicas.empty()) return "";
     }
@@ -318,7 +319,7 @@ class Placeholders {
   bool slow_record_ = false;        // the finding blames a slow record, not the usual processing time
   bool stalls_ = false;             // whether disks stall at random
   std::int64_t capacity_ = 0;       // of a log directory, in bytes
-  int brokers_ = 0, deciding_broker_ = 0;
+  int first_broker_ = 1, last_broker_ = 0, deciding_broker_ = -1;
 };
 
 // Replaces the placeholders in a row's text. Returns "" if one of them has no value.

@@ -7,6 +7,7 @@ namespace kafkasim::sim {
 std::span<const Template> outside_templates() {
   static constexpr Template kTemplates[] = {
       {"serve.addresses", "bootstrap.servers for {application}: {addresses}"},
+      {"serve.security", "{application} uses {protocol}; its settings are in {java} (Java) and {librdkafka}"},
       {"serve.hint",
        "The clock starts with the first connection. Type a timeline entry, such as `crash: broker 2, for: 5s`, or use\n"
        "`kafkasim tell`. Type `end` or press Ctrl-C for the verdict."},
@@ -34,7 +35,8 @@ std::span<const Template> outside_templates() {
        "an earlier release recorded this journal, and the replay differs from that run; some responses, such as those "
        "with settings, are corrected since then"},
       {"serve.open-address",
-       "everyone who can reach {address} can read, write and delete the records, because there is no authentication"},
+       "everyone who can reach {address} can read, write and delete the records, unless the listeners require "
+       "SASL or a client certificate"},
       {"serve.no-what-if",
        "{what} would change a run of `kafkasim serve`, but its journal only repeats what the clients sent; change the "
        "scenario and serve it again"},
@@ -47,6 +49,7 @@ std::span<const Template> outside_templates() {
       {"finding.real.unstored", "no broker stores {count:record} from {client}[ for {partitions#partition}]"},
       {"reason.real.unanswered", "the last attempt got no response from {broker}"},
       {"reason.real.rejected", "{broker} answered the last attempt with {error}"},
+      {"reason.real.injected", "a `reject` entry injected that error"},
       {"reason.real.earlier-attempts", "the attempt that succeeded began {time} after the first one"},
       {"reason.real.first-unanswered", "the first attempt got no response from {broker}"},
       {"reason.real.first-rejected", "{broker} answered the first attempt with {error}"},
@@ -69,6 +72,9 @@ std::span<const Template> outside_templates() {
       {"copy.real.rejected", "the client got {error} and sent the records again"},
       {"copy.real.overtaken", "a later batch was appended before that retry"},
       {"copy.real.not-idempotent", "the batches had no producer id, so idempotence was off"},
+      {"story.reject",
+       "[up to {count} ]{request} request{single?|s} from {hosts}[ with client.id {client}][ for topic {topic}] "
+       "{single?gets|get} the injected error {error}[ for {span}]"},
       {"story.real-group.rebalance",
        "group {group} rebalances[, and is stable with {members} {members?member|members} at {end}]"},
       {"story.real-group.poll-timeout",
@@ -107,7 +113,9 @@ std::span<const Template> outside_templates() {
       {"summary.row.wire-latency", "latency from the first request, p50 / p99 / max"},
       {"summary.row.committed-transactions", "transactions committed"},
       {"summary.row.aborted-transactions", "transactions aborted"},
-      {"summary.row.rejected-connections", "connections closed for bad input"},
+      {"summary.row.rejected-connections", "connections closed for bad input or a failed authentication"},
+      {"summary.row.throttled-responses", "responses throttled by a quota"},
+      {"summary.row.injected-errors", "{request} got {error}, injected by `reject`"},
       {"summary.row.error-responses", "{request} got {error}"},
       {"summary.note.fenced-producer", "the producer's epoch was not the current one"},
       {"summary.row.fetched", "fetched"},

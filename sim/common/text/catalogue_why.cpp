@@ -8,7 +8,7 @@ std::span<const Template> why_templates() {
   static constexpr Template kTemplates[] = {
       {"why.title", "{headline}  ([{variant}, ]seed {seed})"},
       {"total.lost", "{of} loses {amount} that had been acknowledged"},
-      {"total.failed", "{amount} of {of} never reach the log"},
+      {"total.failed", "the log never gets {amount} of {of}"},
       {"total.removed", "{of} has {amount} removed from the log"},
       {"total.passed", "{of} never reads {amount} that were written before it had a position"},
       {"total.skipped", "{of} skips or never processes a total of {amount}"},

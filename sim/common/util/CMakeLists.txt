@@ -1,7 +1,7 @@
 # Utilities that know nothing about Kafka: files, JSON, UTF-8, logging and threads.
 if(NOT EMSCRIPTEN)  # the playground writes no trace files
   set(zstd PkgConfig::ZSTD)
-  set(trace_file trace_file.cpp)
+  set(trace_file temporary_folder.cpp trace_file.cpp)
 endif()
 kafkasim_module(util
   DEPENDS base

@@ -185,7 +185,10 @@ void write_outside(JsonWriter& json, const OutsideFigures& figures) {
     write_figures(json, of);
     json.fields({{"topics", of.topics}, {"acks", of.acks}, {"libraries", of.libraries}});
     json.key("error_responses").list(of.errors, [&](const auto& error) {
-      json.record({{"request", error.first.first}, {"error", error.first.second}, {"count", error.second}});
+      json.record({{"request", error.first.first},
+                   {"error", error.first.second},
+                   {"count", error.second},
+                   {"injected", of.injected_of(error.first)}});
     });
     json.end_object();
   });

@@ -22,7 +22,11 @@ class OutsideRows : public RowBuilder {
       add_cells({"summary.row.wire-latency"}, "",
                 {{{latency.p50.count()}, {latency.p99.count()}, {latency.max.count()}}},
                 row_of(FigureUnit::duration, 0, 55));
-    for (const auto& [key, count] : figures.errors) error_responses(key.first, key.second, count);
+    for (const auto& [key, count] : figures.errors)
+      if (count > figures.injected_of(key)) error_responses(key.first, key.second, count - figures.injected_of(key));
+    for (const auto& [key, count] : figures.injected)
+      add_cells({"summary.row.injected-errors", {{"request", key.first}, {"error", key.second}}}, "",
+                {Cell{std::vector<std::int64_t>{count}}}, row_of(FigureUnit::count, 0, kAlwaysShown));
   }
 
   void group(const std::string& name, const OutsideGroupFigures& figures) {

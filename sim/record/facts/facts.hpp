@@ -271,6 +271,7 @@ struct BatchTrail {
     /// For a timeout or a lost connection, and with acks=0 for a batch that was not appended: the fault between the
     /// producer and the broker, or of the broker.
     ImpairmentId impairment{};
+    bool is_injected = false;  // `reject` has made the error
   };
   struct Append {
     Stamp stamp{};

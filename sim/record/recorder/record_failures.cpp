@@ -4,6 +4,7 @@
 #include "sim/record/recorder/activity.hpp"
 #include "sim/record/recorder/recording.hpp"
 #include "sim/run/history/group_terms.hpp"
+#include "sim/run/history/outside_history.hpp"
 
 namespace kafkasim::sim {
 namespace {
@@ -103,6 +104,8 @@ DecisionId Recording::take_own_decision(HostIndex origin, PayloadId payload) {
 void Recording::on(HostIndex origin, const BatchError& note) {
   BatchTrail::Attempt& attempt = trail(note.payload).attempts.back();
   attempt.error = note.error;
+  attempt.is_injected = view().outside() != nullptr && view().outside()->batch(note.payload).is_injected;
+  if (attempt.is_injected) return;
   SendError& send_error = hosts_[origin].process.send_errors[note.partition];
   const auto loss = connection_losses_.find({origin, attempt.broker});
   const bool unanswered = is_unanswered(note.error);

@@ -191,6 +191,7 @@ inline constexpr FigureRow kApplication[] = {
      always,
      {"summary.row.committed-transactions", 0, 80}},
     {"aborted_transactions", {"aborted_transactions"}, count, always, {"summary.row.aborted-transactions", 0, 90}},
+    {"throttled_responses", {}, count, always, {"summary.row.throttled-responses", 0, 92}},
     {"rejected_connections", {}, problem, always, {"summary.row.rejected-connections", 0, 92}},
 };
 

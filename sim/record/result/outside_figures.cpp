@@ -23,6 +23,8 @@ void add_request_figures(const View& view, HostIndex host, OutsideApplicationFig
   for (const Acks acks : application.acks)
     figures.acks.push_back(acks == Acks::all ? "all" : std::to_string(static_cast<int>(acks)));
   figures.errors = application.errors;
+  figures.injected = application.injected;
+  figures.set("throttled_responses", application.throttled);
   figures.set("connections", application.connections);
   figures.set("rejected_connections", application.rejected);
   figures.set("requests", application.requests);

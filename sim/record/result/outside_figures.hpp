@@ -21,6 +21,11 @@ struct OutsideApplicationFigures : Figures<figure_table::kApplication> {
   std::vector<std::string> topics;  // those that it has written to
   std::vector<std::string> acks, libraries;
   std::map<std::pair<std::string, std::string>, std::int64_t> errors;  // responses, by request and error code
+  std::map<std::pair<std::string, std::string>, std::int64_t> injected;  // those of `errors` that `reject` has made
+
+  std::int64_t injected_of(const std::pair<std::string, std::string>& error) const {
+    return injected.contains(error) ? injected.at(error) : 0;
+  }
 };
 
 struct OutsideFigures {

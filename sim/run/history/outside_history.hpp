@@ -23,9 +23,10 @@ struct OutsideBatch {
   PayloadId earlier{};  // a batch with some of the same records, whose attempt had failed
   TransactionalId transactional_id{};
   ErrorCode error = ErrorCode::NONE;  // of its latest attempt that has failed
+  bool is_injected = false;           // `reject` has made that error
   Instant replied = kNever;           // when the broker sent the response that acknowledged it
   friend bool operator==(const OutsideBatch&, const OutsideBatch&) = default;
-  FIELDS(connection, acks, idempotent, earlier, transactional_id, error, replied)
+  FIELDS(connection, acks, idempotent, earlier, transactional_id, error, is_injected, replied)
 };
 
 /// Offsets by the leader epoch of their records, because an offset can hold another record after a truncation.
@@ -72,12 +73,14 @@ struct OutsidePollTimeout {
 
 struct OutsideApplication {
   std::int64_t connections = 0, requests = 0;
-  std::int64_t rejected = 0;          // connections that were closed because of bad input
+  std::int64_t rejected = 0;          // connections that were closed because of bad input or a failed authentication
   std::int64_t probable_retries = 0;  // records that count as retries, although their timestamp has changed
   Duration longest_silence{};         // between two acknowledgements
   Instant last_acked = kNever;
   std::int64_t commits = 0, aborts = 0;                                // of transactions
   std::map<std::pair<std::string, std::string>, std::int64_t> errors;  // responses, by request and error code
+  std::map<std::pair<std::string, std::string>, std::int64_t> injected;  // those of `errors` that `reject` has made
+  std::int64_t throttled = 0;                                            // responses
 
   std::set<std::string> libraries;  // the client libraries that its requests show
 
@@ -106,9 +109,9 @@ struct OutsideApplication {
 
   friend bool operator==(const OutsideApplication&, const OutsideApplication&) = default;
   FIELDS(connections, requests, rejected, probable_retries, longest_silence, last_acked, commits, aborts, errors,
-         libraries, contents, acks, lacks_idempotence, topics, resends, sent_again, before_deletion, received,
-         offset_commits, commits_in_transactions, uncommitted, poll_timeouts, positions, last_fetch, last_new_record,
-         last_work, last_partition, last_group, last_transactional_id)
+         injected, throttled, libraries, contents, acks, lacks_idempotence, topics, resends, sent_again,
+         before_deletion, received, offset_commits, commits_in_transactions, uncommitted, poll_timeouts, positions,
+         last_fetch, last_new_record, last_work, last_partition, last_group, last_transactional_id)
 };
 
 /// What the checks of a group need from a partition's log.

@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <utility>
 
+#include "sim/run/host/outside_clients.hpp"
 #include "sim/run/host/settings.hpp"
 #include "sim/run/host/voters.hpp"
 #include "sim/run/world/security.hpp"
@@ -125,7 +126,9 @@ bool authenticate(World& world, ConnectionId id) {
 bool admit_request(World& world, RequestToken token, Request& request, Turn& turn) {
   const Connection& on = world.network.connection(token.connection);
   const Host &client = world.hosts[on.client], &server = world.hosts[on.server];
-  if (client.principal.empty() || server.broker() == nullptr) return true;
+  const std::string& principal =
+      client.role == Role::outside ? world.outside->identity(on.channel).user : client.principal;
+  if (principal.empty() || server.broker() == nullptr) return true;
   SecuritySession& session = world.security->sessions[token.connection];
   if (!session.failure && world.now() >= session.reauthenticate_at) {
     session.failure = find_expired(world, on, false);
@@ -143,14 +146,14 @@ bool admit_request(World& world, RequestToken token, Request& request, Turn& tur
   const bool creates_topics =
       holds_alternative<MetadataRequest>(request) && broker_settings(world, server).auto_create_topics_enable;
   core::Authorization result =
-      authorizer.authorize(client.principal, request, server.broker()->image(), creates_topics);
+      authorizer.authorize(principal, request, server.broker()->image(), *world.plan->names, creates_topics);
   for (const core::AclDenial& denial : result.denials)
     record_access_failure(world, {.client = on.client,
                                   .server = on.server,
                                   .entry = denial.acl,
                                   .error = denial.resource.error(),
                                   .denial = denial,
-                                  .since = world.timeline.entries[denial.acl].applied_at,
+                                  .since = denial.since,
                                   .without_response = without_response});
   session.denied = std::move(result.removed);
   if (result.rejection) turn.out.reply(token, std::move(*result.rejection));

@@ -4,6 +4,7 @@
 #include <cstdint>
 #include <string>
 
+#include "core/base/client_quota.hpp"
 #include "core/protocol/effects.hpp"
 #include "sim/run/net/topology.hpp"
 
@@ -27,8 +28,14 @@ class OutsideClients {
   /// The broker sends a response. Its state is still that from which it made the response.
   virtual void on_reply(World& world, const Host& broker, ChannelId channel, Correlation correlation,
                         const Response& response) = 0;
+  /// A quota has throttled that response. on_response() follows at once.
+  virtual void on_throttle(ChannelId channel, Correlation correlation, Duration time) = 0;
   /// That response has reached the application's machine.
   virtual void on_response(World& world, ChannelId channel, Correlation correlation) = 0;
+
+  /// The principal of a connection, and the client id of its latest request. ACLs and quotas do not apply without a
+  /// principal.
+  virtual const QuotaEntity& identity(ChannelId channel) const = 0;
 
   // The verbs of outside_verbs.hpp.
   virtual void kill_worker() = 0;

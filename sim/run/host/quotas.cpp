@@ -2,14 +2,17 @@
 
 #include <algorithm>
 
+#include "sim/run/host/outside_clients.hpp"
 #include "sim/run/host/runtime.hpp"
 #include "sim/run/world/quota_state.hpp"
 
 namespace kafkasim::sim {
 namespace {
 
-// A client's id is the name of its producer, group or pipeline, so that all instances share it.
-QuotaEntity quota_identity(const World& world, const Host& client) {
+// A simulated client's id is the name of its producer, group or pipeline, so that all instances share it.
+QuotaEntity quota_identity(const World& world, const Connection& on) {
+  const Host& client = world.hosts[on.client];
+  if (client.role == Role::outside) return world.outside->identity(on.channel);
   const View view{world};
   const Scenario& scenario = world.scenario();
   std::string name;
@@ -75,10 +78,9 @@ void remove_fetched_records(Response& response) {
 }
 
 template <class Fetch>
-void limit_fetch_size(const World& world, const Host& broker, const Host& client, Fetch& fetch) {
+void limit_fetch_size(const World& world, const Host& broker, const Connection& on, Fetch& fetch) {
   const BrokerConfig& config = quota_config(broker);
-  const auto quota =
-      world.quotas->tables[static_cast<std::size_t>(QuotaType::fetch)].find(quota_identity(world, client));
+  const auto quota = world.quotas->tables[static_cast<std::size_t>(QuotaType::fetch)].find(quota_identity(world, on));
   if (!quota || quota->limit == kUnlimited || !config.rules.quota_limits_fetch_size) return;
   fetch.max_bytes = std::min(fetch.max_bytes, std::max(1, core::largest_fetch(quota->limit, config)));
   fetch.min_bytes = std::min(fetch.min_bytes, fetch.max_bytes);
@@ -87,16 +89,18 @@ void limit_fetch_size(const World& world, const Host& broker, const Host& client
 }  // namespace
 
 void meter_request(World& world, const Host& broker, Envelope& request) {
-  const Host& client = world.hosts[world.network.connection(request.connection).client];
-  if (client.role != Role::producer && client.role != Role::consumer && client.role != Role::restorer) return;
+  const Connection& on = world.network.connection(request.connection);
+  const Role role = world.hosts[on.client].role;
+  const bool is_real = role == Role::outside && !world.outside->identity(on.channel).user.empty();
+  if (role != Role::producer && role != Role::consumer && role != Role::restorer && !is_real) return;
   MeteredConnection& metered = world.quotas->connections[request.connection];
   auto& message = get<Request>(request.body);
   metered.serving = request.correlation;
   metered.thread_time = world.now() - request.began + 2 * world.plan->costs.network_thread.draw_duration(0);
   metered.produced_bytes = holds_alternative<ProduceRequest>(message) ? request.bytes : 0;
-  if (auto* share = get_if<ShareFetchRequest>(&message)) limit_fetch_size(world, broker, client, *share);
+  if (auto* share = get_if<ShareFetchRequest>(&message)) limit_fetch_size(world, broker, on, *share);
   if (auto* fetch = get_if<FetchRequest>(&message)) {
-    limit_fetch_size(world, broker, client, *fetch);
+    limit_fetch_size(world, broker, on, *fetch);
     metered.fetch_max_bytes = std::min(fetch->max_bytes, quota_config(broker).fetch_max_bytes);
     metered.partition_max_bytes = fetch->partitions.empty() ? 0 : fetch->partitions[0].partition_max_bytes;
   }
@@ -109,7 +113,7 @@ bool meter_response(World& world, Host& broker, RequestToken token, Response* re
   metered.serving.reset();
   Connection& on = world.network.connection(token.connection);
   const Host& client = world.hosts[on.client];
-  QuotaMeter meter{*world.quotas, broker, quota_identity(world, client), world.now()};
+  QuotaMeter meter{*world.quotas, broker, quota_identity(world, on), world.now()};
   if (response != nullptr) meter.record(QuotaType::request, nanoseconds(metered.thread_time));
   if (metered.produced_bytes > 0) meter.record(QuotaType::produce, metered.produced_bytes);
   std::int64_t fetched = 0;
@@ -145,6 +149,7 @@ void report_throttle(World& world, Host& client, ConnectionId id, Correlation co
   const std::optional<Throttle> last = found->second.last;
   if (!last || last->correlation != correlation) return;
   const ChannelId channel = world.network.connection(id).channel;
+  if (client.role == Role::outside) return world.outside->on_throttle(channel, correlation, last->time);
   call_process(world, client, [&](auto& program, Turn& turn) {
     if constexpr (requires { program.on_throttle(channel, last->time, turn); })
       program.on_throttle(channel, last->time, turn);

@@ -15,6 +15,7 @@
 #include "sim/scenario/model/monitoring_spec.hpp"
 #include "sim/scenario/model/network_verbs.hpp"
 #include "sim/scenario/model/outside_spec.hpp"
+#include "sim/scenario/model/outside_verbs.hpp"
 
 namespace kafkasim::sim {
 namespace {
@@ -238,7 +239,8 @@ struct Binder {
     }
     if (kind == "hold") {
       for (std::size_t i = 0; i < scenario.timeline.size(); ++i)
-        if (scenario.timeline[i].is<verbs::Hold, verbs::Drop>() && scenario.timeline[i].id == only && !only.empty())
+        if (scenario.timeline[i].is<verbs::Hold, verbs::Drop, verbs::Reject>() && scenario.timeline[i].id == only &&
+            !only.empty())
           return subject.number = static_cast<std::int64_t>(i), true;
       return false;
     }

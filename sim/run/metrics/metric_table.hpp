@@ -30,7 +30,7 @@ struct Subject {
   bool by_partition = false;           // narrowed to `partitions`
   std::string topic;                   // "" = none named
   int partition = -1;                  // -1 with a topic: the whole topic
-  int broker = 0;                      // `on broker N`, broker N; 0 = none
+  int broker = -1;                     // `on broker N`, broker N; -1 = none
   std::string group;
   std::string member;   // "billing/2"
   std::string process;  // "broker 1", "checkout", "billing/2"

@@ -47,13 +47,13 @@ Value last_known_of(const PartitionRegistration& of) {
 
 // The replica asked about: on the named broker, else the leader's.
 const core::Log* log_of(const Asked& asked, TopicPartition tp) {
-  if (asked.subject.broker > 0) return asked.view.log(tp, BrokerId{asked.subject.broker});
+  if (asked.subject.broker >= 0) return asked.view.log(tp, BrokerId{asked.subject.broker});
   const core::Partition* leader = asked.view.leader_replica(tp);
   return leader == nullptr ? nullptr : &leader->log();
 }
 const core::Partition* replica_of(const Asked& asked, TopicPartition tp) {
-  return asked.subject.broker > 0 ? asked.view.replica(tp, BrokerId{asked.subject.broker})
-                                  : asked.view.leader_replica(tp);
+  return asked.subject.broker >= 0 ? asked.view.replica(tp, BrokerId{asked.subject.broker})
+                                   : asked.view.leader_replica(tp);
 }
 
 template <Value (*one)(const Asked&, const core::Log&)>
@@ -140,9 +140,9 @@ Value first_dirty(const Asked& asked) {
   return per_partition(asked, [](const Asked& of, TopicPartition tp) {
     const core::Log* log = log_of(of, tp);
     const core::Partition* leader = of.view.leader_replica(tp);
-    const BrokerId id = of.subject.broker > 0 ? BrokerId{of.subject.broker}
-                        : leader != nullptr   ? leader->self()
-                                              : BrokerId{};
+    const BrokerId id = of.subject.broker >= 0 ? BrokerId{of.subject.broker}
+                        : leader != nullptr    ? leader->self()
+                                               : BrokerId{};
     const core::StoredReplica* stored = stored_on(of, id, tp);
     if (log == nullptr || stored == nullptr) return Value::none();
     return Value::integer(std::max(stored->cleaned, log->log_start()).value());

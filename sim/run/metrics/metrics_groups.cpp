@@ -312,7 +312,7 @@ constexpr Name kGroupsNames[] = {
      redelivered},
     {"bytes_between_racks", "G", Measure::counter, Dimension::size, domain::consumers | domain::brokers,
      "The bytes of fetch responses that the group's members received from brokers in another rack. A member without "
-     "a rack counts as being in broker 1's rack.",
+     "a rack counts as being in the first broker's rack.",
      bytes_between_racks},
     {"skipped", "G, tp?", Measure::final, Dimension::count, domain::consumers,
      "The number of records below the group's final position that poll() never returned. Records below the offset "

@@ -11,7 +11,7 @@ namespace {
 std::vector<const HostLoad*> loads_of(const Asked& asked) {
   std::vector<const HostLoad*> loads;
   for (const Host& host : asked.view.hosts())
-    if (host.role == Role::broker && (asked.subject.broker == 0 || host.node.value() == asked.subject.broker))
+    if (host.role == Role::broker && (asked.subject.broker < 0 || host.node.value() == asked.subject.broker))
       loads.push_back(&host.load);
   return loads;
 }

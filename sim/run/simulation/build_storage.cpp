@@ -16,7 +16,8 @@ std::vector<std::vector<BrokerId>> placed(World& world, std::string_view topic, 
                                           std::int32_t factor) {
   const Scenario& scenario = world.scenario();
   std::vector<core::UsableBroker> usable;
-  for (int i = 1; i <= scenario.cluster.brokers; ++i) usable.push_back({BrokerId{i}, rack_of(scenario, i), false});
+  for (int i = scenario.cluster.first_broker; i <= scenario.cluster.last_broker(); ++i)
+    usable.push_back({BrokerId{i}, rack_of(scenario, i), false});
   Choices& choices = world.rng.choices(world.rng.stream_id("placement")).about(topic);
   core::Placement placement = core::place_replicas(std::move(usable), partitions, factor, choices);
   INVARIANT(placement.error == ErrorCode::NONE, "the reader refuses a replication factor above the brokers");
@@ -49,7 +50,7 @@ MetadataImage initial_metadata(World& world) {
     image.settings[BrokerId{}] = {SharedValue{minimum}, dynamic_bit("min.insync.replicas")};
   }
   std::vector<BrokerId> active;
-  for (int i = 1; i <= scenario.cluster.brokers; ++i) {
+  for (int i = scenario.cluster.first_broker; i <= scenario.cluster.last_broker(); ++i) {
     active.push_back(BrokerId{i});
     image.replay(RegisterBrokerRecord{BrokerId{i},
                                       {.epoch = BrokerEpoch{image.end},

@@ -181,7 +181,7 @@ struct Builder {
 
   void hosts() {
     const ClusterSpec& cluster = scenario.cluster;
-    for (int i = 1; i <= cluster.brokers; ++i)
+    for (int i = cluster.first_broker; i <= cluster.last_broker(); ++i)
       add_host(Role::broker, NodeId{i}, "broker " + std::to_string(i), rack_of(scenario, i));
     for (const int id : cluster.added_brokers)
       add_host(Role::broker, NodeId{id}, "broker " + std::to_string(id), rack_of(scenario, id)).in_cluster = false;
@@ -285,7 +285,8 @@ struct Builder {
     for (const Host& host : world.hosts) {
       const bool client = !is_server_role(host.role);
       // A client without a rack sits beside the first one.
-      topology.hosts.push_back({host.rack.empty() ? rack_of(scenario, 1) : host.rack, client, host.name});
+      topology.hosts.push_back(
+          {host.rack.empty() ? rack_of(scenario, scenario.cluster.first_broker) : host.rack, client, host.name});
     }
     NetworkCosts costs;
     if (spec.latency.kind != DistributionSpec::Kind::constant) {

@@ -144,7 +144,7 @@ bool verbs::AlterConfig::apply(World& world, std::size_t index) const {
                {IncrementalAlterConfigsRequest{.topic = {},
                                                .set = {},
                                                .invalid_config = topic.invalid_config,
-                                               .broker = *broker == 0 ? BrokerId{} : BrokerId{*broker},
+                                               .broker = BrokerId{*broker},
                                                .set_on_brokers = set_on_brokers}});
   if (!group.empty())
     return ask(world, index,

@@ -1,4 +1,6 @@
 // The verbs for real applications.
+#include <algorithm>
+
 #include "sim/run/host/outside_clients.hpp"
 #include "sim/run/world/view.hpp"
 #include "sim/run/world/world.hpp"
@@ -29,6 +31,19 @@ bool verbs::RemoveMembers::apply(World& world, std::size_t index) {
     found |= world.outside->remove_members(application);
   if (!found) world.timeline.entries[index].got = kNoMembers;
   return true;
+}
+
+bool verbs::Reject::apply(World& world, std::size_t index) const {
+  EntryState& state = world.timeline.entries[index];
+  for (const Host& host : world.hosts)
+    if (host.role == Role::outside && (from.empty() || std::count(from.begin(), from.end(), host.name) > 0))
+      state.hosts.push_back(host.index);
+  state.rejections_left = count;
+  return true;
+}
+
+void verbs::Reject::revert(World& world, std::size_t index, const std::vector<FaultOn>& /*ended*/) {
+  world.timeline.entries[index].rejections_left = 0;
 }
 
 }  // namespace kafkasim::sim

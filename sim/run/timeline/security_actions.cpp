@@ -1,4 +1,6 @@
 // Adds and deletes ACLs. A credential or certificate is invalid while its `expire` entry is in force.
+#include <algorithm>
+
 #include "sim/run/world/security.hpp"
 #include "sim/run/world/world.hpp"
 #include "sim/scenario/model/security_verbs.hpp"
@@ -6,11 +8,8 @@
 namespace kafkasim::sim {
 
 bool verbs::Acl::apply(World& world, std::size_t index) const {
-  const View view{world};
-  const std::int32_t id = type == AclResource::Type::topic   ? view.topic(resource).value()
-                          : type == AclResource::Type::group ? view.group(resource).value()
-                                                             : view.transactional_id(resource).value();
-  world.security->authorizer.add({index, principal, {type, id}, allowed, denied});
+  const Instant since = std::min(world.timeline.entries[index].applied_at, world.now());
+  world.security->authorizer.add({index, "User:" + principal, type, resource, allowed, denied, false, "*", since});
   return true;
 }
 

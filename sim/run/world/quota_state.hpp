@@ -1,10 +1,11 @@
-// The state of client quotas in a run. It exists from the first `quota` entry on.
+// The state of client quotas in a run. It exists from the first quota on.
 #pragma once
 
 #include <array>
 #include <map>
 #include <optional>
 #include <utility>
+#include <vector>
 
 #include "core/broker/client_quotas.hpp"
 #include "sim/run/history/histogram.hpp"
@@ -19,7 +20,7 @@ struct Throttle {
   Instant until{};
   QuotaType type = QuotaType::produce;
   std::int64_t limit = 0;
-  std::size_t entry = 0;  // the timeline entry that set the quota
+  std::size_t entry = 0;  // see QuotaState::set_by
   friend bool operator==(const Throttle&, const Throttle&) = default;
   FIELDS(correlation, time, until, type, limit, entry)
 };
@@ -46,9 +47,14 @@ struct BrokerRates {
   FIELDS(generation, of_type)
 };
 
+/// No timeline has so many entries.
+inline constexpr std::size_t kFirstQuotaOfClient = 1 << 30;
+
 struct QuotaState {
   std::array<core::QuotaTable, kQuotaTypes> tables;
-  std::array<std::map<QuotaEntity, std::size_t>, kQuotaTypes> set_by;  // timeline entries
+  /// Timeline entries, or kFirstQuotaOfClient plus an index into `set_by_clients`.
+  std::array<std::map<QuotaEntity, std::size_t>, kQuotaTypes> set_by;
+  std::vector<QuotaEntity> set_by_clients;
   std::map<HostIndex, BrokerRates> brokers;
   std::map<ConnectionId, MeteredConnection> connections;
   std::map<HostIndex, LatencyHistogram> throttle_times;  // of each client's throttled responses
@@ -60,7 +66,7 @@ struct QuotaState {
     return in_force ? &*found->second.last : nullptr;
   }
   friend bool operator==(const QuotaState&, const QuotaState&) = default;
-  FIELDS(tables, set_by, brokers, connections, throttle_times)
+  FIELDS(tables, set_by, set_by_clients, brokers, connections, throttle_times)
 };
 
 }  // namespace kafkasim::sim

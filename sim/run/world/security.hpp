@@ -17,7 +17,7 @@ struct World;
 /// A series of rejections for one reason between two hosts.
 struct AccessFailure {
   HostIndex client = 0, server = 0;
-  std::size_t entry = 0;  // the `acl` or `expire` entry in the timeline
+  std::size_t entry = 0;  // the `acl` or `expire` entry in the timeline, or core::kAclOfClient
   ErrorCode error = ErrorCode::NONE;
   std::optional<core::AclDenial> denial{};  // empty if the authentication failed
   HostIndex owner = 0;                      // of the credential or certificate
@@ -51,5 +51,7 @@ struct SecurityState {
 
 /// Creates World::security if the timeline has an `acl` or `expire` entry.
 void create_security_state(World& world);
+/// Creates World::security if it is missing.
+SecurityState& security_state(World& world);
 
 }  // namespace kafkasim::sim

@@ -44,6 +44,7 @@ struct EntryState {
   std::vector<HostIndex> receivers;
   bool catching = false;            // such a one is in force
   std::int64_t caught = 0;          // messages it has caught
+  std::int64_t rejections_left = 0;  // of `reject`, which counts the others in `caught`
   std::vector<std::uint32_t> held;  // those kept back, oldest first
   std::size_t restarted = 0;        // restart one by one: hosts that have been told to stop so far
   bool starting = false;            // ... and the last of them has not started yet, or `next.when` does not hold
@@ -58,8 +59,8 @@ struct EntryState {
 
   friend bool operator==(const EntryState&, const EntryState&) = default;
   FIELDS(rng_stream, status, applied_at, ended, hosts, in_force, until, cuts, stopping, to_start, senders, receivers,
-         catching, caught, held, restarted, starting, unanswered, unmade, deadline, holding_since, again, awaited,
-         active, got)
+         catching, caught, rejections_left, held, restarted, starting, unanswered, unmade, deadline, holding_since,
+         again, awaited, active, got)
 };
 
 /// A line of a timeline `expect`, judged when it was due.

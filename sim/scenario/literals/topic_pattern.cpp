@@ -32,12 +32,32 @@ struct BadPattern {
   std::string problem;
 };
 
+// Replaces each \Q...\E, which Java's Pattern.quote() writes, by escaped characters.
+std::string without_quotations(std::string_view text) {
+  constexpr std::string_view kDigits = "0123456789abcdef";
+  std::string result;
+  bool is_quoted = false;
+  for (std::size_t i = 0; i < text.size(); ++i) {
+    const auto code = static_cast<unsigned char>(text[i]);
+    if (text.substr(i, 2) == (is_quoted ? "\\E" : "\\Q")) {
+      is_quoted = !is_quoted;
+      ++i;
+    } else if (is_quoted) {
+      result += {'\\', 'x', kDigits[code / 16], kDigits[code % 16]};
+    } else {
+      result += text[i];
+      if (text[i] == '\\' && i + 1 < text.size()) result += text[++i];
+    }
+  }
+  return result;
+}
+
 class PatternCompiler {
  public:
-  explicit PatternCompiler(std::string_view text) : text_{text} {}
+  explicit PatternCompiler(std::string_view text) : written_{text}, unquoted_{without_quotations(text)} {}
 
   PatternSteps compile() {
-    require_at_most(InputLimit::pattern_length, std::ssize(text_));
+    require_at_most(InputLimit::pattern_length, std::ssize(written_));
     PatternSteps steps = alternatives(0);
     if (at_ < text_.size()) invalid();
     steps.push_back({Kind::accept, 0, {}});
@@ -47,6 +67,10 @@ class PatternCompiler {
  private:
   using Kind = PatternStep::Kind;
 
+  struct Flags {
+    bool ignores_case = false, dot_is_any = false;
+  };
+
   /// One character, or a class such as \d, which cannot be the end of a range.
   struct Item {
     CharacterSet set{};
@@ -55,7 +79,7 @@ class PatternCompiler {
 
   [[noreturn]] void invalid() const {
     throw BadPattern{
-        in_quotes(text_) +
+        in_quotes(written_) +
         " is not a valid regular expression; check for an unclosed bracket, or a *, + or ? with nothing before it"};
   }
   static void require_at_most(InputLimit limit, std::int64_t amount) {
@@ -101,9 +125,40 @@ class PatternCompiler {
   static PatternSteps single_step(Kind kind, const CharacterSet& set = {}) { return {PatternStep{kind, 0, set}}; }
 
   PatternSteps group(int depth) {
+    const Flags outer = flags_;
     PatternSteps steps = alternatives(depth + 1);
     if (!accept(")")) invalid();
+    flags_ = outer;
     return steps;
+  }
+
+  /// What follows "(?": the name of a group, flags for the rest of this group, or flags for a new group.
+  PatternSteps extension(int depth) {
+    if (accept("P<") || accept("<")) {
+      const std::size_t name = at_;
+      while (characters_in(kWordRanges)[static_cast<unsigned char>(take())]) continue;
+      if (text_[at_ - 1] != '>' || at_ == name + 1) invalid();
+      return group(depth);
+    }
+    const Flags outer = flags_;
+    for (bool value = true; !next_is(":") && !next_is(")");) {
+      const char flag = take();
+      if (flag == 'i') flags_.ignores_case = value;
+      if (flag == 's') flags_.dot_is_any = value;
+      if (std::string_view{value ? "ismU-" : "ismU"}.find(flag) == std::string_view::npos) invalid();
+      value = value && flag != '-';
+    }
+    if (text_[at_ - 1] == '-' || (next_is(")") && text_[at_ - 1] == '?')) invalid();
+    if (take() == ')') return {};
+    PatternSteps steps = group(depth);
+    flags_ = outer;
+    return steps;
+  }
+
+  CharacterSet with_both_cases(CharacterSet set) const {
+    for (std::size_t lower = 'a', upper = 'A'; flags_.ignores_case && lower <= 'z'; ++lower, ++upper)
+      if (set[lower] || set[upper]) set.set(lower).set(upper);
+    return set;
   }
 
   PatternSteps lookahead(Kind kind, int depth) {
@@ -115,8 +170,8 @@ class PatternCompiler {
   }
 
   PatternSteps term(int depth) {
-    if (accept("^")) return single_step(Kind::begin);
-    if (accept("$")) return single_step(Kind::end);
+    if (accept("^") || accept("\\A")) return single_step(Kind::begin);
+    if (accept("$") || accept("\\z")) return single_step(Kind::end);
     if (accept("\\b")) return single_step(Kind::boundary);
     if (accept("\\B")) return single_step(Kind::no_boundary);
     if (accept("(?=")) return lookahead(Kind::ahead, depth);
@@ -127,11 +182,12 @@ class PatternCompiler {
   }
 
   PatternSteps atom(int depth) {
-    if (accept("(?:") || accept("(")) return group(depth);
+    if (accept("(?")) return extension(depth);
+    if (accept("(")) return group(depth);
     if (accept("[")) return single_step(Kind::character, bracket());
-    if (accept(".")) return single_step(Kind::character, ~characters_in("\n\n\r\r"));
+    if (accept(".")) return single_step(Kind::character, ~characters_in(flags_.dot_is_any ? "" : "\n\n\r\r"));
     if (next_is("*") || next_is("+") || next_is("?") || next_is("{")) invalid();
-    return single_step(Kind::character, item().set);
+    return single_step(Kind::character, with_both_cases(item().set));
   }
 
   /// Applies the next quantifier, if there is one.
@@ -191,7 +247,7 @@ class PatternCompiler {
       if (first.code < 0 || last.code < first.code) invalid();
       for (int c = first.code; c <= std::min(last.code, 255); ++c) set.set(static_cast<std::size_t>(c));
     }
-    return negated ? ~set : set;
+    return negated ? ~with_both_cases(set) : with_both_cases(set);
   }
 
   Item named_class() {
@@ -201,6 +257,15 @@ class PatternCompiler {
         {"blank:]", "\t\t  "}, {"graph:]", "!~"},     {"print:]", " ~"},      {"cntrl:]", "\x01\x1f"}};
     for (const auto& [name, ranges] : kClasses)
       if (accept(name)) return {characters_in(ranges), -1};
+    invalid();
+  }
+
+  /// The categories of Unicode, for the characters of ASCII.
+  Item category(bool negated) {
+    static constexpr std::pair<std::string_view, std::string_view> kCategories[] = {
+        {"L", "azAZ"}, {"{L}", "azAZ"}, {"{Ll}", "az"}, {"{Lu}", "AZ"}, {"N", "09"}, {"{N}", "09"}, {"{Nd}", "09"}};
+    for (const auto& [name, ranges] : kCategories)
+      if (accept(name)) return {negated ? ~characters_in(ranges) : characters_in(ranges), -1};
     invalid();
   }
 
@@ -226,6 +291,7 @@ class PatternCompiler {
     if (c == 'd' || c == 'D') return {c == 'd' ? characters_in("09") : ~characters_in("09"), -1};
     if (c == 'w' || c == 'W') return {c == 'w' ? characters_in(kWordRanges) : ~characters_in(kWordRanges), -1};
     if (c == 's' || c == 'S') return {c == 's' ? characters_in("\t\r  ") : ~characters_in("\t\r  "), -1};
+    if (c == 'p' || c == 'P') return category(c == 'P');
     if (c == 'x' || c == 'u') return hexadecimal(c == 'x' ? 2 : 4);
     if (c == 'c') return single(static_cast<unsigned char>(take()) % 32);
     if (c == '0') return single(0);
@@ -236,7 +302,10 @@ class PatternCompiler {
 
   static constexpr std::int64_t kCopiesPerStep = 200;
 
-  std::string_view text_;
+  std::string_view written_;
+  std::string unquoted_;
+  std::string_view text_{unquoted_};
+  Flags flags_;
   std::size_t at_ = 0;
   std::int64_t copied_ = 0;
 };
@@ -311,6 +380,12 @@ TopicPattern::TopicPattern(std::string_view text) {
   } catch (const BadPattern& bad) {
     problem_ = bad.problem;
   }
+}
+
+bool TopicPattern::is_valid_on_broker() const {
+  for (const PatternStep& step : steps_)
+    if (step.kind == PatternStep::Kind::ahead || step.kind == PatternStep::Kind::not_ahead) return false;
+  return problem_.empty();
 }
 
 bool TopicPattern::matches(std::string_view name, std::int64_t& budget) const {

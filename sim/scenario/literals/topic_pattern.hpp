@@ -29,13 +29,16 @@ struct PatternStep {
   std::bitset<256> characters{};
 };
 
-/// A compiled pattern in ECMAScript syntax, without back references.
+/// A compiled pattern in the syntax that Java and RE2 share, with lookaheads.
 class TopicPattern {
  public:
   explicit TopicPattern(std::string_view text);
 
   /// Why the text is no valid pattern, or which limit it exceeds. Empty for a valid pattern.
   const std::string& problem() const { return problem_; }
+
+  /// Brokers use RE2, which has no lookaheads.
+  bool is_valid_on_broker() const;
 
   /// Whether the whole name matches. Each step lowers `budget`. If that becomes negative, the result means nothing.
   bool matches(std::string_view name, std::int64_t& budget) const;

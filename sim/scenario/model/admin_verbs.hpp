@@ -111,7 +111,7 @@ struct AlterConfig final : TopicRequest {
   };
 
   std::vector<std::string> settings;  // the names; the values are in `topic.config` or in a member below
-  std::optional<int> broker;          // 0: all brokers
+  std::optional<int> broker;          // -1: all brokers
   DynamicSettings set_on_brokers;
   std::string group;
   ConsumerGroupConfig set_on_group;
@@ -198,7 +198,7 @@ struct RemoveBroker final : Action {
       {"timeline/*/remove_broker", ValueKind::count, "",
        "Shuts the broker with this id down for good, and unregisters it like `kafka-cluster.sh unregister`. Its "
        "replicas are not moved, so `reassign` them first.",
-       "{ at: 10s, remove_broker: 3 }", "", 1, kFirstZooKeeperId - 1},
+       "{ at: 10s, remove_broker: 3 }", "", 0, kFirstZooKeeperId - 1},
       {"timeline/*/remove_broker/gets", ValueKind::text, "", kGets, "ok"},
   };
 

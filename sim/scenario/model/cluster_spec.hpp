@@ -60,9 +60,10 @@ inline constexpr int kFirstZooKeeperId = 901;
 
 struct ClusterSpec {
   int brokers = 3;
-  std::set<int> added_brokers;       // ids above `brokers`: `add_broker` starts them later
+  int first_broker = 1;              // the id; 0 or 1
+  std::set<int> added_brokers;       // ids above last_broker(): `add_broker` starts them later
   int controllers = 1;               // the voters of the KRaft quorum; unused in ZooKeeper mode
-  bool combined = false;             // the voters are the brokers 1 to `controllers`
+  bool combined = false;             // the voters are the first brokers
   int zookeeper = 0;                 // the number of ZooKeeper servers; 0 means KRaft
   std::map<int, std::string> racks;  // broker id -> rack; empty = no racks
   BrokerConfig config;
@@ -76,12 +77,15 @@ struct ClusterSpec {
   HostSpec host;
   DiskSpec disk;
 
+  /// The highest id of the initial brokers.
+  int last_broker() const { return first_broker + brokers - 1; }
   /// True if the cluster has this broker at any time.
   bool has_broker(std::int64_t id) const {
-    return id >= 1 && id < kFirstZooKeeperId && (id <= brokers || added_brokers.contains(static_cast<int>(id)));
+    return id >= first_broker && id < kFirstZooKeeperId &&
+           (id <= last_broker() || added_brokers.contains(static_cast<int>(id)));
   }
   /// The node id of the first KRaft controller. The others have the next ids.
-  int first_controller() const { return combined ? 1 : kFirstControllerId; }
+  int first_controller() const { return combined ? first_broker : kFirstControllerId; }
   /// True if this node is a KRaft controller, dedicated or combined.
   bool is_voter(int node) const {
     return zookeeper == 0 && node >= first_controller() && node < first_controller() + controllers;

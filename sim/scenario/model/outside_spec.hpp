@@ -10,6 +10,7 @@
 #include <string_view>
 #include <vector>
 
+#include "core/protocol/config.hpp"
 #include "sim/scenario/model/values.hpp"
 
 namespace kafkasim::sim {
@@ -22,9 +23,12 @@ inline constexpr std::string_view kWorkerName = "worker", kFeedName = "feed", kC
 
 struct ApplicationSpec {
   std::string name;
-  std::string rack;
-  std::vector<std::string> groups;  // those that expressions can name; the application may use others, too
-  Place place;
+  std::string rack{};
+  std::vector<std::string> groups{};  // those that expressions can name; the application may use others, too
+  Place place{};
+  // Its listener. Texts are empty if the scenario omits them.
+  std::optional<SecurityProtocol> protocol{};
+  std::string principal{}, mechanism{}, client_auth{};
 };
 
 /// What the applications send: their sockets, or a journal.

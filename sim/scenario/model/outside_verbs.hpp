@@ -3,6 +3,9 @@
 #pragma once
 
 #include <cstddef>
+#include <cstdint>
+#include <string>
+#include <vector>
 
 #include "sim/scenario/model/verb_definition.hpp"
 
@@ -39,6 +42,43 @@ struct RemoveMembers final : Action {
   static bool apply(World& world, std::size_t index);
 };
 
-inline constexpr VerbList<KillWorker, RemoveMembers> kOutsideVerbs;
+struct Reject final : Action {
+  static constexpr Verb kVerb{.name = "reject",
+                              .weight = 95,
+                              .words = {"has requests rejected", "have requests rejected"},
+                              .fault = true,
+                              .undoable = true};
+  static constexpr Option kKeys[] = {
+      {"timeline/*/reject", ValueKind::free_form, "",
+       "Answers the requests of one type from real applications with an injected error. The value is the name of a "
+       "Kafka API. The request has no effect, except that a batch is stored before `REQUEST_TIMED_OUT` and "
+       "`NOT_ENOUGH_REPLICAS_AFTER_APPEND`. Requests with `acks=0` have no response, and are not rejected. "
+       "Neither is a Metadata request for all topics.",
+       "{ at: 1s, reject: Produce, error: NOT_ENOUGH_REPLICAS, topic: orders, count: 3 }", "Produce"},
+      {"timeline/*/reject/error", ValueKind::text, "",
+       "The error code. It must be one that Kafka returns for this request. Any other value lists the valid ones.",
+       "NOT_ENOUGH_REPLICAS"},
+      {"timeline/*/reject/from", ValueKind::names, "", "Rejects only the requests of these real applications.",
+       "[worker]"},
+      {"timeline/*/reject/client", ValueKind::text, "", "Rejects only the requests with this `client.id`.", "checkout"},
+      {"timeline/*/reject/topic", ValueKind::text, "",
+       "Rejects only this topic. The broker handles the other topics of the same request.", "orders"},
+      {"timeline/*/reject/count", ValueKind::count, "", "Rejects only the first requests, up to this number.", "3", "",
+       1, 1'000'000'000},
+      {"timeline/*/reject/for", ValueKind::draw, "", "Stops rejecting requests after this time.", "5s"},
+  };
+
+  std::string request;  // "Produce"
+  ErrorCode error = ErrorCode::NONE;
+  std::vector<std::string> from;  // these three are empty if they select nothing
+  std::string client, topic;
+  std::int64_t count = kUnlimited;
+
+  void read(ActionReader& in);
+  bool apply(World& world, std::size_t index) const;
+  static void revert(World& world, std::size_t index, const std::vector<FaultOn>& ended);
+};
+
+inline constexpr VerbList<KillWorker, RemoveMembers, Reject> kOutsideVerbs;
 
 }  // namespace kafkasim::sim::verbs

@@ -17,8 +17,7 @@ struct Quota final : Action {
       {"timeline/*/quota", ValueKind::text, "",
        "Sets client quotas, like `kafka-configs.sh --alter`. Each broker enforces them separately. The value is a "
        "client id, `user NAME`, `default client` or `default user`. A client's id is the name of its producer, group "
-       "or "
-       "pipeline, and its user is its `principal`.",
+       "or pipeline, or the `client.id` of a real client. Its user is its `principal`.",
        "{ at: 10s, quota: checkout, producer_byte_rate: 50KB/s }"},
       {"timeline/*/quota/client", ValueKind::text, "",
        "With a user. Limits the quota to this client id. `default` gives each client id of the user its own quota.",

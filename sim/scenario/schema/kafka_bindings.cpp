@@ -161,15 +161,7 @@ std::string lower_case(std::string_view text) {
 }
 
 /// In the order of SecurityProtocol.
-constexpr std::string_view kSecurityProtocols[] = {"PLAINTEXT", "SSL", "SASL_PLAINTEXT", "SASL_SSL"};
-
 /// The text has passed Kafka's validator. Clients accept it in any case.
-SecurityProtocol security_protocol_of(std::string_view text) {
-  for (std::size_t i = 0; i < std::size(kSecurityProtocols); ++i)
-    if (lower_case(trimmed(text)) == lower_case(kSecurityProtocols[i])) return static_cast<SecurityProtocol>(i);
-  return SecurityProtocol::plaintext;
-}
-
 void add_security_protocol(SettingValues& values, std::string_view name, SecurityProtocol protocol) {
   if (protocol != SecurityProtocol::plaintext)
     values.emplace_back(name, kSecurityProtocols[static_cast<std::size_t>(protocol)]);
@@ -227,6 +219,12 @@ void use_consumer_protocol_values(SettingValues& values, const ConsumerConfig& c
 }
 
 }  // namespace
+
+SecurityProtocol security_protocol_of(std::string_view text) {
+  for (std::size_t i = 0; i < std::size(kSecurityProtocols); ++i)
+    if (lower_case(trimmed(text)) == lower_case(kSecurityProtocols[i])) return static_cast<SecurityProtocol>(i);
+  return SecurityProtocol::plaintext;
+}
 
 bool is_modelled(Section section, std::string_view name) { return !setting_doc(section, name).empty(); }
 

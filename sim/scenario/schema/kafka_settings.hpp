@@ -42,6 +42,11 @@ bool is_modelled(Section section, std::string_view name);
 inline constexpr std::string_view kRoundRobinPartitioner = "org.apache.kafka.clients.producer.RoundRobinPartitioner";
 inline constexpr std::string_view kRackAwareSelector = "org.apache.kafka.common.replica.RackAwareReplicaSelector";
 
+/// By SecurityProtocol.
+inline constexpr std::string_view kSecurityProtocols[] = {"PLAINTEXT", "SSL", "SASL_PLAINTEXT", "SASL_SSL"};
+/// An unknown name gives plaintext.
+SecurityProtocol security_protocol_of(std::string_view text);
+
 /// Set a modelled setting from a text that check_setting accepted. Returns what is wrong with it all the same
 /// (a value that is valid in Kafka and not modelled); empty: done.
 std::string apply_setting(BrokerConfig& config, std::string_view name, std::string_view text);

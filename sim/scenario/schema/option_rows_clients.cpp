@@ -116,7 +116,7 @@ constexpr Option kClientsRows[] = {
      "shop"},
     {"producers/*/rack", K::text, "",
      "The rack of the producer's machine. It determines the network latency, and the target `rack NAME` includes the "
-     "producer. Without it, the latency is that of broker 1's rack.", "a"},
+     "producer. Without it, the latency is that of the first broker's rack.", "a"},
     {"producers/*/bootstrap", K::targets, "all brokers",
      "The brokers in the producer's `bootstrap.servers`.", "[broker 2]", "[broker 2]"},
     {"producers/*/config", K::config, "", "Kafka producer settings.", "{ acks: 1, linger.ms: 20 }", "producer"},
@@ -128,7 +128,7 @@ constexpr Option kClientsRows[] = {
      "The topics that the members subscribe to. A group needs one of `topics`, `pattern`, `assign` and `queue`.",
      "[orders]"},
     {"consumers/*/pattern", K::text, "",
-     "Subscribes to all topics whose whole name matches this regular expression (ECMAScript syntax). This includes "
+     "Subscribes to all topics whose whole name matches this regular expression (as in Java). This includes "
      "topics that are created during the run.", "orders.*"},
     {"consumers/*/assign", K::names, "",
      "Assigns these partitions to every member, as `assign()` does. There is no group membership and no rebalancing. "

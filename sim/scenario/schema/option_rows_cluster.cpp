@@ -31,6 +31,9 @@ constexpr Option kClusterRows[] = {
 
     {"cluster", K::section, "", "The brokers, the controller, and the network and disks that they use."},
     {"cluster/brokers", K::count, "3", "The number of brokers. Their ids are 1, 2, 3 and so on.", "5", "", 1, 100},
+    {"cluster/first.broker", K::count, "1",
+     "The id of the first broker: 1, or 0 for clients and tests that expect the ids 0, 1, 2 and so on. The value 0 "
+     "needs KRaft mode.", "0", "", 0, 1},
     {"cluster/controllers", K::count, "1",
      "The number of KRaft controllers. Each has its own machine, and their ids are 101, 102 and so on. The first is "
      "the active controller at the start. A change of metadata needs a majority of them. From Kafka 2.8 to 3.2, this "
@@ -97,8 +100,8 @@ constexpr Option kClusterRows[] = {
      "which the network thread copies each byte. See throughput.md.", "false"},
     {"cluster/host/replica.first", K::draw, "3ms..5ms",
      "The time that a KRaft broker needs for each of the first 50 replicas of a metadata change, such as a leader "
-     "change. The work around them takes 6 to 10 times this value. New JVMs that shared two cores needed 5 to 15 ms "
-     "under load.", "500us..1ms"},
+     "change. New replicas do not need it. The work around them takes 6 to 10 times this value. New JVMs that shared "
+     "two cores needed 5 to 15 ms under load. The most is 10s.", "500us..1ms"},
     {"cluster/host/partitions.included", K::count, "100",
      "The number of partitions whose cost the fixed times include. The following keys apply to each further "
      "partition. The first 50 partitions of each internal topic are always included.", "0", "", 0, 1'000'000},

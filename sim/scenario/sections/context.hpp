@@ -67,6 +67,7 @@ struct Context {
   int replicas = 0;                // the same (default.replication.factor); 0: 3, or as many as there are brokers
   bool has_mirror = false;
   int brokers = 0;
+  int first_broker = 1;
   int first_controller = kFirstControllerId;  // see ClusterSpec
   int controllers = 1;                        // 0 in ZooKeeper mode
   bool dedicated_controllers = true;          // false: the active controller is a broker
@@ -97,6 +98,8 @@ struct Context {
   void error(const Place& place, std::string message) { diagnostics.error(place, std::move(message)); }
   void warning(const Place& place, std::string message) { diagnostics.warning(place, std::move(message)); }
   void no_effect(const Place& place, std::string message) { diagnostics.no_effect(place, std::move(message)); }
+
+  int last_broker() const { return first_broker + brokers - 1; }
 };
 
 /// Why nobody can choose this name, as the end of a sentence; "" = he can. `topic`: Kafka's own names, with dots;
@@ -107,7 +110,7 @@ std::string name_problem(const std::map<std::string, int>& topics, std::string_v
 /// and remembers it.
 void declare_name(Context& context, const std::string& name, const std::string& what, const Place& place);
 
-/// Reads the id of a broker that the cluster has at any time. Reports an error and returns 0 if there is none.
+/// Reads the id of a broker that the cluster has at any time. Reports an error and returns -1 if there is none.
 int read_broker_id(Context& context, std::string_view text, const Place& place);
 
 /// Checks the topic that a client names, and reports an error if it is unknown. If the scenario sets

@@ -68,12 +68,13 @@ void declare_name(Context& context, const std::string& name, const std::string& 
 
 int read_broker_id(Context& context, std::string_view text, const Place& place) {
   const auto id = read_integer(text);
-  const int number = id.ok() && id.value >= 1 && id.value < kFirstZooKeeperId ? static_cast<int>(id.value) : 0;
-  if (number > 0 && (number <= context.brokers || context.added_brokers.contains(number))) return number;
-  std::string brokers = "1 to " + std::to_string(context.brokers);
+  const int number = id.ok() && id.value >= 0 && id.value < kFirstZooKeeperId ? static_cast<int>(id.value) : -1;
+  if ((number >= context.first_broker && number <= context.last_broker()) || context.added_brokers.contains(number))
+    return number;
+  std::string brokers = std::to_string(context.first_broker) + " to " + std::to_string(context.last_broker());
   for (const int added : context.added_brokers) brokers += ", " + std::to_string(added);
   context.error(place, "there is no broker " + in_quotes(text) + "; the brokers are " + brokers);
-  return 0;
+  return -1;
 }
 
 bool use_topic(Context& context, const Node& name) {

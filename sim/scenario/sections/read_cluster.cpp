@@ -32,7 +32,8 @@ void read_host(Context& context, const Node* node, HostSpec& host) {
   section.read("partitions.included", host.partition.included);
   section.read("partition.metadata", host.partition.metadata);
   DurationRange first{host.partition.first_low, host.partition.first_high};
-  section.read("replica.first", first);
+  if (section.read("replica.first", first) && first.high > 10s)
+    section.error("replica.first", "'replica.first' can be at most 10s");
   host.partition.first_low = first.low;
   host.partition.first_high = first.high;
   section.read("replica.change", host.partition.change);
@@ -88,13 +89,13 @@ void read_rack_map(Context& context, const Node& node, std::map<int, std::string
     }
     for (const Node* item : sound_items(context, field.value)) {
       const int id = read_broker_id(context, item->text, item->place);
-      if (id == 0) continue;
+      if (id < 0) continue;
       if (racks.contains(id))
         context.error(item->place, "broker " + item->text + " is already in rack '" + racks[id] + "'");
       racks[id] = field.key;
     }
   }
-  for (int id = 1; id <= context.brokers; ++id)
+  for (int id = context.first_broker; id <= context.last_broker(); ++id)
     if (!racks.contains(id)) context.error(node.place, "broker " + std::to_string(id) + " has no rack");
 }
 
@@ -107,8 +108,8 @@ void read_racks(Context& context, const SectionReader& section, std::map<int, st
   }
   std::vector<const Node*> names;
   if (!section.read("racks", names)) return;
-  for (int id = 1; id <= context.brokers; ++id)
-    racks[id] = names[static_cast<std::size_t>(id - 1) % names.size()]->text;
+  for (int id = context.first_broker; id <= context.last_broker(); ++id)
+    racks[id] = names[static_cast<std::size_t>(id - context.first_broker) % names.size()]->text;
   for (const Node* name : names) context.racks.insert(name->text);
 }
 
@@ -126,7 +127,7 @@ void read_broker_configs(Context& context, const Node* node, ClusterSpec& cluste
   if (node == nullptr) return;
   for (const Field& field : node->fields) {
     const int id = read_broker_id(context, field.key, field.place);
-    if (id == 0) continue;
+    if (id < 0) continue;
     if (!field.value.is_map()) {
       context.error(field.place, "'" + field.key + "' needs a map of Kafka broker settings");
       continue;
@@ -176,7 +177,7 @@ void read_controllers(Context& context, const SectionReader& section, ClusterSpe
   }
   if (cluster.combined && cluster.brokers > 1 && cluster.zookeeper == 0 && !section.wrote("controllers"))
     context.warning(section.field("combined")->place,
-                    "only broker 1 is a controller; write 'controllers' with the number of combined nodes");
+                    "only the first broker is a controller; write 'controllers' with the number of combined nodes");
   set_mode(context, cluster);
 }
 
@@ -209,6 +210,9 @@ void read_cluster(Context& context, const Node* node, ClusterSpec& cluster) {
   section.read("brokers", cluster.brokers);
   context.brokers = cluster.brokers;
   read_zookeeper(context, section, cluster);
+  if (section.read("first.broker", cluster.first_broker) && cluster.first_broker == 0 && cluster.zookeeper > 0)
+    section.error("first.broker", "in ZooKeeper mode the broker ids begin at 1; remove 'first.broker'");
+  context.first_broker = cluster.first_broker;
   read_controllers(context, section, cluster);
   read_racks(context, section, cluster.racks);
   const UserSettings user = read_config(context, section.map("config"), Section::broker, cluster.config);
@@ -218,7 +222,7 @@ void read_cluster(Context& context, const Node* node, ClusterSpec& cluster) {
   warn_of_session_bounds(context, cluster.config, user);
   context.cluster_settings = user;
   warn_of_mode_settings(context, user);
-  for (int id = 1; id <= cluster.brokers; ++id) context.broker_settings[id] = common;
+  for (int id = cluster.first_broker; id <= cluster.last_broker(); ++id) context.broker_settings[id] = common;
   read_broker_configs(context, section.map("brokers.config"), cluster);
   read_features(context, section.map("features"), cluster);
   read_network(context, section.map("network"), cluster.network);

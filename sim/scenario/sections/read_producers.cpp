@@ -20,7 +20,7 @@ std::vector<int> read_bootstrap(Context& context, const SectionReader& section) 
     Target target;
     if (!read_target(context, *item, target)) continue;
     if (target.kind == TargetKind::all_brokers)
-      for (int id = 1; id <= context.brokers; ++id) brokers.push_back(id);
+      for (int id = context.first_broker; id <= context.last_broker(); ++id) brokers.push_back(id);
     else if (target.kind == TargetKind::broker)
       brokers.push_back(target.number);
     else

@@ -52,7 +52,7 @@ bool read_partition_of(Context& context, const std::string& text, const Place& p
 bool read_broker(Context& context, const std::string& number, const Place& place, Target& target) {
   target.kind = TargetKind::broker;
   target.number = read_broker_id(context, number, place);
-  return target.number != 0;
+  return target.number >= 0;
 }
 
 bool has_kraft_controllers(Context& context, const Place& place) {

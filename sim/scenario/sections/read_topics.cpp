@@ -24,7 +24,7 @@ std::vector<int> read_replicas(Context& context, const Node& row) {
     const int id = read_broker_id(context, item->text, item->place);
     if (std::find(replicas.begin(), replicas.end(), id) != replicas.end())
       context.error(item->place, "broker " + item->text + " holds two replicas of the same partition");
-    else if (id != 0)
+    else if (id >= 0)
       replicas.push_back(id);
   }
   if (row.items.empty()) context.error(row.place, "a partition needs at least one replica");

@@ -54,8 +54,7 @@ void read_broker_target(ActionReader& in) {
   }
   int id = 0;
   if (!in.section.read(in.head.key, id)) return;
-  if (in.head.key == "remove_broker" && read_broker_id(in.context, in.head.value.text, in.head.value.place) == 0)
-    return;
+  if (in.head.key == "remove_broker" && read_broker_id(in.context, in.head.value.text, in.head.value.place) < 0) return;
   Target& target = in.entry.targets.emplace_back();
   target.kind = TargetKind::broker;
   target.number = id;

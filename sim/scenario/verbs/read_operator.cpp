@@ -69,7 +69,7 @@ void alter_brokers(ActionReader& in, const Node* set, verbs::AlterConfig& change
                      "'alter_config' needs a topic, a consumer group, 'broker N' or 'all brokers'");
     return;
   }
-  change.broker = target.kind == TargetKind::broker ? target.number : 0;
+  change.broker = target.kind == TargetKind::broker ? target.number : -1;
   const bool refusal = wants_refusal(in.section, ErrorCode::INVALID_REQUEST);
   BrokerConfig values;
   const UserSettings user = read_config(in.context, set, Section::broker, values, refusal);
@@ -88,9 +88,9 @@ void alter_brokers(ActionReader& in, const Node* set, verbs::AlterConfig& change
   }
   change.set_on_brokers.values = SharedValue{values};
   if (change.topic.invalid_config) return;
-  SettingTexts all = in.context.broker_settings[std::max(1, *change.broker)];
+  SettingTexts all = in.context.broker_settings[std::max(in.context.first_broker, *change.broker)];
   const auto& altered = in.context.altered_broker_settings;
-  for (const int scope : {0, *change.broker})  // a broker's own dynamic settings override the cluster-wide ones
+  for (const int scope : {-1, *change.broker})  // a broker's own dynamic settings override the cluster-wide ones
     if (const auto found = altered.find(scope); found != altered.end())
       for (const auto& [name, text] : found->second) all[name] = text;
   for (const Violation& violation : change_broker(all, user, BrokerCheck::while_running)) {

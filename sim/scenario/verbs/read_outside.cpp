@@ -5,6 +5,7 @@
 
 #include "sim/scenario/model/outside_spec.hpp"
 #include "sim/scenario/model/outside_verbs.hpp"
+#include "sim/scenario/schema/kafka_settings.hpp"
 #include "sim/scenario/sections/section_readers.hpp"
 #include "sim/scenario/verbs/timeline_parts.hpp"
 
@@ -15,13 +16,25 @@ constexpr std::size_t kMaxApplications = 16;  // each has a port for each broker
 
 // The other verbs need machines, names or state that a run has only if its file announces them.
 constexpr std::string_view kToldVerbs[] = {
-    "crash", "power_loss",     "shutdown",     "start",          "restart",     "freeze",        "thaw",  "isolate",
-    "cut",   "partition",      "degrade",      "hold",           "release",     "drop",          "heal",  "undo",
-    "clock", "slow_disk",      "fail_disk",    "fill_disk",      "lose_data",   "damage",        "elect", "reassign",
-    "note",  "add_partitions", "alter_config", "delete_records", "kill_worker", "remove_members"};
+    "crash", "power_loss",     "shutdown",     "start",          "restart",     "freeze",         "thaw",  "isolate",
+    "cut",   "partition",      "degrade",      "hold",           "release",     "drop",           "heal",  "undo",
+    "clock", "slow_disk",      "fail_disk",    "fill_disk",      "lose_data",   "damage",         "elect", "reassign",
+    "note",  "add_partitions", "alter_config", "delete_records", "kill_worker", "remove_members", "reject"};
+
+void read_listener(const SectionReader& section, ApplicationSpec& application) {
+  application.principal = read_principal(section, "");
+  if (std::string protocol; section.read("security.protocol", protocol))
+    application.protocol = security_protocol_of(protocol);
+  // Without the key, `--security` can give the protocol.
+  const SecurityProtocol protocol = application.protocol.value_or(SecurityProtocol::sasl_ssl);
+  if (section.read("sasl.mechanism", application.mechanism) && !uses_sasl(protocol))
+    section.error("sasl.mechanism", "'sasl.mechanism' needs security.protocol: SASL_PLAINTEXT or SASL_SSL");
+  if (section.read("ssl.client.auth", application.client_auth) && !uses_tls(protocol))
+    section.error("ssl.client.auth", "'ssl.client.auth' needs security.protocol: SSL or SASL_SSL");
+}
 
 ApplicationSpec read_application(Context& context, const Field& field) {
-  ApplicationSpec application{field.key, {}, {}, field.place};
+  ApplicationSpec application{.name = field.key, .place = field.place};
   declare_name(context, field.key, "application", field.place);
   if (!field.value.is_map()) {
     context.error(field.value.place, "an application must be a map; write {} for the defaults");
@@ -29,6 +42,7 @@ ApplicationSpec read_application(Context& context, const Field& field) {
   }
   const SectionReader section{context, field.value, "outside/*", "outside." + field.key};
   if (section.read("rack", application.rack)) context.racks.insert(application.rack);
+  read_listener(section, application);
   std::vector<const Node*> groups;
   section.read("groups", groups);
   for (const Node* group : groups) {
@@ -94,7 +108,7 @@ void read_outside(Context& context, const Node* node, bool served, Scenario& sce
   if (node == nullptr || node->fields.empty()) {
     std::string name = "app";
     while (context.names.contains(name)) name.insert(0, "real-");
-    outside->applications.push_back({name, {}, {}, {scenario.file, 0, 0}});
+    outside->applications.push_back({.name = name, .place = {scenario.file, 0, 0}});
   } else if (node->fields.size() > kMaxApplications) {
     context.error(node->place, "a scenario can have at most " + std::to_string(kMaxApplications) + " applications");
   } else {

@@ -13,7 +13,7 @@ namespace {
 std::string read_quota_client(Context& context, const Node& node) {
   std::vector<std::string> ids = keys_of(context.producers);
   for (const std::string& group : keys_of(context.groups)) ids.push_back(group);
-  if (std::find(ids.begin(), ids.end(), node.text) == ids.end())
+  if (context.applications.empty() && std::find(ids.begin(), ids.end(), node.text) == ids.end())
     context.error(node.place, in_quotes(node.text) + " is not a producer, a group or a pipeline that uses Kafka" +
                                   hint(node.text, ids));
   return node.text;
@@ -89,6 +89,7 @@ bool quota_covers(const QuotaEntity& entry, const QuotaEntity& client) {
 
 void check_quotas(Context& context, const Scenario& scenario) {
   static constexpr std::string_view kClients[kQuotaTypes] = {"producer", "consumer", "client"};
+  if (scenario.outside) return;  // real clients choose their ids during the run
   for (const Entry& entry : scenario.timeline) {
     const auto* quota = entry.get_if<verbs::Quota>();
     for (std::size_t type = 0; quota != nullptr && type < kQuotaTypes; ++type) {

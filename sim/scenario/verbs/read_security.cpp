@@ -18,10 +18,10 @@ AclOperations read_acl_operations(const ActionReader& in, std::string_view key) 
     const auto* found = std::find(std::begin(kAclOperationNames), std::end(kAclOperationNames), word->text);
     if (found != std::end(kAclOperationNames))
       operations |= acl_bit(static_cast<AclOperation>(found - std::begin(kAclOperationNames)));
-    else if (word->text != "all")
+    else
       in.context.error(word->place,
                        "unknown operation " + in_quotes(word->text) + "; write read, write, describe, create or all");
-    if (found == std::end(kAclOperationNames)) operations = kAllAclOperations;
+    if (found == std::end(kAclOperationNames)) operations = acl_bit(AclOperation::all);
   }
   return operations;
 }
@@ -43,7 +43,8 @@ std::vector<std::string> acl_resource_names(const Context& context, const Scenar
 void check_acl(Context& context, const Scenario& scenario, const Entry& entry, const verbs::Acl& acl) {
   const std::string type{AclResource::kTypeNames[static_cast<std::size_t>(acl.type)]};
   const std::vector<std::string> names = acl_resource_names(context, scenario, acl.type);
-  if (std::find(names.begin(), names.end(), acl.resource) == names.end())
+  // Real clients choose their names and principals during the run.
+  if (!scenario.outside && std::find(names.begin(), names.end(), acl.resource) == names.end())
     return context.error(entry.place, "unknown " + type + " " + in_quotes(acl.resource) + hint(acl.resource, names));
   const bool closes = scenario.cluster.config.allow_everyone_if_no_acl_found;
   if (acl.allowed != 0 && !closes)
@@ -57,7 +58,7 @@ void check_acl(Context& context, const Scenario& scenario, const Entry& entry, c
     for (const MemberSpec& member : group.members) principals.push_back(member.principal);
     const bool shares_topic = group.share() && acl.type == AclResource::Type::topic &&
                               std::find(group.topics.begin(), group.topics.end(), acl.resource) != group.topics.end();
-    const bool denies_reading = (acl.denied & acl_bit(AclOperation::read)) != 0 &&
+    const bool denies_reading = includes(acl.denied, AclOperation::read) &&
                                 (acl.principal == "*" || acl.principal == group.prototype.principal);
     if (shares_topic && (closes || denies_reading))
       context.error(entry.place, not_modelled("an ACL that can deny a share group to read a topic") +
@@ -66,7 +67,7 @@ void check_acl(Context& context, const Scenario& scenario, const Entry& entry, c
   std::sort(principals.begin(), principals.end());
   principals.erase(std::unique(principals.begin(), principals.end()), principals.end());
   // Under allow.everyone.if.no.acl.found, an ACL for another user is how the clients of a scenario lose their access.
-  if (!closes && acl.principal != "*" &&
+  if (!closes && !scenario.outside && acl.principal != "*" &&
       std::find(principals.begin(), principals.end(), acl.principal) == principals.end())
     context.warning(entry.place,
                     "no client has the principal " + in_quotes(acl.principal) + hint(acl.principal, principals));

@@ -93,6 +93,8 @@ std::size_t after_separator(std::string_view line, std::size_t at) {
 }  // namespace
 
 bool is_unmodelled_key(std::string_view key) {
+  // These two are no secrets, and the listeners of real applications use them.
+  if (key.ends_with("sasl.mechanism") || key.ends_with("ssl.client.auth")) return false;
   // Words without a dot may be names that the user chose.
   const auto known = [](std::string_view name) {
     return name.find('.') == std::string_view::npos ? std::nullopt : is_modelled_anywhere(name);

@@ -2,6 +2,7 @@
 # only reads the journal, so a replay needs no sockets.
 kafkasim_module(gateway
   DEPENDS wire simulation
-  SOURCES api_cluster.cpp api_configs.cpp api_consumer_protocol.cpp api_fetch.cpp api_groups.cpp api_inspection.cpp
-    api_offsets.cpp api_produce.cpp api_topics.cpp api_transactions.cpp call.cpp described_settings.cpp
-    fetched_records.cpp gateway.cpp group_ledger.cpp names.cpp record_ledger.cpp replay.cpp)
+  SOURCES api_acls.cpp api_cluster.cpp api_configs.cpp api_consumer_protocol.cpp api_credentials.cpp api_fetch.cpp
+    api_groups.cpp api_inspection.cpp api_offsets.cpp api_produce.cpp api_quotas.cpp api_topics.cpp api_transactions.cpp
+    call.cpp described_settings.cpp dispatch.cpp fetched_records.cpp gateway.cpp group_ledger.cpp group_settings.cpp
+    names.cpp record_ledger.cpp replay.cpp)

@@ -1,14 +1,12 @@
-// ApiVersions, SaslHandshake, Metadata, DescribeCluster and FindCoordinator.
+// ApiVersions, Metadata, DescribeCluster, FindCoordinator, and SASL on a port without it.
 #include <algorithm>
 
+#include "core/broker/authorizer.hpp"
 #include "sim/run/world/world.hpp"
 #include "sim/serve/gateway/call.hpp"
 
 namespace kafkasim::sim::wire {
 namespace {
-
-// The ACL operations as bits. Real clients may do everything.
-constexpr std::int64_t kTopicOperations = 0xdf8, kClusterOperations = 0x1fa0;
 
 // Returns "" if the request does not show the library. Before version 3, it has no name of the software,
 // and the version and the default client.id are the only signs.
@@ -77,17 +75,21 @@ void answer_metadata(Call& call, const MetadataResponse& response, const core::B
   call.out.set_text("cluster_id", call.shared.names.cluster_id());
   const bool zookeeper = broker.zookeeper_mode() != nullptr;
   call.out.set("controller", (zookeeper ? response.controller : broker.id()).value());
-  if (call.in["cluster_operations"].flag()) call.out.set("operations", kClusterOperations);
+  if (call.in["cluster_operations"].flag())
+    call.out.set("operations", authorized_operations(call, AclResource::Type::cluster, core::kClusterResource));
   const Catalogue& names = *call.world().plan->names;
   for (const TopicId topic : response.unknown)
     call.out.add("topics").set("error", ErrorCode::UNKNOWN_TOPIC_OR_PARTITION).set_text("name", names.topic(topic));
+  for (const TopicId topic : response.unauthorized ? *response.unauthorized : std::vector<TopicId>{})
+    call.out.add("topics").set("error", ErrorCode::TOPIC_AUTHORIZATION_FAILED).set_text("name", names.topic(topic));
   Data* answer = nullptr;
   TopicId current;
   for (const MetadataResponse::Partition& part : response.partitions) {
     if (const TopicId topic = part.partition.topic; std::exchange(current, topic) != topic || answer == nullptr) {
       answer = &call.out.add("topics").set_text("name", names.topic(topic)).set("internal", names.is_internal(topic));
       answer->set_text("id", call.shared.names.uuid(topic, response.incarnations.of(topic)));
-      if (call.in["topic_operations"].flag()) answer->set("operations", kTopicOperations);
+      if (call.in["topic_operations"].flag())
+        answer->set("operations", authorized_operations(call, AclResource::Type::topic, names.topic(topic)));
     }
     describe_partition(broker.image(), part, answer->add("partitions"));
   }
@@ -95,6 +97,7 @@ void answer_metadata(Call& call, const MetadataResponse& response, const core::B
 
 void find_one_coordinator(Call& call, std::string_view key, Data& answer) {
   constexpr int kGroup = 0, kTransaction = 1;
+  if (call.injected_error() != ErrorCode::NONE) return void(answer.set("error", call.injected));
   FindCoordinatorRequest request;
   const std::int64_t type = call.in["type"].number();
   if (type == kGroup) request.group = call.shared.names.group(key);
@@ -130,9 +133,10 @@ void api_versions(Call& call) {
   });
 }
 
-// This is the response of a listener without SASL.
-void sasl_handshake(Call& call) {
-  call.shared.warn("SASL is not served; use security.protocol=PLAINTEXT");
+// A listener with SASL handles these requests itself while the client authenticates.
+void refuse_sasl(Call& call) {
+  if (call.api.key == kSaslHandshakeKey && !uses_sasl(call.protocol()))
+    call.shared.warn("a client uses SASL on a port without it; add --security SASL_PLAINTEXT or --security SASL_SSL");
   call.out.set("error", kIllegalSaslState);
 }
 
@@ -151,7 +155,14 @@ void describe_metadata(Call& call) {
     ErrorCode error = by_id                       ? ErrorCode::UNKNOWN_TOPIC_ID
                       : is_legal_topic_name(name) ? ErrorCode::UNKNOWN_TOPIC_OR_PARTITION
                                                   : ErrorCode::INVALID_TOPIC_EXCEPTION;
-    if (creates && !by_id && is_legal_topic_name(name) && !call.metadata().topics.contains(id)) {
+    const std::string_view meant = id.known() ? call.world().plan->names->topic(id) : name;
+    ErrorCode refusal = call.injected_error(meant);
+    if (refusal == ErrorCode::NONE && by_id == id.known())  // the broker checks the names that it knows
+      refusal = call.authorize(AclResource::Type::topic, meant, AclOperation::describe);
+    if (refusal != ErrorCode::NONE) {
+      error = refusal;
+      id = {};
+    } else if (creates && !by_id && is_legal_topic_name(name) && !call.metadata().topics.contains(id)) {
       partitions += config.num_partitions;
       const bool fits = partitions <= call.shared.journal.limits.partitions;
       id = fits ? call.shared.names.topic(name) : TopicId{};
@@ -175,7 +186,8 @@ void describe_cluster(Call& call) {
     call.out.set("error", kMismatchedEndpointType).set_text("message", "The controllers have no port.");
     return;
   }
-  if (call.in["operations"].flag()) call.out.set("operations", kClusterOperations);
+  if (call.in["operations"].flag())
+    call.out.set("operations", authorized_operations(call, AclResource::Type::cluster, core::kClusterResource));
   call.at_broker([&call](const core::Broker& broker) {
     call.out.set_text("cluster_id", call.shared.names.cluster_id()).set("controller", broker.id().value());
     for (const auto& [id, registration] : broker.image().brokers)

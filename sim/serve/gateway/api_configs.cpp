@@ -5,24 +5,14 @@
 #include "sim/run/world/world.hpp"
 #include "sim/scenario/literals/number_parser.hpp"
 #include "sim/serve/gateway/call.hpp"
+#include "sim/serve/gateway/group_settings.hpp"
 
 namespace kafkasim::sim::wire {
 namespace {
 
-constexpr int kTopicResource = 2, kBrokerResource = 4;
+constexpr int kTopicResource = 2, kBrokerResource = 4, kGroupResource = 32;
 constexpr int kSet = 0, kDelete = 1, kAppend = 2, kSubtract = 3;  // operations
 constexpr std::size_t kLongestValue = 32'767;
-
-// A scenario can write a duration for a number of milliseconds. A client cannot.
-std::string value_problem(const KafkaSetting& setting, const std::string& value) {
-  const bool is_integer = setting.type <= SettingType::integer64;
-  const std::string problem = is_integer && value.find_first_not_of("+-0123456789 ") != std::string::npos
-                                  ? "it is not a whole number"
-                                  : check_setting(setting, value);
-  return problem.empty()
-             ? ""
-             : "Invalid value " + value.substr(0, 100) + " for " + std::string{setting.name} + ": " + problem;
-}
 
 // The value of a list setting after APPEND or SUBTRACT.
 std::string changed_list(const std::string& list, std::string_view change, bool appends) {
@@ -64,6 +54,11 @@ class Alteration {
       if (call_.api.name == "AlterConfigs" && setting.section == section() && !named.contains(setting.name) &&
           !setting.name.starts_with("internal.") && is_set(std::string{setting.name}))
         remove(std::string{setting.name});
+    if (!request_.broker) {
+      const TopicConfig changed = with_settings(call_.metadata().topics.at(request_.topic), request_.set, own());
+      if (std::string problem = conflict_in(call_, changed, written_); !problem.empty())
+        return fail(ErrorCode::INVALID_CONFIG, std::move(problem));
+    }
     if (!call_.in["validate_only"].flag()) send();
   }
 
@@ -71,9 +66,7 @@ class Alteration {
   Section section() const { return request_.broker ? Section::broker : Section::topic; }
   std::uint32_t bit(const std::string& name) const { return request_.broker ? dynamic_bit(name) : own_bit(name); }
   std::uint32_t& own() { return request_.broker ? request_.set_on_brokers.own : request_.set.own; }
-  void fail(ErrorCode error, std::string message) {
-    answer_.set("error", error).set_text("message", std::move(message));
-  }
+  void fail(ErrorCode error, std::string message) { set_error(answer_, error, std::move(message)); }
 
   DynamicSettings dynamic() const {
     const auto& settings = call_.metadata().settings;
@@ -161,14 +154,22 @@ bool is_own_broker(const Call& call, const Data& resource) {
 }
 
 // The answer has an error if the resource is not served.
-Data& add_resource(Call& call, const Data& resource) {
-  Data& answer =
-      call.out.add("resources").set("type", resource["type"].number()).set_text("name", resource["name"].text());
-  if (resource["type"].number() == kTopicResource && !is_legal_topic_name(resource["name"].view()))
-    return answer.set("error", ErrorCode::INVALID_TOPIC_EXCEPTION);
-  if (resource["type"].number() == kTopicResource || is_own_broker(call, resource)) return answer;
-  return answer.set("error", ErrorCode::INVALID_REQUEST)
-      .set_text("message", "The resource is neither a topic nor this broker.");
+Data& add_resource(Call& call, const Data& resource, AclOperation operation) {
+  const std::int64_t type = resource["type"].number();
+  const std::string_view name = resource["name"].view();
+  Data& answer = call.out.add("resources").set("type", type).set_text("name", std::string{name});
+  const bool is_group = type == kGroupResource && !name.empty() && !call.is_of_older_journal() &&
+                        call.world().scenario().release >= Release{4, 0};
+  if (type != kTopicResource && !is_group && !is_own_broker(call, resource)) {
+    set_error(answer, ErrorCode::INVALID_REQUEST, "The resource is neither a topic nor this broker.");
+    return answer;
+  }
+  const ErrorCode error =
+      type == kBrokerResource
+          ? call.authorize_on_cluster(operation)
+          : call.authorize(is_group ? AclResource::Type::group : AclResource::Type::topic, name, operation);
+  const bool is_illegal = error == ErrorCode::NONE && type == kTopicResource && !is_legal_topic_name(name);
+  return answer.set("error", is_illegal ? ErrorCode::INVALID_TOPIC_EXCEPTION : error);
 }
 
 }  // namespace
@@ -185,14 +186,28 @@ std::string set_topic_setting(Call& call, TopicConfig& config, const std::string
   return apply_setting(config, name, parsed_text(*setting, value));
 }
 
+// The cluster of `serve` has no tiered storage.
+std::string conflict_in(const Call& call, const TopicConfig& config, const SettingMap& written) {
+  if (call.is_of_older_journal()) return "";
+  if (config.min_compaction_lag > config.max_compaction_lag)
+    return "min.compaction.lag.ms is above max.compaction.lag.ms.";
+  const KafkaSetting& remote = *find_setting(Section::topic, "remote.storage.enable");
+  const auto found = written.find(std::string{remote.name});
+  return found != written.end() && parsed_text(remote, found->second) == "true"
+             ? "remote.storage.enable needs tiered storage, which is disabled in the broker."
+             : "";
+}
+
 void describe_configs(Call& call) {
   limit_resources(call);
   call.at_broker([&call](const core::Broker& broker) {
     for (const Data& resource : call.in["resources"]) {
-      Data& answer = add_resource(call, resource);
+      Data& answer = add_resource(call, resource, AclOperation::describe_configs);
       if (answer["error"].flag()) continue;
       const TopicId topic = call.shared.names.find_topic(resource["name"].view());
-      if (is_own_broker(call, resource))
+      if (resource["type"].number() == kGroupResource)
+        add_group_settings(call, broker, resource, answer);
+      else if (is_own_broker(call, resource))
         add_broker_settings(call, broker, resource["name"].view().empty(), resource, answer);
       else if (!broker.image().topics.contains(topic))
         answer.set("error", ErrorCode::UNKNOWN_TOPIC_OR_PARTITION);
@@ -206,7 +221,7 @@ void describe_configs(Call& call) {
 void alter_configs(Call& call) {
   limit_resources(call);
   for (const Data& resource : call.in["resources"]) {
-    Data& answer = add_resource(call, resource);
+    Data& answer = add_resource(call, resource, AclOperation::alter_configs);
     if (answer["error"].flag()) continue;
     const TopicId topic = call.shared.names.find_topic(resource["name"].view());
     const auto is_same = [&resource](const Data& other) {
@@ -215,6 +230,8 @@ void alter_configs(Call& call) {
     if (std::count_if(call.in["resources"].begin(), call.in["resources"].end(), is_same) > 1)
       answer.set("error", ErrorCode::INVALID_REQUEST)
           .set_text("message", "The request lists this resource more than once.");
+    else if (resource["type"].number() == kGroupResource)
+      alter_group_settings(call, resource, answer);
     else if (is_own_broker(call, resource))
       Alteration{call, answer, {}, resource["name"].view().empty() ? BrokerId{} : call.broker}.run(resource["configs"]);
     else if (may_change_topic(call, call.metadata().topics.contains(topic) ? topic : TopicId{}, answer))

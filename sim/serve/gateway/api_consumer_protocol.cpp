@@ -24,17 +24,18 @@ bool add_pattern(Call& call, ConsumerGroupHeartbeatRequest& request) {
   if (request.pattern->text.empty()) return true;
   const sim::TopicPattern compiled{request.pattern->text};
   std::int64_t budget = 50'000'000;
-  for (auto topic = topics.begin(); topic != topics.end() && compiled.problem().empty() && budget >= 0; ++topic)
+  for (auto topic = topics.begin(); topic != topics.end() && call.accepts(compiled) && budget >= 0; ++topic)
     if (compiled.matches(topic->first, budget)) request.pattern->matching.push_back(topic->second);
   std::sort(request.pattern->matching.begin(), request.pattern->matching.end());
-  if (compiled.problem().empty() && budget >= 0) return true;
+  if (call.accepts(compiled) && budget >= 0) return true;
   call.shared.patterns.erase(known);
   return false;
 }
 
 void describe_consumer_group(Call& call, const core::GroupCoordinator& coordinator, GroupId id, Data& answer) {
   const core::GroupDescription group = *coordinator.describe(id);
-  if (call.in["operations"].flag()) answer.set("operations", kGroupOperations);
+  if (call.in["operations"].flag())
+    answer.set("operations", authorized_operations(call, AclResource::Type::group, answer["group"].view()));
   answer.set_text("state", std::string{state_name(group.state)}).set_text("assignor", group.assignor);
   answer.set("epoch", group.epoch).set("assignment_epoch", group.assignment_epoch);
   for (const core::MemberDescription& member : group.member_descriptions) {
@@ -71,6 +72,10 @@ void consumer_group_heartbeat(Call& call) {
     call.out.set("error", request.group.known() ? ErrorCode::INVALID_REQUEST : ErrorCode::GROUP_AUTHORIZATION_FAILED);
     return;
   }
+  for (const Data& topic : in["subscription"])
+    if (call.authorize(AclResource::Type::topic, topic.view(), AclOperation::describe) != ErrorCode::NONE &&
+        call.authorize(AclResource::Type::group, in["group"].view(), AclOperation::read) == ErrorCode::NONE)
+      return void(call.out.set("error", ErrorCode::TOPIC_AUTHORIZATION_FAILED));
   request.client_id = call.sender.client_id;
   request.instance_id = in["instance"].text();
   if (!in["rack"].null()) request.rack = in["rack"].text();

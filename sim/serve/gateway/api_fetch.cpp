@@ -9,7 +9,7 @@ namespace kafkasim::sim::wire {
 namespace {
 
 struct FetchedPart {
-  std::int64_t offset = 0;
+  std::int64_t offset = 0, max_bytes = 0;
   std::int32_t incarnation = 0;
   std::set<GroupId> groups;
   bool answered = false;
@@ -63,8 +63,24 @@ ErrorCode fetch_error(const FetchResponse::Partition& part, int version) {
              : part.error;
 }
 
+// A broker cuts its log at the size limit, so the records can end with the beginning of the next batch. `room` is what
+// the whole response can still take.
+void append_partial_batch(const Call& call, const FetchResponse::Partition& part, const core::Log& log,
+                          std::int64_t max_bytes, std::int64_t& room, std::string& bytes) {
+  const std::int64_t missing = std::min(max_bytes - std::ssize(bytes), room);
+  if (call.is_of_older_journal() || bytes.empty() || missing <= 0) return;
+  const std::size_t index = log.batches().first_above(part.records.back().next_offset());
+  const Offset end = call.in["isolation"].flag() ? part.last_stable_offset : part.high_watermark;
+  if (index == log.batches().size() || log.batches()[index].base_offset >= end) return;
+  std::string next;
+  append_fetched_batch(call.shared, part.partition, log.batches()[index], log.config().log_append_time, next);
+  if (std::ssize(next) <= missing) return;  // it is in the next segment
+  bytes.append(next, 0, static_cast<std::size_t>(missing));
+  room -= missing;
+}
+
 void answer_fetch(Call& call, const FetchResponse::Partition& part, const core::Broker& broker, Data& answer,
-                  FetchedPart& fetched) {
+                  FetchedPart& fetched, std::int64_t& room) {
   const ErrorCode error = fetch_error(part, call.version);
   answer.set("error", error).set("high_watermark", part.high_watermark.value());
   answer.set("last_stable", part.last_stable_offset.value()).set("log_start", part.log_start_offset.value());
@@ -89,11 +105,17 @@ void answer_fetch(Call& call, const FetchResponse::Partition& part, const core::
     add_fetched_ranges(batch, fetched.offset, fetched.ranges);
     if (batch.transactional && !read_committed) add_fetched_ranges(batch, fetched.offset, fetched.uncommitted);
   }
+  append_partial_batch(call, part, replica->log(), fetched.max_bytes, room, bytes);
   answer.set_text("records", std::move(bytes));
 }
 
 // Timestamps with a special meaning in ListOffsets. -2 is the earliest offset; those below -4 concern tiered storage.
 constexpr std::int64_t kLatest = -1, kMaxTimestamp = -3, kEarliestLocal = -4;
+
+bool is_known_timestamp(std::int64_t timestamp, int version) {
+  constexpr int kFirstVersions[] = {1, 1, 7, 8, 9, 11};  // of -1, -2 and so on
+  return timestamp >= 0 || (timestamp >= -std::ssize(kFirstVersions) && version >= kFirstVersions[-timestamp - 1]);
+}
 
 void answer_newest_record(const Call& call, const core::Log& log, Data& answer) {
   const Batch* newest = nullptr;
@@ -151,14 +173,19 @@ void fetch(Call& call) {
         std::int64_t& position = call.application().positions[{tp, request.incarnations.of(tp.topic)}];
         position = std::max(position, offset);
         call.application().last_fetch = call.world().now();
-        (*parts)[tp] = {offset, request.incarnations.of(tp.topic),
+        (*parts)[tp] = {offset, asked["max_bytes"].number(), request.incarnations.of(tp.topic),
                         call.shared.groups.readers(call.sender, call.broker, tp)};
         return ErrorCode::NONE;
       });
   if (request.partitions.empty()) return;
+  if (call.injected != ErrorCode::NONE) request.min_bytes = 0;  // an error ends the wait
   call.ask(std::move(request), [&call, answers, parts](const FetchResponse& response, const core::Broker& broker) {
+    if (response.partitions.empty() && call.injected == ErrorCode::NONE)
+      call.out = Data{call.api.response};  // it is throttled
+    std::int64_t room = call.in["max_bytes"].number();
+    for (const FetchResponse::Partition& part : response.partitions) room -= part.records.size_bytes();
     for (const FetchResponse::Partition& part : response.partitions)
-      answer_fetch(call, part, broker, *answers.at(part.partition), parts->at(part.partition));
+      answer_fetch(call, part, broker, *answers.at(part.partition), parts->at(part.partition), room);
   });
   call.delivered = [&call, parts] { count_received(call, *parts); };
 }
@@ -169,6 +196,8 @@ void list_offsets(Call& call) {
   const Call::Answers answers =
       call.each_partition(call.in, call.out, [&](TopicPartition tp, const Data& asked, Data&) {
         const std::int64_t timestamp = timestamps[tp] = asked["timestamp"].number();
+        if (!call.is_of_older_journal() && !is_known_timestamp(timestamp, call.version))
+          return ErrorCode::UNSUPPORTED_VERSION;
         const OffsetSpec spec = timestamp >= 0         ? OffsetSpec::timestamp
                                 : timestamp == kLatest ? OffsetSpec::latest
                                                        : OffsetSpec::earliest;

@@ -57,7 +57,12 @@ std::int32_t transaction_partitions(const Call& call, const core::Broker& broker
   return broker.image().partition_count(call.world().plan->names->transactions_topic);
 }
 
+bool may_describe_id(const Call& call, std::string_view id) {
+  return call.authorize(AclResource::Type::transactional_id, id, AclOperation::describe) == ErrorCode::NONE;
+}
+
 ErrorCode transaction_coordinator_error(const Call& call, const core::Broker& broker, std::string_view id) {
+  if (!may_describe_id(call, id)) return ErrorCode::TRANSACTIONAL_ID_AUTHORIZATION_FAILED;
   if (id.empty()) return ErrorCode::INVALID_REQUEST;
   if (transaction_partitions(call, broker) == 0) return ErrorCode::NOT_COORDINATOR;
   const std::int32_t partition = core::coordinator_partition(id, transaction_partitions(call, broker));
@@ -114,19 +119,25 @@ void describe_quorum(Call& call) {
 
 void describe_producers(Call& call) {
   call.at_broker([&call](const core::Broker& broker) {
-    call.each_partition(call.in, call.out, [&](TopicPartition tp, const Data&, Data& answer) {
-      if (broker.image().partition(tp) == nullptr) return ErrorCode::UNKNOWN_TOPIC_OR_PARTITION;
-      if (broker.partition(tp) == nullptr) return ErrorCode::NOT_LEADER_OR_FOLLOWER;
-      for (const auto& [id, entry] : broker.partition(tp)->log().producers().entries())
-        answer.add("producers")
-            .set("producer_id", id.value())
-            .set("producer_epoch", entry.epoch.value())
-            .set("sequence", entry.last_sequence())
-            .set("timestamp", call.shared.unix_ms(entry.last_timestamp))
-            .set("coordinator_epoch", entry.coordinator_epoch.value())
-            .set("transaction_start", entry.transaction_start.value());
-      return ErrorCode::NONE;
-    });
+    call.each_partition(
+        call.in, call.out,
+        [&](TopicPartition tp, const Data&, Data& answer) {
+          if (call.authorize(tp.topic, AclOperation::read) != ErrorCode::NONE)
+            return ErrorCode::TOPIC_AUTHORIZATION_FAILED;
+          if (broker.image().partition(tp) == nullptr) return ErrorCode::UNKNOWN_TOPIC_OR_PARTITION;
+          if (broker.partition(tp) == nullptr) return ErrorCode::NOT_LEADER_OR_FOLLOWER;
+          for (const auto& [id, entry] : broker.partition(tp)->log().producers().entries())
+            answer.add("producers")
+                .set("producer_id", id.value())
+                .set("producer_epoch", entry.epoch.value())
+                .set("sequence", entry.last_sequence())
+                .set("timestamp", call.shared.unix_ms(entry.last_timestamp))
+                .set("coordinator_epoch", entry.coordinator_epoch.value())
+                .set("transaction_start", entry.transaction_start.value());
+          return ErrorCode::NONE;
+        },
+        ErrorCode::UNKNOWN_TOPIC_OR_PARTITION,
+        call.is_of_older_journal() ? ErrorCode::UNKNOWN_TOPIC_OR_PARTITION : ErrorCode::INVALID_TOPIC_EXCEPTION);
   });
 }
 
@@ -154,14 +165,15 @@ void list_transactions(Call& call) {
       if (broker.transactions().loading(i)) return void(call.out.set("error", ErrorCode::COORDINATOR_LOAD_IN_PROGRESS));
     const bool lists_all = call.in["pattern"].view().empty();
     const sim::TopicPattern pattern{call.in["pattern"].view()};
-    if (!lists_all && !pattern.problem().empty()) return void(call.out.set("error", kInvalidRegularExpression));
+    if (!lists_all && !call.accepts(pattern)) return void(call.out.set("error", kInvalidRegularExpression));
     for (const Data& state : call.in["states"])
       if (!is_transaction_state(state.view())) call.out.push_text("unknown_states", state.text());
     const std::vector<std::string>& ids = call.world().plan->names->transactional_ids;
     std::int64_t budget = 50'000'000;
     for (std::size_t i = 0; i < ids.size(); ++i)
       if (const TransactionRecord* record = transaction_of(broker, TransactionalId{static_cast<std::int32_t>(i)});
-          record != nullptr && passes_filters(call, *record) && (lists_all || pattern.matches(ids[i], budget)))
+          record != nullptr && may_describe_id(call, ids[i]) && passes_filters(call, *record) &&
+          (lists_all || pattern.matches(ids[i], budget)))
         call.out.add("transactions")
             .set_text("transactional_id", ids[i])
             .set("producer_id", record->producer_id.value())

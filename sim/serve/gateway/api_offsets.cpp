@@ -10,44 +10,59 @@ namespace {
 
 constexpr std::size_t kMaxCommitMetadata = 4096;                     // the default of offset.metadata.max.bytes
 constexpr std::int64_t kMaxCommittedOffset = std::int64_t{1} << 48;  // sums of lag must not overflow
-constexpr std::size_t kKeptCommits = 64;  // an abort or a truncation can go back to an earlier one
 
 struct Commit {
   GroupId group;
   std::vector<OffsetCommitRequest::Partition> partitions{};
-  std::vector<Shared::CommitDetails> details{};
   Call::Answers answers{};
 };
+
+// The brokers keep only a number for the metadata, and for an offset that they cannot store.
+OffsetCommitRequest::Partition stored_commit(const Call& call, TopicPartition tp, const Data& asked) {
+  const std::int64_t offset = asked["offset"].number();
+  OffsetCommitRequest::Partition stored{
+      tp, Offset{std::clamp<std::int64_t>(offset, call.is_of_older_journal() ? -1 : 0, kMaxCommittedOffset)},
+      LeaderEpoch{std::max(asked["epoch"].int32(), -1)}};
+  const std::string_view text = asked["metadata"].view();
+  if (text.empty() && stored.offset.value() == offset) return stored;
+  stored.metadata = static_cast<std::int32_t>(call.shared.commits.size());
+  call.shared.commits.push_back(
+      {offset, text.empty() ? 0 : call.input->position + (text.data() - call.input->bytes.data()), std::ssize(text)});
+  return stored;
+}
+
+// A negative offset tells the ledger nothing about what the group has read.
+std::vector<OffsetCommitRequest::Partition> positions_in(const Call& call, const Commit& commit) {
+  std::vector<OffsetCommitRequest::Partition> positions = commit.partitions;
+  for (OffsetCommitRequest::Partition& part : positions)
+    if (call.shared.commits[static_cast<std::size_t>(part.metadata)].offset < 0) part.offset = {};
+  return positions;
+}
 
 Commit read_commit(Call& call) {
   Commit commit{call.own_group(call.in["group"].view())};
   commit.answers = call.each_partition(call.in, call.out, [&](TopicPartition tp, const Data& asked, Data&) {
     if (!commit.group.known()) return ErrorCode::GROUP_AUTHORIZATION_FAILED;
+    // If the group is denied, too, the broker rejects the whole request.
+    if (call.authorize(tp.topic, AclOperation::read) != ErrorCode::NONE &&
+        call.authorize(AclResource::Type::group, call.in["group"].view(), AclOperation::read) == ErrorCode::NONE)
+      return ErrorCode::TOPIC_AUTHORIZATION_FAILED;
     if (call.metadata().partition(tp) == nullptr) return ErrorCode::UNKNOWN_TOPIC_OR_PARTITION;
     if (asked["metadata"].view().size() > kMaxCommitMetadata) return ErrorCode::OFFSET_METADATA_TOO_LARGE;
-    commit.partitions.push_back({tp,
-                                 Offset{std::clamp<std::int64_t>(asked["offset"].number(), -1, kMaxCommittedOffset)},
-                                 LeaderEpoch{std::max(asked["epoch"].int32(), -1)}});
-    commit.details.push_back({commit.partitions.back().offset, asked["offset"].number(), asked["metadata"].text()});
+    commit.partitions.push_back(stored_commit(call, tp, asked));
     return ErrorCode::NONE;
   });
   if (!commit.group.known()) return commit;
   call.shared.groups.heard_from(call.sender, commit.group, call.in["member"].text());
-  call.shared.groups.commits(call.sender, commit.group, commit.partitions);
+  call.shared.groups.commits(call.sender, commit.group, positions_in(call, commit));
   return commit;
 }
 
 void answer_commit(Call& call, const Commit& commit, ErrorCode error, bool stands) {
   for (const auto& [tp, answer] : commit.answers) answer->set("error", error);
   if (error != ErrorCode::NONE) return;
-  for (std::size_t i = 0; i < commit.partitions.size(); ++i) {
-    const OffsetCommitRequest::Partition& part = commit.partitions[i];
+  for (const OffsetCommitRequest::Partition& part : positions_in(call, commit))
     call.shared.groups.committed(call.sender, commit.group, part.partition, part.offset, stands);
-    std::deque<Shared::CommitDetails>& latest = call.shared.commits[{commit.group, part.partition}];
-    std::erase_if(latest, [&](const Shared::CommitDetails& older) { return older.stored == part.offset; });
-    latest.push_front(commit.details[i]);
-    if (latest.size() > kKeptCommits) latest.pop_back();
-  }
 }
 
 // Without a list of topics, the answer has the partitions with a committed offset.
@@ -56,7 +71,8 @@ void answer_offsets(Call& call, GroupId group, const core::GroupCoordinator& coo
   const core::CommittedOffsets& committed = coordinator.committed(group);
   if (asked["topics"].null()) {
     Assignment partitions;
-    for (const auto& [tp, offset] : committed) partitions.push_back(tp);
+    for (const auto& [tp, offset] : committed)
+      if (call.authorize(tp.topic, AclOperation::describe) == ErrorCode::NONE) partitions.push_back(tp);
     call.add_topics(answer, partitions, [&](Data& topic, TopicPartition tp) {
       answers[tp] = &topic.add("partitions").set("index", tp.partition);
     });
@@ -67,9 +83,10 @@ void answer_offsets(Call& call, GroupId group, const core::GroupCoordinator& coo
       partition->set("error", ErrorCode::UNSTABLE_OFFSET_COMMIT);
     } else if (const auto found = committed.find(tp); found != committed.end()) {
       partition->set("offset", found->second.offset.value()).set("epoch", found->second.leader_epoch.value());
-      for (const Shared::CommitDetails& details : call.shared.commits[{group, tp}])
-        if (details.stored == found->second.offset)
-          partition->set("offset", details.offset).set_text("metadata", details.metadata);
+      if (found->second.metadata == 0) continue;
+      const Shared::CommitDetails& details = call.shared.commits[static_cast<std::size_t>(found->second.metadata)];
+      partition->set("offset", details.offset);
+      partition->set_text("metadata", call.shared.journal.bytes(details.position, details.length));
     }
   }
 }
@@ -81,13 +98,18 @@ void fetch_group_offsets(Call& call, const Data& asked, Data& answer) {
     request.member_id = asked["member"].text();
     request.member_epoch = asked["member_epoch"].int32();
   }
+  ErrorCode refusal = call.injected_error();
+  if (refusal == ErrorCode::NONE)
+    refusal = call.authorize(AclResource::Type::group, asked["group"].view(), AclOperation::describe);
   const Call::Answers answers = call.each_partition(
       asked, answer,
       [&](TopicPartition tp, const Data&, Data&) {
-        request.partitions.push_back(tp);
-        return ErrorCode::NONE;
+        const ErrorCode error = refusal != ErrorCode::NONE ? refusal : call.authorize(tp.topic, AclOperation::describe);
+        if (error == ErrorCode::NONE) request.partitions.push_back(tp);
+        return error;
       },
       ErrorCode::NONE);  // a topic that does not exist has no offset, which is no error
+  if (refusal != ErrorCode::NONE) return void(answer.set("error", refusal));
   const auto finish = [&call, &asked, &answer, group, answers](ErrorCode error, const core::Broker& broker) {
     if (error == ErrorCode::NONE || error == ErrorCode::UNSTABLE_OFFSET_COMMIT)
       return answer_offsets(call, group, broker.coordinator(), asked, answers, answer);
@@ -150,11 +172,13 @@ void txn_offset_commit(Call& call) {
 void offset_delete(Call& call) {
   const std::string_view name = call.in["group"].view();
   DeleteGroupsRequest request{name.empty() ? GroupId{} : call.own_group(name)};
-  if (!request.group.known()) {
+  if (!request.group.known() ||
+      call.authorize(AclResource::Type::group, name, AclOperation::remove) != ErrorCode::NONE) {
     call.out.set("error", name.empty() ? kInvalidGroupId : ErrorCode::GROUP_AUTHORIZATION_FAILED);
     return;
   }
   const Call::Answers answers = call.each_partition(call.in, call.out, [&](TopicPartition tp, const Data&, Data&) {
+    if (call.authorize(tp.topic, AclOperation::read) != ErrorCode::NONE) return ErrorCode::TOPIC_AUTHORIZATION_FAILED;
     if (call.metadata().partition(tp) == nullptr) return ErrorCode::UNKNOWN_TOPIC_OR_PARTITION;
     request.only.push_back(tp);
     return ErrorCode::NONE;

@@ -14,6 +14,7 @@ struct ProducedPart {
   ErrorCode error = ErrorCode::NONE;
   Offset base_offset{};
   Instant replied = kNever;
+  ErrorCode injected = ErrorCode::NONE;  // it replaces a success
 };
 using ProducedParts = std::map<TopicPartition, ProducedPart>;
 
@@ -77,6 +78,11 @@ ErrorCode add_produced_batch(Call& call, TopicPartition tp, std::string_view byt
   if (batch.transactional) attempt.transactional_id = request.transactional_id;
   call.shared.records.sent(attempt, bytes, call.input->position + (bytes.data() - call.input->bytes.data()), produced);
   batch.payload = attempt.payload;
+  const ErrorCode injected = parts[tp].injected =
+      request.acks == Acks::none ? ErrorCode::NONE : call.injected_error(call.world().plan->names->topic(tp.topic));
+  if (injected != ErrorCode::NONE && injected != ErrorCode::REQUEST_TIMED_OUT &&
+      injected != ErrorCode::NOT_ENOUGH_REPLICAS_AFTER_APPEND)
+    return parts[tp].error = injected;
   request.partitions.push_back({tp, std::move(batch)});
   return ErrorCode::NONE;
 }
@@ -132,27 +138,29 @@ void produce(Call& call) {
   call.silent = acks == 0;
   for (const Data& topic : call.out["topics"])
     for (const Data& partition : topic["partitions"]) call.closes = call.closes || partition["error"].flag();  // R2.38
-  if (request.partitions.empty()) return;
-  if (!request.partitions.front().batch.transactional) request.transactional_id = {};
-  call.ask(std::move(request), [&call, answers, parts](const ProduceResponse& response, const core::Broker& broker) {
-    for (const ProduceResponse::Partition& part : response.partitions) {
-      parts->at(part.partition).error = part.error;
-      parts->at(part.partition).base_offset = part.base_offset;
-      parts->at(part.partition).replied = call.world().now();
-      answer_produce(call, part, broker, *answers.at(part.partition));
-    }
-  });
   RecordLedger& records = call.shared.records;
   call.delivered = [&records, parts] {
     for (const auto& [tp, part] : *parts)
       if (part.error == ErrorCode::NONE)
         records.acknowledged(part.attempt, part.base_offset, part.replied);
       else
-        records.failed(part.attempt, part.error);
+        records.failed(part.attempt, part.error, part.error == part.injected);
   };
   call.aborted = [&records, parts] {
     for (const auto& [tp, part] : *parts) records.failed(part.attempt, ErrorCode::NETWORK_EXCEPTION);
   };
+  if (request.partitions.empty()) return;
+  if (!request.partitions.front().batch.transactional) request.transactional_id = {};
+  call.ask(std::move(request), [&call, answers, parts](const ProduceResponse& response, const core::Broker& broker) {
+    for (ProduceResponse::Partition part : response.partitions) {
+      ProducedPart& produced = parts->at(part.partition);
+      if (part.error == ErrorCode::NONE) part.error = produced.injected;
+      produced.error = part.error;
+      produced.base_offset = part.base_offset;
+      produced.replied = call.world().now();
+      answer_produce(call, part, broker, *answers.at(part.partition));
+    }
+  });
 }
 
 }  // namespace kafkasim::sim::wire

@@ -9,18 +9,24 @@
 namespace kafkasim::sim::wire {
 namespace {
 
-void set_error(Data& answer, ErrorCode error, std::string message) {
-  answer.set("error", error).set_text("message", std::move(message));
-}
-
 std::vector<BrokerId> brokers_in(const Data& list) {
   std::vector<BrokerId> brokers;
   for (const Data& broker : list) brokers.emplace_back(broker.int32());
   return brokers;
 }
 
+// The error that the request gets for this topic before the controller looks at it, or NONE.
+ErrorCode early_error(Call& call, std::string_view topic, AclOperation operation) {
+  if (call.injected_error(topic) != ErrorCode::NONE) return call.injected;
+  const bool on_cluster = operation != AclOperation::alter && call.is_allowed_on_cluster(operation);
+  if (!on_cluster && call.authorize(AclResource::Type::topic, topic, operation) != ErrorCode::NONE)
+    return ErrorCode::TOPIC_AUTHORIZATION_FAILED;
+  return call.has_expired() ? ErrorCode::REQUEST_TIMED_OUT : ErrorCode::NONE;
+}
+
 // Calls `take(topic, answer)` for each entry of `topics`. A topic that is listed twice gets one INVALID_REQUEST.
-void each_distinct_topic(Call& call, const Data& topics, const std::function<void(const Data&, Data&)>& take) {
+void each_distinct_topic(Call& call, const Data& topics, AclOperation operation,
+                         const std::function<void(const Data&, Data&)>& take) {
   const auto name_of = [](const Data& topic) -> const Data& { return topic.is_structure() ? topic["name"] : topic; };
   const auto key_of = [&](const Data& topic) { return (name_of(topic).null() ? topic["id"] : name_of(topic)).view(); };
   std::map<std::string_view, int> mentions;
@@ -29,9 +35,11 @@ void each_distinct_topic(Call& call, const Data& topics, const std::function<voi
     const int count = std::exchange(mentions[key_of(topic)], 0);
     if (count == 0) continue;
     Data& answer = call.out.add("topics").set_text(name_of(topic).null() ? "id" : "name", std::string{key_of(topic)});
+    const TopicId by_id = name_of(topic).null() ? call.shared.names.find_uuid(key_of(topic)) : TopicId{};
+    const std::string_view name = by_id.known() ? call.world().plan->names->topic(by_id) : name_of(topic).view();
     if (count > 1)
       set_error(answer, ErrorCode::INVALID_REQUEST, "The request lists this topic more than once.");
-    else
+    else if (!answer.set("error", early_error(call, name, operation))["error"].flag())
       take(topic, answer);
   }
 }
@@ -130,6 +138,8 @@ void create_topic(Call& call, const Data& topic, Data& answer) {
                                                                           setting["value"].text(), written);
         !problem.empty())
       return set_error(answer, ErrorCode::INVALID_CONFIG, std::move(problem));
+  if (std::string problem = conflict_in(call, request.config, written); !problem.empty())
+    return set_error(answer, ErrorCode::INVALID_CONFIG, std::move(problem));
   if (!read_placement(topic, defaults, request, answer) || !reserve_partitions(call, request.num_partitions, answer))
     return;
   const Refusal exists{ErrorCode::TOPIC_ALREADY_EXISTS, "Topic '" + topic["name"].text() + "' already exists."};
@@ -186,16 +196,16 @@ bool may_change_topic(Call& call, TopicId topic, Data& answer) {
 void create_topics(Call& call) {
   constexpr std::size_t kMaxTopics = 5000;  // each answer lists all settings
   if (call.in["topics"].size() > kMaxTopics) throw BadInput{"CreateTopics has more than 5,000 topics"};
-  each_distinct_topic(call, call.in["topics"],
+  each_distinct_topic(call, call.in["topics"], AclOperation::create,
                       [&](const Data& topic, Data& answer) { create_topic(call, topic, answer); });
 }
 
 void delete_topics(Call& call) {
   Names& names = call.shared.names;
-  each_distinct_topic(call, call.in["names"], [&](const Data& name, Data& answer) {
+  each_distinct_topic(call, call.in["names"], AclOperation::remove, [&](const Data& name, Data& answer) {
     delete_topic(call, names.find_topic(name.view()), answer);
   });
-  each_distinct_topic(call, call.in["topics"], [&](const Data& topic, Data& answer) {
+  each_distinct_topic(call, call.in["topics"], AclOperation::remove, [&](const Data& topic, Data& answer) {
     if (!topic["name"].null())
       delete_topic(call, names.find_topic(topic["name"].view()), answer);
     else if (const TopicId id = names.find_uuid(topic["id"].view()); id.known())
@@ -206,7 +216,7 @@ void delete_topics(Call& call) {
 }
 
 void create_partitions(Call& call) {
-  each_distinct_topic(call, call.in["topics"], [&](const Data& topic, Data& answer) {
+  each_distinct_topic(call, call.in["topics"], AclOperation::alter, [&](const Data& topic, Data& answer) {
     CreatePartitionsRequest request{
         call.shared.names.find_topic(topic["name"].view()), std::max(topic["count"].int32(), 0), {}};
     if (!may_change_topic(call, request.topic, answer)) return;
@@ -223,6 +233,7 @@ void create_partitions(Call& call) {
 
 void delete_records(Call& call) {
   call.each_partition(call.in, call.out, [&](TopicPartition tp, const Data& asked, Data& answer) {
+    if (call.authorize(tp.topic, AclOperation::remove) != ErrorCode::NONE) return ErrorCode::TOPIC_AUTHORIZATION_FAILED;
     if (call.is_internal(tp.topic)) return ErrorCode::INVALID_TOPIC_EXCEPTION;
     if (asked["offset"].number() < -1) return ErrorCode::OFFSET_OUT_OF_RANGE;
     call.ask(DeleteRecordsRequest{tp, Offset{asked["offset"].number()}, duration_of(call.in["timeout"])},

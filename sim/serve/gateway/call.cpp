@@ -19,13 +19,20 @@ bool has_uuid(const Data& topic) { return topic.has("id") && !topic["id"].view()
 }  // namespace
 
 std::string error_name(ErrorCode error) {
-  if (error == kInvalidGroupId) return "INVALID_GROUP_ID";
-  if (error == kUnsupportedCompressionType) return "UNSUPPORTED_COMPRESSION_TYPE";
-  if (error == kIllegalSaslState) return "ILLEGAL_SASL_STATE";
-  if (error == kGroupSubscribedToTopic) return "GROUP_SUBSCRIBED_TO_TOPIC";
-  if (error == kTransactionalIdNotFound) return "TRANSACTIONAL_ID_NOT_FOUND";
-  if (error == kMismatchedEndpointType) return "MISMATCHED_ENDPOINT_TYPE";
-  if (error == kInvalidRegularExpression) return "INVALID_REGULAR_EXPRESSION";
+  static constexpr std::pair<ErrorCode, const char*> kNames[] = {
+      {kInvalidGroupId, "INVALID_GROUP_ID"},
+      {kUnsupportedSaslMechanism, "UNSUPPORTED_SASL_MECHANISM"},
+      {kIllegalSaslState, "ILLEGAL_SASL_STATE"},
+      {kUnsupportedCompressionType, "UNSUPPORTED_COMPRESSION_TYPE"},
+      {kGroupSubscribedToTopic, "GROUP_SUBSCRIBED_TO_TOPIC"},
+      {kResourceNotFound, "RESOURCE_NOT_FOUND"},
+      {kDuplicateResource, "DUPLICATE_RESOURCE"},
+      {kUnacceptableCredential, "UNACCEPTABLE_CREDENTIAL"},
+      {kTransactionalIdNotFound, "TRANSACTIONAL_ID_NOT_FOUND"},
+      {kMismatchedEndpointType, "MISMATCHED_ENDPOINT_TYPE"},
+      {kInvalidRegularExpression, "INVALID_REGULAR_EXPRESSION"}};
+  for (const auto& [code, its_name] : kNames)
+    if (code == error) return its_name;
   return std::string{name(error)};
 }
 
@@ -38,6 +45,8 @@ Shared::Shared(World& its_world, const Journal& its_journal, const Hindsight& la
       groups{world} {
   for (const Host& host : world.hosts)
     if (host.role == Role::broker) brokers.push_back(host.node);
+  for (const std::string& user : journal.users)
+    for (const int mechanism : {kScramSha256, kScramSha512}) credentials.push_back({user, mechanism, kLeastIterations});
 }
 
 void Shared::warn(const std::string& text) {
@@ -54,14 +63,31 @@ std::int64_t Shared::unix_ms(Instant time) const { return journal.start_ms + mil
 
 Duration duration_of(const Data& milliseconds) { return 1ms * std::max(milliseconds.int32(), 0); }
 
-Call::Call(Shared& its_shared, const Api& its_api, int its_version, Data request)
-    : shared{its_shared}, api{its_api}, version{its_version}, in{std::move(request)}, out{its_api.response} {}
+void set_error(Data& answer, ErrorCode error, std::string message) {
+  answer.set("error", error).set_text("message", std::move(message));
+}
+
+Call::Call(Shared& its_shared, DecodedRequest request)
+    : shared{its_shared},
+      api{request.api},
+      version{request.version.value_or(0)},
+      in{std::move(request.content)},
+      out{api.response},
+      correlation{request.correlation} {
+  sender.client_id = request.client_id;
+  if (!request.version) out.set("error", ErrorCode::UNSUPPORTED_VERSION);  // the response lists the versions
+}
 
 const MetadataImage& Call::metadata() const { return View{world()}.metadata(); }
 
 OutsideApplication& Call::application() const { return world().outside_history->applications.at(sender.application); }
 
 bool Call::is_internal(TopicId topic) const { return topic.known() && world().plan->names->is_internal(topic); }
+
+SecurityProtocol Call::protocol() const {
+  const std::size_t index = first_port / shared.brokers.size();
+  return index < shared.journal.protocols.size() ? shared.journal.protocols[index] : SecurityProtocol::plaintext;
+}
 
 void Call::at_broker(std::function<void(const core::Broker&)> fill) {
   ask(ApiVersionsRequest{},
@@ -74,7 +100,7 @@ TopicId Call::topic_of(const Data& topic) const {
 
 Call::Answers Call::each_partition(const Data& asked, Data& answer,
                                    const std::function<ErrorCode(TopicPartition, const Data&, Data&)>& take,
-                                   ErrorCode unknown) {
+                                   ErrorCode unknown, std::optional<ErrorCode> illegal) {
   Answers answers;
   std::set<TopicPartition> seen;
   for (const Data& topic : asked["topics"]) {
@@ -86,8 +112,11 @@ Call::Answers Call::each_partition(const Data& asked, Data& answer,
       if (id.known() && !seen.insert(tp).second) continue;
       Data& partition_answer = topic_answer.add("partitions").set("index", tp.partition);
       ErrorCode error = !id.known() && has_uuid(topic) ? ErrorCode::UNKNOWN_TOPIC_ID : unknown;
+      if (illegal && !is_legal_topic_name(topic["name"].view())) error = *illegal;
       const bool valid = id.known() && tp.partition >= 0 && tp.partition < kMaxPartitionNumber;
-      if (valid) error = take(tp, partition, partition_answer);
+      // The handler of Produce must see the batch before it injects an error.
+      if (valid) error = api.key == kProduceKey ? ErrorCode::NONE : injected_error(world().plan->names->topic(id));
+      if (valid && error == ErrorCode::NONE) error = take(tp, partition, partition_answer);
       partition_answer.set("error", error);
       if (valid && error == ErrorCode::NONE) answers[tp] = &partition_answer;
     }

@@ -6,17 +6,20 @@
 #pragma once
 
 #include <algorithm>
+#include <array>
 #include <cstdint>
-#include <deque>
 #include <functional>
 #include <map>
 #include <memory>
+#include <optional>
 #include <set>
 #include <string>
 #include <string_view>
 #include <vector>
 
 #include "core/broker/broker.hpp"
+#include "core/protocol/acl.hpp"
+#include "sim/scenario/literals/topic_pattern.hpp"
 #include "sim/serve/gateway/described_settings.hpp"
 #include "sim/serve/gateway/group_ledger.hpp"
 #include "sim/serve/gateway/names.hpp"
@@ -24,15 +27,20 @@
 #include "sim/serve/gateway/replay.hpp"
 #include "sim/serve/wire/apis.hpp"
 #include "sim/serve/wire/journal.hpp"
+#include "sim/serve/wire/secrets.hpp"
 
 namespace kafkasim::sim::wire {
 
 // The error codes that only real clients get.
 inline constexpr ErrorCode kInvalidGroupId{24}, kIllegalSaslState{34}, kUnsupportedCompressionType{76},
     kGroupSubscribedToTopic{86}, kTransactionalIdNotFound{105}, kMismatchedEndpointType{114},
-    kInvalidRegularExpression{128};
+    kInvalidRegularExpression{128}, kResourceNotFound{91}, kDuplicateResource{92}, kUnacceptableCredential{93},
+    kUnsupportedSaslMechanism{33};
 /// Kafka's name of any error code, including these.
 std::string error_name(ErrorCode error);
+
+/// Older journals replay without principals, and without the corrections that would change what their clients did.
+inline constexpr int kJournalWithSecurity = 5;
 
 /// The other side of the gateway. A replay has none.
 class Outlet {
@@ -44,6 +52,9 @@ class Outlet {
   /// A sentence for the user. It may contain any bytes of a client.
   virtual void warn(const std::string& text) = 0;
   virtual void kill_worker() {}
+  /// The request with this correlation id has stored a credential, or deleted it if it has no iterations. The gateway
+  /// does not know its salt and its password.
+  virtual void change_credential(std::int32_t /*connection*/, const ScramCredential& /*credential*/) {}
 };
 
 /// What all calls of a run share.
@@ -66,11 +77,17 @@ struct Shared {
   std::int64_t requested_partitions = 0;  // by requests that have no response yet
   // What the brokers do not keep:
   struct CommitDetails {
-    Offset stored;  // the offset, limited so that sums of lag cannot overflow
-    std::int64_t offset = 0;
-    std::string metadata;
+    std::int64_t offset = 0;                // the broker's is not negative, and sums of lag cannot overflow with it
+    std::int64_t position = 0, length = 0;  // of the metadata in the journal
   };
-  std::map<std::pair<GroupId, TopicPartition>, std::deque<CommitDetails>> commits;  // the latest ones, newest first
+  std::vector<CommitDetails> commits{{}};  // by CommittedOffset::metadata
+  std::vector<ScramCredential> credentials;
+  struct Quota {
+    std::array<std::string, 3> entity;  // the user, the client id and the IP address
+    std::string key;
+    std::int64_t value = 0;  // the bits of a double
+  };
+  std::vector<Quota> other_quotas;  // those that are not modelled
   WrittenSettings written;
   struct Pattern {
     kafkasim::TopicPattern pattern;
@@ -90,7 +107,7 @@ class Call {
     std::function<void(const Response&, const core::Broker&)> fill;
   };
 
-  Call(Shared& its_shared, const Api& its_api, int its_version, Data request);
+  Call(Shared& its_shared, DecodedRequest request);
   Call(const Call&) = delete;
   Call& operator=(const Call&) = delete;
   ~Call() { shared.requested_partitions -= reserved_partitions; }
@@ -108,9 +125,11 @@ class Call {
 
   /// Calls `take(partition, asked, answer)` for each partition under `topics` of `asked`, once for each. It adds the
   /// answers to `answer`, with the error for an `unknown` topic or the error that `take` returns. Returns the others.
+  /// An `illegal` name is unknown, too, unless the request has another error for it.
   Answers each_partition(const Data& asked, Data& answer,
                          const std::function<ErrorCode(TopicPartition, const Data&, Data&)>& take,
-                         ErrorCode unknown = ErrorCode::UNKNOWN_TOPIC_OR_PARTITION);
+                         ErrorCode unknown = ErrorCode::UNKNOWN_TOPIC_OR_PARTITION,
+                         std::optional<ErrorCode> illegal = {});
   /// The partitions under `topics` that are known, in ascending order.
   Assignment partitions_in(const Data& parent) const;
   /// Adds the partitions, which must be in ascending order, as `topics`. `add(topic, partition)` adds each one.
@@ -121,10 +140,26 @@ class Call {
   /// The id of a group that this request acts for. It is unknown if the group has simulated members.
   GroupId own_group(std::string_view name);
 
+  /// NONE if the ACLs allow the operation to this client, and otherwise the error for the type of the resource.
+  ErrorCode authorize(AclResource::Type type, std::string_view name, AclOperation operation) const;
+  ErrorCode authorize(TopicId topic, AclOperation operation) const;
+  ErrorCode authorize_on_cluster(AclOperation operation) const;
+  /// Whether a permission on the cluster spares the client that on each topic or group.
+  bool is_allowed_on_cluster(AclOperation operation) const;
+  /// The error with which a `reject` entry answers the request or this topic of it, or NONE. A request counts once.
+  ErrorCode injected_error(std::string_view topic = {});
+  /// The controller of KRaft drops a request whose timeout has expired when it arrives.
+  bool has_expired() const;
+
   World& world() const { return shared.world; }
   OutsideApplication& application() const;
   const MetadataImage& metadata() const;
   bool is_internal(TopicId topic) const;
+  SecurityProtocol protocol() const;
+  bool is_of_older_journal() const { return shared.journal.version < kJournalWithSecurity; }
+  bool accepts(const sim::TopicPattern& pattern) const {
+    return is_of_older_journal() ? pattern.problem().empty() : pattern.is_valid_on_broker();
+  }
 
   Shared& shared;
   const Api& api;
@@ -134,18 +169,23 @@ class Call {
   Data out;
   std::int32_t correlation = 0;  // of the client
   Sender sender;
+  std::string principal;  // empty for the requests of kafkasim itself
   BrokerId broker;
   std::size_t first_port = 0;  // of the application, in Journal::ports
 
   std::vector<Step> steps;
   std::int64_t reserved_partitions = 0;  // its part of Shared::requested_partitions
   bool silent = false;                   // acks=0: there is no response
+  ErrorCode injected = ErrorCode::NONE;  // what injected_error() has returned
+  bool is_throttled = false;
   bool closes = false;                   // the connection is closed after the steps are sent
   std::function<void()> delivered;       // the client's machine has the response
   std::function<void()> aborted;         // the connection has ended before that
 
  private:
   TopicId topic_of(const Data& topic) const;
+
+  std::optional<std::size_t> rejecting_entry_;
 };
 
 /// A duration of a request; a negative one is 0.
@@ -156,12 +196,30 @@ inline Duration rebalance_timeout_of(const Data& milliseconds) {
   return std::max<Duration>(duration_of(milliseconds), 1ms);
 }
 
+/// Sets the error of a response, or of a part of it, with an explanation.
+void set_error(Data& answer, ErrorCode error, std::string message);
+
+/// Rejects the request as a whole, or calls its handler.
+void handle_request(Call& call);
+
 // The handlers, by file.
+void describe_acls(Call& call);
+void create_acls(Call& call);
+void delete_acls(Call& call);
+/// The operations on a topic, a group or the cluster that the client may perform, as Kafka's bits.
+std::int64_t authorized_operations(const Call& call, AclResource::Type type, std::string_view name);
+
+void describe_quotas(Call& call);
+void alter_quotas(Call& call);
+
+void describe_credentials(Call& call);
+void alter_credentials(Call& call);
+
 void api_versions(Call& call);
 void describe_metadata(Call& call);
 void describe_cluster(Call& call);
 void find_coordinator(Call& call);
-void sasl_handshake(Call& call);
+void refuse_sasl(Call& call);
 
 void describe_log_dirs(Call& call);
 void describe_quorum(Call& call);
@@ -189,7 +247,6 @@ ErrorCode coordinator_error(const Call& call, const core::Broker& broker, std::s
 /// The ids of the legal names in the list, in ascending order.
 std::vector<TopicId> subscribed_topics(Call& call, const Data& names);
 inline constexpr std::string_view kClientHost = "/127.0.0.1";
-inline constexpr std::int64_t kGroupOperations = 0xd48;  // the ACL operations as bits; real clients may do everything
 
 void consumer_group_heartbeat(Call& call);
 void consumer_group_describe(Call& call);
@@ -225,5 +282,7 @@ void alter_configs(Call& call);
 /// Sets one setting of a topic, and its text in `written`. Returns why it is invalid, or "".
 std::string set_topic_setting(Call& call, TopicConfig& config, const std::string& name, const std::string& value,
                               SettingMap& written);
+/// Why the controller rejects this combination of settings, or "".
+std::string conflict_in(const Call& call, const TopicConfig& config, const SettingMap& written);
 
 }  // namespace kafkasim::sim::wire

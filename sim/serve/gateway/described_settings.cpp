@@ -11,22 +11,17 @@
 #include "sim/scenario/model/outside_spec.hpp"
 #include "sim/scenario/sections/config_rules.hpp"
 #include "sim/serve/gateway/call.hpp"
+#include "sim/serve/gateway/group_settings.hpp"
 
 namespace kafkasim::sim::wire {
 namespace {
 
-constexpr int kFromTopic = 1, kFromBroker = 2, kFromAllBrokers = 3, kFromFile = 4, kFromDefault = 5;  // sources
+constexpr int kFromTopic = 1, kFromBroker = 2, kFromAllBrokers = 3, kFromFile = 4, kFromDefault = 5,
+              kFromGroup = 8;  // sources
 
 // The broker setting that applies if this one is not set, or null.
 const KafkaSetting* inherited_setting(const KafkaSetting& setting) {
   return find_setting(Section::broker, setting.details.inherits);
-}
-
-bool is_sensitive(std::string_view name) {
-  for (const std::string_view end : {".password", ".passphrase", ".secret", ".secret.key", ".jaas.config",
-                                     "keystore.key", ".certificate.chain", ".certificates"})
-    if (name.ends_with(end)) return true;
-  return false;
 }
 
 // Java's Double.toString().
@@ -138,7 +133,8 @@ class BrokerLevels {
     const std::string host = address["host"].text();
     file_["node.id"] = file_["broker.id"] = std::to_string(broker_.id().value());
     file_["listeners"] = file_["advertised.listeners"] =
-        "PLAINTEXT://" + (host.find(':') == std::string::npos ? host : "[" + host + "]") + ":" +
+        std::string{kSecurityProtocols[static_cast<std::size_t>(call_.protocol())]} + "://" +
+        (host.find(':') == std::string::npos ? host : "[" + host + "]") + ":" +
         std::to_string(address["port"].number());
     if (!address["rack"].null()) file_["broker.rack"] = address["rack"].text();
     if (cluster.zookeeper == 0)
@@ -194,6 +190,16 @@ void add_setting(const Call& call, const KafkaSetting& setting, const std::optio
 
 }  // namespace
 
+std::string value_problem(const KafkaSetting& setting, const std::string& value) {
+  const bool is_integer = setting.type <= SettingType::integer64;
+  const std::string problem = is_integer && value.find_first_not_of("+-0123456789 ") != std::string::npos
+                                  ? "it is not a whole number"
+                                  : check_setting(setting, value);
+  return problem.empty()
+             ? ""
+             : "Invalid value " + value.substr(0, 100) + " for " + std::string{setting.name} + ": " + problem;
+}
+
 std::string log_dir_path(std::int32_t index) { return "/var/lib/kafka/data-" + std::to_string(index + 1); }
 
 std::string parsed_text(const KafkaSetting& setting, std::string_view text) {
@@ -227,6 +233,21 @@ void add_topic_settings(const Call& call, const core::Broker& broker, const Topi
     const std::string value = text_in(in_force, setting, is_own ? own : &inherited);
     if (is_own) synonyms.insert(synonyms.begin(), {setting.name, value, kFromTopic});
     add_setting(call, setting, value, synonyms, parent);
+  }
+}
+
+// A setting of a group has the default of the broker's setting with the prefix "group.", if there is one.
+void add_group_settings(const Call& call, const core::Broker& broker, const Data& request, Data& parent) {
+  const BrokerLevels levels{call, broker};
+  const SettingMap own = settings_of_group(call, broker.image(), request["name"].view());
+  for (const KafkaSetting& setting : kafka_settings()) {
+    if (!is_wanted(setting, Section::group, &request)) continue;
+    const KafkaSetting* of_broker = find_setting(Section::broker, "group." + std::string{setting.name});
+    Synonyms synonyms = of_broker == nullptr ? Synonyms{} : levels.synonyms(*of_broker);
+    if (const std::string* text = find_text(own, setting.name))
+      synonyms.insert(synonyms.begin(), {setting.name, *text, kFromGroup});
+    add_setting(call, setting, synonyms.empty() ? std::string{setting.fallback} : synonyms.front().value, synonyms,
+                parent);
   }
 }
 

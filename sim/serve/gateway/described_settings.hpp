@@ -23,8 +23,11 @@ using SettingMap = std::map<std::string, std::string>;
 struct WrittenSettings {
   std::map<TopicId, SettingMap> topics;
   std::map<BrokerId, SettingMap> brokers;  // those of all brokers have the unknown id
+  std::map<GroupId, SettingMap> groups;    // only those that are not modelled
 };
 
+/// Why the value is invalid, or "". A scenario can write a duration for a number of milliseconds, but a client cannot.
+std::string value_problem(const KafkaSetting& setting, const std::string& value);
 /// The text as Kafka prints it after parsing. It must be valid for the setting.
 std::string parsed_text(const KafkaSetting& setting, std::string_view text);
 std::string log_dir_path(std::int32_t index);
@@ -32,6 +35,7 @@ std::string log_dir_path(std::int32_t index);
 /// These add to `configs` of `parent`. `request` is a resource of DescribeConfigs, or null for all settings.
 void add_topic_settings(const Call& call, const core::Broker& broker, const TopicConfig& config,
                         const SettingMap& written, const Data* request, Data& parent);
+void add_group_settings(const Call& call, const core::Broker& broker, const Data& request, Data& parent);
 /// `of_all`: only the dynamic defaults of the cluster.
 void add_broker_settings(const Call& call, const core::Broker& broker, bool of_all, const Data& request, Data& parent);
 

@@ -10,66 +10,8 @@
 namespace kafkasim::sim::wire {
 namespace {
 
-constexpr std::pair<int, void (*)(Call&)> kHandlers[] = {{0, produce},
-                                                         {1, fetch},
-                                                         {2, list_offsets},
-                                                         {3, describe_metadata},
-                                                         {8, offset_commit},
-                                                         {9, offset_fetch},
-                                                         {10, find_coordinator},
-                                                         {11, join_group},
-                                                         {12, heartbeat},
-                                                         {13, leave_group},
-                                                         {14, sync_group},
-                                                         {15, describe_groups},
-                                                         {16, list_groups},
-                                                         {17, sasl_handshake},
-                                                         {18, api_versions},
-                                                         {19, create_topics},
-                                                         {20, delete_topics},
-                                                         {21, delete_records},
-                                                         {22, init_producer_id},
-                                                         {23, offset_for_leader_epoch},
-                                                         {24, add_partitions_to_txn},
-                                                         {25, add_offsets_to_txn},
-                                                         {26, end_txn},
-                                                         {28, txn_offset_commit},
-                                                         {32, describe_configs},
-                                                         {33, alter_configs},
-                                                         {35, describe_log_dirs},
-                                                         {37, create_partitions},
-                                                         {42, delete_groups},
-                                                         {43, elect_leaders},
-                                                         {44, alter_configs},
-                                                         {45, alter_reassignments},
-                                                         {46, list_reassignments},
-                                                         {47, offset_delete},
-                                                         {55, describe_quorum},
-                                                         {60, describe_cluster},
-                                                         {61, describe_producers},
-                                                         {65, describe_transactions},
-                                                         {66, list_transactions},
-                                                         {68, consumer_group_heartbeat},
-                                                         {69, consumer_group_describe}};
-
 constexpr std::size_t kMaxPendingCalls = 16;         // of a connection; each can hold a large response
 constexpr std::int64_t kMaxUnreadBytes = 256 << 10;  // the socket buffers of both machines
-
-std::string unserved_key(std::int64_t key) {
-  constexpr int kFirstShareKey = 76, kLastShareKey = 79;
-  if (key >= kFirstShareKey && key <= kLastShareKey) return "share groups are not served";
-  return "the API key " + std::to_string(key) + " is not served";
-}
-
-std::string encode_response(const Call& call) {
-  const Version version{call.version, call.version >= call.api.flexible};
-  std::string frame(4, '\0');
-  put_integer(frame, call.correlation, 4);
-  if (version.flexible && call.api.key != kApiVersionsKey) put_unsigned_varint(frame, 0);
-  call.out.write(frame, version);
-  set_integer(frame, 0, std::ssize(frame) - 4, 4);
-  return frame;
-}
 
 // Adds the error codes that the response has at any depth.
 void collect_errors(const Layout& layout, const Data& data, int version, std::set<ErrorCode>& errors) {
@@ -84,7 +26,11 @@ void collect_errors(const Layout& layout, const Data& data, int version, std::se
 void count_errors(const Call& call) {
   std::set<ErrorCode> errors;
   collect_errors(call.api.response, call.out, call.version, errors);
-  for (const ErrorCode error : errors) ++call.application().errors[{std::string{call.api.name}, error_name(error)}];
+  for (const ErrorCode error : errors) {
+    const std::pair key{std::string{call.api.name}, error_name(error)};
+    ++call.application().errors[key];
+    if (error == call.injected) ++call.application().injected[key];
+  }
 }
 
 // Reads the number after the last `separator`, and removes both from the text. Returns -1 if there is none.
@@ -122,9 +68,20 @@ bool Gateway::wants_request(std::int32_t connection) const {
   return link.early.empty() && link.pending.size() < kMaxPendingCalls && stream.sent - stream.read < kMaxUnreadBytes;
 }
 
+bool Gateway::is_idle(std::int32_t connection) const {
+  const auto link = links_.find(connection);
+  return link != links_.end() && link->second.connected && link->second.pending.empty();
+}
+
+const QuotaEntity& Gateway::identity(ChannelId channel) const {
+  static const QuotaEntity kNobody;
+  const auto found = identities_.find(channel);
+  return found == identities_.end() ? kNobody : found->second;
+}
+
 bool Gateway::refuses(std::size_t port) const {
   const View view{shared_.world};
-  const Host& broker = *view.broker_host(shared_.brokers[port % shared_.brokers.size()]);
+  const Host& broker = *view.broker_host(broker_at(port));
   const HostIndex application = applications_.at(port / shared_.brokers.size());
   return broker.powered && view.topology().reachable(application, broker.index) &&
          view.topology().reachable(broker.index, application) && !(broker.up() && broker.broker()->accepts_clients());
@@ -155,6 +112,9 @@ void Gateway::take_input(World& world) {
       return;
     case Input::Kind::witness:
       return witness(input.bytes);
+    case Input::Kind::authenticated:
+      if (links_.contains(input.connection)) identities_[input.connection].user = input.bytes;
+      return;
     case Input::Kind::end:
       while (!links_.empty()) close(links_.begin()->first);
       world.outside_history->ended = true;
@@ -170,7 +130,10 @@ void Gateway::open(const Input& input) {
   last_connection_ = input.connection;
   const HostIndex application = applications_[port / brokers];
   ++shared_.world.outside_history->applications.at(application).connections;
-  connect(input.connection, {application, shared_.brokers[port % brokers], port - port % brokers});
+  const std::string& principal = shared_.world.scenario().outside->applications[port / brokers].principal;
+  if (journal_->version >= kJournalWithSecurity)
+    identities_[input.connection].user = principal.empty() ? "ANONYMOUS" : principal;
+  connect(input.connection, {application, broker_at(port), port - port % brokers});
 }
 
 void Gateway::connect(std::int32_t connection, Link link) {
@@ -208,35 +171,6 @@ void Gateway::on_connected(World&, ChannelId channel) {
   for (Input& input : std::exchange(link.early, {})) request(std::move(input));
 }
 
-std::unique_ptr<Call> Gateway::decode(std::string_view frame) {
-  ByteReader reader{frame};
-  const std::int64_t key = reader.integer(2);
-  const auto number = static_cast<int>(reader.integer(2));
-  const auto correlation = static_cast<std::int32_t>(reader.integer(4));
-  const Api* api = find_api(static_cast<int>(key));
-  if (api == nullptr || api->journal > journal_->version) throw BadInput{unserved_key(key)};
-  std::unique_ptr<Call> call;
-  if (number >= api->first && number <= api->last) {
-    const Version version{number, number >= api->flexible};
-    const std::string_view client_id = reader.take(std::max<std::int64_t>(reader.integer(2), 0));
-    if (version.flexible) skip_tagged_fields(reader);
-    try {
-      call = std::make_unique<Call>(shared_, *api, number, Data::read(api->request, reader, version));
-    } catch (const BadInput& bad) {
-      throw BadInput{std::string{api->name} + " version " + std::to_string(number) + " is invalid: " + bad.what()};
-    }
-    call->sender.client_id = client_id;
-  } else if (key == kApiVersionsKey) {  // the response tells the client which versions to use
-    call = std::make_unique<Call>(shared_, *api, 0, Data{api->request});
-    call->out.set("error", ErrorCode::UNSUPPORTED_VERSION);
-  } else {
-    throw BadInput{std::string{api->name} + " version " + std::to_string(number) + " is not served; Kafka 4.3 has " +
-                   std::to_string(api->first) + " to " + std::to_string(api->last)};
-  }
-  call->correlation = correlation;
-  return call;
-}
-
 void Gateway::request(Input input) {
   const std::int32_t connection = input.connection;
   const auto found = links_.find(connection);
@@ -247,14 +181,16 @@ void Gateway::request(Input input) {
   try {
     auto owned = std::make_unique<const Input>(std::move(input));
     const std::string_view frame = owned->bytes;
-    std::unique_ptr<Call> call = decode(frame);
+    auto call = std::make_unique<Call>(shared_, read_request(frame, journal_->version));
     call->input = std::move(owned);
     call->sender.application = link.application;
     call->sender.connection = connection;
     call->broker = link.broker;
     call->first_port = link.first_port;
-    for (const auto& [key, handler] : kHandlers)
-      if (key == call->api.key) handler(*call);
+    link.is_used = link.is_used || call->api.key != kApiVersionsKey;
+    identities_[connection].client_id = call->sender.client_id;
+    call->principal = identities_[connection].user;
+    handle_request(*call);
     send(connection, std::move(call), frame.size() + 4);
   } catch (const BadInput& bad) {
     reject(connection, bad.what());
@@ -287,6 +223,14 @@ void Gateway::on_reply(World&, const Host& broker, ChannelId channel, Correlatio
       return pending.call->steps[correlation - pending.first].fill(response, *broker.broker());
 }
 
+void Gateway::on_throttle(ChannelId channel, Correlation correlation, Duration time) {
+  for (const Pending& pending : links_.at(channel).pending) {
+    if (correlation < pending.first || correlation > pending.last) continue;
+    if (!std::exchange(pending.call->is_throttled, true)) ++pending.call->application().throttled;
+    if (pending.call->out.has("throttle")) pending.call->out.set("throttle", time / 1ms);
+  }
+}
+
 void Gateway::on_response(World& world, ChannelId channel, Correlation correlation) {
   std::deque<Pending>& pending = links_.at(channel).pending;
   const auto done = std::find_if(pending.begin(), pending.end(),
@@ -297,7 +241,7 @@ void Gateway::on_response(World& world, ChannelId channel, Correlation correlati
   if (links_.at(channel).is_own) return close(channel);
   if (call->delivered) call->delivered();
   count_errors(*call);
-  std::string frame = encode_response(*call);
+  std::string frame = response_frame(call->api, call->version, call->correlation, call->out);
   world.scheduler.fingerprint().absorb(frame);
   if (shared_.outlet != nullptr) shared_.outlet->write(channel, std::move(frame));
 }
@@ -333,6 +277,8 @@ void Gateway::close(std::int32_t connection) {
 void Gateway::forget(std::int32_t connection) {
   const auto link = links_.extract(connection);
   shared_.groups.disconnected(connection);
+  // The broker may still check requests that are on their way.
+  if (!link.mapped().is_used || (!shared_.world.security && !shared_.world.quotas)) identities_.erase(connection);
   for (const Pending& pending : link.mapped().pending)
     if (pending.call->aborted) pending.call->aborted();
 }

@@ -19,8 +19,11 @@ class Gateway final : public OutsideClients {
 
   /// Whether the simulated buffers can take another request. If not, it should stay in its socket.
   bool wants_request(std::int32_t connection) const;
+  /// Whether the broker has accepted the connection, and the client has got all its responses.
+  bool is_idle(std::int32_t connection) const;
   /// Whether the broker's machine would refuse a connection to this port. Otherwise it accepts it, or is silent.
   bool refuses(std::size_t port) const;
+  BrokerId broker_at(std::size_t port) const { return shared_.brokers[port % shared_.brokers.size()]; }
   Hindsight hindsight() const { return {shared_.names.added(), shared_.records.wrong_guesses()}; }
 
   Instant next_input() const override;
@@ -29,7 +32,9 @@ class Gateway final : public OutsideClients {
   void on_disconnected(World& world, ChannelId channel, bool orderly) override;
   void on_reply(World& world, const Host& broker, ChannelId channel, Correlation correlation,
                 const Response& response) override;
+  void on_throttle(ChannelId channel, Correlation correlation, Duration time) override;
   void on_response(World& world, ChannelId channel, Correlation correlation) override;
+  const QuotaEntity& identity(ChannelId channel) const override;
   void kill_worker() override;
   bool remove_members(HostIndex application) override;
 
@@ -48,13 +53,13 @@ class Gateway final : public OutsideClients {
     std::deque<Input> early{};  // the requests that have come before that
     Correlation next = 1;
     std::deque<Pending> pending{};
+    bool is_used = false;  // for more than ApiVersions, which needs no authentication
     bool is_own = false;  // of remove_members(): it has one request, and no client
   };
 
   void open(const Input& input);
   void connect(std::int32_t connection, Link link);
   void request(Input input);
-  std::unique_ptr<Call> decode(std::string_view frame);
   void send(std::int32_t connection, std::unique_ptr<Call> call, std::size_t bytes);
   void reject(std::int32_t connection, const std::string& reason);
   /// Closes the client's end in the simulation.
@@ -71,6 +76,7 @@ class Gateway final : public OutsideClients {
   std::int32_t last_connection_ = 0, last_own_connection_ = kFirstOwnConnection;
   bool has_bad_witness_ = false;
   std::map<std::int32_t, Link> links_;
+  std::map<std::int32_t, QuotaEntity> identities_;
 };
 
 }  // namespace kafkasim::sim::wire

@@ -273,9 +273,10 @@ void RecordLedger::acknowledged(const Attempt& attempt, Offset base_offset, Inst
   report_note(world_, attempt.application, BatchAcked{attempt.payload, attempt.partition, base_offset});
 }
 
-void RecordLedger::failed(const Attempt& attempt, ErrorCode error) {
+void RecordLedger::failed(const Attempt& attempt, ErrorCode error, bool is_injected) {
   if (!is_open(attempt.payload) || attempt.number + 1 != batches_.at(attempt.payload).attempts) return;
   world_.outside_history->batches.at(attempt.payload).error = error;
+  world_.outside_history->batches.at(attempt.payload).is_injected = is_injected;
   set_failed(attempt, true);
   report_note(world_, attempt.application, BatchError{attempt.payload, attempt.partition, error, false});
 }

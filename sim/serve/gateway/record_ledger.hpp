@@ -54,7 +54,7 @@ class RecordLedger {
   void sent(Attempt& attempt, std::string_view bytes, std::int64_t position, const RecordBatch& batch);
   /// `replied`: when the broker sent its response; kNever with acks=0.
   void acknowledged(const Attempt& attempt, Offset base_offset, Instant replied);
-  void failed(const Attempt& attempt, ErrorCode error);
+  void failed(const Attempt& attempt, ErrorCode error, bool is_injected = false);
   void transaction_ends(TransactionalId id) { failed_.erase(id); }
 
   /// Empty unless a real client has produced the batch.

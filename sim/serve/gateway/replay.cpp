@@ -32,6 +32,7 @@ std::shared_ptr<const Scenario> with_journal(const Scenario& scenario, Replay re
   auto served = std::make_shared<Scenario>(scenario);
   if (replay.journal->version < 3) use_rule(*served, &Rules::fixed_times);
   if (replay.journal->version < 4) use_rule(*served, &Rules::atomic_metadata);
+  if (replay.journal->version < 5) use_rule(*served, &Rules::slow_new_replicas);
   auto outside = std::make_shared<OutsideSpec>(*scenario.outside);
   if (outlet == nullptr) outside->replayed = replay.journal->last_at() - kStart;
   outside->source = std::make_shared<JournalSource>(std::move(replay), outlet);

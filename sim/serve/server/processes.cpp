@@ -3,9 +3,6 @@
 #include <unistd.h>
 
 #include <algorithm>
-#include <cerrno>
-#include <cstdlib>
-#include <cstring>
 #include <ostream>
 
 #include "sim/common/text/number_format.hpp"
@@ -45,32 +42,20 @@ bool fault_has_begun(const View& view) {
   return false;
 }
 
-Processes::Scratch::Scratch() {
-  const char* chosen = std::getenv("TMPDIR");
-  std::string name = std::string{chosen != nullptr && *chosen != '\0' ? chosen : "/tmp"} + "/kafkasim-run-XXXXXX";
-  if (::mkdtemp(name.data()) == nullptr) throw OutputError{name + ": " + std::strerror(errno) + "; set TMPDIR"};
-  path = std::filesystem::absolute(name);
-}
-
-Processes::Scratch::~Scratch() {
-  std::error_code ignored;
-  std::filesystem::remove_all(path, ignored);
-}
-
 Processes::Processes(const SessionSettings& settings, const Scenario& scenario, ProcessHost& host, std::ostream& err)
     : settings_{settings}, host_{host}, err_{err} {
   const ProcessOptions& options = settings.processes;
   const bool kills = std::any_of(scenario.timeline.begin(), scenario.timeline.end(),
                                  [](const Entry& entry) { return entry.is<verbs::KillWorker>(); });
   if (!settings.feed.empty()) feed_.emplace(settings.feed, kills, host);
-  if (!options.command.empty() || !options.worker.empty()) scratch_.emplace();
+  if (!options.command.empty() || !options.worker.empty()) scratch_.emplace("kafkasim-run");
   if (!options.command.empty()) command_.emplace(options.command, child_options(""));
   if (!options.worker.empty()) worker_.emplace(options.worker, child_options(kWorkerName));
 }
 
 ChildOptions Processes::child_options(std::string_view application) const {
   ChildOptions options{host_.variables(application), settings_.keeps_stdout_clean};
-  options.variables["KAFKASIM_TMP"] = scratch_->path;
+  options.variables["KAFKASIM_TMP"] = scratch_->path();
   return options;
 }
 

@@ -3,12 +3,12 @@
 #pragma once
 
 #include <chrono>
-#include <filesystem>
 #include <map>
 #include <optional>
 #include <string>
 #include <string_view>
 
+#include "sim/common/util/temporary_folder.hpp"
 #include "sim/serve/server/feed.hpp"
 #include "sim/serve/server/outcome.hpp"
 #include "sim/serve/server/session.hpp"
@@ -52,15 +52,6 @@ class Processes {
  private:
   using WallClock = std::chrono::steady_clock;
 
-  // The folder of $KAFKASIM_TMP.
-  struct Scratch {
-    Scratch();
-    Scratch(const Scratch&) = delete;
-    Scratch& operator=(const Scratch&) = delete;
-    ~Scratch();
-    std::filesystem::path path;
-  };
-
   ChildOptions child_options(std::string_view application) const;
   bool has_input_ended();
   void follow_feed(const View& view, HostIndex worker);
@@ -72,7 +63,7 @@ class Processes {
   const SessionSettings& settings_;
   ProcessHost& host_;
   std::ostream& err_;
-  std::optional<Scratch> scratch_;
+  std::optional<TemporaryFolder> scratch_;  // $KAFKASIM_TMP
   std::optional<ChildProcess> command_, check_;
   std::optional<Worker> worker_;
   std::optional<Feed> feed_;

@@ -14,9 +14,11 @@
 
 #include "sim/common/text/number_format.hpp"
 #include "sim/common/util/output_error.hpp"
+#include "sim/run/host/settings.hpp"
 #include "sim/run/simulation/simulation.hpp"
 #include "sim/scenario/model/outside_spec.hpp"
 #include "sim/serve/gateway/gateway.hpp"
+#include "sim/serve/security/listeners.hpp"
 #include "sim/serve/server/control_socket.hpp"
 #include "sim/serve/server/growing_files.hpp"
 #include "sim/serve/server/live_log.hpp"
@@ -30,7 +32,6 @@ using WallClock = std::chrono::steady_clock;
 
 constexpr Duration kTick = 10ms;                // how often files and the child process are looked at
 constexpr Duration kDrainTime = 1s;             // for the last requests of a command that has ended
-constexpr std::int64_t kMaxFrame = 100 << 20;   // the default of socket.request.max.bytes
 constexpr std::size_t kMaxUnwritten = 4 << 20;  // a client that does not read is not read from
 constexpr std::size_t kMaxControlLine = 16 << 10;
 
@@ -39,11 +40,6 @@ std::string variable_of(const std::string& application) {
   for (const unsigned char letter : application)
     name += std::isalnum(letter) != 0 ? static_cast<char>(std::toupper(letter)) : '_';
   return name;
-}
-
-std::string explain_frame_size(std::string_view start, std::int64_t size) {
-  if (start.starts_with("\x16\x03")) return "TLS is not served; use security.protocol=PLAINTEXT";
-  return "a request of " + std::to_string(size) + " bytes is announced, so this is not a Kafka client";
 }
 
 class Session final : public Outlet, public ProcessHost {
@@ -55,8 +51,10 @@ class Session final : public Outlet, public ProcessHost {
         out_{out},
         err_{err},
         log_{settings.quiet ? nullptr : &out},
-        journal_{new_journal(settings)},
+        listeners_{settings.security, scenario.outside->applications, settings.advertised_host},
+        journal_{new_journal(settings, listeners_)},
         simulation_{with_journal(scenario, {journal_, {}}, this)} {
+    listeners_.users.tolerates_repeated_nonce = scenario.release < Release{4, 0};
     simulation_.leave_out_latency_parts();
     simulation_.observe(&log_);
   }
@@ -79,12 +77,18 @@ class Session final : public Outlet, public ProcessHost {
   }
 
   void write(std::int32_t connection, std::string&& bytes) override {
-    if (clients_.contains(connection))
-      sockets_.write(connection, std::move(bytes));
-    else if (Feed* feed = processes_->feed())
+    if (const auto client = clients_.find(connection); client != clients_.end()) {
+      client->second.send(std::move(bytes));
+      flush(connection);
+    } else if (Feed* feed = processes_->feed()) {
       feed->on_response(connection, bytes);
+    }
   }
   void close(std::int32_t connection, bool orderly) override {
+    if (const auto client = clients_.find(connection); client != clients_.end() && orderly) {
+      client->second.shut_down();
+      flush(connection);
+    }
     if (clients_.erase(connection) > 0)
       sockets_.close(connection, orderly);
     else if (Feed* feed = processes_->feed())
@@ -92,10 +96,15 @@ class Session final : public Outlet, public ProcessHost {
   }
   void warn(const std::string& text) override { err_ << "kafkasim: warning: " << printable_line(text) << std::endl; }
   void kill_worker() override { processes_->kill_worker(simulation_.now()); }
+  void change_credential(std::int32_t connection, const ScramCredential& credential) override {
+    if (const auto client = clients_.find(connection); client != clients_.end())
+      store_credential(listeners_.users.credentials, client->second.with_secrets(credential));
+  }
 
   std::map<std::string, std::string> variables(std::string_view application) const override {
-    std::map<std::string, std::string> values{{"KAFKA_BOOTSTRAP_SERVERS", addresses(index_of(application))},
-                                              {kControlVariable, control_path_}};
+    std::map<std::string, std::string> values = security_variables_[index_of(application)];
+    values["KAFKA_BOOTSTRAP_SERVERS"] = addresses(index_of(application));
+    values[kControlVariable] = control_path_;
     for (std::size_t i = 0; i < applications().size(); ++i) values[variable_of(applications()[i].name)] = addresses(i);
     if (witness_) values["KAFKASIM_WITNESS"] = std::filesystem::absolute(settings_.processes.witness);
     return values;
@@ -110,6 +119,7 @@ class Session final : public Outlet, public ProcessHost {
       port += host.role == Role::broker && host.index < View{world()}.broker_host(broker)->index ? 1 : 0;
     const std::int32_t connection = sockets_.reserve_connection();
     record({.kind = Input::Kind::open, .connection = connection, .port = static_cast<std::int32_t>(port)});
+    record({.kind = Input::Kind::authenticated, .connection = connection});
     return connection;
   }
   void send_feed(std::int32_t connection, std::string frame) override {
@@ -122,10 +132,12 @@ class Session final : public Outlet, public ProcessHost {
     std::optional<std::size_t> entry;  // it waits for this one
   };
 
-  static std::shared_ptr<Journal> new_journal(const SessionSettings& settings) {
+  static std::shared_ptr<Journal> new_journal(const SessionSettings& settings, const Listeners& listeners) {
     auto journal = std::make_shared<Journal>();
     journal->limits = settings.limits;
     journal->host = settings.advertised_host;
+    journal->protocols = listeners.protocols();
+    for (const auto& [user, password] : listeners.users.passwords) journal->users.push_back(user);
     journal->has_witness = !settings.processes.witness.empty();
     return journal;
   }
@@ -155,6 +167,8 @@ class Session final : public Outlet, public ProcessHost {
     if (settings_.advertised_port)
       std::iota(journal_->ports.begin(), journal_->ports.end(), *settings_.advertised_port);
     sockets_.listen_on_path(control_path_);
+    for (std::size_t i = 0; i < applications().size(); ++i)
+      security_variables_.push_back(listeners_.publish(i, addresses(i)));
     follow_brokers();
   }
 
@@ -176,8 +190,16 @@ class Session final : public Outlet, public ProcessHost {
 
   void print_addresses() {
     if (settings_.quiet && has_input()) return;
-    for (std::size_t i = 0; i < applications().size(); ++i)
-      out_ << say("serve.addresses", {{"application", applications()[i].name}, {"addresses", addresses(i)}}) << "\n";
+    for (std::size_t i = 0; i < applications().size(); ++i) {
+      const MessageArgument application{"application", applications()[i].name};
+      out_ << say("serve.addresses", {application, {"addresses", addresses(i)}}) << "\n";
+      if (const auto& security = security_variables_[i]; !security.empty())
+        out_ << say("serve.security", {application,
+                                       {"protocol", security.at("KAFKA_SECURITY_PROTOCOL")},
+                                       {"java", printable_line(security.at(kJavaConfigVariable))},
+                                       {"librdkafka", printable_line(security.at(kLibrdkafkaConfigVariable))}})
+             << "\n";
+    }
     if (!has_input() && !settings_.quiet) out_ << say("serve.hint") << "\n";
     out_.flush();
   }
@@ -202,7 +224,7 @@ class Session final : public Outlet, public ProcessHost {
     const bool ticks = WallClock::now() >= next_tick_;
     // A client closes a connection before it retries on another one, and the gateway must see it in this order.
     std::vector<std::int32_t> connections;
-    for (const auto& [connection, buffer] : clients_) connections.push_back(connection);
+    for (const auto& [connection, client] : clients_) connections.push_back(connection);
     for (const std::int32_t connection : connections) read_requests(connection, ticks || !accepted.empty());
     for (const Sockets::Accepted& arrival : accepted) accept(arrival);
     serve_tellers();
@@ -242,7 +264,9 @@ class Session final : public Outlet, public ProcessHost {
         warn("a connection is closed, because too many are open; raise --max-connections");
       sockets_.close(accepted.connection, true);
     } else {
-      clients_[accepted.connection];
+      const BrokerConfig& config =
+          broker_settings(world(), *View{world()}.broker_host(gateway().broker_at(accepted.listener)));
+      clients_.try_emplace(accepted.connection, listeners_.rules(accepted.listener / brokers_, config), now_);
       hand_in({.kind = Input::Kind::open,
                .connection = accepted.connection,
                .port = static_cast<std::int32_t>(accepted.listener)});
@@ -259,26 +283,28 @@ class Session final : public Outlet, public ProcessHost {
     for (auto client = clients_.find(connection); client != clients_.end() && !journal_is_full_;
          client = clients_.find(connection)) {
       if (!drains && !has_room()) return;
-      auto& [buffer, used] = client->second;
-      const std::string_view unread = std::string_view{buffer}.substr(used);
-      const std::int64_t size = unread.size() < 4 ? 0 : ByteReader{unread}.integer(4);
-      if (size < 0 || size > kMaxFrame)
-        return hand_in(
-            {.kind = Input::Kind::reject, .connection = connection, .bytes = explain_frame_size(unread, size)});
-      if (std::ssize(unread) >= size + 4) {
-        used += static_cast<std::size_t>(size) + 4;
-        hand_in({.kind = Input::Kind::frame,
-                 .connection = connection,
-                 .bytes = std::string{unread.substr(4, static_cast<std::size_t>(size))}});
-        continue;
-      }
-      const std::size_t known = buffer.erase(0, std::exchange(used, 0)).size();
-      if (!sockets_.read(connection, buffer)) {
+      std::optional<Input> input = client->second.next(now_, gateway().is_idle(connection));
+      flush(connection);
+      if (!input && client->second.waits() && sockets_.has_hung_up(connection))
+        input = Input{.kind = Input::Kind::close};
+      if (!input && !client->second.wants_bytes()) return;
+      std::string& buffer = client->second.received();
+      const std::size_t known = buffer.size();
+      if (input && input->kind == Input::Kind::close) close(connection, true);
+      if (!input && !sockets_.read(connection, buffer)) {
         close(connection, false);
-        return hand_in({.kind = Input::Kind::close, .connection = connection});
+        input = Input{.kind = Input::Kind::close};
       }
-      if (buffer.size() == known) return;
+      if (!input && buffer.size() == known) return;
+      if (!input) continue;
+      input->connection = connection;
+      hand_in(std::move(*input));
     }
+  }
+
+  void flush(std::int32_t connection) {
+    if (std::string bytes = clients_.at(connection).take_output(); !bytes.empty())
+      sockets_.write(connection, std::move(bytes));
   }
 
   void follow_brokers() {
@@ -386,6 +412,7 @@ class Session final : public Outlet, public ProcessHost {
   // `kafkasim test` gives this process its own group, which includes the command and what that has started.
   void end_with_parent() {
     processes_.reset();
+    listeners_.remove_files();
     ::unlink(control_path_.c_str());
     if (::getpgrp() == ::getpid()) ::kill(0, SIGKILL);
     std::_Exit(EXIT_FAILURE);
@@ -408,6 +435,7 @@ class Session final : public Outlet, public ProcessHost {
   Served finish() {
     read_witness();
     JournalSummary summary{.fingerprint = {}, .command = processes_->outcome(), .behind = behind_};
+    listeners_.remove_files();
     for (const int number : {SIGINT, SIGTERM}) std::signal(number, SIG_DFL);  // the journal has all requests
     while (started_ && has_input() && !processes_->was_cut_short() && world().phase == Phase::traffic &&
            fault_has_begun(View{world()}) && simulation_.step())
@@ -425,6 +453,8 @@ class Session final : public Outlet, public ProcessHost {
   std::ostream& out_;
   std::ostream& err_;
   LiveLog log_;
+  Listeners listeners_;
+  std::vector<std::map<std::string, std::string>> security_variables_;  // by application
   std::shared_ptr<Journal> journal_;
   Simulation simulation_;
   Sockets sockets_;
@@ -433,7 +463,7 @@ class Session final : public Outlet, public ProcessHost {
   std::optional<LineReader> witness_, prompt_;
   std::optional<Processes> processes_;
 
-  std::map<std::int32_t, std::pair<std::string, std::size_t>> clients_;  // the bytes read, and how many are handed in
+  std::map<std::int32_t, ClientConnection> clients_;
   std::map<std::int32_t, Teller> tellers_;
   std::vector<std::string> told_;
   std::optional<WallClock::time_point> started_, command_ended_;

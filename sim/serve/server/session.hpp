@@ -13,6 +13,7 @@
 #include <vector>
 
 #include "sim/serve/gateway/replay.hpp"
+#include "sim/serve/security/security_options.hpp"
 #include "sim/serve/server/feed.hpp"
 #include "sim/serve/server/process_options.hpp"
 
@@ -23,6 +24,7 @@ struct SessionSettings {
   std::string listen{kLoopback}, advertised_host{kLoopback};
   std::optional<std::int32_t> advertised_port{};  // the first one, if clients reach the ports through a mapping
   ProcessOptions processes{};                     // without an input, timeline entries are read from standard input
+  SecurityOptions security{};
   std::vector<FeedRecord> feed{};                 // the records of `processes.feeds`
   bool restarts_worker = false;                   // if it ends by itself after a fault
   std::optional<pid_t> parent{};                  // the run is killed when this is no longer its parent process

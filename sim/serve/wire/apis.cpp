@@ -112,6 +112,17 @@ constexpr ApiRow kApiRows[] = {
    "transactional_id:str group:str producer_id:i64 producer_epoch:i16 generation:i32@3=-1 member:str@3 "
    "instance:str@3? topics:[name:str partitions:[index:i32 offset:i64 epoch:i32@2=-1 metadata:str?]]",
    "throttle:i32 topics:[name:str partitions:[index:i32 error:i16]]"},
+  {"DescribeAcls", 29, 1, 3, 2,
+   "type:i8 name:str? pattern:i8 principal:str? host:str? operation:i8 permission:i8",
+   "throttle:i32 error:i16 message:str? resources:[type:i8 name:str pattern:i8 "
+   "acls:[principal:str host:str operation:i8 permission:i8]]", 5},
+  {"CreateAcls", 30, 1, 3, 2,
+   "acls:[type:i8 name:str pattern:i8 principal:str host:str operation:i8 permission:i8]",
+   "throttle:i32 results:[error:i16 message:str?]", 5},
+  {"DeleteAcls", 31, 1, 3, 2,
+   "filters:[type:i8 name:str? pattern:i8 principal:str? host:str? operation:i8 permission:i8]",
+   "throttle:i32 results:[error:i16 message:str? "
+   "acls:[error:i16 message:str? type:i8 name:str pattern:i8 principal:str host:str operation:i8 permission:i8]]", 5},
   {"DescribeConfigs", 32, 1, 4, 4,
    "resources:[type:i8 name:str keys:str*?] synonyms:i8 documentation:i8@3",
    "throttle:i32 resources:[error:i16 message:str? type:i8 name:str configs:[name:str value:str? read_only:i8 "
@@ -123,6 +134,9 @@ constexpr ApiRow kApiRows[] = {
    "topics:[name:str partitions:i32*]?",
    "throttle:i32 error:i16@3 dirs:[error:i16 path:str topics:[name:str partitions:[index:i32 size:i64 lag:i64 "
    "future:i8]] total:i64@4=-1 usable:i64@4=-1 cordoned:i8@5]", 2},
+  {"SaslAuthenticate", 36, 0, 2, 2,
+   "token:bytes",
+   "error:i16 message:str? token:bytes lifetime:i64@1", 5},
   {"CreatePartitions", 37, 0, 3, 2,
    "topics:[name:str count:i32 assignments:[brokers:i32*]?] timeout:i32 validate_only:i8",
    "throttle:i32 topics:[name:str error:i16 message:str?]"},
@@ -146,6 +160,19 @@ constexpr ApiRow kApiRows[] = {
   {"OffsetDelete", 47, 0, 0, Layout::kNoVersion,
    "group:str topics:[name:str partitions:[index:i32]]",
    "error:i16 throttle:i32 topics:[name:str partitions:[index:i32 error:i16]]", 2},
+  {"DescribeClientQuotas", 48, 0, 1, 1,  // the value of a quota has the bits of a double
+   "components:[kind:str match:i8 name:str?] strict:i8",
+   "throttle:i32 error:i16 message:str? entries:[entity:[kind:str name:str?] quotas:[key:str value:i64]]?", 5},
+  {"AlterClientQuotas", 49, 0, 1, 1,
+   "entries:[entity:[kind:str name:str?] quotas:[key:str value:i64 remove:i8]] validate_only:i8",
+   "throttle:i32 entries:[error:i16 message:str? entity:[kind:str name:str?]]", 5},
+  {"DescribeUserScramCredentials", 50, 0, 0, 0,
+   "users:[user:str]?",
+   "throttle:i32 error:i16 message:str? "
+   "results:[user:str error:i16 message:str? credentials:[mechanism:i8 iterations:i32]]", 5},
+  {"AlterUserScramCredentials", 51, 0, 0, 0,
+   "deletions:[user:str mechanism:i8] upsertions:[user:str mechanism:i8 iterations:i32 salt:bytes password:bytes]",
+   "throttle:i32 results:[user:str error:i16 message:str?]", 5},
   {"DescribeQuorum", 55, 0, 2, 0,
    "topics:[name:str partitions:[index:i32]]",
    "error:i16 message:str@2? topics:[name:str partitions:[index:i32 error:i16 message:str@2? leader:i32=-1 "
@@ -210,6 +237,40 @@ std::string request_frame(const Api& api, int version, std::int32_t correlation,
   if (version >= api.flexible) bytes += '\0';
   request.write(bytes, {version, version >= api.flexible});
   return bytes;
+}
+
+DecodedRequest read_request(std::string_view frame, int journal) {
+  constexpr int kFirstShareKey = 76, kLastShareKey = 79;
+  ByteReader reader{frame};
+  const auto key = static_cast<int>(reader.integer(2)), number = static_cast<int>(reader.integer(2));
+  const auto correlation = static_cast<std::int32_t>(reader.integer(4));
+  const Api* api = find_api(key);
+  if (key >= kFirstShareKey && key <= kLastShareKey) throw BadInput{"share groups are not served"};
+  if (api == nullptr || api->journal > journal) throw BadInput{"the API key " + std::to_string(key) + " is not served"};
+  const auto bad_request = [&](const std::string& problem) {
+    return BadInput{std::string{api->name} + " version " + std::to_string(number) + problem};
+  };
+  if (number < api->first || number > api->last) {
+    if (key == kApiVersionsKey) return {*api, std::nullopt, correlation, {}, Data{api->request}};
+    throw bad_request(" is not served; Kafka 4.3 has " + std::to_string(api->first) + " to " + std::to_string(api->last));
+  }
+  const Version version{number, number >= api->flexible};
+  const std::string_view client_id = reader.take(std::max<std::int64_t>(reader.integer(2), 0));
+  if (version.flexible) skip_tagged_fields(reader);
+  try {
+    return {*api, number, correlation, client_id, Data::read(api->request, reader, version)};
+  } catch (const BadInput& bad) {
+    throw bad_request(std::string{" is invalid: "} + bad.what());
+  }
+}
+
+std::string response_frame(const Api& api, int version, std::int32_t correlation, const Data& response) {
+  std::string frame(4, '\0');
+  put_integer(frame, correlation, 4);
+  if (version >= api.flexible && api.key != kApiVersionsKey) put_unsigned_varint(frame, 0);
+  response.write(frame, {version, version >= api.flexible});
+  set_integer(frame, 0, std::ssize(frame) - 4, 4);
+  return frame;
 }
 
 const Layout& subscription_layout() {

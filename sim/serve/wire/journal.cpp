@@ -22,8 +22,9 @@ constexpr std::int64_t kBlockHead = 8;     // the length and the checksum
 constexpr std::int64_t kBeforeBytes = 21;  // of an entry: its fields up to the length of `bytes`
 
 const Layout& header_layout() {
-  static const Layout kLayout =
-      parse_layout("start_ms:i64 ports:i32* batch_bytes:i64 names:i64 partitions:i64 witness:i8 host:str@2");
+  static const Layout kLayout = parse_layout(
+      "start_ms:i64 ports:i32* batch_bytes:i64 names:i64 partitions:i64 witness:i8 host:str@2 "
+      "protocols:i8*@5 users:str*@5");
   return kLayout;
 }
 
@@ -109,6 +110,7 @@ std::string Journal::checked_block(std::int64_t position) const {
 
 void Journal::read_header() {
   constexpr std::int64_t kLatestStart = std::int64_t{1} << 50, kLargestLimit = 1 << 30;
+  constexpr int kLastProtocol = static_cast<int>(SecurityProtocol::sasl_ssl);
   constexpr std::int64_t kFirstLine = kJournalMagic.size() + 2;
   const std::string line = bytes(0, std::min(kFirstLine, in_file_));
   if (!line.starts_with(kJournalMagic)) throw BadInput{"it does not begin like a journal"};
@@ -124,6 +126,9 @@ void Journal::read_header() {
   has_witness = header["witness"].flag();
   if (version > 1) host = header["host"].text();
   for (const Data& port : header["ports"]) ports.push_back(port.int32());
+  for (const Data& protocol : header["protocols"])
+    protocols.push_back(static_cast<SecurityProtocol>(std::clamp(protocol.int32(), 0, kLastProtocol)));
+  for (const Data& user : header["users"]) users.push_back(user.text());
   start_ = kFirstLine + kBlockHead + std::ssize(content);
   in_file_ -= start_;
 }
@@ -137,7 +142,8 @@ void Journal::find_inputs() {
     if (kind == kSummaryKind) {
       summary = {entry["bytes"].text(), std::nullopt, at - kStart};
       if (!entry["command"].null()) summary->command = entry["command"].text();
-    } else if (kind < 0 || kind > static_cast<int>(Input::Kind::end) || at < last_at_ || at > kStart + kLongestRun) {
+    } else if (kind < 0 || kind > static_cast<int>(Input::Kind::authenticated) || at < last_at_ ||
+               at > kStart + kLongestRun) {
       return;
     } else {
       count(input_of(entry, size_), kBlockHead + std::ssize(content));
@@ -157,6 +163,8 @@ std::string Journal::header() const {
   header.set("start_ms", start_ms).set("witness", has_witness).set_text("host", host);
   header.set("batch_bytes", limits.batch_bytes).set("names", limits.names).set("partitions", limits.partitions);
   for (const std::int32_t port : ports) header.push("ports", port);
+  for (const SecurityProtocol protocol : protocols) header.push("protocols", static_cast<int>(protocol));
+  for (const std::string& user : users) header.push_text("users", user);
   return std::string{kJournalMagic} + std::to_string(version) + "\n" + block_of(header, version);
 }
 

@@ -9,6 +9,7 @@
 #include <vector>
 
 #include "core/base/time.hpp"
+#include "core/protocol/config.hpp"
 
 namespace kafkasim::sim::wire {
 
@@ -28,6 +29,7 @@ struct Input {
     tell,     // `bytes` is a timeline entry
     witness,  // `bytes` has lines of the witness file
     end,
+    authenticated,  // `bytes` is the principal; without one, ACLs, quotas and `reject` do not apply
   };
   Kind kind = Kind::end;
   Instant at{};
@@ -45,7 +47,7 @@ struct JournalSummary {
 };
 
 inline constexpr std::string_view kJournalMagic = "kafkasim journal ";
-inline constexpr int kJournalVersion = 4;
+inline constexpr int kJournalVersion = 5;
 inline constexpr std::string_view kLoopback = "127.0.0.1";
 
 /// The inputs stay in the file, so a run of any length needs little memory. Those that no file has are in memory.
@@ -80,6 +82,8 @@ class Journal {
   std::int64_t start_ms = 0;        // the Unix time of time 0
   std::string host{kLoopback};      // that the brokers advertise
   std::vector<std::int32_t> ports;  // for each application, those of all brokers
+  std::vector<SecurityProtocol> protocols;  // for each application; a missing one is plaintext
+  std::vector<std::string> users;           // that have SCRAM credentials at the start
   GatewayLimits limits;
   bool has_witness = false;
   std::optional<JournalSummary> summary;  // none if the file ends early

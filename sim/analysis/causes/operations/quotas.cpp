@@ -1,11 +1,20 @@
 #include "sim/analysis/causes/operations/quotas.hpp"
 
+#include "sim/run/world/quota_state.hpp"
 #include "sim/scenario/model/quota_verbs.hpp"
 
 namespace kafkasim::sim {
+namespace {
+
+const QuotaEntity& entity_set_by(const View& view, std::size_t entry) {
+  return entry >= kFirstQuotaOfClient ? view.quotas()->set_by_clients.at(entry - kFirstQuotaOfClient)
+                                      : view.scenario().timeline[entry].get<verbs::Quota>().entity;
+}
+
+}  // namespace
 
 Message quota_entity(const FactIndex& index, std::size_t entry) {
-  const QuotaEntity& entity = index.view.scenario().timeline[entry].get<verbs::Quota>().entity;
+  const QuotaEntity& entity = entity_set_by(index.view, entry);
   const Message user{entity.user == kDefaultEntity ? "quota.each-user" : "quota.user", {{"name", entity.user}}};
   const Message client{entity.client_id == kDefaultEntity ? "quota.each-client" : "quota.client",
                        {{"name", entity.client_id}}};
@@ -14,8 +23,7 @@ Message quota_entity(const FactIndex& index, std::size_t entry) {
 }
 
 Message describe_shared_quota(const FactIndex& index, const Wait& throttle) {
-  const QuotaEntity& entity =
-      index.view.scenario().timeline[static_cast<std::size_t>(throttle.observed)].get<verbs::Quota>().entity;
+  const QuotaEntity& entity = entity_set_by(index.view, static_cast<std::size_t>(throttle.observed));
   if (entity.user.empty() || !entity.client_id.empty()) return {};
   const HostFact& own = index.host_fact(throttle.host);
   std::vector<std::string> others;

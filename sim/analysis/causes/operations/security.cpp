@@ -6,9 +6,10 @@
 
 #include "core/protocol/catalogue.hpp"
 #include "sim/analysis/causes/waits/wait_steps.hpp"
+#include "sim/common/text/number_format.hpp"
 #include "sim/run/world/security.hpp"
 #include "sim/run/world/timeline.hpp"
-#include "sim/scenario/model/security_verbs.hpp"
+#include "sim/scenario/model/outside_spec.hpp"
 
 namespace kafkasim::sim {
 namespace {
@@ -180,7 +181,7 @@ void cite_access_failure(const FactIndex& index, Finding& finding, const AccessF
                       : failure.without_response                              ? Cause::acl_denied_without_response
                       : failure.denial->by_default                            ? Cause::acl_closes_resource
                                                                               : Cause::acl_denied;
-  finding.entries.insert(failure.entry);
+  if (failure.entry != core::kAclOfClient) finding.entries.insert(failure.entry);
 }
 
 // The part of a finding in which one timeline entry kept a producer from writing, whichever broker it tried.
@@ -230,8 +231,9 @@ std::optional<Lockout> longest_lockout(const FactIndex& index, const Finding& fi
       lockout.failure.event = other.event;
     }
     lockout.to = std::min(finding.to, later(lockout.failure.last, kAccessRetryTime));
-    if (const Instant undone = index.view.timeline().entries[failure.entry].ended; undone >= lockout.failure.last)
-      lockout.to = std::min(lockout.to, undone);
+    const Instant undone =
+        failure.entry == core::kAclOfClient ? kNever : index.view.timeline().entries[failure.entry].ended;
+    if (undone >= lockout.failure.last) lockout.to = std::min(lockout.to, undone);
     if (failure.before_producer_id && !index.outage_of(failure.client, failure.first, finding.to))
       lockout.to = finding.to;
     if (lockout.length() > (longest ? longest->length() : Duration{})) longest = lockout;
@@ -295,10 +297,12 @@ Message access_failure_reason(const FactIndex& index, const AccessFailure& failu
     return {failure.error == ErrorCode::SSL_AUTHENTICATION_FAILED ? "reason.certificate-expired"
                                                                   : "reason.credential-revoked",
             {{"owner", index.name(failure.owner)}, {"at", failure.since}}};
-  const verbs::Acl& acl = index.view.scenario().timeline[failure.entry].get<verbs::Acl>();
+  const AclResource resource = failure.denial->resource;
+  const std::string text = std::string{AclResource::kTypeNames[static_cast<std::size_t>(resource.type)]} + " " +
+                           printable_line(core::name_of(index.view.names(), resource));
   return {failure.denial->by_default ? "reason.acl-closes" : "reason.acl-denies",
           {{"operation", kAclOperationNames[static_cast<std::size_t>(failure.denial->operation)]},
-           {"resource", acl.resource_text()},
+           {"resource", text},
            {"at", failure.since}}};
 }
 
@@ -306,7 +310,10 @@ void explain_access_failures(Analyzer& analyzer) {
   const SecurityState* security = analyzer.index.view.security();
   if (security == nullptr) return;
   const std::vector<AccessFailure>& failures = security->failures;
+  const OutsideSpec* outside = analyzer.index.view.scenario().outside.get();
   for (Finding& finding : analyzer.findings) {
+    // One real application can have many clients, so a denial at the same time is no evidence for its delays.
+    if (outside != nullptr && outside->has_application(finding.client) && finding.kind != SymptomKind::lost) continue;
     const FailureFact* fact = failure_behind(analyzer, finding);
     if (explain_by_lockout(analyzer, finding, fact)) continue;
     // Of the series that explain it, take the first one of the entry that was the last to reject the client.

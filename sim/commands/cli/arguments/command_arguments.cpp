@@ -1,11 +1,13 @@
 #include "sim/commands/cli/arguments/command_arguments.hpp"
 
+#include <algorithm>
 #include <charconv>
 
 #include "sim/commands/cli/command_help.hpp"
 #include "sim/commands/cli/start_date.hpp"
 #include "sim/common/util/version.hpp"
 #include "sim/scenario/model/plot_names.hpp"
+#include "sim/scenario/schema/kafka_settings.hpp"
 
 namespace kafkasim::sim {
 namespace {
@@ -80,6 +82,25 @@ void add_time(CLI::App& command, const char* name, Time& time, const char* text)
       ->check(check_time);
 }
 
+void add_security_options(CLI::App& command, wire::SecurityOptions& options) {
+  const auto check_protocol = [](const std::string& text) -> std::string {
+    return std::count(std::begin(kSecurityProtocols), std::end(kSecurityProtocols), text) > 0
+               ? ""
+               : "write PLAINTEXT, SSL, SASL_PLAINTEXT or SASL_SSL";
+  };
+  add(command, "--security", "PROTOCOL", options.protocol,
+      "The security.protocol of the ports: PLAINTEXT, SSL, SASL_PLAINTEXT or SASL_SSL. An application in the scenario "
+      "can have its own.")
+      ->check(check_protocol);
+  add(command, "--users", "FILE", options.users,
+      "The SASL users, with NAME=PASSWORD in each line. By default each application has a random password.");
+  add(command, "--certificate", "FILE", options.certificate,
+      "The certificate chain of the brokers, in the PEM format. By default a temporary authority issues one.");
+  add(command, "--key", "FILE", options.key, "The private key of --certificate, if that file does not have it.");
+  add(command, "--truststore", "FILE", options.truststore,
+      "Further authorities for the certificates of clients, in the PEM format.");
+}
+
 template <class Options>
 void add_application_options(CLI::App& command, Options& options) {
   const auto check_command = [](const std::string& text) -> std::string {
@@ -95,9 +116,10 @@ void add_application_options(CLI::App& command, Options& options) {
       "A shell command that checks the result after the work, such as a count of rows. It must exit with status 0.")
       ->check(check_command);
   add(command, "--listen", "ADDRESS", options.listen,
-      "Listen on this IP address instead of 127.0.0.1, such as 0.0.0.0. There is no authentication.");
+      "Listen on this IP address instead of 127.0.0.1, such as 0.0.0.0. By default there is no authentication.");
   add(command, "--advertise", "HOST", options.advertise,
       "The name or address by which clients reach this machine. The default is that of --listen.");
+  add_security_options(command, options.security);
 }
 
 void describe_test(CLI::App& test, TestOptions& options) {

@@ -65,13 +65,13 @@ _kafkasim() {
       fi ;;
     test)
       if [ "${current#-}" != "$current" ]; then
-        COMPREPLY=($(compgen -W "--worker --feed --check --topic --strict --port --patience --listen --advertise --witness --records --unique-records --outage --only --ignore --jobs --timeout --out --json --help" -- "$current"))
+        COMPREPLY=($(compgen -W "--worker --feed --check --topic --strict --port --patience --listen --advertise --security --users --certificate --key --truststore --witness --records --unique-records --outage --only --ignore --jobs --timeout --out --json --help" -- "$current"))
       else
         COMPREPLY=($(compgen -f -X '!*.yaml' -- "$current") $(compgen -d -- "$current"))
       fi ;;
     serve)
       if [ "${current#-}" != "$current" ]; then
-        COMPREPLY=($(compgen -W "--port --worker --feed --check --restart-worker --patience --listen --advertise --witness --out --variant --set --seed --json --quiet --max-batch --max-journal --max-connections --max-names --max-partitions --help" -- "$current"))
+        COMPREPLY=($(compgen -W "--port --worker --feed --check --restart-worker --patience --listen --advertise --security --users --certificate --key --truststore --witness --out --variant --set --seed --json --quiet --max-batch --max-journal --max-connections --max-names --max-partitions --help" -- "$current"))
       else
         COMPREPLY=($(compgen -f -X '!*.yaml' -- "$current") $(compgen -d -- "$current"))
       fi ;;

@@ -29,7 +29,8 @@ for option in variant set seed max-batch max-journal max-connections max-names m
   complete -c kafkasim -n "__fish_seen_subcommand_from serve" -l $option -x
 end
 complete -c kafkasim -n "__fish_seen_subcommand_from serve test tell" -l port -x
-complete -c kafkasim -n "__fish_seen_subcommand_from serve test" -l witness -l out -r
+complete -c kafkasim -n "__fish_seen_subcommand_from serve test" -l witness -l out -l users -l certificate -l key -l truststore -r
+complete -c kafkasim -n "__fish_seen_subcommand_from serve test" -l security -x -a "PLAINTEXT SSL SASL_PLAINTEXT SASL_SSL"
 for option in worker feed check patience listen advertise
   complete -c kafkasim -n "__fish_seen_subcommand_from serve test" -l $option -x
 end

@@ -16,6 +16,7 @@
 #include "sim/common/text/message.hpp"
 #include "sim/common/text/number_format.hpp"
 #include "sim/common/util/files.hpp"
+#include "sim/common/util/input_files.hpp"
 #include "sim/common/util/output_error.hpp"
 #include "sim/present/files/file_protection.hpp"
 #include "sim/present/files/result_directory.hpp"
@@ -174,6 +175,7 @@ wire::SessionSettings session_settings(const ServeOptions& options, const Termin
   wire::SessionSettings settings{
       .port = options.port.value_or(options.run.files.empty() ? kKafkaPort : 0),
       .processes = options.processes,
+      .security = options.security,
       .feed = wire::read_feeds(options.processes.feeds),
       .restarts_worker = options.restarts_worker,
       .limits = {read_size(options.max_batch).value, options.max_names, options.max_partitions},
@@ -216,8 +218,11 @@ int serve_command(const ServeOptions& options, const Terminal& terminal) {
         std::none_of(scenario->topics.begin(), scenario->topics.end(),
                      [&topic](const TopicSpec& declared) { return declared.name == topic; }))
       throw OutputError{"--feed: the scenario has no topic '" + topic + "'; declare it under `topics` in a file"};
-  require_replaceable(processes.witness, FileAuthor::unknown, "--witness");  // the application writes to it
   const wire::SessionSettings settings = session_settings(options, terminal);
+  const wire::SecurityOptions& security = options.security;  // the session reads its files later
+  for (const std::string& file : {security.users, security.certificate, security.key, security.truststore})
+    if (!file.empty()) note_input(file);
+  require_replaceable(processes.witness, FileAuthor::unknown, "--witness");  // the application writes to it
   std::optional<Recording> recording;
   if (!run.out.empty()) recording.emplace(run, texts);
   const auto tell = [&](const char* id) {

@@ -15,6 +15,7 @@ struct ServeOptions {
   RunOptions run;  // of the verdict; without a file, the default cluster is served
   std::optional<std::int32_t> port;
   wire::ProcessOptions processes;
+  wire::SecurityOptions security;
   bool restarts_worker = false;
   std::string listen, advertise;  // empty: the default
   std::string max_batch = "64MiB", max_journal;

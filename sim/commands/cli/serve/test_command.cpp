@@ -9,6 +9,7 @@
 #include "sim/common/text/number_format.hpp"
 #include "sim/common/util/output_error.hpp"
 #include "sim/present/files/file_protection.hpp"
+#include "sim/serve/security/listeners.hpp"
 #include "sim/serve/server/session.hpp"
 
 namespace kafkasim::sim {
@@ -32,6 +33,7 @@ int test_command(TestOptions options, const Terminal& terminal) {
                             "tests`. For a service, write `kafkasim test --worker COMMAND --feed TOPIC`"
                           : "--worker needs input; add --feed TOPIC, or a command after -- that writes it"};
   wire::read_feeds(options.processes.feeds);
+  wire::check_security_options(options.security);
   if (options.out.empty()) throw OutputError{"--out needs a directory"};
   for (std::string& name : options.only)  // a schedule for a second application has that name at its end
     for (const std::string& kind : apptest::schedule_kinds())

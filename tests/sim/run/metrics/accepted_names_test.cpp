@@ -198,6 +198,7 @@ const std::vector<std::string> kEntries = {
     "{ delete_group: billing, gets: ok }",
     "{ kill_worker: worker }",
     "{ remove_members: worker }",
+    "{ reject: Produce, error: CORRUPT_MESSAGE, from: worker, client: a, topic: orders, count: 1, for: 1s }",
     "{ pause: billing/1, partitions: [orders-0], gets: ok }",
     "{ resume: billing/1, gets: ok }",
     "{ unsubscribe: billing/1, gets: ok }",
@@ -269,7 +270,7 @@ TEST_CASE("every verb of the contract is accepted", "[scenario]") {
       text.replace(text.find(shop), shop.size(), "shop: { topic: bills");
       text += "mirror: {}\n";
     }
-    if (entry.ends_with(": worker }")) text += "outside: { worker: {} }\n";
+    if (entry.find(": worker") != std::string::npos) text += "outside: { worker: {} }\n";
     const Loaded loaded = load_scenario("x.yaml", text);
     CHECK(render(loaded.diagnostics, false) == "");
   }

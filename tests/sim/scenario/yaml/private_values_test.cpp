@@ -2,6 +2,7 @@
 
 #include "sim/scenario/reader/reader.hpp"
 #include "sim/scenario/reader/saved_scenario.hpp"
+#include "sim/scenario/schema/option_table.hpp"
 #include "tests/support/catch.hpp"
 
 namespace kafkasim::sim {
@@ -86,6 +87,13 @@ TEST_CASE("a saved scenario equals the file, except that private values are remo
   CHECK(after.find("name")->text == before.find("name")->text);
   CHECK(after.find("about")->text == before.find("about")->text);
   CHECK(yaml_text(after) == yaml_text(parse_yaml("", yaml_text(after), none)));
+}
+
+TEST_CASE("a saved scenario keeps the values of all keys of the language", "[scenario]") {
+  for (const Option& row : option_table()) {
+    CAPTURE(row.key());
+    CHECK_FALSE(is_unmodelled_key(row.key()));
+  }
 }
 
 }  // namespace kafkasim::sim

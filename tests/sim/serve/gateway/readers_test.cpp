@@ -25,10 +25,11 @@ void perform_step(Script& script, const std::string& step) {
   if (step.starts_with("commit-")) return script.commit(2, step.substr(7));
   if (step == "pass") return script.commit(4);
   if (step == "delete") {
-    script.ask(20, 5, [](Data& request) { request.push_text("names", "t"); });
+    script.ask(20, 5, [](Data& request) { request.push_text("names", "t").set("timeout", 1000); });
   } else {
     REQUIRE(step == "create");
     script.ask(19, 7, [](Data& request) {
+      request.set("timeout", 1000);
       Data& topic = request.add("topics").set_text("name", "t").set("partitions", -1).set("factor", -1);
       topic.add("assignments").push("brokers", 1);
     });

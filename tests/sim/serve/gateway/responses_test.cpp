@@ -4,7 +4,6 @@
 namespace kafkasim::sim::wire::responses_test {
 namespace {
 
-ErrorCode error_in(const Data& data) { return static_cast<ErrorCode>(data["error"].number()); }
 const Data& first_topic(const Data* response) {
   REQUIRE(response != nullptr);
   return *(*response)["topics"].begin();
@@ -182,6 +181,98 @@ TEST_CASE("time advances while a static member with a rebalance timeout of 0 is 
   CHECK(state() == "PreparingRebalance");
   script.client.wait(7s);
   CHECK(state() == "Empty");
+}
+
+TEST_CASE("the committed offset and its metadata are those of the last commit that stands", "[serve]") {
+  Script script;
+  for (const std::int64_t offset : {std::int64_t{-2}, std::int64_t{-1}, kUnlimited, std::int64_t{5}}) {
+    script.commit(offset, "g", "kept");
+    CHECK(script.committed() == std::pair{offset, std::string{"kept"}});
+  }
+  Session session = init_producer(script);
+  for (const bool commits : {false, true}) {
+    script.ask(28, 5, [&](Data& request) {
+      Script::partition_in(session.sign(request).set_text("group", "g")).set("offset", 5).set_text("metadata", "new");
+    });
+    session.epoch = (*script.ask(
+        26, 5, [&](Data& request) { session.sign(request).set("commit", commits ? 1 : 0); }))["producer_epoch"]
+                        .number();
+    CHECK(script.committed().second == (commits ? "new" : "kept"));
+  }
+  script.verdict();
+}
+
+TEST_CASE("a fetch ends with a part of the next batch", "[serve]") {
+  Script script;
+  const std::int64_t batch = std::ssize(testing::batch_of({"a"}));
+  for (const char* value : {"a", "b", "c"}) script.produce(testing::batch_of({value}));
+  // The limits of the partition and of the response, and the bytes in it. The first batch is always complete.
+  const std::int64_t rows[][3] = {{1, 1000, batch},
+                                  {batch + 9, 1000, batch + 9},
+                                  {1000, batch + 9, batch + 9},
+                                  {2 * batch, 1000, 2 * batch},
+                                  {1000, 1000, 3 * batch}};
+  for (const auto& row : rows) {
+    script.ask(1, 11,
+               [&](Data& request) { Script::partition_in(request.set("max_bytes", row[1])).set("max_bytes", row[0]); });
+    CHECK(std::ssize(script.last_partition()["records"].view()) == row[2]);
+  }
+}
+
+TEST_CASE("ListOffsets knows a special timestamp from the version that added it", "[serve]") {
+  Script script;
+  const int first_versions[] = {1, 1, 7, 8, 9, 11, 12};
+  for (int timestamp = -1; timestamp >= -7; --timestamp)
+    for (int version = 1; version <= 11; ++version) {
+      script.ask(2, version,
+                 [&](Data& request) { Script::partition_in(request.set("replica", -1)).set("timestamp", timestamp); });
+      CHECK((script.partition_error() == ErrorCode::UNSUPPORTED_VERSION) == (version < first_versions[-timestamp - 1]));
+    }
+}
+
+TEST_CASE("the controller drops the requests whose timeout is 0", "[serve]") {
+  Script script;
+  const auto error = [&](int key, const std::function<void(Data&)>& fill) {
+    return first_error(script.ask(key, 2, fill), "topics");
+  };
+  const auto create = [](Data& request) {
+    request.add("topics").set_text("name", "new").set("partitions", 1).set("factor", 1);
+  };
+  CHECK(error(19, create) == ErrorCode::REQUEST_TIMED_OUT);
+  CHECK(error(20, [](Data& request) { request.push_text("names", "t"); }) == ErrorCode::REQUEST_TIMED_OUT);
+  CHECK(error(37, [](Data& request) { request.add("topics").set_text("name", "t").set("count", 3); }) ==
+        ErrorCode::REQUEST_TIMED_OUT);
+  CHECK(error_in(*script.ask(43, 2, [](Data&) {})) == ErrorCode::REQUEST_TIMED_OUT);
+  CHECK(error(19, [&](Data& request) { create(request.set("timeout", 1000)); }) == ErrorCode::NONE);
+}
+
+TEST_CASE("a new topic accepts a write as soon as CreateTopics has returned", "[serve]") {
+  Script script;
+  const std::int32_t connection = script.client.connect(0);
+  Data create{find_api(19)->request}, produce{find_api(0)->request};
+  create.set("timeout", 1000)
+      .add("topics")
+      .set_text("name", "new")
+      .set("partitions", -1)
+      .set("factor", -1)
+      .add("assignments")
+      .push("brokers", 1);
+  produce.set("acks", 1)
+      .add("topics")
+      .set_text("name", "new")
+      .add("partitions")
+      .set_text("records", testing::batch_of({"a"}));
+  script.client.send(connection, *find_api(19), 7, create);
+  while (script.client.replies.empty()) script.client.wait(1ms);
+  script.client.send(connection, *find_api(0), 9, produce);
+  script.client.wait(100ms);
+  CHECK(script.partition_error() == ErrorCode::NONE);
+}
+
+TEST_CASE("DescribeProducers rejects an illegal name", "[serve]") {
+  Script script;
+  script.ask(61, 0, [](Data& request) { request.add("topics").set_text("name", "bad name").push("partitions", 0); });
+  CHECK(script.partition_error() == ErrorCode::INVALID_TOPIC_EXCEPTION);
 }
 
 }  // namespace kafkasim::sim::wire::responses_test

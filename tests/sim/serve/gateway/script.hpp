@@ -9,6 +9,12 @@
 
 namespace kafkasim::sim::wire {
 
+inline ErrorCode error_in(const Data& data) { return static_cast<ErrorCode>(data["error"].number()); }
+inline ErrorCode first_error(const Data* response, std::string_view list) {
+  REQUIRE(response != nullptr);
+  return error_in(*(*response)[list].begin());
+}
+
 // Broker 1 leads t-0 and t-1, and coordinates all groups and transactions.
 class Script {
  public:
@@ -47,10 +53,25 @@ class Script {
     };
     ask(1, 11, fill, slot);
   }
-  void commit(std::int64_t offset, const std::string& group = "g") {
+  void commit(std::int64_t offset, const std::string& group = "g", const std::string& metadata = "") {
     ask(8, 7, [&](Data& request) {
-      partition_in(request.set_text("group", group).set("generation", -1)).set("offset", offset);
+      partition_in(request.set_text("group", group).set("generation", -1))
+          .set("offset", offset)
+          .set_text("metadata", metadata);
     });
+  }
+  // The offset of g for t-0, and its metadata.
+  std::pair<std::int64_t, std::string> committed() {
+    ask(9, 7, [](Data& request) {
+      request.set_text("group", "g").add("topics").set_text("name", "t").push("partitions", 0);
+    });
+    return {last_partition()["offset"].number(), last_partition()["metadata"].text()};
+  }
+  // The first one in the latest response.
+  const Data& last_partition() const { return *(*client.replies.back().data["topics"].begin())["partitions"].begin(); }
+  ErrorCode partition_error() const { return error_in(last_partition()); }
+  void authenticate(const std::string& user) {
+    client.hand_in({.kind = Input::Kind::authenticated, .connection = connections_[0], .bytes = user});
   }
   // Becomes the only member of g, with t-0. Returns its member id.
   std::string join(Duration poll_interval) {

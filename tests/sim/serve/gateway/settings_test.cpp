@@ -52,6 +52,7 @@ TEST_CASE("every topic setting is described as a client has set it, and as its d
   Script script;
   for (const KafkaSetting& setting : kafka_settings()) {
     if (setting.section != Section::topic || setting.name.starts_with("internal.")) continue;
+    if (setting.name == "remote.storage.enable") continue;  // the cluster has no tiered storage
     const Described before = describe(script, kTopic, "t", setting.name);
     CAPTURE(setting.name);
     CHECK(before.first == setting.fallback);
@@ -124,6 +125,38 @@ TEST_CASE("AlterConfigs replaces all settings, and invalid changes are refused",
   CHECK(alter(script, kTopic, "t", "retention.ms", "5s") == ErrorCode::INVALID_CONFIG);
   CHECK(alter(script, kBroker, "1", "num.partitions", "2") == ErrorCode::INVALID_REQUEST);
   CHECK(alter(script, kBroker, "", "min.insync.replicas", std::nullopt) == ErrorCode::INVALID_CONFIG);
+}
+
+TEST_CASE("the settings of a topic must fit together", "[serve]") {
+  Script script;
+  CHECK(alter(script, kTopic, "t", "remote.storage.enable", "TRUE") == ErrorCode::INVALID_CONFIG);
+  CHECK(alter(script, kTopic, "t", "min.compaction.lag.ms", "2000") == ErrorCode::NONE);
+  CHECK(alter(script, kTopic, "t", "max.compaction.lag.ms", "1000") == ErrorCode::INVALID_CONFIG);
+  CHECK(alter(script, kTopic, "t", "max.compaction.lag.ms", "1000", kAlter) ==
+        ErrorCode::NONE);  // it deletes the other
+}
+
+TEST_CASE("a group has its own settings, within the broker's limits", "[serve]") {
+  constexpr int kGroup = 32, kFromGroup = 8;
+  constexpr const char* kSession = "consumer.session.timeout.ms";
+  Script script;
+  for (const char* invalid : {"44999", "60001", "soon"})
+    CHECK(alter(script, kGroup, "g", kSession, invalid) == ErrorCode::INVALID_CONFIG);
+  CHECK(alter(script, kGroup, "g", "retention.ms", "1") == ErrorCode::INVALID_CONFIG);
+  CHECK(alter(script, kGroup, "", kSession, "50000") == ErrorCode::INVALID_REQUEST);
+  REQUIRE(alter(script, kGroup, "g", kSession, "50000") == ErrorCode::NONE);
+  REQUIRE(alter(script, kGroup, "g", "consumer.heartbeat.interval.ms", "7000") == ErrorCode::NONE);
+  CHECK(describe(script, kGroup, "g", kSession) == Described{"50000", kFromGroup});
+  const Data* joined = script.ask(68, 1, [](Data& request) {
+    request.set_text("group", "g")
+        .set_text("member", "m")
+        .set("rebalance_timeout", 1000)
+        .push_text("subscription", "t");
+    request.edit("topics");
+  });
+  CHECK((*joined)["interval"].number() == 7000);
+  REQUIRE(alter(script, kGroup, "g", kSession, std::nullopt) == ErrorCode::NONE);
+  CHECK(describe(script, kGroup, "g", kSession) == Described{"45000", kFromDefault});
 }
 
 }  // namespace kafkasim::sim::wire::settings_test

@@ -110,7 +110,7 @@ TEST_CASE("resends that wait in the client are recognized by their timestamps", 
 TEST_CASE("the copies in a topic still count after a client has deleted it", "[serve]") {
   Script script{kDropsAResponse};
   for (const char* value : {"a", "a", "b"}) script.produce(batch_of({value}));
-  script.ask(20, 5, [](Data& request) { request.push_text("names", "t"); });
+  script.ask(20, 5, [](Data& request) { request.push_text("names", "t").set("timeout", 1000); });
   const Result result = script.verdict();
   CHECK(application_of(result)["extra_copies"] == 1);
   CHECK(application_of(result)["stored"] == 2);
@@ -228,7 +228,7 @@ TEST_CASE("a topic can be deleted after the run has forgotten its deleted record
   script.ask(21, 2, [](Data& request) { Script::partition_in(request).set("offset", 2); });
   script.client.wait(60s);
   CHECK(script.client.simulation().world().history.producers().begin()->second.payloads.size() == 1);
-  script.ask(20, 5, [](Data& request) { request.push_text("names", "t"); });
+  script.ask(20, 5, [](Data& request) { request.push_text("names", "t").set("timeout", 1000); });
   script.client.wait(60s);
   CHECK(script.client.simulation().world().history.producers().begin()->second.payloads.size() == 0);
   const Result result = script.verdict();

@@ -50,7 +50,7 @@ export function drawLeaderLanes(frame, name) {
     };
     for (const t of times) {
       const status = leadership(run, name, t + 1e-6), belief = i ? believedLeader(run, name, lane, t + 1e-6) : null;
-      const leaders = i ? (belief && belief > 0 ? [belief] : []) : status.leaders;
+      const leaders = i ? (belief !== null && belief >= 0 ? [belief] : []) : status.leaders;
       const isNewLeader = status.kind === "taking over" && leaders[0] === status.elected;
       const stale = i > 0 && leaders.length > 0 && !isNewLeader && (!status.leaders.includes(leaders[0]) || leaders[0] !== status.elected && status.kind === "stale leader");
       const key = leaders.join() + stale + (!i && status.kind === "deleted");

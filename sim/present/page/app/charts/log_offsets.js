@@ -28,7 +28,7 @@ const pathData = points => d3.line()(points) || "";
 function drawLostRecords(frame, chart, y, name, big, height) {
   const { run, x, range } = frame, partition = run.partitions[name];
   for (const loss of run.lost) {
-    if (loss.partition !== name || !loss.broker || !partition.end[loss.broker]) continue;
+    if (loss.partition !== name || loss.broker === null || !partition.end[loss.broker]) continue;
     const truncation = partition.cuts.find(c => c.broker === loss.broker && c.t >= loss.since && c.from <= loss.from);
     const start = Math.max(range[0], loss.since), stop = Math.min(range[1], (truncation ? truncation.t : run.end) - 2e-5), base = y(loss.from);
     if (stop <= start) continue;

@@ -32,7 +32,7 @@ export function findRecord(run, producer, number) {
   const lost = run.lost.find(l => l.who === producer && number >= l.first && number < l.first + l.records);
   const range = (run.places[producer] || []).filter(s => number >= s[0] && number < s[1]).pop();
   const offset = range && range[3] + number - range[0];
-  if (lost) return { t: lost.gone, partition: lost.partition, text: lost.broker
+  if (lost) return { t: lost.gone, partition: lost.partition, text: lost.broker !== null
     ? `${name}${sentText} was acknowledged and then lost at ${formatDuration(lost.gone)}. It was stored on broker ${lost.broker}${offset === undefined ? "" : `, in ${lost.partition} at offset ${formatCount(offset)}`}.`
     : `${name}${sentText} counted as acknowledged but was never appended to the log.` };
   if (!range) return { t: sentAt, text: `${name}${sentText} ${(run.places[producer] || []).length ? "is not in any log." : "has no offset in this report. The result directory has the full trace."}` };

@@ -99,10 +99,10 @@ function brokerSessionsStart(run, t) {
  */
 export function heartbeatStatus(run, name, t) {
   const silence = (run.silences[name] || []).find(([from, to]) => from <= t && (to === null || t < to));
-  const brokerId = name.startsWith("broker ") ? Number(name.slice(7)) : 0;
+  const brokerId = name.startsWith("broker ") ? Number(name.slice(7)) : -1;
   let fenced = false;
   for (const [time, broker, isFenced] of run.fenced) if (time <= t && broker === brokerId) fenced = isFenced;
-  const start = silence ? Math.max(silence[0], brokerId ? brokerSessionsStart(run, t) : 0) : t;
+  const start = silence ? Math.max(silence[0], brokerId >= 0 ? brokerSessionsStart(run, t) : 0) : t;
   return { silence: t - start, fenced, restarted: !!silence && start > silence[0] };
 }
 
@@ -116,7 +116,7 @@ export function believedLeader(run, partition, host, t) {
   if (host === "controller") return (stepAt(data.registration, t) || data.registration[0])[1];
   if (DOWN.has(machineState(run, host, t).state)) return null;
   const belief = stepAt(data.beliefs[host], t);
-  return belief && belief[1] > 0 ? belief[1] : null;
+  return belief && belief[1] >= 0 ? belief[1] : null;
 }
 
 /**
@@ -157,8 +157,8 @@ export function leadership(run, name, t) {
   const isIsolated = (/** @type {number} */ broker) => isBlocked(run, brokerName(broker), brokerName(elected), t) || isBlocked(run, brokerName(elected), brokerName(broker), t);
   const notReplicating = isr.filter(broker => !machineState(run, brokerName(broker), t).working || isOffline(partition, broker, t) || broker !== elected && isIsolated(broker));
   const recreation = stepAt(partition.recreated || [], t), minIsr = recreation ? recreation[1] : run.settings.min_isr[topicOf(name)] || 1;
-  const base = { elected, epoch, isr, replicas, notReplicating, staleLeaders, minIsr, underMinIsr: elected > 0 && isr.length < minIsr, state: machineState(run, brokerName(elected), t) };
-  if (elected <= 0) return { ...base, kind: epoch === DELETED_EPOCH ? "deleted" : epoch < 0 ? "not created" : "none", leaders: staleLeaders };
+  const base = { elected, epoch, isr, replicas, notReplicating, staleLeaders, minIsr, underMinIsr: elected >= 0 && isr.length < minIsr, state: machineState(run, brokerName(elected), t) };
+  if (elected < 0) return { ...base, kind: epoch === DELETED_EPOCH ? "deleted" : epoch < 0 ? "not created" : "none", leaders: staleLeaders };
   if (base.state.dead || isOffline(partition, elected, t)) return { ...base, kind: "leader down", leaders: staleLeaders };
   if (staleLeaders.length) return { ...base, kind: "stale leader", leaders: [elected, ...staleLeaders] };
   const followers = replicas.filter(broker => broker !== elected);
@@ -207,7 +207,7 @@ export function soleHolder(run, name, t) {
   const partition = run.partitions[name];
   if (partition.replicas.length < 2) return null;
   const longestOtherLog = (/** @type {number} */ b) => maxOf(partition.replicas.filter(o => o !== b).map(o => valueAt(partition.end[o], t)));
-  return partition.replicas.find(b => Math.min(valueAt(partition.acknowledged[b], t), valueAt(partition.end[b], t)) > longestOtherLog(b) + partition.most / 500) || null;
+  return partition.replicas.find(b => Math.min(valueAt(partition.acknowledged[b], t), valueAt(partition.end[b], t)) > longestOtherLog(b) + partition.most / 500) ?? null;
 }
 
 /**
@@ -216,7 +216,7 @@ export function soleHolder(run, name, t) {
  */
 export function replicationOf(run, name, broker, t) {
   const follower = "broker " + broker, from = believedLeader(run, name, follower, t);
-  if (!from || from === broker || machineState(run, follower, t).dead || isOffline(run.partitions[name], broker, t)) return null;
+  if (from === null || from === broker || machineState(run, follower, t).dead || isOffline(run.partitions[name], broker, t)) return null;
   const source = "broker " + from;
   return { from, active: machineState(run, follower, t).working && machineState(run, source, t).working && believedLeader(run, name, source, t) === from
     && !isBlocked(run, follower, source, t) && !isBlocked(run, source, follower, t) };
@@ -382,7 +382,7 @@ export function causeOfEvent(run, event) {
  * @param {Run} run @param {Cause} cause @returns {number | undefined}
  */
 export function timeToShow(run, cause) {
-  const lossTimes = run.lost.filter(l => cause.harm === "lost" && l.broker && isInstanceOf(l.who, cause.of)).map(l => l.gone);
+  const lossTimes = run.lost.filter(l => cause.harm === "lost" && l.broker !== null && isInstanceOf(l.who, cause.of)).map(l => l.gone);
   const event = run.story[cause.lines[0]];
   if (cause.timed && cause.from !== null && cause.to !== null) return cause.from + 0.4 * (cause.to - cause.from);  // a time within the period
   return lossTimes.length ? Math.min(...lossTimes) : event ? event.t : cause.from === null ? undefined : cause.from;

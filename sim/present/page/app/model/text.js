@@ -9,7 +9,7 @@ export const formatDuration = t => (t < 0.0995 ? d3.format(".0f")(t * 1000) + " 
  * The CSS class with a broker's colour: c1 to c6. Further brokers reuse them with a stripe.
  * @param {number} broker
  */
-export const brokerColour = broker => `c${(broker - 1) % 6 + 1}${broker > 6 ? " again" : ""}`;
+export const brokerColour = broker => `c${(broker + 5) % 6 + 1}${broker > 6 ? " again" : ""}`;
 /**
  * A time as the event list and the player show it. Only long runs show minutes.
  * @param {number} t @param {number} end of the run @param {number} digits
@@ -185,7 +185,7 @@ function describeProducer(run, producer, t) {
   const records = (/** @type {number} */ n) => `${pluralize(n, "acknowledged record")} from producer ${producer} ${n > 1 ? "are" : "is"}`;
   if (counts.lost) sentences.push(`${records(counts.lost)} lost.`);
   else if (counts.unreplicated > counts.total / 500) {
-    const holders = [...new Set(Object.keys(run.partitions).map(name => soleHolder(run, name, t)).filter(Boolean))];
+    const holders = [...new Set(Object.keys(run.partitions).map(name => soleHolder(run, name, t)).filter(broker => broker !== null))];
     sentences.push(`${records(counts.unreplicated)} stored on ${holders.length === 1 ? "broker " + holders[0] : "one broker"} only.`);
   }
   if (counts.waiting > counts.total / 100) sentences.push(`Producer ${producer} has ${pluralize(counts.waiting, "unacknowledged record")}.`);

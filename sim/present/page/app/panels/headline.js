@@ -145,12 +145,12 @@ export function showLostRecords(root, runs, goTo) {
   };
   for (const { run, i, loss } of losses.slice(0, 40)) {
     const row = make(table, "tr"), partition = run.partitions[loss.partition];
-    const truncation = loss.broker && partition && partition.cuts.find(c => c.broker === loss.broker && c.t >= loss.since && c.from <= loss.from && c.to > loss.from);
+    const truncation = loss.broker !== null && partition && partition.cuts.find(c => c.broker === loss.broker && c.t >= loss.since && c.from <= loss.from && c.to > loss.from);
     make(row, "td", "", run.label);
     const cause = causeOf(run, "lost", [loss.who]), records = make(row, "td", "number");
     if (cause) linkToCause(make(records, "button", "figure", formatCount(loss.records)), run, cause, loss.gone).title = `Why? ${cause.says[0]}`;
     else records.textContent = formatCount(loss.records);
-    make(row, "td", "", loss.broker ? `${loss.partition}, ${formatOffsets(loss)}, on broker ${loss.broker}` : `${loss.partition}: never appended to the log`);
+    make(row, "td", "", loss.broker !== null ? `${loss.partition}, ${formatOffsets(loss)}, on broker ${loss.broker}` : `${loss.partition}: never appended to the log`);
     const ackCell = make(row, "td");
     addTimeButton(ackCell, i, loss.since);
     if (formatDuration(loss.until) !== formatDuration(loss.since)) {

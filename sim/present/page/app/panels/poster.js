@@ -8,7 +8,7 @@ import { formatCount, joinWithAnd, formatDuration } from "../model/text.js";
 const BROKER_COLOURS = ["#1d4e9e", "#2a9d8f", "#a583c9", "#583357", "#8cb063", "#1a3218"], TEXT_COLOUR = "#1c2126", MUTED_COLOUR = "#5b6570", LOST_COLOUR = "#c8321f", GOOD_COLOUR = "#20745f";
 const COLUMN_WIDTH = 430, SINGLE_COLUMN_WIDTH = 900, CHART_HEIGHT = 350, TOP = 128, GAP = 26, MAX_LABELS = 5;
 /** @param {number} b */
-const colourOf = b => BROKER_COLOURS[(b - 1) % BROKER_COLOURS.length];
+const colourOf = b => BROKER_COLOURS[(b + BROKER_COLOURS.length - 1) % BROKER_COLOURS.length];
 
 /**
  * The most important events of a partition and its brokers, with short labels.
@@ -23,7 +23,7 @@ function keyEvents(run, name) {
       return;
     }
     const before = i ? partition.registration[i - 1][1] : leader, fullIsr = isr.length === replicas.length;  // an election with a full ISR only restores the preferred leader
-    if (leader !== before && t > 0 && !fullIsr) found.push({ t, text: leader > 0 ? `broker ${leader} elected` : "partition offline", priority: 3 });
+    if (leader !== before && t > 0 && !fullIsr) found.push({ t, text: leader >= 0 ? `broker ${leader} elected` : "partition offline", priority: 3 });
   });
   for (const c of partition.cuts) found.push({ t: c.t, text: `broker ${c.broker} ${c.lost ? "loses" : "truncates"} ${formatCount(c.to - c.from)} records`, priority: 3 });
   for (const [groupName, group] of Object.entries(run.groups)) for (const { begin } of consumes(group, name) ? rebalances(group) : [])
@@ -90,7 +90,7 @@ function drawColumn(image, run, name, { left, columnWidth, range, values, showCo
   const x = d3.scaleLinear().domain(range).range([left, left + columnWidth]), y = d3.scaleLinear().domain(values).range([TOP + CHART_HEIGHT - 16, TOP + 8]).clamp(true);
   const bottom = TOP + CHART_HEIGHT, times = Array.from({ length: 401 }, (_, i) => range[0] + i / 400 * (range[1] - range[0]));
   const line = (/** @type {[number, number][]} */ points) => d3.line()(points) || "";
-  for (const loss of run.lost.filter(l => l.partition === name && l.broker)) {
+  for (const loss of run.lost.filter(l => l.partition === name && l.broker !== null)) {
     const truncation = partition.cuts.find(c => c.broker === loss.broker && c.t >= loss.since && c.from <= loss.from), stop = truncation ? truncation.t : range[1];
     const storedTimes = times.filter(t => t >= loss.since && t < stop);
     if (!storedTimes.length) continue;
@@ -131,12 +131,12 @@ function drawLeaderBar(image, run, name, { range, x, top, write }) {
   const periods = [];
   for (const t of changeTimes) {
     const now = leadership(run, name, t + 1e-6), leaders = now.leaders.join(" and ");
-    if (!periods.length || periods[periods.length - 1].leaders !== leaders) periods.push({ t, leaders, first: now.leaders[0] || 0 });
+    if (!periods.length || periods[periods.length - 1].leaders !== leaders) periods.push({ t, leaders, first: now.leaders[0] ?? -1 });
   }
   periods.forEach(({ t, leaders, first }, i) => {
     const a = x(t), b = x(i + 1 < periods.length ? periods[i + 1].t : range[1]), text = leaders ? `leader${leaders.includes(" ") ? "s" : ""} ${leaders}` : "no active leader";
-    svg(image, "rect", { x: a, y: top, width: Math.max(0.5, b - a), height: 24, fill: first ? colourOf(first) : "none", stroke: first ? "none" : TEXT_COLOUR });
-    if (b - a > text.length * 8) write((a + b) / 2, top + 17, text, { "text-anchor": "middle", "font-weight": 700, "font-size": 14, fill: first ? ([1, 4, 6].includes((first - 1) % 6 + 1) ? "#fff" : "#111") : TEXT_COLOUR });
+    svg(image, "rect", { x: a, y: top, width: Math.max(0.5, b - a), height: 24, fill: first >= 0 ? colourOf(first) : "none", stroke: first >= 0 ? "none" : TEXT_COLOUR });
+    if (b - a > text.length * 8) write((a + b) / 2, top + 17, text, { "text-anchor": "middle", "font-weight": 700, "font-size": 14, fill: first >= 0 ? ([1, 4, 6].includes((first + 5) % 6 + 1) ? "#fff" : "#111") : TEXT_COLOUR });
   });
 }
 

@@ -69,7 +69,7 @@ export function showResultsTable(root, runs, choice, callbacks) {
   if (hasProducers) {
     addRow("acknowledged", counts("acked"));
     addRow("lost", counts("lost"), column => {
-      const losses = column.run.lost.filter(l => column.names.includes(l.who)), stored = losses.filter(l => l.broker);
+      const losses = column.run.lost.filter(l => column.names.includes(l.who)), stored = losses.filter(l => l.broker !== null);
       return earliest((stored.length ? stored : losses).map(l => l.gone));
     }, "lost");
   }

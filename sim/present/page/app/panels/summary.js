@@ -19,7 +19,7 @@ export function summaryOf(data, runs, run) {
   if (faults.length) rows.push(["faults", joinWithAnd(faults)]);
   const loss = run.lost.slice().sort((a, b) => b.records - a.records)[0];
   if (loss) {
-    rows.push(["lost records", `${loss.partition}${loss.broker ? `, ${formatOffsets(loss)}` : ""}, acknowledged from ${formatDuration(loss.since)} to ${formatDuration(loss.until)}`
+    rows.push(["lost records", `${loss.partition}${loss.broker !== null ? `, ${formatOffsets(loss)}` : ""}, acknowledged from ${formatDuration(loss.since)} to ${formatDuration(loss.until)}`
       + (run.lost.length > 1 ? `; ${pluralize(run.lost.length - 1, "more range")}` : "")]);
     rows.push(["lost at", formatDuration(loss.gone)]);
   }

@@ -141,7 +141,7 @@ export class SnapshotView {
     setText(leaderText, describeLeader(run, name, t));
     leaderText.className = status.kind === "normal" && !status.underMinIsr ? (status.notReplicating.length ? "uneasy" : "") : status.kind === "not created" ? "" : "wrong";
     this.showArcs(log, t);
-    const soleLeader = soleHolder(run, name, t) === status.elected ? status.elected : 0;  // then every other replica misses acknowledged records
+    const soleLeader = soleHolder(run, name, t) === status.elected ? status.elected : -1;  // then every other replica misses acknowledged records
     for (const row of rows) this.showReplica(log, row, { t, x, status, soleLeader, range: high - low });
     const visible = highWatermark(partition, t);
     mark.style.left = x(visible) + "%";
@@ -193,7 +193,7 @@ export class SnapshotView {
     this.placeLabel(end, edge);
     end.classList.toggle("pill", x(logEnd) - x(safe) > 2);
     const inSync = status.isr.includes(broker), stalled = status.notReplicating.includes(broker) && broker !== leader;
-    const nominal = (broker === leader && (state.dead || failed)) || (broker !== leader && inSync && (!state.working || failed || stalled || soleLeader > 0));
+    const nominal = (broker === leader && (state.dead || failed)) || (broker !== leader && inSync && (!state.working || failed || stalled || soleLeader >= 0));
     const role = broker === leader ? "leader" : failed ? "disk failed" : actsAsLeader && !state.dead ? "stale leader" : inSync ? "in sync" : status.kind === "not created" || status.kind === "deleted" ? ""
       : status.replicas.includes(broker) ? "out of sync" : "no replica";
     setText(row.nominalText, nominal ? "nominally " : "");  // screen readers skip quotation marks and underlines

@@ -1,0 +1,11 @@
+# TLS and SASL for real clients. Nothing here reaches the journal, except the principal of a connection.
+kafkasim_module(security
+  DEPENDS wire schema
+  USES kafkasim_openssl
+  SOURCES client_connection.cpp listeners.cpp sasl.cpp)
+if(OPENSSL_FOUND)
+  kafkasim_files_alone(security crypto.cpp)  # OpenSSL defines many macros
+  target_link_libraries(kafkasim_security PRIVATE kafkasim_openssl)
+else()
+  kafkasim_files_alone(security crypto_missing.cpp)
+endif()
