@@ -245,7 +245,7 @@ def test_an_application_on_another_machine_connects_only_with_listen(tmp_path):
     environment = {**os.environ, "XDG_RUNTIME_DIR": "/tmp" if os.geteuid() == 0 else str(tmp_path)}
     subprocess.run([*unshare, "sh", "-ec", TWO_MACHINES], cwd=tmp_path, env=environment, check=True, timeout=60)
     assert (tmp_path / "read").read_text() == "hello\n"
-    assert "no authentication" in (tmp_path / "warning").read_text()
+    assert "can reach 0.0.0.0" in (tmp_path / "warning").read_text()
     assert len((tmp_path / "ports").read_text().splitlines()) == 3  # `tell` has no port
     assert kafkasim("run", tmp_path / "result").stderr == ""
 
