@@ -63,11 +63,11 @@ ErrorCode fetch_error(const FetchResponse::Partition& part, int version) {
              : part.error;
 }
 
-// A broker cuts its log at the size limit, so the records can end with the beginning of the next batch. `room` is what
-// the whole response can still take.
+// A broker cuts its log at the size limit, so the records can end with the beginning of the next batch.
+// `remaining_bytes` is what the whole response can still take.
 void append_partial_batch(const Call& call, const FetchResponse::Partition& part, const core::Log& log,
-                          std::int64_t max_bytes, std::int64_t& room, std::string& bytes) {
-  const std::int64_t missing = std::min(max_bytes - std::ssize(bytes), room);
+                          std::int64_t max_bytes, std::int64_t& remaining_bytes, std::string& bytes) {
+  const std::int64_t missing = std::min(max_bytes - std::ssize(bytes), remaining_bytes);
   if (call.is_of_older_journal() || bytes.empty() || missing <= 0) return;
   const std::size_t index = log.batches().first_above(part.records.back().next_offset());
   const Offset end = call.in["isolation"].flag() ? part.last_stable_offset : part.high_watermark;
@@ -76,11 +76,11 @@ void append_partial_batch(const Call& call, const FetchResponse::Partition& part
   append_fetched_batch(call.shared, part.partition, log.batches()[index], log.config().log_append_time, next);
   if (std::ssize(next) <= missing) return;  // it is in the next segment
   bytes.append(next, 0, static_cast<std::size_t>(missing));
-  room -= missing;
+  remaining_bytes -= missing;
 }
 
 void answer_fetch(Call& call, const FetchResponse::Partition& part, const core::Broker& broker, Data& answer,
-                  FetchedPart& fetched, std::int64_t& room) {
+                  FetchedPart& fetched, std::int64_t& remaining_bytes) {
   const ErrorCode error = fetch_error(part, call.version);
   answer.set("error", error).set("high_watermark", part.high_watermark.value());
   answer.set("last_stable", part.last_stable_offset.value()).set("log_start", part.log_start_offset.value());
@@ -105,7 +105,7 @@ void answer_fetch(Call& call, const FetchResponse::Partition& part, const core::
     add_fetched_ranges(batch, fetched.offset, fetched.ranges);
     if (batch.transactional && !read_committed) add_fetched_ranges(batch, fetched.offset, fetched.uncommitted);
   }
-  append_partial_batch(call, part, replica->log(), fetched.max_bytes, room, bytes);
+  append_partial_batch(call, part, replica->log(), fetched.max_bytes, remaining_bytes, bytes);
   answer.set_text("records", std::move(bytes));
 }
 
@@ -182,10 +182,10 @@ void fetch(Call& call) {
   call.ask(std::move(request), [&call, answers, parts](const FetchResponse& response, const core::Broker& broker) {
     if (response.partitions.empty() && call.injected == ErrorCode::NONE)
       call.out = Data{call.api.response};  // it is throttled
-    std::int64_t room = call.in["max_bytes"].number();
-    for (const FetchResponse::Partition& part : response.partitions) room -= part.records.size_bytes();
+    std::int64_t remaining_bytes = call.in["max_bytes"].number();
+    for (const FetchResponse::Partition& part : response.partitions) remaining_bytes -= part.records.size_bytes();
     for (const FetchResponse::Partition& part : response.partitions)
-      answer_fetch(call, part, broker, *answers.at(part.partition), parts->at(part.partition), room);
+      answer_fetch(call, part, broker, *answers.at(part.partition), parts->at(part.partition), remaining_bytes);
   });
   call.delivered = [&call, parts] { count_received(call, *parts); };
 }
