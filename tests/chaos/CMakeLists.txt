@@ -12,5 +12,6 @@ kafkasim_test(chaos_explanations kafkasim_chaos --explanations --seeds 1..2)
 file(GLOB found CONFIGURE_DEPENDS ${here}/found/*.yaml)
 kafkasim_test(chaos_found kafkasim_chaos ${found})
 kafkasim_test(chaos_explanations_acl kafkasim_chaos --explanations ${here}/denied-writes.yaml)
-kafkasim_test(chaos_explanations_claims kafkasim_chaos --explanations --no-reruns ${here}/retried-into-a-new-topic.yaml
-              ${here}/fault-after-the-expiry.yaml ${PROJECT_SOURCE_DIR}/scenarios/course/acks-0.yaml)
+file(GLOB claims CONFIGURE_DEPENDS ${here}/claims/*.yaml)
+kafkasim_test(chaos_explanations_claims kafkasim_chaos --explanations --no-reruns ${claims}
+              ${PROJECT_SOURCE_DIR}/scenarios/course/acks-0.yaml)

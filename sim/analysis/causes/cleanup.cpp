@@ -54,12 +54,23 @@ void find_deletions(Analyzer& analyzer) {
   for (auto& [key, finding] : deleted) analyzer.add(std::move(finding));
 }
 
+// Each replica compacts by itself, so a new leader can lack more records than the leaders have removed.
+std::int64_t compacted_in_final_log(const Analyzer& analyzer, HostIndex producer, TopicPartition tp) {
+  const auto verdict = analyzer.index.verdict.producers.find(producer);
+  if (verdict == analyzer.index.verdict.producers.end() || !verdict->second.by_partition.contains(tp)) return 0;
+  std::int64_t records = verdict->second.by_partition.at(tp).removed;
+  for (const DeletionFact& deletion : analyzer.index.partition_facts(tp).deletions)
+    if (const auto deleted = deletion.records.find(producer); deleted != deletion.records.end())
+      records -= deleted->second;
+  return records;
+}
+
 void find_compaction(Analyzer& analyzer, TopicPartition tp, const CompactionFact& compaction) {
   for (const auto& [producer, records] : compaction.records) {
     Finding finding{.kind = SymptomKind::removed,
                     .client = analyzer.index.host_fact(producer).name,
                     .symptom = {"finding.compacted", {{"client", analyzer.index.name(producer)}}},
-                    .amount = records,
+                    .amount = std::max(records, compacted_in_final_log(analyzer, producer, tp)),
                     .stamp = compaction.stamp,
                     .to = compaction.last,
                     .partitions = {tp},

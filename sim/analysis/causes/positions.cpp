@@ -23,13 +23,13 @@ class PositionAnalysis {
       analyzer_.add(std::move(finding));
     }
     if (position_.deleted > 0) {
+      const bool starts = position_.first && position_.source != PositionSource::out_of_range && !seeks_past_start();
       Finding finding =
-          position_.first && position_.source != PositionSource::out_of_range
-              ? make_finding(SymptomKind::passed, "finding.deleted-before-start", position_.deleted, 75)
-              : make_finding(SymptomKind::skipped, "finding.skipped", position_.deleted + position_.skipped, 91);
+          starts ? make_finding(SymptomKind::passed, "finding.deleted-before-start", position_.deleted, 75)
+                 : make_finding(SymptomKind::skipped, "finding.skipped", position_.deleted + position_.skipped, 91);
       explain_deleted(finding);
       analyzer_.add(std::move(finding));
-      if (!position_.first || position_.source == PositionSource::out_of_range) return;
+      if (!starts) return;
     }
     if (position_.skipped > 0) {
       const PartitionFact* added = added_after_start();
@@ -58,6 +58,13 @@ class PositionAnalysis {
             .partitions = {position_.partition},
             .explanation = {.host = position_.member, .partition = position_.partition},
             .weight = weight};
+  }
+
+  // Whether the group would have started at the beginning without this call of seek().
+  bool seeks_past_start() const {
+    const auto& began = analyzer_.index.view.history().group(group_.name)->began;
+    const auto start = began.find(position_.partition);
+    return position_.source == PositionSource::seek && start != began.end() && start->second == 0;
   }
 
   // The creation of the partition, if the group was consuming by then.
@@ -101,6 +108,8 @@ class PositionAnalysis {
       if (explanation.cause == Cause::unknown) explanation.cause = row.cause;
       if (row.id.empty())
         analyzer_.cite_decision(explanation, position_.decision);
+      else if (row.id == "position.truncated" && analyzer_.index.partition_facts(position_.partition).losses.empty())
+        cite_shorter_leader(explanation, position_.to.value() + 1);  // the former leader has kept its longer log
       else
         Analyzer::cite(explanation, {row.id});
     }
@@ -112,11 +121,11 @@ class PositionAnalysis {
       Analyzer::cite(explanation, {"position.reset", {{"policy", kResets[static_cast<std::size_t>(position_.reset)]}}});
   }
 
-  void explain_undetected_truncation(Explanation& explanation) const {
-    explanation.cause = Cause::truncation_not_detected;
+  // Cites the latest leader whose log ended below `offset` when it was elected.
+  void cite_shorter_leader(Explanation& explanation, std::int64_t offset) const {
     const std::vector<LeaderTerm>& terms = analyzer_.index.partition_facts(position_.partition).terms;
     const auto shorter = std::find_if(terms.rbegin(), terms.rend(), [&](const LeaderTerm& term) {
-      return term.stamp <= position_.stamp && term.log_end < position_.to;
+      return term.stamp <= position_.stamp && term.log_end.value() < offset;
     });
     if (shorter != terms.rend())
       Analyzer::cite(explanation,
@@ -125,6 +134,11 @@ class PositionAnalysis {
                        {"at", shorter->stamp.at},
                        {"offset", shorter->log_end.value()}}},
                      shorter->stamp);
+  }
+
+  void explain_undetected_truncation(Explanation& explanation) const {
+    explanation.cause = Cause::truncation_not_detected;
+    cite_shorter_leader(explanation, position_.to.value());
     Analyzer::cite(explanation, {"position.not-validated", {{"offset", position_.to.value()}}});
   }
 

@@ -127,8 +127,13 @@ void Recording::count_skipped(PositionFact& fact) const {
   if (const auto jumps = history.jumps.find(fact.partition); !fact.first && jumps != history.jumps.end())
     if (const PositionJump& jump = jumps->second.back(); jump.at == now_.at && jump.to == fact.to.value())
       from = jump.from;
+  const IntervalSet& delivered = delivered_in(history, fact.partition).handed_out;
+  // A group that returns below its start and receives nothing there has not skipped these records.
+  if (const auto began = history.began.find(fact.partition); !fact.first && began != history.began.end())
+    if (delivered.empty() || delivered.intervals().begin()->first >= began->second)
+      from = std::max(from, began->second);
   if (fact.topic_deletion) from = 0;
-  each_gap(delivered_in(history, fact.partition).handed_out, from, to, [&](std::int64_t begin, std::int64_t end) {
+  each_gap(delivered, from, to, [&](std::int64_t begin, std::int64_t end) {
     const std::int64_t present = std::clamp(start, begin, end);
     fact.deleted += present - begin;
     if (present < end) fact.skipped += records_in(*log, present, end, read_committed);

@@ -5,6 +5,7 @@
 #include "sim/record/recorder/recording.hpp"
 #include "sim/run/check/failover.hpp"
 #include "sim/run/history/outside_history.hpp"
+#include "sim/run/world/security.hpp"
 
 namespace kafkasim::sim {
 
@@ -156,8 +157,17 @@ void Recording::keep_open_batches(HostIndex producer, std::optional<HostIndex> b
     if (world().history.producer_of(batch.payload) != producer || (broker && broker != batch.append.broker))
       return false;
     BatchTrail& kept = keep_trail(batch);
-    if (batch.done.known())  // acks=0
-      kept.attempts.back().impairment = impairments_.between(producer, batch.append.broker, batch.sent.at);
+    if (!batch.done.known()) return true;  // only a batch with acks=0 is done before its append
+    const ImpairmentId fault = impairments_.between(producer, batch.append.broker, batch.sent.at);
+    // A failed authentication ends a connection without a ConnectionLost. A later fault has not lost its batches.
+    const auto ended_it_earlier = [&](const AccessFailure& failure) {
+      return !failure.denial && failure.client == producer && failure.server == batch.append.broker &&
+             failure.last >= batch.sent.at && failure.first < impairments_.at(*fault).begin.at;
+    };
+    const SecurityState* security = view().security();
+    if (fault &&
+        (security == nullptr || std::none_of(security->failures.begin(), security->failures.end(), ended_it_earlier)))
+      kept.attempts.back().impairment = fault;
     return true;
   });
 }
