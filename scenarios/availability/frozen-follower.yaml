@@ -1,12 +1,12 @@
-# A follower pauses for 20 s. How long does acks=all block, and which timeout ends the wait?
+# A follower freezes for 20 s. How long does acks=all block, and which timeout ends the wait?
 # yaml-language-server: $schema=../scenario.schema.json
 # keywords: GC pause, frozen follower, ISR shrink, broker.session.timeout.ms, replica.lag.time.max.ms, acks=all stalls
 # keywords: follower failure, in-sync replicas, latency spike, broker fenced
-name: A paused follower blocks acks=all for 7 to 10 s, until the controller fences it
+name: A frozen follower blocks acks=all for 7 to 10 s, until the controller fences it
 about: |
-  acks=all waits for every in-sync replica, and two timeouts can remove a paused follower from the ISR. The leader
+  acks=all waits for every in-sync replica, and two timeouts can remove a frozen follower from the ISR. The leader
   applies replica.lag.time.max.ms (30 s, checked every 15 s). The controller applies broker.session.timeout.ms (9 s
-  after the last heartbeat, so 7 to 10 s after the pause begins). The session expires first, so writes stall about as
+  after the last heartbeat, so 7 to 10 s after the freeze begins). The session expires first, so writes stall about as
   long as after a leader crash. When the follower resumes, it is unfenced, catches up and rejoins the ISR automatically.
 duration: 60s
 topics:
@@ -32,7 +32,7 @@ labels: { careful: producer with acks=all, hasty: producer with acks=1 }
 plots: [acknowledged]
 ask:
   - question: >-
-      A topic has three replicas and min.insync.replicas=2. One follower pauses for 20 s. How long does a producer with
+      A topic has three replicas and min.insync.replicas=2. One follower freezes for 20 s. How long does a producer with
       acks=all wait?
     until: nap
     answers:
@@ -42,7 +42,7 @@ ask:
       - 20 s, until the follower resumes: gap(careful) between 15s and 25s
     overlooked: >-
       acks=all waits for all in-sync replicas. min.insync.replicas only sets the smallest ISR that accepts such writes.
-    next: Does the pause affect consumers?
+    next: Does the freeze affect consumers?
     next.answer: >-
-      Yes. The high watermark cannot advance while the paused follower is in the ISR. Consumers receive no new records
+      Yes. The high watermark cannot advance while the frozen follower is in the ISR. Consumers receive no new records
       for the same 7 to 10 s, even records that were written with acks=1.

@@ -1,11 +1,11 @@
-# A consumer pauses for a minute in the middle of a batch and then resumes. Can this zombie do damage?
+# A consumer freezes for a minute in the middle of a batch and then resumes. Can this zombie do damage?
 # yaml-language-server: $schema=../scenario.schema.json
 # keywords: zombie consumer, GC pause, CommitFailedException, generation fencing, session.timeout.ms
 # keywords: two consumers process the same record, frozen process, fencing token, stale owner
 name: A zombie consumer finishes its batch after its session expired, but cannot commit
 about: |
   Yes. After session.timeout.ms (45 s), the group assigns its partitions to the other member, which resumes from the
-  last committed offset. When the paused consumer resumes, it does not know this and processes the rest of its batch.
+  last committed offset. When the frozen consumer resumes, it does not know this and processes the rest of its batch.
   Those records are processed twice, by two members, and out of order. Its commit fails with CommitFailedException,
   because the group has a newer generation. Fencing protects offsets, not your database.
 duration: 100s

@@ -1,4 +1,4 @@
-# One follower pauses for 5 s out of every 6 s. How does that affect acks=all, and does it leave the ISR?
+# One follower freezes for 5 s out of every 6 s. How does that affect acks=all, and does it leave the ISR?
 # yaml-language-server: $schema=../scenario.schema.json
 # keywords: slow follower, slow broker, high produce latency, tail latency, slowest in-sync replica, repeated GC pauses
 # keywords: straggler, acks=all latency, RemoteTimeMs, degraded broker
@@ -7,7 +7,7 @@ about: |
   acks=all waits for all in-sync replicas. min.insync.replicas only sets the smallest ISR allowed. This follower stays
   in the ISR. It catches up whenever it runs, so it never exceeds replica.lag.time.max.ms (30 s), and its heartbeats
   arrive within broker.session.timeout.ms. Records wait 5 x 5 / (2 x 6) = 2.1 s on average. Consumers wait just as long,
-  even for acks=1 records. A follower that pauses for 12 s is fenced after 7 to 10 s, and latency then returns to
+  even for acks=1 records. A follower that freezes for 12 s is fenced after 7 to 10 s, and latency then returns to
   normal. Topic r2 has no replica on the slow broker, so its producer, pr, is not affected.
 duration: 48s
 topics:
@@ -49,12 +49,12 @@ labels:
   gs: consumer of topic s
 ask:
   - question: >-
-      One of three replicas pauses for 5 s out of every 6 s. min.insync.replicas is 2. What latency does a producer with
-      acks=all see?
+      One of three replicas freezes for 5 s out of every 6 s. min.insync.replicas is 2. What latency does a producer
+      with acks=all see?
     variant: minimum-2
     answers:
       - seconds, until the follower leaves the ISR: isr_shrinks(t-0) > 0
-      - seconds, for as long as the pauses continue:
+      - seconds, for as long as the freezes continue:
           - isr_shrinks(t-0) == 0
           - latency(pt, mean) between 1.9s and 2.3s
       - milliseconds, because two replicas are enough: latency(pt, mean) < 100ms
@@ -63,6 +63,6 @@ ask:
     next: What would remove the follower from the ISR?
     next.answer: >-
       The controller removes it if it sends no heartbeat for broker.session.timeout.ms (9 s). The leader removes it if
-      it has not caught up for replica.lag.time.max.ms (30 s). Pauses of 5 s reach neither limit, so an operator must
+      it has not caught up for replica.lag.time.max.ms (30 s). Freezes of 5 s reach neither limit, so an operator must
       stop the broker or lower a timeout.
 plots: [values]

@@ -1,13 +1,13 @@
 # What does a long garbage collection pause of the leader cause?
 # yaml-language-server: $schema=../scenario.schema.json
 # keywords: GC pause, stop the world, frozen broker, broker.session.timeout.ms, zombie leader, fencing, acks=1 loss
-name: A leader that is replaced during a long pause still acknowledges acks=1 records, which are lost
+name: A leader that is replaced during a long freeze still acknowledges acks=1 records, which are lost
 about: |
-  A pause of less than 7 s causes only latency. After a longer one the controller may have fenced the broker and elected
-  another leader, which is certain after about 10 s. When the old leader resumes, it still acts as the leader until it
-  has read the new metadata. It acknowledges the acks=1 requests that waited in its sockets and in the producer's buffer,
-  and later truncates them. Requests with acks=all get NOT_LEADER_OR_FOLLOWER, and the producer retries them at the new
-  leader.
+  A freeze of less than 7 s causes only latency. After a longer one the controller may have fenced the broker and
+  elected another leader, which is certain after about 10 s. When the old leader resumes, it still acts as the leader
+  until it has read the new metadata. It acknowledges the acks=1 requests that waited in its sockets and in the
+  producer's buffer, and later truncates them. Requests with acks=all get NOT_LEADER_OR_FOLLOWER, and the producer
+  retries them at the new leader.
 duration: 25s
 cluster: { config: { auto.leader.rebalance.enable: false } }
 topics:
@@ -29,7 +29,7 @@ expect:
 plots: [acknowledged, lost]
 ask:
   - question: >-
-      The leader pauses for 15 s, and another broker becomes the leader. What happens to the acks=1 requests that wait
+      The leader freezes for 15 s, and another broker becomes the leader. What happens to the acks=1 requests that wait
       in the old leader's sockets?
     until: pause
     variant: long

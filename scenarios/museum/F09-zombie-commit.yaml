@@ -4,7 +4,7 @@
 # keywords: CommitFailedException, ILLEGAL_GENERATION, UNKNOWN_MEMBER_ID, manual assignment, zombie commit
 name: A commit from an old generation is rejected; with assign() the last commit wins
 about: |
-  Not if it uses subscribe(). The first consumer is paused for a minute, and the second takes over its partition and
+  Not if it uses subscribe(). The first consumer is frozen for a minute, and the second takes over its partition and
   commits offset 200. The first then commits 150 with an outdated generation and gets CommitFailedException. Consumers
   that use assign() are not group members and have no generation, so they are not fenced. The last commit wins, and the
   committed offset goes back to 150.
@@ -31,7 +31,7 @@ expect:
 labels: { billing: consumers that use subscribe(), loose: consumers that use assign() }
 ask:
   - question: >-
-      A consumer of group billing is paused for a minute. Another takes over its partition and commits 200. The first
+      A consumer of group billing is frozen for a minute. Another takes over its partition and commits 200. The first
       resumes and commits 150. What is the committed offset?
     answers:
       - 150, the later commit: committed(billing, orders-0) == 150

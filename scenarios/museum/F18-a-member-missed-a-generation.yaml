@@ -1,4 +1,4 @@
-# A paused cooperative consumer misses a rebalance. Do two consumers then keep reading the same partitions?
+# A frozen cooperative consumer misses a rebalance. Do two consumers then keep reading the same partitions?
 # yaml-language-server: $schema=../scenario.schema.json
 # keywords: missed rebalance, two consumers own the same partition, CooperativeStickyAssignor, stale generation
 # keywords: onPartitionsLost, duplicate partition assignment, KAFKA-12984, KAFKA-14639
@@ -27,7 +27,7 @@ expect:
 plots: [redelivered]
 ask:
   - question: >-
-      A cooperative consumer is paused during a rebalance and resumes with its old partitions. Are records consumed
+      A cooperative consumer is frozen during a rebalance and resumes with its old partitions. Are records consumed
       twice?
     until: nap
     answers:

@@ -1,4 +1,4 @@
-# Can a consumer of a compacted topic miss a delete if it is paused for longer than delete.retention.ms?
+# Can a consumer of a compacted topic miss a delete if it is frozen for longer than delete.retention.ms?
 # yaml-language-server: $schema=../scenario.schema.json
 # keywords: tombstone, delete.retention.ms, null value, delete a key from a compacted topic, missed delete
 # keywords: tombstone removed, stale cache entry, KTable, materialized view
@@ -6,7 +6,7 @@ name: A consumer that lags longer than delete.retention.ms can miss a tombstone
 about: |
   Yes. A delete is a tombstone: a record with a null value. The log cleaner keeps it for delete.retention.ms (24 h by
   default, 10 s here) after the first cleaning pass that covers it, and then removes it. A consumer that builds a table
-  from the topic must read from the beginning to the end within that time. Consumer slow has read key anna and is paused
+  from the topic must read from the beginning to the end within that time. Consumer slow has read key anna and is frozen
   while anna is deleted. It keeps that key forever and gets no error. A consumer that starts from the beginning builds
   the correct table.
 cluster: { brokers: 3, config: { log.cleaner.backoff.ms: 1000 } }
@@ -36,7 +36,7 @@ expect:
   - lost(registry) == 0
 ask:
   - question: >-
-      A consumer builds a table from a compacted topic and is paused for a minute. During that time, key anna is
+      A consumer builds a table from a compacted topic and is frozen for a minute. During that time, key anna is
       deleted. delete.retention.ms is 10 s. Does the table still contain anna at the end?
     until: away
     answers:

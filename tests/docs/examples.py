@@ -9,6 +9,7 @@ import tempfile
 BLOCK = re.compile(r"^((?:<!-- (?:status|show|output):[^\n]*-->\n+)*)```(\w*)\n(.*?)^```$", re.MULTILINE | re.DOTALL)
 DIRECTIVE = re.compile(r"<!-- (status|show|output): (.*?) -->")
 FILE_NAME = re.compile(r"# ([\w.-]+\.(?:yaml|yml|properties|csv|txt))\n")
+PICTURE = re.compile(r"\]\((?:docs/)?pictures/([\w.-]+)\)")
 RANGE = re.compile(r"/(.*?)/(?:\.\./(.*?)/)?(?:; |$)")
 
 
@@ -73,6 +74,15 @@ def session(shell, text, directives):
             output = []
         lines += [f"$ {command}", *(excerpt(output, directives["show"]) if last and "show" in directives else output)]
     return "".join(f"{line}\n" for line in lines)
+
+
+def pictures(page, shell):
+    """The content of each file in docs/pictures that the page shows. One of its examples must have drawn the file."""
+    for name in PICTURE.findall(page):
+        files = list(shell.folder.rglob(name))
+        if len(files) != 1:
+            raise ExampleError(f"the examples draw {len(files)} files with the name {name}, and not one")
+        yield name, files[0].read_bytes()
 
 
 def refreshed(page, shell, untested_commands=None):

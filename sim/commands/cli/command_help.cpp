@@ -82,7 +82,7 @@ std::span<const CommandText> command_texts() {
        "answers, their steps in the course, and three lessons with the names that `kafkasim run` takes. It knows "
        "Kafka's "
        "synonyms and abbreviations, and it tolerates typos. `kafkasim search` is the same command.\n\nWithout "
-       "words, it lists the subjects on a terminal, and otherwise all lessons. The name of a folder lists "
+       "words, it lists the chapters on a terminal, and otherwise all lessons. The name of a folder lists "
        "that chapter. The word `reality` lists the experiments that were recorded on a real cluster.",
        {{"Search by topic", "kafkasim list dead letter queue"},
         {"Ask a question", "kafkasim list \"why is my consumer lagging\""},
@@ -140,7 +140,7 @@ std::span<const CommandText> command_texts() {
        {{"Compare three values of a setting",
          "kafkasim sweep acks-and-a-leader-crash --variant acks-all --seeds 3 --vary "
          "producers.checkout.config.linger.ms=0,20,100"},
-        {"Find the pause of the followers from which records are lost",
+        {"Find how long the followers must freeze for records to be lost",
          "kafkasim sweep acks-and-a-leader-crash --seeds 1 --of 'lost() < 100' "
          "--boundary timeline.pause.for=1s..3s"},
         {"Run the first half of a sweep", "kafkasim sweep acks-and-a-leader-crash --seeds 2 --shard 0/2 > part0"},

@@ -37,10 +37,10 @@ bool names_lesson(const std::string& query, const std::vector<Lesson>& hits) {
          !LessonSearch{{{hits.front().file.folder, hits.front().file.name, ""}}, ""}.named_by(query).empty();
 }
 
-void print_subjects(const Terminal& terminal) {
+void print_chapters(const Terminal& terminal) {
   const std::vector<Lesson> lessons = shipped_lessons();
   const Style style{terminal.out_colours};
-  terminal.out << style(Colour::bold, pad_right("Subject", 42) + "lessons   basic") << "\n";
+  terminal.out << style(Colour::bold, pad_right("Chapter", 42) + "lessons   basic") << "\n";
   for (auto first = lessons.begin(); first != lessons.end();) {
     const auto end =
         std::find_if(first, lessons.end(), [&](const Lesson& other) { return other.chapter != first->chapter; });
@@ -51,7 +51,7 @@ void print_subjects(const Terminal& terminal) {
     first = end;
   }
   terminal.out << "\nkafkasim learn         starts the course for beginners\n"
-                  "kafkasim list groups   lists one subject\n"
+                  "kafkasim list groups   lists one chapter\n"
                   "kafkasim list WORD     answers a question, and searches the lessons\n"
                   "kafkasim list --all    lists all lessons\n";
 }
@@ -60,7 +60,7 @@ void print_subjects(const Terminal& terminal) {
 
 int list_command(const std::vector<std::string>& words, bool all, const Terminal& terminal) {
   if (words.empty() && !all && terminal.out_is_terminal) {
-    print_subjects(terminal);
+    print_chapters(terminal);
     return exit_code::holds;
   }
   std::vector<std::string> query = words;

@@ -13,6 +13,7 @@ namespace {
 
 constexpr std::int64_t kDefaultIntervals = 200;
 
+// Even steps over more than two orders of magnitude would leave out the small values.
 bool needs_geometric_steps(double low, double high) { return low > 0 && high > 100 * low; }
 
 // The largest multiple of `resolution` by 1, 2, 5, 10, 20 and so on that gives enough intervals.

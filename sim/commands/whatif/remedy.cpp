@@ -380,7 +380,7 @@ class RemedyEvaluator {
 }  // namespace
 
 void shorten_search(WhatIfPlan& plan, std::uint64_t events) {
-  constexpr std::uint64_t kLongRun = 200'000;
+  constexpr std::uint64_t kLongRun = 200'000;  // above it two seeds confirm a fix, and above twice as much one seed
   if (events <= kLongRun) return;
   plan.shortened = true;
   plan.extra_seeds = events > 2 * kLongRun ? 1 : 2;

@@ -363,8 +363,9 @@ std::optional<Symptom> wrong_count_symptom(const Result& result, SymptomKind kin
   return Symptom{.kind = kind, .client = finding->client, .scope = Scope::end_of_run};
 }
 
+// The order is: failed expectations, diverged replicas, missing records, reordering, duplicates, and then delays.
 std::optional<Symptom> worst_symptom(const Result& result, const std::string& client) {
-  constexpr int kFatal = 95, kLong = 86;
+  constexpr int kFatal = 95, kLong = 86;  // the weights of findings on a client that stops, and on a long wait
   std::optional<Symptom> found = failed_expectation(result, client, true);
   if (!found && client.empty()) found = rejected_request_check(result);
   if (!found) found = notable(result, client, {SymptomKind::diverged}, kFatal);

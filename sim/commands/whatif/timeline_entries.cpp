@@ -13,7 +13,7 @@
 namespace kafkasim::sim {
 namespace {
 
-constexpr std::size_t kMostSuspects = 5;
+constexpr std::size_t kMostSuspects = 5;  // the nearest entries fill up those that the finding names
 constexpr Duration kAftermath = 60s;  // a fault can lose a record long after its acknowledgement
 
 std::string verb_and_targets(const Entry& entry) {

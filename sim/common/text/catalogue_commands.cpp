@@ -74,7 +74,7 @@ constexpr Template kCommandTemplates[] = {
     {"coverage.title.partial", "partial result: stopped at {time}"},
     {"coverage.title.focused", "focused: no load for {time}"},
     {"coverage.partial",
-     "{title}[ of {planned}]. No check counts as passed.[ These entries did not happen: {entries}.]"},
+     "{title}[ of {planned}]. No expectation counts as passed.[ These entries did not happen: {entries}.]"},
     {"run.partial-repeated",
      "{directory} has a partial result, but this command simulates the whole scenario, including what did not happen"},
     {"coverage.pause", "from {begin} to {end}"},

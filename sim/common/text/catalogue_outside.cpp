@@ -10,11 +10,11 @@ std::span<const Template> outside_templates() {
       {"serve.security", "{application} uses {protocol}; its settings are in {java} (Java) and {librdkafka}"},
       {"serve.hint",
        "The clock starts with the first connection. Type a timeline entry, such as `crash: broker 2, for: 5s`, or use\n"
-       "`kafkasim tell`. Type `end` or press Ctrl-C for the verdict."},
+       "`kafkasim tell`. Type `end` or press Ctrl-C for the summary."},
       {"serve.first-variant", "the variant {variant} is served; --variant chooses another"},
       {"serve.journal", "{file} gets all requests, including the content of your records"},
       {"serve.journal-kept", "no client has connected, so {file} is not written and the earlier result stays"},
-      {"serve.replays", "replaying {time} of requests for the verdict"},
+      {"serve.replays", "replaying {time} of requests for the summary"},
       {"serve.entry", "{verb}[: {hosts}]"},
       {"serve.entry-ends", "end of {entry}"},
       {"serve.runs-again", "the process of {host} runs again"},
@@ -30,7 +30,7 @@ std::span<const Template> outside_templates() {
       {"serve.group", "group {group} has {members} {members?member|members}"},
       {"serve.journal-ends-early", "{file} is incomplete, so the traffic of the replay ends at {at}"},
       {"serve.replay-differs",
-       "the replay differs from the served run, so do not trust its verdict; the scenario or kafkasim has changed"},
+       "the replay differs from the served run, so do not trust its summary; the scenario or kafkasim has changed"},
       {"serve.replay-of-older-release",
        "an earlier release recorded this journal, and the replay differs from that run; some responses, such as those "
        "with settings, are corrected since then"},

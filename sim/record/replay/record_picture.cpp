@@ -207,7 +207,7 @@ PartitionPicture RecordPictures::partition(const View& view, TopicPartition tp) 
     const core::Log* log = view.log(tp, id);
     picture.replicas.push_back({id.value(),
                                 host == nullptr || !host->up() ? "down"
-                                : host->frozen                 ? "paused"
+                                : host->frozen                 ? "frozen"
                                                                : "",
                                 log == nullptr ? std::vector<RecordBox>{} : boxes_of(view, tp, *log)});
     has_records_ = has_records_ || !picture.replicas.back().records.empty();

@@ -24,7 +24,7 @@ struct RecordBox {
 struct PartitionPicture {
   struct Replica {
     std::int32_t broker = 0;
-    std::string state;  // "", "down" or "paused"
+    std::string state;  // "", "down" or "frozen"
     std::vector<RecordBox> records;
     friend bool operator==(const Replica&, const Replica&) = default;
   };

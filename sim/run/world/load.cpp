@@ -48,7 +48,7 @@ Duration link_busy(const View& view, HostIndex host) {
 }
 
 std::vector<Saturation> bottleneck_of(const View& view) {
-  constexpr Duration kShortest = 300ms;
+  constexpr Duration kShortest = 300ms;  // the saturated intervals must also carry over half of the record bytes
   std::vector<Saturation> found;
   for (const Saturation& period : view.load().saturated)
     if (period.time >= kShortest && 2 * period.bytes > view.load().bytes) found.push_back(period);

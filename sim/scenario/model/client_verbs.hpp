@@ -356,7 +356,7 @@ struct Pause final : FlowControl {
   static constexpr Option kKeys[] = {
       {"timeline/*/pause", ValueKind::targets, "",
        "Calls `pause()` on a consumer. The member keeps polling and stays in its group, but gets no records from the "
-       "paused partitions. To pause a whole process, use `freeze`.",
+       "paused partitions. To stop a whole process, use `freeze`.",
        "{ at: 10s, pause: billing/1 }"},
       {"timeline/*/pause/partitions", ValueKind::names, "",
        "The partitions to pause. The default is all partitions that are assigned to the member.", "[orders-0]"},

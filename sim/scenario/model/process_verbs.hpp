@@ -176,7 +176,7 @@ struct Restart final : ProcessStart {
 struct Freeze final : Action {
   static constexpr Verb kVerb{.name = "freeze",
                               .weight = 100,
-                              .words = {"is paused (frozen)", "are paused (frozen)", "resumes", "resume"},
+                              .words = {"is frozen", "are frozen", "resumes", "resume"},
                               .fault = true,
                               .undoable = true,
                               .time_sensitive = true,
@@ -184,11 +184,11 @@ struct Freeze final : Action {
                               .allowed_on_queue_clients = true};
   static constexpr Option kKeys[] = {
       {"timeline/*/freeze", ValueKind::targets, "",
-       "Pauses all threads of a process, like SIGSTOP or a long garbage collection pause. Its connections stay open "
+       "Stops all threads of a process, like SIGSTOP or a long garbage collection pause. Its connections stay open "
        "and it loses no data. When it resumes, it continues with its old view of the cluster.",
        "{ at: 10s, freeze: leader of orders-0, for: 15s }"},
       {"timeline/*/freeze/for", ValueKind::draw, "",
-       "Resumes the process after this time. Without `for`, it stays paused until a `thaw`.", "15s"},
+       "Resumes the process after this time. Without `for`, it stays frozen until a `thaw`.", "15s"},
   };
 
   static bool apply(World& world, std::size_t index);
@@ -203,7 +203,7 @@ struct Thaw final : Action {
                               .allowed_on_queues = true,
                               .allowed_on_queue_clients = true};
   static constexpr Option kKeys[] = {
-      {"timeline/*/thaw", ValueKind::targets, "", "Resumes a process that `freeze` has paused.",
+      {"timeline/*/thaw", ValueKind::targets, "", "Resumes a process that `freeze` has stopped.",
        "[{ at: 10s, freeze: broker 2 }, { at: 25s, thaw: broker 2 }]"},
   };
 

@@ -184,7 +184,7 @@ void describe_serve(CLI::App& serve, CLI::App& tell, Arguments& arguments) {
   add_seed(serve, options.run.seed);
   CLI::Option* json =
       serve.add_flag("--json", options.run.json, "Print the content of result.json, and all else on standard error.");
-  serve.add_flag("--quiet", options.run.quiet, "Print no events, and the verdict as one line.")->excludes(json);
+  serve.add_flag("--quiet", options.run.quiet, "Print no events, and the summary as one line.")->excludes(json);
   add(serve, "--max-batch", "SIZE", options.max_batch, "The largest batch after decompression. The default is 64MiB.")
       ->check(check_size);
   add(serve, "--max-journal", "SIZE", options.max_journal,
@@ -218,7 +218,7 @@ void describe_run(CLI::App& run, Arguments& arguments) {
       ->check(CLI::IsMember({"short", "all"}));
   add(run, "--metrics,--figures", "few|all", options.figures, "With `all`, the summary shows all its metrics.")
       ->check(CLI::IsMember({"few", "all"}));
-  run.add_flag("--all", options.all, "Show all events, metrics and checks.");
+  run.add_flag("--all", options.all, "Show all events, metrics and expectations.");
   CLI::Option* json = run.add_flag("--json", options.json, "Print the content of result.json instead of the summary.");
   run.add_flag("--quiet", options.quiet, "Print one line per run, and the expectations that fail.")->excludes(json);
   add(run, "-o,--out", "DIR", options.out,
@@ -470,7 +470,7 @@ void describe(CLI::App& app, Arguments& arguments) {
   command("list").alias("search")->add_option("WORD", arguments.words,
                                               "A question, search words, or the name of a lesson or folder.");
   command("list").add_flag("--all", arguments.all_hits,
-                           "Show all hits instead of the best ones, or all lessons instead of the subjects.");
+                           "Show all hits instead of the best ones, or all lessons instead of the chapters.");
   command("import").add_option(
       "FILE", arguments.import_files,
       "Files of one system, or the output of its tools. With `-` or no file, it reads standard input.");
