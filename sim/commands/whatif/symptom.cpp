@@ -279,7 +279,8 @@ ParsedSubject read_subject(std::string_view text) {
     const auto kind = static_cast<SymptomKind>(i);
     if (kind == SymptomKind::passed) continue;  // `skipped` finds it
     words.emplace_back(name(kind));
-    if (word != name(kind)) continue;
+    // The summary calls the duplicates of a group redelivered.
+    if (word != name(kind) && (word != "redelivered" || kind != SymptomKind::duplicated)) continue;
     if (occurrence && kind != SymptomKind::outage && kind != SymptomKind::pause)
       return {asked, say("why.not-numbered")};
     asked.kind = kind;

@@ -81,7 +81,7 @@ std::span<const Template> why_templates() {
       {"why.no-number", "give the number of the expectation, as in expectation:1"},
       {"why.together-with", "together with {set}"},
       {"why.not-numbered", "only outages and pauses are numbered"},
-      {"why.bad-subject", "unknown subject '{subject}' (a record is written as orders-0@42 or checkout#4711)[{hint}]"},
+      {"why.bad-subject", "unknown problem '{subject}' (a record is written as orders-0@42 or checkout#4711)[{hint}]"},
       {"why.no-checks", "the scenario has no expectations"},
       {"why.no-such-check", "the scenario has only {count:expectation}"},
       {"why.no-such-wait", "there is no {harm}:{number} of {of}"},

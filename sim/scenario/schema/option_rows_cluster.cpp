@@ -16,7 +16,7 @@ constexpr Option kClusterRows[] = {
      "The Kafka release of the brokers and the Java clients, from 0.10 to 4.3. It selects the defaults and the rules. "
      "`2.8` means 2.8.2. A release before 3.3 runs in ZooKeeper mode by default.", "3.9"},
     {"rules", K::named, "",
-     "Switches single rules on or off, whatever the release is. `kafkasim rules` prints their names."},
+     "Switches single rules on or off, whatever the release is. `kafkasim rules 0.10.0` prints their names."},
     {"rules/*", K::boolean, "", "`true` selects the newer behaviour, and `false` the older one.", "false"},
     {"seed", K::count, "1", "The random seed. It determines every random value in the run.", "7"},
     {"duration", K::duration, "determined by the timeline",

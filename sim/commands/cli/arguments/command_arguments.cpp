@@ -247,7 +247,7 @@ void describe_why(CLI::App& why, CLI::App& state, Arguments& arguments) {
   WhyOptions& options = arguments.why;
   for (CLI::App* command : {&why, &state}) command->add_option("FILE", options.file, kOneScenario)->required();
   why.add_option(
-      "SUBJECT", options.subject,
+      "PROBLEM", options.subject,
       "What to explain: lost, failed, uncertain, removed, retained, skipped, reordered, duplicated, outage, pause, "
       "lag, latency, aborted, errors, blocked, split, controller, reassignment, diverged, overcounted or undercounted. "
       "`outage:2` is the second outage. A number selects an expectation. `orders-0@42` and `checkout#4711` "
