@@ -262,7 +262,7 @@ def test_brokers_advertise_the_ports_of_a_mapping():
 def test_a_released_journal_replays():
     def replay(version, status):
         done = kafkasim("run", ROOT / f"tests/released/journal-{version}", "--json", status=status)
-        assert [line for line in done.stderr.splitlines() if "was written by kafkasim 0.3.0" not in line] == []
+        assert [line for line in done.stderr.splitlines() if "was written by kafkasim 0." not in line] == []
         return json.loads(done.stdout)
 
     records = replay(1, status=1)["records"]["shop"]
