@@ -43,6 +43,15 @@ for sent in (b"GET / HTTP/1.1\r\n\r\n", b"\x16\x03\x01\x02\x00", b"\xff\xff\xff\
         print(len(connection.recv(100)))
 """
 
+# Sends ApiVersions in version 99, and prints the error code, the number of listed requests and the first one.
+NEWER_CLIENT = r"""
+import os, socket, struct
+host, port = os.environ["KAFKA_BOOTSTRAP_SERVERS"].split(",")[0].split(":")
+with socket.create_connection((host, int(port))) as connection:
+    connection.sendall(struct.pack(">ihhihb", 11, 18, 99, 1, -1, 0))
+    print(*struct.unpack(">8xhihhh", connection.makefile("rb").read(20)))
+"""
+
 
 def test_kcat_survives_a_leader_crash(tmp_path):
     produce = "seq 200 | kcat -b $B -P -t orders -X enable.idempotence=true -X batch.num.messages=5 -X linger.ms=0"
@@ -136,6 +145,12 @@ def test_bad_bytes_close_only_their_connection(tmp_path):
     assert (tmp_path / "received").read_text().split() == ["0"] * 6
     assert run.result["applications"]["app"]["rejected_connections"] == run.stderr.count(" is closed: ") == 6
     assert run.records()["acked"] == 1
+
+
+def test_an_unknown_version_of_api_versions_gets_only_the_known_ones(tmp_path):
+    (tmp_path / "newer.py").write_text(NEWER_CLIENT)
+    Served(tmp_path, PLAIN, f"{PYTHON} newer.py > received")
+    assert (tmp_path / "received").read_text().split() == ["35", "1", "18", "0", "4"]
 
 
 @pytest.mark.parametrize(

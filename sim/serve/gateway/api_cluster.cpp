@@ -115,12 +115,14 @@ void find_one_coordinator(Call& call, std::string_view key, Data& answer) {
 }  // namespace
 
 void api_versions(Call& call) {
+  // A request with an unknown version is not read. It gets only the versions of ApiVersions, so the client asks again.
+  const bool is_read = !call.out["error"].flag();
   if (const std::string_view library = library_of(call.version, call.in["software"].view(), call.sender.client_id);
-      !library.empty() && !call.out["error"].flag())  // a request with an unknown version is not read
+      !library.empty() && is_read)
     call.application().libraries.emplace(library);
   // Old releases of librdkafka need Produce version 0 in the list before they compress (KAFKA-18659).
   for (const Api& api : apis())
-    if (api.journal <= call.shared.journal.version)
+    if (api.journal <= call.shared.journal.version && (is_read || api.key == call.api.key))
       call.out.add("apis")
           .set("key", api.key)
           .set("first", api.key == kProduceKey ? 0 : api.first)

@@ -129,7 +129,8 @@ def relay(correct):
     producer.init_transactions()
     consumer = subscribe(isolation_level="read_committed", max_poll_records=20)
     while True:
-        if not (batch := consumer.poll(200)):
+        # kafka-python can miss its assignment if poll() times out during a join.
+        if not (batch := consumer.poll(5000)):
             continue
         producer.begin_transaction()
         try:
