@@ -133,9 +133,14 @@ class Builder : public YAML::EventHandler {
       diagnostics_.error(place(mark),
                          "YAML anchors (&name) are not part of the scenario language; write the value out");
   }
+  // The parser gives a quoted scalar the tag "!", too. Only the source tells it from a written "!".
   void no_tag(const YAML::Mark& mark, const std::string& tag) {
-    if (!tag.empty() && tag != "?" && tag != "!")
-      diagnostics_.error(place(mark), "YAML tags are not part of the scenario language");
+    if (tag.empty() || tag == "?") return;
+    const auto line = static_cast<std::size_t>(mark.line), column = static_cast<std::size_t>(mark.column);
+    if (tag == "!" && (line >= lines_.size() || column >= lines_[line].size() || lines_[line][column] != '!')) return;
+    diagnostics_.error(place(mark),
+                       "YAML tags (!) are not part of the scenario language; write 'not' to negate a condition, or "
+                       "put a text in quotes");
   }
 
   void open(const YAML::Mark& mark, const std::string& tag, YAML::anchor_t anchor, Node::Kind kind,
