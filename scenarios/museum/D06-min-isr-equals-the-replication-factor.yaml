@@ -10,7 +10,7 @@ duration: 35s
 topics:
   orders: { assignment: [[1, 2, 3]], config: { min.insync.replicas: 3 } }
 producers:
-  checkout: { topic: orders, rate: 8/s, config: { acks: all } }
+  checkout: { topic: orders, rate: 10/s, phase: 0s, config: { acks: all } }
   tracker: { topic: orders, rate: 10/s, config: { acks: 1 } }
 timeline:
   - { id: maintenance, at: 3s, shutdown: broker 3, for: 15s }

@@ -14,7 +14,7 @@ settle: 0s
 topics:
   visits: { assignment: [[1, 2, 3]], config: { retention.ms: 60000 } }
 producers:
-  web: { topic: visits, rate: 10/s }
+  web: { topic: visits, rate: 10/s, phase: 0s }
 variants:
   retention-alone: {}
   short-segments: { topics.visits.config.segment.ms: 30000 }

@@ -14,7 +14,7 @@ cluster: { brokers: 4 }
 topics:
   orders: { assignment: [[1, 2, 3]], preload: { records: 100, value.size: 100KB } }
 producers:
-  checkout: { topic: orders, rate: 8/s, value.size: 25KB }
+  checkout: { topic: orders, rate: 10/s, phase: 0s, value.size: 20KB }
 timeline:
   - { id: move, at: 5s, reassign: orders-0, to: [1, 2, 4], throttle: 300KB/s }
 variants:

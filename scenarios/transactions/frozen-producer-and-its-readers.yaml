@@ -12,7 +12,7 @@ duration: 4min
 topics:
   payments: { partitions: 1 }
 producers:
-  frozen: { topic: payments, rate: 8/s, transaction: { every: 1s }, config: { transactional.id: frozen } }
+  frozen: { topic: payments, rate: 10/s, phase: 0s, transaction: { every: 1s }, config: { transactional.id: frozen } }
   lively: { topic: payments, rate: 10/s, transaction: { every: 1s }, config: { transactional.id: lively } }
 consumers:
   careful: { topics: [payments], config: { isolation.level: read_committed, auto.offset.reset: earliest } }

@@ -34,9 +34,13 @@ def kafkasim(*words, status=0):
     return done
 
 
+def answer_of(*words, status=0):
+    return json.loads(kafkasim(*words, "--json", status=status).stdout)
+
+
 def test_focus_leaves_out_only_the_healthy_load(scenario, tmp_path):
     whole = json.loads(kafkasim("run", scenario, "--json").stdout)
-    focused = json.loads(kafkasim("run", scenario, "--json", "--focus", "--out", tmp_path / "out").stdout)
+    focused = json.loads(kafkasim("run", scenario, "--json", "--focus", "--out", tmp_path / "out", status=4).stdout)
     pauses = [(pause["begin_s"], pause["end_s"]) for pause in focused["left_out"]]
     left_out = sum(end - begin for begin, end in pauses)
     assert left_out > 1000
@@ -45,29 +49,93 @@ def test_focus_leaves_out_only_the_healthy_load(scenario, tmp_path):
     assert focused["records"]["p"]["lost"] == pytest.approx(whole["records"]["p"]["lost"], rel=0.5)
     assert [check["text"] for check in focused["expectations"]] == ["lost(p) > 0"]
     assert [check["text"] for check in focused["not_judged"]] == ["sent(p) == 60000"]
-    assert json.loads(kafkasim("run", tmp_path / "out", "--json").stdout)["fingerprint"] == focused["fingerprint"]
+    assert focused["verdict"] == "not_judged"
+    assert answer_of("run", tmp_path / "out", status=4)["fingerprint"] == focused["fingerprint"]
+
+
+def test_each_command_marks_a_focused_result(scenario, tmp_path):
+    out = tmp_path / "out"
+    caveat = answer_of("run", scenario, "--focus", "--out", out, status=4)["caveat"]
+    why = answer_of("why", out, "lost", "--seeds", "1")
+    fixes = [change for change in why["changes"] if "saved" in change]
+    assert why["caveat"] == caveat and fixes and all(fix["unconfirmed"] for fix in fixes)
+    assert caveat in kafkasim("why", out, "skipped").stdout
+    assert caveat in kafkasim("compare", out, out).stdout
+    assert answer_of("state", out, "--at", "1min")["caveat"]
+    assert answer_of("state", out, "--at", "1min", "--group", "g")["caveat"]
+    assert "sent(p) == 60000" in kafkasim("run", scenario, "--focus", "--seeds", "2", status=4).stdout
+    kafkasim("plot", out, "--from", "590s", "--to", "640s", "-o", tmp_path / "plot.svg")
+    assert caveat in (tmp_path / "plot.svg").read_text()
+
+
+@pytest.mark.parametrize(
+    ("expectations", "status"),
+    [
+        ("[lost(p) > 0]", 0),
+        ("[lost(p) == 0, sent(p) > 100]", 1),
+        ("[lost(p) > 0, sent(p) > 100]", 4),
+        ("[{ any: [[lost(p) == 0], [sent(p) < 60000]] }]", 4),
+        ("[max(lag(g)) > 10]", 0),
+        ("[max(lag(g)) < 10]", 1),
+        ("[max(lag(g)) < 10000]", 4),  # the whole run can have a higher peak
+    ],
+)
+def test_only_a_judged_expectation_passes(scenario, expectations, status):
+    with open(scenario, "w") as file:
+        file.write(BASE.split("expect:")[0] + f"expect: {expectations}\n")
+    kafkasim("run", scenario, "--focus", status=status)
+
+
+QUIET = """name: quiet
+duration: 100s
+topics: { t: {} }
+producers: { p: { topic: t, rate: 10/s, key: uniform(100) } }
+consumers: { g: { topics: [t] } }
+timeline: [{ at: 70s, crash: leader of t-0, for: 5s }]
+"""
 
 
 @pytest.mark.parametrize(
     "change",
     [
-        "consumers.g.process=25ms",
-        "consumers.g.poll.every=20s",  # only the run shows this backlog
+        None,
+        "consumers.g.process=125ms",
+        "consumers.g.process=lognormal(2ms, p99 200ms)",
+        "consumers.g.poll.every=20s",
+        "consumers.g.commit=sync.record",
+        "consumers.g.config.max.poll.records=1",
         "producers.p.rate=[{ for: 5min, rate: 10/s..90/s }]",
+        "producers.p.burst=600",
         "producers.p.count=1000",
+        "producers.p.value.size=100KB",  # the log recovery takes long
         "topics.t.config.retention.ms=60000",
         "topics.t.config.cleanup.policy=compact",
         "cluster.config.offsets.retention.minutes=5",
+        "cluster.network.clients=+25ms",
     ],
 )
-def test_focus_refuses_what_needs_the_whole_time(scenario, change):
-    assert "--focus" in kafkasim("run", scenario, "--focus", "--set", change, status=2).stderr
+def test_focus_keeps_the_load_unless_all_is_steady(tmp_path, change):
+    (tmp_path / "quiet.yaml").write_text(QUIET)
+    words = ["run", tmp_path / "quiet.yaml", *(["--set", change] if change else [])]
+    focused = answer_of(*words, "--focus")
+    is_whole = focused["fingerprint"] == answer_of(*words)["fingerprint"]
+    assert is_whole == ("load_kept_because" in focused) == (change is not None)
 
 
-def test_why_uses_the_same_cut_for_a_long_run(scenario):
-    words = ["why", scenario, "lost", "--json", "--seeds", "1", "--set", "producers.p.rate=100/s"]
-    answer = kafkasim(*words).stdout
-    assert json.loads(answer)["reruns_left_out_s"] > 1000
+def test_focus_keeps_the_load_while_a_fault_lasts(tmp_path):
+    (tmp_path / "cut.yaml").write_text(QUIET.replace("crash: leader of t-0, for: 5s", "isolate: broker 1"))
+    pauses = answer_of("run", tmp_path / "cut.yaml", "--focus", "--set", "duration=5min")["left_out"]
+    assert pauses and all(pause["end_s"] < 70 for pause in pauses)
+
+
+def test_why_confirms_the_fixes_of_focused_reruns(scenario):
+    faster = ["--set", "producers.p.rate=100/s"]
+    answer = answer_of("why", scenario, "lost", "--seeds", "1", *faster)
+    assert answer["reruns_left_out_s"] > 1000
+    fix = next(change for change in answer["changes"] if "saved" in change and "unconfirmed" not in change)
+    whole = answer_of("run", scenario, *faster, "--set", fix["set"], status=1)
+    assert whole["records"]["p"]["lost"] == 0
+    assert 1000 * fix["after"]["produce_p99_s"] == pytest.approx(whole["latency"]["produce"]["p"]["p99_ms"])
 
 
 def test_a_timeout_leaves_a_partial_result(scenario, tmp_path):
@@ -84,19 +152,33 @@ def test_a_timeout_leaves_a_partial_result(scenario, tmp_path):
     assert "partial" in kafkasim("run", tmp_path / "out", "--timeout", "100ms", "--quiet", status=4).stderr
 
 
-def test_ctrl_c_leaves_a_partial_result_and_keeps_an_earlier_one(scenario, tmp_path):
-    kafkasim("run", scenario, "--focus", "--out", tmp_path / "out")
+def test_state_and_plot_end_where_the_run_stopped(scenario, tmp_path):
+    out = tmp_path / "out"
+    stop = answer_of("run", scenario, *ENDLESS, "--timeout", "500ms", "--out", out, status=4)["partial"]["stopped_at_s"]
+    half = f"{int(500 * stop)}ms"
+    assert answer_of("state", out, "--at", half)["caveat"]
+    kafkasim("state", out, "--at", f"{int(stop) + 1}s", status=2)
+    kafkasim("plot", out, "--from", "0s", "--to", half, "-o", tmp_path / "plot.svg")
+    assert "partial" in (tmp_path / "plot.svg").read_text()
+
+
+@pytest.mark.parametrize("stop", [signal.SIGINT, signal.SIGTERM])
+def test_a_signal_leaves_a_partial_result_and_keeps_an_earlier_one(scenario, tmp_path, stop):
+    report = tmp_path / "report.html"
+    kafkasim("run", scenario, "--focus", "--out", tmp_path / "out", "--report", report, status=4)
+    earlier_report = report.read_bytes()
     earlier = (tmp_path / "out" / "result.json").read_text()
-    words = ["kafkasim", "run", scenario, *ENDLESS, "--json", "--out", tmp_path / "out"]
+    words = ["kafkasim", "run", scenario, *ENDLESS, "--json", "--out", tmp_path / "out", "--report", report]
     deadline = time.time() + 30
     with subprocess.Popen([*words, "--timeout", "40s"], stdout=subprocess.PIPE) as process:
         while not list((tmp_path / "out").glob(".kafkasim-*/events.*")):
             assert process.poll() is None and time.time() < deadline
             time.sleep(0.05)
-        process.send_signal(signal.SIGINT)
+        process.send_signal(stop)
         assert json.load(process.stdout)["partial"]["reason"] == "interrupt"
         assert process.wait() == 130
     assert (tmp_path / "out" / "result.json").read_text() == earlier
+    assert report.read_bytes() == earlier_report
 
 
 @pytest.mark.parametrize(("rate", "warns"), [("50/s", False), ("poisson(200000/s)", True)])

@@ -33,6 +33,8 @@ struct RunOptions {
   bool quiet = false;
   bool focus = false;
   bool keeps_partial = false;  // see RunWatch
+  bool repeats_stops = false;  // the runs of a partial result end where they were stopped
+  std::string stopped_result;  // then the result.json that has those times
   bool stats = false;      // what each run cost, on standard error
   std::string story;       // "all": lesser events too
   std::string figures;     // "all": not only those that differ or matter

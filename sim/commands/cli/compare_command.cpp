@@ -54,6 +54,7 @@ struct Written {
   RunProperties facts;                 // empty when there is no result.json: traces alone can be compared too
   std::optional<std::string> version;  // of the program; "" from before results named it
   std::string events{};                // the fingerprint of the events alone; empty if `fingerprint` is that already
+  std::string caveat{};                // of a focused or partial result
 };
 
 Written written(const fs::path& folder) {
@@ -61,6 +62,7 @@ Written written(const fs::path& folder) {
   const JsonValue document = JsonValue::parse(read_file(folder / "result.json"));
   if (!document["scenario"]) throw OutputError{(folder / "result.json").string() + ": not the result of a single run"};
   Written all{.facts = {}, .version = document["version"].text(), .events = document["events_fingerprint"].text()};
+  all.caveat = document["caveat"].string();
   for (const char* key : {"scenario", "variant", "seed", "kafka", "fingerprint"})
     if (document[key]) all.facts.emplace_back(key, document[key].text());
   return all;
@@ -91,6 +93,8 @@ class Comparer {
     for (std::size_t i = 0; i < of_left.size() && i < of_right.size(); ++i)
       if (of_left[i] != of_right[i])
         out_ << "  " << of_left[i].first << ": " << of_left[i].second << " | " << of_right[i].second << "\n";
+    if (!by_left.caveat.empty()) out_ << "  " << printable_line(left.string() + ": " + by_left.caveat) << "\n";
+    if (!by_right.caveat.empty()) out_ << "  " << printable_line(right.string() + ": " + by_right.caveat) << "\n";
     // Another version may do the same in another way: that alone is no difference between the runs.
     if (by_left.version && by_right.version && by_left.version != by_right.version)
       out_ << "  written by " << version_text(*by_left.version) << " | " << version_text(*by_right.version) << "\n";

@@ -11,11 +11,12 @@
 
 namespace kafkasim::sim {
 
-std::optional<InspectedRuns> load_inspected(const WhyOptions& arguments, const Terminal& terminal) {
+std::optional<InspectedRuns> load_inspected(const WhyOptions& arguments, const Terminal& terminal, bool repeats_stops) {
   RunOptions options;
   options.files = {scenario_file(arguments.file)};
   options.sets = arguments.sets;
   options.seed = arguments.seed;
+  options.repeats_stops = repeats_stops;
   std::error_code error;
   const std::filesystem::path input{options.files.front()};
   if (std::filesystem::exists(input / "result.json", error) && !std::filesystem::exists(input / "run.json", error))

@@ -17,6 +17,7 @@ struct InspectedRuns {
 };
 
 /// Returns nothing after it has reported errors in the scenario. Throws OutputError if the input is not one scenario.
-std::optional<InspectedRuns> load_inspected(const WhyOptions& arguments, const Terminal& terminal);
+std::optional<InspectedRuns> load_inspected(const WhyOptions& arguments, const Terminal& terminal,
+                                            bool repeats_stops = false);
 
 }  // namespace kafkasim::sim

@@ -55,6 +55,7 @@ extern "C" void on_alarm(int) {
 void watch_interrupts() {
   std::signal(SIGALRM, on_alarm);
   std::signal(SIGINT, on_interrupt);
+  std::signal(SIGTERM, on_interrupt);
 }
 
 bool interrupted() { return run_limits.requested != StopReason::none; }

@@ -10,7 +10,7 @@
 
 namespace kafkasim::sim {
 
-/// From now on SIGINT asks work to stop.
+/// From now on SIGINT and SIGTERM ask work to stop.
 void watch_interrupts();
 /// Whether Ctrl-C or the timeout has asked work to stop.
 bool interrupted();

@@ -70,6 +70,7 @@ void add_sources(const fs::path& directory, const std::string& seed, PageContent
     if (contents.engine) add_data(directory, name, contents.sources.back().text, *contents.engine);
   }
   if (!words.empty()) contents.command = "kafkasim run" + words + " --seed " + seed + set_options(run["set"].strings());
+  if (!words.empty() && run["focus"].text() == "true") contents.command += " --focus";
   if (!run["journal"].string().empty()) contents.command = "kafkasim run DIR";
 }
 

@@ -72,8 +72,11 @@ class Runner {
           options_.seeds ? std::all_of(files.begin(), files.end(), [this](const auto& file) { return all_seeds(file); })
                          : variants(files);
       if (const auto partial = std::find_if(results_.begin(), results_.end(), std::mem_fn(&Result::is_partial));
-          partial != results_.end()) {
-        if (page_) write_page(files.front().front(), texts);
+          partial != results_.end() && interrupted()) {
+        if (std::error_code error; page_ && std::filesystem::exists(options_.report, error))
+          tell(say("run.stopped.earlier-report", {{"file", options_.report}}));
+        else if (page_)
+          write_page(files.front().front(), texts);
         if (options_.json) terminal_.out << result_document(results_);
         throw RunStopped{partial->coverage->stop->reason, partial->coverage->stop->position};
       }
@@ -90,7 +93,8 @@ class Runner {
     if (output_ && !options_.json && !options_.quiet) terminal_.out << what_next();
     for (const Result& result : results_)
       if (!result.holds()) return exit_code::fails;
-    return exit_code::holds;
+    return std::any_of(results_.begin(), results_.end(), std::mem_fn(&Result::has_unjudged)) ? exit_code::limit
+                                                                                             : exit_code::holds;
   }
 
  private:

@@ -1,6 +1,8 @@
 #include "sim/commands/cli/saved_run.hpp"
 
 #include <algorithm>
+#include <cmath>
+#include <cstdlib>
 #include <ostream>
 #include <utility>
 
@@ -33,6 +35,11 @@ void take_seeds(const JsonValue& document, RunOptions& options) {
   if (seeds.size() != 2) return;
   const auto first = seeds[0].unsigned_integer(), last = seeds[1].unsigned_integer();
   if (first && last && *first <= *last) options.seeds = {*first, *last};
+}
+
+std::vector<JsonValue> saved_results(const fs::path& file) {
+  const JsonValue results = read_json(file);
+  return results.is_object() ? std::vector{results} : results.elements();
 }
 
 }  // namespace
@@ -132,11 +139,38 @@ RunOptions with_saved_run(RunOptions options, const Terminal& terminal) {
   if (const std::string program = document["program"].string(); !program.empty() && program != program_name())
     terminal.err << from << " was written by " << program << ", but this is " << program_name()
                  << ", so the results may differ\n";
-  const JsonValue results = read_json(fs::path{from} / "result.json");
-  const std::vector<JsonValue> runs = results["verdict"].string().empty() ? results.elements() : std::vector{results};
-  if (std::any_of(runs.begin(), runs.end(), [](const JsonValue& run) { return run["verdict"].string() == "partial"; }))
+  const fs::path result = fs::path{from} / "result.json";
+  const std::vector<JsonValue> runs = saved_results(result);
+  if (std::none_of(runs.begin(), runs.end(), [](const JsonValue& run) { return run["partial"].is_object(); }))
+    return options;
+  if (!options.repeats_stops) {
     terminal.err << say("run.partial-repeated", {{"directory", from}}) << "\n";
+    return options;
+  }
+  options.stopped_result = result.string();
+  if (options.variants == document["variants"].strings()) options.variants.clear();  // some may not have started
   return options;
+}
+
+void repeat_stops(const fs::path& result, std::vector<ScenarioPtr>& variants) {
+  const std::vector<JsonValue> runs = saved_results(result);
+  for (ScenarioPtr& variant : std::exchange(variants, {})) {
+    const auto run = std::find_if(runs.begin(), runs.end(), [&](const JsonValue& saved) {
+      return saved["scenario"].string() == variant->name && saved["variant"].string() == variant->variant;
+    });
+    if (run == runs.end()) continue;
+    if (const JsonValue partial = (*run)["partial"]) {
+      const double seconds = std::clamp(std::strtod(partial["stopped_at_s"].text().c_str(), nullptr), 0.0, 1e9);
+      const Duration stop{std::max<std::int64_t>(1, std::llround(seconds * 1e9))};
+      auto scenario = std::make_shared<Scenario>(*variant);
+      scenario->repeated_stop = {partial["reason"].string() == "timeout", variant->duration};
+      scenario->duration = std::min(stop, variant->duration.value_or(stop));
+      variant = std::move(scenario);
+    }
+    variants.push_back(std::move(variant));
+  }
+  if (variants.empty())
+    throw OutputError{result.string() + ": the command was stopped before this run began; name the scenario file"};
 }
 
 }  // namespace kafkasim::sim

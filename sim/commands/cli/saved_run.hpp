@@ -6,6 +6,7 @@
 #include <vector>
 
 #include "sim/commands/cli/command_line.hpp"
+#include "sim/commands/runner/load.hpp"
 
 namespace kafkasim::sim {
 
@@ -33,5 +34,8 @@ bool is_repeatable(const std::filesystem::path& directory);
 /// If `options.files` names a result directory, replaces it with the scenarios that are saved there. The saved seed and
 /// settings apply, and the given options override them. Throws OutputError if the directory has no saved run.
 RunOptions with_saved_run(RunOptions options, const Terminal& terminal);
+
+/// Ends each variant where its run in this result.json was stopped, and removes the variants that had not started.
+void repeat_stops(const std::filesystem::path& result, std::vector<ScenarioPtr>& variants);
 
 }  // namespace kafkasim::sim

@@ -58,6 +58,7 @@ int shrink_command(const ShrinkOptions& options, const Terminal& terminal) {
     for (const ScenarioPtr& variant : input->variants) {
       const auto scenario = std::make_shared<Scenario>(*variant);
       scenario->seed += offset;
+      scenario->focus.reset();  // the smaller file must fail in a whole run
       const ShrinkPlan plan{scenario, input->text, input->options.sets, run.of, options.max_runs, jobs, {}};
       try {
         if (const std::optional<ShrunkScenario> shrunk = shrink_with_progress(plan, terminal)) {

@@ -11,6 +11,7 @@
 #include "sim/commands/state/described_group.hpp"
 #include "sim/common/text/number_format.hpp"
 #include "sim/present/terminal/record_boxes.hpp"
+#include "sim/run/simulation/focus_limits.hpp"
 #include "sim/run/simulation/simulation.hpp"
 #include "sim/run/world/observers.hpp"
 #include "sim/scenario/literals/number_parser.hpp"
@@ -24,14 +25,24 @@ int reject_state(const Terminal& terminal, const std::string& problem) {
   return exit_code::usage;
 }
 
+// What the repeated run of a result directory does not cover. It is empty for a whole run.
+std::string caveat_of(const Scenario& scenario) {
+  const bool is_focused = scenario.focus && focus_obstacle(scenario).reason.empty();
+  const std::string focused = is_focused ? say("coverage.title.focused-repeat") : "";
+  if (!scenario.repeated_stop) return focused;
+  return say("coverage.title.partial", {{"time", *scenario.duration}}) + (is_focused ? "; " : "") + focused;
+}
+
 // Prints what `kafka-consumer-groups --describe` would have printed at that time.
 int describe_group(const WhyOptions& options, const ScenarioPtr& scenario, Instant at, const Terminal& terminal) {
   std::vector<std::string> known;
   for (const GroupSpec& group : scenario->consumers) known.push_back(group.name);
   if (std::find(known.begin(), known.end(), options.group) == known.end())
     return reject_state(terminal, say("state.no-such-group", {{"group", options.group}}) + hint(options.group, known));
-  const std::optional<DescribedGroup> group = group_at(scenario, at, options.group);
+  std::optional<DescribedGroup> group = group_at(scenario, at, options.group);
   if (!group) return reject_state(terminal, say("state.too-late", {{"time", options.at}}));
+  group->caveat = caveat_of(*scenario);
+  if (!options.json && !group->caveat.empty()) terminal.err << group->caveat << "\n";
   if (!options.json && !group->remark.empty()) terminal.err << "\n" << printable(group->remark) << "\n";
   terminal.out << (options.json ? described_json(*group) : printable(described_text(*group)));
   return exit_code::holds;
@@ -71,6 +82,7 @@ std::string records_at(const ScenarioPtr& scenario, Instant at, std::size_t colu
 int show_state(const WhyOptions& options, const ScenarioPtr& scenario, Instant at, const Terminal& terminal) {
   std::optional<Beliefs> beliefs = beliefs_at(scenario, at);
   if (!beliefs) return reject_state(terminal, say("state.too-late", {{"time", options.at}}));
+  beliefs->caveat = caveat_of(*scenario);
   if (options.group.empty()) {
     beliefs->findings = findings_at(scenario, at, terminal);
   } else {
@@ -90,6 +102,7 @@ int show_state(const WhyOptions& options, const ScenarioPtr& scenario, Instant a
                          {"variant", scenario->variant},
                          {"seed", std::to_string(scenario->seed)}}};
   terminal.out << printable_line(heading.text()) << "\n"
+               << (beliefs->caveat.empty() ? "" : "(" + beliefs->caveat + ")\n")
                << printable(beliefs_text(*beliefs, static_cast<std::size_t>(terminal.columns)));
   if (options.group.empty()) terminal.out << records_at(scenario, at, static_cast<std::size_t>(terminal.columns));
   return exit_code::holds;
@@ -100,8 +113,10 @@ int show_state(const WhyOptions& options, const ScenarioPtr& scenario, Instant a
 int state_command(const WhyOptions& options, const Terminal& terminal) {
   const Read<Duration> at = read_duration(options.at);
   if (!at.ok()) return reject_state(terminal, "--at " + options.at + ": " + at.problem);
-  const std::optional<InspectedRuns> runs = load_inspected(options, terminal);
+  const std::optional<InspectedRuns> runs = load_inspected(options, terminal, true);
   if (!runs) return exit_code::usage;
+  if (const Scenario& first = *runs->variants.front(); first.repeated_stop && at.value > *first.duration)
+    return reject_state(terminal, say("state.after-stop", {{"time", options.at}, {"stop", *first.duration}}));
   try {
     const std::vector<GroupSpec>& groups = runs->variants.front()->consumers;
     const bool share = std::any_of(groups.begin(), groups.end(), [&](const GroupSpec& group) {

@@ -27,6 +27,7 @@ TemporaryResult::~TemporaryResult() {
 
 int TemporaryResult::record(RunOptions run, const Terminal& terminal) const {
   run.quiet = true;
+  run.repeats_stops = true;
   run.out = directory().string();
   run.recording.trace = false;
   std::ostringstream unused;
@@ -35,7 +36,8 @@ int TemporaryResult::record(RunOptions run, const Terminal& terminal) const {
                                        .err_colours = terminal.err_colours,
                                        .err_is_terminal = terminal.err_is_terminal,
                                        .err_columns = terminal.err_columns});
-  return status == exit_code::fails ? exit_code::holds : status;
+  // The verdict does not matter here. A run that reaches a limit throws.
+  return status == exit_code::fails || status == exit_code::limit ? exit_code::holds : status;
 }
 
 }  // namespace kafkasim::sim

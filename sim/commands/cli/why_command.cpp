@@ -21,9 +21,11 @@
 #include "sim/commands/why/answer.hpp"
 #include "sim/commands/why/remedy_search.hpp"
 #include "sim/common/text/number_format.hpp"
+#include "sim/common/util/json_writer.hpp"
 #include "sim/common/util/output_error.hpp"
 #include "sim/common/util/parallel.hpp"
 #include "sim/present/terminal/progress.hpp"
+#include "sim/record/result/coverage.hpp"
 #include "sim/run/check/verdict.hpp"
 #include "sim/run/simulation/simulation.hpp"
 #include "sim/run/world/host.hpp"
@@ -47,6 +49,8 @@ class WhyCommand {
     const ProgressLine line{progress_};
     if (!run_all()) return std::nullopt;
     check_client();
+    for (const Result& result : results_)
+      if (subject.asked.expectation > 0 && result.has_unjudged()) throw OutputError{say("why.unjudged")};
     if (!subject.asked.record.empty()) return explain_record(subject.asked.record);
     const std::size_t chosen = choose_variant(subject.asked);
     if (chosen == results_.size()) return std::nullopt;
@@ -56,6 +60,23 @@ class WhyCommand {
         subject.asked.kind && subject.asked.kind != kind && kind != SymptomKind::passed)
       found.absent_problem = {"why.nearest-harm", {{"subject", options_.subject}, {"of", client_}}};
     return found;
+  }
+
+  /// What the runs of a focused result leave out. It is empty for whole runs.
+  std::string caveat() const {
+    for (const Result& result : results_)
+      if (result.coverage && result.coverage->title() && (!scenario_ || scenario_->variant == result.variant))
+        return result.coverage->title().text();
+    return "";
+  }
+
+  std::string no_answer_json() const {
+    JsonWriter json;
+    json.begin_object();
+    json.key("harm").null();
+    if (!caveat().empty()) json.field("caveat", caveat());
+    json.end_object();
+    return json.take();
   }
 
   /// The text to print if there is no answer.
@@ -180,14 +201,18 @@ class WhyCommand {
     if (focused) answer.left_out = focused->paused;
     if (!symptom.expectation && symptom.metric.empty()) return answer;
     WhatIfPlan plan = plan_of(answer, baseline);
-    if (focused) plan.focus = focused->scenario.focus;
+    if (focused)
+      plan.focus = focused->scenario.focus;
+    else if (before.coverage && !before.coverage->pauses.empty())
+      plan.focus = before.coverage->pauses;
     compare_variants(answer, plan);
     if (plan.shortened) answer.shortened_to = plan.extra_seeds;
     Remedies remedies = find_remedies(plan, baseline, symptom, focused ? focused->scenario : *scenario_, finding);
+    if (plan.focus) confirm_with_whole_runs(plan, before, symptom, remedies.remedies);
     answer.remedies = std::move(remedies.remedies);
     answer.blame = std::move(remedies.blame);
-    if (!plan.shortened && !focused && severity_of(symptom.kind) != SymptomSeverity::delay && finding.to != kNever &&
-        !answer.blame.needed.empty())
+    if (!plan.shortened && !plan.focus && severity_of(symptom.kind) != SymptomSeverity::delay &&
+        finding.to != kNever && !answer.blame.needed.empty())
       answer.fault_window =
           find_fault_window(plan, before, symptom, answer.blame.needed, std::max(finding.to, finding.stamp.at));
     return answer;
@@ -326,10 +351,12 @@ int why_command(const WhyOptions& options, const Terminal& terminal) {
     std::optional<InspectedRuns> runs = load_inspected(options, terminal);
     if (!runs) return exit_code::usage;
     WhyCommand command{options, std::move(*runs), terminal};
-    const std::optional<Answer> answer = command.answer();
+    std::optional<Answer> answer = command.answer();
     stop_if_interrupted();
+    if (answer) answer->caveat = command.caveat();
+    if (!options.json && !command.caveat().empty()) terminal.out << "(" << command.caveat() << ")\n";
     if (!answer)
-      terminal.out << (options.json ? "{\n  \"harm\": null\n}\n" : command.no_answer_text() + "\n");
+      terminal.out << (options.json ? command.no_answer_json() : command.no_answer_text() + "\n");
     else
       terminal.out << (options.json
                            ? answer_json(*answer)

@@ -11,7 +11,6 @@
 #include "sim/common/util/output_error.hpp"
 #include "sim/common/util/utf8.hpp"
 #include "sim/run/expect/condition.hpp"
-#include "sim/run/simulation/focus_limits.hpp"
 #include "sim/scenario/yaml/diagnostic_text.hpp"
 #include "sim/scenario/yaml/private_values.hpp"
 
@@ -99,11 +98,6 @@ void add_curves(std::vector<ScenarioPtr>& variants, const std::vector<std::strin
 
 void set_focus(std::vector<ScenarioPtr>& variants) {
   for (ScenarioPtr& variant : variants) {
-    if (const FocusObstacle obstacle = focus_obstacle(*variant); !obstacle.reason.empty())
-      throw OutputError{printable_line(
-          say("run.focus.refused",
-              {{"place", variant->file + (obstacle.place.line > 0 ? ":" + std::to_string(obstacle.place.line) : "")},
-               {"reason", obstacle.reason}}))};
     auto scenario = std::make_shared<Scenario>(*variant);
     scenario->focus.emplace();
     variant = std::move(scenario);

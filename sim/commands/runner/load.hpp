@@ -33,7 +33,7 @@ void add_curves(std::vector<ScenarioPtr>& variants, const std::vector<std::strin
 /// Removes the variants that are not wanted; an empty list wants all. Throws OutputError for an unknown name.
 void keep_variants(std::vector<ScenarioPtr>& variants, const std::vector<std::string>& wanted);
 
-/// Applies `--focus`. Throws OutputError if a variant needs the load of the whole time.
+/// Applies `--focus`.
 void set_focus(std::vector<ScenarioPtr>& variants);
 
 }  // namespace kafkasim::sim

@@ -11,7 +11,6 @@
 #include "sim/common/text/number_format.hpp"
 #include "sim/common/util/files.hpp"
 #include "sim/common/util/json_writer.hpp"
-#include "sim/common/util/output_error.hpp"
 #include "sim/common/util/run_limits.hpp"
 #include "sim/present/files/hgrm.hpp"
 #include "sim/present/files/result_json.hpp"
@@ -196,9 +195,6 @@ std::optional<Result> run_recorded(std::shared_ptr<const Scenario> scenario, con
     if (watch.keeps_partial) simulation.ignore_stop_requests();
     while (simulation.step()) {
       if (simulation.events() % kGlanceEvery != 0) continue;
-      if (simulation.focus().has_backlog_without_fault())
-        throw OutputError{
-            say("run.focus.refused", {{"place", scenario->file}, {"reason", Message{"run.focus.backlog"}}})};
       if (watch.keeps_partial && run_limits.requested != StopReason::none)
         stop = end_early(simulation);
       else if (watch.go_on && !watch.go_on(simulation.events(), simulation.now()) && !watch.keeps_partial &&

@@ -378,6 +378,7 @@ std::string beliefs_json(const Beliefs& beliefs) {
   JsonWriter json;
   json.begin_object();
   json.key("at_s").raw(seconds_text(beliefs.at - kStart));
+  if (!beliefs.caveat.empty()) json.field("caveat", beliefs.caveat);
   json.key("away").list(beliefs.impaired, [&](const Message& condition) { json.string(condition.text()); }, true);
   if (beliefs.controller) write_beliefs(json.key("control_plane"), "subject", {*beliefs.controller});
   write_beliefs(json.key("partitions"), "partition", beliefs.partitions);

@@ -36,6 +36,7 @@ struct Beliefs {
   std::vector<PartitionBeliefs> groups{};  // share groups and those of the consumer protocol; `partition` is a title
   std::optional<PartitionBeliefs> controller{};  // unless the cluster has one dedicated KRaft controller
   std::vector<Finding> findings{};  // the findings that apply at this time; the caller takes them from a complete run
+  std::string caveat{};             // of a focused or partial run
 };
 
 class View;

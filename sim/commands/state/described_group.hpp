@@ -40,6 +40,7 @@ struct DescribedGroup {
   std::string assignor;     // in a classic group, empty unless it is stable
   std::string coordinator;  // "broker 2"
   std::string burrow;       // Burrow's status; empty if the group has committed nothing
+  std::string caveat;       // of a focused or partial run
   bool consumer_protocol = false;
   std::int32_t epoch = 0, assignment_epoch = 0;  // only for the consumer protocol
   std::vector<DescribedPartition> partitions;

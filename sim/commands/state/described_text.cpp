@@ -148,6 +148,7 @@ std::string described_json(const DescribedGroup& group) {
   JsonWriter json;
   json.begin_object();
   json.fields({{"at_s", JsonText{seconds_text(group.at - kStart)}}, {"group", group.name}});
+  if (!group.caveat.empty()) json.field("caveat", group.caveat);
   write_word(json, "state", group.state);
   write_word(json, "assignor", group.assignor);
   write_word(json, "coordinator", group.coordinator);

@@ -1,8 +1,10 @@
 #include "sim/commands/whatif/focused_reruns.hpp"
 
+#include <algorithm>
 #include <utility>
 
 #include "sim/commands/whatif/rerun_metric.hpp"
+#include "sim/record/result/coverage.hpp"
 #include "sim/run/simulation/focus_limits.hpp"
 
 namespace kafkasim::sim {
@@ -13,7 +15,7 @@ std::optional<FocusedBaseline> focused_baseline(const Scenario& scenario, const 
   if (whole.events < kLongRunEvents || whole.simulated < kLongRunTime || !focus_obstacle(scenario).reason.empty())
     return std::nullopt;
   const ExpectationResult* expected = expectation_of(whole, symptom);
-  if (expected != nullptr && !is_unchanged_by_focus(scenario, expected->text, expected->line)) return std::nullopt;
+  if (expected != nullptr && !is_judged_by_focus(scenario, expected->text, expected->holds)) return std::nullopt;
   FocusedBaseline focused{scenario, symptom, {}};
   if (!focused.scenario.focus) focused.scenario.focus.emplace();
   focused.symptom = with_metric(focused.scenario, whole, symptom);
@@ -28,6 +30,36 @@ std::optional<FocusedBaseline> focused_baseline(const Scenario& scenario, const 
   focused.scenario.focus = std::move(run.pauses);
   focused.result = std::move(run.result);
   return focused;
+}
+
+void confirm_with_whole_runs(WhatIfPlan plan, const Result& before, const Symptom& symptom,
+                             std::vector<Remedy>& remedies) {
+  constexpr std::uint64_t kEventsOfWholeRuns = 10'000'000;
+  const bool is_whole = !before.coverage || before.coverage->pauses.empty();
+  const std::uint64_t most = is_whole ? std::max<std::uint64_t>(1, kEventsOfWholeRuns / before.events) : 0;
+  std::vector<std::size_t> chosen;
+  std::vector<ConfigChange> changes;
+  for (const bool weakens_guarantee : {false, true})
+    for (std::size_t i = 0; i < remedies.size(); ++i) {
+      Remedy& remedy = remedies[i];
+      const bool helps = remedy.outcome <= Remedy::Outcome::sometimes;
+      remedy.is_unconfirmed = helps || remedy.partly_reduced || remedy.outcome == Remedy::Outcome::other_symptom;
+      if (!helps || remedy.change.tradeoff.empty() == weakens_guarantee || chosen.size() == most) continue;
+      chosen.push_back(i);
+      changes.push_back(remedy.change);
+    }
+  plan.focus.reset();
+  plan.extra_seeds = 0;
+  for (std::size_t i = 0; Remedy& whole : try_changes(plan, before, symptom, changes)) {
+    Remedy& focused = remedies[chosen[i++]];
+    if (whole.outcome <= Remedy::Outcome::sometimes) {  // only the focused runs have tried other seeds
+      whole.outcome = focused.outcome;
+      whole.seeds_prevented = focused.seeds_prevented;
+      whole.seeds_tested = focused.seeds_tested;
+      whole.seeds_wanted = focused.seeds_wanted;
+    }
+    focused = std::move(whole);
+  }
 }
 
 }  // namespace kafkasim::sim

@@ -46,6 +46,7 @@ struct Remedy {
   std::size_t seeds_prevented = 0, seeds_tested = 0;  // counts of the extra seeds that show the symptom
   std::size_t seeds_wanted = 0;                       // the number of extra seeds that were searched for
   Duration extended_duration{};                       // the duration of the longer run, if one was needed
+  bool is_unconfirmed = false;                        // it has helped in focused runs, and no whole run has tested it
   ProducerCost before, after;                         // without and with the change, with the original seed
 };
 

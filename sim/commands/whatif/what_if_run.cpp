@@ -55,6 +55,7 @@ std::optional<Scenario> load_with_change(const WhatIfPlan& plan, const std::stri
   for (Scenario& scenario : loaded.scenarios)
     if (scenario.variant == plan.variant && !is_overridden_by_member(set, scenario)) {
       scenario.focus = plan.focus;
+      scenario.unsteady_key = {};  // a focused rerun only selects the changes for confirm_with_whole_runs()
       return std::move(scenario);
     }
   return std::nullopt;

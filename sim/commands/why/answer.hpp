@@ -28,6 +28,7 @@ struct Answer {
   std::vector<Remedy> remedies;
   Blame blame;
   std::optional<FaultWindow> fault_window;
+  std::string caveat;            // of a focused result
   Duration left_out{};           // the healthy time without load in the reruns
   std::size_t shortened_to = 0;  // the extra seeds of a shortened search; 0 if the search was complete
   std::vector<std::pair<SymptomKind, Message>> other_symptoms;  // set only if the user named no subject

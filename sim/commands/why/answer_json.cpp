@@ -27,6 +27,7 @@ void write_remedy(JsonWriter& json, const Remedy& remedy, SymptomKind kind) {
   json.field("set", remedy.change.set);
   if (!remedy.change.prerequisite.empty()) json.field("with", remedy.change.prerequisite);
   json.field("outcome", kOutcomes[static_cast<std::size_t>(remedy.outcome)]);
+  if (remedy.is_unconfirmed) json.field("unconfirmed", true);
   if (remedy.outcome < Remedy::Outcome::rejected) write_amount(json, "left", kind, remedy.remaining);
   if (remedy.extended_duration > Duration{}) json.key("duration_s").raw(seconds_text(remedy.extended_duration));
   write_message(json, "message", outcome_message(remedy, kind));
@@ -53,6 +54,7 @@ std::string answer_json(const Answer& answer) {
   json.begin_object();
   json.fields({{"scenario", answer.scenario}, {"variant", answer.variant}});
   json.key("seed").raw(std::to_string(answer.seed));
+  if (!answer.caveat.empty()) json.field("caveat", answer.caveat);
   json.fields({{"harm", subject_name(answer.symptom)}, {"of", answer.symptom.client}});
   write_amount(json, "amount", answer.symptom.kind, answer.amount);
   json.field("metric", answer.symptom.metric);

@@ -153,7 +153,8 @@ std::string cause_text(const Answer& answer, std::size_t columns) {
 }  // namespace
 
 Message outcome_message(const Remedy& remedy, SymptomKind kind) {
-  const Message outcome = outcome_of(remedy, kind);
+  Message outcome = outcome_of(remedy, kind);
+  if (remedy.is_unconfirmed) outcome = {"fix.unconfirmed", {{"outcome", outcome}}};
   const std::vector<Message> costs = costs_of(remedy);
   return !outcome || costs.empty() ? outcome : Message{"fix.with-costs", {{"outcome", outcome}, {"costs", costs}}};
 }

@@ -66,9 +66,6 @@ constexpr Template kCommandTemplates[] = {
     {"run.out.recording", "{directory}: the earlier recording is now in {target}"},
     {"run.out.replaced", "{directory}: replaced the results that another run wrote there in the meantime"},
     {"run.out.kept-file", "{directory}: kept {file} from the earlier run, because it was modified afterwards"},
-    {"run.focus.refused",
-     "{place}: --focus needs healthy times to leave out, but {reason}; run the whole time, or shorten `duration`"},
-    {"run.focus.backlog", "a backlog or errors persist before any fault"},
     {"run.quicker.focus", "--focus is quicker"},
     {"run.quicker.smaller", "a lower rate is quicker"},
     {"coverage.title.partial", "partial result: stopped at {time}"},
@@ -81,8 +78,11 @@ constexpr Template kCommandTemplates[] = {
     {"coverage.more-pauses", "in {count} more {count?period|periods}"},
     {"coverage.focused",
      "focused: the load was left out for {time} in which the cluster was stable, {times}. Totals, rates and "
-     "percentiles "
-     "cover only the rest."},
+     "percentiles cover only the rest."},
+    {"coverage.load-kept", "not focused: this run keeps all its load, because {reason}[ (line {line})]."},
+    {"coverage.title.focused-repeat", "focused: no load while the cluster is healthy and no fault is near"},
+    {"state.after-stop", "--at {time}: the run was stopped at {stop}; name an earlier time, or the scenario file"},
+    {"run.stopped.earlier-report", "the run was stopped, so the earlier report {file} is unchanged"},
     {"coverage.nothing-left-out", "focused: the cluster was never stable for long enough to leave out the load."},
     {"coverage.unjudged", "not judged: {check}[ (this run has {value})]"},
     {"run.stopped.no-directory", "nothing was saved (--out DIR saves the results)"},

@@ -126,6 +126,7 @@ constexpr Template kSummaryTemplates[] = {
 
     {"summary.checks.partial", "partial result"},
     {"summary.checks.none-judged", "no expectation judged"},
+    {"summary.checks.some-judged", "no verdict: only {count:expectation} judged, without a failure"},
     {"summary.checks.none", "no expectations"},
     {"summary.checks.passed", "{count:expectation} passed"},
     {"summary.checks.failed", "{failed} of {count:expectation} failed"},
@@ -191,6 +192,7 @@ constexpr Template kSummaryTemplates[] = {
     {"summary.seeds.max", "max"},
     {"summary.seeds.most-common", "{value} in {count} of {runs:run}"},
     {"summary.seeds.no-checks", "seeds {seeds}: no expectations"},
+    {"summary.seeds.not-judged", "seeds {seeds}: no verdict; run without --focus to judge all expectations"},
     {"summary.seeds.passed", "seeds {seeds}: all expectations passed for every seed"},
     {"summary.seeds.failed", "seeds {seeds}: expectations failed for {count:seed}: {list}[ and {more} more]"},
     {"summary.seeds.first-failure", "first failure: seed {seed}"},

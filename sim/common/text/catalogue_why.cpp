@@ -63,7 +63,10 @@ std::span<const Template> why_templates() {
       {"why.danger-limit", ", and possibly outside this tested range"},
       {"why.focused",
        "This run is long, so the reruns leave out the load for {time} in which the cluster is stable, as "
-       "`run --focus` does. They show the same problem, but its amount can differ."},
+       "`run --focus` does. They show the same problem, but its amount can differ. A whole run has confirmed each "
+       "change that helps, unless it is marked as unconfirmed."},
+      {"why.unjudged", "this focused result has expectations that were not judged; name the scenario file instead"},
+      {"fix.unconfirmed", "unconfirmed, because only focused runs have tested it: {outcome}"},
       {"why.shortened",
        "This run is long, so the search was shortened: at most {seeds} random seeds for each fix, and no time range of "
        "the fault. Add --seeds 4 for the full search."},

@@ -110,6 +110,7 @@ void write_coverage(JsonWriter& json, const Coverage& coverage) {
     json.key("left_out").list(coverage.pauses, [&](const LoadPause& pause) {
       json.record({{"begin_s", in_seconds(pause.begin)}, {"end_s", in_seconds(pause.end)}});
     });
+  if (!coverage.obstacle.reason.empty()) json.field("load_kept_because", coverage.obstacle.reason);
   json.key("not_judged").list(coverage.unjudged, [&](const ExpectationResult& one) {
     json.record({{"text", one.text}, {"value", one.value}});
   });
@@ -369,9 +370,10 @@ void write(JsonWriter& json, const Result& result) {
                {"seed", JsonText{std::to_string(result.seed)}},
                {"fingerprint", result.fingerprint},
                {"events_fingerprint", result.events_fingerprint},
-               {"verdict", result.is_partial() ? "partial"
-                           : result.holds()    ? "holds"
-                                               : "fails"}});
+               {"verdict", result.is_partial()     ? "partial"
+                           : !result.holds()       ? "fails"
+                           : result.has_unjudged() ? "not_judged"
+                                                   : "holds"}});
   if (result.coverage) write_coverage(json, *result.coverage);
   write_expectations(json, result);
   write_key_events(json, result);

@@ -103,6 +103,9 @@ void write_run(JsonWriter& json, const Result& result) {
   json.key("expectations").begin_array();
   for (const ExpectationResult& expectation : result.expectations)
     json.record({{"text", expectation.text}, {"holds", expectation.holds}, {"value", expectation.value}});
+  if (result.coverage)
+    for (const ExpectationResult& expectation : result.coverage->unjudged)
+      json.record({{"text", expectation.text}, {"holds", JsonText{"null"}}, {"value", expectation.value}});
   json.end_array();
   json.key("shown").begin_array();
   for (const ShownValue& shown : result.shown) json.row({shown.label, shown.value});

@@ -201,14 +201,14 @@ std::string closing(const std::vector<Result>& variants, const TextOptions& opti
                                    [](const ExpectationResult* one) { return one == nullptr || one->holds; });
     ++(holds ? held : failed);
   }
-  const bool has_unjudged = std::any_of(variants.begin(), variants.end(), [](const Result& result) {
-    return result.coverage && !result.coverage->unjudged.empty();
-  });
+  const bool has_unjudged =
+      std::any_of(variants.begin(), variants.end(), [](const Result& result) { return result.has_unjudged(); });
   const bool is_partial =
       std::any_of(variants.begin(), variants.end(), [](const Result& result) { return result.is_partial(); });
   const std::string verdict = say(is_partial                           ? "summary.checks.partial"
                                   : held + failed == 0 && has_unjudged ? "summary.checks.none-judged"
                                   : held + failed == 0                 ? "summary.checks.none"
+                                  : failed == 0 && has_unjudged        ? "summary.checks.some-judged"
                                   : failed == 0                        ? "summary.checks.passed"
                                                                        : "summary.checks.failed",
                                   {{"failed", failed}, {"count", held + failed}});
@@ -226,7 +226,7 @@ std::string closing(const std::vector<Result>& variants, const TextOptions& opti
   if (variants.size() > 1) totals.set({"runs", variants.size()});
   if (skipped >= 1min) totals.set({"skipped", Duration{skipped / 1min * 1min}});
   const std::string run = totals.text();
-  text = "  " + style(is_partial ? Colour::yellow : failed == 0 ? Colour::green : Colour::red, verdict);
+  text = "  " + style(failed > 0 ? Colour::red : is_partial || has_unjudged ? Colour::yellow : Colour::green, verdict);
   if (2 + width(verdict) + 3 + width(run) <= options.columns)
     text += "   " + style(Colour::dim, run) + "\n";
   else
@@ -438,9 +438,10 @@ std::string summary_text(const std::vector<Result>& results, const TextOptions& 
 std::string quiet_text(const Result& raw, const TextOptions& options) {
   const Result result = shown_safely(raw);
   const Style style{options.coloured};
-  std::string text = (result.is_partial() ? style(Colour::yellow, "PART")
-                      : result.holds()    ? style(Colour::green, "ok  ")
-                                          : style(Colour::red, "FAIL")) +
+  const bool is_open = result.is_partial() || (result.holds() && result.has_unjudged());
+  std::string text = (is_open          ? style(Colour::yellow, "PART")
+                      : result.holds() ? style(Colour::green, "ok  ")
+                                       : style(Colour::red, "FAIL")) +
                      "  " + result.file + (result.variant.empty() ? "" : " [" + result.variant + "]") + "  " +
                      say("summary.seed", {{"seed", std::to_string(result.seed)}}) + "  " +
                      result.fingerprint.substr(0, 8) +
@@ -486,6 +487,16 @@ std::string seeds_text(const std::vector<Result>& results, const TextOptions& op
                      (results.front().variant.empty() ? "" : " [" + results.front().variant + "]") + "\n";
   text += spread(results, options);
   const std::string seeds = std::to_string(results.front().seed) + ".." + std::to_string(results.back().seed);
+  // One run stands for all in what `--focus` has left out.
+  const Result* example = &results.front();
+  for (const Result& result : results)
+    if (result.coverage && !example->has_unjudged() && (result.has_unjudged() || example->coverage->pauses.empty()))
+      example = &result;
+  if (example->coverage)
+    text += "  " + say("summary.seed", {{"seed", std::to_string(example->seed)}}) + "\n" +
+            coverage_text({*example}, options);
+  if (failed == 0 && example->has_unjudged())
+    return text + "  " + style(Colour::yellow, say("summary.seeds.not-judged", {{"seeds", seeds}})) + "\n";
   if (failed == 0) {
     const bool any = !results.front().expectations.empty();
     return text + "  " +

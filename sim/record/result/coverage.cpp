@@ -20,8 +20,15 @@ Message Coverage::title() const {
 
 void add_coverage(const Simulation& simulation, std::optional<EarlyStop> stop, Result& result) {
   const Scenario& scenario = simulation.world().scenario();
+  if (const std::optional<RepeatedStop>& repeated = scenario.repeated_stop; repeated && !stop)
+    stop = {repeated->is_timeout ? StopReason::timeout : StopReason::interrupt,
+            kStart + *scenario.duration,
+            repeated->planned,
+            {},
+            {}};
   if (!stop && !scenario.focus) return;
-  Coverage coverage{std::move(stop), scenario.focus.has_value(), simulation.focus().pauses(), {}};
+  Coverage coverage{std::move(stop), scenario.focus.has_value(), {}, simulation.focus().pauses(), {}};
+  if (coverage.is_focused && coverage.pauses.empty()) coverage.obstacle = focus_obstacle(scenario);
   if (coverage.stop) {
     for (LoadPause& pause : coverage.pauses) pause.end = std::min(pause.end, coverage.stop->at);
     for (std::size_t i = 0; i < scenario.timeline.size(); ++i)
@@ -31,7 +38,7 @@ void add_coverage(const Simulation& simulation, std::optional<EarlyStop> stop, R
   }
   for (ExpectationResult& expectation : std::exchange(result.expectations, {})) {
     const bool is_judged = !coverage.stop && (coverage.pauses.empty() ||
-                                              is_unchanged_by_focus(scenario, expectation.text, expectation.line));
+                                              is_judged_by_focus(scenario, expectation.text, expectation.holds));
     (is_judged ? result.expectations : coverage.unjudged).push_back(std::move(expectation));
   }
   if (coverage.stop || !coverage.pauses.empty()) result.asked.clear();

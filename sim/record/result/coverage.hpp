@@ -22,6 +22,7 @@ struct EarlyStop {
 struct Coverage {
   std::optional<EarlyStop> stop;
   bool is_focused = false;
+  FocusObstacle obstacle;
   std::vector<LoadPause> pauses;
   std::vector<ExpectationResult> unjudged;  // they are not in Result::expectations
 

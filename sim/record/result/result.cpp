@@ -411,6 +411,8 @@ const PauseFigures* GroupFigures::longest_recovery() const {
 
 bool Result::is_partial() const { return coverage && coverage->stop; }
 
+bool Result::has_unjudged() const { return coverage && !coverage->unjudged.empty(); }
+
 bool Result::holds() const {
   return !is_partial() &&
          std::all_of(expectations.begin(), expectations.end(), [](const ExpectationResult& one) { return one.holds; });

@@ -291,6 +291,8 @@ struct Result {
 
   /// Ctrl-C or --timeout has ended the run early.
   bool is_partial() const;
+  /// Whether a stop or `--focus` has left an expectation without a verdict. Such a run has not passed.
+  bool has_unjudged() const;
   /// It is false for a partial result.
   bool holds() const;
 };

@@ -151,7 +151,7 @@ void send_due_traffic(World& world, QueueSender& sender) {
 
 void begin_sending(World& world, QueueSender& sender) {
   const SenderSpec& spec = spec_of(world, sender);
-  const Duration phase = phase_of(spec.rate, spec.burst, world.scenario().seed, spec.name);
+  const Duration phase = phase_of(spec.rate, spec.burst, spec.phase, world.scenario().seed, spec.name);
   sender.traffic = Traffic{spec.rate, spec.burst, world.now(),
                            stream(world.scenario().seed, "producer/" + spec.name + "/arrivals"), phase};
   if (sender.traffic.next_at() != kNever) schedule(world, sender.host, sender.traffic.next_at(), Step::timer);

@@ -10,14 +10,12 @@
 #include "sim/run/workload/producer_steps.hpp"
 #include "sim/run/world/view.hpp"
 #include "sim/run/world/world.hpp"
-#include "sim/scenario/model/process_verbs.hpp"
 
 namespace kafkasim::sim {
 namespace {
 
 constexpr Duration kFocusSampleTime = 1s, kShortestLoadPause = 20s;
 constexpr int kFocusWindowSamples = 5;
-constexpr Duration kLongestDetection = 60s;  // longer than the default timeouts of sessions and of lagging replicas
 
 // It grows with everything that a healthy cluster does not do.
 std::int64_t count_changes(const World& world) {
@@ -29,13 +27,11 @@ std::int64_t count_changes(const World& world) {
   return changes;
 }
 
-// The load before and after a change must last long enough for uncommitted offsets and unflushed data to build up.
+// The load before and after a change must last long enough for uncommitted offsets to build up.
 Duration lead_in_of(const World& world) {
   Duration longest = 5s;
   for (const ConsumerDriver& driver : world.consumers)
-    longest = std::max({longest, driver.member.config.auto_commit_interval, driver.member.poll_every});
-  for (const Entry& entry : world.scenario().timeline)
-    if (entry.is<verbs::PowerLoss>()) longest = std::max(longest, 2 * world.scenario().cluster.disk.writeback);
+    longest = std::max(longest, driver.member.config.auto_commit_interval);
   return longest + 2s;
 }
 
@@ -45,9 +41,11 @@ Instant next_point_of_interest(const World& world) {
   Instant next = kNever;
   const auto consider = [&](Instant at) { next = at > now ? std::min(next, at) : next; };
   for (const Event& event : world.scheduler.queued())
-    if (event.kind == event_kind::entry || event.kind == event_kind::started || event.kind == event_kind::stop_client ||
-        event.kind == event_kind::end)
+    if (event.kind == event_kind::entry || event.kind == event_kind::started || event.kind == event_kind::stop_client)
       next = std::min(next, event.at);
+  // A run that was stopped did not know when its traffic would end.
+  const Scenario& scenario = world.scenario();
+  consider(kStart + *(scenario.repeated_stop ? scenario.repeated_stop->planned : scenario.duration));
   for (const Entry& entry : world.scenario().timeline)  // those that only look have no such event
     if (entry.when.kind == When::Kind::at) consider(kStart + entry.when.at.low);
   for (const ProducerSpec& producer : world.scenario().producers)
@@ -67,15 +65,10 @@ Instant next_point_of_interest(const World& world) {
 
 // While a fault lasts, a replica or a group can fall behind, and the recovery depends on how far.
 bool timeline_needs_load(const World& world) {
-  bool has_fault = false, has_more = false;
-  for (const EntryState& entry : world.timeline.entries) {
-    if (entry.status == EntryStatus::started || (entry.active && world.now() < entry.applied_at + kLongestDetection))
+  for (std::size_t i = 0; i < world.timeline.entries.size(); ++i)
+    if (const EntryState& entry = world.timeline.entries[i];
+        entry.status == EntryStatus::started || (entry.active && world.scenario().timeline[i].verb().undoable))
       return true;
-    has_fault = has_fault || entry.active;
-    has_more = has_more || entry.status == EntryStatus::waiting || entry.again != kNever ||
-               (entry.active && entry.until != kNever);
-  }
-  if (has_fault) return has_more;
   const auto& partitions = View{world}.metadata().partitions;
   return std::any_of(partitions.begin(), partitions.end(), [](const auto& partition) {
     return partition.second.isr.size() < partition.second.replicas.size();
@@ -140,11 +133,7 @@ bool Focus::is_calm(const World& world) {
 Instant Focus::follow(World& world) {
   const Instant now = world.now();
   if (world.phase != Phase::traffic) return kNever;
-  if (!is_calm(world)) {
-    has_backlog_ = has_backlog_ || (window_.samples == 0 && pauses_.empty() && now > kStart + kLongestDetection &&
-                                    world.timeline.latest_at == kNever && !timeline_needs_load(world));
-    return now + kFocusSampleTime;
-  }
+  if (!is_calm(world)) return now + kFocusSampleTime;
   const Instant next = next_point_of_interest(world);
   if (next == kNever || now < changed_at_ + lead_in_of(world) || timeline_needs_load(world))
     return now + kFocusSampleTime;

@@ -18,8 +18,6 @@ class Focus {
   Instant follow(World& world);
 
   const std::vector<LoadPause>& pauses() const { return pauses_; }
-  /// Whether a backlog has kept the load running for a minute, although no entry was applied yet.
-  bool has_backlog_without_fault() const { return has_backlog_; }
 
  private:
   // A few seconds of samples. A backlog is that of one group, or the unacknowledged records of all producers.
@@ -36,7 +34,6 @@ class Focus {
   std::vector<std::int64_t> earlier_smallest_;  // of the last window; empty unless that was calm
   std::vector<LoadPause> pauses_;
   Instant changed_at_ = kStart;  // the end of the last window that was not calm
-  bool has_backlog_ = false;
 };
 
 }  // namespace kafkasim::sim

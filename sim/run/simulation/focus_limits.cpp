@@ -3,12 +3,13 @@
 #include <algorithm>
 #include <limits>
 
-#include "sim/run/expect/metric_uses.hpp"
+#include "sim/run/expect/compiled.hpp"
+#include "sim/run/expect/condition.hpp"
 #include "sim/run/kernel/wide.hpp"
 #include "sim/run/metrics/metric_table.hpp"
 #include "sim/run/simulation/gc_roots.hpp"
 #include "sim/run/world/traffic.hpp"
-#include "sim/scenario/model/control_verbs.hpp"
+#include "sim/scenario/model/process_verbs.hpp"
 
 namespace kafkasim::sim {
 namespace {
@@ -23,52 +24,128 @@ std::int64_t mean_of_distribution(const DistributionSpec& spec) {
   return sum;
 }
 
+Duration written_duration(const Scenario& scenario) {
+  return (scenario.repeated_stop ? scenario.repeated_stop->planned : scenario.duration).value_or(Duration::max());
+}
+
+// A distribution with a long tail has rare large values, which a focused run would miss.
+bool has_no_tail(const DistributionSpec& spec) {
+  return spec.kind == DistributionSpec::Kind::constant || spec.kind == DistributionSpec::Kind::uniform;
+}
+
 std::string obstacle_in_producer(const ProducerSpec& producer) {
   using Kind = RateSpec::Kind;
+  constexpr std::int64_t kLargestValue = 500'000;  // far below the default limits of a request and of a batch
   if (producer.rate.kind == Kind::none) return "";
-  if (producer.rate.kind != Kind::even && producer.rate.kind != Kind::poisson)
-    return "the rate of '" + producer.name + "' is not steady, so a backlog can grow at any time";
-  if (producer.count) return "'" + producer.name + "' sends a fixed number of records";
-  if (producer.transaction && producer.transaction->records > 0)
-    return "a transaction of '" + producer.name + "' ends after a number of records, so it would expire without load";
-  if (producer.transaction && producer.transaction->hung.numerator + producer.transaction->aborted.numerator > 0)
-    return "transactions of '" + producer.name + "' fail at random times";
+  if ((producer.rate.kind != Kind::even && producer.rate.kind != Kind::poisson) || producer.rate.per_1000s < 1000)
+    return "'" + producer.name + "' has no steady rate of at least one record a second";
+  if (!has_no_tail(producer.value_size) ||
+      std::max(producer.value_size.first, producer.value_size.second) > kLargestValue)
+    return "'" + producer.name + "' can send a very large record at any time";
   return "";
 }
 
 std::string obstacle_in_group(const Scenario& scenario, const GroupSpec& group) {
-  constexpr std::int64_t kHighLoad = 950;
-  if (group.share()) return "the backlog of the share group '" + group.name + "' is not watched";
-  for (const MemberSpec& member : group.members) {
-    if (member.failure.given || member.slow.given)
-      return "records of '" + group.name + "' fail or are slow at random times";
-    if (member.pipeline.stateful()) return "the state store of '" + group.name + "' grows with each record";
-  }
-  if (commits_may_expire(scenario, group)) return "the committed offsets of '" + group.name + "' can expire";
+  constexpr std::int64_t kHighLoad = 700;  // of 1,000; the keys do not spread quite evenly
+  const MemberSpec& member = group.prototype;
+  if (member.manual || member.manual_start || !has_no_tail(member.process) ||
+      Duration{std::max(member.process.first, member.process.second)} >
+          member.config.max_poll_interval / member.config.max_poll_records)
+    return "a poll of '" + group.name + "' can be late without any fault";
+  if (member.commit != CommitMode::automatic && member.commit != CommitMode::sync && member.commit != CommitMode::async)
+    return "the healthy time may matter with this 'commit' of '" + group.name + "'";
   return busiest_member_load(scenario, group) > kHighLoad
              ? "'" + group.name + "' can build up a backlog without any fault"
              : "";
 }
 
-FocusObstacle obstacle_in_storage(const Scenario& scenario) {
-  const Duration length = scenario.duration.value_or(1h);
-  if (const std::vector<std::string> compacted = compacted_topics(scenario); !compacted.empty())
-    return {"the compaction of '" + compacted.front() + "' depends on all its records"};
-  for (const auto* topics : {&scenario.topics, &scenario.automatic_topics})
-    for (const TopicSpec& topic : *topics)
-      if (topic.config.deletes && (topic.config.retention < length || topic.config.retention_bytes >= 0))
-        return {"the retention of '" + topic.name + "' depends on all its records", topic.place};
-  const BrokerConfig& config = scenario.cluster.config;
-  if (scenario.cluster.disk.capacity_bytes) return {"the disks can fill up"};
-  if (std::min(config.producer_id_expiration, config.transactional_id_expiration) < length)
-    return {"a producer id could expire while the load is left out"};
-  return {};
+// After a crash, a broker scans its unflushed segments. They are shorter in a focused run, so it returns too early.
+// Returns the first crash for which the difference can be noticeable, or null.
+const Entry* crash_with_long_recovery(const Scenario& scenario) {
+  constexpr std::int64_t kRecordOverhead = 100;  // the header of a batch with one record, and a key
+  constexpr Wide kNoticeableMs = 250;
+  Wide bytes_per_1000s = 0;
+  for (const ProducerSpec& producer : scenario.producers)
+    bytes_per_1000s += static_cast<Wide>(producer.rate.per_1000s) *
+                       static_cast<Wide>(mean_of_distribution(producer.value_size) + kRecordOverhead);
+  for (const Entry& entry : scenario.timeline) {
+    const Duration at = entry.when.kind == When::Kind::at ? entry.when.at.high : written_duration(scenario);
+    const auto is_client = [](const Target& target) { return target.kind == TargetKind::client; };
+    if (entry.is<verbs::Crash>() && !std::all_of(entry.targets.begin(), entry.targets.end(), is_client) &&
+        bytes_per_1000s * static_cast<Wide>(at / 1s) >
+            kNoticeableMs * static_cast<Wide>(scenario.cluster.host.recovery_bytes))
+      return &entry;
+  }
+  return nullptr;
+}
+
+// Whether the clients fail over and go on, however late the crashed broker returns.
+bool is_only_fault_of_spare_broker(const Scenario& scenario, const Entry& crash) {
+  const ClusterSpec& cluster = scenario.cluster;
+  const Target& target = crash.targets.front();
+  const bool is_one_broker =
+      crash.targets.size() == 1 && (target.kind == TargetKind::broker || target.kind == TargetKind::coordinator_of ||
+                                    (target.kind == TargetKind::leader_of && target.partition >= 0));
+  const Duration session =
+      cluster.zookeeper > 0 ? cluster.config.zookeeper_session_timeout : cluster.config.broker_session_timeout;
+  const auto has_spare_replica = [](const TopicSpec& topic) {
+    return topic.assignment.empty() && topic.replication_factor > topic.config.min_insync_replicas;
+  };
+  return scenario.timeline.size() == 1 && crash.when.kind == When::Kind::at && is_one_broker &&
+         (!crash.lasts || crash.lasts->low >= session) && !cluster.combined && scenario.automatic_topics.empty() &&
+         std::min(cluster.brokers, 3) > cluster.config.min_insync_replicas &&
+         std::all_of(scenario.topics.begin(), scenario.topics.end(), has_spare_replica);
+}
+
+// A healthy cluster adds nothing to these metrics.
+constexpr std::string_view kMetricsOfFaults =
+    " lost lost_unacked duplicated reordered failed failed_in_log indeterminate not_taken skipped redelivered"
+    " out_of_order never_processed processed_again errors exceptions retries gap partition_gap unavailable"
+    " rebalance_pause rebalances unclean_elections controller_changes under_min_isr offline members anomalies ";
+// These also depend on the time at which a broker returns.
+constexpr std::string_view kMetricsOfReplicas =
+    " truncations elections isr_shrinks isr_expands leader isr under_replicated ";
+
+// A whole run can only have a higher peak. That keeps the verdict if the peak is above its bound already.
+bool is_exceeded_peak(const Test& test, bool holds) {
+  if (test.left.function != "max" || test.left.children.front().kind != Expression::Kind::name ||
+      test.right.kind != Expression::Kind::literal)
+    return false;
+  const std::string_view metric = test.left.children.front().name.name->name;
+  const bool is_true = holds != test.negated;
+  return (metric == "lag" || metric == "backlog") &&
+         (is_true ? test.op == Operator::greater || test.op == Operator::greater_equal
+                  : test.op == Operator::less || test.op == Operator::less_equal);
+}
+
+// `holds` is empty if the line has no verdict of its own, because it is part of an `any`.
+bool is_judged_line(const Scenario& scenario, const ExpectLine& written, std::optional<bool> holds) {
+  for (const std::vector<ExpectLine>& alternative : written.any)
+    for (const ExpectLine& part : alternative)
+      if (!is_judged_line(scenario, part, std::nullopt)) return false;
+  if (!written.any.empty()) return true;
+  std::vector<Diagnostic> unused;
+  const Condition condition = compile_condition(written.text, written.place, scenario, unused, false);
+  if (!condition.line()) return holds == false;  // no expression, but a failed check of a timeline entry
+  const CompiledLine& line = *condition.line();
+  const bool is_plain = line.scope.kind == TimeScope::Kind::plain;
+  if (holds && is_plain && is_exceeded_peak(line.test, *holds)) return true;
+  bool is_judged = true;
+  each_name(line.test, !is_plain, [&](const Term& term, bool over_time) {
+    const std::string metric = " " + std::string{term.name.name->name} + " ";
+    is_judged = is_judged && (kMetricsOfFaults.find(metric) != std::string_view::npos ||
+                              (metric == " unread " && !over_time) ||
+                              (kMetricsOfReplicas.find(metric) != std::string_view::npos &&
+                               crash_with_long_recovery(scenario) == nullptr));
+  });
+  return is_judged;
 }
 
 }  // namespace
 
 std::int64_t busiest_member_load(const Scenario& scenario, const GroupSpec& group) {
   constexpr Wide kScale = 1'000'000'000, kHighest = 1'000'000'000;  // a rate is per 1,000 s, and a time is in ns
+  constexpr std::int64_t kFewKeysPerMember = 50;
   Wide load = 0;
   const auto members = std::max<std::int64_t>(std::ssize(group.members), 1);
   std::int64_t longest = 0;
@@ -81,6 +158,7 @@ std::int64_t busiest_member_load(const Scenario& scenario, const GroupSpec& grou
         continue;
       const bool is_skewed = producer.key.kind == KeySpec::Kind::constant || producer.key.kind == KeySpec::Kind::hot ||
                              producer.key.kind == KeySpec::Kind::zipf ||
+                             (producer.key.keys > 0 && producer.key.keys < kFewKeysPerMember * members) ||
                              producer.partition.kind == PartitionChoice::Kind::fixed;
       const std::int64_t own = is_skewed ? topic.partitions : (topic.partitions + members - 1) / members;
       load += static_cast<Wide>(producer.rate.per_1000s) * static_cast<Wide>(longest) /
@@ -91,71 +169,29 @@ std::int64_t busiest_member_load(const Scenario& scenario, const GroupSpec& grou
 
 FocusObstacle focus_obstacle(const Scenario& scenario) {
   if (scenario.outside) return {"real applications decide their own load"};
-  if (scenario.mirror) return {"the backlog of a mirror is not watched", scenario.mirror->place};
-  if (!scenario.queues.empty()) return {"the backlog of queues and services is not watched"};
-  if (scenario.monitoring) return {"the alert rules would see a cluster without load"};
+  if (!scenario.unsteady_key.reason.empty()) return scenario.unsteady_key;
+  // The shortest default expiry is that of a producer id.
+  if (written_duration(scenario) > 24h) return {"the scenario has no 'duration' of at most 24 hours"};
+  if (scenario.release < Release{2, 3})
+    return {"a consumer of this release can read all records again after a failover"};
   for (const ProducerSpec& producer : scenario.producers)
     if (std::string reason = obstacle_in_producer(producer); !reason.empty())
       return {std::move(reason), producer.place};
   for (const GroupSpec& group : scenario.consumers)
     if (std::string reason = obstacle_in_group(scenario, group); !reason.empty())
       return {std::move(reason), group.place};
-  for (const Entry& entry : scenario.timeline) {
-    if (entry.when.kind == When::Kind::condition) return {"a `when` condition can come true at any time", entry.place};
-    if (const std::string_view reason = entry.action().needs_history(scenario); !reason.empty())
-      return {std::string{reason}, entry.place};
-  }
-  if (const std::vector<GcRoot> late = late_consumer_roots(scenario); !late.empty())
-    return {late.front().reason, late.front().place};
-  return obstacle_in_storage(scenario);
+  if (const Entry* crash = crash_with_long_recovery(scenario);
+      crash != nullptr && !is_only_fault_of_spare_broker(scenario, *crash))
+    return {"the log recovery after this crash depends on all records", crash->place};
+  return {};
 }
 
-bool is_unchanged_by_focus(const Scenario& scenario, std::string_view expression, int line) {
-  constexpr std::string_view kUnchanged[] = {"lost",
-                                             "lost_unacked",
-                                             "duplicated",
-                                             "reordered",
-                                             "failed",
-                                             "failed_in_log",
-                                             "indeterminate",
-                                             "not_taken",
-                                             "skipped",
-                                             "redelivered",
-                                             "out_of_order",
-                                             "never_processed",
-                                             "processed_again",
-                                             "unread",
-                                             "errors",
-                                             "exceptions",
-                                             "retries",
-                                             "truncations",
-                                             "gap",
-                                             "partition_gap",
-                                             "unavailable",
-                                             "rebalance_pause",
-                                             "rebalances",
-                                             "elections",
-                                             "unclean_elections",
-                                             "isr_shrinks",
-                                             "isr_expands",
-                                             "controller_changes",
-                                             "leader",
-                                             "isr",
-                                             "under_replicated",
-                                             "under_min_isr",
-                                             "offline",
-                                             "members",
-                                             "torn_transactions",
-                                             "anomalies"};
-  for (const MetricUse& use : metric_uses(scenario)) {
-    const bool is_used =
-        use.place.line == line || expression.find(std::string{use.name->name} + "(") != std::string_view::npos;
-    const bool is_peak =
-        (use.name->name == "lag" || use.name->name == "backlog") && expression.starts_with("max(" + use.text);
-    if (is_used && !is_peak && std::count(std::begin(kUnchanged), std::end(kUnchanged), use.name->name) == 0)
-      return false;
-  }
-  return true;
+bool is_judged_by_focus(const Scenario& scenario, const std::string& expectation, bool holds) {
+  for (const ExpectLine& line : scenario.expect)
+    if (line.text == expectation && !is_judged_line(scenario, line, holds)) return false;
+  const auto is_same = [&](const ExpectLine& line) { return line.text == expectation; };
+  return std::any_of(scenario.expect.begin(), scenario.expect.end(), is_same) ||
+         is_judged_line(scenario, {expectation, {}, {}}, holds);
 }
 
 }  // namespace kafkasim::sim

@@ -344,7 +344,7 @@ void begin_traffic(World& world, ProducerDriver& driver, const RateSpec& rate) {
   const std::string from = driver.next_index == 0 ? "" : " from " + std::to_string(driver.next_index);
   driver.traffic = Traffic{shape, spec.burst, world.now(),
                            stream(world.scenario().seed, "producer/" + spec.name + "/arrivals" + from),
-                           phase_of(rate, spec.burst, world.scenario().seed, spec.name)};
+                           phase_of(rate, spec.burst, spec.phase, world.scenario().seed, spec.name)};
 }
 
 }  // namespace

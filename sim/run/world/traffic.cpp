@@ -50,10 +50,12 @@ Traffic::Traffic(const RateSpec& rate, std::int64_t burst, Instant start, Stream
   // The first tick of an even shape is at its start; a Poisson stream begins with a gap.
 }
 
-Duration phase_of(const RateSpec& rate, std::int64_t burst, std::uint64_t seed, const std::string& producer) {
-  if (seed == 1 || rate.kind != RateSpec::Kind::even) return {};
+Duration phase_of(const RateSpec& rate, std::int64_t burst, std::optional<Duration> written, std::uint64_t seed,
+                  const std::string& producer) {
+  if (rate.kind != RateSpec::Kind::even) return {};
   const Duration spacing{time_for_records(rate.per_second, burst)};
-  if (spacing > 100ms) return {};
+  if (written) return *written % std::max(spacing, Duration{1});
+  if (seed == 1 || spacing > 100ms) return {};
   // Multiples of the golden ratio, modulo 1: any range of consecutive seeds covers the interval evenly. The
   // name keeps the producers of a scenario apart.
   const std::uint64_t fraction = seed * 0x9E3779B97F4A7C15U + hash_name(3, producer);

@@ -2,6 +2,7 @@
 #pragma once
 
 #include <cstdint>
+#include <optional>
 #include <string>
 
 #include "core/base/fields.hpp"
@@ -61,8 +62,10 @@ class Traffic {
 };
 
 /// The delay of the sends of an even rate, so that a fault at a round time meets another step of a request with
-/// each random seed. It is less than the time between two sends, and 0 for seed 1 and for fewer than 10 sends a second.
-Duration phase_of(const RateSpec& rate, std::int64_t burst, std::uint64_t seed, const std::string& producer);
+/// each random seed. It is less than the time between two sends. Without a `written` phase, it is 0 for seed 1 and for
+/// fewer than 10 sends a second.
+Duration phase_of(const RateSpec& rate, std::int64_t burst, std::optional<Duration> written, std::uint64_t seed,
+                  const std::string& producer);
 
 /// Keys as pure functions of a record's index: records are described, not stored.
 class KeyModel {

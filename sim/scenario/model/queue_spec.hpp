@@ -42,6 +42,7 @@ struct SenderSpec {
   std::vector<std::string> queues;
   RateSpec rate;
   std::int64_t burst = 1;
+  std::optional<Duration> phase;  // as in ProducerSpec
   std::optional<std::int64_t> count;
   DurationRange start{};
   bool manual_start = false;

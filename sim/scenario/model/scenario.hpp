@@ -60,6 +60,7 @@ struct ProducerSpec {
   RateSpec rate;
   OnSendFailure on_failure = OnSendFailure::ignore;
   std::int64_t burst = 1;
+  std::optional<Duration> phase;  // of an even rate; none: the seed decides
   std::optional<std::int64_t> count;
   DurationRange start{};
   bool manual_start = false;
@@ -361,6 +362,18 @@ struct LoadPause {
   Instant begin{}, end{};
 };
 
+/// Why a focused run keeps the load of the whole time.
+struct FocusObstacle {
+  std::string reason;  // empty if there is none
+  Place place{};
+};
+
+/// The stop of an earlier run, which this run repeats. Scenario::duration is then the time of that stop.
+struct RepeatedStop {
+  bool is_timeout = false;          // else it was interrupted
+  std::optional<Duration> planned;  // the duration in the file
+};
+
 // --- the whole ---------------------------------------------------------------------------------------------------
 
 struct Scenario {
@@ -380,6 +393,8 @@ struct Scenario {
   bool skip_idle = true;  // the run may skip long idle periods
   /// Set by `--focus`; no file has it. If the list is not empty, the load may pause only within its times.
   std::optional<std::vector<LoadPause>> focus;
+  FocusObstacle unsteady_key;  // see sim/scenario/reader/steady_keys.hpp
+  std::optional<RepeatedStop> repeated_stop;
   ClusterSpec cluster;
   std::vector<TopicSpec> topics;  // in file order; internal topics listed by the user included
   /// The topics that a broker may create when a client asks for them: undeclared ones, and those that an entry deletes.

@@ -17,6 +17,7 @@
 #include "sim/scenario/reader/config_files.hpp"
 #include "sim/scenario/reader/differences.hpp"
 #include "sim/scenario/reader/overrides.hpp"
+#include "sim/scenario/reader/steady_keys.hpp"
 #include "sim/scenario/sections/check_limits.hpp"
 #include "sim/scenario/sections/config_rules.hpp"
 #include "sim/scenario/sections/group_protocol.hpp"
@@ -270,6 +271,7 @@ void read_variants(Diagnostics& diagnostics, const Node& base, const std::string
     Scenario scenario = read_scenario(context, root, options);
     usage = context.usage.for_next_variant();
     scenario.file = path;
+    scenario.unsteady_key = find_unsteady_key(root);
     scenario.question = question_of(text);
     if (options.seed) scenario.seed = *options.seed;
     loaded.scenarios.push_back(std::move(scenario));

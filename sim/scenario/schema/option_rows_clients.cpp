@@ -42,7 +42,7 @@ constexpr Option kClientsRows[] = {
     {"producers/*/queue", K::names, "",
      "Sends to a queue from `queues`, or calls a service from `direct`, instead of using Kafka. With a list, each of "
      "them gets every message. Such a producer needs a `rate` other than `max` or `await`. Its only other keys are "
-     "`burst`, `count`, `key`, `start` and `stop`.", "jobs"},
+     "`burst`, `phase`, `count`, `key`, `start` and `stop`.", "jobs"},
     {"producers/*/instances", K::count, "",
      "Runs this many copies of the producer, named NAME/1, NAME/2 and so on. Each copy sends at the full `rate`.",
      "3", "", 1, 10000},
@@ -63,6 +63,10 @@ constexpr Option kClientsRows[] = {
     {"producers/*/burst", K::count, "1",
      "The number of records that the application sends at once. The bursts are spaced so that the average rate is "
      "still `rate`. It needs a `rate` other than `max` or `await`.", "100", "", 1, kMillion},
+    {"producers/*/phase", K::duration, "",
+     "Delays each send of an even `rate`, except the first, by this time, modulo the time between two sends. Without "
+     "it, the random seed chooses the delay, which is 0 for seed 1 and for fewer than 10 sends a second. With `0s`, "
+     "the sends have the same times for every seed, as in kafkasim 0.4.0.", "0s"},
     {"producers/*/count", K::count, "", "The application stops sending after this many records.", "10000", "", 1},
     {"producers/*/transaction", K::section, "",
      "Makes the application send its records in transactions. It needs `transactional.id` in `config`. A "

@@ -222,6 +222,7 @@ void read_producer(Context& context, const SectionReader& section, ProducerSpec&
                           : failure == "stop" ? OnSendFailure::stop
                                               : OnSendFailure::ignore;
   section.read("burst", producer.burst);
+  section.read("phase", producer.phase);
   section.read("count", producer.count);
   producer.start = read_start(context, section, producer.manual_start).value_or(producer.start);
   if (section.read("stop", producer.stop) && *producer.stop <= producer.start.high && !producer.manual_start)

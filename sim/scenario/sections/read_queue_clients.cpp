@@ -14,7 +14,8 @@ namespace kafkasim::sim {
 
 namespace {
 
-constexpr std::array<std::string_view, 7> kSenderKeys{"queue", "rate", "burst", "count", "key", "start", "stop"};
+constexpr std::array<std::string_view, 8> kSenderKeys{"queue", "rate", "burst", "phase",
+                                                      "count", "key",  "start", "stop"};
 constexpr std::array<std::string_view, 11> kReceiverKeys{"queue", "members",    "process",     "start",
                                                          "stop",  "on.failure", "prefetch",    "confirm",
                                                          "from",  "claim",      "slow.records"};
@@ -64,6 +65,7 @@ void read_sender(Context& context, const Field& field, std::vector<SenderSpec>& 
     section.error("rate",
                   section.shown() + " sends to a queue, so it needs a 'rate' other than max or await, such as 200/s");
   section.read("burst", sender.burst);
+  section.read("phase", sender.phase);
   section.read("count", sender.count);
   section.read("key", sender.key);
   sender.start = read_start(context, section, sender.manual_start).value_or(sender.start);

@@ -226,7 +226,8 @@ void describe_run(CLI::App& run, Arguments& arguments) {
       "wrote there before are replaced.");
   run.add_flag(
       "--focus", options.focus,
-      "Leave out the load while the cluster is healthy and no fault is near. A long run then ends much sooner.");
+      "Leave out the load while the cluster is healthy and no fault is near. A long run then ends much sooner. "
+      "The exit status is 4 if no expectation fails, but one cannot be judged.");
   add(run, "--start-date", "DATE", options.start_date,
       "The date at which the run starts in DIR/metrics.om, as 2026-03-01 or 2026-03-01T12:00:00Z. The default is "
       "2026-01-01.")

@@ -2,6 +2,7 @@
 
 #include <ostream>
 
+#include "sim/commands/cli/saved_run.hpp"
 #include "sim/common/text/number_format.hpp"
 #include "sim/common/util/output_error.hpp"
 #include "sim/serve/gateway/replay.hpp"
@@ -31,9 +32,9 @@ std::vector<std::vector<ScenarioPtr>> load_run(RunOptions& options, std::optiona
   if (!options.replay && options.journal.empty()) {
     std::vector<std::vector<ScenarioPtr>> files =
         load_files(options.files, {options.sets, seed}, terminal, failed, &texts);
-    for (std::size_t i = 0; options.focus && i < files.size(); ++i) {
-      keep_variants(files[i], options.variants);
-      set_focus(files[i]);
+    for (std::vector<ScenarioPtr>& variants : files) {
+      if (options.focus) set_focus(variants);
+      if (!options.stopped_result.empty()) repeat_stops(options.stopped_result, variants);
     }
     return files;
   }

@@ -68,17 +68,19 @@ TEST_CASE("consecutive seeds spread the phase over the time between two sends", 
     const Duration spacing = 2ms * burst;
     std::map<std::int64_t, int> tenths;
     for (std::uint64_t seed = 2; seed <= 22; ++seed)
-      ++tenths[phase_of(even_rate(500), burst, seed, "p") * 10 / spacing];
+      ++tenths[phase_of(even_rate(500), burst, {}, seed, "p") * 10 / spacing];
     CHECK(tenths.size() == 10);
     CHECK(tenths.begin()->first == 0);
     CHECK(tenths.rbegin()->first == 9);
   }
-  CHECK(phase_of(even_rate(500), 1, 1, "p") == Duration{});
+  CHECK(phase_of(even_rate(500), 1, {}, 1, "p") == Duration{});
   CHECK(ticks(Traffic{even_rate(10), 1, kStart, Stream{}, 30ms}, 300ms) ==
         std::vector<std::int64_t>{0, 130'000'000, 230'000'000});
-  CHECK(phase_of(even_rate(9), 1, 2, "p") == Duration{});
-  CHECK(phase_of(even_rate(10), 1, 2, "p") > Duration{});
-  CHECK(phase_of(even_rate(10), 1, 2, "p") != phase_of(even_rate(10), 1, 2, "q"));
+  CHECK(phase_of(even_rate(500), 1, 0s, 2, "p") == Duration{});
+  CHECK(phase_of(even_rate(5), 1, 230ms, 1, "p") == 30ms);
+  CHECK(phase_of(even_rate(9), 1, {}, 2, "p") == Duration{});
+  CHECK(phase_of(even_rate(10), 1, {}, 2, "p") > Duration{});
+  CHECK(phase_of(even_rate(10), 1, {}, 2, "p") != phase_of(even_rate(10), 1, {}, 2, "q"));
 }
 
 TEST_CASE("a burst hands over together what the rate hands over in that time", "[workload]") {

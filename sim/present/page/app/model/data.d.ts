@@ -120,7 +120,7 @@ interface Run {
   label: string;
   format: number; version: string; scenario: string; about: string; variant: string; kafka: string; seed: string;
   fingerprint: string; end: number;
-  expectations: { text: string; holds: boolean; value: string }[];
+  expectations: { text: string; holds: boolean | null; value: string }[];
   shown: [string, string][];
   /** Absent if the scenario has no questions. */
   asked?: QuizQuestion[];

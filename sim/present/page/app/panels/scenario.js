@@ -24,8 +24,8 @@ export function showExpectations(root, runs) {
   if (results.length) make(root, "h2", "", "Expectations");
   const table = make(make(root, "div", "wide"), "table");
   for (const text of new Set(results.map(e => e.text))) {
-    const values = results.filter(e => e.text === text), holds = values.every(e => e.holds), row = make(table, "tr", holds ? "" : "bad");
-    make(row, "td", "", holds ? "✓ passed" : "✕ failed");
+    const values = results.filter(e => e.text === text), fails = values.some(e => e.holds === false), row = make(table, "tr", fails ? "bad" : "");
+    make(row, "td", "", fails ? "✕ failed" : values.every(e => e.holds) ? "✓ passed" : "not judged");
     make(row, "td", "code", text);
     const same = values.every(e => e.value === values[0].value) && (values.length === runs.length || runs.length === 1);
     make(row, "td", "", same ? values[0].value : values.map(e => `${e.label}: ${e.value}`).join(", "));

@@ -2,7 +2,7 @@ name: nothing is delivered while the leader's log grows
 duration: 60s
 topics: { t: { assignment: [[2, 1, 3]] } }
 producers:
-  p: { topic: t, rate: 8/s, config: { acks: 1 } }
+  p: { topic: t, rate: 100/s, phase: 0s, config: { acks: 1 } }
 consumers:
   g: { assign: [t-0], config: { auto.offset.reset: earliest } }
 timeline:
