@@ -10,9 +10,9 @@ namespace kafkasim::sim::released {
 const std::filesystem::path& archive() {
   static const testing::Scratch kScratch;
   static const std::filesystem::path kFolder = [] {
-    for (const std::string file : {"0.1.0.tar.xz", "881f1ef.tar.xz", "f1cbb78a.tar.xz", "8e1e34bc.tar.xz"}) {
+    for (const std::string file : {"0.1.0", "881f1ef", "f1cbb78a", "8e1e34bc", "75ce8e64"}) {
       const std::string command =
-          "tar -xJf '" KAFKASIM_SOURCE_DIR "/tests/released/" + file + "' -C '" + kScratch.path() + "'";
+          "tar -xJf '" KAFKASIM_SOURCE_DIR "/tests/released/" + file + ".tar.xz' -C '" + kScratch.path() + "'";
       REQUIRE(std::system(command.c_str()) == 0);
     }
     return kScratch.path();

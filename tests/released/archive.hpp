@@ -8,9 +8,10 @@
 
 namespace kafkasim::sim::released {
 
-/// Holds scenarios/ and result/ of commit 742b939, and the same two folders below 881f1ef/ and 8e1e34bc/. A result
-/// directory is the output of that commit for tests/released/result.yaml. f1cbb78a/ has only scenarios/, and 8e1e34bc/
-/// also has a progress.json.
+/// Holds scenarios/ and result/ of commit 742b939, and the same two folders below 881f1ef/, 8e1e34bc/ and 75ce8e64/.
+/// result/ is the output of that commit for tests/released/result.yaml. f1cbb78a/ has only scenarios/, and 8e1e34bc/
+/// also has a progress.json. 75ce8e64/ also has the results focused/ (--focus) and partial/ (--timeout, at 61.8 s) of a
+/// scenario that lasts 120 s.
 const std::filesystem::path& archive();
 
 inline std::string text_of(const std::filesystem::path& path) {

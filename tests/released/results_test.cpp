@@ -91,7 +91,7 @@ TEST_CASE("released: compare reads a result directory", "[released]") {
 }
 
 TEST_CASE("released: every field of result.json still exists and has the same type", "[released]") {
-  const std::string directory = GENERATE(result(), result_of("881f1ef"), result_of("8e1e34bc"));
+  const std::string directory = GENERATE(result(), result_of("881f1ef"), result_of("8e1e34bc"), result_of("75ce8e64"));
   const auto released = nlohmann::json::parse(text_of(directory + "/acks-all/result.json"));
   CHECK(released["schema_version"] == 1);
   std::set<std::string> wanted, present;
@@ -107,7 +107,7 @@ TEST_CASE("released: every field of result.json still exists and has the same ty
 }
 
 TEST_CASE("released: every file and column of a result directory still exists", "[released]") {
-  const std::string directory = GENERATE(result(), result_of("881f1ef"), result_of("8e1e34bc"));
+  const std::string directory = GENERATE(result(), result_of("881f1ef"), result_of("8e1e34bc"), result_of("75ce8e64"));
   std::size_t tables = 0;
   for (const auto& entry : fs::recursive_directory_iterator(directory)) {
     const std::string name = fs::relative(entry.path(), directory).string();
@@ -122,7 +122,7 @@ TEST_CASE("released: every file and column of a result directory still exists", 
 }
 
 TEST_CASE("released: every command opens a result directory with run.json", "[released][soak]") {
-  const std::string commit = GENERATE("881f1ef", "8e1e34bc");
+  const std::string commit = GENERATE("881f1ef", "8e1e34bc", "75ce8e64");
   const std::string copy = (archive() / commit / "opened").string(), again = (archive() / commit / "again").string();
   fs::copy(result_of(commit), copy, fs::copy_options::recursive);
   CHECK(testing::run_cli({"plot", copy}).code == exit_code::holds);
@@ -133,6 +133,44 @@ TEST_CASE("released: every command opens a result directory with run.json", "[re
   CHECK(testing::run_cli({"run", copy, "--quiet", "--out", again}).code == exit_code::fails);
   CHECK(testing::run_cli({"compare", copy, again}).code != exit_code::usage);
   CHECK(testing::run_cli({"run", kScenario, "--quiet", "--out", copy}).code == exit_code::fails);
+}
+
+TEST_CASE("released: a focused or partial result opens and keeps its mark", "[released]") {
+  for (const std::string kind : {"focused", "partial"}) {
+    INFO(kind);
+    const std::string stored = (archive() / "75ce8e64" / kind).string(), copy = (archive() / "marked").string();
+    fs::remove_all(copy);
+    fs::copy(stored, copy, fs::copy_options::recursive);
+    const std::string mark = kind == "focused" ? "focused: no load for 73 s" : "partial result: stopped at 61.8 s";
+    CHECK(testing::run_cli({"report", copy}).code == exit_code::holds);
+    CHECK(text_of(copy + "/report.html").find(mark) != std::string::npos);
+    CHECK(testing::run_cli({"plot", copy, "-o", copy + "/slide.svg"}).code == exit_code::holds);
+    CHECK(text_of(copy + "/slide.svg").find(kind) != std::string::npos);
+    CHECK(testing::run_cli({"state", copy, "--at", "5s"}).code == exit_code::holds);
+    CHECK(testing::run_cli({"why", copy, "--seeds", "0"}).code == exit_code::holds);
+    CHECK(testing::run_cli({"compare", copy, stored}).code == exit_code::holds);
+    // `run` focuses a focused result again, and completes a partial one.
+    const auto again = nlohmann::json::parse(testing::run_cli({"run", copy, "--json"}).out);
+    CHECK((again["records"]["checkout"]["sent"] == 240) == (kind == "partial"));
+  }
+}
+
+TEST_CASE("released: the fields that mark a focused or partial result still exist", "[released]") {
+  const std::string focused = (archive() / "75ce8e64/focused").string();
+  const std::string partial = (archive() / "75ce8e64/partial").string();
+  std::set<std::string> wanted, present;
+  fields(nlohmann::json::parse(text_of(focused + "/result.json")), "", wanted);
+  fields(nlohmann::json::parse(testing::run_cli({"run", focused, "--json"}).out), "", present);
+  CHECK(wanted.count(".left_out[].begin_s: number") == 1);
+  // No machine reaches this crash before the timeout.
+  const testing::CliResult stopped =
+      testing::run_cli({"run", partial, "--json", "--timeout", "200ms", "--set", "duration=100h", "--set",
+                        "producers.checkout.rate=1000/s", "--set", "timeline=[{ at: 99h, crash: broker 1 }]"});
+  CHECK(stopped.code == 4);
+  fields(nlohmann::json::parse(text_of(partial + "/result.json")), "", wanted);
+  fields(nlohmann::json::parse(stopped.out), "", present);
+  CHECK(wanted.count(".partial.stopped_at_s: number") == 1);
+  CHECK(missing(wanted, present) == "");
 }
 
 TEST_CASE("released: commands, flags and exit statuses", "[released][soak]") {
