@@ -1,3 +1,5 @@
+# The application commits the wrong offset, and no setting changes that.
+# fix: none
 name: The last record comes again after each restart
 duration: 20s
 topics: { events: {} }

@@ -1,3 +1,4 @@
+# fix: consumers.listener.on.failure.backoff=3s | sometimes | at most 0
 name: The database is down for 20 s, and the listener drops records
 duration: 60s
 topics: { orders: {} }

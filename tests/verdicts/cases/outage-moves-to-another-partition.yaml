@@ -1,3 +1,5 @@
+# fix: consumers.ship.config.session.timeout.ms=10000 | sometimes | at most 30
+# fix: consumers.ship.static=true | sometimes | at most 30
 name: A librdkafka consumer crashes during a traffic peak
 duration: 100s
 topics: { orders: { partitions: 4 } }

@@ -1,3 +1,4 @@
+# fix: consumers.billing.process=1250us | sometimes | at most 5
 name: A traffic peak overloads a consumer
 duration: 50s
 topics: { orders: {} }

@@ -1,3 +1,5 @@
+# why: blocked
+# fix: producers.outbox.config.max.block.ms=5000 | other_harm | at most 5
 name: send() blocks for a minute
 duration: 100s
 cluster: { brokers: 1 }

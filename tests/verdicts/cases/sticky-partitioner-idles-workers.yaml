@@ -1,3 +1,5 @@
+# fix: producers.web.key=uniform(1000) | sometimes | at most 4
+# fix: producers.web.partition=round_robin | sometimes | at most 4
 name: Four workers, and only one is busy
 duration: 2min
 topics: { jobs: { partitions: 4 } }
