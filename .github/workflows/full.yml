@@ -24,7 +24,9 @@ jobs:
           - --minutes 240
           - --release
           - --only all/compilers
-          - --only all/tidy --only all/overlapping --only all/lessons
+          - --only all/tidy
+          - --only all/overlapping --only all/lessons
+          - --only all/verdicts --only all/focus
     steps:
       - name: Install git
         run: |

@@ -4,7 +4,10 @@ import dataclasses
 import glob
 import pathlib
 import re
+import zlib
 from collections.abc import Callable
+
+from .known import Entry
 
 PYTHON = "/usr/bin/python3"
 PYTEST = [PYTHON, "-B", "-m", "pytest", "-q", "-p", "no:cacheprovider"]
@@ -18,10 +21,28 @@ class Check:
     needs: tuple[str, ...] = ("release",)  # keys of builds.STEPS; the first one names the build directory
     statuses: tuple[int, ...] = (0,)
     timeout: float = 900
+    # The command that runs only the input of a known failure, or None if its name has no input.
+    alone: Callable[[Entry], list[str] | None] = lambda entry: None
+    repeats: tuple[Entry, ...] = ()  # the known failures, if this check is a result of repetitions()
 
     @property
     def folder(self) -> str:
         return f"build/{self.needs[0]}/bin"
+
+    def covers(self, entry: Entry, seed: int) -> bool:
+        """Whether a run with this seed must show a known failure of this check."""
+        if self.repeats:
+            return entry in self.repeats
+        return entry.seed == seed or self.name.startswith(("all/", "fixed/", "release/"))
+
+    def repetitions(self, entries: list[Entry]) -> list["Check"]:
+        """Returns the shortest runs that show the known failures of this check."""
+        runs: dict[tuple[str, ...], list[Entry]] = {}
+        for entry in (entry for entry in entries if entry.check == self.name):
+            if command := self.alone(entry) or (entry.seed is not None and self.command(entry.seed)):
+                runs.setdefault(tuple(command), []).append(entry)
+        return [dataclasses.replace(self, command=lambda seed, words=words: list(words), repeats=tuple(shown))
+                for words, shown in runs.items()]
 
 
 def runs_for(items: list[str], size: int) -> int:
@@ -72,8 +93,22 @@ def chaos(*options: str) -> list[str]:
     return ["kafkasim_chaos", "--jobs", "1", *options]
 
 
-def explanations(*options: str) -> list[str]:
-    return chaos("--explanations", "--sample", *options)
+def scenario_alone(*options: str) -> Callable[[Entry], list[str] | None]:
+    """kafkasim_chaos names a failure `seed N PROPERTY` or `FILE PROPERTY`."""
+
+    def command(entry: Entry) -> list[str] | None:
+        if found := re.match(r"seed (\d+) |(\S+\.yaml) ", entry.name):
+            return chaos(*options, *(["--seeds", f"{found[1]}..{found[1]}"] if found[1] else [found[2]]))
+        return None
+
+    return command
+
+
+EXPLAIN = ("--explanations", "--sample")
+
+
+def random_scenarios(name: str, about: str, count: int, *options: str) -> Check:
+    return Check(name, about, lambda seed: chaos(*options, *seeds(count, seed)), alone=scenario_alone(*options))
 
 
 def requests(count: int, seed: int) -> list[str]:
@@ -86,6 +121,13 @@ def lesson_runs(size: int, seed: int) -> list[str]:
 
 def script(path: str, *arguments: str) -> list[str]:
     return [PYTHON, "-B", path, *arguments]
+
+
+def lesson_expectations(seed: int, *only: str) -> list[str]:
+    """Seven successive seeds run all lessons with one random seed, from 2 on. A new lesson moves no other one."""
+    passes, number = divmod(seed, 7)
+    selected = only or [file for file in lessons() if zlib.crc32(file.encode()) % 7 == number]
+    return script("tests/long/lessons.py", "--seeds", f"{passes + 2}..{passes + 2}", *selected)
 
 
 PROGRAM, SANITIZED = "build/release/bin/kafkasim", "build/fuzz/bin/kafkasim"
@@ -105,11 +147,11 @@ def fuzzer(target: str) -> Check:
 
 # A new checkout starts in this order, so a short first call reaches each kind of check.
 ROTATION = [
-    Check("chaos", "random scenarios keep the invariants and settle", lambda seed: chaos("--lag", *seeds(40, seed))),
-    Check("explanations", "the findings of random scenarios with one feature",
-          lambda seed: explanations(*seeds(16, seed))),
+    random_scenarios("chaos", "random scenarios keep the invariants and settle", 40, "--lag"),
+    random_scenarios("explanations", "the findings of random scenarios with one feature", 16, *EXPLAIN),
     sanitized("chaos", "random scenarios", lambda seed: chaos(*seeds(4, seed))),
-    Check("lessons", "lessons end without a bug for any seed", lambda seed: lesson_runs(40, seed), statuses=(0, 1)),
+    Check("lessons", "the expectations of lessons hold for any seed", lesson_expectations,
+          alone=lambda entry: None if entry.seed is None else lesson_expectations(entry.seed, entry.name.split()[0])),
     Check("released", "the scenarios and files of released versions",
           lambda seed: seeded(seed, "kafkasim_tests", "[released]")),
     Check("kills", "a killed command leaves whole files",
@@ -120,8 +162,8 @@ ROTATION = [
     sanitized("unit", "the unit tests", lambda seed: unit_tests(6, seed)),
     Check("commands", "all commands on random scenarios",
           lambda seed: script("tests/chaos/commands", PROGRAM, "--jobs", "1", *seeds(5, seed))),
-    Check("explanations/overlapping", "the findings of random scenarios with overlapping faults",
-          lambda seed: explanations("--overlapping", *seeds(20, seed))),
+    random_scenarios("explanations/overlapping", "the findings of random scenarios with overlapping faults", 20,
+                     *EXPLAIN, "--overlapping"),
     Check("requests", "random requests of real clients", lambda seed: requests(20, seed)),
     fuzzer("requests"),
     Check("answers", "a lesson's question has one right answer for seeds 2 to 20",
@@ -151,11 +193,11 @@ ROTATION = [
     fuzzer("journal"),
     fuzzer("connection"),
     Check("explanations/lessons", "the findings of lessons",
-          lambda seed: explanations(*part(lessons(), 8, seed))),
+          lambda seed: chaos(*EXPLAIN, *part(lessons(), 8, seed)), alone=scenario_alone(*EXPLAIN)),
     Check("verdicts", "each verdict of `why` for lessons and random scenarios, repeated with `run --set`",
           lambda seed: script("tests/verdicts/check", "--random", seeds(3, seed)[1], *part(lessons(), 3, seed))),
-    Check("explanations/claims", "the findings of random scenarios in the whole language",
-          lambda seed: explanations("--no-reruns", *seeds(30, seed))),
+    random_scenarios("explanations/claims", "the findings of random scenarios in the whole language", 30,
+                     *EXPLAIN, "--no-reruns"),
     Check("docs", "the examples in the manual",
           lambda seed: script("tests/docs/refresh", "--check", "--program", PROGRAM, "--only-examples-of",
                               *(f"{stem}.md" for stem in part(stems("docs/*.md"), 6, seed)))),
@@ -196,6 +238,8 @@ ROTATION = [
     Check("fixed/libraries", "a module calls only its dependencies",
           lambda seed: script("tests/tidy/libraries", "build/release/objects.txt")),
     Check("fixed/vocabulary", "messages and comments use Kafka's terms", lambda seed: script("tests/tidy/vocabulary")),
+    Check("fixed/verdicts", "each property of the check `verdicts` detects a planted fault",
+          lambda seed: [*PYTEST, "tests/verdicts/test_faults.py"]),
     Check("intervals", "95 % of the confidence intervals of a sweep contain the true value",
           lambda seed: ["kafkasim_tests", "[many-seeds]"]),
     Check("mutants", "the determinism check detects deliberate bugs",
@@ -215,6 +259,8 @@ RELEASE = [
     fixed("release/packages", "the Debian package and the tarball", ["tests/packages/check", "build/release"]),
     fixed("release/git", "an installation from a git URL", ["tests/packages/from_git"]),
     fixed("release/clients", "clients from package registries", [*PYTEST, "tests/serve/test_registries.py"]),
+    fixed("release/known", "only the known failures in the suite of kafka-python",
+          [*PYTEST, "tests/serve/test_registries.py", "-k", "known_failures"]),
     fixed("release/cures", "the cures of `test` with each library", [*PYTEST, "tests/serve/test_cures.py"]),
 ]
 
@@ -223,12 +269,14 @@ BY_NAME = [
           hours=5),
     fixed("all/focus", "focused runs against the full runs of 21 scenarios", script("tests/focus/compare", PROGRAM)),
     fixed("all/tidy", "clang-tidy on all files", ["tests/tidy/run"], "tidy", hours=5),
-    fixed("all/overlapping", "the exact share of unknown causes in 1,000 random scenarios",
-          ["kafkasim_chaos", "--explanations", "--overlapping", "--seeds", "21..1020"], hours=3),
+    Check("all/overlapping", "the exact share of unknown causes in 1,000 random scenarios",
+          lambda seed: ["kafkasim_chaos", "--explanations", "--overlapping", "--seeds", "21..1020"], timeout=3 * 3600,
+          alone=scenario_alone(*EXPLAIN, "--overlapping")),
     Check("all/verdicts", "each verdict of `why` for all lessons and 100 random scenarios",
           lambda seed: script("tests/verdicts/check", "--random", "1..100", *lessons()), timeout=3 * 3600),
     Check("all/lessons", "the exact share of unknown causes in all lessons",
-          lambda seed: ["kafkasim_chaos", "--explanations", *lessons()], timeout=3 * 3600),
+          lambda seed: ["kafkasim_chaos", "--explanations", *lessons()], timeout=3 * 3600,
+          alone=scenario_alone(*EXPLAIN)),
 ]
 
 GROUPS = {"The rotation": ROTATION, "With --release": RELEASE, "Only with --only, because they take hours": BY_NAME}

@@ -11,9 +11,10 @@ import subprocess
 import tempfile
 import time
 
+from . import known
 from .checks import Check
 
-SKIPPED = 77
+FAILED, SKIPPED = 1, 77
 SANITIZER_REPORT = re.compile(rb"ERROR: \w+Sanitizer|WARNING: ThreadSanitizer|runtime error: ")
 
 
@@ -53,8 +54,8 @@ class Process:
         shutil.rmtree(self.scratch, ignore_errors=True)
         return reports
 
-    def finish(self) -> tuple[str, str]:
-        """Returns passed, skipped or failed, and the reason of a failure."""
+    def finish(self, entries: list[known.Entry]) -> tuple[str, str]:
+        """Returns passed, known, skipped or failed, and the reason of a failure."""
         status = self.child.poll()
         reports = self.stop()
         with self.log.open("ab") as output:
@@ -63,16 +64,28 @@ class Process:
             return "failed", "a sanitizer reported an error"
         if status is None:
             return "failed", f"timeout after {self.check.timeout:g} s"
-        if status == SKIPPED:
+        failures = set(self.lines_after("failure: "))
+        if status == SKIPPED and not failures:
             return "skipped", ""
-        if status in self.check.statuses:
-            return "passed", ""
-        return "failed", f"signal {-status}" if status < 0 else f"exit status {status}"
+        if failures and self.lines_after("Traceback (most recent call last)"):  # Python then also exits with 1
+            return "failed", "a script raised an exception"
+        if status not in ((FAILED,) if failures else self.check.statuses):
+            reason = f"signal {-status}" if status < 0 else f"exit status {status}"
+            return "failed", reason + (" after a failure" if failures else "")
+        listed = [entry for entry in entries if entry.check == self.check.name]
+        expected = {entry.name for entry in listed if self.check.covers(entry, self.seed)}
+        if wrong := known.differences(self.check.name, failures, {entry.name for entry in listed}, expected):
+            return "failed", "\n  ".join([f"exit status {status}", *wrong])
+        return "known" if failures else "passed", ""
 
     def lines(self) -> list[str]:
         return self.log.read_text(errors="replace").splitlines()[1:]
 
+    def lines_after(self, prefix: str) -> list[str]:
+        return [line.removeprefix(prefix) for line in self.lines() if line.startswith(prefix)]
+
     def repeat_command(self) -> str:
         """A check whose seed does not determine its input, such as a fuzzer, prints its own command."""
-        own = [line.removeprefix("Repeat: ") for line in self.lines() if line.startswith("Repeat: ")]
-        return own[0] if own else f"tests/soak --only {self.check.name} --seed {self.seed}"
+        own = self.lines_after("Repeat: ")
+        option = "--known" if self.check.repeats else f"--seed {self.seed}"
+        return own[0] if own else f"tests/soak --only {self.check.name} {option}"

@@ -6,7 +6,7 @@ import subprocess
 import time
 from collections.abc import Callable
 
-from . import rotation
+from . import known, rotation
 from .checks import Check
 from .process import Process
 
@@ -23,10 +23,11 @@ def commit() -> str:
 
 class Session:
     def __init__(
-        self, folder: pathlib.Path, order: rotation.Saved | rotation.Fixed, prepare: Callable[[str], None]
+        self, folder: pathlib.Path, order: rotation.Saved | rotation.Fixed, prepare: Callable[[str], None],
+        entries: list[known.Entry],
     ) -> None:
         folder.mkdir(parents=True, exist_ok=True)
-        self.folder, self.order, self.prepare = folder, order, prepare
+        self.folder, self.order, self.prepare, self.entries = folder, order, prepare, entries
         self.commit = commit()
         self.prepared: set[str] = set()
         self.seconds = 0.0  # without the builds
@@ -66,12 +67,21 @@ class Session:
                 process.stop()
                 process.log.unlink(missing_ok=True)
 
+    def repeat_known(self, checks: list[Check]) -> None:
+        """Runs the input of each known failure of these checks."""
+        for check in checks:
+            for number, run in enumerate(check.repetitions(self.entries)):
+                self.order = rotation.Fixed(run.repeats[0].seed or number)  # it only names the log
+                self.run([run], jobs=1)
+
     def record(self, process: Process) -> None:
         name = process.check.name
-        outcome, reason = process.finish()
+        outcome, reason = process.finish(self.entries)
         self.outcomes.append((name, outcome))
         print(f"{outcome:<8} {name:<28} seed {process.seed:<10} {process.seconds():5.0f} s", flush=True)
-        if outcome != "passed":
+        if outcome == "known":
+            print("".join(f"    {failure}\n" for failure in process.lines_after("failure: ")), end="")
+        elif outcome != "passed":
             print("".join(f"    {line[:300]}\n" for line in process.lines()[-SHOWN_LINES:]), end="")
         if outcome == "failed":
             self.failures.append(f"{name} failed at commit {self.commit}: {reason}\n"
@@ -91,5 +101,6 @@ class Session:
             lines.append(f"Not reached in this call: {', '.join(left)}")
         lines.append(f"Commit {self.commit}: {len(started)} of {len(selected)} checks ran in "
                      f"{self.seconds / 60:.1f} minutes")
-        lines.append(f"{counts['passed']} passed, {counts['failed']} failed, {counts['skipped']} skipped")
+        lines.append(f"{counts['passed']} passed, {counts['failed']} failed, {counts['skipped']} skipped"
+                     + (f", {counts['known']} with known failures" if counts["known"] else ""))
         return "\n".join(lines)

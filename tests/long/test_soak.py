@@ -1,13 +1,15 @@
 """The rotation of tests/soak, with small shell commands as checks."""
 
+import fnmatch
 import os
 import pathlib
+import re
 import subprocess
 import time
 
 import pytest
 
-from . import builds, checks, rotation
+from . import builds, checks, known, rotation
 from .checks import Check
 from .session import Session
 
@@ -18,7 +20,7 @@ def shell(name, script, **options):
 
 def soak(folder, selected, seconds=None, jobs=1, prepare=lambda need: None):
     order = rotation.Saved(folder / "rotation.json")
-    session = Session(folder, order, prepare)
+    session = Session(folder, order, prepare, [])
     try:
         session.run(selected, jobs, seconds)
     finally:
@@ -84,6 +86,80 @@ def test_outcomes(tmp_path, script, options, outcome):
     assert len(session.failures) == len(list(tmp_path.glob("*.log"))) == (outcome == "failed")
 
 
+LISTED = [known.Entry("a", "x", 7), known.Entry("a", "y"), known.Entry("all/b", "z")]
+
+
+@pytest.mark.parametrize(
+    ("name", "seed", "script", "outcome"),
+    [
+        ("a", 1, "true", "passed"),
+        ("a", 7, "true", "failed"),
+        ("a", 7, "echo failure: x; exit 1", "known"),
+        ("a", 7, "echo failure: y; exit 1", "failed"),
+        ("a", 1, "echo failure: x; echo failure: y; exit 1", "known"),
+        ("a", 1, "echo failure: x; echo failure: new; exit 1", "failed"),
+        ("a", 1, "echo failure: z; exit 1", "failed"),
+        ("a", 1, "echo failure: x", "failed"),
+        ("a", 1, "echo failure: x; exit 3", "failed"),
+        ("a", 1, "echo failure: x; exit 77", "failed"),
+        ("a", 1, "echo failure: x; kill -SEGV $$", "failed"),
+        ("a", 1, "echo failure: x; /usr/bin/python3 -c 1/0", "failed"),
+        ("a", 1, 'echo failure: x; echo "runtime error: overflow" >"$TMPDIR/sanitizer.1"; exit 1', "failed"),
+        ("all/b", 1, "true", "failed"),
+        ("all/b", 1, "echo failure: z; exit 1", "known"),
+    ],
+)
+def test_known_failures(tmp_path: pathlib.Path, name: str, seed: int, script: str, outcome: str) -> None:
+    session = Session(tmp_path, rotation.Fixed(seed), lambda need: None, LISTED)
+    session.run([shell(name, script)], jobs=1)
+    assert session.outcomes == [(name, outcome)]
+    assert len(session.failures) == (outcome == "failed")
+
+
+@pytest.mark.parametrize(("script", "outcome"), [("echo failure: y; exit 1", "known"), ("true", "failed")])
+def test_a_known_failure_is_repeated_by_its_seed_or_alone(tmp_path: pathlib.Path, script: str, outcome: str) -> None:
+    check = shell("a", "[ $1 = 7 ] && echo failure: x; exit 1", alone={LISTED[1]: ["sh", "-c", script]}.get)
+    session = Session(tmp_path, rotation.Fixed(0), lambda need: None, LISTED)
+    session.repeat_known([check])
+    assert session.outcomes == [("a", "known"), ("a", outcome)]
+
+
+def test_the_list_has_names_and_seeds(tmp_path: pathlib.Path) -> None:
+    (tmp_path / "list").write_text("# comment\n\na --seed 0 | x | reason\nb | any of: x | y | reason\n")
+    assert known.read(tmp_path / "list") == [("a", "x", 0), ("b", "any of: x | y", None)]
+
+
+@pytest.mark.parametrize("text", ["a | x", "a | x | ", "a 7 | x | reason", "a | x | one\na --seed 1 | x | two"])
+def test_a_malformed_list_is_refused(tmp_path: pathlib.Path, text: str) -> None:
+    (tmp_path / "list").write_text(text)
+    with pytest.raises(ValueError):
+        known.read(tmp_path / "list")
+
+
+def test_some_run_must_show_each_known_failure(monkeypatch: pytest.MonkeyPatch) -> None:
+    monkeypatch.chdir(builds.ROOT)
+    by_name = {check.name: check for check in checks.ALL}
+    for entry in known.read():
+        if entry.check not in known.TESTS:
+            assert by_name[entry.check].repetitions([entry]) or by_name[entry.check].covers(entry, 0), entry
+
+
+@pytest.mark.parametrize(("expectation", "status"), [("acked(p) > 0", 0), ("acked(p) == 0", 1), ("acked(q) > 0", 2)])
+def test_the_check_of_lessons_judges_expectations(tmp_path: pathlib.Path, expectation: str, status: int) -> None:
+    file = tmp_path / "lesson.yaml"
+    file.write_text("name: x\nduration: 1s\ntopics: { t: {} }\nproducers: { p: { topic: t, rate: 10/s } }\n"
+                    f"expect: [{expectation}]\n")
+    done = subprocess.run(checks.lesson_expectations(1, str(file)), cwd=builds.ROOT, capture_output=True, text=True)
+    assert done.returncode == status
+    assert re.findall("failure: (.*)", done.stdout) == ([f"{file} {expectation}"] if status == 1 else [])
+
+
+def test_the_weekly_workflow_runs_each_check_that_takes_hours() -> None:
+    patterns = re.findall(r"--only '?([^\s']+)", (builds.ROOT / ".github/workflows/full.yml").read_text())
+    names = {check.name for check in checks.BY_NAME}
+    assert {name for pattern in patterns for name in fnmatch.filter(names, pattern)} == names
+
+
 def test_a_failure_names_its_commit_and_its_command_and_the_rotation_continues(tmp_path):
     failing = [shell("a", f"echo a $1 >>'{tmp_path}/calls'; false"), shell("b", "echo 'Repeat: fuzzer input'; false")]
     session = soak(tmp_path, failing + recorders(tmp_path, "c"))
@@ -130,7 +206,9 @@ def test_every_check_has_a_command_whose_files_exist(monkeypatch):
 
 
 @pytest.mark.parametrize(
-    "words", ["--minutes 0", "--minutes nan", "--only nothing", "--jobs 0", "--seed -1", "--seed 1 --minutes 1"]
+    "words",
+    ["--minutes 0", "--minutes nan", "--only nothing", "--jobs 0", "--seed -1", "--seed 1 --minutes 1",
+     "--known --seed 1"],
 )
 def test_wrong_options_give_status_2(words):
     assert subprocess.run([builds.ROOT / "tests/soak", *words.split()], capture_output=True).returncode == 2

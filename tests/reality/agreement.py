@@ -2,15 +2,17 @@
 import dataclasses
 import pathlib
 import re
+import sys
 import textwrap
+
+sys.dont_write_bytecode = True
+sys.path.append(str(pathlib.Path(__file__).resolve().parents[1]))
+from long import known  # noqa: E402
 
 ROOT = pathlib.Path(__file__).resolve().parents[2]
 OLDER, QUIET = (ROOT / "scenarios" / "reality" / name for name in ("README.md", "lessons.md"))
 PAGES = (ROOT / "README.md", ROOT / "docs" / "accuracy.md")
 PARAGRAPH = re.compile(r"(?<=<!-- tests/reality/agreement.py -->\n).*?(?=<!-- end -->\n)", re.DOTALL)
-MOST_OLDER_DEVIATING = 88  # lower it when the model improves, and never raise it
-MOST_OTHER_OUTCOMES = 2  # likewise, except for a new recording; scenarios/reality/lessons.md names them
-MOST_QUIET_PERCENT = 10
 
 
 @dataclasses.dataclass
@@ -20,6 +22,10 @@ class Row:
     real: str
     simulated: str
     differs: bool
+
+    @property
+    def name(self) -> str:
+        return f"{self.experiment}, {self.metric}"
 
     def is_outcome(self):
         return self.metric.startswith(("lost(", "duplicated(", "reordered(", "generation("))
@@ -39,11 +45,13 @@ def rows_of(page):
 
 
 def problems(rewrite):
-    """Compares the rows that differ with their limits, and with the sentences of the pages."""
+    """Compares the rows that differ with the known failures, and with the sentences of the pages."""
     older, quiet = rows_of(OLDER), rows_of(QUIET)
     outcomes = [row for row in quiet if row.is_outcome()]
-    missed = [f"{row.experiment}, {row.metric}: another outcome" for row in outcomes if row.has_other_outcome()]
-    wrong = missed.copy() if len(missed) > MOST_OTHER_OUTCOMES else []
+    missed = [row.name for row in outcomes if row.has_other_outcome()]
+    wrong = [*known.compare("recordings/older", (row.name for row in older if row.differs)),
+             *known.compare("recordings/quiet", (row.name for row in quiet if row.differs)),
+             *known.compare("recordings/outcomes", missed)]
     text = (f"In recordings of {len({row.experiment for row in quiet})} scenarios and variants on a quiet machine, "
             f"simulated at that machine's speed, {len(outcomes) - len(missed)} of {len(outcomes)} outcomes (whether "
             f"records were lost, duplicated or reordered, and the number of rebalances) occur with at least one of 20 "
@@ -51,10 +59,6 @@ def problems(rewrite):
             f"In older recordings of {len({row.experiment for row in older})} experiments on a busy machine, "
             f"{sum(not row.differs for row in older)} of {len(older)} times and counts agree.")
     text = textwrap.fill(text, 120) + "\n"
-    if (count := sum(row.differs for row in older)) > MOST_OLDER_DEVIATING:
-        wrong.append(f"{count} metrics of the older recordings differ, but at most {MOST_OLDER_DEVIATING} may")
-    if 100 * (count := sum(row.differs for row in quiet)) > MOST_QUIET_PERCENT * len(quiet):
-        wrong.append(f"{count} of {len(quiet)} metrics of the quiet recordings differ: over {MOST_QUIET_PERCENT} %")
     for page in PAGES:
         if rewrite:
             page.write_text(PARAGRAPH.sub(text, page.read_text()))

@@ -6,8 +6,8 @@
   compare.py --check    Runs seeds 1 and 2. Also fails if a metric is outside its simulated range in that table.
   compare.py NAME...    Runs only these experiments and prints their rows. --check also accepts names.
 
-The first two also fail if more metrics differ than agreement.py allows, or if a page has other counts.
-To measure a metric, the script adds it to the expectations of a temporary copy of the scenario.
+The first two also fail if tests/known_failures.txt does not list exactly the metrics that differ, or if a page has
+other counts. To measure a metric, the script adds it to the expectations of a temporary copy of the scenario.
 """
 import argparse
 import csv
@@ -29,7 +29,6 @@ BEGIN, END = "<!-- table: tests/reality/compare.py -->\n", "<!-- end of table --
 UNITS = {"ns": 1e-9, "us": 1e-6, "ms": 1e-3, "s": 1.0, "min": 60.0, "h": 3600.0}
 PRECISION_S = 0.05  # of the recorded times
 TOLERANCE = 0.03    # of counts and times: the machine of the recordings was shared
-MOST_TOO_SHORT = 7  # lower it when the model improves, and never raise it
 
 
 class Figure:
@@ -163,8 +162,7 @@ def main():
         rewrite_table(figures, PAGE)
     if options.check or not options.names:
         wrong += agreement.problems(rewrite=not options.check)
-        if len(short := too_short(recorded)) > MOST_TOO_SHORT:
-            wrong += [f"at most {MOST_TOO_SHORT} durations may be below their lower bound:", *short]
+        wrong += agreement.known.compare("recordings/short", too_short(recorded))
     print("\n".join(wrong) or f"{len(experiments)} experiments passed with seeds {seeds}", file=sys.stderr)
     sys.exit(1 if wrong else 0)
 

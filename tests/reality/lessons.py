@@ -5,7 +5,7 @@
   lessons.py --check    Runs seeds 1 and 2, and fails if a metric is outside its simulated range on that page.
                         With FILE..., as lessons.csv names them, it runs only these.
 
-Both fail if more metrics differ than agreement.py allows.
+Both fail if tests/known_failures.txt does not list exactly the metrics that differ.
 """
 import argparse
 import csv

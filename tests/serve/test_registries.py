@@ -17,6 +17,9 @@ import pytest
 from examples import BUGS, check_examples
 from served import EXAMPLES, LEADER_CRASH, ROOT, Served
 
+sys.path.append(str(ROOT / "tests"))
+from long import known
+
 HERE = pathlib.Path(__file__).resolve().parent
 CLIENTS = ROOT / "build" / "clients"
 KAFKA, KAFKA_PYTHON, CONFLUENT_KAFKA, FRANZ_GO = "4.3.0", "3.0.13", "2.16.2", "v1.22.3"
@@ -172,7 +175,8 @@ def test_the_suite_of_franz_go(tmp_path):
     assert len(re.findall("^--- PASS", (tmp_path / "log").read_text(), re.MULTILINE)) >= 29
 
 
-def test_the_suite_of_kafka_python(tmp_path):
+def run_kafka_python(tmp_path: pathlib.Path, selection: str = "") -> str:
+    """Returns the log of the suite. Exactly the known failures must fail."""
     scenario = """name: the settings of the suite's own broker
 cluster: { brokers: 1, first.broker: 0,
            config: { group.initial.rebalance.delay.ms: 0, num.partitions: 4, group.min.session.timeout.ms: 1000 } }"""
@@ -183,9 +187,16 @@ cluster: { brokers: 1, first.broker: 0,
     command = f"""log=$PWD/log; cd {folder}/kafka_python-{KAFKA_PYTHON}; touch test/__init__.py
         KAFKA_URI=kafka://$B KAFKA_VERSION={KAFKA} KAFKA_ROOT=. {folder}/bin/python -m pytest -rfEs --timeout 40 \\
           test/integration/test_admin_*.py test/integration/test_consumer_*.py test/integration/test_producer_*.py \\
-          > "$log" || true"""
+          -k {shlex.quote(selection)} > "$log" || true"""
     Served(tmp_path, scenario, command, timeout=1200)
     log = (tmp_path / "log").read_text()
-    known = re.findall(r"^test\w+", (HERE / "kafka_python_failures.txt").read_text(), re.MULTILINE)
-    assert set(re.findall(r"^(?:FAILED|ERROR) \S+::(\w+)", log, re.MULTILINE)) <= set(known)
-    assert int(re.search(r"(\d+) passed", log)[1]) >= 43
+    assert known.compare("kafka-python", re.findall(r"^(?:FAILED|ERROR) (?:\S+::)?(\S+)", log, re.MULTILINE)) == []
+    return log
+
+
+def test_the_suite_of_kafka_python(tmp_path):
+    assert int(re.search(r"(\d+) passed", run_kafka_python(tmp_path))[1]) >= 51
+
+
+def test_the_known_failures_of_kafka_python(tmp_path: pathlib.Path) -> None:
+    run_kafka_python(tmp_path, " or ".join(sorted(known.names("kafka-python"))))
