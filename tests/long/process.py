@@ -10,6 +10,7 @@ import signal
 import subprocess
 import tempfile
 import time
+import zlib
 
 from . import known
 from .checks import Check
@@ -21,7 +22,8 @@ SANITIZER_REPORT = re.compile(rb"ERROR: \w+Sanitizer|WARNING: ThreadSanitizer|ru
 class Process:
     def __init__(self, check: Check, seed: int, folder: pathlib.Path) -> None:
         self.check, self.seed = check, seed
-        self.log = folder / f"{check.name.replace('/', '-')}-{seed}.log"
+        run = f"known-{zlib.crc32(check.repeats[0].name.encode()):08x}" if check.repeats else seed
+        self.log = folder / f"{check.name.replace('/', '-')}-{run}.log"
         self.scratch = pathlib.Path(tempfile.mkdtemp(prefix="soak-"))
         # Reports go to files, because many tests accept any text on standard error, and the sanitizers' status 1.
         reports = f"log_path='{self.scratch}/sanitizer'"

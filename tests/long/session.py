@@ -70,8 +70,8 @@ class Session:
     def repeat_known(self, checks: list[Check]) -> None:
         """Runs the input of each known failure of these checks."""
         for check in checks:
-            for number, run in enumerate(check.repetitions(self.entries)):
-                self.order = rotation.Fixed(run.repeats[0].seed or number)  # it only names the log
+            for run in check.repetitions(self.entries):
+                self.order = rotation.Fixed(run.repeats[0].seed or 0)
                 self.run([run], jobs=1)
 
     def record(self, process: Process) -> None:
