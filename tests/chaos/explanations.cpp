@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <map>
 #include <set>
+#include <stdexcept>
 
 #include "sim/analysis/claims/checker.hpp"
 #include "sim/commands/runner/recorded_run.hpp"
@@ -14,6 +15,7 @@
 #include "sim/run/expect/condition.hpp"
 #include "sim/run/world/observer.hpp"
 #include "sim/scenario/reader/reader.hpp"
+#include "tests/chaos/properties.hpp"
 
 namespace kafkasim::chaos {
 namespace {
@@ -34,9 +36,13 @@ struct TracedEvents final : sim::EventObserver {
   std::vector<std::uint64_t> numbers;
 };
 
+struct InvalidScenario : std::runtime_error {
+  using std::runtime_error::runtime_error;
+};
+
 std::vector<ScenarioPtr> valid_variants(sim::Loaded loaded) {
   for (const sim::Scenario& scenario : loaded.scenarios) sim::check_conditions(scenario, loaded.diagnostics);
-  if (sim::has_errors(loaded.diagnostics)) throw std::invalid_argument{sim::render(loaded.diagnostics, false)};
+  if (sim::has_errors(loaded.diagnostics)) throw InvalidScenario{sim::render(loaded.diagnostics, false)};
   std::vector<ScenarioPtr> variants;
   for (sim::Scenario& scenario : loaded.scenarios)
     variants.push_back(std::make_shared<sim::Scenario>(std::move(scenario)));
@@ -175,9 +181,9 @@ class Properties {
   }
 
  private:
-  void require(const char* property, bool holds, const std::string& problem) {
-    check_.compared.emplace_back(property);
-    if (!holds) check_.problems.push_back(property + (": " + problem));
+  void require(Property property, bool holds, const std::string& problem) {
+    check_.compared.emplace_back(property.name);
+    if (!holds) check_.problems.push_back(violation(property, problem));
   }
 
   void all_occur_in(const Result& result, const Result& source, const std::string& problem) {
@@ -210,8 +216,10 @@ ExplanationCheck check_explanations(const std::string& file, Reruns reruns) {
       properties.blamed_entries_matter(*scenario, *result);
       if (reruns == Reruns::all) properties.harmless_faults_change_nothing(sim::read_file(file));
     }
+  } catch (const InvalidScenario& error) {
+    check.problems.push_back(violation("valid", error.what()));
   } catch (const std::exception& error) {
-    check.problems.emplace_back(error.what());
+    check.problems.push_back(violation("invariants", error.what()));
   }
   return check;
 }

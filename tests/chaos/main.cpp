@@ -33,6 +33,7 @@
 #include "tests/chaos/explanations.hpp"
 #include "tests/chaos/failovers.hpp"
 #include "tests/chaos/plain_lag.hpp"
+#include "tests/chaos/properties.hpp"
 #include "tests/chaos/scenario.hpp"
 #include "tests/support/scratch.hpp"
 
@@ -45,6 +46,8 @@ struct Outcome {
   std::vector<std::string> problems;
   std::uint64_t events = 0;
   bool excused = false;  // an unclean election or lost data: weaker invariants
+
+  void fail(Property property, const std::string& detail) { problems.push_back(violation(property, detail)); }
 };
 
 void advance(sim::Simulation& simulation, Outcome& outcome) {
@@ -52,7 +55,7 @@ void advance(sim::Simulation& simulation, Outcome& outcome) {
     if (simulation.events() % 4096 != 0) continue;
     if (sim::interrupted()) return;
     if (simulation.events() < kMostEvents) continue;
-    outcome.problems.push_back("it does not end: " + std::to_string(kMostEvents) + " events");
+    outcome.fail("ends", "it still runs after " + std::to_string(simulation.events()) + " events");
     return;
   }
 }
@@ -130,18 +133,18 @@ void judge_run(const sim::Simulation& simulation, Outcome& outcome) {
   for (const sim::Message& pending : sim::unsettled_work(simulation.world()))
     if (!has_missed_restart(view) && !given_up(pending) && !concerns_deleted_topic(view.scenario(), pending) &&
         !waits_for_forgotten_transaction(simulation, pending))
-      outcome.problems.push_back("not settled: " + pending.text());
+      outcome.fail("settles", pending.text());
   for (const sim::Outcome& one : sim::evaluate_expectations(view, sim::judge(view)))
     if (!one.holds && one.text != "lose_data")  // see erase_voter() in scenario.cpp
-      outcome.problems.push_back("promise broken: " + one.text + ": " + one.value);
+      outcome.fail("expectations", one.text + ": " + one.value);
 }
 
 // A second run with all recorders and the analysis must be the same run, and its counts must add up.
 void record_again(const sim::Simulation& simulation, const sim::Scenario& scenario, Outcome& outcome) {
   const sim::Result result = *sim::run_recorded(std::make_shared<const sim::Scenario>(scenario), {});
-  if (result.events_fingerprint != simulation.fingerprint().hex()) outcome.problems.emplace_back("the rerun differs");
+  if (result.events_fingerprint != simulation.fingerprint().hex()) outcome.fail("rerun", "the events differ");
   if (result.total["sent"] != result.total["acked"] + result.total["failed"] + result.total["indeterminate"])
-    outcome.problems.emplace_back("the sent records do not add up");
+    outcome.fail("counts", "the sent records do not add up");
 }
 
 Outcome run(const std::string& written, bool twice = false, bool checks_lag = false) {
@@ -149,7 +152,7 @@ Outcome run(const std::string& written, bool twice = false, bool checks_lag = fa
   sim::Loaded loaded = sim::load_scenario("chaos.yaml", written);
   for (const sim::Scenario& scenario : loaded.scenarios) sim::check_conditions(scenario, loaded.diagnostics);
   if (sim::has_errors(loaded.diagnostics)) {
-    outcome.problems.push_back(sim::render(loaded.diagnostics, false));
+    outcome.fail("valid", sim::render(loaded.diagnostics, false));
     return outcome;
   }
   sim::Simulation simulation{std::make_shared<const sim::Scenario>(loaded.scenarios.front())};
@@ -160,10 +163,9 @@ Outcome run(const std::string& written, bool twice = false, bool checks_lag = fa
     if (simulation.over()) judge_run(simulation, outcome);
     if (simulation.over() && twice) record_again(simulation, loaded.scenarios.front(), outcome);
     if (const std::string wrong = lag ? lag->differences(simulation.world()) : ""; !wrong.empty())
-      outcome.problems.push_back(wrong);
+      outcome.fail("lag", wrong);
   } catch (const std::exception& error) {
-    outcome.problems.push_back(std::to_string(nanoseconds(simulation.now() - kStart) / 1'000'000) +
-                               " ms: " + error.what());
+    outcome.fail("invariants", std::to_string((simulation.now() - kStart) / 1ms) + " ms: " + error.what());
   }
   outcome.events = simulation.events();
   outcome.excused = !simulation.world().invariants.excused().empty();
@@ -177,20 +179,15 @@ std::string file_text(const std::string& file) {
 }
 
 int run_files(const std::vector<std::string>& files) {
-  int code = sim::exit_code::holds;
-  for (const std::string& file : files) {
-    const Outcome outcome = run(file_text(file), false, true);
-    if (outcome.problems.empty()) continue;
-    code = sim::exit_code::fails;
-    std::cout << file << "\n";
-    for (const std::string& problem : outcome.problems) std::cout << "  " << problem << "\n";
-  }
-  return code;
+  FailureReport report;
+  for (const std::string& file : files) report.add(file, run(file_text(file), false, true).problems);
+  return report.exit_status();
 }
 
 int run_all(std::uint64_t first, std::uint64_t last, std::size_t jobs, bool checks_lag) {
   std::vector<Outcome> outcomes(last - first + 1);
-  std::uint64_t events = 0, failed = 0, excused = 0;
+  std::uint64_t events = 0, excused = 0;
+  FailureReport report;
   sim::OrderedWork pieces;
   pieces.work = [&](std::size_t i) { outcomes[i] = run(scenario_text(first + i), (first + i) % 8 == 0, checks_lag); };
   pieces.done = [&](std::size_t i) {
@@ -198,55 +195,43 @@ int run_all(std::uint64_t first, std::uint64_t last, std::size_t jobs, bool chec
     const Outcome outcome = std::exchange(outcomes[i], {});
     events += outcome.events;
     excused += outcome.excused ? 1 : 0;
-    if (outcome.problems.empty()) return true;
-    ++failed;
-    std::cout << "seed " << first + i << "\n";
-    for (const std::string& problem : outcome.problems) std::cout << "  " << problem << "\n";
-    std::cout.flush();
+    report.add("seed " + std::to_string(first + i), outcome.problems);
     return true;
   };
   pieces.waiting = [] { return !sim::interrupted(); };
   if (!sim::run_ordered(outcomes.size(), jobs, pieces)) return sim::exit_code::interrupted;
-  std::cout << outcomes.size() << " seeds, " << failed << " failed, " << excused
+  std::cout << outcomes.size() << " seeds, " << report.failed_subjects() << " failed, " << excused
             << " with lost data or an unclean election, " << events << " events\n";
-  return failed == 0 ? sim::exit_code::holds : sim::exit_code::fails;
+  return report.exit_status();
 }
 
-// The number of seeds that lose acks=all records, that leave diverged replicas, and that have any other problem.
-struct TruncationCounts {
-  int lost = 0, diverged = 0, failed = 0;
-};
-
-TruncationCounts count_failovers(const std::string& release, std::uint64_t first, std::uint64_t last) {
-  TruncationCounts counts;
-  for (std::uint64_t seed = first; seed <= last && !sim::interrupted(); ++seed)
+// A safe release must neither lose acks=all records nor let replicas diverge. Any other must do so for some seed.
+void check_failovers(const std::string& release, bool is_safe, std::uint64_t first, std::uint64_t last,
+                     FailureReport& report) {
+  int lost = 0, diverged = 0;
+  for (std::uint64_t seed = first; seed <= last; ++seed) {
+    std::vector<std::string> unexpected;
     for (const std::string& problem : run(failover_scenario(seed, release)).problems) {
-      if (problem.starts_with("promise broken: lost")) {
-        ++counts.lost;
-      } else if (problem.starts_with("promise broken: diverged")) {
-        ++counts.diverged;
-      } else {
-        ++counts.failed;
-        std::cout << "seed " << seed << ", Kafka " << release << ": " << problem << "\n";
-      }
+      const bool loses = problem.starts_with(violation("expectations", "lost"));
+      const bool diverges = problem.starts_with(violation("expectations", "diverged"));
+      lost += loses ? 1 : 0;
+      diverged += diverges ? 1 : 0;
+      if (is_safe || !(loses || diverges)) unexpected.push_back(problem + " (Kafka " + release + ")");
     }
-  return counts;
+    if (sim::interrupted()) return;
+    report.add("seed " + std::to_string(seed), unexpected);
+  }
+  std::cout << "Kafka " << release << ": " << last - first + 1 << " seeds, " << lost << " lose records, " << diverged
+            << " diverge" << std::endl;
+  if (!is_safe && lost + diverged == 0)
+    report.add("", {violation("old-truncation", "Kafka " + release + " neither loses records nor diverges")});
 }
 
-// Releases before 2.1 must lose records or diverge for some seed. Later releases must do neither.
 int compare_truncation(std::uint64_t first, std::uint64_t last) {
-  const std::vector<std::pair<std::string, bool>> releases{
-      {"0.10", false}, {"0.11", false}, {"2.0", false}, {"2.1", true}, {"3.9", true}};
-  bool passed = true;
-  for (const auto& [release, is_safe] : releases) {
-    const TruncationCounts counts = count_failovers(release, first, last);
-    const bool as_expected = counts.failed == 0 && is_safe == (counts.lost + counts.diverged == 0);
-    std::cout << "Kafka " << release << ": " << last - first + 1 << " seeds, " << counts.lost << " lose records, "
-              << counts.diverged << " diverge" << (as_expected ? "" : " (unexpected)") << std::endl;
-    passed = passed && as_expected;
-  }
-  if (sim::interrupted()) return sim::exit_code::interrupted;
-  return passed ? sim::exit_code::holds : sim::exit_code::fails;
+  FailureReport report;
+  for (const char* release : {"0.10", "0.11", "2.0"}) check_failovers(release, false, first, last, report);
+  for (const char* release : {"2.1", "3.9"}) check_failovers(release, true, first, last, report);
+  return sim::interrupted() ? sim::exit_code::interrupted : report.exit_status();
 }
 
 // The scenario of a seed, and what to check.
@@ -270,7 +255,8 @@ int run_explanations(const std::vector<std::string>& files, const ExplanationPla
   constexpr std::size_t kUnknownPercent = 5, kFewestFindings = 100;  // a smaller sample says little about the share
   std::vector<ExplanationCheck> checks(files.empty() ? last - first + 1 : files.size());
   std::map<std::string, std::size_t> comparisons;
-  std::size_t failed = 0, findings = 0, unknown = 0;
+  std::size_t findings = 0, unknown = 0;
+  FailureReport report;
   const sim::testing::Scratch scratch;
   sim::OrderedWork pieces;
   pieces.work = [&](std::size_t i) {
@@ -282,22 +268,22 @@ int run_explanations(const std::vector<std::string>& files, const ExplanationPla
     const ExplanationCheck check = std::exchange(checks[i], {});
     const std::string name = files.empty() ? "seed " + std::to_string(first + i) : files[i];
     for (const std::string& property : check.compared) ++comparisons[property];
-    failed += check.problems.empty() ? 0U : 1U;
     findings += check.findings;
     unknown += check.unknown.size();
-    for (const std::string& problem : check.problems) std::cout << name << ": " << problem << std::endl;
+    report.add(name, check.problems);
     for (const std::string& finding : check.unknown)
       if (plan.lists_unknown) std::cout << name << ": unknown: " << finding << std::endl;
     return !sim::interrupted();
   };
   pieces.waiting = [] { return !sim::interrupted(); };
   if (!sim::run_ordered(checks.size(), jobs, pieces)) return sim::exit_code::interrupted;
-  std::cout << checks.size() << " scenarios, " << failed << " failed; " << unknown << " of " << findings
-            << " findings without a cause; comparisons:";
+  std::cout << checks.size() << " scenarios, " << report.failed_subjects() << " failed; " << unknown << " of "
+            << findings << " findings without a cause; comparisons:";
   for (const auto& [property, count] : comparisons) std::cout << " " << property << " " << count;
   std::cout << "\n";
-  const bool silent = findings >= kFewestFindings && exceeds_share(unknown, findings, kUnknownPercent, plan.is_sample);
-  return failed == 0 && !silent ? sim::exit_code::holds : sim::exit_code::fails;
+  if (findings >= kFewestFindings && exceeds_share(unknown, findings, kUnknownPercent, plan.is_sample))
+    report.add("", {violation("unknown-causes", "too many findings lack a cause; --unknown lists them")});
+  return report.exit_status();
 }
 
 }  // namespace
