@@ -152,6 +152,9 @@ kafkasim_test(long_runs ${pytest} ${here}/focus/test_long_runs.py)
 kafkasim_test(pasted ${pytest} ${here}/sim/scenario/import/test_pasted.py)
 kafkasim_test(budget ${pytest} ${here}/budget/test_check.py)
 kafkasim_test(layers ${python} ${here}/tidy/layers)
+if(NOT KAFKASIM_SANITIZE AND NOT KAFKASIM_SANITIZE_THREADS)  # they cannot work under the memory limit of chaos/commands
+  kafkasim_test(chaos_planted_faults ${pytest} ${here}/chaos/test_planted_faults.py)
+endif()
 set_tests_properties(kafkasim_tests whole_runs PROPERTIES COST 100)  # they start first
 
 kafkasim_program_objects(objects)

@@ -15,6 +15,7 @@
 #include "sim/run/expect/condition.hpp"
 #include "sim/run/world/observer.hpp"
 #include "sim/scenario/reader/reader.hpp"
+#include "tests/chaos/corruptions.hpp"
 #include "tests/chaos/properties.hpp"
 
 namespace kafkasim::chaos {
@@ -53,6 +54,7 @@ std::optional<Result> analyzed(const ScenarioPtr& scenario, sim::EventObserver* 
   constexpr std::uint64_t kLongestRun = 3'000'000;  // events
   sim::RunWatch watch;
   watch.observer = observer;
+  if (corruption().findings != nullptr) watch.edit_findings = corruption().findings;
   watch.go_on = [](std::uint64_t events, Instant /*now*/) { return events < kLongestRun; };
   return sim::run_recorded(scenario, watch);
 }
@@ -65,6 +67,13 @@ std::string identity(const Finding& finding) {
 std::string described(const Finding& finding) {
   return identity(finding) + " at " + sim::instant_text(finding.from) + ": " + finding.symptom.text() + " (" +
          sim::reason_sentences(finding.explanation.reasons) + ")";
+}
+
+// The number of records with the finding's problem at its client, as `why` states it for this run.
+std::int64_t metric_in(const Result& result, const Finding& finding) {
+  sim::Symptom symptom{.kind = finding.kind, .client = finding.client, .scope = finding.scope};
+  if (!sim::is_wrong_count(symptom)) symptom.scope.reset();
+  return sim::amount(result, symptom);
 }
 
 std::string metrics_of(Result result) {
@@ -143,7 +152,7 @@ class Properties {
       }
   }
 
-  // Each fault that the history of lost, duplicated or reordered records names changes the outcome of the run.
+  // Each fault that the history of lost, duplicated or reordered records names changes the finding's metric.
   void blamed_entries_matter(const sim::Scenario& scenario, const Result& result) {
     std::map<std::size_t, std::optional<Result>> runs;
     for (const Finding& finding : result.findings) {
@@ -154,8 +163,8 @@ class Properties {
       for (const std::size_t entry : finding.entries) {
         const auto [run, added] = runs.try_emplace(entry);
         if (added) run->second = analyzed(sim::without_entries(scenario, {entry}));
-        // Another fault can take its place, but then the run is a different one.
-        require("blame", !run->second || run->second->fingerprint != result.fingerprint,
+        if (!run->second) continue;
+        require("blame", metric_in(*run->second, finding) != metric_in(result, finding),
                 sim::entry_text(scenario, scenario.timeline[entry]) + " has no effect on " + described(finding));
       }
     }
@@ -171,8 +180,9 @@ class Properties {
     const ScenarioPtr scenario = valid_variants(sim::load_scenario("chaos.yaml", faulty)).front();
     const std::size_t first = scenario->timeline.size() - 3;
     const std::optional<Result> before = analyzed(sim::without_entries(*scenario, {first, first + 1, first + 2}));
-    const std::optional<Result> after = analyzed(scenario);
+    std::optional<Result> after = analyzed(scenario);
     if (!before || !after || metrics_of(*before) != metrics_of(*after)) return;
+    if (corruption().disturbed != nullptr) corruption().disturbed(*after);
     for (const Finding& finding : after->findings)
       require("harmless", finding.entries.empty() || *finding.entries.rbegin() < first,
               "a harmless fault is blamed for " + described(finding));
@@ -204,9 +214,10 @@ ExplanationCheck check_explanations(const std::string& file, Reruns reruns) {
   try {
     for (const ScenarioPtr& scenario : valid_variants(sim::load_scenario_file(file, {}))) {
       TracedEvents trace;
-      const std::optional<Result> result = analyzed(scenario, &trace);
+      std::optional<Result> result = analyzed(scenario, &trace);
+      check.compared.emplace_back(result ? "runs" : "runs-too-long");
       if (!result) continue;
-      check.compared.emplace_back("runs");
+      if (corruption().result != nullptr) corruption().result(*result);
       Properties properties{check};
       properties.evidence_is_in_the_trace(*result, trace);
       properties.claims_hold(*result);

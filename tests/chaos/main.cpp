@@ -30,6 +30,7 @@
 #include "sim/run/world/host.hpp"
 #include "sim/scenario/model/admin_verbs.hpp"
 #include "sim/scenario/reader/reader.hpp"
+#include "tests/chaos/corruptions.hpp"
 #include "tests/chaos/explanations.hpp"
 #include "tests/chaos/failovers.hpp"
 #include "tests/chaos/plain_lag.hpp"
@@ -40,7 +41,7 @@
 namespace kafkasim::chaos {
 namespace {
 
-constexpr std::uint64_t kMostEvents = 30'000'000;  // a run that goes on for ever is a finding
+std::uint64_t most_events = 30'000'000;  // a run that goes on for ever is a finding
 
 struct Outcome {
   std::vector<std::string> problems;
@@ -52,9 +53,10 @@ struct Outcome {
 
 void advance(sim::Simulation& simulation, Outcome& outcome) {
   while (simulation.step()) {
+    if (corruption().world != nullptr) corruption().world(const_cast<sim::World&>(simulation.world()));
     if (simulation.events() % 4096 != 0) continue;
     if (sim::interrupted()) return;
-    if (simulation.events() < kMostEvents) continue;
+    if (simulation.events() < most_events) continue;
     outcome.fail("ends", "it still runs after " + std::to_string(simulation.events()) + " events");
     return;
   }
@@ -141,7 +143,8 @@ void judge_run(const sim::Simulation& simulation, Outcome& outcome) {
 
 // A second run with all recorders and the analysis must be the same run, and its counts must add up.
 void record_again(const sim::Simulation& simulation, const sim::Scenario& scenario, Outcome& outcome) {
-  const sim::Result result = *sim::run_recorded(std::make_shared<const sim::Scenario>(scenario), {});
+  sim::Result result = *sim::run_recorded(std::make_shared<const sim::Scenario>(scenario), {});
+  if (corruption().result != nullptr) corruption().result(result);
   if (result.events_fingerprint != simulation.fingerprint().hex()) outcome.fail("rerun", "the events differ");
   if (result.total["sent"] != result.total["acked"] + result.total["failed"] + result.total["indeterminate"])
     outcome.fail("counts", "the sent records do not add up");
@@ -206,12 +209,13 @@ int run_all(std::uint64_t first, std::uint64_t last, std::size_t jobs, bool chec
 }
 
 // A safe release must neither lose acks=all records nor let replicas diverge. Any other must do so for some seed.
-void check_failovers(const std::string& release, bool is_safe, std::uint64_t first, std::uint64_t last,
-                     FailureReport& report) {
+// A `fixed` scenario replaces the random ones.
+void check_failovers(const std::string& release, bool is_safe, const std::string& fixed, std::uint64_t first,
+                     std::uint64_t last, FailureReport& report) {
   int lost = 0, diverged = 0;
   for (std::uint64_t seed = first; seed <= last; ++seed) {
     std::vector<std::string> unexpected;
-    for (const std::string& problem : run(failover_scenario(seed, release)).problems) {
+    for (const std::string& problem : run(fixed.empty() ? failover_scenario(seed, release) : fixed).problems) {
       const bool loses = problem.starts_with(violation("expectations", "lost"));
       const bool diverges = problem.starts_with(violation("expectations", "diverged"));
       lost += loses ? 1 : 0;
@@ -227,10 +231,10 @@ void check_failovers(const std::string& release, bool is_safe, std::uint64_t fir
     report.add("", {violation("old-truncation", "Kafka " + release + " neither loses records nor diverges")});
 }
 
-int compare_truncation(std::uint64_t first, std::uint64_t last) {
+int compare_truncation(const std::string& fixed, std::uint64_t first, std::uint64_t last) {
   FailureReport report;
-  for (const char* release : {"0.10", "0.11", "2.0"}) check_failovers(release, false, first, last, report);
-  for (const char* release : {"2.1", "3.9"}) check_failovers(release, true, first, last, report);
+  for (const char* release : {"0.10", "0.11", "2.0"}) check_failovers(release, false, fixed, first, last, report);
+  for (const char* release : {"2.1", "3.9"}) check_failovers(release, true, fixed, first, last, report);
   return sim::interrupted() ? sim::exit_code::interrupted : report.exit_status();
 }
 
@@ -302,24 +306,39 @@ int main(int argc, char** argv) {
   app.add_flag("--lag", checks_lag, "Also compare the peaks of the lag with a plain computation, as for files");
   bool explanations = false;
   app.add_flag("--explanations", explanations, "Check the properties of the findings instead");
-  bool overlapping = false, no_reruns = false;
+  bool overlapping = false, no_reruns = false, harmless = false;
   chaos::ExplanationPlan plan;
   app.add_flag("--overlapping", overlapping, "Two or three overlapping faults, with options that the seed draws");
   app.add_flag("--no-reruns", no_reruns, "With --explanations: check only the original runs");
+  app.add_flag("--harmless", harmless, "With --explanations: add harmless faults also to files in block style");
   app.add_flag("--sample", plan.is_sample, "With --explanations: a share fails only if chance cannot explain it");
   app.add_flag("--unknown", plan.lists_unknown, "With --explanations: list the findings without a cause");
   bool truncation = false;
   app.add_flag("--truncation", truncation, "Compare the truncation rules of the releases under fast leader changes");
   std::vector<std::string> files;
   app.add_option("files", files, "Scenario files instead of seeds")->check(CLI::ExistingFile);
+  app.add_option("--max-events", chaos::most_events, "A longer run fails the property 'ends'");
+  std::string corruption = "none";
+  app.add_option("--corrupt", corruption, "Apply a corruption of corruptions.cpp, so that a property fails");
+  bool lists_properties = false;
+  app.add_flag("--properties", lists_properties, "Print the names of the properties");
   CLI11_PARSE(app, argc, argv);
+  if (lists_properties) {
+    for (const char* property : chaos::kProperties) std::cout << property << "\n";
+    return 0;
+  }
+  if (!chaos::select_corruption(corruption)) {
+    std::cerr << "kafkasim_chaos: corruptions.cpp has no row '" << corruption << "'\n";
+    return sim::exit_code::usage;
+  }
   plan.scenario_of = overlapping                  ? chaos::overlapping_scenario
                      : explanations && !no_reruns ? chaos::single_feature_scenario
                                                   : chaos::scenario_text;
   plan.reruns = no_reruns                       ? chaos::Reruns::none
+                : harmless                      ? chaos::Reruns::all
                 : overlapping || !files.empty() ? chaos::Reruns::causes
                                                 : chaos::Reruns::all;
-  if (!files.empty() && !explanations) return chaos::run_files(files);
+  if (!files.empty() && !explanations && !truncation) return chaos::run_files(files);
   std::uint64_t first = 0, last = 0;
   char rest = 0;
   if (seeds.find('.') == std::string::npos) seeds += ".." + seeds;
@@ -332,7 +351,7 @@ int main(int argc, char** argv) {
               << (truncation ? chaos::failover_scenario(seed, "0.10") : plan.scenario_of(seed));
   if (print) return 0;
   sim::watch_interrupts();
-  if (truncation) return chaos::compare_truncation(first, last);
+  if (truncation) return chaos::compare_truncation(files.empty() ? "" : chaos::file_text(files[0]), first, last);
   if (explanations) return chaos::run_explanations(files, plan, first, last, jobs);
   return chaos::run_all(first, last, jobs, checks_lag);
 }

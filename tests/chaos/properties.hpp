@@ -26,7 +26,7 @@ inline constexpr const char* kProperties[] = {
     "brief",           // a reason in the story has at most two clauses
     "story",           // `why` finds each problem that the story shows
     "why",             // the story shows each problem that `why` explains
-    "blame",           // each fault that a finding on records names has an effect
+    "blame",           // each fault that a finding on records names changes its metric
     "harmless",        // a fault that changes no metric changes no finding
     "unknown-causes",  // at most 5% of the findings lack a cause
 };

@@ -1,0 +1,77 @@
+#include "tests/chaos/corruptions.hpp"
+
+#include <stdexcept>
+
+#include "sim/record/result/result.hpp"
+#include "sim/run/world/world.hpp"
+
+namespace kafkasim::chaos {
+namespace {
+
+sim::Finding& first_loss(sim::Result& result) {
+  for (sim::Finding& finding : result.findings)
+    if (finding.kind == sim::SymptomKind::lost) return finding;
+  throw std::logic_error{"this corruption needs a scenario that loses records"};
+}
+
+void add_second_leader(sim::World& world) {
+  for (const sim::Host& host : world.hosts)
+    world.invariants.note(world, host.index, BecameLeader{TopicPartition{TopicId{0}, 0}, LeaderEpoch{0}, Offset{0}});
+}
+
+void add_false_clause(sim::Result& result) {
+  first_loss(result).explanation.reasons.push_back(
+      {"impairment.crashed", {{"host", "broker 3"}, {"at", kStart}, {"time", Duration{}}}});
+}
+
+void lengthen_reasons(sim::Result& result) {
+  for (sim::StoryLine& line : result.story) line.reason = sim::clauses({line.message, line.message, line.message});
+}
+
+// `why` looks for this kind only in Result::controller_outages.
+void add_story_problem(sim::Result& result) {
+  result.story.front().findings.push_back(result.findings.size());
+  result.findings.push_back(first_loss(result));
+  result.findings.back().kind = sim::SymptomKind::controller;
+}
+
+void remove_causes(sim::Result& result) {
+  for (sim::Finding& finding : result.findings) finding.explanation.cause = sim::Cause::unknown;
+}
+
+void blame_last_entry(sim::Result& result) { first_loss(result).entries.insert(result.timeline.size() - 1); }
+
+constexpr Corruption kCorruptions[] = {
+    {.name = "none"},
+    {.name = "second-leader", .world = add_second_leader},
+    {.name = "stale-lag-cache", .world = [](sim::World& world) { world.lag_cache.changed.clear(); }},
+    {.name = "other-events", .result = [](sim::Result& result) { result.events_fingerprint += "0"; }},
+    {.name = "extra-send", .result = [](sim::Result& result) { result.total.set("sent", result.total["sent"] + 1); }},
+    {.name = "analysis-throws", .findings = [](sim::Result&) { throw std::logic_error{"a planted exception"}; }},
+    {.name = "false-clause", .findings = add_false_clause},
+    {.name = "event-after-the-end",
+     .result = [](sim::Result& result) { first_loss(result).explanation.evidence.insert(result.events + 1); }},
+    {.name = "extra-loss", .result = [](sim::Result& result) { ++first_loss(result).amount; }},
+    {.name = "three-clauses", .result = lengthen_reasons},
+    {.name = "problem-only-in-story", .result = add_story_problem},
+    {.name = "empty-story", .result = [](sim::Result& result) { result.story.clear(); }},
+    {.name = "no-causes", .result = remove_causes},
+    {.name = "blames-last-entry", .result = blame_last_entry},
+    {.name = "blames-harmless-fault", .disturbed = blame_last_entry},
+    {.name = "harmless-fault-adds", .disturbed = add_story_problem},
+    {.name = "harmless-fault-removes", .disturbed = [](sim::Result& result) { result.findings.clear(); }},
+};
+
+const Corruption* selected_corruption = kCorruptions;
+
+}  // namespace
+
+bool select_corruption(std::string_view name) {
+  for (const Corruption& row : kCorruptions)
+    if (row.name == name) selected_corruption = &row;
+  return selected_corruption->name == name;
+}
+
+const Corruption& corruption() { return *selected_corruption; }
+
+}  // namespace kafkasim::chaos
