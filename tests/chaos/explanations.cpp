@@ -76,6 +76,28 @@ std::int64_t metric_in(const Result& result, const Finding& finding) {
   return sim::amount(result, symptom);
 }
 
+// Whether another run has this problem with the same records.
+bool recurs_in(const Result& result, const Finding& finding) {
+  for (const Finding& other : result.findings)
+    if (other.kind == finding.kind && other.client == finding.client && other.amount == finding.amount &&
+        (finding.example >= 0 ? other.example == finding.example : other.from == finding.from))
+      return true;
+  return false;
+}
+
+// Whether the entry and a second one each cause the finding alone. Its metric then falls only without both.
+bool is_one_of_two_causes(const sim::Scenario& scenario, std::size_t entry, const Finding& finding,
+                          std::int64_t metric) {
+  for (std::size_t second = 0; second < scenario.timeline.size(); ++second) {
+    if (second == entry) continue;
+    const std::optional<Result> alone = analyzed(sim::without_entries(scenario, {second}));
+    if (!alone || metric_in(*alone, finding) != metric || !recurs_in(*alone, finding)) continue;
+    const std::optional<Result> neither = analyzed(sim::without_entries(scenario, {entry, second}));
+    if (neither && metric_in(*neither, finding) < metric) return true;
+  }
+  return false;
+}
+
 std::string metrics_of(Result result) {
   result.fingerprint = result.events_fingerprint = "";
   result.events = 0;
@@ -164,13 +186,15 @@ class Properties {
         const auto [run, added] = runs.try_emplace(entry);
         if (added) run->second = analyzed(sim::without_entries(scenario, {entry}));
         if (!run->second) continue;
-        require("blame", metric_in(*run->second, finding) != metric_in(result, finding),
+        const std::int64_t metric = metric_in(result, finding);
+        require("blame",
+                metric_in(*run->second, finding) != metric || is_one_of_two_causes(scenario, entry, finding, metric),
                 sim::entry_text(scenario, scenario.timeline[entry]) + " has no effect on " + described(finding));
       }
     }
   }
 
-  // The two runs have entries at the same times, so their waits are sampled at the same times.
+  // Faults that change no metric change no finding, although each one adds samples of the waits.
   void harmless_faults_change_nothing(const std::string& text) {
     std::string faulty =
         with_item(with_item(text, "topics", "unrelated: {}"), "producers", "bystander: { topic: unrelated }");

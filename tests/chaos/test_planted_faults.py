@@ -30,6 +30,8 @@ LOSS = STEADY + """timeline:
   - { at: 2s, crash: broker 1, for: 15s }
   - { at: 5s, freeze: g/1, for: 1s }
 """
+# Each cut alone causes the loss, so a finding may name either.
+TWO_CAUSES = LOSS + "  - { at: 1s, cut: broker 2, from: broker 1, for: 2s }\n"
 DIVERGENCE = """name: planted
 kafka: "0.10"
 duration: 50s
@@ -139,6 +141,10 @@ def test_a_fault_fails_only_its_property(fault: Fault, tmp_path: pathlib.Path) -
                          ids=lambda command: command[:50])
 def test_nothing_fails_without_a_fault(command: str, tmp_path: pathlib.Path) -> None:
     assert outcome(Fault("", command), tmp_path) == (0, set())
+
+
+def test_blame_accepts_each_of_two_sufficient_causes(tmp_path: pathlib.Path) -> None:
+    assert outcome(Fault("", f"{EXPLAIN} --corrupt blames-last-entry", TWO_CAUSES), tmp_path) == (0, set())
 
 
 @pytest.mark.parametrize("checker", ["kafkasim_chaos", "commands", "lessons", "coverage"])
