@@ -5,7 +5,7 @@ import random
 PRODUCER_SETTINGS = ["acks: all", "acks: 1", "acks: 0", "enable.idempotence: false", "linger.ms: 50",
                      "delivery.timeout.ms: 5000, request.timeout.ms: 2000"]
 CONSUMER_SETTINGS = ["auto.offset.reset: earliest", "group.protocol: consumer", "session.timeout.ms: 10000",
-                     "max.poll.interval.ms: 10000"]
+                     "max.poll.interval.ms: 60000"]
 FAULTS = ["crash: leader of t-0", "shutdown: leader of t-0", "freeze: leader of t-0", "freeze: followers of t-0",
           "isolate: leader of t-0", "isolate: leader of t-0, except: clients", "crash: coordinator of g",
           "crash: g/1", "freeze: g/1", "shutdown: g/1", "slow: g/1, process: 200ms", "isolate: p", "crash: controller"]
@@ -18,6 +18,7 @@ def random_scenario(seed: int) -> str:
     draw = random.Random(seed)
     minutes = draw.choice([4, 7, 12])  # the defaults have periods of 5 and 9 minutes
     producer, group = draw.choice(UNSTEADY) if draw.random() < 0.2 else ("", "")
+    group += draw.choice(["", "", "client: librdkafka, "])
     entries = [f"{{ at: {second}s, {draw.choice(FAULTS)}{draw.choice(['', ', for: 3s', ', for: 20s', ', for: 70s'])} }}"
                for second in sorted(draw.sample(range(60, 60 * minutes - 20), draw.randint(1, 2)))]
     return f"""name: random scenario {seed}

@@ -75,6 +75,8 @@ def test_each_command_marks_a_focused_result(scenario, tmp_path):
         ("[lost(p) == 0, sent(p) > 100]", 1),
         ("[lost(p) > 0, sent(p) > 100]", 4),
         ("[{ any: [[lost(p) == 0], [sent(p) < 60000]] }]", 4),
+        ("[max(indeterminate(p)) < 10000]", 4),
+        ("[gap(p) < 1s from 2min to 3min]", 4),
         ("[max(lag(g)) > 10]", 0),
         ("[max(lag(g)) < 10]", 1),
         ("[max(lag(g)) < 10000]", 4),  # the whole run can have a higher peak
@@ -122,10 +124,33 @@ def test_focus_keeps_the_load_unless_all_is_steady(tmp_path, change):
     assert is_whole == ("load_kept_because" in focused) == (change is not None)
 
 
-def test_focus_keeps_the_load_while_a_fault_lasts(tmp_path):
-    (tmp_path / "cut.yaml").write_text(QUIET.replace("crash: leader of t-0, for: 5s", "isolate: broker 1"))
+@pytest.mark.parametrize("fault", ["isolate: broker 1", "restart: g, down: 220s", "restart: p, down: 220s"])
+def test_focus_keeps_the_load_while_a_fault_lasts(tmp_path, fault):
+    (tmp_path / "cut.yaml").write_text(QUIET.replace("crash: leader of t-0, for: 5s", fault))
     pauses = answer_of("run", tmp_path / "cut.yaml", "--focus", "--set", "duration=5min")["left_out"]
     assert pauses and all(pause["end_s"] < 70 for pause in pauses)
+
+
+@pytest.mark.parametrize(
+    "lines",
+    [
+        # A partition without a record has no committed offset.
+        """topics: { t: { partitions: 30 } }
+producers: { p: { topic: t, rate: 2/s, key: uniform(1000) } }
+consumers: { g: { topics: [t], client: librdkafka } }
+timeline: [{ at: 5min, crash: g, for: 30s }]
+expect: [skipped(g) == 0]""",
+        # The crash hits the record of 300.667 s while it lingers.
+        """topics: { t: {} }
+producers: { p: { topic: t, rate: 1.5/s, phase: 0s, config: { linger.ms: 100 } } }
+timeline: [{ at: 300.72s, crash: p }]
+expect: [lost_unacked(p) == 1]""",
+    ],
+)
+def test_a_fault_meets_the_same_state_as_in_a_whole_run(tmp_path, lines):
+    (tmp_path / "same.yaml").write_text(f"name: same\nduration: 6min\n{lines}\n")
+    kafkasim("run", tmp_path / "same.yaml")
+    assert answer_of("run", tmp_path / "same.yaml", "--focus")["left_out"]
 
 
 def test_why_confirms_the_fixes_of_focused_reruns(scenario):

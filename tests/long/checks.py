@@ -164,6 +164,8 @@ ROTATION = [
           lambda seed: script("tests/chaos/commands", PROGRAM, "--jobs", "1", *seeds(5, seed))),
     random_scenarios("explanations/overlapping", "the findings of random scenarios with overlapping faults", 20,
                      *EXPLAIN, "--overlapping"),
+    Check("focus", "focused runs against the full runs of random scenarios",
+          lambda seed: script("tests/focus/compare", PROGRAM, "--random", seeds(12, seed)[1])),
     Check("requests", "random requests of real clients", lambda seed: requests(20, seed)),
     fuzzer("requests"),
     Check("answers", "a lesson's question has one right answer for seeds 2 to 20",

@@ -25,12 +25,15 @@ int reject_state(const Terminal& terminal, const std::string& problem) {
   return exit_code::usage;
 }
 
+// Rounded down, as in the title of a partial result.
+Duration stop_time(const Scenario& scenario) { return *scenario.duration / 100ms * Duration{100ms}; }
+
 // What the repeated run of a result directory does not cover. It is empty for a whole run.
 std::string caveat_of(const Scenario& scenario) {
   const bool is_focused = scenario.focus && focus_obstacle(scenario).reason.empty();
   const std::string focused = is_focused ? say("coverage.title.focused-repeat") : "";
   if (!scenario.repeated_stop) return focused;
-  return say("coverage.title.partial", {{"time", *scenario.duration}}) + (is_focused ? "; " : "") + focused;
+  return say("coverage.title.partial", {{"time", stop_time(scenario)}}) + (is_focused ? "; " : "") + focused;
 }
 
 // Prints what `kafka-consumer-groups --describe` would have printed at that time.
@@ -116,7 +119,7 @@ int state_command(const WhyOptions& options, const Terminal& terminal) {
   const std::optional<InspectedRuns> runs = load_inspected(options, terminal, true);
   if (!runs) return exit_code::usage;
   if (const Scenario& first = *runs->variants.front(); first.repeated_stop && at.value > *first.duration)
-    return reject_state(terminal, say("state.after-stop", {{"time", options.at}, {"stop", *first.duration}}));
+    return reject_state(terminal, say("state.after-stop", {{"time", options.at}, {"stop", stop_time(first)}}));
   try {
     const std::vector<GroupSpec>& groups = runs->variants.front()->consumers;
     const bool share = std::any_of(groups.begin(), groups.end(), [&](const GroupSpec& group) {

@@ -354,7 +354,8 @@ int why_command(const WhyOptions& options, const Terminal& terminal) {
     std::optional<Answer> answer = command.answer();
     stop_if_interrupted();
     if (answer) answer->caveat = command.caveat();
-    if (!options.json && !command.caveat().empty()) terminal.out << "(" << command.caveat() << ")\n";
+    if (!options.json && !command.caveat().empty())
+      terminal.out << say("why.caveat", {{"caveat", command.caveat()}}) << "\n";
     if (!answer)
       terminal.out << (options.json ? command.no_answer_json() : command.no_answer_text() + "\n");
     else

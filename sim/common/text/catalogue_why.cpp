@@ -65,6 +65,7 @@ std::span<const Template> why_templates() {
        "This run is long, so the reruns leave out the load for {time} in which the cluster is stable, as "
        "`run --focus` does. They show the same problem, but its amount can differ. A whole run has confirmed each "
        "change that helps, unless it is marked as unconfirmed."},
+      {"why.caveat", "({caveat}; name the scenario file for a whole run)"},
       {"why.unjudged", "this focused result has expectations that were not judged; name the scenario file instead"},
       {"fix.unconfirmed", "unconfirmed, because only focused runs have tested it: {outcome}"},
       {"why.shortened",

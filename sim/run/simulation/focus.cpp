@@ -5,6 +5,7 @@
 
 #include "core/zookeeper/channels.hpp"
 #include "sim/run/kernel/event_kind.hpp"
+#include "sim/run/kernel/wide.hpp"
 #include "sim/run/progress/progress.hpp"
 #include "sim/run/workload/drivers.hpp"
 #include "sim/run/workload/producer_steps.hpp"
@@ -67,7 +68,8 @@ Instant next_point_of_interest(const World& world) {
 bool timeline_needs_load(const World& world) {
   for (std::size_t i = 0; i < world.timeline.entries.size(); ++i)
     if (const EntryState& entry = world.timeline.entries[i];
-        entry.status == EntryStatus::started || (entry.active && world.scenario().timeline[i].verb().undoable))
+        entry.status == EntryStatus::started || !entry.stopping.empty() || !entry.to_start.empty() ||
+        (entry.active && world.scenario().timeline[i].verb().undoable))
       return true;
   const auto& partitions = View{world}.metadata().partitions;
   return std::any_of(partitions.begin(), partitions.end(), [](const auto& partition) {
@@ -86,6 +88,14 @@ bool has_waiting_producer(const World& world) {
   });
 }
 
+// An even rate must keep its phase, because a fault can be timed to hit one step of a request.
+Duration whole_intervals(Duration gap, const RateSpec& rate) {
+  if (rate.kind != RateSpec::Kind::even) return gap;
+  const auto records = static_cast<Wide>(rate.per_second.numerator);
+  const Wide time = static_cast<Wide>(rate.per_second.denominator) * 1'000'000'000;
+  return Duration{static_cast<std::int64_t>(static_cast<Wide>(gap.count()) * records / time * time / records)};
+}
+
 }  // namespace
 
 // A window is calm if nothing has changed, each group has received what was there at its start, and no backlog is
@@ -101,12 +111,10 @@ bool Focus::is_calm(const World& world) {
   }
   for (const GroupSpec& group : world.scenario().consumers) {
     const GroupProgress progress{view, group.name};
-    const auto& members = view.members(view.group(group.name));
-    const bool runs = std::any_of(members.begin(), members.end(),
-                                  [&](const ConsumerDriver& member) { return view.host(member.host).up(); });
     backlogs.push_back(0);
     for (const TopicPartition tp : progress.partitions()) {
-      is_starting = is_starting || (runs && !progress.position(tp).known());
+      // librdkafka commits no offset for a partition before its first record, so a new owner would reset it.
+      is_starting = is_starting || !progress.position(tp).known() || !progress.committed(tp).known();
       backlogs.back() += progress.lag(LagKind::backlog, tp).value_or(0);
       ends.push_back(positions.emplace_back(progress.position(tp).value()) + progress.unread(tp));
     }
@@ -143,12 +151,12 @@ Instant Focus::follow(World& world) {
                                      [now](const LoadPause& pause) { return pause.begin <= now && now < pause.end; });
     until = within == allowed.end() ? now : std::min(until, within->end + kFocusSampleTime);
   }
-  const Duration gap = (until - now) / 1s * 1s;  // whole seconds keep the phase of most even rates
+  const Duration gap = (until - now) / 1s * 1s;
   if (gap < kShortestLoadPause) return now + kFocusSampleTime;
   for (ProducerDriver& driver : world.producers) {
     if (world.hosts[driver.host].state != ProcessState::running || world.hosts[driver.host].frozen) continue;
     settle_sends(world, driver);
-    driver.traffic.postpone(gap);
+    driver.traffic.postpone(whole_intervals(gap, spec_of(world, driver).rate));
     plan_wake(world, driver);
   }
   pauses_.push_back({now, now + gap});

@@ -99,9 +99,11 @@ bool is_only_fault_of_spare_broker(const Scenario& scenario, const Entry& crash)
 
 // A healthy cluster adds nothing to these metrics.
 constexpr std::string_view kMetricsOfFaults =
-    " lost lost_unacked duplicated reordered failed failed_in_log indeterminate not_taken skipped redelivered"
-    " out_of_order never_processed processed_again errors exceptions retries gap partition_gap unavailable"
+    " lost lost_unacked duplicated reordered failed failed_in_log not_taken skipped redelivered"
+    " out_of_order processed_again errors exceptions retries gap partition_gap unavailable"
     " rebalance_pause rebalances unclean_elections controller_changes under_min_isr offline members anomalies ";
+// These also count the records that are in flight in a healthy cluster.
+constexpr std::string_view kMetricsAtTheEnd = " unread indeterminate never_processed ";
 // These also depend on the time at which a broker returns.
 constexpr std::string_view kMetricsOfReplicas =
     " truncations elections isr_shrinks isr_expands leader isr under_replicated ";
@@ -130,11 +132,12 @@ bool is_judged_line(const Scenario& scenario, const ExpectLine& written, std::op
   const CompiledLine& line = *condition.line();
   const bool is_plain = line.scope.kind == TimeScope::Kind::plain;
   if (holds && is_plain && is_exceeded_peak(line.test, *holds)) return true;
-  bool is_judged = true;
+  // A fixed time can lie where the run has no load.
+  bool is_judged = line.scope.kind != TimeScope::Kind::at_instant && !line.entry.time && !line.to.time;
   each_name(line.test, !is_plain, [&](const Term& term, bool over_time) {
     const std::string metric = " " + std::string{term.name.name->name} + " ";
     is_judged = is_judged && (kMetricsOfFaults.find(metric) != std::string_view::npos ||
-                              (metric == " unread " && !over_time) ||
+                              (kMetricsAtTheEnd.find(metric) != std::string_view::npos && !over_time) ||
                               (kMetricsOfReplicas.find(metric) != std::string_view::npos &&
                                crash_with_long_recovery(scenario) == nullptr));
   });

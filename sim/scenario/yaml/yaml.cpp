@@ -135,9 +135,11 @@ class Builder : public YAML::EventHandler {
   }
   // The parser gives a quoted scalar the tag "!", too. Only the source tells it from a written "!".
   void no_tag(const YAML::Mark& mark, const std::string& tag) {
-    if (tag.empty() || tag == "?") return;
-    const auto line = static_cast<std::size_t>(mark.line), column = static_cast<std::size_t>(mark.column);
-    if (tag == "!" && (line >= lines_.size() || column >= lines_[line].size() || lines_[line][column] != '!')) return;
+    const auto number = static_cast<std::size_t>(mark.line), column = static_cast<std::size_t>(mark.column);
+    std::string_view line = number < lines_.size() ? lines_[number] : std::string_view{};
+    if (number == 0 && line.starts_with("\xEF\xBB\xBF")) line.remove_prefix(3);  // the parser does not count a BOM
+    const bool is_written = column < line.size() && line[column] == '!';
+    if (!is_written && (tag.empty() || tag == "?" || tag == "!")) return;
     diagnostics_.error(place(mark),
                        "YAML tags (!) are not part of the scenario language; write 'not' to negate a condition, or "
                        "put a text in quotes");
