@@ -61,7 +61,7 @@ endfunction()
 # Defines a module.
 #   DEPENDS name...   the modules that it calls. They must be defined already, so there can be no cycle.
 #   USES target...    third-party libraries
-#   HOT file...       files in which a simulation spends its time; a release build optimizes only these
+#   HOT file...       files in which a simulation or a search spends its time; a release build optimizes only these
 #   SOURCES file...   the other files
 function(kafkasim_module name)
   cmake_parse_arguments(PARSE_ARGV 1 arg "" "" "DEPENDS;USES;HOT;SOURCES")

@@ -29,6 +29,7 @@
 #include "sim/commands/runner/load.hpp"
 #include "sim/commands/runner/recorded_run.hpp"
 #include "sim/common/text/number_format.hpp"
+#include "sim/common/util/input_files.hpp"
 #include "sim/common/util/output_error.hpp"
 #include "sim/common/util/parallel.hpp"
 #include "sim/present/terminal/anki_cards.hpp"
@@ -72,13 +73,12 @@ class Drill {
     if (options_.from > total)
       throw OutputError{say("drill.from-too-large", {{"from", std::to_string(options_.from)}, {"count", total}})};
     questions_.erase(questions_.begin(), questions_.begin() + static_cast<std::ptrdiff_t>(options_.from - 1));
-    const bool asks = !options_.list && options_.anki.empty();
-    if (asks && terminal_.in_is_terminal && from_lessons_) progress_.emplace(terminal_);
+    if (asks() && terminal_.in_is_terminal && from_lessons_) progress_.emplace(terminal_);
     const std::vector<QuestionRef> chosen = chosen_questions();
     const bool has_open = options_.interview || (!options_.anki.empty() && from_lessons_);
     const std::vector<ModelAnswer> open = has_open ? open_questions(chosen.size()) : std::vector<ModelAnswer>{};
     if (options_.list) return list(chosen, open);
-    if (!asks) return export_cards(chosen, open);
+    if (!asks()) return export_cards(chosen, open);
     std::size_t answered = 0;
     for (; answered < chosen.size(); ++answered) {
       const Message heading{"drill.number",
@@ -101,11 +101,10 @@ class Drill {
 
  private:
   int run_open() {
-    const bool asks = !options_.list && options_.anki.empty();
-    if (asks && terminal_.in_is_terminal) progress_.emplace(terminal_);
+    if (asks() && terminal_.in_is_terminal) progress_.emplace(terminal_);
     const std::vector<ModelAnswer> open = open_questions(0);
     if (open.empty()) throw OutputError{"no open question matches these words; kafkasim drill --open --list shows all"};
-    if (!asks) return options_.list ? list({}, open) : export_cards({}, open);
+    if (!asks()) return options_.list ? list({}, open) : export_cards({}, open);
     const bool knew_all = ask_open(open);
     stop_if_interrupted();
     return knew_all ? exit_code::holds : exit_code::fails;
@@ -150,21 +149,43 @@ class Drill {
                               lesson.file.name,
                               options_.words.empty() ? lesson.chapter : lesson.file.name + myth_mark(lesson.file.name),
                               {}});
-    std::vector<std::string> files;
-    for (const DrillScenario& scenario : scenarios_) files.push_back(scenario.file);
-    bool failed = false;
-    std::vector<std::string> texts;
-    std::vector<std::vector<ScenarioPtr>> loaded = load_files(files, {{}, options_.seed}, terminal_, failed, &texts);
-    if (failed) return false;
-    for (std::size_t i = 0; i < loaded.size(); ++i) {
-      scenarios_[i].variants = std::move(loaded[i]);
-      scenarios_[i].text = std::move(texts[i]);
-    }
-    for (const DrillScenario& scenario : scenarios_)
-      for (std::size_t i = 0; i < scenario.variants.front()->ask.size(); ++i)
-        questions_.push_back({&scenario, i, questions_.size() + 1});
+    const std::size_t step = needs_all_questions() ? scenarios_.size() : 1;
+    for (std::size_t i = 0; i < scenarios_.size() && !is_past_limit(); i += step)
+      if (!load_questions(i, step)) return false;
+    if (!options_.anki.empty())  // the cards must not overwrite a lesson, loaded or not
+      for (const DrillScenario& scenario : scenarios_) note_input(scenario.file);
     if (questions_.empty()) terminal_.err << say(are_files ? "drill.no-questions" : "drill.no-lesson") << "\n";
     return !questions_.empty();
+  }
+
+  bool asks() const { return !options_.list && options_.anki.empty(); }
+
+  // False if the drill takes only the first questions of the lessons. Files that the user names are always checked.
+  bool needs_all_questions() const {
+    const bool missed_first = asks() && terminal_.in_is_terminal && !options_.in_order;
+    return !options_.limit || !from_lessons_ || options_.shuffle || options_.interview || missed_first;
+  }
+
+  // Whether a question after the last chosen one is loaded. The command that resumes the drill names it.
+  bool is_past_limit() const {
+    return options_.limit && questions_.size() >= options_.from && questions_.size() - options_.from >= *options_.limit;
+  }
+
+  // Loads `count` scenarios. Returns false if one has errors.
+  bool load_questions(std::size_t first, std::size_t count) {
+    std::vector<std::string> files, texts;
+    for (std::size_t i = 0; i < count; ++i) files.push_back(scenarios_[first + i].file);
+    bool failed = false;
+    std::vector<std::vector<ScenarioPtr>> loaded = load_files(files, {{}, options_.seed}, terminal_, failed, &texts);
+    if (failed) return false;
+    for (std::size_t i = 0; i < count; ++i) {
+      DrillScenario& scenario = scenarios_[first + i];
+      scenario.variants = std::move(loaded[i]);
+      scenario.text = std::move(texts[i]);
+      for (std::size_t number = 0; number < scenario.variants.front()->ask.size(); ++number)
+        questions_.push_back({&scenario, number, questions_.size() + 1});
+    }
+    return true;
   }
 
   template <class Item>

@@ -54,8 +54,12 @@ std::vector<fs::path> candidates() {
 }  // namespace
 
 fs::path shipped(const std::string& folder) {
-  for (const fs::path& home : candidates())
-    if (is_home(home)) return home / folder;
+  static const fs::path kHome = [] {
+    for (const fs::path& home : candidates())
+      if (is_home(home)) return home;
+    return fs::path{};
+  }();
+  if (!kHome.empty()) return kHome / folder;
   throw OutputError{"cannot find the directory '" + folder +
                     "' that is installed with the program (searched the program's directory and its parents)"};
 }

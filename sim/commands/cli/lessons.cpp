@@ -80,11 +80,10 @@ std::vector<Lesson> search_lessons(const std::vector<Lesson>& lessons, const std
   if (words.empty()) return lessons;
   std::string query;
   for (const std::string& word : words) query += (query.empty() ? "" : " ") + word;
-  std::vector<LessonFile> files;
-  for (const Lesson& lesson : lessons) files.push_back(lesson.file);
+  LessonSearch search{{}, read_file(shipped("scenarios") / "synonyms.txt")};
+  for (const Lesson& lesson : lessons) search.add(lesson.file);
   std::vector<Lesson> hits;
-  for (const std::size_t hit : LessonSearch{files, read_file(shipped("scenarios") / "synonyms.txt")}.find(query))
-    hits.push_back(lessons[hit]);
+  for (const std::size_t hit : search.find(query)) hits.push_back(lessons[hit]);
   return hits;
 }
 

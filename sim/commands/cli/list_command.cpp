@@ -70,7 +70,8 @@ int list_command(const std::vector<std::string>& words, bool all, const Terminal
       });
   std::string question;
   for (const std::string& word : query) question += (question.empty() ? "" : " ") + word;
-  std::vector<Lesson> hits = search_lessons(recordings ? shipped_recordings() : shipped_lessons(), query);
+  const std::vector<Lesson> catalogue = recordings ? shipped_recordings() : shipped_lessons();
+  std::vector<Lesson> hits = search_lessons(catalogue, query);
   const bool by_chapter = query.empty() || (!hits.empty() && question == hits.front().file.folder);
   const bool searches = !by_chapter && !recordings && !names_lesson(question, hits);
   const std::vector<FoundAnswer> answers = searches ? find_answers(question) : std::vector<FoundAnswer>{};
@@ -79,7 +80,7 @@ int list_command(const std::vector<std::string>& words, bool all, const Terminal
       std::min<std::size_t>(answers.size(), answers.size() > 1 && !answers[1].definition ? 2 : 1);
   if (!answers.empty()) {
     for (std::size_t i = 0; i < printed; ++i) print_answer(answers[i], terminal);
-    hits = lessons_on(answers.front(), std::move(hits));
+    hits = lessons_on(answers.front(), catalogue, std::move(hits));
   } else if (searches && !hits.empty()) {
     terminal.out << "No answer fits these words. These lessons mention some of them:\n\n";
   }

@@ -27,9 +27,10 @@ std::string_view first_question(std::string_view query) {
 
 void add_answer(const ModelAnswer& answer, TextSearch& search) {
   constexpr double kAskedWeight = 3, kWordingWeight = 1.2, kTextWeight = 0.4;
-  std::vector<SearchPassage> passages{{answer.question, kAskedWeight, true}, {answer.text, kTextWeight}};
-  for (const std::string& wording : answer.wordings) passages.push_back({wording, kWordingWeight, true});
-  search.add(passages);
+  search.add_document();
+  search.add({answer.question, kAskedWeight, true});
+  search.add({answer.text, kTextWeight});
+  for (const std::string& wording : answer.wordings) search.add({wording, kWordingWeight, true});
 }
 
 std::vector<SearchHit> best_answers(const TextSearch& search, std::string_view query) {

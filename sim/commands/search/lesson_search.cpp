@@ -16,33 +16,36 @@ constexpr double kKeywordDecay = 0.88;  // each keyword counts less than the one
 constexpr double kAboutWeight = 0.6;
 constexpr double kOtherWeight = 0.15;
 
-std::vector<SearchPassage> passages_of(const LessonFile& lesson) {
+void add_lesson(const LessonFile& lesson, TextSearch& search) {
   constexpr std::string_view kKeywords = "# keywords:", kNameKey = "name:";
-  std::vector<SearchPassage> passages{{lesson.name, kTitleWeight}, {lesson.folder, kAboutWeight}};
+  search.add_document();
+  search.add({lesson.name, kTitleWeight});
+  search.add({lesson.folder, kAboutWeight});
   double keyword_weight = kFirstKeywordWeight, section_weight = kQuestionWeight;
   for (const std::string_view line : split_at(lesson.text, '\n')) {
-    if (line.starts_with("# yaml-language-server")) continue;
-    if (line.starts_with(kKeywords)) {
+    if (line.starts_with(' ')) {
+      search.add({line, section_weight});
+    } else if (line.starts_with(kKeywords)) {
       for (const std::string_view keyword : split_at(line.substr(kKeywords.size()), ','))
-        passages.push_back({keyword, std::exchange(keyword_weight, keyword_weight * kKeywordDecay)});
+        search.add({keyword, std::exchange(keyword_weight, keyword_weight * kKeywordDecay)});
     } else if (line.starts_with(kNameKey)) {
-      passages.push_back({line.substr(kNameKey.size()), kTitleWeight});
-    } else {
-      if (!line.starts_with(' ') && !line.starts_with('#'))
-        section_weight = line.starts_with("about:") ? kAboutWeight : kOtherWeight;
-      passages.push_back({line, section_weight});
+      search.add({line.substr(kNameKey.size()), kTitleWeight});
+    } else if (!line.starts_with("# yaml-language-server")) {
+      if (!line.starts_with('#')) section_weight = line.starts_with("about:") ? kAboutWeight : kOtherWeight;
+      search.add({line, section_weight});
     }
   }
-  return passages;
 }
 
 }  // namespace
 
 LessonSearch::LessonSearch(const std::vector<LessonFile>& lessons, std::string_view synonyms) : search_{synonyms} {
-  for (const LessonFile& lesson : lessons) {
-    paths_.push_back(lesson.folder + "/" + lesson.name);
-    search_.add(passages_of(lesson));
-  }
+  for (const LessonFile& lesson : lessons) add(lesson);
+}
+
+void LessonSearch::add(const LessonFile& lesson) {
+  paths_.push_back(lesson.folder + "/" + lesson.name);
+  add_lesson(lesson, search_);
 }
 
 std::vector<std::size_t> LessonSearch::named_by(std::string_view query) const {

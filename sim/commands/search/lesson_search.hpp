@@ -21,6 +21,8 @@ class LessonSearch {
   /// `synonyms` has the format of scenarios/synonyms.txt. Of equally relevant lessons, the earlier one ranks higher.
   LessonSearch(const std::vector<LessonFile>& lessons, std::string_view synonyms);
 
+  void add(const LessonFile& lesson);
+
   /// The indices of the relevant lessons, the best first. An empty query finds all lessons. The name or path of a
   /// lesson finds that lesson alone, and the name of a folder finds all its lessons in their order.
   std::vector<std::size_t> find(std::string_view query) const;

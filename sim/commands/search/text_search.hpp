@@ -2,12 +2,12 @@
 #pragma once
 
 #include <cstddef>
-#include <map>
 #include <set>
 #include <string>
 #include <string_view>
-#include <unordered_map>
 #include <vector>
+
+#include "sim/commands/search/word_index.hpp"
 
 namespace kafkasim::sim {
 
@@ -23,47 +23,48 @@ struct SearchHit {
   double coverage = 0;  // the share of the query's words that the document is about; a rare word counts more
 };
 
-/// Ranks with BM25F. A term is a stem, a pair of adjacent stems, or a group of synonyms.
+/// Ranks with BM25F. A term is a stem, a pair of adjacent stems, or a group of synonyms. Only the terms of a query
+/// are counted, because most searches get a single query.
 class TextSearch {
  public:
   /// `synonyms` has the format of scenarios/synonyms.txt.
   explicit TextSearch(std::string_view synonyms);
 
-  /// `factor` multiplies the scores of the document. Of equal documents, the earlier one ranks higher.
-  void add(const std::vector<SearchPassage>& passages, double factor = 1);
+  /// Starts a document. `factor` multiplies its scores. Of equal documents, the earlier one ranks higher.
+  void add_document(double factor = 1) { documents_.push_back({factor}); }
+  /// Adds a passage to the last document.
+  void add(const SearchPassage& passage);
   /// The relevant documents, the best first.
   std::vector<SearchHit> find(std::string_view query) const;
 
  private:
-  using Phrase = std::vector<std::string>;
-  struct Synonym {
-    Phrase stems;
-    std::string term;
-  };
   struct Term {
-    std::string text;
-    double weight = 1;  // in a query
+    std::vector<StemPhrase> phrases;  // several for a group of synonyms
+    double weight = 1;                // in a query
+
+    bool operator==(const Term&) const = default;
   };
   struct Document {
     double factor = 1;
-    std::vector<std::set<std::string>> wordings{};  // their stems and stop words
+    std::vector<StemPhrase> wordings{};  // with their stop words
+  };
+  struct Wording {
+    StemPhrase stems;
+    double rarity = 0;  // the sum over the stems
   };
 
   std::vector<Term> terms_of(const std::vector<std::string>& words) const;
+  bool is_known(const std::string& word) const;
   std::vector<std::string> corrected(const std::string& word) const;
-  double rarity(const std::string& term) const;
-  double resemblance(const std::set<std::string>& query, const Document& document) const;
-  double coverage(const std::vector<std::string>& words, const std::set<std::string>& guessed,
-                  std::size_t document) const;
+  double rarity(double spread) const;
+  Wording wording_of(const std::vector<std::string>& words) const;
+  double resemblance(const Wording& query, const Document& document) const;
+  void set_coverage(const std::vector<std::string>& words, const std::set<std::string>& guessed,
+                    std::vector<SearchHit>& hits) const;
 
+  WordIndex index_;
   std::vector<Document> documents_;
-  std::map<std::string, std::vector<Synonym>> synonyms_;                        // by their first stem
-  std::map<std::string, std::size_t> word_counts_;                              // all known words, for correcting typos
-  std::unordered_map<std::string, std::map<std::size_t, double>> frequencies_;  // weighted, by term and document
-  std::unordered_map<std::string, double> spreads_;  // the documents with a term; a passing mention counts less than 1
+  std::vector<Term> synonyms_;
 };
-
-/// Splits a text at each separator.
-std::vector<std::string_view> split_at(std::string_view text, char separator);
 
 }  // namespace kafkasim::sim

@@ -1,18 +1,20 @@
 #include "sim/commands/search/words.hpp"
 
 #include <algorithm>
+#include <span>
 #include <utility>
 
 namespace kafkasim::sim {
 namespace {
 
+// In alphabetical order.
 constexpr std::string_view kStopWords =
-    " a about an and any apache are as at be been between briefly but by can context could define describe did "
+    "a about an and any apache are as at be been between briefly but by can context could define describe did "
     "difference discuss do does doing elaborate enlist explain explained for from get gets had handle handled "
     "handles happen happens has have how i if in into is it its kafka me mean meaning means meant mention my of on "
     "or our please possible purpose really s should significance so some t tell than that the their them then there "
     "these they this those to understand use used using various versus vs was we were what when where whether which "
-    "who why will with would you your ";
+    "who why will with would you your";
 
 struct SuffixRule {
   std::string_view suffix;
@@ -29,11 +31,11 @@ constexpr std::size_t kShortestStem = 3;
 
 bool is_upper(char c) { return c >= 'A' && c <= 'Z'; }
 bool is_lower(char c) { return c >= 'a' && c <= 'z'; }
+bool is_in_token(char c) { return is_lower(c) || is_upper(c) || (c >= '0' && c <= '9'); }
 
-template <std::size_t N>
-void replace_suffix(std::string& word, const SuffixRule (&rules)[N]) {
+void replace_suffix(std::string& word, std::span<const SuffixRule> rules) {
   for (const SuffixRule& rule : rules) {
-    if (!word.ends_with(rule.suffix) || word.size() < rule.suffix.size() + kShortestStem) continue;
+    if (word.size() < rule.suffix.size() + kShortestStem || !word.ends_with(rule.suffix)) continue;
     word.replace(word.size() - rule.suffix.size(), rule.suffix.size(), rule.replacement);
     return;
   }
@@ -47,29 +49,48 @@ bool is_camel_case(std::string_view token) {
   return humps > 0 && token != "ZooKeeper";
 }
 
-void add_token(std::string_view token, std::vector<std::string>& words) {
-  const bool split = is_camel_case(token);
-  for (std::size_t i = 0; i < token.size(); ++i) {
-    if (i == 0 || (split && is_upper(token[i]) && is_lower(token[i - 1]))) words.emplace_back();
-    words.back() += is_upper(token[i]) ? static_cast<char>(token[i] - 'A' + 'a') : token[i];
+}  // namespace
+
+std::vector<std::string_view> split_at(std::string_view text, char separator) {
+  std::vector<std::string_view> parts;
+  while (!text.empty()) {
+    parts.push_back(text.substr(0, text.find(separator)));
+    text.remove_prefix(std::min(text.size(), parts.back().size() + 1));
   }
+  return parts;
 }
 
-}  // namespace
+bool WordSplitter::next() {
+  if (token_.empty()) {
+    std::size_t start = 0;
+    while (start < text_.size() && !is_in_token(text_[start])) ++start;
+    std::size_t end = start;
+    bool has_capital = false;
+    for (; end < text_.size() && is_in_token(text_[end]); ++end) has_capital |= is_upper(text_[end]);
+    word_ = text_.substr(start, end - start);
+    text_.remove_prefix(end);
+    if (!has_capital) return !word_.empty();
+    token_ = word_;
+    is_camel_case_ = is_camel_case(token_);
+  }
+  std::size_t end = is_camel_case_ ? 1 : token_.size();
+  while (end < token_.size() && !(is_upper(token_[end]) && is_lower(token_[end - 1]))) ++end;
+  lower_case_ = token_.substr(0, end);
+  token_.remove_prefix(end);
+  for (char& c : lower_case_) c = is_upper(c) ? static_cast<char>(c - 'A' + 'a') : c;
+  word_ = lower_case_;
+  return true;
+}
 
 std::vector<std::string> split_words(std::string_view text) {
   std::vector<std::string> words;
-  std::size_t start = 0;
-  for (std::size_t i = 0; i <= text.size(); ++i) {
-    if (i < text.size() && (is_upper(text[i]) || is_lower(text[i]) || (text[i] >= '0' && text[i] <= '9'))) continue;
-    add_token(text.substr(start, i - start), words);
-    start = i + 1;
-  }
+  for (WordSplitter splitter{text}; splitter.next();) words.emplace_back(splitter.word());
   return words;
 }
 
 bool is_stop_word(std::string_view word) {
-  return kStopWords.find(std::string{" "}.append(word).append(" ")) != std::string_view::npos;
+  static const std::vector<std::string_view> kSorted = split_at(kStopWords, ' ');
+  return std::binary_search(kSorted.begin(), kSorted.end(), word);
 }
 
 std::string word_stem(std::string word) {
@@ -81,6 +102,13 @@ std::string word_stem(std::string word) {
   if (word.ends_with("anc")) word.back() = 't';  // "rebalancing" must meet "rebalance", which is "rebalant" by now
   if (word.ends_with("enc") && word.size() > 5) word.back() = 't';
   return word;
+}
+
+std::string joined_words(std::string_view text, bool stemmed) {
+  std::string result;
+  for (WordSplitter splitter{text}; splitter.next();)
+    result += stemmed ? word_stem(std::string{splitter.word()}) : splitter.word();
+  return result;
 }
 
 std::size_t typo_distance(std::string_view a, std::string_view b) {

@@ -5,6 +5,7 @@
 #include "sim/commands/cli/installed_files.hpp"
 #include "sim/commands/cli/learn/course.hpp"
 #include "sim/commands/cli/lessons.hpp"
+#include "sim/commands/search/words.hpp"
 #include "sim/common/text/number_format.hpp"
 #include "sim/common/util/files.hpp"
 #include "sim/common/util/input_files.hpp"
@@ -20,9 +21,27 @@ void append_items(std::string_view text, char separator, std::vector<std::string
     if (!trimmed(item).empty()) items.emplace_back(trimmed(item));
 }
 
-std::string interview_text(const Course::Step& step) {
-  const Loaded loaded = load_scenario_file(step.file());
-  if (loaded.scenarios.empty()) throw OutputError{step.file() + ": is damaged; install kafkasim again"};
+// The text after `interview: >-`, if it is one evenly indented paragraph. Otherwise "".
+std::string folded_interview(std::string_view scenario) {
+  constexpr std::string_view kKey = "\n  interview: >-\n", kIndent = "    ";
+  const std::size_t key = scenario.find(kKey);
+  if (key == std::string_view::npos) return "";
+  std::string text;
+  for (const std::string_view line : split_at(scenario.substr(key + kKey.size()), '\n')) {
+    const std::string_view words = trimmed(line);
+    if (!words.empty() && !line.starts_with(kIndent)) break;
+    if (words.empty() || line.size() != kIndent.size() + words.size()) return "";
+    text.append(text.empty() ? "" : " ").append(words);
+  }
+  return text;
+}
+
+// Loading the scenarios of all steps takes longer than a whole search, so the usual form is read directly.
+std::string interview_text(const std::string& file) {
+  note_input(file);
+  if (std::string text = folded_interview(read_file(file)); !text.empty()) return text;
+  const Loaded loaded = load_scenario_file(file);
+  if (loaded.scenarios.empty()) throw OutputError{file + ": is damaged; install kafkasim again"};
   return loaded.scenarios.front().step.interview;
 }
 
@@ -61,23 +80,22 @@ std::vector<ModelAnswer> shipped_answers() {
   }
   const Course course = shipped_course();
   for (ModelAnswer& answer : answers)
-    if (answer.text.empty()) answer.text = interview_text(course.step(answer.step));
+    if (answer.text.empty()) answer.text = interview_text(course.step(answer.step).file());
   return answers;
 }
 
 std::vector<FoundAnswer> find_answers(std::string_view query) {
   constexpr double kDefinitionFactor = 0.6, kNameWeight = 2, kParagraphWeight = 0.1;
   const std::vector<ModelAnswer> answers = shipped_answers();
-  std::vector<Definition> definitions = all_definitions();
-  std::erase_if(definitions, [](const Definition& definition) { return !definition.is_of_kafka(); });
+  const std::vector<Definition> definitions = kafka_definitions();
   TextSearch search{read_file(shipped("scenarios") / "synonyms.txt")};
   for (const ModelAnswer& answer : answers) add_answer(answer, search);
   for (const Definition& definition : definitions) {
-    std::vector<SearchPassage> passages{{definition.paragraphs.front(), kParagraphWeight}};
+    search.add_document(kDefinitionFactor);
+    search.add({definition.paragraphs.front(), kParagraphWeight});
     // The words of hundreds of settings would make common words of "log" and "timeout".
     const bool is_setting = definition.kind.ends_with("setting");
-    for (const std::string& name : definition.names) passages.push_back({name, is_setting ? 0.1 : kNameWeight, true});
-    search.add(passages, kDefinitionFactor);
+    for (const std::string& name : definition.names) search.add({name, is_setting ? 0.1 : kNameWeight, true});
   }
   std::vector<FoundAnswer> found;
   const auto add_definition = [&](const Definition& definition, double coverage) {

@@ -16,6 +16,11 @@
 namespace kafkasim::sim {
 namespace {
 
+// Without optimization, this is much faster than std::erase.
+void erase_mark(std::string& text, char mark) {
+  for (std::size_t at = 0; (at = text.find(mark, at)) != std::string::npos;) text.erase(at, 1);
+}
+
 // Removes the Markdown. A link to a page keeps the page's name.
 std::string plain_text_of(std::string text) {
   for (std::size_t at = 0; (at = text.find("](", at)) != std::string::npos;) {
@@ -24,7 +29,7 @@ std::string plain_text_of(std::string text) {
     text.replace(open, close - open + 1, "docs/" + text.substr(at + 2, std::min(close, text.find('#', at)) - at - 2));
     at = open;
   }
-  std::erase(text, '`');
+  erase_mark(text, '`');
   return text;
 }
 
@@ -50,7 +55,7 @@ std::vector<Definition> items_of_page(const char* page, const char* kind) {
   }
   for (Definition& item : items) {
     item.paragraphs.front() = plain_text_of(item.paragraphs.front());
-    std::erase(item.paragraphs.front(), '*');
+    erase_mark(item.paragraphs.front(), '*');
   }
   return items;
 }
@@ -88,6 +93,12 @@ Definition setting_definition(const KafkaSetting& setting) {
   return definition;
 }
 
+void add_settings_and_errors(std::vector<Definition>& definitions) {
+  for (const KafkaSetting& setting : kafka_settings()) definitions.push_back(setting_definition(setting));
+  for (const KafkaSetting& setting : librdkafka_settings()) definitions.push_back(setting_definition(setting));
+  add_errors(definitions);
+}
+
 Definition key_definition(const Option& option) {
   std::string path;
   for (const char c : option.path) path += c == '/' ? "." : c == '*' ? "NAME" : std::string{c};
@@ -103,18 +114,12 @@ Definition key_definition(const Option& option) {
   return definition;
 }
 
-std::string comparable(std::string_view text, bool stemmed) {
-  std::string result;
-  for (const std::string& word : split_words(text)) result += stemmed ? word_stem(word) : word;
-  return result;
-}
-
 std::vector<std::string> synonyms_of(const std::string& stems) {
   std::istringstream lines{read_file(shipped("scenarios") / "synonyms.txt")};
   for (std::string line; std::getline(lines, line);) {
     std::vector<std::string> phrases;
     std::istringstream items{line};
-    for (std::string phrase; std::getline(items, phrase, ',');) phrases.push_back(comparable(phrase, true));
+    for (std::string phrase; std::getline(items, phrase, ',');) phrases.push_back(joined_words(phrase, true));
     if (!line.starts_with('#') && std::count(phrases.begin(), phrases.end(), stems) > 0) return phrases;
   }
   return {};
@@ -124,16 +129,21 @@ std::vector<std::string> synonyms_of(const std::string& stems) {
 
 bool Definition::is_named(std::string_view word) const {
   return std::any_of(names.begin(), names.end(),
-                     [&](const std::string& name) { return comparable(name, false) == comparable(word, false); });
+                     [&](const std::string& name) { return joined_words(name, false) == joined_words(word, false); });
 }
 
 std::vector<Definition> glossary_definitions() { return items_of_page("glossary.md", "term"); }
 
+std::vector<Definition> kafka_definitions() {
+  std::vector<Definition> definitions = glossary_definitions();
+  add_settings_and_errors(definitions);
+  std::erase_if(definitions, [](const Definition& definition) { return !definition.is_of_kafka(); });
+  return definitions;
+}
+
 std::vector<Definition> all_definitions() {
   std::vector<Definition> definitions = glossary_definitions();
-  for (const KafkaSetting& setting : kafka_settings()) definitions.push_back(setting_definition(setting));
-  for (const KafkaSetting& setting : librdkafka_settings()) definitions.push_back(setting_definition(setting));
-  add_errors(definitions);
+  add_settings_and_errors(definitions);
   for (const bool verbs : {true, false})
     for (const Option& option : option_table())
       if (option.modelled && !option.doc.empty() && is_verb(option) == verbs)
@@ -147,7 +157,7 @@ std::vector<Definition> all_definitions() {
 
 std::vector<Definition> find_definitions(const std::vector<Definition>& definitions, std::string_view word,
                                          bool guess) {
-  const std::string letters = comparable(word.substr(0, 200), false), stems = comparable(word.substr(0, 200), true);
+  const std::string letters = joined_words(word.substr(0, 200), false), stems = joined_words(word.substr(0, 200), true);
   std::vector<Definition> found;
   const auto collect = [&](const auto& matches) {
     for (const Definition& definition : definitions)
@@ -159,7 +169,7 @@ std::vector<Definition> find_definitions(const std::vector<Definition>& definiti
   const auto is_term = [](const Definition& definition) { return definition.kind.starts_with("term"); };
   if (letters.empty()) return found;
   const auto is_named = [&](const Definition& definition, const std::string& name) {
-    return comparable(name, false) == letters || (is_term(definition) && comparable(name, true) == stems);
+    return joined_words(name, false) == letters || (is_term(definition) && joined_words(name, true) == stems);
   };
   if (collect(is_named)) {
     if (is_term(found.front())) return found;
@@ -167,7 +177,7 @@ std::vector<Definition> find_definitions(const std::vector<Definition>& definiti
     found.clear();
     collect([&](const Definition& definition, const std::string& name) {
       return is_term(definition) && name.find(' ') != std::string::npos &&
-             comparable(name.substr(name.rfind(' ')), true) == stems;
+             joined_words(name.substr(name.rfind(' ')), true) == stems;
     });
     if (found.size() > 1) found.clear();
     collect(is_named);
@@ -178,17 +188,17 @@ std::vector<Definition> find_definitions(const std::vector<Definition>& definiti
   for (const bool terms : {true, false})
     for (const std::string& phrase : phrases)
       if (collect([&](const Definition& definition, const std::string& name) {
-            return is_term(definition) == terms && comparable(name, true) == phrase;
+            return is_term(definition) == terms && joined_words(name, true) == phrase;
           }))
         return found;
   if (!guess) return found;
   for (std::size_t typos = 1; typos <= std::min<std::size_t>(letters.size() / 4, 3); ++typos)
     if (collect([&](const Definition&, const std::string& name) {
-          return typo_distance(comparable(name, false), letters) == typos;
+          return typo_distance(joined_words(name, false), letters) == typos;
         }))
       return found;
   collect([&](const Definition&, const std::string& name) {
-    const std::string whole = comparable(name, true);
+    const std::string whole = joined_words(name, true);
     return stems.size() > 3 && (whole.starts_with(stems) || whole.ends_with(stems));
   });
   return found;

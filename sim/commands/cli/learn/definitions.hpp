@@ -23,6 +23,8 @@ struct Definition {
 std::vector<Definition> glossary_definitions();
 /// The terms come first.
 std::vector<Definition> all_definitions();
+/// Only those for which `is_of_kafka` holds.
+std::vector<Definition> kafka_definitions();
 
 /// The definitions of a word. It may be a plural, an abbreviation or a synonym. With `guess`, it may also have a typo,
 /// or be the end of a longer name.

@@ -32,14 +32,13 @@ void print_definition(const Definition& definition, const Terminal& terminal) {
 }
 
 // The most basic one comes first.
-std::vector<Lesson> lessons_on_definition(const Definition& definition) {
+std::vector<Lesson> lessons_on_definition(const Definition& definition, const std::vector<Lesson>& lessons) {
   constexpr std::ptrdiff_t kBestHits = 5;
   const auto stems = [](std::string_view text) {
     std::string result = " ";
     for (const std::string& word : split_words(text)) result += word_stem(word) + " ";
     return result;
   };
-  const std::vector<Lesson> lessons = shipped_lessons();
   std::vector<Lesson> hits = search_lessons(lessons, definition.names);
   // A basic lesson that asks about a term introduces it, even if other lessons mention the term more often.
   std::vector<Lesson> candidates;
@@ -66,9 +65,9 @@ void print_answer(const FoundAnswer& found, const Terminal& terminal) {
                << "\n";
 }
 
-std::vector<Lesson> lessons_on(const FoundAnswer& found, std::vector<Lesson> hits) {
-  if (found.definition) return lessons_on_definition(*found.definition);
-  const std::vector<Lesson> catalogue = shipped_lessons();
+std::vector<Lesson> lessons_on(const FoundAnswer& found, const std::vector<Lesson>& catalogue,
+                               std::vector<Lesson> hits) {
+  if (found.definition) return lessons_on_definition(*found.definition, catalogue);
   std::vector<Lesson> lessons;
   for (const std::string& name : found.answer.lessons) {
     const auto is_named = [&](const Lesson& lesson) { return lesson.file.name == name; };
@@ -117,7 +116,8 @@ int explain_command(const std::vector<std::string>& words, const Terminal& termi
   for (const Definition* definition : shown) print_definition(*definition, terminal);
   const DrillText text{terminal.out_colours, static_cast<std::size_t>(terminal.columns)};
   if (!others.empty()) terminal.out << text.paragraph("Also: " + joined(others), 0) << "\n";
-  const std::vector<Lesson> lessons = answer ? lessons_on(*answer, {}) : lessons_on_definition(found.front());
+  const std::vector<Lesson> lessons =
+      answer ? lessons_on(*answer, shipped_lessons(), {}) : lessons_on_definition(found.front(), shipped_lessons());
   if (!lessons.empty()) terminal.out << "Related lessons (kafkasim run NAME):\n";
   for (std::size_t i = 0; i < std::min(lessons.size(), kMaxLessons); ++i)
     terminal.out << text.paragraph(lessons[i].file.name + myth_mark(lessons[i].file.name), 2, Colour::cyan)

@@ -12,6 +12,7 @@ namespace kafkasim::sim {
 /// Prints the answer or definition with its step of the course.
 void print_answer(const FoundAnswer& found, const Terminal& terminal);
 /// The lessons that show the answer, and then the other `hits` of its query.
-std::vector<Lesson> lessons_on(const FoundAnswer& found, std::vector<Lesson> hits);
+std::vector<Lesson> lessons_on(const FoundAnswer& found, const std::vector<Lesson>& catalogue,
+                               std::vector<Lesson> hits);
 
 }  // namespace kafkasim::sim
