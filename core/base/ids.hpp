@@ -70,10 +70,10 @@ struct TopicPartition {
   friend constexpr bool operator==(const TopicPartition& a, const TopicPartition& b) { return a.bits() == b.bits(); }
   /// By topic, then by number.
   friend constexpr auto operator<=>(const TopicPartition& a, const TopicPartition& b) { return a.rank() <=> b.rank(); }
+  constexpr std::int64_t rank() const { return std::int64_t{topic.value()} * (std::int64_t{1} << 32) + partition; }
 
  private:
   constexpr std::uint64_t bits() const { return std::bit_cast<std::uint64_t>(*this); }
-  constexpr std::int64_t rank() const { return std::int64_t{topic.value()} * (std::int64_t{1} << 32) + partition; }
 };
 
 }  // namespace kafkasim

@@ -53,6 +53,13 @@ class SharedDeque {
     ++size_;
     return last.back();
   }
+  /// Prefetches what the next emplace_back() touches.
+  void expect_append() const {
+    if (chunks_.empty()) return;
+    const Chunk* const last = chunks_.back().get();
+    __builtin_prefetch(last);
+    __builtin_prefetch(last->elements.data() + (before_ + size_) % kChunk);
+  }
   T& push_back(T value) { return emplace_back(std::move(value)); }
   /// Memory of an element comes free with its chunk.
   void pop_front(std::size_t count = 1) {

@@ -3,7 +3,7 @@ kafkasim_module(broker
   DEPENDS network controller zookeeper replication group transaction share
   HOT broker.cpp broker_costs.cpp broker_metadata.cpp broker_topics.cpp broker_transactions.cpp controller_channel.cpp
     coordinator_host.cpp life_cycle.cpp metadata_observer.cpp fetcher/fetcher_manager.cpp fetcher/fetcher_responses.cpp
-    fetcher/fetcher_thread.cpp quorum/broker_quorum.cpp replica/partition_table.cpp replica/replica_cleaning.cpp
+    fetcher/fetcher_thread.cpp quorum/broker_quorum.cpp replica/replica_cleaning.cpp
     replica/replica_dirs.cpp replica/idle_partitions.cpp replica/replica_fetch.cpp replica/replica_flush.cpp
     replica/replica_follow.cpp replica/replica_manager.cpp replica/replica_produce.cpp replica/replica_retention.cpp
     replica/replica_throttling.cpp share/share_host.cpp share/share_partition_manager.cpp share/share_requests.cpp

@@ -1,10 +1,10 @@
 // ISR changes on their way to the controller (R2.22).
 #pragma once
 
-#include <map>
 #include <vector>
 
 #include "core/base/fields.hpp"
+#include "core/base/id_map.hpp"
 #include "core/broker/controller_channel.hpp"
 #include "core/protocol/controller_messages.hpp"
 #include "core/protocol/effects.hpp"
@@ -26,7 +26,7 @@ class AlterPartitionManager {
 
   /// Before KIP-497, ZooKeeperMode writes the pending changes to ZooKeeper, and calls forget() for each result.
   void disable_requests() { sends_requests_ = false; }
-  const std::map<TopicPartition, AlterPartitionRequest::Partition>& pending() const { return pending_; }
+  const IdMap<TopicPartition, AlterPartitionRequest::Partition>& pending() const { return pending_; }
   void forget(TopicPartition tp) { pending_.erase(tp); }
 
   ControllerChannel& controller_channel() { return channel_; }
@@ -52,7 +52,7 @@ class AlterPartitionManager {
   BrokerId id_;
   BrokerEpoch epoch_;
   ControllerChannel channel_;
-  std::map<TopicPartition, AlterPartitionRequest::Partition> pending_;
+  IdMap<TopicPartition, AlterPartitionRequest::Partition> pending_;
   std::vector<TopicPartition> asked_;  // in the request in flight
   bool sends_requests_ = true;
 };

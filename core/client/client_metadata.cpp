@@ -173,7 +173,7 @@ void ClientMetadata::copy_shared() {
   if (!shared_) return;
   for (const MetadataResponse::Partition& entry : *shared_)
     if (has_element(topics_, entry.partition.topic))
-      leaders_.emplace_hint(leaders_.end(), entry.partition, Leader{entry.leader, entry.leader_epoch});
+      leaders_.emplace(entry.partition, Leader{entry.leader, entry.leader_epoch});
   shared_.reset();
 }
 
@@ -299,17 +299,8 @@ ClientMetadata::Leader ClientMetadata::leader(TopicPartition tp) const {
     const bool known = entry != shared_->end() && entry->partition == tp && knows(tp.topic);
     return known ? Leader{entry->leader, entry->leader_epoch} : Leader{};
   }
-  if (near_.leader < leaders_.size()) {
-    const auto next = leaders_.nth(near_.leader);
-    if (next->first == tp) {
-      ++near_.leader;
-      return next->second;
-    }
-  }
   const auto it = leaders_.find(tp);
-  if (it == leaders_.end()) return {};
-  near_.leader = leaders_.index_of(it) + 1;
-  return it->second;
+  return it == leaders_.end() ? Leader{} : it->second;
 }
 
 std::int32_t ClientMetadata::partition_count(TopicId topic) const {

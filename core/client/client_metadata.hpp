@@ -2,7 +2,6 @@
 #pragma once
 
 #include <algorithm>
-#include <boost/container/flat_map.hpp>
 #include <cstdint>
 #include <optional>
 #include <span>
@@ -140,7 +139,6 @@ class ClientMetadata {
  private:
   /// What was found lately. No state: whoever only looks may change it.
   struct Near {
-    std::size_t leader = 0;   // position behind the last find: who asks for many partitions asks in their order
     std::vector<Lead> leads;  // by broker, then partition; empty: to be made anew
     friend bool operator==(const Near&, const Near&) { return true; }
   };
@@ -172,7 +170,7 @@ class ClientMetadata {
   std::vector<TopicId> topics_;  // sorted
   TopicIncarnations incarnations_;
   DenseMap<TopicId, std::int32_t> partition_counts_;
-  boost::container::flat_map<TopicPartition, Leader> leaders_;
+  PartitionMap<Leader> leaders_;
   mutable Near near_;
   bool update_requested_ = true;  // nothing is known at the start
   bool topics_added_ = false;     // since the request in flight was written
@@ -186,9 +184,9 @@ class ClientMetadata {
   std::int32_t no_progress_ = 0;           // replies in a row, since the last failure, without a newer epoch (P-46)
   std::int64_t version_ = 0;
   bool wants_racks_ = false;
-  boost::container::flat_map<TopicPartition, std::vector<std::string>> racks_;
+  PartitionMap<std::vector<std::string>> racks_;
   bool wants_all_ = false;  // topics, for a pattern
-  boost::container::flat_map<TopicPartition, std::vector<BrokerId>> online_;
+  PartitionMap<std::vector<BrokerId>> online_;
   SharedValue<std::vector<TopicId>> unauthorized_;
   ErrorCode error_ = ErrorCode::NONE;
   bool accepts_shared_ = false;

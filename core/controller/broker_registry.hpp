@@ -8,6 +8,7 @@
 
 #include "core/base/choices.hpp"
 #include "core/base/fields.hpp"
+#include "core/base/id_map.hpp"
 #include "core/base/ids.hpp"
 #include "core/base/time.hpp"
 #include "core/protocol/controller_messages.hpp"
@@ -86,7 +87,7 @@ class BrokerRegistry {
   /// Smallest reported offset over brokers that are neither fenced nor shutting down.
   std::int64_t lowest_active_offset() const;
 
-  std::map<BrokerId, BrokerHeartbeatState> brokers_;
+  IdMap<BrokerId, BrokerHeartbeatState> brokers_;
 };
 
 }  // namespace kafkasim::core

@@ -1,9 +1,9 @@
 // The partitions of an internal topic that a coordinator leads, each with its state (R5.1, R5.2, R4.8).
 #pragma once
 
-#include <boost/container/flat_map.hpp>
 #include <cstdint>
 
+#include "core/base/dense_map.hpp"
 #include "core/base/error_code.hpp"
 #include "core/base/fields.hpp"
 #include "core/base/ids.hpp"
@@ -86,7 +86,7 @@ class Shards {
     friend bool operator==(Version, Version) { return true; }
   };
 
-  boost::container::flat_map<std::int32_t, Shard> shards_;
+  DenseMap<std::int32_t, Shard> shards_;
   Version version_;
 };
 

@@ -8,6 +8,7 @@
 #include <vector>
 
 #include "core/base/fields.hpp"
+#include "core/base/id_map.hpp"
 #include "core/group/classic/classic_group.hpp"
 #include "core/group/consumer/consumer_group.hpp"
 #include "core/group/deadlines.hpp"
@@ -29,7 +30,7 @@ struct UnconfirmedChange {
 };
 
 struct ConsumerGroups {
-  std::map<GroupId, ConsumerGroup> groups;
+  IdMap<GroupId, ConsumerGroup> groups;
   std::map<std::uint64_t, UnconfirmedChange> unconfirmed;  // by the token of the write; empty between turns
   SubscribableTopics topics;
   ConsumerGroupRules rules;

@@ -101,9 +101,9 @@ void GroupCoordinator::revert(GroupShard& shard, UnconfirmedChange&& change, Err
   const GroupId id = change.group;
   if (change.created || change.deleted) deadlines_.cancel(id);
   if (change.deleted) {
-    if (auto successor = shard.groups.extract(id)) {
+    if (auto successor = shard.groups.take(id)) {
       GroupStep step{turn, config_, deadlines_};
-      successor.mapped().answer_parked(write_error(error), step);
+      successor->answer_parked(write_error(error), step);
     }
     consumer_->groups.emplace(id, std::move(*change.deleted));
   }
@@ -210,7 +210,7 @@ bool GroupCoordinator::leave_consumer_group(const Route& to, const LeaveGroupReq
 // Adds the tombstones of the group to the operation.
 void GroupCoordinator::delete_consumer_group(ConsumerOperation& operation) {
   UnconfirmedChange& change = operation.change;
-  change.deleted = std::move(consumer_->groups.extract(change.group).mapped());
+  change.deleted = consumer_->groups.take(change.group);
   for (ConsumerGroupRecord& record : change.deleted->tombstones()) operation.records.push_back({std::move(record)});
   change.deadlines = deadlines_.of(change.group);
   deadlines_.cancel(change.group);

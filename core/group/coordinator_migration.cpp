@@ -79,7 +79,7 @@ ErrorCode GroupCoordinator::create_consumer_group(GroupShard& shard, const Consu
       const ErrorCode error = prepare_upgrade(classic->second, request.client_id, turn);
       if (error != ErrorCode::NONE) return error;
     }
-    change.classic = std::move(shard.groups.extract(classic).mapped());
+    change.classic = shard.groups.take(id);
     change.deadlines = deadlines_.of(id);
     deadlines_.cancel(id);
     operation.records.push_back({GroupTombstone{id}});
@@ -99,7 +99,7 @@ void GroupCoordinator::downgrade(GroupShard& shard, ConsumerOperation& operation
   delete_consumer_group(operation);
   const ConsumerGroup& previous = change.deleted.value();
   ClassicGroup converted{change.group, Generation{previous.epoch()}, downgraded_members(previous, plan), turn.wall};
-  ClassicGroup& classic = shard.groups.insert_or_assign(change.group, std::move(converted)).first->second;
+  ClassicGroup& classic = shard.groups.insert_or_assign(change.group, std::move(converted));
   operation.records.push_back({SharedValue{classic.record()}});
   change.notes.emplace_back(Decided{
       .decision = Decision::group_downgraded, .group = change.group, .observed = std::ssize(classic.members())});

@@ -1,7 +1,6 @@
 #include "core/group/group_record_size.hpp"
 
-#include <map>
-
+#include "core/base/id_map.hpp"
 #include "core/protocol/batch.hpp"
 
 namespace kafkasim::core {
@@ -36,7 +35,7 @@ std::size_t topics_size(const std::vector<TopicId>& topics, const Catalogue& cat
 }
 
 std::size_t assignment_size(const Assignment& assignment, const Catalogue& catalogue) {
-  std::map<TopicId, std::size_t> partitions;
+  IdMap<TopicId, std::size_t> partitions;
   for (const TopicPartition& tp : assignment) ++partitions[tp.topic];
   std::size_t bytes = 2 + kArray + 4;
   for (const auto& [topic, count] : partitions) bytes += kString + catalogue.topic(topic).size() + kArray + 4 * count;

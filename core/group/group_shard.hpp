@@ -2,11 +2,11 @@
 #pragma once
 
 #include <cstdint>
-#include <map>
 #include <vector>
 
 #include "core/base/error_code.hpp"
 #include "core/base/fields.hpp"
+#include "core/base/id_map.hpp"
 #include "core/base/ids.hpp"
 #include "core/base/shared_value.hpp"
 #include "core/group/classic/classic_group.hpp"
@@ -65,7 +65,7 @@ void send(const DeferredReply& reply, Turn& turn);
 struct GroupShard {
   LeaderEpoch epoch;
   bool loading = true;
-  std::map<GroupId, ClassicGroup> groups;  // the consumer groups are in ConsumerGroups
+  IdMap<GroupId, ClassicGroup> groups;  // the consumer groups are in ConsumerGroups
   GroupOffsets offsets;
   std::vector<WriteInFlight> writes;  // oldest first
   Instant sweep_at = kNever;          // when old offsets and empty groups are looked for next

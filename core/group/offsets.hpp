@@ -9,6 +9,7 @@
 #include <vector>
 
 #include "core/base/fields.hpp"
+#include "core/base/id_map.hpp"
 #include "core/base/ids.hpp"
 #include "core/protocol/group_records.hpp"
 
@@ -23,7 +24,7 @@ struct CommittedOffset {
   FIELDS(offset, leader_epoch, committed_at, metadata)
 };
 
-using CommittedOffsets = std::map<TopicPartition, CommittedOffset>;
+using CommittedOffsets = IdMap<TopicPartition, CommittedOffset>;
 
 class GroupOffsets {
  public:
@@ -76,9 +77,9 @@ class GroupOffsets {
     FIELDS(value, order)
   };
 
-  std::map<GroupId, CommittedOffsets> by_group_;
+  IdMap<GroupId, CommittedOffsets> by_group_;
   std::map<std::uint64_t, std::vector<Pending>> pending_;  // by write, oldest first
-  std::map<ProducerId, std::map<Place, Transactional>> transactional_;
+  IdMap<ProducerId, std::map<Place, Transactional>> transactional_;
   std::map<Place, std::uint64_t> overtaken_;  // what took effect while some transaction was open
   std::uint64_t order_ = 0;
 };

@@ -8,6 +8,7 @@
 #include <vector>
 
 #include "core/base/fields.hpp"
+#include "core/base/id_map.hpp"
 #include "core/base/ids.hpp"
 #include "core/log/producer_state.hpp"
 #include "core/protocol/batch.hpp"
@@ -41,7 +42,7 @@ class CleanedTransactions {
   void begin_up_to(Offset last);
 
   std::map<Offset, CompletedTransaction> expected_;  // aborted transactions that have not begun yet, by first offset
-  std::map<ProducerId, Aborted> aborted_;            // aborted transactions whose marker is still ahead
+  IdMap<ProducerId, Aborted> aborted_;               // aborted transactions whose marker is still ahead
   std::set<ProducerId> committed_;                   // other transactions whose marker is still ahead
   std::vector<CompletedTransaction> kept_;
 };

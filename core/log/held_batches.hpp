@@ -60,6 +60,7 @@ class HeldBatches {
     const Offset next = batch->next_offset();
     entries_.emplace_back(Entry{std::move(batch), next, position});
   }
+  void expect_append() const { entries_.expect_append(); }
   void pop_front(std::size_t count) { entries_.pop_front(count); }
   /// Keeps the first `size` batches.
   void truncate(std::size_t size) { entries_.truncate(size); }

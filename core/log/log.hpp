@@ -296,16 +296,17 @@ class Log {
   void drop_defects_from(Offset offset);
   std::int64_t defect_bytes() const;
 
-  TopicConfig config_;
-  HeldBatches batches_;
-  Segments segments_;
-  EpochCache epochs_;
-  ProducerStateManager producers_;
   std::vector<CompletedTransaction> aborted_;  // the .txnindex of all segments, by marker
   ProducerState retired_producers_;            // as of first_held_: what a rebuild cannot read any more
   Segment retired_segment_;                    // as of first_held_, the one that the last batch below it lies in
   std::vector<Offset> retired_markers_;
   std::vector<Offset> retired_aborted_;  // the first offset and the end of each range of aborted records
+  // Each append uses the following members, so they stand together.
+  TopicConfig config_;
+  HeldBatches batches_;
+  Segments segments_;
+  EpochCache epochs_;
+  ProducerStateManager producers_;
   Offset log_start_;
   Offset log_end_;
   Offset flushed_end_;

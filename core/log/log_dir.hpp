@@ -1,11 +1,11 @@
 // What of a broker survives its process: the files of its log directory (R1.33-R1.36).
 #pragma once
 
-#include <boost/container/flat_map.hpp>
 #include <cstdint>
 #include <optional>
 #include <vector>
 
+#include "core/base/dense_map.hpp"
 #include "core/base/fields.hpp"
 #include "core/base/ids.hpp"
 #include "core/base/shared_map.hpp"
@@ -47,7 +47,7 @@ struct LogDir {
     Offset high_watermark;
   };
 
-  SharedMap<boost::container::flat_map<TopicPartition, StoredReplica>> replicas;
+  SharedMap<PartitionMap<StoredReplica>> replicas;
   std::vector<DirState> dirs{DirState{}};
   /// Broker epoch in `.kafka_cleanshutdown`; none: the next start is unclean (R1.33).
   std::optional<BrokerEpoch> clean_shutdown;

@@ -20,16 +20,6 @@ inline void remember(ProducerEntry& producer, const BatchMetadata& batch) {
   known[ProducerState::kCachedBatches - 1] = batch;
 }
 
-// Null for an unknown producer. The ids are mostly few or consecutive.
-template <class Entries>
-auto* entry_of(Entries& entries, ProducerId id) {
-  const auto guess = static_cast<std::size_t>(entries.empty() ? 0 : id.value() - entries.begin()->first.value());
-  if (guess < entries.size() && entries.nth(guess)->first == id) return &entries.nth(guess)->second;
-  auto at = entries.size() <= 8 ? entries.begin() : entries.lower_bound(id);
-  while (at != entries.end() && at->first < id) ++at;
-  return at != entries.end() && at->first == id ? &at->second : nullptr;
-}
-
 constexpr ProducerEpoch kHighestEpoch{0x7fff};
 
 bool is_marker(const Batch& batch) { return batch.kind == Batch::Kind::control; }
@@ -41,7 +31,8 @@ bool has_sequence(const Batch& batch) { return batch.base_sequence >= 0; }
 ProducerCheck ProducerState::check(const Batch& batch, const AppendTerms& terms) const {
   if (!batch.idempotent()) return {};
   if (is_marker(batch)) return check_marker(batch, terms);
-  const ProducerEntry* const entry = entry_of(entries_, batch.producer_id);
+  const auto* const found = entries_.find(batch.producer_id);
+  const ProducerEntry* const entry = found == entries_.end() ? nullptr : &found->second;
   if (entry != nullptr && has_sequence(batch) && batch.producer_epoch == entry->epoch)
     for (const BatchMetadata& known : entry->batches)
       if (known.first_sequence == batch.base_sequence && known.last_sequence == batch.last_sequence())
@@ -100,8 +91,7 @@ std::optional<CompletedTransaction> ProducerState::update(const Batch& batch) {
         marker && asked != verifying_.end() && asked->second.bumps_epoch && asked->second.epoch == batch.producer_epoch;
     if (asked != verifying_.end() && batch.transactional && !next) verifying_.erase(asked);
   }
-  ProducerEntry* const known = entry_of(entries_, batch.producer_id);
-  ProducerEntry& entry = known != nullptr ? *known : entries_[batch.producer_id];
+  ProducerEntry& entry = entries_[batch.producer_id];
   begin_epoch(entry, batch.producer_epoch);
   entry.last_timestamp = batch.max_timestamp;
   if (marker) return end(batch, entry);
@@ -190,7 +180,7 @@ void ProducerState::expire(Instant wall, Duration age) {
     const bool old = !at->second.transaction_start.known() && wall - at->second.last_timestamp >= age;
     at = old ? entries_.erase(at) : std::next(at);
   }
-  std::erase_if(verifying_, [&](const auto& asked) { return wall - asked.second.since >= age; });
+  erase_if(verifying_, [&](const auto& asked) { return wall - asked.second.since >= age; });
 }
 
 }  // namespace kafkasim::core

@@ -2,15 +2,16 @@
 // R4.2-R4.7, R4.19-R4.21).
 #pragma once
 
-#include <boost/container/flat_map.hpp>
 #include <cstdint>
 #include <map>
 #include <optional>
 #include <utility>
 #include <vector>
 
+#include "core/base/dense_map.hpp"
 #include "core/base/error_code.hpp"
 #include "core/base/fields.hpp"
+#include "core/base/id_map.hpp"
 #include "core/base/ids.hpp"
 #include "core/base/small_vector.hpp"
 #include "core/protocol/batch.hpp"
@@ -39,7 +40,7 @@ struct ProducerEntry {
   FIELDS(epoch, batches, last_timestamp, coordinator_epoch, transaction_start)
 };
 
-using ProducerEntries = boost::container::flat_map<ProducerId, ProducerEntry>;
+using ProducerEntries = DenseMap<ProducerId, ProducerEntry>;
 
 struct ProducerCheck {
   ErrorCode error = ErrorCode::NONE;
@@ -130,7 +131,7 @@ class ProducerState {
   ProducerEntries entries_;
   std::map<Offset, ProducerId> open_;      // by first offset
   std::map<Offset, Offset> unreplicated_;  // ended above the high watermark: first offset, marker
-  std::map<ProducerId, Verification> verifying_;
+  IdMap<ProducerId, Verification> verifying_;
   std::uint64_t next_guard_ = 1;
 };
 

@@ -9,7 +9,7 @@ void ProducerStateManager::take_snapshot() {
   ProducerEntries newest = state_.entries();
   for (auto& [id, producer] : newest)
     if (producer.batches.size() > 1) producer.batches = {producer.batches.back()};
-  snapshots_.insert_or_assign(end_, SharedValue<ProducerEntries>{std::move(newest)});
+  snapshots_[end_] = SharedValue<ProducerEntries>{std::move(newest)};
   snapshot_end_ = end_;
 }
 

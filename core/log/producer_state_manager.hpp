@@ -1,11 +1,11 @@
 // The producer state of a log and its snapshot files (ProducerStateManager; R4.6, R4.7).
 #pragma once
 
-#include <boost/container/flat_map.hpp>
 #include <cstdint>
 #include <iterator>
 #include <optional>
 
+#include "core/base/dense_map.hpp"
 #include "core/base/fields.hpp"
 #include "core/base/ids.hpp"
 #include "core/base/shared_value.hpp"
@@ -15,7 +15,7 @@
 namespace kafkasim::core {
 
 /// The producer snapshot files by their end offset. A file holds only the newest batch of each producer.
-using ProducerSnapshots = boost::container::flat_map<Offset, SharedValue<ProducerEntries>>;
+using ProducerSnapshots = DenseMap<Offset, SharedValue<ProducerEntries>>;
 
 /// The log passes it every batch in order with update(), and then calls reach() with the offset after them. After a
 /// truncation or a restart, log_producers.cpp rebuilds the state from a snapshot and the batches after it.

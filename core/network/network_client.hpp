@@ -3,12 +3,12 @@
 #pragma once
 
 #include <algorithm>
-#include <boost/container/flat_map.hpp>
 #include <concepts>
 #include <cstdint>
 #include <optional>
 #include <vector>
 
+#include "core/base/dense_map.hpp"
 #include "core/base/fields.hpp"
 #include "core/base/ring_buffer.hpp"
 #include "core/network/exponential_backoff.hpp"
@@ -183,7 +183,7 @@ class NetworkClient {
            writing, throttled, in_flight_bytes, next_backoff)
   };
   /// Every node that it has tried to connect to.
-  const boost::container::flat_map<NodeId, Connection>& connections() const { return connections_; }
+  const DenseMap<NodeId, Connection>& connections() const { return connections_; }
   FIELDS(base_, max_in_flight_, reconnect_, greeting_, setup_, max_idle_, request_timeout_, send_buffer_,
          next_correlation_, connections_, kind_)
   NOT_STATE(not_before_)  // a bound on deadlines
@@ -194,9 +194,8 @@ class NetworkClient {
                     bool answered);
   // There are few: looking at each is the fastest.
   Connection* find(NodeId node) {
-    for (auto& [id, connection] : connections_)
-      if (id == node) return &connection;
-    return nullptr;
+    auto* const found = connections_.find(node);
+    return found == connections_.end() ? nullptr : &found->second;
   }
   const Connection* find(NodeId node) const { return const_cast<NetworkClient*>(this)->find(node); }
   Connection& at(ChannelId channel);
@@ -236,7 +235,7 @@ class NetworkClient {
   Duration request_timeout_{};
   std::int64_t send_buffer_ = 0;
   Correlation next_correlation_ = 0;
-  boost::container::flat_map<NodeId, Connection> connections_;
+  DenseMap<NodeId, Connection> connections_;
   mutable NotBefore not_before_;
 };
 

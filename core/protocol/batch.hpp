@@ -36,8 +36,6 @@ struct PayloadId {
   friend constexpr bool operator==(const PayloadId&, const PayloadId&) = default;
   friend constexpr auto operator<=>(const PayloadId& a, const PayloadId& b) { return a.rank() <=> b.rank(); }
   FIELDS(client, serial)
-
- private:
   constexpr std::int64_t rank() const { return std::int64_t{client} * (std::int64_t{1} << 32) + serial; }
 };
 

@@ -10,6 +10,7 @@
 
 #include "core/base/error_code.hpp"
 #include "core/base/fields.hpp"
+#include "core/base/id_map.hpp"
 #include "core/base/ids.hpp"
 #include "core/base/rules.hpp"
 #include "core/base/shared_map.hpp"
@@ -174,7 +175,7 @@ struct BrokerConfig {
   std::int32_t group_consumer_max_size = std::numeric_limits<std::int32_t>::max();   // group.consumer.max.size
   std::vector<std::string> group_consumer_assignors{"uniform", "range"};             // group.consumer.assignors
   MigrationPolicy group_consumer_migration_policy = MigrationPolicy::bidirectional;  // group.consumer.migration.policy
-  std::map<GroupId, ConsumerGroupConfig> consumer_groups{};  // the groups that have settings of their own
+  IdMap<GroupId, ConsumerGroupConfig> consumer_groups{};  // the groups that have settings of their own
 
   friend bool operator==(const BrokerConfig&, const BrokerConfig&) = default;
   FIELDS(rules, replica_lag_time_max, replica_fetch_wait_max, replica_fetch_min_bytes, replica_fetch_max_bytes,

@@ -1,11 +1,11 @@
 // Records of the cluster metadata log, as the active controller commits them and brokers replay them (R3.34).
 #pragma once
 
-#include <map>
 #include <string>
 #include <vector>
 
 #include "core/base/fields.hpp"
+#include "core/base/id_map.hpp"
 #include "core/base/ids.hpp"
 #include "core/base/shared_map.hpp"
 #include "core/base/tagged_union.hpp"
@@ -141,11 +141,11 @@ using MetadataRecord = TaggedUnion<RegisterBrokerRecord, BrokerRegistrationChang
 /// and they hardly ever differ or change.
 struct MetadataImage {
   std::int64_t end = 0;  // offset after the last record replayed
-  SharedMap<std::map<BrokerId, BrokerRegistration>> brokers;
-  SharedMap<std::map<TopicId, TopicConfig>> topics;  // what a topic does not say itself follows `settings` of all
-  SharedMap<std::map<TopicPartition, PartitionRegistration>> partitions;
-  SharedMap<std::map<BrokerId, DynamicSettings>> settings;  // set by operators; of the unknown broker: on all
-  SharedMap<std::map<GroupId, ConsumerGroupConfig>> group_settings;  // set by operators
+  SharedMap<IdMap<BrokerId, BrokerRegistration>> brokers;
+  SharedMap<IdMap<TopicId, TopicConfig>> topics;  // what a topic does not say itself follows `settings` of all
+  SharedMap<IdMap<TopicPartition, PartitionRegistration>> partitions;
+  SharedMap<IdMap<BrokerId, DynamicSettings>> settings;           // set by operators; of the unknown broker: on all
+  SharedMap<IdMap<GroupId, ConsumerGroupConfig>> group_settings;  // set by operators
   TopicIncarnations incarnations;
   Release metadata_version{};  // zero: the cluster's initial version
 

@@ -4,12 +4,12 @@
 
 #include <compare>
 #include <cstdint>
-#include <map>
 #include <optional>
 #include <string>
 #include <vector>
 
 #include "core/base/fields.hpp"
+#include "core/base/id_map.hpp"
 #include "core/base/ids.hpp"
 #include "core/base/tagged_union.hpp"
 #include "core/base/time.hpp"
@@ -85,8 +85,8 @@ struct ShareGroupRecord {
   std::int32_t epoch = 1;
   std::int32_t assignment_epoch = 1;
   Instant assigned_at = Instant::min();           // the wall time of the latest target assignment
-  std::map<TopicId, std::int32_t> subscribed{};   // the subscribed topics as of `epoch`
-  std::map<TopicId, std::int32_t> initialized{};  // the partitions that the share coordinator has a state for
+  IdMap<TopicId, std::int32_t> subscribed{};      // the subscribed topics as of `epoch`
+  IdMap<TopicId, std::int32_t> initialized{};     // the partitions that the share coordinator has a state for
   bool newly_initialized = false;  // `initialized` has grown, and the epoch has not been raised for that yet
   friend bool operator==(const ShareGroupRecord&, const ShareGroupRecord&) = default;
   FIELDS(group, epoch, assignment_epoch, assigned_at, subscribed, initialized, newly_initialized)

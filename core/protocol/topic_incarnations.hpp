@@ -2,9 +2,9 @@
 #pragma once
 
 #include <cstdint>
-#include <map>
 
 #include "core/base/fields.hpp"
+#include "core/base/id_map.hpp"
 #include "core/base/ids.hpp"
 #include "core/base/shared_map.hpp"
 
@@ -30,7 +30,7 @@ class TopicIncarnations {
   FIELDS(deletions_)
 
  private:
-  SharedMap<std::map<TopicId, std::int32_t>> deletions_;
+  SharedMap<IdMap<TopicId, std::int32_t>> deletions_;
 };
 
 }  // namespace kafkasim

@@ -3,10 +3,10 @@
 #pragma once
 
 #include <algorithm>
-#include <boost/container/flat_map.hpp>
 #include <optional>
 #include <vector>
 
+#include "core/base/dense_map.hpp"
 #include "core/base/fields.hpp"
 #include "core/base/ids.hpp"
 #include "core/log/log.hpp"
@@ -64,7 +64,7 @@ class Partition {
   /// What the high watermark waits for: with the joining follower, still with the leaving ones (R2.18, R2.21).
   const std::vector<BrokerId>& maximal_isr() const;
   const std::optional<PendingIsr>& pending() const { return pending_; }
-  const boost::container::flat_map<BrokerId, FollowerState>& followers() const { return followers_; }
+  const DenseMap<BrokerId, FollowerState>& followers() const { return followers_; }
   /// min.insync.replicas. Since 3.7 it is at most the number of assigned replicas (R2.27).
   std::int32_t effective_min_isr() const;
   bool under_min_isr() const { return is_leader() && static_cast<std::int32_t>(isr_.size()) < effective_min_isr(); }
@@ -247,7 +247,7 @@ class Partition {
   std::vector<BrokerId> replicas_;
   std::vector<BrokerId> isr_;
   std::optional<PendingIsr> pending_;
-  boost::container::flat_map<BrokerId, FollowerState> followers_;
+  DenseMap<BrokerId, FollowerState> followers_;
   ReplicaSettings settings_;
   bool failed_ = false;  // FENCED_LEADER_EPOCH in our own epoch: wait for metadata (R2.7)
   InitialTruncation truncation_;

@@ -4,6 +4,7 @@
 #include <optional>
 #include <utility>
 
+#include "core/base/id_map.hpp"
 #include "core/share/simple_assignor.hpp"
 
 namespace kafkasim::core {
@@ -117,13 +118,13 @@ ShareGroup::Change ShareGroup::initialize(TopicId topic, std::int32_t partitions
   return {.records = {std::move(group)}};
 }
 
-std::map<TopicId, std::int32_t> ShareGroup::subscribed(const std::vector<TopicId>& before,
-                                                       const std::vector<TopicId>& after,
-                                                       const MetadataImage& image) const {
-  std::map<TopicId, std::int32_t> subscribers = subscribers_;
+IdMap<TopicId, std::int32_t> ShareGroup::subscribed(const std::vector<TopicId>& before,
+                                                    const std::vector<TopicId>& after,
+                                                    const MetadataImage& image) const {
+  IdMap<TopicId, std::int32_t> subscribers = subscribers_;
   for (const TopicId topic : before) --subscribers[topic];
   for (const TopicId topic : after) ++subscribers[topic];
-  std::map<TopicId, std::int32_t> partitions;
+  IdMap<TopicId, std::int32_t> partitions;
   for (const auto& [topic, count] : subscribers)
     if (count > 0 && image.topics.contains(topic)) partitions.emplace(topic, image.partition_count(topic));
   return partitions;

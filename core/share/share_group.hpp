@@ -7,6 +7,7 @@
 #include <vector>
 
 #include "core/base/fields.hpp"
+#include "core/base/id_map.hpp"
 #include "core/protocol/metadata_records.hpp"
 #include "core/protocol/share_messages.hpp"
 #include "core/share/share_settings.hpp"
@@ -45,14 +46,14 @@ class ShareGroup {
  private:
   ErrorCode check(const ShareGroupHeartbeatRequest& request, const ShareGroupSettings& settings) const;
   /// The partition counts of the subscribed topics if one member changes its subscription from `before` to `after`.
-  std::map<TopicId, std::int32_t> subscribed(const std::vector<TopicId>& before, const std::vector<TopicId>& after,
-                                             const MetadataImage& image) const;
+  IdMap<TopicId, std::int32_t> subscribed(const std::vector<TopicId>& before, const std::vector<TopicId>& after,
+                                          const MetadataImage& image) const;
   /// Sets the target of `member`, and adds records for the other members whose targets change.
   void assign(const std::string& member_id, ShareMember& member, ShareRecords& records) const;
 
   ShareGroupRecord record_;
   std::map<std::string, ShareMember> members_;
-  std::map<TopicId, std::int32_t> subscribers_;  // the number of members for each subscribed topic
+  IdMap<TopicId, std::int32_t> subscribers_;  // the number of members for each subscribed topic
 };
 
 }  // namespace kafkasim::core

@@ -2,9 +2,9 @@
 #pragma once
 
 #include <cstdint>
-#include <map>
 
 #include "core/base/fields.hpp"
+#include "core/base/id_map.hpp"
 #include "core/base/ids.hpp"
 #include "core/protocol/share_config.hpp"
 
@@ -32,7 +32,7 @@ struct ShareGroupSettings {
 
 struct ShareSettings {
   ShareBrokerConfig broker{};
-  std::map<GroupId, ShareGroupConfig> groups{};
+  IdMap<GroupId, ShareGroupConfig> groups{};
 
   ShareGroupSettings of(GroupId group) const;
 

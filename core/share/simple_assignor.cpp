@@ -3,6 +3,8 @@
 #include <algorithm>
 #include <deque>
 
+#include "core/base/id_map.hpp"
+
 namespace kafkasim::core {
 namespace {
 
@@ -74,8 +76,8 @@ class Distribution {
 }  // namespace
 
 std::vector<std::vector<TopicPartition>> assign_simple(const std::vector<const ShareMember*>& members,
-                                                       const std::map<TopicId, std::int32_t>& partitions) {
-  std::map<TopicId, std::vector<std::size_t>> subscribers;
+                                                       const IdMap<TopicId, std::int32_t>& partitions) {
+  IdMap<TopicId, std::vector<std::size_t>> subscribers;
   bool homogeneous = true;
   for (std::size_t index = 0; index < members.size(); ++index) {
     homogeneous = homogeneous && members[index]->subscription == members.front()->subscription;

@@ -2,9 +2,9 @@
 #pragma once
 
 #include <cstdint>
-#include <map>
 #include <vector>
 
+#include "core/base/id_map.hpp"
 #include "core/base/ids.hpp"
 #include "core/protocol/share_records.hpp"
 
@@ -17,6 +17,6 @@ namespace kafkasim::core {
 /// of partitions, give or take one. If the subscriptions differ, this holds for each topic and its subscribers. Members
 /// keep their partitions as far as these numbers allow.
 std::vector<std::vector<TopicPartition>> assign_simple(const std::vector<const ShareMember*>& members,
-                                                       const std::map<TopicId, std::int32_t>& partitions);
+                                                       const IdMap<TopicId, std::int32_t>& partitions);
 
 }  // namespace kafkasim::core

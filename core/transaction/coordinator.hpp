@@ -10,6 +10,7 @@
 #include <vector>
 
 #include "core/base/fields.hpp"
+#include "core/base/id_map.hpp"
 #include "core/coordinator/pending_write.hpp"
 #include "core/coordinator/shards.hpp"
 #include "core/protocol/catalogue.hpp"
@@ -57,10 +58,10 @@ struct TransactionWrite {
 struct TransactionShard {
   LeaderEpoch epoch;
   bool loading = true;
-  std::map<TransactionalId, TransactionMetadata> transactions;
+  IdMap<TransactionalId, TransactionMetadata> transactions;
   std::vector<TransactionWrite> writes;  // oldest first
   /// The CompleteCommit and CompleteAbort records to write after all markers of their transactions are written.
-  std::map<TransactionalId, TransactionRecord> completions;
+  IdMap<TransactionalId, TransactionRecord> completions;
   friend bool operator==(const TransactionShard&, const TransactionShard&) = default;
   FIELDS(epoch, loading, transactions, writes, completions)
 };

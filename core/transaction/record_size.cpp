@@ -1,7 +1,6 @@
 #include "core/transaction/record_size.hpp"
 
-#include <map>
-
+#include "core/base/id_map.hpp"
 #include "core/protocol/batch.hpp"
 
 namespace kafkasim::core {
@@ -22,7 +21,7 @@ std::int32_t batch_size(const TransactionRecords& records, const Catalogue& cata
     const auto& record = get<TransactionRecord>(entry);
     // Version, producer id, epoch, timeout, state, partitions and two timestamps.
     bytes += key(record.transactional_id) + 2 + 8 + 2 + 4 + 1 + count + 8 + 8;
-    std::map<TopicId, std::size_t> partitions;
+    IdMap<TopicId, std::size_t> partitions;
     for (const TopicPartition tp : record.partitions) ++partitions[tp.topic];
     for (const auto& [topic, number] : partitions)
       bytes += length + catalogue.topic(topic).size() + count + 4 * number + (flexible ? 1 : 0);

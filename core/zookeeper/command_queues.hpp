@@ -2,9 +2,9 @@
 #pragma once
 
 #include <boost/container/deque.hpp>
-#include <map>
 #include <set>
 
+#include "core/base/id_map.hpp"
 #include "core/network/network_client.hpp"
 
 namespace kafkasim::core {
@@ -34,7 +34,7 @@ class CommandQueues {
   void arm(Turn& turn) const;
 
   NetworkClient client_;
-  std::map<BrokerId, boost::container::deque<Request>> queues_;  // none is empty
+  IdMap<BrokerId, boost::container::deque<Request>> queues_;     // none is empty
   std::set<BrokerId> unconnected_;                               // their first request waits for a connection
 };
 

@@ -4,6 +4,7 @@
 #include <algorithm>
 #include <utility>
 
+#include "core/base/id_map.hpp"
 #include "core/base/invariant.hpp"
 #include "core/zookeeper/channels.hpp"
 #include "core/zookeeper/elections.hpp"
@@ -270,9 +271,9 @@ void ZooKeeperController::announce_zombie_writes(const Event& event) {
 // ZK-7
 void ZooKeeperController::send_changes(Turn& turn) {
   const Changes changes = std::exchange(changed_, {});
-  std::map<BrokerId, Partitions> stopped = std::exchange(stopped_, {});
+  IdMap<BrokerId, Partitions> stopped = std::exchange(stopped_, {});
   if (changes.partitions.empty() && !changes.has_deleted_topic) return;
-  std::map<BrokerId, Partitions> replicas;
+  IdMap<BrokerId, Partitions> replicas;
   for (const TopicPartition tp : changes.new_leader_epoch)
     for (const BrokerId replica : changes.partitions.at(tp).replicas) replicas[replica][tp] = changes.partitions.at(tp);
   for (const BrokerId broker : live_brokers()) {
@@ -289,7 +290,7 @@ void ZooKeeperController::send_changes(Turn& turn) {
 
 /// Sends all partitions to each of these brokers, and then the state of its own replicas.
 void ZooKeeperController::send_all_metadata(const std::vector<BrokerId>& brokers, Turn& turn) {
-  std::map<BrokerId, Partitions> replicas;
+  IdMap<BrokerId, Partitions> replicas;
   for (const BrokerId broker : brokers) replicas[broker] = {};
   for (const auto& [tp, partition] : context_.partitions)
     for (const BrokerId replica : partition.replicas)

@@ -3,10 +3,10 @@
 
 #include <boost/container/deque.hpp>
 #include <cstdint>
-#include <map>
 #include <set>
 #include <vector>
 
+#include "core/base/id_map.hpp"
 #include "core/controller/partition_changes.hpp"
 #include "core/protocol/catalogue.hpp"
 #include "core/protocol/config.hpp"
@@ -130,7 +130,7 @@ class ZooKeeperController {
   ZooKeeperOperationRequest write_;  // in the step `working`
   Response response_;                // to the request of the current event
   Changes changed_;
-  std::map<BrokerId, Partitions> stopped_;  // the replicas that the current event deletes
+  IdMap<BrokerId, Partitions> stopped_;     // the replicas that the current event deletes
   std::set<TopicPartition> unannounced_;    // a zombie has written a leader epoch that the brokers have rejected
   std::int64_t seen_version_ = 0;           // of the watched znodes
   std::int64_t seen_notifications_ = 0;

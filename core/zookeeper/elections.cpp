@@ -1,9 +1,10 @@
 #include "core/zookeeper/elections.hpp"
 
 #include <algorithm>
-#include <map>
 #include <utility>
 #include <vector>
+
+#include "core/base/id_map.hpp"
 
 namespace kafkasim::core {
 
@@ -91,7 +92,7 @@ void add_imbalance_elections(const MetadataImage& image, std::int32_t percentage
   struct Count {
     std::int64_t preferred = 0, not_led = 0;
   };
-  std::map<BrokerId, Count> counts;
+  IdMap<BrokerId, Count> counts;
   for (const auto& [tp, partition] : image.partitions) {
     if (release < Release{3, 4} && is_being_reassigned(partition)) return;  // KAFKA-10149
     Count& count = counts[partition.replicas.front()];

@@ -3,11 +3,12 @@
 #include <algorithm>
 #include <utility>
 
+#include "core/base/id_map.hpp"
 #include "core/zookeeper/channels.hpp"
 
 namespace kafkasim::core {
 
-ZooKeeper::ZooKeeper(MetadataImage initial, std::int64_t next_producer_id, const std::map<BrokerId, Duration>& timeouts,
+ZooKeeper::ZooKeeper(MetadataImage initial, std::int64_t next_producer_id, const IdMap<BrokerId, Duration>& timeouts,
                      std::vector<NodeId> servers, Instant now)
     : znodes_{std::move(initial), next_producer_id},
       majority_{std::move(servers)},

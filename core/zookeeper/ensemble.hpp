@@ -5,6 +5,7 @@
 #include <map>
 #include <vector>
 
+#include "core/base/id_map.hpp"
 #include "core/protocol/effects.hpp"
 #include "core/zookeeper/znodes.hpp"
 
@@ -16,7 +17,7 @@ class ZooKeeper {
  public:
   ZooKeeper() = default;
   /// At time 0. `timeouts` has zookeeper.session.timeout.ms of each broker of `initial`.
-  ZooKeeper(MetadataImage initial, std::int64_t next_producer_id, const std::map<BrokerId, Duration>& timeouts,
+  ZooKeeper(MetadataImage initial, std::int64_t next_producer_id, const IdMap<BrokerId, Duration>& timeouts,
             std::vector<NodeId> servers, Instant now);
 
   /// Call it before each other call. `majority` is ascending, and empty if there is none (ZK-2).

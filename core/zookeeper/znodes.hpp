@@ -2,8 +2,8 @@
 #pragma once
 
 #include <cstdint>
-#include <map>
 
+#include "core/base/id_map.hpp"
 #include "core/protocol/effects.hpp"
 
 namespace kafkasim::core {
@@ -42,9 +42,9 @@ class Znodes {
   void write_other(const MetadataRecord& record, const Operation& request, Turn& turn);
 
   MetadataImage image_;
-  std::map<BrokerId, SessionId> owners_;                  // of the znodes in /brokers/ids
-  std::map<BrokerId, Decided> session_ends_;              // why each broker last lost its znode
-  std::map<TopicPartition, std::int32_t> writer_epochs_;  // the last controller epoch that wrote each partition
+  IdMap<BrokerId, SessionId> owners_;                  // of the znodes in /brokers/ids
+  IdMap<BrokerId, Decided> session_ends_;              // why each broker last lost its znode
+  IdMap<TopicPartition, std::int32_t> writer_epochs_;  // the last controller epoch that wrote each partition
   BrokerId controller_;
   SessionId controller_session_;
   std::int32_t controller_epoch_ = 0;

@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <map>
 
+#include "core/base/id_map.hpp"
 #include "core/group/consumer/server_assignor.hpp"
 #include "tests/golden/partition_names.hpp"
 #include "tests/golden/recorded_rules.hpp"
@@ -11,7 +12,7 @@ namespace kafkasim::golden {
 
 Verdict judge_server_assignor(const std::string& assignor, const Json& input) {
   PartitionNames names;
-  std::map<TopicId, std::int32_t> counts;
+  IdMap<TopicId, std::int32_t> counts;
   for (const auto& [name, count] : input.at("topics").items()) counts[names.topic(name)] = count.get<std::int32_t>();
   core::ServerAssignorInput given;
   const Json& members = input.at("members");

@@ -43,6 +43,12 @@ void absorb_state(Fingerprint& into, const T& value) {
     value.visit([&into](const auto& held) { absorb_state(into, held); });
   } else if constexpr (state::TupleLike<T>) {
     std::apply([&into](const auto&... member) { (absorb_state(into, member), ...); }, value);
+  } else if constexpr (state::Map<T>) {
+    into.absorb(std::uint64_t{value.size()});
+    for (const auto& entry : value) {
+      absorb_state(into, entry.first);
+      absorb_state(into, entry.second);
+    }
   } else if constexpr (state::Range<T>) {
     into.absorb(std::uint64_t{value.size()});
     for (const auto& element : value) {

@@ -45,7 +45,7 @@ void FetcherManager::apply(const std::vector<ReplicaManager::Transition>& transi
   for (auto& [key, thread] : threads_) {
     if (thread.idle()) thread.stop(in.turn);
   }
-  std::erase_if(threads_, [](const auto& entry) { return entry.second.idle(); });
+  erase_if(threads_, [](const auto& entry) { return entry.second.idle(); });
   for (const Key& key : grown) {
     if (const auto found = threads_.find(key); found != threads_.end()) found->second.wake(in);
   }
@@ -70,7 +70,7 @@ void FetcherManager::remove(const std::vector<TopicPartition>& gone, Turn& turn)
   pause(gone);
   for (auto& [key, thread] : threads_)
     if (thread.idle()) thread.stop(turn);
-  std::erase_if(threads_, [](const auto& entry) { return entry.second.idle(); });
+  erase_if(threads_, [](const auto& entry) { return entry.second.idle(); });
 }
 
 void FetcherManager::stop(Turn& turn) {

@@ -1,11 +1,11 @@
 // The fetcher threads of one broker: which partition is copied by which (R2.1, R2.4).
 #pragma once
 
-#include <map>
 #include <utility>
 #include <vector>
 
 #include "core/base/fields.hpp"
+#include "core/base/id_map.hpp"
 #include "core/broker/fetcher/fetcher_thread.hpp"
 
 namespace kafkasim::core {
@@ -36,7 +36,7 @@ class FetcherManager {
 
   /// By leader and fetcher number.
   using Key = std::pair<BrokerId, std::int32_t>;
-  const std::map<Key, FetcherThread>& threads() const { return threads_; }
+  const IdMap<Key, FetcherThread>& threads() const { return threads_; }
 
   friend bool operator==(const FetcherManager&, const FetcherManager&) = default;
   FIELDS(self_, config_, threads_, draw_phases_)
@@ -48,7 +48,7 @@ class FetcherManager {
 
   BrokerId self_;
   BrokerConfig config_;
-  std::map<Key, FetcherThread> threads_;
+  IdMap<Key, FetcherThread> threads_;
   bool draw_phases_ = false;
 };
 

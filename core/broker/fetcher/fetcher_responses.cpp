@@ -47,6 +47,8 @@ void FetcherThread::on_fetch_response(FetchResponse&& response, FetcherTurn& in)
   untouched_ = std::min(untouched_, asked);
   const bool lost = lost_partitions_;
   const std::vector<TopicPartition> own = lost ? sorted_partitions(partitions_) : std::vector<TopicPartition>{};
+  for (const FetchResponse::Partition& answer : response.partitions)
+    if (!answer.records.empty()) in.replicas.expect_append(answer.partition, answer.records.front());
   for (const FetchResponse::Partition& answer : response.partitions) {
     const TopicPartition tp = answer.partition;
     while (asked < requested_.size() && requested_[asked].partition != tp) ++asked;

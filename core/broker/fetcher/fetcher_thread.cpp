@@ -37,7 +37,7 @@ void FetcherThread::add(TopicPartition tp) {
 void FetcherThread::remove(const std::vector<TopicPartition>& ascending) {
   if (ascending.empty()) return;
   const auto is_removed = [&](TopicPartition tp) { return std::binary_search(ascending.begin(), ascending.end(), tp); };
-  std::erase_if(delayed_until_, [&](const auto& delayed) { return is_removed(delayed.first); });
+  erase_if(delayed_until_, [&](const auto& delayed) { return is_removed(delayed.first); });
   untouched_ = 0;
   const std::size_t removed = std::erase_if(partitions_, is_removed);
   lost_partitions_ |= removed > 0;
@@ -139,7 +139,7 @@ bool FetcherThread::build_epoch_request(FetcherTurn& in) {
 // What is fetched is settled before the connection stands (the blocking sender connects inside the call).
 bool FetcherThread::build_fetch(FetcherTurn& in) {
   if (!delayed_until_.empty())
-    std::erase_if(delayed_until_, [&](const auto& delayed) { return delayed.second <= in.turn.now; });
+    erase_if(delayed_until_, [&](const auto& delayed) { return delayed.second <= in.turn.now; });
   const std::uint64_t unrest = std::exchange(unrest_, in.replicas.unrest());
   const bool undisturbed = unrest == unrest_ && delayed_until_.empty() && !in.replicas.throttles();
   if (unrest != unrest_) incarnations_ = in.replicas.image().incarnations;

@@ -1,11 +1,11 @@
 // One replica fetcher thread: copies partitions of one leader, strictly serially (R2.1-R2.7).
 #pragma once
 
-#include <map>
 #include <optional>
 #include <vector>
 
 #include "core/base/fields.hpp"
+#include "core/base/id_map.hpp"
 #include "core/broker/channels.hpp"
 #include "core/broker/replica/replica_manager.hpp"
 #include "core/protocol/config.hpp"
@@ -53,7 +53,7 @@ class FetcherThread {
   State state() const { return state_; }
   const std::vector<TopicPartition>& partitions() const { return partitions_; }
   /// Partitions that it leaves out after an error, and until when (replica.fetch.backoff.ms).
-  const std::map<TopicPartition, Instant>& delayed_until() const { return delayed_until_; }
+  const IdMap<TopicPartition, Instant>& delayed_until() const { return delayed_until_; }
   bool has(TopicPartition tp) const;
 
   friend bool operator==(const FetcherThread&, const FetcherThread&) = default;
@@ -89,7 +89,7 @@ class FetcherThread {
   NetworkClient client_;
   State state_ = State::asleep;
   std::vector<TopicPartition> partitions_;  // in fetch order: what brought data goes to the end
-  std::map<TopicPartition, Instant> delayed_until_;
+  IdMap<TopicPartition, Instant> delayed_until_;
   FetchRequest::Partitions requested_;  // of the Fetch built last; the partition of an answered one: none
   std::size_t as_before_ = 0;           // so many at its head stand as they were in the one before
   std::size_t untouched_ = 0;           // of those: neither answered nor moved since

@@ -79,11 +79,11 @@ struct FetchSession {
   Instant fetched{};  // the last time
   FetchedPartitions partitions{};
   std::vector<std::uint8_t> quiet{};  // for each of `partitions`: 1 if it is quiet, else 0
-  std::uint64_t mask = 0;             // of the quiet ones, and of some that were: most of the others need no search
+  PartitionMask mask{};               // of the quiet ones, and of some that were: most of the others need no search
 
   void set_quiet(std::size_t index) {
     quiet[index] = 1;
-    mask |= mask_of(partitions[index].partition);
+    mask.add(partitions[index].partition);
   }
   /// The first index from `index` on whose partition is not quiet, or the number of partitions.
   std::size_t skip_quiet(std::size_t index) const {

@@ -2,6 +2,7 @@
 #pragma once
 
 #include <algorithm>
+#include <array>
 #include <boost/smart_ptr/intrusive_ptr.hpp>
 #include <boost/smart_ptr/intrusive_ref_counter.hpp>
 #include <cstddef>
@@ -16,10 +17,22 @@
 
 namespace kafkasim::core {
 
-/// One of 64 bits for a partition. The bits of a set form a Bloom filter, which rules out most other partitions.
-inline std::uint64_t mask_of(TopicPartition tp) {
-  return std::uint64_t{1} << (static_cast<std::uint32_t>(tp.topic.value() * 31 + tp.partition) % 64);
+/// A hash of one byte.
+inline std::uint8_t tag_of(TopicPartition tp) {
+  return static_cast<std::uint8_t>(static_cast<std::uint32_t>(tp.topic.value()) * 159U +
+                                   static_cast<std::uint32_t>(tp.partition));
 }
+
+/// A Bloom filter with one bit for each tag_of(). It rules out most partitions that are not in a set.
+class PartitionMask {
+ public:
+  void add(TopicPartition tp) { words_[tag_of(tp) / 64] |= std::uint64_t{1} << (tag_of(tp) % 64); }
+  bool may_have(TopicPartition tp) const { return (words_[tag_of(tp) / 64] >> (tag_of(tp) % 64) & 1U) != 0; }
+  friend bool operator==(const PartitionMask&, const PartitionMask&) = default;
+
+ private:
+  std::array<std::uint64_t, 4> words_{};
+};
 
 /// The partitions in the order of the request, where the most active ones come last. Copies share the list until one of
 /// them changes, so all copies must belong to one thread.
@@ -35,12 +48,11 @@ class FetchedPartitions {
   void renew(std::size_t kept, FetchRequest::Partitions&& partitions) {
     INVARIANT(kept <= partitions.size(), "what is kept is among them");
     const bool known = kept > 0 && !empty();  // the mask already covers the kept partitions
-    std::uint64_t mask = known ? node_->mask : 0;
+    PartitionMask mask = known ? node_->mask : PartitionMask{};
     if (!node_ || node_->use_count() != 1) node_ = Pointer{new Node};
     const std::size_t tagged = std::min(kept, node_->tags.size());
     node_->partitions = std::move(partitions);
-    for (const_iterator it = begin() + (known ? kept : 0), last = end(); it != last && ~mask != 0; ++it)
-      mask |= mask_of(it->partition);
+    for (const_iterator it = begin() + (known ? kept : 0), last = end(); it != last; ++it) mask.add(it->partition);
     node_->mask = mask;
     node_->tags.resize(size() > kFew ? size() : 0);
     if (node_->tags.empty()) return;
@@ -53,8 +65,8 @@ class FetchedPartitions {
   std::size_t size() const { return node_ ? node_->partitions.size() : 0; }
   bool empty() const { return size() == 0; }
   const Partition& operator[](std::size_t index) const { return node_->partitions[index]; }
-  /// The mask_of() bits of all partitions. It may include bits of partitions that were in the list earlier.
-  std::uint64_t mask() const { return node_ ? node_->mask : 0; }
+  /// It may include partitions that were in the list earlier.
+  PartitionMask mask() const { return node_ ? node_->mask : PartitionMask{}; }
   /// Returns null if the request does not include the partition.
   const Partition* find(TopicPartition tp) const {
     if (size() > kFew) return find_by_tag(tp);
@@ -75,11 +87,6 @@ class FetchedPartitions {
  private:
   static constexpr std::size_t kFew = 16;  // a list of at most this length is searched without tags
 
-  // A hash of one byte, so that memchr can search a long list.
-  static std::uint8_t tag_of(TopicPartition tp) {
-    const auto key = static_cast<std::uint32_t>(tp.topic.value()) * 8191U + static_cast<std::uint32_t>(tp.partition);
-    return static_cast<std::uint8_t>(key * 0x9e37'79b1U >> 24);
-  }
   const Partition* find_by_tag(TopicPartition tp) const {
     const std::uint8_t* const tags = node_->tags.data();
     for (std::size_t i = 0; i < size(); ++i) {
@@ -94,7 +101,7 @@ class FetchedPartitions {
   // The reference count is not atomic.
   struct Node : boost::intrusive_ref_counter<Node, boost::thread_unsafe_counter> {
     FetchRequest::Partitions partitions;
-    std::uint64_t mask = 0;
+    PartitionMask mask;
     std::vector<std::uint8_t> tags;  // tag_of() each partition; empty for a short list
   };
   using Pointer = boost::intrusive_ptr<Node>;

@@ -16,9 +16,9 @@ namespace kafkasim::core {
 
 /// Of a few partitions: each has a `partition`.
 template <class Partitions>
-std::uint64_t mask_of_all(const Partitions& partitions) {
-  std::uint64_t mask = 0;
-  for (const auto& part : partitions) mask |= mask_of(part.partition);
+PartitionMask mask_of_all(const Partitions& partitions) {
+  PartitionMask mask;
+  for (const auto& part : partitions) mask.add(part.partition);
   return mask;
 }
 template <class Partitions>
@@ -27,7 +27,7 @@ bool names(const Partitions& partitions, TopicPartition tp) {
     if (part.partition == tp) return true;
   return false;
 }
-inline std::uint64_t mask_of_all(const FetchedPartitions& partitions) { return partitions.mask(); }
+inline PartitionMask mask_of_all(const FetchedPartitions& partitions) { return partitions.mask(); }
 inline bool names(const FetchedPartitions& partitions, TopicPartition tp) { return partitions.find(tp) != nullptr; }
 
 /// Parked operations of one kind. An Operation has `token` (RequestToken), `deadline` and `partitions`, whose elements
@@ -43,7 +43,7 @@ class Purgatory {
   void park(Operation&& operation, Turn& turn) {
     arm(operation.deadline, turn);
     by_deadline_ = parked_.empty() || (by_deadline_ && parked_.back().operation.deadline <= operation.deadline);
-    const std::uint64_t mask = mask_of_all(operation.partitions);
+    const PartitionMask mask = mask_of_all(operation.partitions);
     parked_.emplace_back(next_++, mask, std::move(operation));
   }
 
@@ -53,10 +53,9 @@ class Purgatory {
   /// answered(operation) for those that wait for this partition, in order of arrival; true: it waits no more.
   template <class Answered>
   void check(TopicPartition tp, Answered&& answered) {
-    const std::uint64_t bit = mask_of(tp);
     for (std::size_t at = 0; at < parked_.size();) {
       Parked& parked = parked_[at];
-      if ((parked.mask & bit) != 0 && names(parked.operation.partitions, tp) && answered(parked.operation))
+      if (parked.mask.may_have(tp) && names(parked.operation.partitions, tp) && answered(parked.operation))
         parked_.erase(at);
       else
         ++at;
@@ -103,9 +102,9 @@ class Purgatory {
 
  private:
   struct Parked {
-    Parked(Number its, std::uint64_t bits, Operation&& what) : number{its}, mask{bits}, operation{std::move(what)} {}
+    Parked(Number its, PartitionMask bits, Operation&& what) : number{its}, mask{bits}, operation{std::move(what)} {}
     Number number = 0;
-    std::uint64_t mask = 0;  // of its partitions: most of the others need not be compared
+    PartitionMask mask;  // of its partitions: most of the others need not be compared
     Operation operation;
     friend bool operator==(const Parked&, const Parked&) = default;
     FIELDS(number, operation)

@@ -330,7 +330,7 @@ void ReplicaManager::disturb_all(const Turn& turn) {
 
 void ReplicaManager::disturb_all(FetchSession& session, const Turn& turn) {
   for (std::size_t i = 0; i < session.quiet.size(); ++i) end_quiet(session, i, turn);
-  session.mask = 0;
+  session.mask = {};
 }
 
 /// Records the last fetch that skipped the partition. That has the same result as recording every skipped fetch.

@@ -2,12 +2,12 @@
 #pragma once
 
 #include <boost/container/small_vector.hpp>
-#include <map>
 #include <optional>
 #include <utility>
 #include <vector>
 
 #include "core/base/fields.hpp"
+#include "core/base/id_map.hpp"
 #include "core/base/rules.hpp"
 #include "core/broker/alter_partition_manager.hpp"
 #include "core/broker/replica/cleaner_thread.hpp"
@@ -149,6 +149,13 @@ class ReplicaManager {
   // --- state -------------------------------------------------------------------------------------------------------
 
   const Partition* partition(TopicPartition tp) const { return partitions_.find(tp); }
+  /// Prefetches what an append of the batch touches. The cache misses of a message's partitions then overlap.
+  void expect_append(TopicPartition tp, const Batch& batch) const {
+    const Partition* const here = partition(tp);
+    if (here == nullptr) return;
+    here->log().batches().expect_append();
+    here->log().producers().entries().look_ahead(batch.producer_id);
+  }
   const PartitionTable& partitions() const { return partitions_; }
   const Catalogue& catalogue() const { return *catalogue_; }
   const LogDir& disk() const { return disk_; }
@@ -232,7 +239,7 @@ class ReplicaManager {
   void disturb(TopicPartition tp, const Turn& turn) {
     idle_.remove(tp);
     for (FetchSession& session : sessions_)
-      if ((session.mask & mask_of(tp)) != 0) disturb(session, tp, turn);
+      if (session.mask.may_have(tp)) disturb(session, tp, turn);
   }
   void disturb(FetchSession& session, TopicPartition tp, const Turn& turn);
   void disturb_all(const Turn& turn);
@@ -293,11 +300,11 @@ class ReplicaManager {
   bool has_metadata_log_ = true, must_halt_ = false;
   bool retention_armed_ = false;
   Instant started_ = Instant::min();
-  std::map<TopicPartition, Instant> flushed_at_;  // kept while logs are flushed by time; none: started_
+  IdMap<TopicPartition, Instant> flushed_at_;  // kept while logs are flushed by time; none: started_
   CleanerThread cleaner_;
   bool throttles_ = false;
   ReplicationQuota leader_quota_, follower_quota_;
-  std::map<TopicPartition, bool> caught_up_;  // throttled followers: the last records reached the high watermark
+  IdMap<TopicPartition, bool> caught_up_;  // throttled followers: the last records reached the high watermark
 };
 
 }  // namespace kafkasim::core

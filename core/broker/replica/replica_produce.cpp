@@ -34,6 +34,7 @@ void ReplicaManager::on_produce(RequestToken from, ProduceRequest&& request, Tur
   produce.token = from;
   produce.deadline = later(turn.now, request.timeout);
   AppendTerms terms{0, config_.transaction_partition_verification_enable, 0};
+  for (const ProduceRequest::Partition& part : request.partitions) expect_append(part.partition, part.batch);
   for (std::size_t i = 0; i < request.partitions.size(); ++i) {
     const Verified said = i < verified.size() ? verified[i] : Verified{};
     const TopicPartition to = request.partitions[i].partition;

@@ -6,6 +6,7 @@
 #include <utility>
 
 #include "core/base/fields.hpp"
+#include "core/base/id_map.hpp"
 #include "core/broker/share/coordinator_runtime.hpp"
 #include "core/broker/share/state_persister.hpp"
 #include "core/group/deadlines.hpp"
@@ -36,7 +37,7 @@ class ShareGroupCoordinator {
   struct Shard {
     LeaderEpoch epoch;
     bool loading = true;
-    std::map<GroupId, ShareGroup> groups;
+    IdMap<GroupId, ShareGroup> groups;
     void replay(const ShareRecord& record);
     friend bool operator==(const Shard&, const Shard&) = default;
     FIELDS(epoch, loading, groups)

@@ -11,6 +11,7 @@
 #include <vector>
 
 #include "core/base/fields.hpp"
+#include "core/base/id_map.hpp"
 #include "core/broker/share/share_context.hpp"
 #include "core/broker/share/state_persister.hpp"
 #include "core/share/share_partition.hpp"
@@ -62,8 +63,8 @@ class SharePartitionManager {
     Instant deadline = kNever;                 // kNever unless it waits for records
     std::int32_t writes = 0;
     ErrorCode error = ErrorCode::NONE;
-    std::map<TopicPartition, ShareFetchResponse::Partition> results{};
-    ShareFetchResponse::Partition& result(TopicPartition tp) { return results.insert({tp, {tp}}).first->second; }
+    IdMap<TopicPartition, ShareFetchResponse::Partition> results{};
+    ShareFetchResponse::Partition& result(TopicPartition tp) { return results.emplace(tp, {tp}).first->second; }
     friend bool operator==(const PendingRequest&, const PendingRequest&) = default;
     FIELDS(from, session, fetch, awaited, deadline, writes, error, results)
   };
@@ -96,7 +97,7 @@ class SharePartitionManager {
   void stop_waiting(std::uint64_t number);
   void respond_if_complete(std::uint64_t number, const ShareContext& context);
 
-  std::map<TopicPartition, std::map<GroupId, Entry>> partitions_;
+  IdMap<TopicPartition, IdMap<GroupId, Entry>> partitions_;
   std::map<SessionKey, Session> sessions_;
   std::map<std::uint64_t, PendingRequest> requests_;  // by number
   std::map<std::uint64_t, std::uint64_t> writers_;    // the request that waits for each write

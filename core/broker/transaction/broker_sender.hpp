@@ -3,11 +3,11 @@
 
 #include <cstdint>
 #include <deque>
-#include <map>
 #include <optional>
 #include <vector>
 
 #include "core/base/fields.hpp"
+#include "core/base/id_map.hpp"
 #include "core/network/network_client.hpp"
 
 namespace kafkasim::core {
@@ -48,7 +48,7 @@ class BrokerSender {
 
   TimerKey timer_;
   NetworkClient client_;
-  std::map<NodeId, std::deque<Unsent>> unsent_;
+  IdMap<NodeId, std::deque<Unsent>> unsent_;
   Instant armed_ = kNever;  // the time that the timer is set to
 };
 

@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <utility>
 
+#include "core/base/id_map.hpp"
 #include "core/base/invariant.hpp"
 #include "core/broker/channels.hpp"
 
@@ -33,11 +34,11 @@ void MarkerSender::run(TransactionCoordinator& coordinator, const MetadataImage&
       pending.refused_since = std::max(pending.refused_since, turn.now - kWithoutPause);
   if (coordinator.has_unlogged_completions()) coordinator.retry_completions(turn);
   for (PendingMarker& pending : coordinator.take_markers()) waiting_.push_back(std::move(pending));
-  std::map<NodeId, std::vector<PendingMarker>> due;
+  IdMap<NodeId, std::vector<PendingMarker>> due;
   std::vector<PendingMarker> without_leader;
   for (PendingMarker& pending : std::exchange(waiting_, {})) {
     if (!coordinator.needs_marker(pending)) continue;
-    std::map<NodeId, std::vector<TopicPartition>> leaders;
+    IdMap<NodeId, std::vector<TopicPartition>> leaders;
     for (const TopicPartition tp : pending.marker.partitions) {
       const PartitionRegistration* partition = image.partition(tp);
       if (partition == nullptr) {  // its topic was deleted, so it needs no marker (OP-4)

@@ -64,10 +64,9 @@ void TransactionVerifier::on_response(ChannelId channel, Correlation correlation
   const std::optional<std::int64_t> tag = sender_.on_response(channel, correlation, turn);
   if (!tag) return;
   const BrokerId coordinator{static_cast<std::int32_t>(*tag)};
-  const auto node = in_flight_.extract(coordinator);
-  INVARIANT(!node.empty() && response != nullptr, "an answer belongs to a request");
-  for (std::size_t i = 0; i < node.mapped().size(); ++i)
-    settle(node.mapped()[i], response->transactions.at(i).partitions, turn);
+  const auto asked = in_flight_.take(coordinator);
+  INVARIANT(asked && response != nullptr, "an answer belongs to a request");
+  for (std::size_t i = 0; i < asked->size(); ++i) settle((*asked)[i], response->transactions.at(i).partitions, turn);
   send(coordinator, turn);
 }
 
@@ -78,9 +77,9 @@ void TransactionVerifier::on_disconnected(ChannelId channel, bool refused, Turn&
 void TransactionVerifier::fail_requests(const std::vector<std::int64_t>& tags, Turn& turn) {
   for (const std::int64_t tag : tags) {
     const BrokerId coordinator{static_cast<std::int32_t>(tag)};
-    const auto node = in_flight_.extract(coordinator);
-    INVARIANT(!node.empty(), "a request is lost once");
-    for (const std::uint64_t number : node.mapped()) settle(number, ErrorCode::NETWORK_EXCEPTION, turn);
+    const auto asked = in_flight_.take(coordinator);
+    INVARIANT(asked.has_value(), "a request is lost once");
+    for (const std::uint64_t number : *asked) settle(number, ErrorCode::NETWORK_EXCEPTION, turn);
     send(coordinator, turn);
   }
 }

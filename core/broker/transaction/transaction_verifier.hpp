@@ -7,6 +7,7 @@
 #include <vector>
 
 #include "core/base/fields.hpp"
+#include "core/base/id_map.hpp"
 #include "core/broker/replica/replica_manager.hpp"
 #include "core/broker/transaction/broker_sender.hpp"
 
@@ -73,8 +74,8 @@ class TransactionVerifier {
 
   BrokerSender sender_;
   std::map<std::uint64_t, Pending> pending_;
-  std::map<BrokerId, Numbers> waiting_;                       // by coordinator: not sent yet
-  std::map<BrokerId, Numbers> in_flight_;                     // by coordinator: in the order of the request
+  IdMap<BrokerId, Numbers> waiting_;                          // by coordinator: not sent yet
+  IdMap<BrokerId, Numbers> in_flight_;                        // by coordinator: in the order of the request
   std::vector<std::pair<Instant, HeldRequest>> backing_off_;  // with the time of the retry
   std::vector<HeldRequest> ready_;                            // not taken yet; empty between turns
   std::vector<HeldRequest> retries_;

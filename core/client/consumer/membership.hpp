@@ -4,7 +4,6 @@
 #pragma once
 
 #include <cstdint>
-#include <map>
 #include <optional>
 #include <set>
 #include <string>
@@ -12,6 +11,7 @@
 #include <vector>
 
 #include "core/base/fields.hpp"
+#include "core/base/id_map.hpp"
 #include "core/client/client_metadata.hpp"
 #include "core/client/consumer/fetcher.hpp"
 #include "core/client/consumer/join_step.hpp"
@@ -119,7 +119,7 @@ struct TopicSnapshot {
   friend bool operator==(const TopicSnapshot&, const TopicSnapshot&) = default;
   FIELDS(partitions, racks)
 };
-using MetadataSnapshot = std::map<TopicId, TopicSnapshot>;
+using MetadataSnapshot = IdMap<TopicId, TopicSnapshot>;
 
 /// The heartbeat thread and its three timers (C-41..C-44).
 struct HeartbeatThread {

@@ -1,8 +1,8 @@
 // offsetsForTimes (OffsetFetcher.fetchOffsetsByTimes; C-27) and the seek that follows it.
 #include <algorithm>
-#include <map>
 #include <utility>
 
+#include "core/base/id_map.hpp"
 #include "core/client/consumer.hpp"
 
 namespace kafkasim::core {
@@ -53,7 +53,7 @@ bool Consumer::step_offsets_for_times(Turn& turn) {
     call_.stage = Stage::list_offsets_stale;
     return true;
   }
-  std::map<NodeId, ListOffsetsRequest> by_node;
+  IdMap<NodeId, ListOffsetsRequest> by_node;
   for (const TopicPartition tp : call_.wanted) {
     const ClientMetadata::Leader leader = metadata_.leader(tp);
     if (!leader.id.known()) metadata_.request_update(true);

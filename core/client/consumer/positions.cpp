@@ -1,8 +1,8 @@
 // Where to read from: committed offsets, reset by policy, validation after a change of leader (C-19..C-26).
 #include <algorithm>
-#include <map>
 #include <utility>
 
+#include "core/base/id_map.hpp"
 #include "core/base/tagged_union.hpp"
 #include "core/client/consumer.hpp"
 #include "core/client/consumer/position_updates.hpp"
@@ -92,7 +92,7 @@ Thrown Consumer::reset_initializing(Turn& turn) {
 
 /// OffsetFetcher.resetPositionsIfNeeded: one ListOffsets per leader.
 void Consumer::reset_positions(Turn& turn) {
-  std::map<NodeId, ListOffsetsRequest> by_node;
+  IdMap<NodeId, ListOffsetsRequest> by_node;
   for (const TopicPartition tp : subscriptions_.due(FetchState::await_reset, turn.now)) {
     const ClientMetadata::Leader leader = metadata_.leader(tp);
     if (!leader.id.known()) {

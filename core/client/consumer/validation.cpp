@@ -1,7 +1,7 @@
 // KIP-320: positions are checked against the new leader's epochs (OffsetFetcher.validatePositionsIfNeeded; C-25).
-#include <map>
 #include <utility>
 
+#include "core/base/id_map.hpp"
 #include "core/client/consumer.hpp"
 #include "core/client/consumer/position_updates.hpp"
 
@@ -26,7 +26,7 @@ void Consumer::validate_positions(Thrown& thrown, Turn& turn) {
   }
   check_against_new_metadata();
   if (subscriptions_.has_all_positions()) return;
-  std::map<NodeId, std::pair<OffsetForLeaderEpochRequest, RequestContext>> by_node;
+  IdMap<NodeId, std::pair<OffsetForLeaderEpochRequest, RequestContext>> by_node;
   for (const TopicPartition tp : subscriptions_.due(FetchState::await_validation, turn.now)) {
     const FetchPosition& position = subscriptions_.find(tp)->position;
     const ClientMetadata::Leader& leader = position.current_leader;

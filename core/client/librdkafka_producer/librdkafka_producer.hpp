@@ -2,13 +2,13 @@
 #pragma once
 
 #include <cstdint>
-#include <map>
 #include <optional>
 #include <set>
 #include <utility>
 #include <vector>
 
 #include "core/base/fields.hpp"
+#include "core/base/id_map.hpp"
 #include "core/base/ring_buffer.hpp"
 #include "core/client/librdkafka_producer/partition_queue.hpp"
 #include "core/client/librdkafka_producer/producer_metadata.hpp"
@@ -96,9 +96,9 @@ class LibrdkafkaProducer {
     FIELDS(number, deadline, after_flush)
   };
 
-  const std::map<TopicId, Topic>& topics() const { return topics_; }
-  const std::map<TopicPartition, Partition>& partitions() const { return partitions_; }
-  const std::map<NodeId, Broker>& brokers() const { return brokers_; }
+  const IdMap<TopicId, Topic>& topics() const { return topics_; }
+  const IdMap<TopicPartition, Partition>& partitions() const { return partitions_; }
+  const IdMap<NodeId, Broker>& brokers() const { return brokers_; }
   const librdkafka::ProducerMetadata& metadata() const { return metadata_; }
   const NetworkClient& network() const { return network_; }
   const TransactionManager& transactions() const { return transactions_; }
@@ -187,9 +187,9 @@ class LibrdkafkaProducer {
   ProducerConfig config_;
   NetworkClient network_;
   librdkafka::ProducerMetadata metadata_;
-  std::map<TopicId, Topic> topics_;
-  std::map<TopicPartition, Partition> partitions_;
-  std::map<NodeId, Broker> brokers_;
+  IdMap<TopicId, Topic> topics_;
+  IdMap<TopicPartition, Partition> partitions_;
+  IdMap<NodeId, Broker> brokers_;
   std::set<std::pair<Instant, TopicPartition>> schedule_;  // when the partitions that may send are due
   std::int64_t records_ = 0;                               // accepted and without a result (L-5)
   std::int64_t bytes_ = 0;                                 // their payload

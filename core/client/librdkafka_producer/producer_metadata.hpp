@@ -2,12 +2,12 @@
 #pragma once
 
 #include <cstdint>
-#include <map>
 #include <optional>
 #include <set>
 #include <vector>
 
 #include "core/base/fields.hpp"
+#include "core/base/id_map.hpp"
 #include "core/client/client_metadata.hpp"
 #include "core/network/network_client.hpp"
 
@@ -80,7 +80,7 @@ class ProducerMetadata {
   std::vector<NodeId> brokers_;    // of the last response, sorted
   std::set<NodeId> failed_;        // nodes whose connection has failed since the last response
   std::set<NodeId> asked_;         // nodes with a Metadata request in flight
-  std::map<TopicId, Topic> topics_;
+  IdMap<TopicId, Topic> topics_;
   bool wanted_ = true;
   bool leader_rejected_ = false;  // since the last response
   bool incomplete_ = false;

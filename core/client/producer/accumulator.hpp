@@ -1,7 +1,6 @@
 // The record accumulator: queues of batches per partition, memory, readiness, draining (P-6..P-16).
 #pragma once
 
-#include <boost/container/flat_map.hpp>
 #include <boost/container/flat_set.hpp>
 #include <concepts>
 #include <cstdint>
@@ -220,9 +219,9 @@ class Accumulator {
   ProducerConfig config_;
   PartitionMap<Queue> queues_;  // never removed: an empty queue counts for P-56
   DenseMap<TopicId, Sticky> sticky_;
-  boost::container::flat_map<TopicId, CompressionEstimate> estimates_;  // only with compression
+  DenseMap<TopicId, CompressionEstimate> estimates_;  // only with compression
   DenseMap<NodeId, std::uint32_t> drain_index_;
-  boost::container::flat_map<NodeId, Latency> nodes_;  // only with partitioner.availability.timeout.ms
+  DenseMap<NodeId, Latency> nodes_;  // only with partitioner.availability.timeout.ms
   boost::container::flat_set<TopicPartition> muted_;
   std::int64_t available_ = 0;
   std::uint64_t last_batch_ = 0;

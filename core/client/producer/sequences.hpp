@@ -2,7 +2,6 @@
 #pragma once
 
 #include <cstdint>
-#include <map>
 #include <set>
 #include <utility>
 #include <vector>
@@ -10,6 +9,7 @@
 #include "core/base/dense_map.hpp"
 #include "core/base/error_code.hpp"
 #include "core/base/fields.hpp"
+#include "core/base/id_map.hpp"
 #include "core/base/ids.hpp"
 #include "core/base/small_vector.hpp"
 #include "core/client/producer/producer_batch.hpp"
@@ -99,7 +99,7 @@ class Sequences {
   bool hole_ = false;
   bool bump_due_ = false;
   PartitionMap<Partition> partitions_;
-  std::map<TopicPartition, std::int32_t> unresolved_;  // the sequence after the last unresolved one
+  IdMap<TopicPartition, std::int32_t> unresolved_;  // the sequence after the last unresolved one
   std::set<TopicPartition> to_renumber_;
 };
 

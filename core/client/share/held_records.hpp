@@ -8,13 +8,14 @@
 #include <vector>
 
 #include "core/base/fields.hpp"
+#include "core/base/id_map.hpp"
 #include "core/protocol/effects.hpp"
 
 namespace kafkasim::core::share {
 
-using AcknowledgementsByPartition = std::map<TopicPartition, std::vector<AcknowledgementBatch>>;
+using AcknowledgementsByPartition = IdMap<TopicPartition, std::vector<AcknowledgementBatch>>;
 /// Only the broker that has delivered a record can take its acknowledgement.
-using Acknowledgements = std::map<NodeId, AcknowledgementsByPartition>;
+using Acknowledgements = IdMap<NodeId, AcknowledgementsByPartition>;
 
 /// Adds `batch` to ascending batches. It replaces earlier acknowledgements of the same offsets.
 void add_acknowledgement(std::vector<AcknowledgementBatch>& batches, const AcknowledgementBatch& batch);

@@ -3,6 +3,8 @@
 #include <algorithm>
 #include <iterator>
 
+#include "core/base/id_map.hpp"
+
 namespace kafkasim::core::share {
 namespace {
 
@@ -24,11 +26,11 @@ bool is_transport_error(ErrorCode error) {
 
 void Sessions::complete(AcknowledgementsByPartition& acknowledgements, TopicPartition partition, ErrorCode error,
                         CommitKind kind) {
-  auto batches = acknowledgements.extract(partition);
+  auto batches = acknowledgements.take(partition);
   if (!batches) return;
   const std::string_view exception =
       error == ErrorCode::NETWORK_EXCEPTION ? "DisconnectException" : exception_name(error);
-  completed_.push_back({partition, std::move(batches.mapped()), error, exception, kind == CommitKind::synchronous});
+  completed_.push_back({partition, std::move(*batches), error, exception, kind == CommitKind::synchronous});
 }
 
 void Sessions::complete_all(AcknowledgementsByPartition& acknowledgements, ErrorCode error, CommitKind kind) {
@@ -126,7 +128,7 @@ void Sessions::on_response(NodeId node, const ShareAcknowledgeResponse& response
 }
 
 void Sessions::send_fetches(const Membership& member, const Network& network) {
-  std::map<NodeId, std::set<TopicPartition>> by_leader;
+  IdMap<NodeId, std::set<TopicPartition>> by_leader;
   const std::vector<TopicPartition>& assignment = member.assignment();
   for (const TopicPartition partition : assignment) {
     const BrokerId leader = network.metadata.leader(partition).id;

@@ -3,13 +3,13 @@
 
 #include <cstdint>
 #include <deque>
-#include <map>
 #include <optional>
 #include <set>
 #include <utility>
 #include <vector>
 
 #include "core/base/fields.hpp"
+#include "core/base/id_map.hpp"
 #include "core/client/share/held_records.hpp"
 #include "core/client/share/membership.hpp"
 #include "core/client/share/network.hpp"
@@ -74,7 +74,7 @@ class Sessions {
                 CommitKind kind);
   void complete_all(AcknowledgementsByPartition& acknowledgements, ErrorCode error, CommitKind kind);
 
-  std::map<NodeId, Session> sessions_;
+  IdMap<NodeId, Session> sessions_;
   bool wants_records_ = false;
   // With share.acquire.mode=record_limit, the consumer fetches records from one broker at a time, and they take turns.
   NodeId record_source_;

@@ -4,6 +4,7 @@
 #include <map>
 #include <utility>
 
+#include "core/base/id_map.hpp"
 #include "core/group/assignor/assignor.hpp"
 #include "core/group/assignor/assignor_order.hpp"
 #include "core/group/assignor/assignor_racks.hpp"
@@ -109,7 +110,7 @@ GroupAssignment assign_range(const std::vector<AssignorMember>& members, const s
   for (const AssignorMember& member : members) result.emplace_back(member.member_id, Assignment{});
   const std::vector<std::size_t> order = member_order(members);
   std::vector<RangeTopic> shared;
-  std::map<TopicId, std::size_t> ranks;
+  IdMap<TopicId, std::size_t> ranks;
   for (const AssignorTopic* topic : subscribed_topics(members, topics)) {
     ranks.emplace(topic->id, shared.size());
     shared.emplace_back(*topic, members, order);

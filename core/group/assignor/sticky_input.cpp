@@ -1,10 +1,10 @@
 #include "core/group/assignor/sticky_input.hpp"
 
 #include <algorithm>
-#include <map>
 #include <numeric>
 #include <set>
 
+#include "core/base/id_map.hpp"
 #include "core/group/assignor/assignor_order.hpp"
 
 namespace kafkasim::core {
@@ -15,7 +15,7 @@ StickyInput::StickyInput(const std::vector<AssignorMember>& members, const std::
   std::sort(member_index.begin(), member_index.end(),
             [&](std::size_t a, std::size_t b) { return members[a].member_id < members[b].member_id; });
 
-  std::map<TopicId, std::size_t> numbers;
+  IdMap<TopicId, std::size_t> numbers;
   std::vector<const std::vector<std::string>*> replicas;
   for (const AssignorTopic* topic : topics) {
     first_partition.push_back(topic_of.size());
@@ -46,7 +46,7 @@ StickyInput::StickyInput(const std::vector<AssignorMember>& members, const std::
 
 /// The claim with the highest generation wins. If two members claim a partition in the same generation, neither wins.
 void StickyInput::resolve_claims(const std::vector<AssignorMember>& members) {
-  std::map<TopicId, std::size_t> numbers;
+  IdMap<TopicId, std::size_t> numbers;
   for (std::size_t topic = 0; topic < topics.size(); ++topic) numbers[topics[topic]->id] = topic;
   claimed.resize(member_index.size());
   owned.resize(member_index.size());

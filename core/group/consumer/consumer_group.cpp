@@ -10,8 +10,8 @@
 namespace kafkasim::core {
 namespace {
 
-template <class Key>
-void adjust_count(std::map<Key, std::int32_t>& counts, const Key& key, std::int32_t change) {
+template <class Counts>
+void adjust_count(Counts& counts, const typename Counts::key_type& key, std::int32_t change) {
   const auto entry = counts.try_emplace(key, 0).first;
   entry->second += change;
   if (entry->second == 0) counts.erase(entry);

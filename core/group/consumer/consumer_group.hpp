@@ -13,6 +13,7 @@
 #include <vector>
 
 #include "core/base/fields.hpp"
+#include "core/base/id_map.hpp"
 #include "core/base/shared_value.hpp"
 #include "core/group/consumer/consumer_step.hpp"
 #include "core/protocol/group_messages.hpp"
@@ -186,9 +187,9 @@ class ConsumerGroup {
   Reason reason_ = Reason::none;                              // of the latest group epoch
   std::pair<State, std::int32_t> reported_{State::dead, -1};  // the state and the epoch in the last note
 
-  std::map<TopicPartition, MemberId> owners_;
+  IdMap<TopicPartition, MemberId> owners_;
   std::map<std::string, MemberId> static_members_;  // by instance id
-  std::map<TopicId, std::int32_t> subscriptions_;   // the number of members and resolved patterns that name the topic
+  IdMap<TopicId, std::int32_t> subscriptions_;      // the number of members and resolved patterns that name the topic
   std::map<std::string, PatternUse> patterns_;
   std::map<std::string, std::int32_t> assignor_votes_;
   std::map<std::string, std::int32_t> classic_protocols_;  // the number of members that support each

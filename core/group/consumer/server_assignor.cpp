@@ -4,6 +4,7 @@
 #include <numeric>
 #include <tuple>
 
+#include "core/base/id_map.hpp"
 #include "core/base/invariant.hpp"
 
 namespace kafkasim::core {
@@ -11,7 +12,7 @@ namespace {
 
 // The partitions that are in no previous target, in ascending order.
 Assignment new_partitions(const ServerAssignorInput& input) {
-  std::map<TopicId, std::vector<bool>> taken;
+  IdMap<TopicId, std::vector<bool>> taken;
   for (const auto& [topic, count] : input.partition_counts) taken[topic].resize(static_cast<std::size_t>(count));
   for (const auto& member : input.members)
     for (const TopicPartition tp : member.previous) taken.at(tp.topic)[static_cast<std::size_t>(tp.partition)] = true;
@@ -62,7 +63,7 @@ TargetAssignments assign_by_range(const ServerAssignorInput& input) {
     return std::tuple{input.members[i].instance_id.empty(), input.members[i].instance_id, i};
   };
   std::sort(order.begin(), order.end(), [&rank](std::size_t a, std::size_t b) { return rank(a) < rank(b); });
-  std::map<TopicId, std::vector<std::size_t>> subscribers;
+  IdMap<TopicId, std::vector<std::size_t>> subscribers;
   for (const std::size_t member : order)
     for (const TopicId topic : input.members[member].topics) subscribers[topic].push_back(member);
 

@@ -2,10 +2,10 @@
 #pragma once
 
 #include <cstdint>
-#include <map>
 #include <string_view>
 #include <vector>
 
+#include "core/base/id_map.hpp"
 #include "core/base/ids.hpp"
 #include "core/group/consumer/rules.hpp"
 #include "core/protocol/consumer_group_records.hpp"
@@ -19,7 +19,7 @@ struct ServerAssignorInput {
     Assignment previous;           // its previous target: sorted, and only partitions that exist in `topics`
   };
   std::vector<Member> members;  // ordered by member id
-  std::map<TopicId, std::int32_t> partition_counts;
+  IdMap<TopicId, std::int32_t> partition_counts;
   bool homogeneous = true;  // all members have the same subscription
 };
 

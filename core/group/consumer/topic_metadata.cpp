@@ -1,9 +1,9 @@
 #include "core/group/consumer/topic_metadata.hpp"
 
-#include <map>
 #include <string>
 #include <utility>
 
+#include "core/base/id_map.hpp"
 #include "core/protocol/record_key.hpp"
 
 namespace kafkasim::core {
@@ -11,7 +11,7 @@ namespace {
 
 // The order of a partition's replicas does not matter, so the hashes of their racks are added.
 std::uint64_t with_racks(std::uint64_t hash, TopicId topic, const MetadataImage& image,
-                         const std::map<BrokerId, KeyHash>& racks) {
+                         const IdMap<BrokerId, KeyHash>& racks) {
   const auto end = image.partitions.lower_bound({TopicId{topic.value() + 1}, 0});
   for (auto partition = image.partitions.lower_bound({topic, 0}); partition != end; ++partition) {
     hash *= 0x100'0000'01b3;
@@ -26,7 +26,7 @@ std::uint64_t with_racks(std::uint64_t hash, TopicId topic, const MetadataImage&
 void SubscribableTopics::update(const MetadataImage& image) {
   if (image.end == version_) return;
   version_ = image.end;
-  std::map<BrokerId, KeyHash> racks;
+  IdMap<BrokerId, KeyHash> racks;
   for (const auto& [id, broker] : image.brokers)
     if (!broker.rack.empty()) racks[id] = key_hash(broker.rack);
   std::vector<Entry> entries;

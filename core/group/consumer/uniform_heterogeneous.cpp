@@ -6,6 +6,7 @@
 #include <tuple>
 #include <utility>
 
+#include "core/base/id_map.hpp"
 #include "core/group/consumer/server_assignor.hpp"
 
 namespace kafkasim::core {
@@ -26,7 +27,7 @@ using LoadQueue = std::set<std::pair<std::size_t, std::size_t>>;
 class HeterogeneousAssignor {
  public:
   explicit HeterogeneousAssignor(const ServerAssignorInput& input) : loads_(input.members.size()) {
-    std::map<TopicId, BalancedTopic> by_id;
+    IdMap<TopicId, BalancedTopic> by_id;
     for (std::size_t member = 0; member < input.members.size(); ++member) {
       for (const TopicId id : input.members[member].topics) {
         BalancedTopic& topic = by_id[id];

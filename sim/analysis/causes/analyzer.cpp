@@ -62,6 +62,12 @@ std::size_t Analyzer::phase_at(Instant at) const {
   return static_cast<std::size_t>(std::upper_bound(phases_.begin(), phases_.end(), at) - phases_.begin());
 }
 
+const Message& Analyzer::clause_of(const Wait& state) const {
+  const auto [known, is_new] = clauses_.try_emplace(state);
+  if (is_new) known->second = index.describe(state);
+  return known->second;
+}
+
 void Analyzer::add(Finding finding) {
   constexpr std::size_t kMergeCandidates = 32;
   constexpr Duration kMergeWindow = 5s;

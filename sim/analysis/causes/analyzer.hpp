@@ -60,8 +60,11 @@ class Analyzer {
   std::size_t phase_at(Instant at) const;
   /// The start of the first phase that begins at this time or later, or kNever.
   Instant next_phase(Instant at) const;
+  /// FactIndex::describe() with a cache, because thousands of chains can have the same state.
+  const Message& clause_of(const Wait& state) const;
 
  private:
+  mutable std::map<Wait, Message> clauses_;
   std::vector<Instant> phases_;
   std::map<std::pair<WaitKind, std::int32_t>, std::vector<const WaitRoot*>> roots_;
   std::vector<std::vector<std::size_t>> decisions_;

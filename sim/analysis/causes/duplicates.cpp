@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <tuple>
 
+#include "core/base/id_map.hpp"
 #include "sim/analysis/causes/analyzer.hpp"
 #include "sim/analysis/causes/operations/quotas.hpp"
 #include "sim/analysis/causes/waits/wait_steps.hpp"
@@ -43,7 +44,7 @@ class DuplicateAnalysis {
   DuplicateAnalysis(Analyzer& analyzer, HostIndex producer, const ProducerVerdict& verdict)
       : analyzer_{analyzer}, producer_{producer}, verdict_{verdict} {
     const ProducerHistory& history = *analyzer.index.view.history().producer(producer);
-    const std::map<PayloadId, BatchTrail>& trails = analyzer.index.producer_facts(producer).trails;
+    const IdMap<PayloadId, BatchTrail>& trails = analyzer.index.producer_facts(producer).trails;
     IntervalSet sent;
     std::map<ErrorCode, IntervalSet> failed;
     for (const UnsentRecords& records : history.unsent)
@@ -163,7 +164,7 @@ class DuplicateAnalysis {
   // A real client can put the records of a failed attempt into another batch.
   void explain_real_retry(Finding& finding, SentBatch batch, bool duplicated) const {
     const OutsideBatch& sent = analyzer_.index.view.outside()->batch(batch.id);
-    const std::map<PayloadId, BatchTrail>& trails = analyzer_.index.producer_facts(producer_).trails;
+    const IdMap<PayloadId, BatchTrail>& trails = analyzer_.index.producer_facts(producer_).trails;
     for (auto earlier = trails.find(sent.earlier); earlier != trails.end();
          earlier = trails.find(analyzer_.index.view.outside()->batch(earlier->first).earlier))
       if (!duplicated || !earlier->second.appends.empty()) batch.trail = &earlier->second;

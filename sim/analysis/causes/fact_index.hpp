@@ -5,6 +5,7 @@
 #include <string>
 #include <vector>
 
+#include "core/base/id_map.hpp"
 #include "sim/common/text/message.hpp"
 #include "sim/record/facts/control_facts.hpp"
 #include "sim/record/facts/facts.hpp"
@@ -90,7 +91,7 @@ class FactIndex {
  private:
   bool is_deferred(const Impairment& fault, Instant at) const;
 
-  std::map<BrokerId, HostIndex> brokers_;
+  IdMap<BrokerId, HostIndex> brokers_;
   std::vector<std::vector<std::size_t>> outages_;  // indices into Facts::impairments, by host
 };
 

@@ -1,7 +1,7 @@
 // Finds the longest wait of each client's records after each fault, if no outage of that client shows it.
 #include <algorithm>
-#include <map>
 
+#include "core/base/id_map.hpp"
 #include "sim/analysis/causes/analysis.hpp"
 #include "sim/analysis/causes/share_groups.hpp"
 #include "sim/analysis/causes/waits/wait_steps.hpp"
@@ -17,7 +17,7 @@ constexpr Duration kNotableDelay = 500ms;
 struct Delay {
   Duration before{};  // the age of the oldest record that waited just before the fault
   WaitWindow longest{};
-  std::map<TopicPartition, Duration> by_partition{};
+  IdMap<TopicPartition, Duration> by_partition{};
 
   Duration length() const { return longest.to - longest.from; }
 };

@@ -1,5 +1,6 @@
 // Finds the records of real applications that were neither acknowledged nor appended, and explains their latency.
 // Requests do not show why a client stopped retrying, so the first rule gives only the outcome of the last attempt.
+#include "core/base/id_map.hpp"
 #include "sim/analysis/causes/analyzer.hpp"
 #include "sim/run/history/history.hpp"
 #include "sim/run/history/outside_history.hpp"
@@ -54,7 +55,7 @@ void find_unstored(Analyzer& analyzer, HostIndex application) {
 }
 
 void cite_first_attempt(const Analyzer& analyzer, HostIndex application, PayloadId id, Explanation& explanation) {
-  const std::map<PayloadId, BatchTrail>& trails = analyzer.index.producer_facts(application).trails;
+  const IdMap<PayloadId, BatchTrail>& trails = analyzer.index.producer_facts(application).trails;
   const BatchTrail::Attempt* first = nullptr;
   for (; id.client >= 0; id = analyzer.index.view.outside()->batch(id).earlier)
     if (const auto trail = trails.find(id); trail != trails.end() && !trail->second.attempts.empty())

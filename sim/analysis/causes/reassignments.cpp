@@ -3,6 +3,7 @@
 #include <map>
 #include <utility>
 
+#include "core/base/id_map.hpp"
 #include "core/log/log.hpp"
 #include "core/protocol/catalogue.hpp"
 #include "sim/analysis/causes/analyzer.hpp"
@@ -158,7 +159,7 @@ Explanation explain_move(const Analyzer& analyzer, const Move& move, const std::
 // The moves of one topic with the same cause and outcome are one finding, which has the time of the longest.
 void find_reassignments(Analyzer& analyzer) {
   const Facts& facts = analyzer.facts;
-  std::map<TopicPartition, std::vector<std::size_t>> reports;
+  IdMap<TopicPartition, std::vector<std::size_t>> reports;
   for (std::size_t id = 0; id < facts.decisions.size(); ++id)
     if (const Decided& decided = facts.decisions[id].decided;
         decided.decision == Decision::leader_throttled || decided.decision == Decision::follower_throttled)

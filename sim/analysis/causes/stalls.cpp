@@ -1,7 +1,7 @@
 // Finds times without progress: write outages, stalled consumers, partitions without a consumer, and blocked calls.
 #include <algorithm>
-#include <map>
 
+#include "core/base/id_map.hpp"
 #include "core/protocol/catalogue.hpp"
 #include "sim/analysis/causes/analyzer.hpp"
 #include "sim/analysis/causes/outage_windows.hpp"
@@ -177,7 +177,7 @@ void find_consumer_stalls(Analyzer& analyzer, std::int32_t group) {
 }
 
 // The pauses of each partition, with the position of their rebalance in the group's history.
-using PausesByPartition = std::map<TopicPartition, std::vector<std::pair<std::size_t, Rebalance::Pause>>>;
+using PausesByPartition = IdMap<TopicPartition, std::vector<std::pair<std::size_t, Rebalance::Pause>>>;
 
 // Whether a pause of another rebalance contains this one. Of two equal pauses, the later rebalance counts.
 bool is_contained(const PausesByPartition& pauses, std::size_t rebalance, const Rebalance::Pause& pause) {

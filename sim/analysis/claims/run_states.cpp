@@ -30,6 +30,7 @@ RunStates::RunStates(const View& run_view, const Facts& recorded, const Result& 
 }
 
 std::optional<HostIndex> RunStates::host(const std::string& printed) const {
+  if (printed.empty()) return std::nullopt;
   auto found = hosts_.find(printed);
   if (found == hosts_.end()) found = hosts_.find(std::string_view{printed}.substr(printed.rfind(' ') + 1));
   return found == hosts_.end() ? std::nullopt : std::optional{found->second};

@@ -5,6 +5,7 @@
 #include <map>
 #include <optional>
 #include <string>
+#include <unordered_map>
 #include <vector>
 
 #include "sim/record/facts/facts.hpp"
@@ -43,7 +44,7 @@ class RunStates {
   std::vector<Instant> changes_in(Span span) const;
 
  private:
-  std::map<std::string_view, HostIndex> hosts_;
+  std::unordered_map<std::string_view, HostIndex> hosts_;
   std::map<std::string_view, std::int32_t> groups_;
   std::vector<std::vector<const Impairment*>> faults_;  // by host
   std::vector<Instant> changes_;

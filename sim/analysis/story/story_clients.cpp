@@ -1,7 +1,7 @@
 // Lines about connections, producers, transactions and compaction.
-#include <map>
 #include <set>
 
+#include "core/base/id_map.hpp"
 #include "sim/analysis/story/narration.hpp"
 #include "sim/run/world/timeline.hpp"
 #include "sim/scenario/model/client_verbs.hpp"
@@ -121,8 +121,8 @@ void narrate_producer(Narration& story, HostIndex producer, const ProducerFacts&
               {"story.sequence-known"});
 }
 
-std::map<TopicId, CompactionFact> compaction_by_topic(const Narration& story) {
-  std::map<TopicId, CompactionFact> topics;
+IdMap<TopicId, CompactionFact> compaction_by_topic(const Narration& story) {
+  IdMap<TopicId, CompactionFact> topics;
   for (const auto& [tp, facts] : story.index.facts.partitions) {
     if (!facts.compaction || story.is_internal(tp.topic)) continue;
     CompactionFact& sum = topics[tp.topic];

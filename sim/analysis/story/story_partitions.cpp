@@ -1,7 +1,7 @@
 // Lines about the controller's decisions: fencing, leaders, ISRs, coordinators and reassignments.
-#include <map>
 #include <utility>
 
+#include "core/base/id_map.hpp"
 #include "core/base/stable_order.hpp"
 #include "sim/analysis/story/narration.hpp"
 
@@ -266,7 +266,7 @@ class ControllerBatch {
   const FactIndex& index_;
   Stamp first_;
   std::uint64_t last_event_;
-  std::map<TopicPartition, PartitionFact> partitions_;  // from the first state to the last
+  IdMap<TopicPartition, PartitionFact> partitions_;  // from the first state to the last
   std::vector<std::size_t> fencing_decisions_;
   bool fences_ = false, unfences_ = false;
   LineDraft main_;

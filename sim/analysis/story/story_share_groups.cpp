@@ -2,6 +2,7 @@
 #include <algorithm>
 #include <map>
 
+#include "core/base/id_map.hpp"
 #include "sim/analysis/causes/share_groups.hpp"
 #include "sim/analysis/story/narration.hpp"
 
@@ -49,7 +50,7 @@ void narrate_share_membership(Narration& story, const GroupSpec& group, const Sh
 }
 
 void narrate_share_assignments(Narration& story, const ShareGroupHistory& history) {
-  std::map<HostIndex, std::vector<TopicPartition>> previous;
+  IdMap<HostIndex, std::vector<TopicPartition>> previous;
   for (const auto& [source, change] : history.assignments) {
     const Stamp stamp{source.at, source.event};
     const MessageArgument member{"member", story.index.name(source.host)};

@@ -211,8 +211,8 @@ class WhyCommand {
     if (plan.focus) confirm_with_whole_runs(plan, before, symptom, remedies.remedies);
     answer.remedies = std::move(remedies.remedies);
     answer.blame = std::move(remedies.blame);
-    if (!plan.shortened && !plan.focus && severity_of(symptom.kind) != SymptomSeverity::delay &&
-        finding.to != kNever && !answer.blame.needed.empty())
+    if (!plan.shortened && !plan.focus && severity_of(symptom.kind) != SymptomSeverity::delay && finding.to != kNever &&
+        !answer.blame.needed.empty())
       answer.fault_window =
           find_fault_window(plan, before, symptom, answer.blame.needed, std::max(finding.to, finding.stamp.at));
     return answer;

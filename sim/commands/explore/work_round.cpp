@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <vector>
 
+#include "core/base/id_map.hpp"
 #include "sim/run/simulation/simulation.hpp"
 #include "sim/run/world/consumer_driver.hpp"
 #include "sim/run/world/producer_driver.hpp"
@@ -93,7 +94,7 @@ class RoundDetector {
   HostIndex sender_;
   bool one_by_one_;
   std::optional<WorkRound> round_;
-  std::map<TopicPartition, std::int64_t> read_;  // the offset after the last record that poll() has returned
+  IdMap<TopicPartition, std::int64_t> read_;  // the offset after the last record that poll() has returned
   // The state after the previous event.
   bool open_ = false;
   std::int64_t unprocessed_ = 0;

@@ -2,13 +2,13 @@
 #pragma once
 
 #include <cstdint>
-#include <map>
 #include <optional>
 #include <set>
 #include <string>
 #include <string_view>
 #include <vector>
 
+#include "core/base/id_map.hpp"
 #include "core/base/ids.hpp"
 #include "core/protocol/notes.hpp"
 #include "sim/common/text/message.hpp"
@@ -71,7 +71,7 @@ class RecordTracer : public EventObserver {
   std::optional<PayloadId> payload_;
   TopicPartition partition_{};
   std::int64_t delta_ = 0;                    // the record's offset delta in its batch
-  std::map<HostIndex, std::int64_t> stored_;  // the record's offset on each broker that has it
+  IdMap<HostIndex, std::int64_t> stored_;     // the record's offset on each broker that has it
   BrokerId leader_;                           // according to the controller
   std::set<std::string> consumed_;            // groups that have received or skipped the record
   std::set<std::string> rewound_;  // groups that have since moved their position back to or before the record
@@ -92,7 +92,7 @@ class OffsetSearch : public EventObserver {
  private:
   std::string partition_;
   std::int64_t offset_;
-  std::map<PayloadId, std::pair<HostIndex, RecordRuns>> in_flight_;
+  IdMap<PayloadId, std::pair<HostIndex, RecordRuns>> in_flight_;
   std::optional<RecordName> found_;
 };
 

@@ -16,7 +16,9 @@ constexpr std::string_view kFormatCharacters = ":#?;*}";
 
 bool template_uses(std::string_view text, std::string_view name) {
   for (std::size_t brace = text.find('{'); brace != std::string_view::npos; brace = text.find('{', brace + 1))
-    if (text.substr(brace + 1, text.find_first_of(kFormatCharacters, brace) - brace - 1) == name) return true;
+    if (text.substr(brace + 1).starts_with(name) &&
+        text.find_first_of(kFormatCharacters, brace) == brace + 1 + name.size())
+      return true;
   return false;
 }
 
@@ -132,7 +134,10 @@ Message::Message(std::string_view id, std::initializer_list<MessageArgument> arg
   for (const MessageArgument& argument : arguments) set(argument);
 }
 
-bool Message::operator==(const Message& other) const = default;
+// Both ids point into the catalogue.
+bool Message::operator==(const Message& other) const {
+  return id_.data() == other.id_.data() && arguments_ == other.arguments_;
+}
 
 const MessageArgument* Message::find(std::string_view name) const {
   for (const MessageArgument& argument : arguments_)
@@ -142,9 +147,9 @@ const MessageArgument* Message::find(std::string_view name) const {
 
 Message& Message::set(MessageArgument argument) {
   INVARIANT(!id_.empty(), "only a message with an id has arguments");
+  if (!template_uses(template_, argument.name)) return *this;
   std::erase_if(arguments_, [&](const MessageArgument& known) { return known.name == argument.name; });
-  if (argument.type != ArgumentType::absent && template_uses(template_, argument.name))
-    arguments_.push_back(std::move(argument));
+  if (argument.type != ArgumentType::absent) arguments_.push_back(std::move(argument));
   return *this;
 }
 

@@ -25,9 +25,9 @@ std::vector<Message> coverage_messages(const Coverage& coverage) {
   if (coverage.pauses.size() > kListedPauses)
     times.push_back(say("coverage.more-pauses", {{"count", coverage.pauses.size() - kListedPauses}}));
   if (const FocusObstacle& obstacle = coverage.obstacle; !obstacle.reason.empty())
-    messages.push_back({"coverage.load-kept",
-                        {{"reason", obstacle.reason},
-                         {"line", obstacle.place.line > 0 ? std::to_string(obstacle.place.line) : ""}}});
+    messages.push_back(
+        {"coverage.load-kept",
+         {{"reason", obstacle.reason}, {"line", obstacle.place.line > 0 ? std::to_string(obstacle.place.line) : ""}}});
   else if (coverage.is_focused)
     messages.push_back(times.empty() ? Message{"coverage.nothing-left-out"}
                                      : Message{"coverage.focused", {{"time", coverage.paused()}, {"times", times}}});

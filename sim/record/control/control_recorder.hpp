@@ -1,10 +1,10 @@
 // Records the facts of the control plane while a simulation runs.
 #pragma once
 
-#include <map>
 #include <set>
 #include <vector>
 
+#include "core/base/id_map.hpp"
 #include "sim/record/facts/control_facts.hpp"
 #include "sim/run/world/observer.hpp"
 
@@ -40,8 +40,8 @@ class ControlRecorder : public EventObserver {
   bool blocked_ = false;              // the last outage has not ended
   bool deposed_ = false;              // the controller of this term was working when it learned of a higher epoch
   std::vector<std::size_t> zombies_;  // in ControlFacts::controllers
-  std::map<HostIndex, QuorumReason> triggers_;         // why each voter last gave up on the controller of this term
-  std::map<HostIndex, Instant> unexplained_timeouts_;  // a voter's last fetch timeout, if no outage was in progress
+  IdMap<HostIndex, QuorumReason> triggers_;            // why each voter last gave up on the controller of this term
+  IdMap<HostIndex, Instant> unexplained_timeouts_;     // a voter's last fetch timeout, if no outage was in progress
   std::set<std::int32_t> split_epochs_;                // in this term
 };
 

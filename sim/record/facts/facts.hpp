@@ -12,6 +12,7 @@
 #include <vector>
 
 #include "core/base/dense_map.hpp"
+#include "core/base/id_map.hpp"
 #include "core/protocol/decision.hpp"
 #include "core/protocol/notes.hpp"
 #include "sim/record/facts/impairment.hpp"
@@ -199,7 +200,7 @@ struct DeletionFact {
   DecisionId roll{};             // the roll that closed the newest deleted segment, if time decided it
   Duration oldest_stored_for{};  // like stored_for, for the oldest deleted record
   ImpairmentId clock{};          // a wrong clock of this broker, or of the producer of the newest deleted record
-  std::map<HostIndex, std::int64_t> records{};    // by producer, as the metric `removed` counts them
+  IdMap<HostIndex, std::int64_t> records{};       // by producer, as the metric `removed` counts them
   std::map<std::int32_t, std::int64_t> unread{};  // by group that has a position: deleted records at or above it
 };
 
@@ -208,7 +209,7 @@ struct CompactionFact {
   Stamp stamp{};
   Instant last{};
   std::int64_t superseded = 0, aborted = 0, tombstones = 0, keyless = 0;
-  std::map<HostIndex, std::int64_t> records{};    // by producer
+  IdMap<HostIndex, std::int64_t> records{};       // by producer
   std::map<std::int32_t, std::int64_t> unread{};  // by group that has a position
 };
 
@@ -368,7 +369,7 @@ struct ProducerFacts {
   std::map<int, RealBatchFact>
       real_batches;  // the slowest one in each range of latency; a range spans an eighth at most
   PartitionMap<std::vector<AckSpan>> acks;
-  std::map<PayloadId, BatchTrail> trails;
+  IdMap<PayloadId, BatchTrail> trails;
   std::vector<ProducerFencing> fencings;
   std::vector<AbortFact> aborts;
   std::optional<DeduplicationFact> deduplicated;
@@ -511,9 +512,9 @@ struct Facts {
   std::vector<RegistrationFact> registrations;
   std::vector<FencingFact> fencings;
   /// Topics of clients, and the partitions of internal topics that a group or a transactional id of the scenario uses.
-  std::map<TopicPartition, PartitionFacts> partitions;
-  std::map<HostIndex, ProducerFacts> producers;
-  std::map<HostIndex, TopicPartition> transaction_partitions;  // of __transaction_state, by producer
+  IdMap<TopicPartition, PartitionFacts> partitions;
+  IdMap<HostIndex, ProducerFacts> producers;
+  IdMap<HostIndex, TopicPartition> transaction_partitions;  // of __transaction_state, by producer
   std::vector<FailureFact> failures;
   std::vector<DisconnectFact> disconnects;
   std::vector<GroupFacts> groups;  // as in Scenario::consumers

@@ -170,9 +170,9 @@ void MetricsRecorder::executing(const World& world, std::uint64_t /*number*/, co
 }
 
 void MetricsRecorder::responded(const World& world, ConnectionId connection, const Response* response, Instant sent) {
-  const auto open = requests_.extract(connection);
-  if (open.empty()) return;
-  const OpenRequest& request = open.mapped();
+  const auto open = requests_.take(connection);
+  if (!open) return;
+  const OpenRequest& request = *open;
   const Connection& on = world.network.connection(connection);
   Process& process = process_of(world, on.server);
   const std::string_view api = kafka_api_name(request.api);

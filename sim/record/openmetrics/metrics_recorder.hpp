@@ -8,6 +8,7 @@
 #include <utility>
 #include <vector>
 
+#include "core/base/id_map.hpp"
 #include "sim/run/monitoring/scrape.hpp"
 #include "sim/run/net/connection.hpp"
 #include "sim/run/world/observer.hpp"
@@ -47,10 +48,10 @@ class MetricsRecorder : public EventObserver {
     std::vector<std::int64_t> unclean_elections;  // for each, the end of the KRaft metadata that has it, or 0
     Duration io_busy{};       // io_threads_busy() at `since`
     Duration network_busy{};  // network_threads_busy() at `scraped_at`
-    std::map<TopicId, TopicCounters> topics;
+    IdMap<TopicId, TopicCounters> topics;
     std::map<std::string_view, RequestTimes> times;                         // by request
     std::map<std::pair<std::string_view, ErrorCode>, std::int64_t> errors;  // by request and error
-    std::map<TopicPartition, Offset> leader_high_watermarks;                // as the last fetch responses had them
+    IdMap<TopicPartition, Offset> leader_high_watermarks;                   // as the last fetch responses had them
   };
   struct OpenRequest {
     std::size_t api = 0;
@@ -73,8 +74,8 @@ class MetricsRecorder : public EventObserver {
   Duration every_;
   std::int64_t samples_per_interval_;
   std::int64_t samples_ = 0;  // since the interval was last doubled
-  std::map<HostIndex, Process> processes_;
-  std::map<ConnectionId, OpenRequest> requests_;
+  IdMap<HostIndex, Process> processes_;
+  IdMap<ConnectionId, OpenRequest> requests_;
   std::map<Family, std::map<std::string, Points>> series_;  // by family and labels
 };
 

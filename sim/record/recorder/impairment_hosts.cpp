@@ -1,6 +1,7 @@
 // Impairments of processes, disks, clocks and applications.
 #include <algorithm>
 
+#include "core/base/id_map.hpp"
 #include "sim/record/recorder/activity.hpp"
 #include "sim/record/recorder/impairment_tracker.hpp"
 #include "sim/run/host/storage.hpp"
@@ -178,7 +179,7 @@ void ImpairmentTracker::update_host_faults(const World& world, std::size_t entry
 
 // Of several `slow` entries on one host, the latest counts.
 void ImpairmentTracker::update_processing(const World& world) {
-  std::map<HostIndex, std::pair<Instant, std::size_t>> latest_slow;
+  IdMap<HostIndex, std::pair<Instant, std::size_t>> latest_slow;
   for (std::size_t entry = 0; entry < by_entry_.size(); ++entry) {
     if (!world.scenario().timeline[entry].is<verbs::Slow>()) continue;
     for (const FaultOn& fault : world.timeline.entries[entry].in_force)

@@ -1,6 +1,7 @@
 // Records the data that retention, DeleteRecords, compaction and the deletion of a topic remove from the leader's log.
 #include <algorithm>
 
+#include "core/base/id_map.hpp"
 #include "sim/record/recorder/recording.hpp"
 
 namespace kafkasim::sim {
@@ -90,7 +91,7 @@ void Recording::date_deletion(DeletionFact& fact, const SegmentsDeleted& note, c
   if (clock && facts_.impairments[*clock].begin.at <= newest) fact.clock = clock;
 }
 
-void Recording::count_removed(TopicPartition tp, std::map<HostIndex, std::int64_t>& records) {
+void Recording::count_removed(TopicPartition tp, IdMap<HostIndex, std::int64_t>& records) {
   for (const auto& [producer, history] : world().history.producers()) {
     const auto counts = history.by_partition.find(tp);
     if (counts == history.by_partition.end()) continue;

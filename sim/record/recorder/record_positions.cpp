@@ -69,7 +69,7 @@ void Recording::on(HostIndex origin, const PositionSet& note) {
 
 void Recording::set_source(PositionFact& fact, PositionSet::Why reason, Consumption& consumption) {
   using Source = PositionFact::Source;
-  auto pending = hosts_[fact.member].process.resets.extract(fact.partition);
+  auto pending = hosts_[fact.member].process.resets.take(fact.partition);
   if (reason == PositionSet::Why::committed) {
     consumption.had_commit = true;
     consumption.erased.reset();
@@ -88,7 +88,7 @@ void Recording::set_source(PositionFact& fact, PositionSet::Why reason, Consumpt
     return;
   }
   fact.reset = reset_of(reason);
-  if (pending) fact.decision = pending.mapped();
+  if (pending) fact.decision = *pending;
   if (decision_of(fact.decision) != Decision::no_committed_offset) {
     fact.source =
         decision_of(fact.decision) == Decision::offset_out_of_range ? Source::out_of_range : Source::truncation;

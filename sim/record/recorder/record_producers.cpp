@@ -2,6 +2,7 @@
 #include <algorithm>
 #include <bit>
 
+#include "core/base/id_map.hpp"
 #include "sim/record/recorder/recording.hpp"
 #include "sim/run/check/failover.hpp"
 #include "sim/run/history/outside_history.hpp"
@@ -13,8 +14,8 @@ void Recording::on(HostIndex /*origin*/, const BatchSent& note) {
   constexpr std::size_t kMaxAttempts = 5;
   const HostIndex broker = host_of(note.broker);
   if (note.attempt == 0) {
-    open_batches_.emplace_hint(
-        open_batches_.end(), note.payload,
+    open_batches_.emplace(
+        note.payload,
         NormalBatch{.payload = note.payload, .partition = note.partition, .sent = now_, .append = {.broker = broker}});
     return;
   }
@@ -123,7 +124,7 @@ void Recording::add_ack(HostIndex origin, const BatchAcked& note, const BatchTra
 }
 
 // Moves a batch that is both appended and acknowledged to the partition's stored batches.
-void Recording::complete_batch(std::map<PayloadId, NormalBatch>::iterator batch, PartitionState& state) {
+void Recording::complete_batch(IdMap<PayloadId, NormalBatch>::iterator batch, PartitionState& state) {
   constexpr std::uint32_t kPruneEvery = 64;
   const NormalBatch& settled = state.stored.emplace_back(batch->second);
   open_batches_.erase(batch);
@@ -146,13 +147,13 @@ BatchTrail& Recording::keep_trail(const NormalBatch& batch) {
 }
 
 BatchTrail& Recording::trail(PayloadId payload) {
-  if (const auto batch = open_batches_.extract(payload)) return keep_trail(batch.mapped());
+  if (const auto batch = open_batches_.take(payload)) return keep_trail(*batch);
   return hosts_[*world().history.producer_of(payload)].producer->trails[payload];
 }
 
 // The connection to `broker` has ended, or all of the producer's connections have.
 void Recording::keep_open_batches(HostIndex producer, std::optional<HostIndex> broker) {
-  std::erase_if(open_batches_, [&](const auto& entry) {
+  erase_if(open_batches_, [&](const auto& entry) {
     const NormalBatch& batch = entry.second;
     if (world().history.producer_of(batch.payload) != producer || (broker && broker != batch.append.broker))
       return false;
@@ -184,7 +185,7 @@ void Recording::keep_lost_batches(TopicPartition tp, const LogLoss& loss) {
     return true;
   };
   std::erase_if(partition(tp)->stored, keep_if_lost);
-  std::erase_if(open_batches_, [&](const auto& entry) { return keep_if_lost(entry.second); });
+  erase_if(open_batches_, [&](const auto& entry) { return keep_if_lost(entry.second); });
 }
 
 void Recording::on(HostIndex origin, const BatchKnown& note) {

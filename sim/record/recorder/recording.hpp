@@ -11,6 +11,7 @@
 #include <vector>
 
 #include "core/base/dense_map.hpp"
+#include "core/base/id_map.hpp"
 #include "sim/record/control/control_recorder.hpp"
 #include "sim/record/facts/facts.hpp"
 #include "sim/record/recorder/impairment_tracker.hpp"
@@ -72,13 +73,13 @@ class Recording {
     DecisionId write_rejection{};           // the rejection of the coordinator's write for its last request
     BrokerError broker_error{};
     std::uint64_t poll_threw = 0;                    // the last event in which poll() threw
-    std::map<TopicPartition, std::size_t> resets{};  // decisions that wait for a position
+    IdMap<TopicPartition, std::size_t> resets{};     // decisions that wait for a position
     std::vector<TopicPartition> paused{};            // partitions that were paused when they were revoked
     // State of a producer.
     std::pair<PayloadId, DecisionId> own_decision{};
     DecisionId coordinator_decision{};  // lasts until the next epoch
-    std::map<TopicPartition, SendError> send_errors{};
-    std::map<TopicId, std::int32_t> partition_counts{};
+    IdMap<TopicPartition, SendError> send_errors{};
+    IdMap<TopicId, std::int32_t> partition_counts{};
   };
   struct HostState {
     bool up = false;
@@ -138,9 +139,9 @@ class Recording {
     std::deque<NormalBatch> stored{};
     std::vector<SegmentSpan> spans{};
     std::map<std::pair<HostIndex, Offset>, std::size_t> rolls{};  // decisions by broker and new base offset
-    std::map<HostIndex, std::size_t> deletions{};                 // each broker's last decision
-    std::map<HostIndex, std::vector<std::size_t>> lagged{};       // each leader's last proposal
-    std::map<HostIndex, std::int64_t> removed{};  // by producer: removed records that are in a fact already
+    IdMap<HostIndex, std::size_t> deletions{};                    // each broker's last decision
+    IdMap<HostIndex, std::vector<std::size_t>> lagged{};          // each leader's last proposal
+    IdMap<HostIndex, std::int64_t> removed{};     // by producer: removed records that are in a fact already
     std::map<std::int32_t, Offset> unread_end{};  // by group: deleted offsets below it are in a fact already
     PartitionRegistration initial{};              // at time 0; only if the scenario may delete a topic
   };
@@ -159,7 +160,7 @@ class Recording {
     bool closing = false;                      // `last_consumer` stopped because it was closing
     std::optional<HostIndex> owner{}, former_owner{};
     /// By member: the index of its PositionFact, and the offset below which that fact counts redeliveries.
-    std::map<HostIndex, std::pair<std::size_t, std::int64_t>> windows{};
+    IdMap<HostIndex, std::pair<std::size_t, std::int64_t>> windows{};
     bool had_commit = false;
     Instant other_commit = kNever;   // by a transaction or an admin client
     DecisionId lowered{}, erased{};  // the decisions that lowered and removed the committed offset
@@ -243,7 +244,7 @@ class Recording {
   void on(HostIndex origin, const LogCompacted& note);
   void add_deletion(HostIndex origin, const SegmentsDeleted& note, PartitionState& state);
   void date_deletion(DeletionFact& fact, const SegmentsDeleted& note, const PartitionState& state) const;
-  void count_removed(TopicPartition tp, std::map<HostIndex, std::int64_t>& records);
+  void count_removed(TopicPartition tp, IdMap<HostIndex, std::int64_t>& records);
 
   // record_producers.cpp
   void on(HostIndex origin, const BatchSent& note);
@@ -255,7 +256,7 @@ class Recording {
   LeaderView view_of(HostIndex broker, TopicPartition tp, const PartitionState& state) const;
   void add_ack(HostIndex origin, const BatchAcked& note, const BatchTrail::Append& append,
                std::optional<LeaderView> leader_view);
-  void complete_batch(std::map<PayloadId, NormalBatch>::iterator batch, PartitionState& state);
+  void complete_batch(IdMap<PayloadId, NormalBatch>::iterator batch, PartitionState& state);
   BatchTrail& keep_trail(const NormalBatch& batch);
   BatchTrail& trail(PayloadId payload);
   void keep_open_batches(HostIndex producer, std::optional<HostIndex> broker);
@@ -344,8 +345,8 @@ class Recording {
   std::vector<EntrySnapshot> entries_;
   PartitionMap<PartitionState> partitions_;
   std::vector<GroupState> groups_;
-  std::map<TransactionalId, IdOwner> id_owners_;
-  std::map<PayloadId, NormalBatch> open_batches_;  // not yet both appended and acknowledged
+  IdMap<TransactionalId, IdOwner> id_owners_;
+  IdMap<PayloadId, NormalBatch> open_batches_;  // not yet both appended and acknowledged
   DecisionId controller_decision_, completed_reassignment_;
   std::map<std::pair<HostIndex, HostIndex>, ConnectionLoss> connection_losses_;  // by client and broker
   std::map<std::tuple<HostIndex, Decision, TopicPartition, std::optional<HostIndex>, bool>, std::size_t>

@@ -9,6 +9,7 @@
 #include <utility>
 #include <vector>
 
+#include "core/base/id_map.hpp"
 #include "core/protocol/notes.hpp"
 #include "sim/record/replay/curve.hpp"
 #include "sim/record/replay/page_recorder.hpp"
@@ -72,7 +73,7 @@ class AckTracker {
     Curve acknowledged, unreplicated, lost;
     std::map<std::int64_t, std::int64_t> unreplicated_changes{}, lost_changes{};  // by step
     std::vector<RecordRange> ranges{};
-    std::map<TopicPartition, std::size_t> last_range{};  // index of each partition's last range
+    IdMap<TopicPartition, std::size_t> last_range{};     // index of each partition's last range
     bool too_many = false;                               // the ranges exceeded their limit, so none are kept
   };
   /// Adjacent acknowledged records that are in no log at the end of the run.
@@ -98,7 +99,7 @@ class AckTracker {
   std::int64_t step_at(Instant at) const { return (nanoseconds(at) + step_.count() - 1) / step_.count(); }
 
   Duration min_plateau_, step_;
-  std::map<HostIndex, Producer> producers_;
+  IdMap<HostIndex, Producer> producers_;
   std::map<std::int32_t, HostIndex> client_hosts_;  // by PayloadId::client
   /// The batches that no follower has fetched yet, with their end offsets, by leader and partition.
   std::map<std::pair<HostIndex, TopicPartition>, std::deque<std::pair<std::int64_t, PayloadId>>> unreplicated_;

@@ -2,6 +2,7 @@
 
 #include <algorithm>
 
+#include "core/base/id_map.hpp"
 #include "core/base/stable_order.hpp"
 #include "sim/record/facts/facts.hpp"
 #include "sim/record/replay/json_helpers.hpp"
@@ -59,7 +60,7 @@ void write_pauses(JsonWriter& json, const World& world, const std::string& group
   json.end_array();
 }
 
-void write_curves(JsonWriter& json, std::string_view key, const std::map<TopicPartition, Curve>& curves,
+void write_curves(JsonWriter& json, std::string_view key, const IdMap<TopicPartition, Curve>& curves,
                   const Catalogue& names, const LogTracker& logs, const Resolution& resolution) {
   json.key(key).begin_object();
   for (const auto& [tp, curve] : curves) {

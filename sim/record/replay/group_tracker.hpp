@@ -3,12 +3,12 @@
 #pragma once
 
 #include <cstdint>
-#include <map>
 #include <optional>
 #include <string>
 #include <utility>
 #include <vector>
 
+#include "core/base/id_map.hpp"
 #include "core/protocol/notes.hpp"
 #include "sim/record/replay/curve.hpp"
 #include "sim/run/kernel/event.hpp"
@@ -57,7 +57,7 @@ class GroupTracker {
     bool share = false;   // a share group: `positions` has the number of complete offsets
     std::vector<Assignment> owners{};
     std::vector<std::pair<Instant, HostIndex>> joins{};  // the time and the sender of each JoinGroup request
-    std::map<TopicPartition, Curve> positions{}, commits{};
+    IdMap<TopicPartition, Curve> positions{}, commits{};
     /// The last values of `positions`, in the order of the history. An update looks up only the curves that change.
     std::vector<std::pair<TopicPartition, std::int64_t>> latest{};
   };

@@ -2,11 +2,11 @@
 #pragma once
 
 #include <cstdint>
-#include <map>
 #include <set>
 #include <utility>
 #include <vector>
 
+#include "core/base/id_map.hpp"
 #include "core/protocol/notes.hpp"
 #include "sim/record/replay/curve.hpp"
 #include "sim/run/net/topology.hpp"
@@ -46,7 +46,7 @@ class LogTracker {
     BrokerId leader{};  // the one that the controller has registered
     bool has_followers = false;
     /// By broker or client: the leader that it believes in, from each time on.
-    std::map<HostIndex, std::vector<std::pair<Instant, BrokerId>>> beliefs{};
+    IdMap<HostIndex, std::vector<std::pair<Instant, BrokerId>>> beliefs{};
     std::vector<std::pair<Instant, std::int32_t>> recreations{};  // with the new topic's min.insync.replicas
 
     Replica* replica(HostIndex host);
@@ -86,7 +86,7 @@ class LogTracker {
 
   Duration min_plateau_;
   std::set<TopicId> topics_;
-  std::map<TopicPartition, Partition> partitions_;
+  IdMap<TopicPartition, Partition> partitions_;
 };
 
 }  // namespace kafkasim::sim::page

@@ -3,10 +3,10 @@
 #pragma once
 
 #include <cstdint>
-#include <map>
 #include <optional>
 #include <vector>
 
+#include "core/base/id_map.hpp"
 #include "core/protocol/notes.hpp"
 #include "sim/run/net/topology.hpp"
 
@@ -42,7 +42,7 @@ class OpenTransactionTracker {
   };
 
   std::vector<TopicPartition> moved_;
-  std::map<TopicPartition, Partition> partitions_;
+  IdMap<TopicPartition, Partition> partitions_;
 };
 
 }  // namespace kafkasim::sim::page

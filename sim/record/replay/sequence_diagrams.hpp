@@ -10,6 +10,7 @@
 #include <string_view>
 #include <vector>
 
+#include "core/base/id_map.hpp"
 #include "core/protocol/notes.hpp"
 #include "sim/run/kernel/event.hpp"
 #include "sim/run/net/topology.hpp"
@@ -93,8 +94,8 @@ class SequenceDiagrams {
   bool fault_free_ = true;
   bool key_event_ = false;                            // the current event may become a key event
   std::map<std::uint64_t, Diagram> cause_diagrams_;   // by event number
-  std::map<HostIndex, WatchedBatch> watched_;         // by producer
-  std::map<HostIndex, BatchDiagram> batch_diagrams_;  // by producer
+  IdMap<HostIndex, WatchedBatch> watched_;            // by producer
+  IdMap<HostIndex, BatchDiagram> batch_diagrams_;     // by producer
 };
 
 }  // namespace kafkasim::sim::page

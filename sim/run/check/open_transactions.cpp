@@ -1,9 +1,9 @@
 #include "sim/run/check/open_transactions.hpp"
 
 #include <deque>
-#include <map>
 #include <set>
 
+#include "core/base/id_map.hpp"
 #include "core/log/log.hpp"
 #include "core/replication/partition.hpp"
 #include "sim/run/history/history.hpp"
@@ -56,7 +56,7 @@ class StableOffsetReplay {
     open_.erase(open);
   }
 
-  std::map<ProducerId, Offset> open_;  // the first offset of each open transaction
+  IdMap<ProducerId, Offset> open_;     // the first offset of each open transaction
   std::set<Offset> open_offsets_;      // the values of `open_`, sorted
   std::set<Offset> aborted_;           // the first offsets of aborted transactions
   std::deque<WaitingBatch> waiting_;   // batches at or above the last stable offset

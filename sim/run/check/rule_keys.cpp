@@ -3,6 +3,7 @@
 #include <map>
 #include <vector>
 
+#include "core/base/id_map.hpp"
 #include "core/client/librdkafka_producer/partitioner.hpp"
 #include "core/log/log.hpp"
 #include "sim/run/check/verdict.hpp"
@@ -120,7 +121,7 @@ bool keys_can_split(const Scenario& scenario, const ProducerSpec& producer) {
 }
 
 void judge_keys(const View& view, Verdict& verdict) {
-  std::map<HostIndex, KeyPartitions> by_producer;
+  IdMap<HostIndex, KeyPartitions> by_producer;
   std::map<core::KeyHash, KeyPartitions> by_hash;
   const auto spec_of = [&view](HostIndex host) -> const ProducerSpec& {
     return view.scenario().producers[view.producer_driver(host)->spec];

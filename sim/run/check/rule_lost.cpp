@@ -1,5 +1,6 @@
 // Puts each sent record into one final class. It was acknowledged, it failed or it has no response. It is in the log,
 // was removed by retention or compaction, or is missing.
+#include "core/base/id_map.hpp"
 #include "core/base/invariant.hpp"
 #include "core/client/producer.hpp"
 #include "core/log/log.hpp"
@@ -68,7 +69,7 @@ class RecordClasses {
   // The history counts what each leader has removed. But replicas delete and compact by themselves, so the log that
   // counts at the end can have fewer records than that says, or more. It can also be that of the second cluster.
   void count_removed() {
-    std::map<TopicPartition, CompactedIndices> marks = history_.compacted;
+    IdMap<TopicPartition, CompactedIndices> marks = history_.compacted;
     for (const auto& [id, removal] : history_.removed)
       if (const Payload* payload = history_.payloads.find(id))
         for (const RecordRun& run : payload->runs) {

@@ -1,6 +1,7 @@
 // Rule: each record of a producer is stored once, and in the order in which the producer handed it over.
 #include <algorithm>
 
+#include "core/base/id_map.hpp"
 #include "core/base/invariant.hpp"
 #include "core/log/log.hpp"
 #include "core/replication/partition.hpp"
@@ -29,7 +30,7 @@ class FailedInLog {
 
  private:
   Verdict& verdict_;
-  std::map<HostIndex, IntervalSet> records_;
+  IdMap<HostIndex, IntervalSet> records_;
 };
 
 // DeleteRecords can move the log start offset into a batch.
@@ -46,6 +47,7 @@ Batch readable_part(Batch batch, Offset log_start) {
 }  // namespace
 
 StoredRecords judge_stored(const View& view, Verdict& verdict) {
+  constexpr std::size_t kPayloadsAhead = 4;  // their batches have been prefetched already
   const History& history = view.history();
   StoredRecords stored;
   FailedInLog failed{verdict};
@@ -73,6 +75,7 @@ StoredRecords judge_stored(const View& view, Verdict& verdict) {
               "what was forgotten was read");
     for (std::size_t at = 0; at < log->batches().size(); ++at) {
       log->batches().look_ahead(at);
+      if (at + kPayloadsAhead < log->batches().size()) history.look_ahead(log->batches()[at + kPayloadsAhead].payload);
       const Batch& batch = log->batches()[at];
       // A follower that became leader may still have files below its log start.
       if (batch.base_offset < retired.end() || batch.next_offset() <= log->log_start()) continue;

@@ -2,10 +2,10 @@
 #pragma once
 
 #include <cstdint>
-#include <map>
 #include <vector>
 
 #include "core/base/dense_map.hpp"
+#include "core/base/id_map.hpp"
 #include "core/protocol/batch.hpp"
 #include "sim/run/history/dated_count.hpp"
 #include "sim/run/history/interval_set.hpp"
@@ -48,7 +48,7 @@ class StoredRecords {
 
   const Producers& producers() const { return producers_; }
   /// Records with a further copy, by index with their producer.
-  const std::map<HostIndex, IntervalSet>& duplicates() const { return duplicates_; }
+  const IdMap<HostIndex, IntervalSet>& duplicates() const { return duplicates_; }
   /// What is stored of that producer there; records of settled batches left out.
   const IntervalSet& records(HostIndex producer, TopicPartition tp) const;
   const std::vector<MisplacedRecords>& misplaced() const { return misplaced_; }
@@ -58,7 +58,7 @@ class StoredRecords {
 
   Producers producers_;
   std::vector<MisplacedRecords> misplaced_;
-  std::map<HostIndex, IntervalSet> duplicates_;
+  IdMap<HostIndex, IntervalSet> duplicates_;
 };
 
 }  // namespace kafkasim::sim

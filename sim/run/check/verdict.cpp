@@ -4,6 +4,7 @@
 #include <string>
 #include <string_view>
 
+#include "core/base/id_map.hpp"
 #include "sim/run/check/failover.hpp"
 #include "sim/run/check/outside.hpp"
 #include "sim/run/history/history.hpp"
@@ -11,7 +12,7 @@
 namespace kafkasim::sim {
 namespace {
 
-RecordVerdict sum_of(const std::map<TopicPartition, RecordVerdict>& parts) {
+RecordVerdict sum_of(const IdMap<TopicPartition, RecordVerdict>& parts) {
   RecordVerdict all;
   for (const auto member :
        {&RecordVerdict::in_log, &RecordVerdict::lost, &RecordVerdict::lost_unacked, &RecordVerdict::failed_in_log,

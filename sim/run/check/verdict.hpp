@@ -8,6 +8,7 @@
 #include <string_view>
 #include <vector>
 
+#include "core/base/id_map.hpp"
 #include "core/base/ids.hpp"
 #include "core/base/special_members.hpp"
 #include "core/base/time.hpp"
@@ -36,7 +37,7 @@ struct RecordVerdict {
 
 struct ProducerVerdict {
   RecordVerdict all;
-  std::map<TopicPartition, RecordVerdict> by_partition;
+  IdMap<TopicPartition, RecordVerdict> by_partition;
   IntervalSet lost_records;  // indices, to name them
   IntervalSet duplicated_records;
   DatedCount reordered_by_key;      // stored after a later one of the same key, in the same partition
@@ -54,7 +55,7 @@ struct DeliveryVerdict {
 
 struct GroupVerdict {
   DeliveryVerdict all;
-  std::map<TopicPartition, DeliveryVerdict> by_partition;
+  IdMap<TopicPartition, DeliveryVerdict> by_partition;
 };
 
 /// A record of a pipeline's input, by its place.
@@ -101,11 +102,11 @@ struct Verdict {
   Verdict();
   SPECIAL_MEMBERS(Verdict);
 
-  std::map<HostIndex, ProducerVerdict> producers;
+  IdMap<HostIndex, ProducerVerdict> producers;
   std::map<std::string, GroupVerdict, std::less<>> groups;
   std::map<std::string, PipelineVerdict, std::less<>> pipelines;
   std::vector<Anomaly> anomalies;                    // those that happened, in a fixed order
-  std::map<TopicPartition, std::int64_t> preloaded;  // records that lay in the log at time 0 and still do
+  IdMap<TopicPartition, std::int64_t> preloaded;     // records that lay in the log at time 0 and still do
   std::vector<MisplacedRecords> misplaced;
   /// When the count of each anomaly grew, by its id.
   std::map<std::string, DatedCount, std::less<>> anomaly_dates;

@@ -2,6 +2,7 @@
 
 #include <algorithm>
 
+#include "core/base/id_map.hpp"
 #include "core/base/invariant.hpp"
 
 namespace kafkasim::sim {
@@ -17,7 +18,7 @@ void DiskQueue::write_behind(Instant now, Duration cost) {
   writes_until = std::max(writes_until, now) + scaled(cost);
 }
 
-void Disk::scan(Instant now, Duration age, const std::map<TopicPartition, Point>& log_ends) {
+void Disk::scan(Instant now, Duration age, const IdMap<TopicPartition, Point>& log_ends) {
   for (const auto& [tp, end] : log_ends) {
     Marks& marks = marks_[tp];
     const auto young = std::find_if(marks.begin(), marks.end(), [&](const Mark& mark) { return mark.at + age > now; });

@@ -1,11 +1,11 @@
 // What a power cut leaves: written is not flushed (R1.30-R1.32).
 #pragma once
 
-#include <boost/container/flat_map.hpp>
 #include <boost/container/small_vector.hpp>
-#include <map>
 
+#include "core/base/dense_map.hpp"
 #include "core/base/fields.hpp"
+#include "core/base/id_map.hpp"
 #include "core/base/ids.hpp"
 #include "core/base/time.hpp"
 #include "sim/run/kernel/random_streams.hpp"
@@ -50,7 +50,7 @@ class Disk {
   };
 
   /// One scan at `now`: remembers each log's end, and counts as flushed what was already there `age` ago.
-  void scan(Instant now, Duration age, const std::map<TopicPartition, Point>& log_ends);
+  void scan(Instant now, Duration age, const IdMap<TopicPartition, Point>& log_ends);
   /// fsync of one log.
   void flushed(TopicPartition tp, Point end);
   /// A log was cut back: what is gone is neither dirty nor flushed.
@@ -70,10 +70,10 @@ class Disk {
     friend bool operator==(const Mark&, const Mark&) = default;
     FIELDS(at, end)
   };
-  boost::container::flat_map<TopicPartition, Point> durable_;
+  PartitionMap<Point> durable_;
   using Marks = boost::container::small_vector<Mark, 1>;  // a log at rest has one
 
-  boost::container::flat_map<TopicPartition, Marks> marks_;  // log ends at past scans, oldest first
+  PartitionMap<Marks> marks_;  // log ends at past scans, oldest first
 };
 
 }  // namespace kafkasim::sim

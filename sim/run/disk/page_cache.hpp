@@ -1,10 +1,10 @@
 // Which part of each log is still in memory: reads of the tail cost nothing, catch-up reads want the disk.
 #pragma once
 
-#include <boost/container/flat_map.hpp>
 #include <boost/container/small_vector.hpp>
 #include <cstdint>
 
+#include "core/base/dense_map.hpp"
 #include "core/base/fields.hpp"
 #include "core/base/ids.hpp"
 
@@ -42,8 +42,8 @@ class PageCache {
   };
   using Marks = boost::container::small_vector<Mark, 1>;  // a log at rest has one
 
-  boost::container::flat_map<TopicPartition, Marks> marks_;  // oldest first
-  boost::container::flat_map<TopicPartition, Offset> from_;
+  PartitionMap<Marks> marks_;  // oldest first
+  PartitionMap<Offset> from_;
   bool off_ = false;
 };
 

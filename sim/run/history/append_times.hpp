@@ -7,6 +7,7 @@
 #include <vector>
 
 #include "core/base/fields.hpp"
+#include "core/base/id_map.hpp"
 #include "core/base/ids.hpp"
 #include "core/base/time.hpp"
 #include "core/protocol/batch.hpp"
@@ -36,7 +37,7 @@ class AppendTimes {
   FIELDS(epochs_, times_)
 
  private:
-  std::map<HostIndex, LeaderEpoch> epochs_;                               // leaders at time 0 have epoch 0
+  IdMap<HostIndex, LeaderEpoch> epochs_;                                  // leaders at time 0 have epoch 0
   std::map<LeaderEpoch, std::vector<std::pair<Offset, Instant>>> times_;  // by first offset, ascending
 };
 

@@ -3,6 +3,7 @@
 #pragma once
 
 #include <algorithm>
+#include <boost/container/flat_map.hpp>
 #include <cstdint>
 #include <map>
 #include <optional>
@@ -13,6 +14,7 @@
 #include <vector>
 
 #include "core/base/dense_map.hpp"
+#include "core/base/id_map.hpp"
 #include "core/base/special_members.hpp"
 #include "core/protocol/batch.hpp"
 #include "core/protocol/catalogue.hpp"
@@ -195,11 +197,11 @@ struct GroupHistory {
   std::map<ErrorCode, std::int64_t> errors;
   std::map<std::string, std::int64_t> exceptions;
   std::vector<Rebalance> rebalances;  // [0] is the first formation
-  std::map<TopicPartition, Instant> ownerless_since;
-  std::map<HostIndex, std::vector<TopicPartition>> owned;
-  std::map<HostIndex, Instant> frozen_since;  // members that stand still
-  std::map<TopicPartition, HostIndex> last_owner;
-  std::map<HostIndex, MemberHistory> members;
+  IdMap<TopicPartition, Instant> ownerless_since;
+  IdMap<HostIndex, std::vector<TopicPartition>> owned;
+  IdMap<HostIndex, Instant> frozen_since;  // members that stand still
+  IdMap<TopicPartition, HostIndex> last_owner;
+  IdMap<HostIndex, MemberHistory> members;
   PartitionMap<GapMeter> gap_by_partition;
   GroupStateChanged::State state = GroupStateChanged::State::empty;
   Generation epoch{};              // the generation or group epoch of the last change of `state`
@@ -207,11 +209,11 @@ struct GroupHistory {
   bool consumer_protocol = false;  // the group's type at that change
   std::vector<AssigningPeriod> assigning;
   std::vector<Takeover> takeovers;
-  std::map<TopicPartition, std::size_t> behind;  // the latest takeover of each whose reader has not caught up
-  std::map<TopicPartition, Offset> committed;    // as members were told
-  std::map<TopicPartition, CommitWindow> commits;
+  IdMap<TopicPartition, std::size_t> behind;  // the latest takeover of each whose reader has not caught up
+  IdMap<TopicPartition, Offset> committed;    // as members were told
+  IdMap<TopicPartition, CommitWindow> commits;
   PartitionMap<Standing> standing;
-  std::map<TopicPartition, std::int64_t> began;  // what lay below when the group came is none of its business
+  IdMap<TopicPartition, std::int64_t> began;     // what lay below when the group came is none of its business
   Instant reads_since = kNever;                  // its first assignment
   bool failed_over = false;                      // it reads from the second cluster
   Instant last_delivery = kStart;
@@ -219,10 +221,10 @@ struct GroupHistory {
   std::map<RecordSource, IntervalSet> done;  // of applications that look at each record: worked through at least once
   // The records that each act has concerned, by the topic to which they were sent, if any.
   std::map<std::pair<WorkAct, TopicId>, std::map<RecordSource, IntervalSet>> acted_on;
-  std::map<TopicPartition, std::vector<PositionJump>> jumps;             // in order of time
+  IdMap<TopicPartition, std::vector<PositionJump>> jumps;  // in order of time
   // The place of the last processed record of each key.
   std::map<std::pair<TopicPartition, std::string>, std::pair<LeaderEpoch, Offset>> latest_done;
-  std::map<TopicPartition, std::int64_t>
+  IdMap<TopicPartition, std::int64_t>
       unread_at_deletion;  // offsets that it had not read when the topic was last deleted
   std::map<std::pair<TopicId, TopicPartition>, PipelineInputs> inputs;  // by output topic and input partition
   std::vector<Unworked> unworked() const;
@@ -276,16 +278,16 @@ struct PartitionHistory {
   BrokerId believed;                   // the controller's leader
   std::set<HostIndex> leading;         // brokers whose process leads it, as they think
   std::vector<DeadTime> dead;          // no process served it
-  std::map<HostIndex, std::vector<Offset>> truncations;  // log ends after each cut
+  IdMap<HostIndex, std::vector<Offset>> truncations;  // log ends after each cut
   Duration under_replicated{}, under_min_isr{}, offline{};
   Instant under_replicated_since = kNever, under_min_isr_since = kNever, offline_since = kNever;
   // Replicas can disagree on these, because each one compacts by itself and can miss a marker.
   IntervalSet compacted;                           // offsets that compaction removed from any replica
-  std::map<ProducerId, OffsetsByEpoch> undecided;  // records of transactions that have no marker yet
+  IdMap<ProducerId, OffsetsByEpoch> undecided;     // records of transactions that have no marker yet
   OffsetsByEpoch aborted;                          // records for which a leader appended an abort marker
   IntervalSet read_and_lost;                       // offsets that poll() returned and that a new leader lacked
   DatedCount read_and_lost_dates;                  // the same, dated by the election
-  std::map<PayloadId, Offset> deleted_batches;  // the batches of deleted topics with this name, and their base offsets
+  IdMap<PayloadId, Offset> deleted_batches;  // the batches of deleted topics with this name, and their base offsets
   std::int64_t preloaded_deleted = 0;  // preloaded records that were deleted with the topic, or had gone before
   // The batches whose records compaction has all removed from the leader's log, until forget_compacted() takes them.
   std::vector<EmptiedBatch> emptied;
@@ -349,7 +351,7 @@ class History {
   }
   bool has_transactions() const { return has_transactions_; }
   /// Empty unless the scenario uses compression.
-  const std::map<HostIndex, CompressionWork>& compression() const { return compression_; }
+  const IdMap<HostIndex, CompressionWork>& compression() const { return compression_; }
   CompressionWork& compression_of(HostIndex host) { return compression_[host]; }
   /// This batch is in a log of a deleted topic. Its records count as removed, and not as lost.
   void batch_deleted(TopicPartition tp, const Batch& batch);
@@ -396,7 +398,7 @@ class History {
   }
   /// Retention took from every replica what lies below these offsets. `held`: batches of it that are still on their way
   /// to an application.
-  void forget_removed(const std::map<TopicPartition, Offset>& gone, const std::set<PayloadId>& held);
+  void forget_removed(const IdMap<TopicPartition, Offset>& gone, const std::set<PayloadId>& held);
   /// Forgets PartitionHistory::emptied, except for the batches in `remaining`. No log or message holds the others.
   void forget_compacted(TopicPartition tp, std::vector<EmptiedBatch> remaining);
   /// The inputs in partition `from` that this member's group turns into records of topic `to`.
@@ -430,7 +432,7 @@ class History {
   /// What the retired part of a log held; its end() is 0 when there is none.
   const LogSummary& retired(TopicPartition tp) const;
   /// The registrations that the controller has rejected, by broker id and error.
-  const std::map<HostIndex, std::map<ErrorCode, std::int64_t>>& rejected_registrations() const { return rejected_; }
+  const IdMap<HostIndex, std::map<ErrorCode, std::int64_t>>& rejected_registrations() const { return rejected_; }
   const std::string& host_name(HostIndex host) const { return hosts_.at(host); }
   /// The record `delta` above the base offset of its batch: its index with its producer, and when it was handed over.
   static std::pair<std::int64_t, Instant> record(const Payload& payload, std::int32_t delta);
@@ -503,17 +505,17 @@ class History {
   std::vector<std::string> hosts_;
   DenseMap<HostIndex, std::size_t> group_by_host_;  // its place in groups_
   Producers producers_;
-  std::map<HostIndex, CompressionWork> compression_;
+  IdMap<HostIndex, CompressionWork> compression_;
   Groups groups_;
   std::vector<std::size_t> group_places_;           // in groups_, by group id
   PartitionMap<std::vector<std::size_t>> readers_;  // the places in groups_ of those that have a `standing` there
   PartitionMap<PartitionHistory> partitions_;
   DenseMap<std::int32_t, HostIndex> nodes_;  // client node id -> producer
-  std::map<TopicId, std::int32_t> min_isr_;
-  std::map<TopicPartition, std::vector<std::string>> from_beginning_;  // groups that begin there; -1: whole topics
+  IdMap<TopicId, std::int32_t> min_isr_;
+  IdMap<TopicPartition, std::vector<std::string>> from_beginning_;     // groups that begin there; -1: whole topics
   std::set<HostIndex> idle_;                                           // brokers that are down, starting or frozen
   std::set<HostIndex> lacks_dir_;                                      // brokers that gave up a log directory
-  std::map<HostIndex, std::map<ErrorCode, std::int64_t>> rejected_;
+  IdMap<HostIndex, std::map<ErrorCode, std::int64_t>> rejected_;
   PartitionMap<LogSummary> retired_;
   bool keep_deliveries_ = false;
   bool has_transactions_ = false;

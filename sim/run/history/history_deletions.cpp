@@ -2,6 +2,7 @@
 // everything that is kept by offset is reset. The counts go on.
 #include <utility>
 
+#include "core/base/id_map.hpp"
 #include "sim/run/history/history.hpp"
 
 namespace kafkasim::sim {
@@ -75,7 +76,7 @@ void History::batch_deleted(TopicPartition tp, const Batch& batch) {
 }
 
 bool History::is_deleted(const PolledRecords& range) const {
-  const std::map<PayloadId, Offset>& deleted = partition(range.partition).deleted_batches;
+  const IdMap<PayloadId, Offset>& deleted = partition(range.partition).deleted_batches;
   const auto found = deleted.find(range.batch->payload);
   return found != deleted.end() && found->second == range.batch->base_offset;
 }

@@ -141,6 +141,7 @@ bool History::polled(HostIndex member, const PollReturned& returned, Instant now
   std::vector<TopicPartition> deleted;  // their offsets say nothing about a new topic with the same name
   const std::int64_t redelivered = group->redelivered;
   bool behind = false;
+  for (const PolledRecords& range : returned.records) look_ahead(range.batch->payload);
   for (const PolledRecords& range : returned.records) {
     const auto standing = group->standing.find(range.partition);
     behind = behind || standing == group->standing.end() || range.first.value() < standing->second.next;

@@ -1,6 +1,7 @@
 #include <algorithm>
 #include <utility>
 
+#include "core/base/id_map.hpp"
 #include "core/base/invariant.hpp"
 #include "sim/run/history/history.hpp"
 
@@ -329,7 +330,7 @@ void History::forget_compacted(TopicPartition tp, std::vector<EmptiedBatch> rema
   }
 }
 
-void History::forget_removed(const std::map<TopicPartition, Offset>& gone, const std::set<PayloadId>& held) {
+void History::forget_removed(const IdMap<TopicPartition, Offset>& gone, const std::set<PayloadId>& held) {
   for (const auto& [tp, start] : gone)
     if (const auto read = retired_.find(tp); read != retired_.end()) read->second.drop_below(start);
   if (has_transactions_)
@@ -338,7 +339,7 @@ void History::forget_removed(const std::map<TopicPartition, Offset>& gone, const
     for (auto& [key, inputs] : group.second.inputs)
       if (const auto start = gone.find(key.second); start != gone.end()) inputs.drop_below(start->second);
   for (auto& [host, producer] : producers_)
-    std::erase_if(producer.removed, [&, &payloads = producer.payloads](const auto& removal) {
+    erase_if(producer.removed, [&, &payloads = producer.payloads](const auto& removal) {
       const Payload* payload = payloads.find(removal.first);
       INVARIANT(payload != nullptr, "what was removed is known until it is forgotten");
       const auto start = gone.find(payload->partition);

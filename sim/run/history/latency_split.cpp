@@ -49,17 +49,17 @@ void LatencySplits::note_served(const Envelope& request, Instant now, const Hist
     way->began = request.began;
     way->served = now;
     way->awaits_replicas = produce->acks == Acks::all;
-    if (produce->acks != Acks::none)
-      requests_.emplace(std::pair{request.connection, request.correlation}, one.batch.payload);
+    if (produce->acks != Acks::none) requests_[{request.connection, request.correlation}].push_back(one.batch.payload);
   }
 }
 
 void LatencySplits::note_replied(ConnectionId connection, Correlation correlation, Instant now,
                                  const History& history) {
-  const auto [begin, end] = requests_.equal_range({connection, correlation});
-  for (auto one = begin; one != end; ++one)
-    if (Way* const way = way_of(one->second, history)) way->replied = now;
-  requests_.erase(begin, end);
+  const auto request = requests_.find({connection, correlation});
+  if (request == requests_.end()) return;
+  for (const PayloadId payload : request->second)
+    if (Way* const way = way_of(payload, history)) way->replied = now;
+  requests_.erase(request);
 }
 
 void LatencySplits::on(HostIndex who, const LogAppended& note, Instant, History& history) {

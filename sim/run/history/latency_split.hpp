@@ -4,14 +4,15 @@
 #include <array>
 #include <boost/container/flat_map.hpp>
 #include <cstdint>
-#include <map>
 #include <string_view>
 #include <type_traits>
 #include <utility>
 #include <vector>
 
 #include "core/base/dense_map.hpp"
+#include "core/base/id_map.hpp"
 #include "core/base/ring_buffer.hpp"
+#include "core/base/small_vector.hpp"
 #include "core/protocol/notes.hpp"
 #include "sim/run/history/histogram.hpp"
 #include "sim/run/kernel/slab.hpp"
@@ -133,7 +134,7 @@ class LatencySplits {
   Slab<Way> ways_;  // see Payload::way
 
   // Of requests that are being served, or parked.
-  std::multimap<std::pair<ConnectionId, Correlation>, PayloadId> requests_;
+  IdMap<std::pair<ConnectionId, Correlation>, SmallVector<PayloadId, 8>> requests_;
   // By a leader, above its high watermark: what is acknowledged when that has passed it.
   DenseMap<HostIndex, PartitionMap<RingBuffer<Waiting>>> appended_;
   boost::container::flat_map<std::pair<HostIndex, BrokerId>, std::vector<ThrottleSpan>> throttles_;

@@ -8,6 +8,7 @@
 #include <string>
 #include <vector>
 
+#include "core/base/id_map.hpp"
 #include "core/protocol/config.hpp"
 #include "core/protocol/notes.hpp"
 #include "core/protocol/record_key.hpp"
@@ -88,7 +89,7 @@ struct OutsideApplication {
   std::vector<KeyHash> contents;  // of its first records, by their numbers
   std::set<Acks> acks;
   bool lacks_idempotence = false;  // some batch had no producer id
-  std::map<TopicId, OutsideRepeats> topics;
+  IdMap<TopicId, OutsideRepeats> topics;
   std::map<KeyHash, OutsideResend> resends;  // by content
   IntervalSet sent_again;                    // the records that an equal one has followed before an acknowledgement
   std::map<OutsideLog, OutsideStored> before_deletion;  // from the last DeleteTopics request of a client
@@ -167,11 +168,11 @@ struct OutsideTimeout {
 };
 
 struct OutsideHistory {
-  std::map<HostIndex, OutsideApplication> applications;
-  std::map<PayloadId, OutsideBatch> batches;
+  IdMap<HostIndex, OutsideApplication> applications;
+  IdMap<PayloadId, OutsideBatch> batches;
   std::map<std::int32_t, std::int32_t> continues;  // a connection that has retried records of an older one
-  std::map<GroupId, OutsideGroup> groups;
-  std::map<TransactionalId, HostIndex> transactional_ids;
+  IdMap<GroupId, OutsideGroup> groups;
+  IdMap<TransactionalId, HostIndex> transactional_ids;
   std::vector<OutsideTimeout> timeouts;
   bool has_witness = false;
   Instant last_witness{};              // the time of its latest line

@@ -4,9 +4,9 @@
 #include <algorithm>
 #include <cstddef>
 #include <cstdint>
-#include <map>
 
 #include "core/base/fields.hpp"
+#include "core/base/id_map.hpp"
 #include "core/base/invariant.hpp"
 #include "core/base/prefetch.hpp"
 #include "core/base/shared_deque.hpp"
@@ -138,7 +138,7 @@ class PayloadTable {
       const Entry& entry = entries_[gone];
       if (!entry.held) continue;
       if (!tidies || !sparse(entries_.size() - gone)) break;
-      aside_.emplace_hint(aside_.end(), entry.id, entry.value);
+      aside_.try_emplace(entry.id, entry.value);
       --size_;
     }
     entries_.pop_front(gone);
@@ -146,7 +146,7 @@ class PayloadTable {
   }
   bool sparse(std::size_t places) const { return places > 3 * size_ + 256; }
 
-  std::map<PayloadId, T> aside_;  // before all others
+  IdMap<PayloadId, T> aside_;     // before all others
   SharedDeque<Entry> entries_;    // ascending; the first one is held
   PayloadId first_;               // of the first one
   PayloadId latest_;              // that was appended

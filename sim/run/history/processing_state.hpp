@@ -5,13 +5,13 @@
 #include <boost/container/deque.hpp>
 #include <compare>
 #include <cstdint>
-#include <map>
 #include <optional>
 #include <set>
 #include <utility>
 #include <vector>
 
 #include "core/base/fields.hpp"
+#include "core/base/id_map.hpp"
 #include "core/base/ids.hpp"
 #include "core/base/time.hpp"
 #include "core/protocol/record_run.hpp"
@@ -96,9 +96,9 @@ struct PipelineWork {
 struct RecordWork {
   std::vector<WorkerThread> threads;                   // without `workers`, the only thread is that of the poll loop
   boost::container::deque<UnprocessedRecord> waiting;  // records that any thread may take (`order: none`)
-  std::map<TopicPartition, OpenRecords> open;
-  std::map<TopicPartition, Instant> paused_until;  // a partition is paused until its first record is due for a retry
-  std::map<TopicPartition, UnprocessedRecord> awaiting_retry;    // to be retried when poll() returns it again
+  IdMap<TopicPartition, OpenRecords> open;
+  IdMap<TopicPartition, Instant> paused_until;  // a partition is paused until its first record is due for a retry
+  IdMap<TopicPartition, UnprocessedRecord> awaiting_retry;       // to be retried when poll() returns it again
   std::vector<std::pair<TopicPartition, Offset>> pending_seeks;  // seeks back to records that are not due yet
   std::int64_t unprocessed = 0;
   Duration poll_overhead{};   // `process.poll`: spent before the first record of a poll

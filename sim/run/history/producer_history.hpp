@@ -10,6 +10,7 @@
 #include "core/base/dense_map.hpp"
 #include "core/base/error_code.hpp"
 #include "core/base/fields.hpp"
+#include "core/base/id_map.hpp"
 #include "core/base/ids.hpp"
 #include "core/base/time.hpp"
 #include "core/protocol/catalogue.hpp"
@@ -123,10 +124,10 @@ struct ProducerHistory {
   PartitionMap<GapMeter> gap_by_partition;
   PayloadTable<Payload> payloads;
   std::int64_t open_batches = 0;  // the batches for which the current process still awaits a response
-  std::map<PayloadId, Removal> removed;
-  std::map<TopicPartition, CompactedIndices> compacted;
+  IdMap<PayloadId, Removal> removed;
+  IdMap<TopicPartition, CompactedIndices> compacted;
   std::int64_t split_records = 0;  // the records of an oversized batch whose parts have not been reported yet
-  std::map<PayloadId, RecordRuns> split_after_retry;  // a log may hold an earlier attempt of these batches
+  IdMap<PayloadId, RecordRuns> split_after_retry;  // a log may hold an earlier attempt of these batches
   std::vector<UnsentRecords> unsent;
   std::int64_t not_taken = 0;  // due, but an earlier send() blocked until the traffic or the process ended
   Instant first_sent = kNever;

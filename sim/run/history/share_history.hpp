@@ -9,6 +9,7 @@
 #include <string>
 #include <vector>
 
+#include "core/base/id_map.hpp"
 #include "core/protocol/share_notes.hpp"
 #include "sim/run/history/history.hpp"
 
@@ -75,10 +76,10 @@ struct DatedNote {
 
 struct ShareGroupHistory {
   std::string name;
-  std::map<TopicPartition, SharePartitionHistory> partitions;  // those whose state a leader has loaded
+  IdMap<TopicPartition, SharePartitionHistory> partitions;  // those whose state a leader has loaded
   std::vector<DatedNote<ShareGroupChanged>> changes;
   std::vector<DatedNote<ShareAssignmentChanged>> assignments;
-  std::map<HostIndex, std::int64_t> delivered;  // by member
+  IdMap<HostIndex, std::int64_t> delivered;  // by member
 
   /// Null until a leader has loaded the state of the partition.
   const SharePartitionHistory* find(TopicPartition tp) const;
@@ -110,8 +111,8 @@ class ShareHistory {
   FIELDS(groups_, group_by_host_)
 
  private:
-  std::map<GroupId, ShareGroupHistory> groups_;
-  std::map<HostIndex, GroupId> group_by_host_;
+  IdMap<GroupId, ShareGroupHistory> groups_;
+  IdMap<HostIndex, GroupId> group_by_host_;
 };
 
 /// The end of the offsets at which the group has received records of epochs before `epoch`. A record of `epoch` below

@@ -2,9 +2,9 @@
 
 #include <algorithm>
 #include <iterator>
-#include <map>
 #include <utility>
 
+#include "core/base/id_map.hpp"
 #include "sim/run/host/runtime.hpp"
 #include "sim/run/host/storage.hpp"
 #include "sim/run/host/voters.hpp"
@@ -27,8 +27,8 @@ Duration draw_in_range(World& world, const Host& host, const DurationRange& rang
   return range.low + Duration{static_cast<std::int64_t>(choices.below(what, static_cast<std::uint64_t>(span) + 1))};
 }
 
-std::map<TopicPartition, Offset> log_ends(const Host& host) {
-  std::map<TopicPartition, Offset> ends;
+IdMap<TopicPartition, Offset> log_ends(const Host& host) {
+  IdMap<TopicPartition, Offset> ends;
   if (const core::Broker* broker = host.broker())
     for (const auto& [tp, partition] : broker->partitions()) ends[tp] = partition.log().log_end();
   else if (host.log_dir)

@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <set>
 
+#include "core/base/id_map.hpp"
 #include "sim/run/host/storage.hpp"
 #include "sim/run/world/quota_state.hpp"
 
@@ -58,7 +59,7 @@ class LoadInterval {
         if (first != way.first && first != way.second) first = second;
         if (second != way.first && second != way.second) second = first;
       }
-    std::map<HostIndex, Duration> busiest;
+    IdMap<HostIndex, Duration> busiest;
     for (const auto& [number, hosts] : ends) {
       const SerialQueue& queue = world_.network.queue(number);
       Duration& busy = busiest[is_server_role(world_.hosts[hosts.second].role) ? hosts.first : hosts.second];

@@ -1,7 +1,8 @@
 #include "sim/run/host/storage.hpp"
 
 #include <algorithm>
-#include <map>
+
+#include "core/base/id_map.hpp"
 
 namespace kafkasim::sim {
 namespace {
@@ -190,12 +191,12 @@ Duration append_delay(const World& world, const Host& host, const Response& resp
 }
 
 void write_back(World& world, Host& host) {
-  std::map<TopicPartition, Disk::Point> ends;
+  IdMap<TopicPartition, Disk::Point> ends;
   std::vector<std::int64_t> clean;  // in the order of the logs
   std::int64_t written = 0;
   each_log(host, [&](TopicPartition tp, const core::Log& log) {
     if (log.log_end() == Offset{0}) return;  // as in most partitions of the internal topics
-    ends.emplace_hint(ends.end(), tp, Disk::Point{log.log_end(), log.end_position()});
+    ends.emplace(tp, Disk::Point{log.log_end(), log.end_position()});
     clean.push_back(written_out(log, host.disk.durable_end(tp)));
     written += log.end_position();
   });

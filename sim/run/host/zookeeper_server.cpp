@@ -1,7 +1,6 @@
 #include "sim/run/host/zookeeper_server.hpp"
 
-#include <map>
-
+#include "core/base/id_map.hpp"
 #include "core/zookeeper/channels.hpp"
 #include "core/zookeeper/ensemble.hpp"
 #include "sim/run/host/runtime.hpp"
@@ -62,7 +61,7 @@ void form_zookeeper(World& world, const MetadataImage& image) {
   const ClusterSpec& cluster = world.scenario().cluster;
   if (cluster.zookeeper == 0) return;
   const View view{world};
-  std::map<BrokerId, Duration> timeouts;
+  IdMap<BrokerId, Duration> timeouts;
   for (const auto& [broker, registration] : image.brokers) {
     Host& host = world.hosts[view.broker_host(broker)->index];
     timeouts[broker] = broker_settings(world, host).zookeeper_session_timeout;

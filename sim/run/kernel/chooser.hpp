@@ -2,7 +2,6 @@
 #pragma once
 
 #include <array>
-#include <boost/container/flat_map.hpp>
 #include <boost/container/map.hpp>
 #include <concepts>
 #include <cstddef>
@@ -11,6 +10,7 @@
 #include <vector>
 
 #include "core/base/choices.hpp"
+#include "core/base/dense_map.hpp"
 #include "core/base/fields.hpp"
 #include "core/base/special_members.hpp"
 #include "sim/run/kernel/random.hpp"
@@ -49,7 +49,7 @@ class SeededChooser final : public Choices {
 
   std::uint64_t key_;
   std::array<std::uint8_t, kChoiceKinds> places_{};     // by kind: where its stream is, from 1; 0: it has none yet
-  boost::container::flat_map<Choice, Stream> streams_;  // made at the first question
+  DenseMap<Choice, Stream> streams_;                    // made at the first question
   boost::container::map<std::uint64_t, SeededChooser> about_;  // by the subject's hash
 };
 

@@ -6,6 +6,7 @@
 #include <utility>
 #include <vector>
 
+#include "core/base/id_map.hpp"
 #include "core/coordinator/pending_write.hpp"
 #include "core/log/log.hpp"
 #include "core/replication/partition.hpp"
@@ -111,7 +112,7 @@ class VisibilityChecker {
   }
 
   View view_;
-  std::map<TopicPartition, std::map<ProducerId, Spans>> aborted_;
+  IdMap<TopicPartition, IdMap<ProducerId, Spans>> aborted_;
 };
 
 // Calls visit(time) with the decision time of each transaction that is only partly visible. A batch belongs to the

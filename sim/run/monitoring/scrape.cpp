@@ -1,8 +1,8 @@
 #include "sim/run/monitoring/scrape.hpp"
 
 #include <algorithm>
-#include <map>
 
+#include "core/base/id_map.hpp"
 #include "core/broker/zookeeper/zookeeper_mode.hpp"
 #include "core/group/coordinator.hpp"
 #include "core/replication/partition.hpp"
@@ -145,7 +145,7 @@ class Scraper {
     // The exporter uses DescribeGroups, which does not know the groups of the consumer protocol.
     if (const auto summary = broker->coordinator().summary(group))
       add({Family::group_members, summary->type == GroupType::classic ? summary->members : 0, nullptr, {}, group});
-    std::map<TopicPartition, Offset> offsets;  // the other partitions of a topic with a committed offset have -1
+    IdMap<TopicPartition, Offset> offsets;  // the other partitions of a topic with a committed offset have -1
     for (const auto& [tp, committed] : broker->coordinator().committed(group)) {
       if (!offsets.contains(tp))
         for (std::int32_t i = 0; i < image.partition_count(tp.topic); ++i) offsets.try_emplace({tp.topic, i});

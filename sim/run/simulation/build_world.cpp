@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <utility>
 
+#include "core/base/id_map.hpp"
 #include "core/group/coordinator.hpp"
 #include "sim/run/expect/condition.hpp"
 #include "sim/run/expect/metric_uses.hpp"
@@ -354,7 +355,7 @@ struct Builder {
     }
     for (const auto& [tp, registration] : image.partitions)
       if (registration.leader.known()) world.history.add_partition(tp);
-    std::map<BrokerId, Duration> first_heartbeat;
+    IdMap<BrokerId, Duration> first_heartbeat;
     for (Host& host : world.hosts) {
       if (host.role != Role::broker || !host.in_cluster) continue;
       const Duration phase = drawn(host, Choice::timer_phase, config_of(host.node).broker_heartbeat_interval);
@@ -373,7 +374,7 @@ struct Builder {
   }
 
   // A broker whose next heartbeat is due at T was last heard of one interval before.
-  void form_controller(Host& host, const MetadataImage& image, const std::map<BrokerId, Duration>& first_heartbeat) {
+  void form_controller(Host& host, const MetadataImage& image, const IdMap<BrokerId, Duration>& first_heartbeat) {
     if (host.role == Role::controller) host.program = make_program(world, host, true);
     core::Controller& controller = *host.controller();
     controller.form(image, std::int64_t{scenario.cluster.brokers} * kProducerIdBlock, kStart);

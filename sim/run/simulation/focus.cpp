@@ -66,11 +66,13 @@ Instant next_point_of_interest(const World& world) {
 
 // While a fault lasts, a replica or a group can fall behind, and the recovery depends on how far.
 bool timeline_needs_load(const World& world) {
-  for (std::size_t i = 0; i < world.timeline.entries.size(); ++i)
-    if (const EntryState& entry = world.timeline.entries[i];
-        entry.status == EntryStatus::started || !entry.stopping.empty() || !entry.to_start.empty() ||
-        (entry.active && world.scenario().timeline[i].verb().undoable))
+  for (std::size_t i = 0; i < world.timeline.entries.size(); ++i) {
+    const EntryState& entry = world.timeline.entries[i];
+    const bool restarts = !entry.stopping.empty() || !entry.to_start.empty();
+    if (entry.status == EntryStatus::started ||
+        (world.scenario().timeline[i].verb().undoable ? entry.active : restarts))
       return true;
+  }
   const auto& partitions = View{world}.metadata().partitions;
   return std::any_of(partitions.begin(), partitions.end(), [](const auto& partition) {
     return partition.second.isr.size() < partition.second.replicas.size();
@@ -156,7 +158,7 @@ Instant Focus::follow(World& world) {
   for (ProducerDriver& driver : world.producers) {
     if (world.hosts[driver.host].state != ProcessState::running || world.hosts[driver.host].frozen) continue;
     settle_sends(world, driver);
-    driver.traffic.postpone(whole_intervals(gap, spec_of(world, driver).rate));
+    driver.traffic.postpone(whole_intervals(gap, world.scenario().producers[driver.spec].rate));
     plan_wake(world, driver);
   }
   pauses_.push_back({now, now + gap});

@@ -136,10 +136,11 @@ bool is_judged_line(const Scenario& scenario, const ExpectLine& written, std::op
   bool is_judged = line.scope.kind != TimeScope::Kind::at_instant && !line.entry.time && !line.to.time;
   each_name(line.test, !is_plain, [&](const Term& term, bool over_time) {
     const std::string metric = " " + std::string{term.name.name->name} + " ";
-    is_judged = is_judged && (kMetricsOfFaults.find(metric) != std::string_view::npos ||
-                              (kMetricsAtTheEnd.find(metric) != std::string_view::npos && !over_time) ||
-                              (kMetricsOfReplicas.find(metric) != std::string_view::npos &&
-                               crash_with_long_recovery(scenario) == nullptr));
+    is_judged =
+        is_judged &&
+        (kMetricsOfFaults.find(metric) != std::string_view::npos ||
+         (kMetricsAtTheEnd.find(metric) != std::string_view::npos && !over_time) ||
+         (kMetricsOfReplicas.find(metric) != std::string_view::npos && crash_with_long_recovery(scenario) == nullptr));
   });
   return is_judged;
 }

@@ -173,6 +173,10 @@ void lower(LeastOffsets& offsets, TopicPartition tp, Offset to) {
 ReaderNeeds::ReaderNeeds(const World& world)
     : world_{world}, named_{named_in_messages(world)}, later_topics_{subscribed_later(world.scenario())} {
   add_held_by_applications(world, named_);
+  for (const Host& host : world.hosts)
+    if (const core::Consumer* consumer = host.consumer())
+      for (const auto& [tp, partition] : consumer->subscriptions().partitions())
+        lower(named_, tp, std::max(partition.position.offset, Offset{0}));  // without a position, it can begin anywhere
 }
 
 Offset ReaderNeeds::first_needed(TopicPartition tp, Offset bound) const {
@@ -180,17 +184,14 @@ Offset ReaderNeeds::first_needed(TopicPartition tp, Offset bound) const {
   if (world_.state_stores)  // a task can restore its store from the start of the changelog
     for (const auto& [member, instance] : world_.state_stores->instances)
       if (instance.changelog == tp.topic) return Offset{0};
-  for (const Host& host : world_.hosts) {
-    const core::Consumer* consumer = host.consumer();
-    if (consumer == nullptr) continue;
-    if (consumer->awaits_position(tp)) return Offset{0};
-    if (consumer->position(tp).known()) bound = std::min(bound, consumer->position(tp));
-  }
-  GroupId id{0};
-  for (const GroupSpec& group : world_.scenario().consumers) {
-    const Offset restart = reads(world_, group, tp, later_topics_) ? restart_offset(world_, id, tp) : Offset{};
-    if (restart.known()) bound = std::min(bound, restart);
-    id = GroupId{id.value() + 1};
+  const auto [readers, is_new] = readers_.try_emplace(tp.topic);
+  const std::vector<GroupSpec>& groups = world_.scenario().consumers;
+  for (std::int32_t i = 0; is_new && i < std::ssize(groups); ++i)
+    if (!groups[i].assign.empty() || reads(world_, groups[i], tp, later_topics_)) readers->second.push_back(i);
+  for (const std::int32_t i : readers->second) {
+    if (!groups[i].assign.empty() && !reads(world_, groups[i], tp, later_topics_)) continue;
+    if (const Offset restart = restart_offset(world_, GroupId{i}, tp); restart.known())
+      bound = std::min(bound, restart);
   }
   return bound;
 }

@@ -1,10 +1,11 @@
 // Finds the records that a consumer can still ask for or receive. The garbage collection keeps them.
 #pragma once
 
-#include <map>
 #include <set>
 #include <string>
+#include <vector>
 
+#include "core/base/id_map.hpp"
 #include "core/base/ids.hpp"
 #include "core/protocol/batch.hpp"
 
@@ -12,7 +13,7 @@ namespace kafkasim::sim {
 
 struct World;
 
-using LeastOffsets = std::map<TopicPartition, Offset>;
+using LeastOffsets = IdMap<TopicPartition, Offset>;
 
 /// Lowers the offset of the partition to `to`, if that is known.
 void lower(LeastOffsets& offsets, TopicPartition tp, Offset to);
@@ -29,6 +30,8 @@ class ReaderNeeds {
   const World& world_;
   LeastOffsets named_;
   std::set<std::string> later_topics_;
+  // A cache of the groups that subscribe to a topic, or that have fixed partitions of any topic.
+  mutable IdMap<TopicId, std::vector<std::int32_t>> readers_;
 };
 
 /// The batches in responses to consumers, and in their buffers.

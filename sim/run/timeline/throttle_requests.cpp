@@ -1,9 +1,9 @@
 #include "sim/run/timeline/throttle_requests.hpp"
 
 #include <algorithm>
-#include <map>
 #include <set>
 
+#include "core/base/id_map.hpp"
 #include "core/protocol/broker_settings.hpp"
 #include "core/protocol/topic_settings.hpp"
 
@@ -34,7 +34,7 @@ bool is_among(const std::vector<BrokerId>& brokers, BrokerId broker) {
 std::vector<Request> throttle_requests(const MetadataImage& image, const AlterPartitionReassignmentsRequest& move,
                                        std::int64_t rate) {
   const std::set<TopicPartition> named{move.partitions.begin(), move.partitions.end()};
-  std::map<TopicId, TopicConfig> topics;
+  IdMap<TopicId, TopicConfig> topics;
   std::set<BrokerId> brokers;
   for (const auto& [tp, partition] : image.partitions) {
     const bool proposed = !move.replicas.empty() && named.contains(tp);

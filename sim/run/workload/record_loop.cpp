@@ -2,6 +2,7 @@
 // commits.
 #include <algorithm>
 
+#include "core/base/id_map.hpp"
 #include "core/client/producer/murmur2.hpp"
 #include "sim/run/host/life_cycle.hpp"
 #include "sim/run/host/runtime.hpp"
@@ -107,7 +108,7 @@ void defer_records_not_due(World& world, ConsumerDriver& driver, PollReturned& p
   const FailureSpec& failure = driver.member.failure;
   if (failure.retry_topics.empty()) return;
   RecordWork& work = driver.work;
-  std::map<TopicPartition, Offset> deferred;
+  IdMap<TopicPartition, Offset> deferred;
   for (PolledRecords& range : polled.records) {
     const Duration delay = retry_delay(world, failure, range.partition.topic);
     if (delay == Duration{}) continue;
@@ -121,7 +122,8 @@ void defer_records_not_due(World& world, ConsumerDriver& driver, PollReturned& p
   polled.records.erase_if([](const PolledRecords& range) { return range.count == 0; });
   for (auto& [tp, next] : polled.next_offsets)
     if (const auto at = deferred.find(tp); at != deferred.end()) next = at->second;
-  work.pending_seeks.assign(deferred.begin(), deferred.end());
+  work.pending_seeks.clear();
+  for (const auto& [tp, offset] : deferred) work.pending_seeks.emplace_back(tp, offset);
 }
 
 void enqueue_polled(World& world, ConsumerDriver& driver, const PollReturned& polled) {

@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <limits>
 
+#include "core/base/id_map.hpp"
 #include "core/protocol/record_size.hpp"
 #include "sim/run/host/runtime.hpp"
 #include "sim/run/workload/consumer_steps.hpp"
@@ -212,7 +213,7 @@ bool is_still_stuck(const World& world, HostIndex host, const SchemaEvent& stuck
 
 // Keeps the first `kept` records of the poll. The member seeks back to the others before its next step.
 void return_only(World& world, ConsumerDriver& driver, PollReturned& polled, std::int64_t kept) {
-  std::map<TopicPartition, Offset> positions;
+  IdMap<TopicPartition, Offset> positions;
   for (PolledRecords& range : polled.records) {
     const auto count = static_cast<std::int32_t>(std::min<std::int64_t>(kept, range.count));
     if (count < range.count) positions.try_emplace(range.partition, range.first + count);

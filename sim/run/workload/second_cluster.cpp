@@ -4,6 +4,7 @@
 #include <limits>
 #include <utility>
 
+#include "core/base/id_map.hpp"
 #include "core/client/librdkafka_producer/partitioner.hpp"
 #include "sim/run/host/life_cycle.hpp"
 #include "sim/run/kernel/event_kind.hpp"
@@ -95,7 +96,7 @@ bool produce_locally(World& world, MovedClient& client, ProducerDriver& driver) 
   Instant end = scenario.duration ? kStart + *scenario.duration : kNever;
   if (spec.stop) end = std::min(end, kStart + *spec.stop);
   const std::int64_t most = spec.count.value_or(std::numeric_limits<std::int64_t>::max());
-  std::map<TopicPartition, RecordRuns> batches;
+  IdMap<TopicPartition, RecordRuns> batches;
   for (; driver.traffic.next_at() < std::min(end, world.now()) && driver.next_index < most; driver.traffic.advance(1))
     for (std::int64_t i = 0; i < driver.traffic.burst() && driver.next_index < most; ++i, ++driver.next_index) {
       const RecordRun run{.first = driver.next_index,

@@ -1,7 +1,6 @@
 // A machine and the one process it runs.
 #pragma once
 
-#include <boost/container/flat_map.hpp>
 #include <boost/container/flat_set.hpp>
 #include <cstdint>
 #include <optional>
@@ -9,6 +8,7 @@
 #include <utility>
 #include <vector>
 
+#include "core/base/dense_map.hpp"
 #include "core/base/special_members.hpp"
 #include "core/base/tagged_union.hpp"
 #include "core/broker/broker.hpp"
@@ -112,7 +112,7 @@ struct Host {
   std::vector<Event> stash;           // what fell due while frozen, in order
   std::vector<std::uint32_t> socket;  // responses that arrived while frozen, unread
 
-  boost::container::flat_map<ChannelId, ConnectionId> channels;  // connections this process opened
+  DenseMap<ChannelId, ConnectionId> channels;                    // connections this process opened
   boost::container::flat_set<ConnectionId> accepted;             // connections to this process
   std::vector<std::pair<std::uint16_t, ConnectionId>>
       orphans;                           // of killed processes, by generation, until their teardown

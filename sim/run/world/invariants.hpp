@@ -10,6 +10,7 @@
 #include <vector>
 
 #include "core/base/dense_map.hpp"
+#include "core/base/id_map.hpp"
 #include "core/protocol/notes.hpp"
 #include "sim/run/net/topology.hpp"
 #include "sim/run/world/quorum_invariants.hpp"
@@ -54,7 +55,7 @@ class Invariants {
   const QuorumInvariants& quorum() const { return quorum_; }
   /// A replica's disk lost records that its process had written (power, a damaged or emptied directory).
   void data_lost(TopicPartition tp, HostIndex who);
-  const std::map<TopicPartition, Excuse>& excused() const { return excused_; }
+  const IdMap<TopicPartition, Excuse>& excused() const { return excused_; }
   /// An epoch of the partition was written twice (see LogMatching): its replicas may differ for ever.
   bool written_twice(TopicPartition tp) const {
     const auto at = written_twice_.lower_bound({tp, LeaderEpoch{}});
@@ -107,7 +108,7 @@ class Invariants {
   std::map<std::pair<TopicPartition, LeaderEpoch>, HostIndex> leaders_;  // who led each epoch
   DenseMap<HostIndex, PartitionMap<Mark>> marks_;                        // a leader's high watermark in its epoch
   PartitionMap<Committed> committed_;                                    // the furthest any leader has got
-  std::map<TopicPartition, Excuse> excused_;
+  IdMap<TopicPartition, Excuse> excused_;
   EpochSet written_twice_;  // epochs whose leader lost the end of its log
 };
 

@@ -10,6 +10,7 @@
 #include <string_view>
 #include <vector>
 
+#include "core/base/id_map.hpp"
 #include "core/protocol/batch.hpp"
 #include "sim/run/history/interval_set.hpp"
 #include "sim/run/net/topology.hpp"
@@ -113,7 +114,7 @@ struct MovedClient {
   // Of a group.
   FailoverOffsets offsets = FailoverOffsets::synced;
   Instant resumed = kNever;  // when it got its partitions
-  std::map<TopicPartition, ResumedPartition> partitions;
+  IdMap<TopicPartition, ResumedPartition> partitions;
   std::vector<Instant> busy_until;  // for each member
 
   friend bool operator==(const MovedClient&, const MovedClient&) = default;
@@ -122,13 +123,13 @@ struct MovedClient {
 
 struct MirrorState {
   HostIndex host = 0;
-  std::map<TopicPartition, MirroredPartition> partitions;
+  IdMap<TopicPartition, MirroredPartition> partitions;
   std::map<std::pair<std::size_t, TopicPartition>, std::int64_t> commits;  // by group: those that members know of
   MirrorCheckpoints checkpoints;
   MirrorCheckpoints synced;  // the checkpoints that are committed in the second cluster
   Instant next_flush = kNever, next_checkpoint = kNever, next_sync = kNever;
   std::map<std::string, MovedClient, std::less<>> moved;  // by the name of the producer instance or group
-  std::map<HostIndex, std::string> moved_hosts;           // the key in `moved` of each process that has failed over
+  IdMap<HostIndex, std::string> moved_hosts;              // the key in `moved` of each process that has failed over
 
   /// Null if the client has not failed over.
   const MovedClient* find_moved(std::string_view name) const {

@@ -11,6 +11,7 @@
 #include <vector>
 
 #include "core/base/fields.hpp"
+#include "core/base/id_map.hpp"
 #include "core/base/tagged_union.hpp"
 #include "core/base/time.hpp"
 #include "core/queue/direct_call.hpp"
@@ -182,7 +183,7 @@ struct QueueSystems {
   std::vector<QueueGroup> groups;          // in the order of Scenario::receivers
   std::vector<std::size_t> index_by_host;  // the index in `servers`, `senders` or `workers`, as the host's role says
   std::vector<QueueEvent> events;
-  std::map<HostIndex, std::deque<QueueMessage>> in_flight;  // by destination, in order of arrival
+  IdMap<HostIndex, std::deque<QueueMessage>> in_flight;     // by destination, in order of arrival
   Duration latency{};                                       // the one-way latency between any two of these hosts
   friend bool operator==(const QueueSystems&, const QueueSystems&) = default;
   FIELDS(servers, senders, workers, groups, index_by_host, events, in_flight, latency)

@@ -7,6 +7,7 @@
 #include <utility>
 #include <vector>
 
+#include "core/base/id_map.hpp"
 #include "core/broker/client_quotas.hpp"
 #include "sim/run/history/histogram.hpp"
 #include "sim/run/net/connection.hpp"
@@ -55,9 +56,9 @@ struct QuotaState {
   /// Timeline entries, or kFirstQuotaOfClient plus an index into `set_by_clients`.
   std::array<std::map<QuotaEntity, std::size_t>, kQuotaTypes> set_by;
   std::vector<QuotaEntity> set_by_clients;
-  std::map<HostIndex, BrokerRates> brokers;
-  std::map<ConnectionId, MeteredConnection> connections;
-  std::map<HostIndex, LatencyHistogram> throttle_times;  // of each client's throttled responses
+  IdMap<HostIndex, BrokerRates> brokers;
+  IdMap<ConnectionId, MeteredConnection> connections;
+  IdMap<HostIndex, LatencyHistogram> throttle_times;  // of each client's throttled responses
 
   /// The throttle that is in force on the connection, or null.
   const Throttle* throttle_on(ConnectionId connection, Instant now) const {

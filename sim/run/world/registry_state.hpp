@@ -9,6 +9,7 @@
 #include <vector>
 
 #include "core/base/fields.hpp"
+#include "core/base/id_map.hpp"
 #include "core/base/ids.hpp"
 #include "core/base/time.hpp"
 #include "sim/run/history/interval_set.hpp"
@@ -79,7 +80,7 @@ struct SchemaClient {
 
 struct RegistryState {
   HostIndex host = 0;
-  std::map<TopicId, std::vector<int>> subjects;  // the versions of each topic, in the order of their registration
+  IdMap<TopicId, std::vector<int>> subjects;     // the versions of each topic, in the order of their registration
   std::vector<SchemaClient> clients;             // by host
   std::vector<SchemaEvent> events;
   friend bool operator==(const RegistryState&, const RegistryState&) = default;

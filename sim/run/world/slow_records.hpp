@@ -9,6 +9,7 @@
 #include <vector>
 
 #include "core/base/fields.hpp"
+#include "core/base/id_map.hpp"
 #include "core/base/ids.hpp"
 #include "core/base/time.hpp"
 #include "sim/run/kernel/distribution.hpp"
@@ -57,7 +58,7 @@ struct SlowRecords {
     friend bool operator==(const Group&, const Group&) = default;
     FIELDS(process, consumers, attempts)
   };
-  std::map<HostIndex, Consumer> consumers;
+  IdMap<HostIndex, Consumer> consumers;
   std::map<std::string, Group> groups;
   friend bool operator==(const SlowRecords&, const SlowRecords&) = default;
   FIELDS(consumers, groups)

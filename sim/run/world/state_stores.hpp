@@ -10,6 +10,7 @@
 #include <vector>
 
 #include "core/base/fields.hpp"
+#include "core/base/id_map.hpp"
 #include "core/base/ids.hpp"
 #include "core/base/time.hpp"
 #include "sim/run/net/topology.hpp"
@@ -91,7 +92,7 @@ struct StateStores {
     FIELDS(retired, offsets)
   };
   using OffsetsByKey = std::map<std::string, KeyInputs>;
-  std::map<HostIndex, StoreInstance> instances;  // by member
+  IdMap<HostIndex, StoreInstance> instances;     // by member
   std::vector<StoreRestore> restores;            // in the order of their start
   /// The input records that poll() has returned, by pipeline and partition. They define the correct counts.
   std::map<std::string, std::map<std::int32_t, OffsetsByKey>> inputs;

@@ -10,8 +10,8 @@ namespace kafkasim::sim {
 namespace {
 
 struct SteadyKeys {
-  std::string_view section;  // as in Option::path
-  std::string_view keys;     // separated by blanks; `*` is any name or item
+  std::string_view section;        // as in Option::path
+  std::string_view keys;           // separated by blanks; `*` is any name or item
   std::int64_t low = 0, high = 0;  // if high > 0, the value must be a number in this range
 };
 

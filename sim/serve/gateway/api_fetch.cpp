@@ -2,6 +2,7 @@
 #include <algorithm>
 #include <memory>
 
+#include "core/base/id_map.hpp"
 #include "sim/run/world/world.hpp"
 #include "sim/serve/gateway/fetched_records.hpp"
 
@@ -16,7 +17,7 @@ struct FetchedPart {
   std::vector<FetchedRange> ranges{};
   std::vector<FetchedRange> uncommitted{};  // of transactions, with read_uncommitted
 };
-using FetchedParts = std::map<TopicPartition, FetchedPart>;
+using FetchedParts = IdMap<TopicPartition, FetchedPart>;
 
 LeaderEpoch epoch_of(const Data& epoch) { return LeaderEpoch{std::max(epoch.int32(), -1)}; }
 
@@ -192,7 +193,7 @@ void fetch(Call& call) {
 
 void list_offsets(Call& call) {
   ListOffsetsRequest request{.partitions = {}, .replica_id = {}, .read_committed = call.in["isolation"].flag()};
-  std::map<TopicPartition, std::int64_t> timestamps;
+  IdMap<TopicPartition, std::int64_t> timestamps;
   const Call::Answers answers =
       call.each_partition(call.in, call.out, [&](TopicPartition tp, const Data& asked, Data&) {
         const std::int64_t timestamp = timestamps[tp] = asked["timestamp"].number();

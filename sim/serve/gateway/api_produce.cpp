@@ -2,6 +2,7 @@
 #include <algorithm>
 #include <memory>
 
+#include "core/base/id_map.hpp"
 #include "core/protocol/record_size.hpp"
 #include "sim/run/world/world.hpp"
 #include "sim/serve/gateway/call.hpp"
@@ -16,7 +17,7 @@ struct ProducedPart {
   Instant replied = kNever;
   ErrorCode injected = ErrorCode::NONE;  // it replaces a success
 };
-using ProducedParts = std::map<TopicPartition, ProducedPart>;
+using ProducedParts = IdMap<TopicPartition, ProducedPart>;
 
 // The brokers see only this description of the batch.
 Batch describe_batch(const Shared& shared, const RecordBatch& produced, std::size_t size) {

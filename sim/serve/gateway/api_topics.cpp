@@ -2,6 +2,7 @@
 #include <algorithm>
 #include <memory>
 
+#include "core/base/id_map.hpp"
 #include "core/protocol/topic_settings.hpp"
 #include "sim/run/world/world.hpp"
 #include "sim/serve/gateway/call.hpp"
@@ -255,7 +256,7 @@ void elect_leaders(Call& call) {
   call.ask(std::move(request), [&call, answers](const ElectLeadersResponse& response, const core::Broker&) {
     call.out.set("error", response.error);
     for (const auto& [tp, answer] : answers) answer->set("error", response.error);
-    std::map<TopicPartition, ErrorCode> unasked;
+    IdMap<TopicPartition, ErrorCode> unasked;
     Assignment listed;
     for (const ElectLeadersResponse::Partition& part : response.partitions)
       if (answers.contains(part.partition))

@@ -17,6 +17,7 @@
 #include <string_view>
 #include <vector>
 
+#include "core/base/id_map.hpp"
 #include "core/broker/broker.hpp"
 #include "core/protocol/acl.hpp"
 #include "sim/scenario/literals/topic_pattern.hpp"
@@ -101,7 +102,7 @@ struct Shared {
 
 class Call {
  public:
-  using Answers = std::map<TopicPartition, Data*>;
+  using Answers = IdMap<TopicPartition, Data*>;
   struct Step {
     Request request;
     std::function<void(const Response&, const core::Broker&)> fill;

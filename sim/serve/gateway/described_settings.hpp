@@ -9,6 +9,7 @@
 #include <string>
 #include <string_view>
 
+#include "core/base/id_map.hpp"
 #include "core/broker/broker.hpp"
 #include "sim/scenario/schema/kafka_settings.hpp"
 #include "sim/serve/wire/data.hpp"
@@ -21,9 +22,9 @@ using SettingMap = std::map<std::string, std::string>;
 
 /// What clients have set, including the settings that are not modelled.
 struct WrittenSettings {
-  std::map<TopicId, SettingMap> topics;
-  std::map<BrokerId, SettingMap> brokers;  // those of all brokers have the unknown id
-  std::map<GroupId, SettingMap> groups;    // only those that are not modelled
+  IdMap<TopicId, SettingMap> topics;
+  IdMap<BrokerId, SettingMap> brokers;  // those of all brokers have the unknown id
+  IdMap<GroupId, SettingMap> groups;    // only those that are not modelled
 };
 
 /// Why the value is invalid, or "". A scenario can write a duration for a number of milliseconds, but a client cannot.

@@ -2,6 +2,7 @@
 
 #include <algorithm>
 
+#include "core/base/id_map.hpp"
 #include "sim/run/check/outside.hpp"
 #include "sim/run/world/world.hpp"
 
@@ -92,8 +93,8 @@ bool GroupLedger::has_uncommitted(GroupId group, const Assignment& partitions) c
                      [&](TopicPartition tp) { return has_uncommitted_records(View{world_}, group, current_log(tp)); });
 }
 
-std::map<GroupId, std::vector<MemberId>> GroupLedger::members_of(HostIndex application) const {
-  std::map<GroupId, std::vector<MemberId>> found;
+IdMap<GroupId, std::vector<MemberId>> GroupLedger::members_of(HostIndex application) const {
+  IdMap<GroupId, std::vector<MemberId>> found;
   for (const auto& [member, membership] : members_)
     if (membership.client.first == application) found[member.first].push_back(member.second);
   return found;

@@ -14,6 +14,7 @@
 #include <tuple>
 #include <vector>
 
+#include "core/base/id_map.hpp"
 #include "core/protocol/consumer_group_records.hpp"
 #include "core/protocol/effects.hpp"
 #include "sim/run/history/outside_history.hpp"
@@ -58,7 +59,7 @@ class GroupLedger {
   /// A commit request is sent.
   void commits(const Sender& sender, GroupId group, const std::vector<OffsetCommitRequest::Partition>& partitions);
   /// Those that have got an assignment and have not left.
-  std::map<GroupId, std::vector<MemberId>> members_of(HostIndex application) const;
+  IdMap<GroupId, std::vector<MemberId>> members_of(HostIndex application) const;
   /// The members that have used this connection last count as gone, until they are heard from again.
   void closed_by_client(std::int32_t connection);
 
@@ -98,14 +99,14 @@ class GroupLedger {
   /// All fetches of one client from one log.
   struct Stream {
     std::vector<Fetches> fetches;
-    std::map<GroupId, std::size_t> examined;  // the group cannot claim these first entries
+    IdMap<GroupId, std::size_t> examined;     // the group cannot claim these first entries
     std::size_t sealed = 0;                   // the largest of these numbers
   };
   /// The member that got a partition last, and where it fetches.
   struct Holder {
     MemberId member;
     Client client;
-    std::map<BrokerId, std::int32_t> connections{};
+    IdMap<BrokerId, std::int32_t> connections{};
   };
 
   OutsideGroup& history_of(GroupId group) const;

@@ -221,9 +221,9 @@ PayloadId RecordLedger::close_batch(const Attempt& attempt, std::string_view byt
 // The history forgets a batch when every replica has removed it.
 void RecordLedger::forget_removed() {
   const auto is_forgotten = [this](PayloadId id) { return world_.history.payload(id) == nullptr; };
-  std::erase_if(batches_, [&](const auto& entry) { return is_forgotten(entry.first); });
+  erase_if(batches_, [&](const auto& entry) { return is_forgotten(entry.first); });
   std::erase_if(sequences_, [&](const auto& entry) { return is_forgotten(entry.second); });
-  std::erase_if(world_.outside_history->batches, [&](const auto& entry) { return is_forgotten(entry.first); });
+  erase_if(world_.outside_history->batches, [&](const auto& entry) { return is_forgotten(entry.first); });
   forgets_at_ = batches_.size() + batches_.size() / 2 + 256;
 }
 

@@ -14,6 +14,7 @@
 #include <tuple>
 #include <vector>
 
+#include "core/base/id_map.hpp"
 #include "core/protocol/effects.hpp"
 #include "sim/run/net/topology.hpp"
 #include "sim/serve/wire/journal.hpp"
@@ -115,12 +116,12 @@ class RecordLedger {
   const Journal& journal_;
   std::set<KeyHash> repeated_;
   std::map<KeyHash, std::pair<HostIndex, TopicId>> guesses_;
-  std::map<HostIndex, std::vector<Recent>> recent_;  // tables of a fixed size, by content
+  IdMap<HostIndex, std::vector<Recent>> recent_;     // tables of a fixed size, by content
   std::size_t forgets_at_ = 0;                       // a size of `batches_`
-  std::map<PayloadId, Sent> batches_;
+  IdMap<PayloadId, Sent> batches_;
   std::map<Sequence, PayloadId> sequences_;
-  std::map<TransactionalId, std::map<Scope, FailedRecords>> failed_;
-  std::map<HostIndex, std::uint32_t> serials_;
+  IdMap<TransactionalId, std::map<Scope, FailedRecords>> failed_;
+  IdMap<HostIndex, std::uint32_t> serials_;
 };
 
 }  // namespace kafkasim::sim::wire

@@ -175,7 +175,7 @@ void Feed::on_response(std::int32_t connection, std::string_view frame) {
 }
 
 void Feed::on_closed(std::int32_t connection) {
-  if (std::erase_if(connections_, [connection](const auto& known) { return known.second == connection; }) == 0) return;
+  if (erase_if(connections_, [connection](const auto& known) { return known.second == connection; }) == 0) return;
   for (auto& [where, part] : parts_)
     if (part.connection == connection) part.connection = 0;
 }

@@ -11,6 +11,7 @@
 #include <string_view>
 #include <vector>
 
+#include "core/base/id_map.hpp"
 #include "sim/run/world/view.hpp"
 #include "sim/serve/server/feed_pace.hpp"
 
@@ -72,7 +73,7 @@ class Feed {
   FeedLink& link_;
   std::map<std::string, std::size_t> without_key_;  // has each topic
   std::map<std::pair<std::string, std::int32_t>, Part> parts_;
-  std::map<BrokerId, std::int32_t> connections_;
+  IdMap<BrokerId, std::int32_t> connections_;
   std::size_t released_ = 0, acknowledged_ = 0;
   Instant first_fetch_ = kNever;
   std::string failure_;

@@ -1,4 +1,5 @@
 #include "core/share/simple_assignor.hpp"
+#include "core/base/id_map.hpp"
 
 #include <algorithm>
 #include <sstream>
@@ -13,7 +14,7 @@ using namespace kafkasim::core;
 namespace {
 
 std::vector<std::vector<TopicPartition>> simple_targets(const std::vector<ShareMember>& members,
-                                                        const std::map<TopicId, std::int32_t>& partitions) {
+                                                        const IdMap<TopicId, std::int32_t>& partitions) {
   std::vector<const ShareMember*> pointers;
   for (const ShareMember& member : members) pointers.push_back(&member);
   return assign_simple(pointers, partitions);
@@ -21,7 +22,7 @@ std::vector<std::vector<TopicPartition>> simple_targets(const std::vector<ShareM
 
 // "ab:a0b1 a:" is a member that subscribes to a and b and has a-0 and b-1, and one that subscribes to a and has
 // nothing.
-std::string simple_assignment(const std::string& group, const std::map<TopicId, std::int32_t>& partitions) {
+std::string simple_assignment(const std::string& group, const IdMap<TopicId, std::int32_t>& partitions) {
   std::vector<ShareMember> members;
   std::istringstream words{group};
   for (std::string word; words >> word;) {

@@ -1,6 +1,7 @@
 // Explains what the mirror misses, and what a failover to the second cluster loses, duplicates, redelivers and skips.
 #include <algorithm>
 
+#include "core/base/id_map.hpp"
 #include "core/protocol/metadata_records.hpp"
 #include "core/protocol/topic_settings.hpp"
 #include "sim/analysis/causes/analyzer.hpp"
@@ -95,7 +96,7 @@ void find_unreplicated(Analyzer& analyzer) {
   const std::set<PayloadId> batches = unreplicated_batches(index.view);
   for (const auto& [host, verdict] : index.verdict.producers) {
     const std::string& name = index.host_fact(host).name;
-    std::map<TopicPartition, Finding> losses;
+    IdMap<TopicPartition, Finding> losses;
     index.view.history().producer(host)->payloads.each(
         [&, producer = host, &lost = verdict.lost_records](PayloadId id, const Payload& payload) {
           if (payload.state != Payload::State::acked || !batches.contains(id)) return;

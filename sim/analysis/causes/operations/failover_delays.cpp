@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <array>
 
+#include "core/base/id_map.hpp"
 #include "core/base/stable_order.hpp"
 #include "sim/analysis/causes/waits/wait_steps.hpp"
 #include "sim/record/recorder/activity.hpp"
@@ -351,7 +352,7 @@ Explanation FailoverDelays::explain_backlog(HostIndex member, Instant at) const 
 }
 
 Explanation FailoverDelays::explain_lag(Instant at) const {
-  std::map<HostIndex, std::int64_t> unread;
+  IdMap<HostIndex, std::int64_t> unread;
   for (const Transfer& transfer : transfers_)
     if (transfer.readable <= at && transfer.delivered >= at) unread[transfer.member] += transfer.count;
   const auto most =

@@ -50,7 +50,7 @@ Message state_clause(const ChainFacts& facts, Wait wait) {
     return {"reason.transaction-not-ended", {{"partition", index.name(wait.partition)}}};
   if (wait.kind == WaitKind::transaction && facts.fault == nullptr && !facts.abandoned)
     wait.limit = 0;  // its producer ends it, not the timeout
-  return index.describe(wait);
+  return facts.analyzer.clause_of(wait);
 }
 
 bool is_worth_citing(const ChainFacts& facts, const Wait& wait) {

@@ -1,9 +1,11 @@
 #include "sim/analysis/causes/waits/wait_description.hpp"
 
 #include <algorithm>
+#include <map>
 #include <set>
 #include <utility>
 
+#include "core/base/id_map.hpp"
 #include "core/base/stable_order.hpp"
 #include "sim/record/result/reasons.hpp"
 
@@ -127,15 +129,27 @@ class WaitDescription {
     }
   }
 
+  std::size_t add_clause(const Message& message) {
+    std::uint32_t hash = 0;
+    for (const MessageArgument& argument : message.arguments())
+      for (const std::string& name : argument.names)
+        for (const char c : name) hash = 31 * hash + static_cast<unsigned char>(c);
+    std::vector<std::size_t>& candidates = clauses_by_hash_[hash];
+    for (const std::size_t i : candidates)
+      if (clauses_[i].message == message) return i;
+    clauses_.push_back({message});
+    return candidates.emplace_back(clauses_.size() - 1);
+  }
+
   std::size_t add_chain(Explanation explanation) {
     std::vector<std::size_t> indices;
-    for (const Message& message : explanation.reasons) {
-      std::size_t& index = indices.emplace_back();
-      while (index < clauses_.size() && !(clauses_[index].message == message)) ++index;
-      if (index == clauses_.size()) clauses_.push_back({message});
-    }
-    for (std::size_t i = 0; i < chains_.size(); ++i)
+    std::uint32_t hash = 0;
+    for (const Message& message : explanation.reasons)
+      hash = 8191 * hash + static_cast<std::uint32_t>(indices.emplace_back(add_clause(message)));
+    std::vector<std::size_t>& candidates = chains_by_hash_[hash];
+    for (const std::size_t i : candidates)
       if (chains_[i].explanation.cause == explanation.cause && chains_[i].clauses == indices) return i;
+    candidates.push_back(chains_.size());
     const Cause cause = explanation.impairments.empty() ? explanation.cause : Cause::unknown;
     std::size_t origin = 0;
     while (origin < origins_.size() &&
@@ -334,6 +348,7 @@ class WaitDescription {
   std::map<std::pair<WaitChain, std::size_t>, std::size_t> known_;  // in chains_, by chain and phase
   std::vector<Chain> chains_;
   std::vector<Clause> clauses_;
+  IdMap<std::uint32_t, std::vector<std::size_t>> chains_by_hash_, clauses_by_hash_;
   std::vector<Origin> origins_;
   std::vector<Slice> slices_;
   std::vector<Step> steps_;  // the longest one first

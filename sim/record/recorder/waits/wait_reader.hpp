@@ -6,6 +6,7 @@
 #include <string>
 #include <vector>
 
+#include "core/base/id_map.hpp"
 #include "core/group/group_description.hpp"
 #include "sim/record/control/control_plane.hpp"
 #include "sim/record/facts/waits.hpp"
@@ -64,8 +65,8 @@ class WaitReader {
   /// A group of the consumer protocol at its coordinator, with the indices of its members by partition.
   struct ConsumerGroup {
     core::GroupDescription description;
-    std::map<TopicPartition, std::size_t> holders{};  // assigned, or pending revocation
-    std::map<TopicPartition, std::size_t> targets{};
+    IdMap<TopicPartition, std::size_t> holders{};  // assigned, or pending revocation
+    IdMap<TopicPartition, std::size_t> targets{};
   };
   struct Group {
     GroupId id;
@@ -81,7 +82,7 @@ class WaitReader {
     Instant idle_at{};                  // the latest sample at which a producer was in no call
     ErrorCode error = ErrorCode::NONE;  // the latest from a coordinator, unless a success followed
     Instant error_at{};
-    std::map<TopicPartition, std::pair<std::uint32_t, ErrorCode>> retried;  // the serial of the first queued batch
+    IdMap<TopicPartition, std::pair<std::uint32_t, ErrorCode>> retried;     // the serial of the first queued batch
     DistributionSpec process, process_poll;                                 // of a consumer, and their means
     Duration mean_process{}, mean_process_poll{};
   };
@@ -257,7 +258,7 @@ class WaitReader {
   std::vector<Client> clients_;  // by host
   std::vector<Group> groups_;    // as in Scenario::consumers
   std::map<std::string, HostIndex> members_by_name_;
-  std::map<ProducerId, HostIndex> producer_ids_;
+  IdMap<ProducerId, HostIndex> producer_ids_;
   std::int64_t metadata_end_ = -1;
   std::int32_t offsets_partitions_ = 0, state_partitions_ = 0;
 

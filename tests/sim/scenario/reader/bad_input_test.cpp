@@ -50,6 +50,12 @@ TEST_CASE("a caret stands under its character behind tabs and letters of several
         "             ^\n");
 }
 
+TEST_CASE("a tag is refused after a byte order mark, too", "[scenario]") {
+  const std::string mark = "\xEF\xBB\xBF", rest = " alive(broker 1)]\nname: x\ntopics: { t: {} }\n";
+  CHECK(load_scenario("x.yaml", mark + "expect: [not" + rest).scenarios.size() == 1);
+  CHECK(load_scenario("x.yaml", mark + "expect: [!" + rest).scenarios.empty());
+}
+
 TEST_CASE("files too large, unreadable or binary", "[scenario]") {
   const std::string large = "name: x\nabout: " + std::string(std::size_t{1} << 20, 'a') + "\ntopics: { t: {} }\n";
   CHECK(load_scenario("x.yaml", large).diagnostics.front().message == "the file is larger than 1 MiB");
