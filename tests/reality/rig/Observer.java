@@ -1,17 +1,20 @@
 import com.fasterxml.jackson.databind.JsonNode;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Properties;
+import java.util.Set;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.ExecutionException;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.ListConsumerGroupOffsetsOptions;
 import org.apache.kafka.clients.admin.ListOffsetsOptions;
 import org.apache.kafka.clients.admin.ListOffsetsResult;
+import org.apache.kafka.clients.admin.NewPartitionReassignment;
 import org.apache.kafka.clients.admin.NewTopic;
 import org.apache.kafka.clients.admin.OffsetSpec;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
@@ -19,6 +22,7 @@ import org.apache.kafka.clients.consumer.KafkaConsumer;
 import org.apache.kafka.clients.consumer.OffsetAndMetadata;
 import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.clients.producer.ProducerRecord;
+import org.apache.kafka.common.ElectionType;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.serialization.ByteArraySerializer;
 
@@ -74,6 +78,29 @@ final class Observer extends Application {
     for (String group : texts(plan.get("groups"))) admin.listConsumerGroupOffsets(group).all().get();
   }
 
+  /** Moves the leader of the warm-up topic from broker to broker under load, so that the JVMs have run this code. */
+  private void changeLeaders(Admin admin) throws Exception {
+    int changes = plan.get("leader_changes").asInt();
+    if (changes == 0) return;
+    TopicPartition partition = new TopicPartition(WARM_UP, 0);
+    List<Integer> replicas = new ArrayList<>();
+    admin.describeCluster().nodes().get().forEach(broker -> replicas.add(broker.id()));
+    Properties settings = settings();
+    settings.put("acks", "1");
+    try (var producer = new KafkaProducer<>(settings, new ByteArraySerializer(), new ByteArraySerializer())) {
+      for (int change = 0; change < changes; change++) {
+        Collections.rotate(replicas, 1);
+        admin.alterPartitionReassignments(Map.of(partition, Optional.of(new NewPartitionReassignment(replicas))))
+            .all().get();
+        for (int record = 0; record < 250; record++) {
+          if (record == 100) admin.electLeaders(ElectionType.PREFERRED, Set.of(partition));
+          producer.send(new ProducerRecord<>(WARM_UP, new byte[8]));
+          Thread.sleep(2);
+        }
+      }
+    }
+  }
+
   /** Reports the sum over the partitions that answer, and whether all of them did. */
   private static void sampleLag(Admin admin, String group) throws InterruptedException {
     Map<TopicPartition, OffsetAndMetadata> committed;
@@ -123,6 +150,7 @@ final class Observer extends Application {
   void run() throws Exception {
     Admin admin = Admin.create(settings());
     prepare(admin);
+    changeLeaders(admin);
     report("ready");
     begun.await();
     while (!ended) {

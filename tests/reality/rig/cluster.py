@@ -67,7 +67,7 @@ class Cluster:
             identity = f"version=1\ncluster.id={CLUSTER_ID}\nnode.id={number}\n"
             (server.folder / "data/meta.properties").write_text(identity)
 
-    async def set_up(self, starts: dict[str, int]) -> None:
+    async def set_up(self, starts: dict[str, int], leader_changes: int) -> None:
         """Starts the cluster, creates the topics, and prepares one process for each start of a client."""
         self.network.create()
         for server in self.servers.values():
@@ -81,7 +81,7 @@ class Cluster:
             await server.start()
         await asyncio.gather(*(server.started() for server in self.servers.values()))
         commands = [client.command for client in self.scenario.clients]
-        self.observer.command = {"do": "observe", "topics": self.scenario.topics,
+        self.observer.command = {"do": "observe", "topics": self.scenario.topics, "leader_changes": leader_changes,
                                  "groups": sorted({command["config"]["group.id"] for command in commands
                                                    if command["do"] == "consume"}),
                                  "transactions": any("transaction" in command for command in commands)}
