@@ -21,7 +21,8 @@ struct Release {
 };
 
 /// The release that a scenario simulates if it names none.
-inline constexpr Release kNewestRelease{4, 3, 0};
+inline constexpr Release kDefaultRelease{4, 3, 0};
+inline constexpr Release kNewestRelease{4, 4, 0};
 
 /// The release without its patch number, such as 3.9 for 3.9.1.
 constexpr Release series_of(Release release) { return {release.major_number, release.minor_number, 0}; }

@@ -12,9 +12,11 @@
 
 namespace kafkasim {
 
-/// One switch for each row of rules.inc. The default is the newest release, in which all are on.
+consteval bool default_release_has(Release since) { return since <= kDefaultRelease; }
+
+/// One switch for each row of rules.inc. The initial values are those of the default release.
 struct Rules {
-  Release release = kNewestRelease;  // it decides which settings exist, and their defaults
+  Release release = kDefaultRelease;  // it decides which settings exist, and their defaults
   /// A broker's start, a leader change and a classic heartbeat take fixed times. Journals of versions 1 and 2 were
   /// recorded so, and their clients cannot react to other times.
   bool fixed_times = false;
@@ -22,9 +24,11 @@ struct Rules {
   bool atomic_metadata = false;
   /// A new replica takes as long as one that changes its leader, as in journals of version 4.
   bool slow_new_replicas = false;
-#define RULE(name, ...) bool name = true;
+#define KAFKASIM_IN_DEFAULT(...) default_release_has({__VA_ARGS__})
+#define RULE(name, area, since, ...) bool name = KAFKASIM_IN_DEFAULT since;
 #include "core/base/rules.inc"
 #undef RULE
+#undef KAFKASIM_IN_DEFAULT
 
   /// Truncation on fetch builds on the earlier rules of truncation, so a scenario that turns one off loses it too.
   bool truncates_on_fetch() const {

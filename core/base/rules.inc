@@ -288,6 +288,19 @@ RULE(known_member_may_rejoin, groups, (4, 2, 0), "KAFKA-19233",
      "A known member of the consumer protocol can join again with epoch 0.")
 RULE(group_epoch_starts_at_one, groups, (4, 3, 0), "KAFKA-20268", "A new group of the consumer protocol has epoch 0.",
      "A new group of the consumer protocol has epoch 1.")
+RULE(full_group_admits_static_member, groups, (4, 4, 0), "KAFKA-20601",
+     "A group at group.consumer.max.size rejects a static member that restarts.",
+     "A static member that restarts can return to a full group of the consumer protocol.")
+RULE(assignor_change_rebalances, groups, (4, 4, 0), "KAFKA-20434",
+     "Static members that restart with another group.remote.assignor keep their assignment.",
+     "The group rebalances when a heartbeat changes its preferred assignor.")
+RULE(empty_group_assigns_at_once, groups, (4, 4, 0), "KAFKA-20442",
+     "The first member of a consumer group that became empty can wait for the assignment interval.",
+     "The first member of a consumer group that became empty gets its assignment at once.")
+// R5.26
+RULE(disabled_migration_rejects_classic, groups, (4, 4, 0), "KAFKA-20640",
+     "A classic member can join a group of the consumer protocol with any migration policy.",
+     "With group.consumer.migration.policy=disabled, it gets INCONSISTENT_GROUP_PROTOCOL.")
 // R5.18
 RULE(transactional_offsets_are_fenced, transactions, (2, 5, 0), "KIP-447",
      "Any producer can add a group's offsets to its transaction. OffsetFetch ignores open transactions.",

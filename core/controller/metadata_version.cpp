@@ -7,7 +7,7 @@ namespace kafkasim::core {
 namespace {
 
 // The releases that have a level of metadata.version which changed the format of the metadata records.
-constexpr Release kNewMetadataFormats[] = {{3, 4}, {3, 5}, {3, 6}, {3, 7}, {4, 0}, {4, 3}};
+constexpr Release kNewMetadataFormats[] = {{3, 4}, {3, 5}, {3, 6}, {3, 7}, {4, 0}, {4, 3}, {4, 4}};
 
 Release version_or_initial(Release version, const BrokerConfig& config) {
   return version == Release{} ? config.initial_version : version;

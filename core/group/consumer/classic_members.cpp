@@ -76,10 +76,17 @@ MemberId ConsumerGroup::new_member_id(const JoinGroupRequest& request) {
 }
 
 JoinGroupResponse ConsumerGroup::join(const JoinGroupRequest& request, ConsumerStep& step) {
+  if (step.config.rules.disabled_migration_rejects_classic &&
+      step.config.group_consumer_migration_policy == MigrationPolicy::disabled) {
+    constexpr ErrorCode kRejection = ErrorCode::INCONSISTENT_GROUP_PROTOCOL;
+    step.notes.emplace_back(Decided{
+        .decision = Decision::migration_refused, .group = id_, .error = kRejection, .member = request.client_id});
+    return join_error(kRejection);
+  }
   const std::string& instance_id = request.group_instance_id;
   const bool has_id = !request.member_id.empty();
   const MemberId id = has_id ? request.member_id : new_member_id(request);
-  if (rejects_as_full(id, request.client_id, step)) return join_error(ErrorCode::GROUP_MAX_SIZE_REACHED);
+  if (rejects_as_full(id, instance_id, request.client_id, step)) return join_error(ErrorCode::GROUP_MAX_SIZE_REACHED);
   if (!supports(request)) return join_error(ErrorCode::INCONSISTENT_GROUP_PROTOCOL);
   if (!has_id && instance_id.empty() && request.known_member_id_required)
     return join_error(ErrorCode::MEMBER_ID_REQUIRED, id);

@@ -144,7 +144,8 @@ class ConsumerGroup {
 
   // heartbeat.cpp
   ErrorCode identify(const MemberId& id, const std::string& instance_id) const;
-  bool rejects_as_full(const MemberId& id, const std::string& client, ConsumerStep& step) const;
+  bool rejects_as_full(const MemberId& id, const std::string& instance_id, const std::string& client,
+                       ConsumerStep& step) const;
   Admission admit(const ConsumerGroupHeartbeatRequest& request, ConsumerStep& step) const;
   ConsumerGroupHeartbeatResponse leave(const ConsumerGroupHeartbeatRequest& request, ConsumerStep& step);
   void replace(const MemberId& old_id, const MemberId& id, const std::string& client, ConsumerStep& step);

@@ -61,11 +61,15 @@ ConsumerGroupHeartbeatResponse ConsumerGroup::heartbeat(const ConsumerGroupHeart
   const ConsumerMember* known = member(id);
   const ConsumerMember before = known == nullptr ? ConsumerMember{} : *known;
   SubscriptionChange change;
-  if (!before.metadata || may_change(*before.metadata, request))
+  if (!before.metadata || may_change(*before.metadata, request)) {
+    const std::string old_assignor{assignor(step.config)};
     change =
         update_member(id, updated_by(before.metadata ? *before.metadata : ConsumerMemberMetadata{}, request), step);
-  else
+    if (step.config.rules.assignor_change_rebalances && assignor(step.config) != old_assignor)
+      change.raises_epoch = true;
+  } else {
     refresh_patterns(step);
+  }
   update_epoch(id, change, step);
   update_target(step);
   reconcile(id, request.owned ? &*request.owned : nullptr, change.changed, step);
@@ -89,9 +93,11 @@ ErrorCode ConsumerGroup::identify(const MemberId& id, const std::string& instanc
   return holder->second == id ? ErrorCode::NONE : ErrorCode::FENCED_INSTANCE_ID;
 }
 
-// The new process of a static member has a new member id, so a full group rejects it, too.
-bool ConsumerGroup::rejects_as_full(const MemberId& id, const std::string& client, ConsumerStep& step) const {
+// The new process of a static member has a new member id, so only its instance id identifies it.
+bool ConsumerGroup::rejects_as_full(const MemberId& id, const std::string& instance_id, const std::string& client,
+                                    ConsumerStep& step) const {
   if (size() < step.config.group_consumer_max_size || members_.contains(id)) return false;
+  if (step.config.rules.full_group_admits_static_member && static_members_.contains(instance_id)) return false;
   step.notes.emplace_back(Decided{.decision = Decision::member_rejected,
                                   .group = id_,
                                   .member = client,
@@ -103,7 +109,7 @@ bool ConsumerGroup::rejects_as_full(const MemberId& id, const std::string& clien
 
 ConsumerGroup::Admission ConsumerGroup::admit(const ConsumerGroupHeartbeatRequest& request, ConsumerStep& step) const {
   const MemberId& id = request.member_id;
-  if (rejects_as_full(id, request.client_id, step)) return {ErrorCode::GROUP_MAX_SIZE_REACHED};
+  if (rejects_as_full(id, request.instance_id, request.client_id, step)) return {ErrorCode::GROUP_MAX_SIZE_REACHED};
   if (request.member_epoch != kJoinEpoch) {
     if (const ErrorCode error = identify(id, request.instance_id); error != ErrorCode::NONE) return {error};
   } else if (const auto holder = static_members_.find(request.instance_id); holder != static_members_.end()) {
@@ -201,6 +207,8 @@ void ConsumerGroup::remove(const std::set<MemberId>& ids, Reason reason, Consume
       step.timers.push_back({timer, id});
   }
   raise_epoch(reason, step);
+  if (remaining == 0 && step.config.rules.empty_group_assigns_at_once)
+    write("", SharedValue{TargetAssignmentEpoch{epoch()}}, step);
 }
 
 // Kafka gives a classic member the session timeout of the group until its next request.

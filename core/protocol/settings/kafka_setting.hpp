@@ -73,7 +73,8 @@ struct OlderDefault {
 };
 
 struct SettingDetails {
-  /// The releases that added and removed it. Settings about connections, security, directories and metrics have none.
+  /// The releases that added and removed it. Settings about connections, security, directories and metrics have none,
+  /// unless they are newer than the default release.
   Release added{}, removed{255};
   std::array<OlderDefault, 2> older{};  // the newest change first
   bool dynamic = false;                 // a running broker accepts a new value (KIP-226)
@@ -103,6 +104,8 @@ struct KafkaSetting {
 
   bool is_modelled() const { return !details.doc.empty(); }
   bool is_removed() const { return details.removed <= kNewestRelease; }
+  /// Whether the setting is newer than both `release` and the default release.
+  bool is_hidden_in(Release release) const { return details.added > release && details.added > kDefaultRelease; }
   bool exists_in(Release release) const { return details.added <= release && release < details.removed; }
   std::span<const OlderDefault> older_defaults() const {
     const std::size_t count = details.older[0].value.empty() ? 0 : details.older[1].value.empty() ? 1 : 2;

@@ -63,7 +63,7 @@ struct AssignOptions {
 
 struct RulesOptions {
   std::string from;
-  std::string to;  // empty: the newest release
+  std::string to;  // empty: the default release
   bool json = false;
 };
 

@@ -14,7 +14,7 @@
 namespace kafkasim::sim {
 namespace {
 
-enum class Kind : std::uint8_t { setting_default, rule, feature, new_setting, not_modelled };
+enum class Kind : std::uint8_t { setting_default, rule, feature, new_setting, not_modelled, older_behaviour };
 
 struct KindText {
   std::string_view key;  // in JSON
@@ -27,6 +27,7 @@ constexpr KindText kKindTexts[] = {
     {"feature", "Features"},
     {"setting", "New settings that are modelled"},
     {"not_modelled", "Not modelled: every release has the newer behaviour in the simulator"},
+    {"not_modelled", "Not modelled: every release has the older behaviour in the simulator"},
 };
 
 struct Change {
@@ -109,7 +110,7 @@ std::string exact_name(Release release) {
 /// The changes that `newer` has and `older` does not, ordered by kind and release.
 std::vector<Change> changes_between(Release older, Release newer) {
   std::vector<Change> changes{std::begin(kOtherChanges), std::end(kOtherChanges)};
-  for (Change& change : changes) change.modelled = change.kind != Kind::not_modelled;
+  for (Change& change : changes) change.modelled = change.kind < Kind::not_modelled;
   add_rule_changes(changes, older, newer);
   for (const KafkaSetting& setting : kafka_settings()) add_default_changes(changes, setting, older, newer);
   add_new_settings(changes, newer);
@@ -207,7 +208,7 @@ int show_ticket(const RulesOptions& options, const Terminal& terminal) {
   std::erase_if(changes, [&](const Change& change) { return change.ticket != options.from; });
   if (changes.empty()) {
     terminal.err << "kafkasim: error: the simulator lists no change of " << printable_line(options.from)
-                 << "; 'kafkasim rules 0.10.0' lists all changes\n";
+                 << "; 'kafkasim rules 0.10.0 4.4' lists all changes\n";
     return exit_code::usage;
   }
   if (options.json) {
@@ -225,7 +226,7 @@ int rules_command(const RulesOptions& options, const Terminal& terminal) {
   if (options.to.empty() && (options.from.starts_with("KIP-") || options.from.starts_with("KAFKA-")))
     return show_ticket(options, terminal);
   const Read<Release> first = read_release(options.from);
-  const Read<Release> second = options.to.empty() ? Read<Release>{kNewestRelease, {}} : read_release(options.to);
+  const Read<Release> second = options.to.empty() ? Read<Release>{kDefaultRelease, {}} : read_release(options.to);
   if (!first.ok() || !second.ok()) {
     terminal.err << "kafkasim: error: " << printable_line(first.ok() ? second.problem : first.problem) << "\n";
     return exit_code::usage;

@@ -71,7 +71,7 @@ SetupItem brokers_of(const Scenario& scenario, const SetupSource& source) {
   std::set<std::string> racks;
   for (const auto& [broker, rack] : scenario.cluster.racks) racks.insert(rack);
   if (!racks.empty()) cluster.facts.front().set({"racks", racks.size()});
-  if (scenario.release != kNewestRelease) cluster.facts.push_back({"name.release", {{"version", scenario.kafka}}});
+  if (scenario.release != kDefaultRelease) cluster.facts.push_back({"name.release", {{"version", scenario.kafka}}});
   if (const Message mode = describe_control_plane(scenario.cluster)) cluster.facts.push_back(mode);
   add_settings(scenario.cluster.config, scenario.rules, source, cluster.facts);
   return cluster;

@@ -176,7 +176,7 @@ bool verbs::DeleteTopic::apply(World& world, std::size_t index) const {
 }
 
 bool verbs::Finalize::apply(World& world, std::size_t index) const {
-  UpdateFeaturesRequest request{version, {}, kNewestRelease};
+  UpdateFeaturesRequest request{version, {}, std::max(version, kDefaultRelease)};
   for (const Host& host : world.hosts) {
     if (!host.voter) continue;
     const auto own = host.version == kafkasim::Release{} ? broker_settings(world, host).initial_version : host.version;

@@ -135,8 +135,8 @@ enum class OmissionKind : std::uint8_t {
 
 /// The release and the mode of the scenario.
 struct ImportedRelease {
-  std::string name;  // the value of the key `kafka`; empty for the newest release
-  Release number = kNewestRelease;
+  std::string name;  // the value of the key `kafka`; empty for the default release
+  Release number = kDefaultRelease;
   int zookeeper_servers = 0;  // 0 in KRaft mode
 };
 

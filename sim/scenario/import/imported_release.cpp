@@ -10,8 +10,8 @@
 namespace kafkasim::sim {
 namespace {
 
-constexpr std::string_view kLastZooKeeperSeries = "3.9", kNewestSeries = "4.3";
-static_assert(kNewestRelease >= Release{4, 3} && kNewestRelease < Release{4, 4}, "update kNewestSeries");
+constexpr std::string_view kLastZooKeeperSeries = "3.9", kDefaultSeries = "4.3";
+static_assert(kDefaultRelease >= Release{4, 3} && kDefaultRelease < Release{4, 4}, "update kDefaultSeries");
 
 // The numbers at the start of a tag, such as "3.6.1" of "3.6.1-debian-11". The result is empty if it has only one.
 std::string leading_version(std::string_view tag) {
@@ -50,8 +50,9 @@ ImportedRelease oldest_release(const std::set<std::string>& names, std::vector<s
       remarks.push_back("The files name Kafka " + written + ", which the simulator does not have.");
       continue;
     }
+    if (known.empty() || release.value < oldest.number)
+      oldest = {release.value == kDefaultRelease ? "" : name, release.value};
     known.insert(release.value);
-    if (release.value < oldest.number) oldest = {name, release.value};
   }
   if (known.size() > 1) remarks.emplace_back("The brokers have different releases. The scenario has the oldest one.");
   return oldest;
@@ -124,7 +125,7 @@ ImportedRelease choose_release(const ImportedConfig& found, std::vector<std::str
   else if (versions.empty() || lacks_version || has_unknown)
     remarks.push_back(
         std::string{"The release of "} + (versions.size() > (has_unknown ? 1U : 0U) ? "some nodes" : "Kafka") +
-        " is not known from the files, so " + (release.name.empty() ? std::string{kNewestSeries} : release.name) +
+        " is not known from the files, so " + (release.name.empty() ? std::string{kDefaultSeries} : release.name) +
         " is assumed. Set the key kafka to your release.");
   if (!release.name.empty() && !follows_clients)
     remarks.push_back("The clients are assumed to have the defaults and the rules of Kafka " + release.name + ".");

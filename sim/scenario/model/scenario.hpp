@@ -385,7 +385,7 @@ struct Scenario {
   std::string question{};     // its first comment that asks one: what the run is to answer
   std::string variant;        // "" = the scenario has no variants
   std::string kafka = "4.3";  // the release as the scenario names it
-  Release release = kNewestRelease;
+  Release release = kDefaultRelease;
   Rules rules{};  // of the release; the configuration of each broker and client has a copy
   std::uint64_t seed = 1;
   std::optional<Duration> duration;  // none: until the timeline has run

@@ -144,6 +144,11 @@ const KafkaSetting* find_setting(Section section, std::string_view name) {
   return found == kByName.end() ? nullptr : found->second;
 }
 
+const KafkaSetting* find_visible_setting(Release release, Section section, std::string_view name) {
+  const KafkaSetting* setting = find_setting(section, name);
+  return setting == nullptr || setting->is_hidden_in(release) ? nullptr : setting;
+}
+
 const KafkaSetting* find_in_any_release(Section section, std::string_view name) {
   for (const KafkaSetting& setting : removed_settings())
     if (setting.section == section && setting.name == name) return &setting;

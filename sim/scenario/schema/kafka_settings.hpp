@@ -21,6 +21,9 @@ std::span<const KafkaSetting> kafka_settings();
 /// The setting, or nullptr when Kafka has none of that name in that section.
 const KafkaSetting* find_setting(Section section, std::string_view name);
 
+/// Like find_setting(), but without the settings that are hidden in `release`.
+const KafkaSetting* find_visible_setting(Release release, Section section, std::string_view name);
+
 /// Like find_setting(), but it also finds the rows of removed_settings().
 const KafkaSetting* find_in_any_release(Section section, std::string_view name);
 

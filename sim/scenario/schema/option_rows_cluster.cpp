@@ -13,10 +13,10 @@ constexpr Option kClusterRows[] = {
      "A longer description. The run summary and the HTML report show it with the title.",
      "Compares acks=1 with acks=all."},
     {"kafka", K::text, "4.3",
-     "The Kafka release of the brokers and the Java clients, from 0.10 to 4.3. It selects the defaults and the rules. "
+     "The Kafka release of the brokers and the Java clients, from 0.10 to 4.4. It selects the defaults and the rules. "
      "`2.8` means 2.8.2. A release before 3.3 runs in ZooKeeper mode by default.", "3.9"},
     {"rules", K::named, "",
-     "Switches single rules on or off, whatever the release is. `kafkasim rules 0.10.0` prints their names."},
+     "Switches single rules on or off, whatever the release is. `kafkasim rules 0.10.0 4.4` prints their names."},
     {"rules/*", K::boolean, "", "`true` selects the newer behaviour, and `false` the older one.", "false"},
     {"seed", K::count, "1", "The random seed. It determines every random value in the run.", "7"},
     {"duration", K::duration, "determined by the timeline",

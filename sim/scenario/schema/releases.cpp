@@ -9,13 +9,13 @@ namespace kafkasim::sim {
 namespace {
 
 /// The release that the first two numbers of each series stand for.
-constexpr Release kSeries[] = {{0, 10, 2}, {0, 11, 0}, {1, 0, 2}, {1, 1, 1}, {2, 0, 1}, {2, 1, 1},     {2, 2, 2},
-                               {2, 3, 1},  {2, 4, 1},  {2, 5, 1}, {2, 6, 3}, {2, 7, 2}, {2, 8, 2},     {3, 0, 2},
-                               {3, 1, 2},  {3, 2, 3},  {3, 3, 2}, {3, 4, 1}, {3, 5, 2}, {3, 6, 2},     {3, 7, 2},
-                               {3, 8, 1},  {3, 9, 1},  {4, 0, 1}, {4, 1, 1}, {4, 2, 0}, kNewestRelease};
+constexpr Release kSeries[] = {{0, 10, 2}, {0, 11, 0}, {1, 0, 2}, {1, 1, 1}, {2, 0, 1}, {2, 1, 1}, {2, 2, 2},
+                               {2, 3, 1},  {2, 4, 1},  {2, 5, 1}, {2, 6, 3}, {2, 7, 2}, {2, 8, 2}, {3, 0, 2},
+                               {3, 1, 2},  {3, 2, 3},  {3, 3, 2}, {3, 4, 1}, {3, 5, 2}, {3, 6, 2}, {3, 7, 2},
+                               {3, 8, 1},  {3, 9, 1},  {4, 0, 1}, {4, 1, 1}, {4, 2, 0}, {4, 3, 0}, {4, 4, 0}};
 
-/// The last bug-fix release of the series that went on after the release in kSeries.
-constexpr Release kLaterReleases[] = {{3, 9, 2}, {4, 0, 2}, {4, 1, 2}, {4, 2, 1}, {4, 3, 1}};
+/// The last bug-fix release of the series that went on after the release in kSeries. Every 4.3.x is 4.3.0.
+constexpr Release kLaterReleases[] = {{3, 9, 2}, {4, 0, 2}, {4, 1, 2}, {4, 2, 1}};
 
 /// A value that is newer than its setting. For librdkafka, it is a value that needs newer brokers.
 struct NewerValue {
@@ -64,7 +64,7 @@ bool contains_ignoring_case(std::string_view text, std::string_view lower_part) 
 
 template <class Config>
 void apply_older_defaults(Config& config, Section section, Release release) {
-  if (release >= kNewestRelease) return;
+  if (release >= kDefaultRelease) return;
   for (const KafkaSetting& setting : kafka_settings())
     for (const OlderDefault& older : setting.older_defaults())
       if (setting.section == section && release < older.changed) apply_setting(config, setting.name, older.value);
@@ -94,17 +94,17 @@ Read<Release> read_release(std::string_view text) {
     for (const Release later : kLaterReleases)
       if (later.major_number == last.major_number && later.minor_number == last.minor_number) last = later;
     const Release exact{last.major_number, last.minor_number, static_cast<std::uint8_t>(numbers[2])};
-    if (numbers[2] <= last.patch_number) return {std::min(exact, kNewestRelease), {}};
+    if (numbers[2] <= last.patch_number) return {exact, {}};
+    if (last.major_number > 0) return {last, {}};  // before 1.0, the third number names a feature release
     return unreadable<Release>(in_quotes(text) + " is not a known Kafka release; write " + std::to_string(numbers[0]) +
                                "." + std::to_string(numbers[1]) + " for that series");
   }
   return unreadable<Release>(in_quotes(text) +
                              " is not a Kafka release that the simulator has; write 0.10, 0.11, 1.0, 1.1, 2.0 to 2.8, "
-                             "3.0 to 3.9, or 4.0 to 4.3");
+                             "3.0 to 3.9, or 4.0 to 4.4");
 }
 
 bool is_newer_setting(Release release, Section section, std::string_view name) {
-  if (release == kNewestRelease) return false;
   const KafkaSetting* setting = find_in_any_release(section, name);
   return setting != nullptr && release < setting->details.added;
 }
@@ -168,6 +168,7 @@ ConsumerConfig consumer_defaults(ClientKind kind, const Rules& rules) {
 }
 
 SettingValues without_newer_settings(SettingValues values, Release release, Section section) {
+  if (release >= kDefaultRelease) return values;  // it has all modelled settings
   std::erase_if(values, [&](const auto& value) { return is_newer_setting(release, section, value.first); });
   return values;
 }

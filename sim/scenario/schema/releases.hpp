@@ -17,6 +17,7 @@ inline constexpr Release kKraftIsProductionReady{3, 3};
 inline constexpr int kDefaultZooKeeperServers = 3;
 
 /// Reads "2.8", "2.8.2" or "0.11.0.3". Two numbers stand for a bug-fix release of that series, mostly the last.
+/// A patch number above the last known one stands for that one.
 Read<Release> read_release(std::string_view text);
 
 /// Whether the setting came with a release after `release`.

@@ -1,14 +1,36 @@
 #include "sim/scenario/schema/unmodelled_settings.hpp"
 
 #include <algorithm>
+#include <cctype>
 #include <iterator>
 
 #include "sim/scenario/literals/hints.hpp"
 
 namespace kafkasim::sim {
 
+std::string unmodelled_feature(const KafkaSetting& setting, std::string_view value) {
+  // The default of each setting turns its feature off.
+  constexpr std::pair<std::string_view, std::string_view> kOptionalFeatures[] = {
+      {"buffer.memory.allocation.strategy", "incremental buffer allocation"},
+      {"errors.deadletterqueue.topic.name", "the dead-letter queue of a share group (KIP-1191)"},
+      {"log.remote.copy.lag.ms", "delayed upload to remote storage (KIP-1241)"},
+      {"max.decompressed.message.bytes", "the size limit for decompressed records"},
+      {"partitioner.rack.aware", "rack-aware partitioning"},
+      {"remote.copy.lag.ms", "delayed upload to remote storage (KIP-1241)"}};
+  for (const auto& [name, feature] : kOptionalFeatures) {
+    if (name != setting.name) continue;
+    const auto number = setting_number(setting, value);
+    std::string text = number ? std::to_string(*number) : std::string{value};
+    for (char& letter : text) letter = static_cast<char>(std::tolower(static_cast<unsigned char>(letter)));
+    if (text != setting.fallback) return std::string{feature} + " is not modelled; remove " + in_quotes(name);
+  }
+  return {};
+}
+
 std::string unmodelled_value(Section section, std::string_view name, std::string_view value) {
   if (section == Section::consumer && name.starts_with("share.")) return "it needs a group with 'share: true'";
+  if (const KafkaSetting* setting = find_setting(section, name))
+    if (std::string problem = unmodelled_feature(*setting, value); !problem.empty()) return problem;
   BrokerConfig broker;
   TopicConfig topic;
   ProducerConfig producer;

@@ -8,6 +8,9 @@
 
 namespace kafkasim::sim {
 
+/// The error message if this valid value turns on a feature that is not modelled. Otherwise the result is empty.
+std::string unmodelled_feature(const KafkaSetting& setting, std::string_view value);
+
 /// Explains why a value that is valid in Kafka cannot be simulated. Returns "" if it can be simulated.
 std::string unmodelled_value(Section section, std::string_view name, std::string_view value);
 

@@ -153,6 +153,8 @@ void read_setting(Context& context, const Field& field, Section section, Config&
                                                                    : " cannot have this value in Kafka"));
     return;
   }
+  if (const std::string feature = name_alone ? "" : unmodelled_feature(*setting, *text); !feature.empty())
+    return context.error(field.place, feature);
   const std::string unfit = apply_setting(config, field.key, *text);
   if (!unfit.empty()) {
     context.error(field.value.place, unfit);

@@ -76,7 +76,7 @@ struct Context {
   bool in_pipeline = false;                   // a pipeline is being read: its clients' settings stand side by side
   InputUsage usage{};                         // what counts against the limits so far
 
-  Release release = kNewestRelease;  // the key `kafka`, which is read before all sections
+  Release release = kDefaultRelease;  // the key `kafka`, which is read before all sections
   Rules rules{};
 
   UserSettings cluster_settings{};                        // cluster.config

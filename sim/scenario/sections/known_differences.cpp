@@ -18,8 +18,8 @@ class KnownDifferences {
   KnownDifferences(Context& context, const Scenario& scenario) : context_{context}, scenario_{scenario} {}
 
   void check_cluster() const {
-    if (scenario_.mirror && scenario_.release >= Release{2, 4} && series_of(scenario_.release) != kNewestRelease)
-      warn(scenario_.mirror->place, "the mirror follows MirrorMaker 2 of Kafka " + release_name(kNewestRelease) +
+    if (scenario_.mirror && scenario_.release >= Release{2, 4} && scenario_.release < kDefaultRelease)
+      warn(scenario_.mirror->place, "the mirror follows MirrorMaker 2 of Kafka " + release_name(kDefaultRelease) +
                                         ", because 'kafka' does not apply to it. Other releases save and translate "
                                         "offsets differently");
     const bool unclean = std::any_of(scenario_.topics.begin(), scenario_.topics.end(), [](const TopicSpec& topic) {
@@ -62,6 +62,10 @@ class KnownDifferences {
       warn_before(
           {4, 0}, group.place,
           "Kafka Streams can keep a state store after a crash, also with exactly-once. Here the crash wipes it");
+    if (member.share && scenario_.release >= Release{4, 4} && has_entry<verbs::AddPartitions>())
+      warn(group.place,
+           "from 4.4, a share group reads an added partition from offset 0 (KAFKA-20742). Here "
+           "share.auto.offset.reset applies");
     if (member.pattern.empty() || !member.config.client.is_librdkafka() ||
         member.config.group_protocol != GroupProtocol::classic)
       return;

@@ -50,6 +50,7 @@ Node settings_of_client(const SectionReader& section, Section role, ClientKind k
   Node settings = map_at(section.place());
   if (const Node* shared = section.map("config"))
     for (const Field& field : shared->fields) {
+      if (client == Section::producer && field.key == "client.rack") continue;  // only the consumer uses it
       const bool is_producer_setting = find_setting(section_of(Section::producer, kind), field.key) != nullptr;
       // An unknown setting goes only to the consumer, so it is reported once.
       if (find_setting(client, field.key) != nullptr || (consumer && !is_producer_setting))

@@ -41,7 +41,7 @@ void read_rule_switches(Context& context, const Node& map, Rules& rules) {
       const auto similar = nearest(field.key, names);
       context.error(field.place, "there is no rule " + in_quotes(field.key) +
                                      (similar ? "; did you mean " + in_quotes(*similar) + "?"
-                                              : "; 'kafkasim rules 0.10.0 4.3' lists the rules"));
+                                              : "; 'kafkasim rules 0.10.0 4.4' lists the rules"));
     } else if (!value.ok()) {
       context.error(field.place, "the rule " + in_quotes(field.key) + " must be true or false");
     } else {
@@ -165,7 +165,7 @@ std::optional<Release> read_server_version(Context& context, const SectionReader
 }
 
 void check_release_features(Context& context, const Scenario& scenario) {
-  if (context.release == kNewestRelease) return;
+  if (context.release >= kDefaultRelease) return;
   for (const GroupSpec& group : scenario.consumers) {
     check_member(context, group.prototype, group.place);
     for (const MemberSpec& member : group.members)

@@ -34,7 +34,7 @@ void add_feature(Call& call, const char* name, std::int64_t highest, std::int64_
 // The highest level of metadata.version in each release.
 constexpr std::pair<Release, int> kMetadataLevels[] = {{{3, 3}, 7},  {{3, 4}, 8},  {{3, 5}, 11}, {{3, 6}, 14},
                                                        {{3, 7}, 19}, {{3, 8}, 20}, {{3, 9}, 21}, {{4, 0}, 25},
-                                                       {{4, 1}, 27}, {{4, 2}, 29}, {{4, 3}, 30}};
+                                                       {{4, 1}, 27}, {{4, 2}, 29}, {{4, 3}, 30}, {{4, 4}, 33}};
 
 int metadata_level(Release release) {
   int level = kMetadataLevels[0].second;

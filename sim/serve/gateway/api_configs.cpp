@@ -92,7 +92,7 @@ class Alteration {
   }
 
   void apply(const std::string& name, std::int64_t operation, const Data& value) {
-    const KafkaSetting* setting = find_setting(section(), name);
+    const KafkaSetting* setting = find_visible_setting(call_.world().scenario().release, section(), name);
     if (operation < kSet || operation > kSubtract) return fail(ErrorCode::INVALID_REQUEST, "The operation is unknown.");
     if (operation == kDelete) return remove(name);
     if (value.null()) return fail(ErrorCode::INVALID_REQUEST, "The value is null: " + name);
@@ -176,7 +176,7 @@ Data& add_resource(Call& call, const Data& resource, AclOperation operation) {
 
 std::string set_topic_setting(Call& call, TopicConfig& config, const std::string& name, const std::string& value,
                               SettingMap& written) {
-  const KafkaSetting* setting = find_setting(Section::topic, name);
+  const KafkaSetting* setting = find_visible_setting(call.world().scenario().release, Section::topic, name);
   if (setting == nullptr || name.starts_with("internal.")) return "Unknown topic config name: " + name;
   if (std::string problem = value_problem(*setting, value); !problem.empty()) return problem;
   if (!is_modelled(Section::topic, name))

@@ -161,8 +161,9 @@ class BrokerLevels {
   SettingMap file_;
 };
 
-bool is_wanted(const KafkaSetting& setting, Section section, const Data* request) {
+bool is_wanted(const Call& call, const KafkaSetting& setting, Section section, const Data* request) {
   if (setting.section != section || setting.name.starts_with("internal.")) return false;
+  if (setting.is_hidden_in(call.world().scenario().release)) return false;
   return request == nullptr || (*request)["keys"].size() == 0 ||
          std::any_of((*request)["keys"].begin(), (*request)["keys"].end(),
                      [&](const Data& key) { return key.view() == setting.name; });
@@ -223,7 +224,7 @@ void add_topic_settings(const Call& call, const core::Broker& broker, const Topi
   const BrokerLevels levels{call, broker};
   const TopicConfig in_force = on_broker(config, broker.replicas().config());
   for (const KafkaSetting& setting : kafka_settings()) {
-    if (!is_wanted(setting, Section::topic, request)) continue;
+    if (!is_wanted(call, setting, Section::topic, request)) continue;
     const KafkaSetting* of_broker = inherited_setting(setting);
     Synonyms synonyms = of_broker == nullptr ? Synonyms{} : levels.synonyms(*of_broker);
     const std::string* own = find_text(written, setting.name);
@@ -241,7 +242,8 @@ void add_group_settings(const Call& call, const core::Broker& broker, const Data
   const BrokerLevels levels{call, broker};
   const SettingMap own = settings_of_group(call, broker.image(), request["name"].view());
   for (const KafkaSetting& setting : kafka_settings()) {
-    if (!is_wanted(setting, Section::group, &request)) continue;
+    if (!is_wanted(call, setting, Section::group, &request)) continue;
+    if (setting.details.unlisted && find_text(own, setting.name) == nullptr) continue;
     const KafkaSetting* of_broker = find_setting(Section::broker, "group." + std::string{setting.name});
     Synonyms synonyms = of_broker == nullptr ? Synonyms{} : levels.synonyms(*of_broker);
     if (const std::string* text = find_text(own, setting.name))
@@ -254,7 +256,7 @@ void add_group_settings(const Call& call, const core::Broker& broker, const Data
 void add_broker_settings(const Call& call, const core::Broker& broker, bool of_all, const Data& request, Data& parent) {
   const BrokerLevels levels{call, broker};
   for (const KafkaSetting& setting : kafka_settings()) {
-    if (!is_wanted(setting, Section::broker, &request)) continue;
+    if (!is_wanted(call, setting, Section::broker, &request)) continue;
     Synonyms synonyms = levels.synonyms(setting);
     if (of_all) std::erase_if(synonyms, [](const Synonym& synonym) { return synonym.source != kFromAllBrokers; });
     const bool is_set = !synonyms.empty() && synonyms.front().source != kFromDefault;

@@ -32,7 +32,7 @@ void change_setting(Call& call, const Data& change, SettingMap& settings, Data& 
   const std::int64_t operation = change.has("operation") ? change["operation"].number() : kSetValue;
   if (operation == kDeleteValue) return void(settings.erase(name));
   if (change["value"].null()) return set_error(answer, ErrorCode::INVALID_REQUEST, "The value is null: " + name);
-  const KafkaSetting* setting = find_setting(Section::group, name);
+  const KafkaSetting* setting = find_visible_setting(call.world().scenario().release, Section::group, name);
   std::string problem = setting == nullptr       ? "Unknown group config name: " + name
                         : operation != kSetValue ? "Only a list can be appended to or subtracted from: " + name
                                                  : value_problem(*setting, value);

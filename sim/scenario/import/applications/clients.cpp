@@ -19,7 +19,7 @@ void ClientDraft::set(const std::string& name, AppProperty* property, bool conve
 
 void ClientDraft::set_below(std::string_view prefix, bool shared) {
   for (const auto& [name, property] : properties_->below(prefix))
-    if (!shared || find_setting(section_, name) != nullptr) set(name, property);
+    if (!shared || find_visible_setting(kDefaultRelease, section_, name) != nullptr) set(name, property);
 }
 
 AppProperty* ClientDraft::source(const std::string& name) const {

@@ -91,7 +91,7 @@ class QuarkusChannel {
     ClientDraft draft{section, properties_, imported_};
     draft.set_default("reconnect.backoff.max.ms", "10000");
     for (const auto& [key, property] : attributes_)
-      if (find_setting(section, key) != nullptr) draft.set(key, property);
+      if (find_visible_setting(kDefaultRelease, section, key) != nullptr) draft.set(key, property);
     return draft;
   }
 

@@ -14,7 +14,7 @@ ClientDraft boot_client(Section section, AppProperties& properties, ImportedConf
     if (section == Section::consumer && name == "isolation.level")
       omit_property(*property, "Spring Boot overrides it with consumer.isolation-level, by default read_uncommitted",
                     imported);
-    else if (find_setting(section, name) != nullptr)
+    else if (find_visible_setting(kDefaultRelease, section, name) != nullptr)
       draft.set(name, property);
   for (const auto& [key, property] : properties.below(prefix)) {
     const std::string name{kafka_name(section, key)};
@@ -34,7 +34,9 @@ ClientDraft boot_client(Section section, AppProperties& properties, ImportedConf
 bool has_common_setting(Section section, AppProperties& properties) {
   const Section other = section == Section::producer ? Section::consumer : Section::producer;
   for (const auto& [name, property] : properties.below("spring.kafka.properties."))
-    if (find_setting(section, name) != nullptr && find_setting(other, name) == nullptr) return true;
+    if (find_visible_setting(kDefaultRelease, section, name) != nullptr &&
+        find_visible_setting(kDefaultRelease, other, name) == nullptr)
+      return true;
   return false;
 }
 

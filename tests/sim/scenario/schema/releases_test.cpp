@@ -9,6 +9,7 @@
 #include "core/protocol/topic_settings.hpp"
 #include "sim/commands/cli/command_line.hpp"
 #include "sim/common/util/json_value.hpp"
+#include "sim/scenario/schema/unmodelled_settings.hpp"
 #include "tests/support/catch.hpp"
 
 namespace kafkasim::sim {
@@ -73,15 +74,19 @@ TEST_CASE("a series stands for one of its releases", "[releases]") {
   CHECK(read_release("0.10.0").value == Release{0, 10, 0});
   CHECK(read_release("0.11.0.3").value == Release{0, 11, 0});
   CHECK(read_release("2.8").value == Release{2, 8, 2});
-  CHECK(read_release("4.3").value == kNewestRelease);
+  CHECK(read_release("4.3").value == kDefaultRelease);
   CHECK(read_release("3.9.2").value == Release{3, 9, 2});
-  CHECK(read_release("4.3.1").value == kNewestRelease);
-  for (const char* text : {"", "4", "0.1", "0.9", "2.9", "2.8.3", "2.8.2.1", "2.8.", "2.-8", "2.08", "4.4", "latest"})
+  CHECK(read_release("4.3.1").value == kDefaultRelease);
+  CHECK(read_release("4.3.2").value == kDefaultRelease);
+  CHECK(read_release("3.9.256").value == Release{3, 9, 2});
+  CHECK(read_release("4.4").value == kNewestRelease);
+  CHECK(read_release("4.4.1").value == kNewestRelease);
+  for (const char* text : {"", "4", "0.1", "0.9", "2.9", "0.10.3", "2.8.2.1", "2.8.", "2.-8", "2.08", "4.5", "latest"})
     CHECK_FALSE(read_release(text).ok());
 }
 
 TEST_CASE("a rule is on from its release on", "[releases]") {
-  CHECK(rules_of(kNewestRelease) == Rules{});
+  CHECK(rules_of(kDefaultRelease) == Rules{});
   CHECK(broker_defaults({}) == BrokerConfig{});
   CHECK(producer_defaults(ClientKind::java, {}) == ProducerConfig{});
   CHECK(consumer_defaults(ClientKind::java, {}) == ConsumerConfig{});
@@ -94,6 +99,7 @@ TEST_CASE("a rule is on from its release on", "[releases]") {
     INFO(rule.name);
     CHECK(read_release(release_name(rule.since)).ok());
     CHECK_FALSE(rules_of({0, 10, 0}).*rule.member);
+    CHECK(rules_of(kNewestRelease).*rule.member);
   }
 }
 
@@ -112,6 +118,25 @@ TEST_CASE("each release has the settings and defaults that were recorded from it
     const KafkaSetting setting = setting_in(recorded.release, *find_setting(recorded.section, recorded.name));
     if (setting.type != SettingType::number)
       CHECK((setting.fallback.empty() ? "\"\"" : setting.fallback) == recorded.value);
+  }
+}
+
+TEST_CASE("an optional feature of 4.4 is refused only if it is turned on", "[releases]") {
+  struct Row {
+    Section section;
+    std::string_view name, off, on;
+  };
+  for (const Row& row : {Row{Section::producer, "partitioner.rack.aware", "False", "true"},
+                         Row{Section::producer, "buffer.memory.allocation.strategy", "FULL", "incremental"},
+                         Row{Section::group, "errors.deadletterqueue.topic.name", "", "dlq.orders"},
+                         Row{Section::broker, "log.remote.copy.lag.ms", "0", "-1"},
+                         Row{Section::topic, "remote.copy.lag.ms", "0s", "1h"},
+                         Row{Section::topic, "max.decompressed.message.bytes", "2147483639", "1000"}}) {
+    INFO(row.name);
+    const KafkaSetting& setting = *find_setting(row.section, row.name);
+    CHECK(unmodelled_feature(setting, row.off).empty());
+    CHECK_FALSE(unmodelled_feature(setting, row.on).empty());
+    CHECK(is_newer_setting(kDefaultRelease, row.section, row.name));
   }
 }
 

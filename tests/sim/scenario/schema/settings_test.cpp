@@ -162,8 +162,8 @@ TEST_CASE("every default of Kafka is a value that can be written", "[scenario]")
 }
 
 TEST_CASE("the table of settings is complete and has no name twice", "[scenario]") {
-  // Kafka 4.3.0's 640, two of its authorizer, three throttle rates, and five of ZooKeeper mode.
-  CHECK(kafka_settings().size() == 650);
+  // Kafka 4.4.0's 684, two of its authorizer, three throttle rates, and five of ZooKeeper mode.
+  CHECK(kafka_settings().size() == 694);
   std::vector<std::pair<Section, std::string_view>> seen;
   for (const KafkaSetting& setting : kafka_settings()) seen.emplace_back(setting.section, setting.name);
   std::sort(seen.begin(), seen.end());

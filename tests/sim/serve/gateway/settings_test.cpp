@@ -53,6 +53,10 @@ TEST_CASE("every topic setting is described as a client has set it, and as its d
   for (const KafkaSetting& setting : kafka_settings()) {
     if (setting.section != Section::topic || setting.name.starts_with("internal.")) continue;
     if (setting.name == "remote.storage.enable") continue;  // the cluster has no tiered storage
+    if (setting.is_hidden_in(kDefaultRelease)) {
+      CHECK(alter(script, kTopic, "t", setting.name, std::string{setting.fallback}) == ErrorCode::INVALID_CONFIG);
+      continue;
+    }
     const Described before = describe(script, kTopic, "t", setting.name);
     CAPTURE(setting.name);
     CHECK(before.first == setting.fallback);
