@@ -6,5 +6,5 @@ kafkasim_module(group
   SOURCES coordinator_migration.cpp coordinator_requests.cpp special_members.cpp assignor/assignor.cpp
     assignor/assignor_order.cpp assignor/assignor_racks.cpp assignor/range_assignor.cpp
     assignor/round_robin_assignor.cpp assignor/sticky_assignor.cpp assignor/sticky_equal.cpp assignor/sticky_input.cpp
-    assignor/sticky_unequal.cpp classic/classic_group.cpp classic/classic_group_join.cpp
+    assignor/sticky_librdkafka.cpp assignor/sticky_unequal.cpp classic/classic_group.cpp classic/classic_group_join.cpp
     classic/classic_group_rebalance.cpp classic/classic_group_sync.cpp)

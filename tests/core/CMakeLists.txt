@@ -25,7 +25,8 @@ kafkasim_unit_tests(core
   controller/fencing_test.cpp controller/metadata_fetch_test.cpp controller/sessions_test.cpp
   coordinator/coordinator_log_test.cpp group/assignor_test.cpp group/consumer/consumer_group_test.cpp
   group/consumer/migration_test.cpp group/consumer/reconciliation_test.cpp group/consumer/server_assignor_test.cpp
-  group/delete_group_test.cpp group/expiry_test.cpp group/log_test.cpp group/membership_test.cpp
+  group/delete_group_test.cpp group/expiry_test.cpp group/librdkafka_sticky_test.cpp group/log_test.cpp
+  group/membership_test.cpp
   group/rebalance_test.cpp group/refusals_test.cpp group/session_timeout_test.cpp group/static_members_test.cpp
   log/cleaner_test.cpp log/compacted_log_test.cpp log/epoch_cache_test.cpp log/flush_test.cpp log/log_dir_test.cpp
   log/log_test.cpp log/producer_snapshot_test.cpp log/producer_state_test.cpp log/retention_test.cpp

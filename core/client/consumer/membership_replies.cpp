@@ -115,7 +115,8 @@ void ClassicMembership::after_network(MembershipHost& host) {
   assignment_snapshot_ = metadata_snapshot_;
   group_members_.clear();
   if (skip_assignment_) return send_sync({}, host);
-  send_sync(assignor->assign(members, topics), host);
+  const bool librdkafka_sticky = host.config.client.is_librdkafka() && protocol_ == "cooperative-sticky";
+  send_sync(librdkafka_sticky ? assign_librdkafka_sticky(members, topics) : assignor->assign(members, topics), host);
 }
 
 void ClassicMembership::send_sync(std::vector<std::pair<MemberId, Assignment>> assignments, MembershipHost& host) {

@@ -42,6 +42,9 @@ GroupAssignment assign_sticky(const std::vector<AssignorMember>& members, const 
 /// What moves is left out: nobody has it until its owner has given it up and the group rebalances again (KIP-429).
 GroupAssignment assign_cooperative_sticky(const std::vector<AssignorMember>& members,
                                           const std::vector<AssignorTopic>& topics);
+/// librdkafka's `cooperative-sticky`. It also leaves out what moves, but it moves other partitions (L-48).
+GroupAssignment assign_librdkafka_sticky(const std::vector<AssignorMember>& members,
+                                         const std::vector<AssignorTopic>& topics);
 
 /// An assignor by the name members vote for.
 struct Assignor {

@@ -9,8 +9,12 @@
 namespace kafkasim::core {
 namespace {
 
+StickyResult assign_as_java(const StickyInput& input) {
+  return input.equal_subscriptions ? assign_equal_subscriptions(input) : assign_different_subscriptions(input);
+}
+
 GroupAssignment sticky_assignment(const std::vector<AssignorMember>& members, const std::vector<AssignorTopic>& topics,
-                                  bool cooperative) {
+                                  StickyResult (*assign)(const StickyInput&), bool cooperative) {
   GroupAssignment result;
   for (const AssignorMember& member : members) result.emplace_back(member.member_id, Assignment{});
   StickyInput input{members, topics};
@@ -18,8 +22,7 @@ GroupAssignment sticky_assignment(const std::vector<AssignorMember>& members, co
   if (!cooperative)  // the eager assignor gets the previous assignment grouped by topic
     for (std::vector<std::size_t>& owned : input.owned)
       stable_order(owned, [&input](std::size_t a, std::size_t b) { return input.topic_of[a] < input.topic_of[b]; });
-  StickyResult assignment =
-      input.equal_subscriptions ? assign_equal_subscriptions(input) : assign_different_subscriptions(input);
+  StickyResult assignment = assign(input);
   if (cooperative)
     for (const auto& [partition, member] : assignment.in_transit) std::erase(assignment.by_member[member], partition);
   for (std::size_t member = 0; member < assignment.by_member.size(); ++member)
@@ -31,12 +34,17 @@ GroupAssignment sticky_assignment(const std::vector<AssignorMember>& members, co
 }  // namespace
 
 GroupAssignment assign_sticky(const std::vector<AssignorMember>& members, const std::vector<AssignorTopic>& topics) {
-  return sticky_assignment(members, topics, false);
+  return sticky_assignment(members, topics, assign_as_java, false);
 }
 
 GroupAssignment assign_cooperative_sticky(const std::vector<AssignorMember>& members,
                                           const std::vector<AssignorTopic>& topics) {
-  return sticky_assignment(members, topics, true);
+  return sticky_assignment(members, topics, assign_as_java, true);
+}
+
+GroupAssignment assign_librdkafka_sticky(const std::vector<AssignorMember>& members,
+                                         const std::vector<AssignorTopic>& topics) {
+  return sticky_assignment(members, topics, assign_as_librdkafka, true);
 }
 
 }  // namespace kafkasim::core

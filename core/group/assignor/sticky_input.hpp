@@ -64,5 +64,9 @@ struct StickyResult {
 StickyResult assign_equal_subscriptions(const StickyInput& input);
 /// For members with different subscriptions. The result is as balanced as these allow.
 StickyResult assign_different_subscriptions(const StickyInput& input);
+/// librdkafka has one algorithm for all groups, which is close to Java's for different subscriptions (L-48).
+StickyResult assign_as_librdkafka(const StickyInput& input);
+/// All partitions, in the order in which librdkafka tries them if subscriptions are equal. There must be at least one.
+std::vector<std::size_t> librdkafka_partition_order(const StickyInput& input);
 
 }  // namespace kafkasim::core

@@ -1,5 +1,6 @@
 // Sticky assignment for members with different subscriptions. Members keep their partitions, and the rest go to the
 // least loaded members. Then partitions move while that improves the balance (GeneralAssignmentBuilder; ).
+// librdkafka also uses this algorithm for equal subscriptions (L-48).
 #include <algorithm>
 #include <iterator>
 #include <map>
@@ -19,9 +20,13 @@ class Movements {
  public:
   explicit Movements(const StickyInput& input) : input_{input} {}
 
+  /// The member that had the partition before any move. `owner` has it now.
+  std::size_t first_owner(std::size_t partition, std::size_t owner) const {
+    const auto moved = by_partition_.find(partition);
+    return moved == by_partition_.end() ? owner : moved->second.first;
+  }
   /// Returns the partition of the same topic that should move in place of `partition`, which may be itself.
   std::size_t partition_to_move(std::size_t partition, std::size_t from, std::size_t to) const {
-    if (const auto moved = by_partition_.find(partition); moved != by_partition_.end()) from = moved->second.first;
     const auto back = by_route_.find({input_.topic_of[partition], to, from});
     return back == by_route_.end() ? partition : *back->second.begin();
   }
@@ -46,13 +51,15 @@ class Movements {
 
 class GeneralAssignmentBuilder {
  public:
-  explicit GeneralAssignmentBuilder(const StickyInput& input)
+  GeneralAssignmentBuilder(const StickyInput& input, bool librdkafka)
       : input_{input},
+        librdkafka_{librdkafka},
         assigned_(input.member_index.size()),
         owner_(input.partition_count(), kNoMember),
         movements_{input} {}
 
   StickyResult run() {
+    movable_ = partition_order();
     std::vector<std::size_t> unassigned = keep();
     for (std::size_t member = 0; member < assigned_.size(); ++member)
       by_load_.emplace(assigned_[member].size(), member);
@@ -65,15 +72,24 @@ class GeneralAssignmentBuilder {
   }
 
  private:
-  /// Lets members keep their partitions. Returns the unassigned ones, those of topics with few subscribers first.
-  std::vector<std::size_t> keep() {
+  /// The order in which partitions are assigned and moved. Those of topics with few subscribers come first.
+  std::vector<std::size_t> partition_order() const {
+    bool all_subscribe = true;  // unlike equal_subscriptions, this ignores missing topics
+    for (const std::size_t count : input_.subscribers) all_subscribe = all_subscribe && count == assigned_.size();
+    if (librdkafka_ && all_subscribe) return librdkafka_partition_order(input_);
     std::vector<std::size_t> topics(input_.topics.size());
     std::iota(topics.begin(), topics.end(), std::size_t{0});
     stable_order(topics,
                  [this](std::size_t a, std::size_t b) { return input_.subscribers[a] < input_.subscribers[b]; });
+    std::vector<std::size_t> order;
     for (const std::size_t topic : topics)
       for (std::size_t i = 0; i < static_cast<std::size_t>(input_.topics[topic]->partitions); ++i)
-        movable_.push_back(input_.first_partition[topic] + i);
+        order.push_back(input_.first_partition[topic] + i);
+    return order;
+  }
+
+  /// Lets members keep their partitions. Returns the unassigned ones.
+  std::vector<std::size_t> keep() {
     for (std::size_t member = 0; member < assigned_.size(); ++member)
       for (const std::size_t partition : input_.owned[member]) {
         if (!input_.subscribes_to(member, input_.topic_of[partition]) || input_.racks.misplaced(member, partition)) {
@@ -142,8 +158,9 @@ class GeneralAssignmentBuilder {
       if (input_.subscribes_to(member, topic))
         max_partitions += static_cast<std::size_t>(input_.topics[topic]->partitions);
     return assigned_[member].size() < max_partitions ||
-           std::any_of(assigned_[member].begin(), assigned_[member].end(),
-                       [this](std::size_t partition) { return input_.subscribers[input_.topic_of[partition]] >= 2; });
+           std::any_of(
+               assigned_[member].begin(), assigned_[member].end(),
+               [this](std::size_t partition) { return input_.subscribers[input_.topic_of[partition]] >= 2; });
   }
 
   /// The sum of the differences between all pairs of loads. It relies on by_load_ being sorted.
@@ -167,7 +184,8 @@ class GeneralAssignmentBuilder {
         if (balanced()) break;
         const std::size_t to = better_owner(partition);
         if (to == kNoMember) continue;
-        const std::size_t moving = movements_.partition_to_move(partition, owner_[partition], to);
+        const std::size_t from = librdkafka_ ? owner_[partition] : movements_.first_owner(partition, owner_[partition]);
+        const std::size_t moving = movements_.partition_to_move(partition, from, to);
         movements_.moved(moving, owner_[moving], to);
         put(moving, to);
         repeat = any_moved = true;
@@ -179,7 +197,8 @@ class GeneralAssignmentBuilder {
   /// Returns the previous owner or else the least loaded subscriber, if a move to it improves the balance.
   std::size_t better_owner(std::size_t partition) const {
     const std::size_t load = assigned_[owner_[partition]].size();
-    const std::size_t before = input_.previous[partition].member;
+    // librdkafka knows a previous owner only if two members claim the partition, which is not modelled.
+    const std::size_t before = librdkafka_ ? kNoMember : input_.previous[partition].member;
     if (before != kNoMember && load > assigned_[before].size() + 1 &&
         by_load_.contains({assigned_[before].size(), before}))
       return before;
@@ -222,6 +241,7 @@ class GeneralAssignmentBuilder {
   }
 
   const StickyInput& input_;
+  bool librdkafka_;
   std::vector<std::vector<std::size_t>> assigned_;         // by member
   std::vector<std::size_t> owner_;                         // by partition
   std::set<std::pair<std::size_t, std::size_t>> by_load_;  // load and member, for the members that take part
@@ -234,6 +254,12 @@ class GeneralAssignmentBuilder {
 
 }  // namespace
 
-StickyResult assign_different_subscriptions(const StickyInput& input) { return GeneralAssignmentBuilder{input}.run(); }
+StickyResult assign_different_subscriptions(const StickyInput& input) {
+  return GeneralAssignmentBuilder{input, /*librdkafka=*/false}.run();
+}
+
+StickyResult assign_as_librdkafka(const StickyInput& input) {
+  return GeneralAssignmentBuilder{input, /*librdkafka=*/true}.run();
+}
 
 }  // namespace kafkasim::core
