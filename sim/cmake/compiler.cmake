@@ -34,7 +34,7 @@ if(CMAKE_BUILD_TYPE STREQUAL Release AND CMAKE_CXX_FLAGS_RELEASE MATCHES "-O[123
   if(CMAKE_CXX_FLAGS_RELEASE STREQUAL -O2 AND NOT (KAFKASIM_TUNED OR KAFKASIM_INSTRUMENTED OR EMSCRIPTEN))
     list(APPEND KAFKASIM_HOT_OPTIONS -O1)
     if(CMAKE_CXX_COMPILER_ID STREQUAL Clang)  # a higher limit compiles longer and gains little
-      list(APPEND KAFKASIM_HOT_OPTIONS "SHELL:-mllvm -inline-threshold=120 -mllvm -inlinehint-threshold=200")
+      list(APPEND KAFKASIM_HOT_OPTIONS "SHELL:-mllvm -inline-threshold=200 -mllvm -inlinehint-threshold=300")
     endif()
   endif()
 endif()
