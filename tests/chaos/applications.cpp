@@ -93,7 +93,7 @@ void add_failing_records(Draft& draft, Draws& draws) {
   for (const char* topic : {"mail", "mail-retry", "mail-dlt"}) add_topic(draft, topic);
   draft.add_line("producers",
                  text({"sender: { topic: mail, rate: 10/s, key: uniform(8), count: 150", draws.maybe(", instances: 2"),
-                       draws.maybe(", burst: 5"), draws.maybe(", start: 1s"), draws.maybe(", stop: 6s"),
+                       draws.maybe(", burst: 5, phase: 0s"), draws.maybe(", start: 1s"), draws.maybe(", stop: 6s"),
                        draws.maybe(", on.failure: " + draws.word({"resend", "stop"})), draws.maybe(", key.size: 36B"),
                        draws.maybe(", value.size: \"uniform(10B, 20KB)\""), draws.maybe(", timestamps: -2h"), " }"}));
   const std::string reaction =
