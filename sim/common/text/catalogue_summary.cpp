@@ -31,6 +31,8 @@ constexpr Template kSummaryTemplates[] = {
     {"summary.row.not-taken", "never sent (not_taken)"},
     {"summary.note.not-taken", "backpressure, or an error stopped the producer"},
     {"summary.row.lost", "lost"},
+    {"summary.row.at-risk", "at risk, peak of the run"},
+    {"summary.note.at-risk", "acknowledged, but on no follower"},
     {"summary.note.lost", "acknowledged but missing from the log"},
     {"summary.note.lost-in-queue", "acknowledged but lost by the queue"},
     {"summary.row.duplicated", "duplicated"},

@@ -127,6 +127,12 @@ class SummaryRows : public RowBuilder {
     if (any([](const RecordFigures& of) { return of["outage"] > of["gap"]; }))
       outage.label = "summary.row.partition-gap";
     if (!any([](const RecordFigures& of) { return Duration{of["blocked"]} >= kMinNotableWait; })) rows.hide("blocked");
+    if (is_in_group(client) ||
+        std::none_of(variants_.begin(), variants_.end(), [](const Result& result) { return result.has_broker_fault; }))
+      rows.hide("at_risk");
+    // A loss shows the risk already, so only the full summary needs both rows.
+    rows["at_risk"].closes_sum = true;
+    if (any([](const RecordFigures& of) { return of["lost"] > 0; })) rows["at_risk"].display.weight = 1;
     if (!is_in_group(client)) return rows;
     rows["lost"].display.weight_if_zero = 0;
     rows.hide("acked");

@@ -59,7 +59,8 @@ void RowBuilder::add_values(const std::string& client, std::span<const FigureRow
     for (const std::vector<FigureValues>& instances : values) {
       std::vector<std::int64_t>& cell = cells.emplace_back(1).front();
       for (const FigureValues& instance : instances)
-        if (instance[row] || rows[row].json != InJson::or_null) cell.push_back(instance[row].value_or(0));
+        if (instance[row] || (rows[row].json != InJson::or_null && !rows[row].display.shows_unknown))
+          cell.push_back(instance[row].value_or(0));
     }
     add_cells({rows[row].display.label}, client, cells, rows[row]);
   }

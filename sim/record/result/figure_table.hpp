@@ -9,7 +9,7 @@ namespace kafkasim::sim::figure_table {
 using enum FigureUnit;
 using enum InJson;
 
-inline constexpr bool kClosesSum = true;
+inline constexpr bool kClosesSum = true, kShowsUnknown = true;
 
 inline constexpr FigureRow kProducer[] = {
     {"sent", {"sent"}},
@@ -24,6 +24,7 @@ inline constexpr FigureRow kProducer[] = {
      kClosesSum},
     {"in_log", {"in_log"}},
     {"lost", {"lost"}, problem, always, {"summary.row.lost", 58, 98, "summary.note.lost"}},
+    {"at_risk", {"at_risk"}, count, never, {"summary.row.at-risk", 0, 90, "summary.note.at-risk", {}, kShowsUnknown}},
     {"lost_unacked", {"lost_unacked"}, count, if_simulated},
     {"removed", {"removed"}},
     {"duplicated", {"duplicated"}, problem, always, {"summary.row.duplicated", 0, 93}},

@@ -38,6 +38,7 @@ struct FigureDisplay {
   const char* note = nullptr;  // a message id
   /// An expectation on the figure's own metric or on one of these adds weight.
   std::array<std::string_view, 2> related{};
+  bool shows_unknown = false;  // an unknown value is "-" instead of 0, as with InJson::or_null
 };
 
 struct FigureRow {

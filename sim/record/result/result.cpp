@@ -22,6 +22,7 @@
 #include "sim/run/progress/progress.hpp"
 #include "sim/run/simulation/settled.hpp"
 #include "sim/run/simulation/simulation.hpp"
+#include "sim/run/world/host.hpp"
 #include "sim/run/world/mirror_state.hpp"
 #include "sim/run/world/producer_driver.hpp"
 #include "sim/run/world/queue_state.hpp"
@@ -381,6 +382,19 @@ class Filler {
   const Name *dead_ = find_names("dead").front(), *unnoticed_ = find_names("unnoticed").front();
 };
 
+// A network fault of the controller or of ZooKeeper also hits the brokers at the other end.
+bool has_broker_fault(const View& view) {
+  for (std::size_t i = 0; i < view.scenario().timeline.size(); ++i) {
+    const Verb& verb = view.scenario().timeline[i].verb();
+    for (const HostIndex host : view.timeline().entries[i].hosts) {
+      const Role role = view.host(host).role;
+      const bool is_peer = verb.affects == Affects::links && (role == Role::controller || role == Role::zookeeper);
+      if (verb.fault && (role == Role::broker || is_peer)) return true;
+    }
+  }
+  return false;
+}
+
 }  // namespace
 
 void RecordFigures::add(const RecordFigures& other) {
@@ -451,6 +465,7 @@ Result make_result(const Simulation& simulation, const Verdict& verdict, const s
     for (const ControllerTerm& term : view.controllers().terms())
       result.controllers.push_back({view.host(term.host).name, term.epoch, {term.begin, term.end}});
   result.seed = scenario.seed;
+  result.has_broker_fault = has_broker_fault(view);
   result.fingerprint = outcome_fingerprint(simulation.fingerprint(), view, verdict);
   result.events_fingerprint = simulation.fingerprint().hex();
   Filler filler{simulation, verdict, result};

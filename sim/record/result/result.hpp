@@ -272,6 +272,7 @@ struct Result {
   std::vector<Anomaly> anomalies;
   std::shared_ptr<const MonitoringFigures> monitoring;  // null without alert rules
   std::shared_ptr<const OutsideFigures> outside;        // null without real applications
+  bool has_broker_fault = false;                        // not in the document
   std::shared_ptr<const Coverage> coverage;             // null unless the run was stopped or focused
   std::vector<std::string> pending;
   bool cut_off = false;  // it ended with the traffic: what is pending is no trouble; not in the document

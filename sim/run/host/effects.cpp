@@ -10,6 +10,7 @@
 #include "sim/run/host/life_cycle.hpp"
 #include "sim/run/host/outside_clients.hpp"
 #include "sim/run/host/quotas.hpp"
+#include "sim/run/host/records_at_risk.hpp"
 #include "sim/run/host/runtime.hpp"
 #include "sim/run/host/storage.hpp"
 #include "sim/run/host/transport.hpp"
@@ -283,6 +284,7 @@ struct Performer {
     if constexpr (std::is_same_v<What, GroupStateChanged> || std::is_same_v<What, TransactionStateChanged>)
       if (world.outside_history) world.outside_history->on(what, world.now(), world.scheduler.executing());
     if constexpr (std::is_same_v<What, ZooKeeperEvent>) follow_zookeeper_event(world, host, what);
+    if constexpr (requires { follow_records_at_risk(world, host, what); }) follow_records_at_risk(world, host, what);
     world.invariants.note(world, host.index, what);
     if (host.role != Role::outside) world.splits.note(host.index, what, world.now(), world.history);
     if (world.observer != nullptr) world.observer->noted(world, host.index, note);

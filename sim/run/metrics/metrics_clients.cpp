@@ -8,6 +8,7 @@
 #include "sim/run/check/verdict.hpp"
 #include "sim/run/history/history.hpp"
 #include "sim/run/history/latency_split.hpp"
+#include "sim/run/history/single_copies.hpp"
 #include "sim/run/metrics/metric_table.hpp"
 #include "sim/run/world/consumer_driver.hpp"
 #include "sim/run/world/host.hpp"
@@ -68,6 +69,22 @@ template <std::int64_t ProducerHistory::*member>
 Value total(const Asked& asked) {
   std::int64_t sum = 0;
   for (const HostIndex host : producers_of(asked)) sum += asked.view.history().producer(host)->*member;
+  return Value::integer(sum);
+}
+
+Value peak_at_risk(const Asked& asked) {
+  std::int64_t sum = 0;
+  for (const HostIndex host : producers_of(asked)) {
+    const ProducerDriver* driver = asked.view.producer_driver(host);
+    if (driver == nullptr) return Value::none();
+    const ProducerSpec& spec = asked.view.scenario().producers[driver->spec];
+    if (spec.config.acks == Acks::none) return Value::none();
+    for (const auto& [tp, counts] : asked.view.history().producer(host)->by_partition)
+      if (const PartitionRegistration* state = asked.view.metadata().partition(tp);
+          state != nullptr && state->replicas.size() == 1)
+        return Value::none();
+    sum += asked.view.single_copies().peak(host);
+  }
   return Value::integer(sum);
 }
 
@@ -370,6 +387,12 @@ constexpr Name kClientsNames[] = {
     {"retries", "P?", Measure::counter, Dimension::count, domain::producers,
      "The number of times that the producer retried a batch. Splitting a batch that is too large is not a retry.",
      total<&ProducerHistory::retries>},
+    {"at_risk", "P", Measure::statistic, Dimension::count, domain::producers,
+     "The most records at the same time that a leader had acknowledged and that no follower had. A failure of the "
+     "leader can lose them. With `acks=1`, a record counts from its append on. With `acks=all`, it counts only if the "
+     "leader is alone in the ISR. For several instances, the value is the sum of their peaks. It is `none` for "
+     "`acks=0`, for a topic with one replica, and for a real application.",
+     peak_at_risk},
     {"batches", "P", Measure::counter, Dimension::count, domain::producers,
      "The number of batches that the producer sent, not counting retries.", total<&ProducerHistory::batches>},
     {"batch_records", "P, statistic", Measure::statistic, Dimension::count, domain::producers,

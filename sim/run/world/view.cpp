@@ -29,6 +29,7 @@ const QuotaState* View::quotas() const { return world_->quotas.get(); }
 const LoadSampler& View::load() const { return world_->load; }
 const HostLink& View::link(HostIndex host) const { return world_->network.link(host); }
 const LatencySplits& View::splits() const { return world_->splits; }
+const SingleCopies& View::single_copies() const { return world_->single_copies; }
 const Timeline& View::timeline() const { return world_->timeline; }
 const MetricHistory& View::metric_history() const { return world_->metric_history; }
 const Alerts* View::alerts() const { return world_->alerts.get(); }

@@ -51,6 +51,7 @@ class ControllerHistory;
 class History;
 struct ShareGroupHistory;
 class LatencySplits;
+class SingleCopies;
 struct HostLink;
 struct LoadSampler;
 struct MetricHistory;
@@ -81,6 +82,7 @@ class View {
   /// Whether some offsets may hold no record, because of transaction markers or compaction.
   bool has_offset_gaps() const;
   const LatencySplits& splits() const;
+  const SingleCopies& single_copies() const;
   const LoadSampler& load() const;
   const HostLink& link(HostIndex host) const;
   /// Null before the first `quota` entry.

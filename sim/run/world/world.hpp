@@ -17,6 +17,7 @@
 #include "sim/run/history/interval_set.hpp"
 #include "sim/run/history/latency_split.hpp"
 #include "sim/run/history/processing_state.hpp"
+#include "sim/run/history/single_copies.hpp"
 #include "sim/run/kernel/random_streams.hpp"
 #include "sim/run/kernel/scheduler.hpp"
 #include "sim/run/net/network.hpp"
@@ -110,6 +111,7 @@ struct World {
   std::shared_ptr<OutsideClients> outside;  // likewise; a world that has it must not be copied
   Invariants invariants;
   LatencySplits splits;
+  SingleCopies single_copies;
   LoadSampler load;
   MetricHistory metric_history;
   Boxed<Alerts> alerts;                      // empty without alert rules
@@ -137,7 +139,7 @@ struct World {
   FIELDS(scheduler, rng, network, hosts, zookeeper, producers, consumers, queues, mirror, timeline, history, shares,
          invariants, splits, load, metric_history, alerts, metadata_holder, last_metadata, processed, slow_records,
          phase, touched, quotas, registry, security, state_stores, active_at, skipped, next_incarnation,
-         next_client_node, outside_history, controllers, incarnations, fetches_cross_racks)
+         next_client_node, outside_history, controllers, incarnations, fetches_cross_racks, single_copies)
   NOT_STATE(plan, outside, awaited, outbox, observer, partition_counts, lag_cache)
 };
 

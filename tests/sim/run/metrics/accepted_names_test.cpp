@@ -36,6 +36,7 @@ const std::vector<std::string> kLines = {
     "errors(checkout) == 0", "errors(checkout, NOT_ENOUGH_REPLICAS) == 0", "errors(billing) == 0",
     "errors(billing/1, UNKNOWN_MEMBER_ID) == 0", "errors(broker 1, DUPLICATE_BROKER_REGISTRATION) == 0",
     "exceptions(checkout, TimeoutException) == 0", "exceptions(billing/1) == 0", "retries(checkout) == 0",
+    "at_risk(checkout) >= 0",
     "schema_version(checkout) == 1", "latest_schema(orders) == 1", "unreadable_offset(billing, orders-0) == 1",
     "batches(checkout) == 0", "batch_records(checkout, mean) == 1", "batch_bytes(checkout, p50) == 1",
     "compression_ratio(checkout) < 50%", "produced_bytes(checkout) > 1KB", "batch_splits(checkout) == 0",
