@@ -12,6 +12,8 @@ from long import known  # noqa: E402
 ROOT = pathlib.Path(__file__).resolve().parents[2]
 OLDER, QUIET = (ROOT / "scenarios" / "reality" / name for name in ("README.md", "lessons.md"))
 PAGES = (ROOT / "README.md", ROOT / "docs" / "accuracy.md")
+# The brokers' logs show this time on the recording machine, where all processes are new and share two cores.
+HOST = "cluster.host.replica.first=5ms..15ms"
 PARAGRAPH = re.compile(r"(?<=<!-- tests/reality/agreement.py -->\n).*?(?=<!-- end -->\n)", re.DOTALL)
 
 
@@ -26,6 +28,10 @@ class Row:
     @property
     def name(self) -> str:
         return f"{self.experiment}, {self.metric}"
+
+    def compares_zeros(self) -> bool:
+        """Such a row says little, because most harms do not occur in most scenarios."""
+        return not re.search("[1-9a-z]", (self.real.split(" (")[0] + self.simulated).replace(" to ", ""))
 
     def is_outcome(self):
         return self.metric.startswith(("lost(", "duplicated(", "reordered(", "generation("))
@@ -46,18 +52,20 @@ def rows_of(page):
 
 def problems(rewrite):
     """Compares the rows that differ with the known failures, and with the sentences of the pages."""
-    older, quiet = rows_of(OLDER), rows_of(QUIET)
+    older, quiet = ([row for row in rows_of(page) if not row.compares_zeros()] for page in (OLDER, QUIET))
     outcomes = [row for row in quiet if row.is_outcome()]
     missed = [row.name for row in outcomes if row.has_other_outcome()]
     wrong = [*known.compare("recordings/older", (row.name for row in older if row.differs)),
              *known.compare("recordings/quiet", (row.name for row in quiet if row.differs)),
              *known.compare("recordings/outcomes", missed)]
     text = (f"In recordings of {len({row.experiment for row in quiet})} scenarios and variants on a quiet machine, "
-            f"simulated at that machine's speed, {len(outcomes) - len(missed)} of {len(outcomes)} outcomes (whether "
+            f"{len(outcomes) - len(missed)} of {len(outcomes)} outcomes (whether "
             f"records were lost, duplicated or reordered, and the number of rebalances) occur with at least one of 20 "
             f"seeds, and {sum(not row.differs for row in quiet)} of {len(quiet)} times and counts agree. "
+            f"These runs use that machine's speed, `{HOST}`. "
             f"In older recordings of {len({row.experiment for row in older})} experiments on a busy machine, "
-            f"{sum(not row.differs for row in older)} of {len(older)} times and counts agree.")
+            f"{sum(not row.differs for row in older)} of {len(older)} times and counts agree. Rows that compare 0 with "
+            f"0 do not count. Some times of the model were fitted to these recordings, so new ones can agree less.")
     text = textwrap.fill(text, 120) + "\n"
     for page in PAGES:
         if rewrite:

@@ -24,8 +24,6 @@ ROOT = compare.ROOT
 RECORDED = pathlib.Path(__file__).with_name("lessons.csv")
 PAGE = compare.FILES / "lessons.md"
 PROGRAM = ROOT / "build" / "release" / "bin" / "kafkasim"
-# The brokers' logs show this time on the recording machine, where all processes are new and share two cores.
-HOST = "cluster.host.replica.first=5ms..15ms"
 
 
 def scenario_text(file: pathlib.Path) -> str:
@@ -46,7 +44,7 @@ def simulate(program: str, text: str, variant: str, figures: list[compare.Figure
         file.flush()
         shown = json.dumps([figure.measure for figure in figures])
         command = [program, "run", file.name, "--seeds", seeds, "--json", "--set", f"show={shown}",
-                   "--set", HOST]
+                   "--set", agreement.HOST]
         done = subprocess.run(command + (["--variant", variant] if variant else []), capture_output=True, text=True)
     if done.returncode not in (0, 1):
         sys.exit(f"kafkasim exited with status {done.returncode}: {done.stderr}")
