@@ -77,6 +77,8 @@ def test_each_command_marks_a_focused_result(scenario, tmp_path):
         ("[{ any: [[lost(p) == 0], [sent(p) < 60000]] }]", 4),
         ("[max(indeterminate(p)) < 10000]", 4),
         ("[gap(p) < 1s from 2min to 3min]", 4),
+        ("[gap(p) < 1min, gap(p) > 1ms]", 0),
+        ("[gap(p) between 1ms and 1min]", 4),  # a healthy cluster also waits for milliseconds
         ("[max(lag(g)) > 10]", 0),
         ("[max(lag(g)) < 10]", 1),
         ("[max(lag(g)) < 10000]", 4),  # the whole run can have a higher peak
@@ -122,6 +124,17 @@ def test_focus_keeps_the_load_unless_all_is_steady(tmp_path, change):
     focused = answer_of(*words, "--focus")
     is_whole = focused["fingerprint"] == answer_of(*words)["fingerprint"]
     assert is_whole == ("load_kept_because" in focused) == (change is not None)
+
+
+@pytest.mark.parametrize(("key", "is_kept"), [("", True), (", key: uniform(1000)", False)])
+def test_records_without_keys_can_overload_one_member(tmp_path, key, is_kept):
+    (tmp_path / "two.yaml").write_text(f"""name: two members
+duration: 1min
+topics: {{ t: {{ partitions: 2 }} }}
+producers: {{ p: {{ topic: t, rate: 2/s{key} }} }}
+consumers: {{ g: {{ topics: [t], members: 2, process: 590ms }} }}
+""")
+    assert ("load_kept_because" in answer_of("run", tmp_path / "two.yaml", "--focus")) == is_kept
 
 
 @pytest.mark.parametrize("fault", ["isolate: broker 1", "restart: g, down: 220s", "restart: p, down: 220s"])

@@ -140,8 +140,8 @@ Chart empty_slide(const std::vector<RunData>& runs, const SlideOptions& options)
   for (const RunData& run : runs)
     if (run.result["verdict"].string() == "partial" && run.throughput.rows.size() < kFewestSamples)
       throw OutputError{
-          "the run stopped too early for a plot, because its samples are spread over the planned duration; add "
-          "`--from 0s -o FILE.png` to take new samples"};
+          "the run stopped too early for a plot, because its samples are spread over the planned duration; for "
+          "new samples, name the whole result directory, with --from 0s -o FILE.png"};
   // It comes first, because a long heading loses its end.
   std::string caveat;
   for (const RunData& run : runs)

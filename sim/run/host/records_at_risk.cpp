@@ -47,6 +47,14 @@ void follow_records_at_risk(World& world, const Host& host, const BatchAcked& no
     world.single_copies.acknowledged(note.partition, holder, note.base_offset, payload->records, host.index);
 }
 
+// What only a dead broker has is now lost, so it is no longer at risk.
+void follow_records_at_risk(World& world, const Host& /*host*/, const BecameLeader& note) {
+  if (!world.single_copies.has_any(note.partition)) return;
+  for (const Host& broker : world.hosts)
+    if (broker.role == Role::broker && !broker.up())
+      world.single_copies.removed(note.partition, broker.node, Offset{0});
+}
+
 void follow_records_at_risk(World& world, const Host& host, const LogTruncated& note) {
   world.single_copies.removed(note.partition, host.node, note.to);
 }

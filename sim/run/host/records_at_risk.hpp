@@ -11,6 +11,7 @@ struct World;
 /// `host` has emitted the note. The history must have seen it.
 void follow_records_at_risk(World& world, const Host& host, const LogAppended& note);
 void follow_records_at_risk(World& world, const Host& host, const BatchAcked& note);
+void follow_records_at_risk(World& world, const Host& host, const BecameLeader& note);
 void follow_records_at_risk(World& world, const Host& host, const LogTruncated& note);
 void follow_records_at_risk(World& world, const Host& host, const SegmentsDeleted& note);
 

@@ -45,16 +45,30 @@ std::string obstacle_in_producer(const ProducerSpec& producer) {
   return "";
 }
 
+Duration longest_processing(const GroupSpec& group) {
+  return Duration{std::max(group.prototype.process.first, group.prototype.process.second)};
+}
+
+// Whether one member can get all records for a while. Without keys, a producer fills a batch for one partition first.
+bool may_load_one_member(const ProducerSpec& producer, const GroupSpec& group) {
+  constexpr std::int64_t kFewKeysPerMember = 50, kSmallestRecord = 7;
+  if (producer.key.kind != KeySpec::Kind::none)
+    return producer.key.keys < kFewKeysPerMember * std::ssize(group.members);
+  const std::int64_t records = 1 + producer.config.batch_size / (producer.value_size.first + kSmallestRecord);
+  return longest_processing(group) > Duration{100ms} / records;
+}
+
 std::string obstacle_in_group(const Scenario& scenario, const GroupSpec& group) {
   constexpr std::int64_t kHighLoad = 700;  // of 1,000; the keys do not spread quite evenly
   const MemberSpec& member = group.prototype;
   if (member.manual || member.manual_start || !has_no_tail(member.process) ||
-      Duration{std::max(member.process.first, member.process.second)} >
-          member.config.max_poll_interval / member.config.max_poll_records)
+      longest_processing(group) > member.config.max_poll_interval / member.config.max_poll_records)
     return "a poll of '" + group.name + "' can be late without any fault";
   if (member.commit != CommitMode::automatic && member.commit != CommitMode::sync && member.commit != CommitMode::async)
     return "the healthy time may matter with this 'commit' of '" + group.name + "'";
-  return busiest_member_load(scenario, group) > kHighLoad
+  const bool is_uneven = std::any_of(scenario.producers.begin(), scenario.producers.end(),
+                                     [&](const ProducerSpec& one) { return may_load_one_member(one, group); });
+  return busiest_member_load(scenario, group) * (is_uneven ? std::ssize(group.members) : 1) > kHighLoad
              ? "'" + group.name + "' can build up a backlog without any fault"
              : "";
 }
@@ -100,24 +114,39 @@ bool is_only_fault_of_spare_broker(const Scenario& scenario, const Entry& crash)
 // A healthy cluster adds nothing to these metrics.
 constexpr std::string_view kMetricsOfFaults =
     " lost lost_unacked duplicated reordered failed failed_in_log not_taken skipped redelivered"
-    " out_of_order processed_again errors exceptions retries gap partition_gap unavailable"
+    " out_of_order processed_again errors exceptions retries"
     " rebalance_pause rebalances unclean_elections controller_changes under_min_isr offline members anomalies ";
 // These also count the records that are in flight in a healthy cluster.
 constexpr std::string_view kMetricsAtTheEnd = " unread indeterminate never_processed ";
 // These also depend on the time at which a broker returns.
 constexpr std::string_view kMetricsOfReplicas =
     " truncations elections isr_shrinks isr_expands leader isr under_replicated ";
+// A healthy cluster has short waits, too, and a longer run has a longer one among them.
+constexpr std::string_view kLongestWaits = " gap partition_gap unavailable ";
+
+bool is_listed_in(std::string_view list, const Term& term) {
+  return term.kind == Expression::Kind::name &&
+         list.find(" " + std::string{term.name.name->name} + " ") != std::string_view::npos;
+}
 
 // A whole run can only have a higher peak. That keeps the verdict if the peak is above its bound already.
 bool is_exceeded_peak(const Test& test, bool holds) {
-  if (test.left.function != "max" || test.left.children.front().kind != Expression::Kind::name ||
-      test.right.kind != Expression::Kind::literal)
-    return false;
-  const std::string_view metric = test.left.children.front().name.name->name;
+  const bool is_peak = is_listed_in(kLongestWaits, test.left) ||
+                       (test.left.function == "max" && is_listed_in(" lag backlog ", test.left.children.front()));
   const bool is_true = holds != test.negated;
-  return (metric == "lag" || metric == "backlog") &&
+  return is_peak && test.right.kind == Expression::Kind::literal &&
          (is_true ? test.op == Operator::greater || test.op == Operator::greater_equal
                   : test.op == Operator::less || test.op == Operator::less_equal);
+}
+
+// Whether the test compares a longest wait with a time that only a fault reaches.
+bool is_about_long_wait(const Scenario& scenario, const Test& test) {
+  constexpr std::int64_t kLongQueue = 50;  // records, for a member that is idle for 30 % of its time
+  Duration processing{};
+  for (const GroupSpec& group : scenario.consumers) processing = std::max(processing, longest_processing(group));
+  return is_listed_in(kLongestWaits, test.left) && test.right.kind == Expression::Kind::literal &&
+         test.upper.kind == Expression::Kind::literal &&
+         Duration{test.right.value.number} > 500ms + kLongQueue * processing;
 }
 
 // `holds` is empty if the line has no verdict of its own, because it is part of an `any`.
@@ -133,14 +162,13 @@ bool is_judged_line(const Scenario& scenario, const ExpectLine& written, std::op
   const bool is_plain = line.scope.kind == TimeScope::Kind::plain;
   if (holds && is_plain && is_exceeded_peak(line.test, *holds)) return true;
   // A fixed time can lie where the run has no load.
-  bool is_judged = line.scope.kind != TimeScope::Kind::at_instant && !line.entry.time && !line.to.time;
+  if (line.scope.kind == TimeScope::Kind::at_instant || line.entry.time || line.to.time) return false;
+  if (is_about_long_wait(scenario, line.test)) return true;
+  bool is_judged = true;
   each_name(line.test, !is_plain, [&](const Term& term, bool over_time) {
-    const std::string metric = " " + std::string{term.name.name->name} + " ";
     is_judged =
-        is_judged &&
-        (kMetricsOfFaults.find(metric) != std::string_view::npos ||
-         (kMetricsAtTheEnd.find(metric) != std::string_view::npos && !over_time) ||
-         (kMetricsOfReplicas.find(metric) != std::string_view::npos && crash_with_long_recovery(scenario) == nullptr));
+        is_judged && (is_listed_in(kMetricsOfFaults, term) || (is_listed_in(kMetricsAtTheEnd, term) && !over_time) ||
+                      (is_listed_in(kMetricsOfReplicas, term) && crash_with_long_recovery(scenario) == nullptr));
   });
   return is_judged;
 }
@@ -149,7 +177,6 @@ bool is_judged_line(const Scenario& scenario, const ExpectLine& written, std::op
 
 std::int64_t busiest_member_load(const Scenario& scenario, const GroupSpec& group) {
   constexpr Wide kScale = 1'000'000'000, kHighest = 1'000'000'000;  // a rate is per 1,000 s, and a time is in ns
-  constexpr std::int64_t kFewKeysPerMember = 50;
   Wide load = 0;
   const auto members = std::max<std::int64_t>(std::ssize(group.members), 1);
   std::int64_t longest = 0;
@@ -162,7 +189,6 @@ std::int64_t busiest_member_load(const Scenario& scenario, const GroupSpec& grou
         continue;
       const bool is_skewed = producer.key.kind == KeySpec::Kind::constant || producer.key.kind == KeySpec::Kind::hot ||
                              producer.key.kind == KeySpec::Kind::zipf ||
-                             (producer.key.keys > 0 && producer.key.keys < kFewKeysPerMember * members) ||
                              producer.partition.kind == PartitionChoice::Kind::fixed;
       const std::int64_t own = is_skewed ? topic.partitions : (topic.partitions + members - 1) / members;
       load += static_cast<Wide>(producer.rate.per_1000s) * static_cast<Wide>(longest) /
