@@ -109,6 +109,8 @@ timeline: [{ at: 70s, crash: leader of t-0, for: 5s }]
         "consumers.g.commit=sync.record",
         "consumers.g.config.max.poll.records=1",
         "producers.p.rate=[{ for: 5min, rate: 10/s..90/s }]",
+        "consumers.g={ topics: [t], process: 60ms, config: { auto.commit.interval.ms: 1000 } }",  # commits drift
+        "producers.p.key=sequence(1000)",
         "producers.p.burst=600",
         "producers.p.count=1000",
         "producers.p.value.size=100KB",  # the log recovery takes long
@@ -132,7 +134,7 @@ def test_records_without_keys_can_overload_one_member(tmp_path, key, is_kept):
 duration: 1min
 topics: {{ t: {{ partitions: 2 }} }}
 producers: {{ p: {{ topic: t, rate: 2/s{key} }} }}
-consumers: {{ g: {{ topics: [t], members: 2, process: 590ms }} }}
+consumers: {{ g: {{ topics: [t], members: 2, process: 590ms, commit: sync }} }}
 """)
     assert ("load_kept_because" in answer_of("run", tmp_path / "two.yaml", "--focus")) == is_kept
 

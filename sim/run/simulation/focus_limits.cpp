@@ -39,6 +39,8 @@ std::string obstacle_in_producer(const ProducerSpec& producer) {
   if (producer.rate.kind == Kind::none) return "";
   if ((producer.rate.kind != Kind::even && producer.rate.kind != Kind::poisson) || producer.rate.per_1000s < 1000)
     return "'" + producer.name + "' has no steady rate of at least one record a second";
+  if (producer.key.kind == KeySpec::Kind::sequence || producer.topics.size() > 1)
+    return "the partition of a record of '" + producer.name + "' depends on the number of earlier records";
   if (!has_no_tail(producer.value_size) ||
       std::max(producer.value_size.first, producer.value_size.second) > kLargestValue)
     return "'" + producer.name + "' can send a very large record at any time";
@@ -58,6 +60,14 @@ bool may_load_one_member(const ProducerSpec& producer, const GroupSpec& group) {
   return longest_processing(group) > Duration{100ms} / records;
 }
 
+// A busy member commits late, and counts the next interval from then on. These delays add up only under load.
+bool commits_drift(const Scenario& scenario, const GroupSpec& group) {
+  const Duration interval = std::max<Duration>(group.prototype.config.auto_commit_interval, 1ms);
+  const Duration mean_delay = longest_processing(group) / 2 / 1000 * busiest_member_load(scenario, group);
+  return group.prototype.commit == CommitMode::automatic &&
+         mean_delay > interval / 10 / (1 + written_duration(scenario) / interval);
+}
+
 std::string obstacle_in_group(const Scenario& scenario, const GroupSpec& group) {
   constexpr std::int64_t kHighLoad = 700;  // of 1,000; the keys do not spread quite evenly
   const MemberSpec& member = group.prototype;
@@ -68,9 +78,9 @@ std::string obstacle_in_group(const Scenario& scenario, const GroupSpec& group) 
     return "the healthy time may matter with this 'commit' of '" + group.name + "'";
   const bool is_uneven = std::any_of(scenario.producers.begin(), scenario.producers.end(),
                                      [&](const ProducerSpec& one) { return may_load_one_member(one, group); });
-  return busiest_member_load(scenario, group) * (is_uneven ? std::ssize(group.members) : 1) > kHighLoad
-             ? "'" + group.name + "' can build up a backlog without any fault"
-             : "";
+  if (busiest_member_load(scenario, group) * (is_uneven ? std::ssize(group.members) : 1) > kHighLoad)
+    return "'" + group.name + "' can build up a backlog without any fault";
+  return commits_drift(scenario, group) ? "the load shifts the automatic commits of '" + group.name + "'" : "";
 }
 
 // After a crash, a broker scans its unflushed segments. They are shorter in a focused run, so it returns too early.
