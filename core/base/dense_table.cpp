@@ -115,11 +115,11 @@ void DenseTable::remove(std::size_t first, std::size_t last) {
 
 // The ranges can overlap if the entries move down, or up by one place.
 void DenseTable::move_entries(std::byte* from, std::size_t count, std::byte* to) const {
-  const std::size_t each = type_->bytes;
-  if (count > 0 && type_->relocate == nullptr) std::memmove(to, from, count * each);
+  const std::size_t stride = type_->bytes;
+  if (count > 0 && type_->relocate == nullptr) std::memmove(to, from, count * stride);
   for (std::size_t done = 0; done < count && type_->relocate != nullptr; ++done) {
-    const std::size_t i = to == from + each ? count - 1 - done : done;
-    type_->relocate(from + i * each, to + i * each);
+    const std::size_t i = to == from + stride ? count - 1 - done : done;
+    type_->relocate(from + i * stride, to + i * stride);
   }
 }
 

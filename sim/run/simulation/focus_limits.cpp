@@ -77,7 +77,7 @@ std::string obstacle_in_group(const Scenario& scenario, const GroupSpec& group) 
   if (member.commit != CommitMode::automatic && member.commit != CommitMode::sync && member.commit != CommitMode::async)
     return "the healthy time may matter with this 'commit' of '" + group.name + "'";
   const bool is_uneven = std::any_of(scenario.producers.begin(), scenario.producers.end(),
-                                     [&](const ProducerSpec& one) { return may_load_one_member(one, group); });
+                                     [&](const ProducerSpec& spec) { return may_load_one_member(spec, group); });
   if (busiest_member_load(scenario, group) * (is_uneven ? std::ssize(group.members) : 1) > kHighLoad)
     return "'" + group.name + "' can build up a backlog without any fault";
   return commits_drift(scenario, group) ? "the load shifts the automatic commits of '" + group.name + "'" : "";
