@@ -157,7 +157,7 @@ TEST_CASE("every setting of a generated file is in the scenario or is listed, an
       std::string input = format.head;
       for (const std::string& name : names) {
         const KafkaSetting* setting = find_setting(format.section, name);
-        std::string value = "hidden";
+        std::string value = name == "broker.rack" ? "north" : "hidden";  // a rack is part of the scenario
         if (is_modelled(format.section, name))
           value = random() % 2 == 0 && !setting->fallback.empty() ? std::string{setting->fallback} : "3";
         input += format.before + (format.as_variable ? as_variable(name) : name) + format.between + format.quotes +
@@ -172,7 +172,9 @@ TEST_CASE("every setting of a generated file is in the scenario or is listed, an
       CHECK(output.find("hidden") == std::string::npos);
       for (const std::string& name : names) {
         INFO(name);
-        CHECK((output.find(name) != std::string::npos || output.find(as_variable(name)) != std::string::npos));
+        const bool is_static = name == "group.instance.id" && result.out.find("static: true") != std::string::npos;
+        CHECK((is_static || output.find(name) != std::string::npos ||
+               output.find(as_variable(name)) != std::string::npos));
       }
       check_that_it_runs(files, result.out);
     }
