@@ -3,6 +3,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -26,13 +27,14 @@ import org.apache.kafka.common.ElectionType;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.serialization.ByteArraySerializer;
 
-/** Creates the topics, samples the consumer lag during the run, and reads the logs afterwards. No fault affects it. */
+/** Creates the topics, makes the admin calls, samples the consumer lag, and reads the logs. No fault affects it. */
 final class Observer extends Application {
   private static final int TIMEOUT_MS = 1000;
 
   private final JsonNode plan;
   private final CountDownLatch begun = new CountDownLatch(1);
   private volatile boolean ended;
+  private volatile Admin operator;
 
   Observer(JsonNode plan) {
     this.plan = plan;
@@ -40,8 +42,26 @@ final class Observer extends Application {
 
   @Override
   void tell(String verb, JsonNode command) {
-    if (verb.equals("read-logs")) ended = true;
-    begun.countDown();
+    switch (verb) {
+      case "read-logs" -> ended = true;
+      case "elect" -> operator.electLeaders(ElectionType.PREFERRED, partitionsOf(command));
+      case "reassign" -> {
+        var target = new NewPartitionReassignment(texts(command.get("to")).stream().map(Integer::valueOf).toList());
+        Map<TopicPartition, Optional<NewPartitionReassignment>> moves = new HashMap<>();
+        partitionsOf(command).forEach(partition -> moves.put(partition, Optional.of(target)));
+        operator.alterPartitionReassignments(moves);
+      }
+      default -> begun.countDown();
+    }
+  }
+
+  private static Set<TopicPartition> partitionsOf(JsonNode command) {
+    Set<TopicPartition> partitions = new HashSet<>();
+    for (String name : texts(command.get("partitions"))) {
+      int dash = name.lastIndexOf('-');
+      partitions.add(new TopicPartition(name.substring(0, dash), Integer.parseInt(name.substring(dash + 1))));
+    }
+    return partitions;
   }
 
   private Properties settings() {
@@ -149,6 +169,7 @@ final class Observer extends Application {
   @Override
   void run() throws Exception {
     Admin admin = Admin.create(settings());
+    operator = admin;
     prepare(admin);
     changeLeaders(admin);
     report("ready");

@@ -104,6 +104,8 @@ class Cluster:
                 self.known.setdefault(new[2], Partition(brokers_in(new[3]), brokers_in(new[4]), [leader]))
             elif change := CHANGE.match(line):
                 partition, at = self.known[change[2]], int(change[1]) / 1000 + to_monotonic
+                if replicas := re.search(r"\breplicas: \[.*?\] -> \[(.*?)\]", change[3]):
+                    partition.replicas = brokers_in(replicas[1])
                 if isr := re.search(r"\bisr: \[.*?\] -> \[(.*?)\]", change[3]):
                     partition.isr, partition.isr_changed = brokers_in(isr[1]), at
                 if elected := re.search(r"\bleader: \S+ -> (-?\d+)", change[3]):

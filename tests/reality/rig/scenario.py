@@ -17,7 +17,7 @@ VERBS = {"crash": ["for"], "freeze": ["for"], "thaw": [], "shutdown": ["for"], "
          "restart": ["down", "one_by_one", "between"], "isolate": ["except", "for"],
          "cut": ["from", "direction", "for"], "partition": ["for"], "heal": [], "rate": ["to", "for"],
          "slow": ["process", "for"], "sleep": ["for"], "join": ["members"], "leave": [], "wait": ["within"],
-         "expect": [], "note": []}
+         "elect": [], "reassign": ["to"], "expect": [], "note": []}
 TARGET = re.compile(r"(broker|controller) \d+|all brokers|(leader|followers|follower \d+|replicas|coordinator) of \S+"
                     r"|[\w-]+(/\d+)?")
 
@@ -207,7 +207,7 @@ def read_timeline(entries: list[dict], top: Section) -> list[dict]:
         entry = {**entry, "verb": verb}
         with Section(entry, f"timeline entry {number}: ", top.refused) as keys:
             for key in ("verb", verb, "id", "at", "after", "delay", *VERBS[verb]):
-                keys.read(key, {"to": values.rate, "process": values.samples}.get(key, str))
+                keys.read(key, {("rate", "to"): values.rate, ("slow", "process"): values.samples}.get((verb, key), str))
         top.refused += [f"timeline entry {number}: the target {target}" for target in targets_of(entry)
                         if not TARGET.fullmatch(target) or target in ("zookeeper", "registry")
                         or (target == "others" and verb != "partition" and target in values.names(entry[verb]))]

@@ -144,6 +144,10 @@ class Timeline:
             self.entries.append(Event(time.monotonic(), "timeline", "entry", [entry["id"]]))
         if verb == "heal":
             self.heal([cut for cut in self.cuts if entry["heal"] in ("all", cut[0])])
+        elif verb in ("elect", "reassign"):
+            named = set(values.names(entry[verb]))
+            partitions = [name for name in self.cluster.partitions() if named & {name, name.rpartition("-")[0]}]
+            self.cluster.observer.tell({"do": verb, "partitions": partitions, "to": entry.get("to")})
         elif verb in ("isolate", "cut", "partition"):
             cut = (entry.get("id", str(id(entry))), self.links_of(entry))
             self.cuts.append(cut)
