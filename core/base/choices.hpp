@@ -44,11 +44,15 @@ class Choices {
   virtual Choices& about(std::string_view /*subject*/) { return *this; }
 };
 
+/// The value of draw_skewed() for a random number below 100.
+constexpr Duration skewed(Duration low, Duration high, std::uint64_t step) {
+  return low + (high - low) * static_cast<std::int64_t>(step * step * step) / 1'000'000;
+}
+
 /// A time that is usually near `low` and sometimes near `high`, as the recorded times of a busy process are. The median
 /// is an eighth of the way up.
 inline Duration draw_skewed(Choices& choices, Choice what, Duration low, Duration high) {
-  const auto step = static_cast<std::int64_t>(choices.below(what, 100));
-  return low + (high - low) * (step * step * step) / 1'000'000;
+  return skewed(low, high, choices.below(what, 100));
 }
 
 }  // namespace kafkasim

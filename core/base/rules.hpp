@@ -24,6 +24,8 @@ struct Rules {
   bool atomic_metadata = false;
   /// A new replica takes as long as one that changes its leader, as in journals of version 4.
   bool slow_new_replicas = false;
+  /// A leader and a follower take the same time, whatever the load is, as in journals of versions 4 and 5.
+  bool equal_replica_times = false;
 #define KAFKASIM_IN_DEFAULT(...) default_release_has({__VA_ARGS__})
 #define RULE(name, area, since, ...) bool name = KAFKASIM_IN_DEFAULT since;
 #include "core/base/rules.inc"
@@ -47,6 +49,7 @@ struct Rules {
     visit("fixed_times", fixed_times);
     visit("atomic_metadata", atomic_metadata);
     visit("slow_new_replicas", slow_new_replicas);
+    visit("equal_replica_times", equal_replica_times);
 #define RULE(name, ...) visit(#name, name);
 #include "core/base/rules.inc"
 #undef RULE

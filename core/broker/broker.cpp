@@ -99,6 +99,7 @@ void Broker::on_request(RequestToken from, Request&& request, Turn& turn) {
     turn.out.drop(from);
     return;
   }
+  if (holds_alternative<ProduceRequest>(request)) records_at_ = turn.now;
   if (holds_alternative<ApiVersionsRequest>(request)) {
     turn.out.reply(from, ApiVersionsResponse{transaction_version_});
   } else if (auto* produce = get_if<ProduceRequest>(&request);
@@ -197,6 +198,9 @@ void Broker::on_response(ChannelId channel, Correlation correlation, Response&& 
   }
   if (terminated_) return;
   if (is_fetcher_channel(channel)) {
+    if (const auto* fetched = get_if<FetchResponse>(&response))
+      for (const auto& part : fetched->partitions)
+        if (!part.records.empty() && part.partition.topic != catalogue_->offsets_topic) records_at_ = turn.now;
     FetcherTurn in = with_fetchers(turn);
     fetchers_.on_response(channel, correlation, std::move(response), in);
   } else if (ZooKeeperMode::owns(channel)) {

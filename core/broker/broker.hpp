@@ -138,7 +138,7 @@ class Broker {
   FIELDS(id_, file_, zookeeper_, known_incarnations_, life_cycle_, observer_, replicas_, fetchers_, producer_ids_,
          forwarder_, coordinators_, verifier_, transaction_version_, verifies_, heartbeat_phase_, recovery_time_,
          costs_, work_, held_metadata_, changes_, changed_topics_, formed_, caught_up_, load_time_over_, published_,
-         terminated_, shares_, controller_)
+         terminated_, shares_, controller_, records_at_)
   NOT_STATE(catalogue_, shared_metadata_)
 
  private:
@@ -226,13 +226,15 @@ class Broker {
   struct ReplicaChanges {
     Instant begin{}, end{};
     std::vector<TopicPartition> leaders{};                  // their fetchers stop at `begin`
+    std::vector<TopicPartition> removed{};                  // leaders that a reassignment deletes at `begin`
     std::vector<std::pair<Instant, TopicPartition>> due{};  // in the order of time
     std::size_t done = 0;
     std::vector<ReplicaManager::Transition> transitions{};  // of the replicas that are done
     friend bool operator==(const ReplicaChanges&, const ReplicaChanges&) = default;
-    FIELDS(begin, end, leaders, due, done, transitions)
+    FIELDS(begin, end, leaders, removed, due, done, transitions)
   };
   std::optional<ReplicaChanges> changes_;
+  Instant records_at_ = Instant::min();  // when a producer or a leader last sent records
   std::vector<TopicId> changed_topics_;  // their settings take effect after the replicas have changed
   bool formed_ = false;
   bool caught_up_ = false;       // the observer has reached the committed end once

@@ -11,8 +11,32 @@
 namespace kafkasim::core {
 namespace {
 
-/// The work before the first replica, and each wait for the fetchers, take as long as this number of replicas.
-constexpr std::int64_t kPreparation = 2, kFetcherWait = 4;
+/// The steps of a change in their order, in quarters of the time `replica.first`. docs/evidence.md has the recordings.
+struct ChangeSteps {
+  struct Range {
+    std::int64_t low = 0, high = low;
+  };
+  Range preparation;
+  Range old_leader{};            // added if the broker gives up a leadership
+  Range last_fetches{};          // a new leader still copies records
+  Range fetcher_stop{};          // it copies none any more
+  std::int64_t stop_leader = 1;  // added for each further one of the first leaders
+  std::int64_t replica = 1;      // each of the first replicas
+  std::int64_t epoch_write = 0;  // a new leader then writes its epoch to the disk, while the next replica waits
+  Range fetcher_start;
+};
+constexpr ChangeSteps kIdle{.preparation = {3, 9}, .fetcher_stop = {1, 6}, .epoch_write = 6, .fetcher_start = {6, 16}};
+constexpr ChangeSteps kUnderLoad{.preparation = {0, 22},
+                                 .old_leader = {0, 32},
+                                 .fetcher_stop = {0, 16},
+                                 .replica = 2,
+                                 .epoch_write = 9,
+                                 .fetcher_start = {2, 42}};
+constexpr ChangeSteps kEqualTimes{
+    .preparation = {8}, .last_fetches = {16}, .stop_leader = 0, .replica = 4, .fetcher_start = {16}};
+
+/// A broker is under load if it has received records within this time.
+constexpr Duration kLoadWindow = 20ms;
 /// Each step visits all partitions of the fetchers, so a large change has several replicas in each step.
 constexpr std::size_t kMostSteps = 64;
 
@@ -28,25 +52,41 @@ std::uint32_t bucket_of(TopicPartition tp, const Catalogue& catalogue, std::size
 }  // namespace
 
 bool Broker::begin_replica_changes(const std::vector<TopicPartition>& changed, Turn& turn) {
-  std::vector<TopicPartition> leaders, followers, others;
+  const bool equal_times = file_.rules.equal_replica_times;
+  const auto leads = [this](TopicPartition tp) { return partition(tp) != nullptr && partition(tp)->is_leader(); };
+  std::vector<TopicPartition> leaders, followers, removed, others;
   for (const TopicPartition tp : changed) {
     const PartitionRegistration& state = *image().partition(tp);
-    const bool is_hosted = std::find(state.replicas.begin(), state.replicas.end(), id_) != state.replicas.end();
-    (!is_hosted ? others : state.leader == id_ ? leaders : followers).push_back(tp);
+    if (std::find(state.replicas.begin(), state.replicas.end(), id_) != state.replicas.end())
+      (state.leader == id_ ? leaders : followers).push_back(tp);
+    else
+      (leads(tp) && !equal_times ? removed : others).push_back(tp);
   }
   publish(others, false, turn);
-  if (leaders.empty() && followers.empty()) return false;
+  if (leaders.empty() && followers.empty() && removed.empty()) return false;
 
+  const ChangeSteps& steps = equal_times ? kEqualTimes : turn.now < records_at_ + kLoadWindow ? kUnderLoad : kIdle;
   const auto percent = static_cast<std::int64_t>(turn.choices.below(Choice::metadata_delay, 101));
   const Duration first = costs_.first_low + (costs_.first_high - costs_.first_low) * percent / 100;
+  const auto draw = [&](ChangeSteps::Range range) {
+    const auto values = static_cast<std::uint64_t>(range.high - range.low + 1);
+    const std::uint64_t more = values > 1 ? turn.choices.below(Choice::metadata_delay, values) : 0;
+    return first * (range.low + static_cast<std::int64_t>(more)) / 4;
+  };
   // A new replica has no fetcher to stop. A real broker accepted a write right after CreateTopics in 25 of 25 tries.
   const auto takes_time = [this](TopicPartition tp) {
     return file_.rules.slow_new_replicas || disk().replicas.contains(tp);
   };
   const bool has_leaders = std::any_of(leaders.begin(), leaders.end(), takes_time);
   const bool has_followers = std::any_of(followers.begin(), followers.end(), takes_time);
-  Duration time = first * ((has_leaders || has_followers ? kPreparation : 0) + (has_leaders ? kFetcherWait : 0));
-  ReplicaChanges changes{.begin = later(turn.now, time), .leaders = leaders};
+  const bool resigns = !removed.empty() || std::any_of(followers.begin(), followers.end(), leads);
+  Duration time{};
+  if (has_leaders || has_followers || resigns) time += draw(steps.preparation);
+  if (resigns) time += draw(steps.old_leader);
+  if (has_leaders) time += draw(steps.last_fetches);
+  ReplicaChanges changes{.begin = later(turn.now, time), .leaders = leaders, .removed = std::move(removed)};
+  const std::int64_t first_leaders = std::min<std::int64_t>(std::ssize(leaders), PartitionCosts::kFirstReplicas);
+  if (has_leaders) time += draw(steps.fetcher_stop) + first * steps.stop_leader * (first_leaders - 1) / 4;
   PartitionCount hosted{*catalogue_, costs_}, created = hosted;
   for (std::vector<TopicPartition>* partitions : {&leaders, &followers}) {
     // The table of partitions grows in linear time only in ascending order, so new replicas keep that order.
@@ -57,13 +97,15 @@ bool Broker::begin_replica_changes(const std::vector<TopicPartition>& changed, T
     }
     std::sort(order.begin(), order.end());
     for (const auto& [is_new, bucket, tp] : order) {
-      if (hosted.all() < PartitionCosts::kFirstReplicas && takes_time(tp)) time += first;
+      const bool is_slow = hosted.all() < PartitionCosts::kFirstReplicas && takes_time(tp);
+      if (is_slow) time += first * steps.replica / 4;
       if (hosted.add(tp)) time += partitions == &leaders ? costs_.change * 3 / 2 : costs_.change;
       if (is_new && created.add(tp)) time += costs_.create;
       changes.due.emplace_back(later(turn.now, time), tp);
+      if (is_slow && partitions == &leaders && !leads(tp)) time += first * steps.epoch_write / 4;
     }
   }
-  if (has_followers) time += first * kFetcherWait;
+  if (has_followers) time += draw(steps.fetcher_start);
   changes.end = later(turn.now, time);
   changes_ = std::move(changes);
   work_ = PartitionWork{PartitionWork::Kind::applying, std::ssize(changed), time};
@@ -77,6 +119,7 @@ bool Broker::change_replicas(Turn& turn) {
     turn.out.timer(kApplyTimer, changes.begin);
     return true;
   }
+  if (!changes.removed.empty()) publish(std::exchange(changes.removed, {}), false, turn);
   // From now on, a new leader copies nothing that the old leader still accepts.
   fetchers_.pause(std::exchange(changes.leaders, {}));
 

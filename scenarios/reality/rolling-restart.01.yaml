@@ -60,7 +60,7 @@ expect:
   - lost(acksall) == 0
   - lost(plain) == 0
   - lost(keyed) == 0
-  - lost(acks1) <= 2                                                # one per leader change: the old leader accepts writes for some ms after the new one has begun its epoch
+  - lost(acks1) <= 5                                                # 0 or 1 in these recordings, and 3 to 5 in those of tests/reality/warm/restart-and-election.yaml
   - errors(acks1, NOT_LEADER_OR_FOLLOWER) >= 2
   - errors(acksall, NOT_LEADER_OR_FOLLOWER) >= 2
   - gap(acks1) < 0.5s

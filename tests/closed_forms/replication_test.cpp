@@ -152,7 +152,8 @@ timeline:
 
 TEST_CASE("Q4: under load half a fetch round of records is lost with the leader", "[closed-forms][soak]") {
   // C = 2 x 5 ms and an append, lambda = 2000/s: lambda C / 2 = 10.1 on average, uniform between 0 and lambda C. What
-  // was on its way to the follower at the kill arrives: lambda d = 10 more would be lost if it did not.
+  // was on its way to the follower at the kill arrives: lambda d = 10 more would be lost if it did not. The mean
+  // replication delay of 2 ms adds 4.
   const char* const text = R"(
 name: records on their way
 duration: 2s
@@ -172,7 +173,7 @@ timeline:
   }
   INFO("mean " << lost.mean() << " greatest " << lost.greatest());
   // The standard deviation of one is 20 / sqrt(12) and the Poisson noise of 10: 6.6; of the mean of 24: 1.35.
-  CHECK(std::abs(lost.mean() - 10.1) < 3.5);
+  CHECK(std::abs(lost.mean() - 14.1) < 3.5);
   CHECK(lost.greatest() < 20 + 5 * std::sqrt(20.0));
 }
 

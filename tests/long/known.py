@@ -9,7 +9,8 @@ FILE = pathlib.Path(__file__).resolve().parents[1] / "known_failures.txt"
 # A name can contain the separator, as an expectation with `any` does. A reason cannot.
 LINE = re.compile(r"(\S+)(?: --seed (\d+))? \| (\S.*) \| ([^|\s][^|]*)")
 # These tests call compare() themselves. All other entries belong to a check of tests/soak.
-TESTS = ("recordings/older", "recordings/short", "recordings/quiet", "recordings/outcomes", "kafka-python")
+TESTS = ("recordings/older", "recordings/short", "recordings/quiet", "recordings/outcomes", "recordings/rare",
+         "kafka-python")
 
 
 class Entry(NamedTuple):

@@ -14,6 +14,7 @@ OLDER, QUIET = (ROOT / "scenarios" / "reality" / name for name in ("README.md", 
 PAGES = (ROOT / "README.md", ROOT / "docs" / "accuracy.md")
 # The brokers' logs show this time on the recording machine, where all processes are new and share two cores.
 HOST = "cluster.host.replica.first=5ms..15ms"
+WARM = "tests/reality/warm/"  # these scenarios are recorded on warm JVMs, and simulated with the defaults
 PARAGRAPH = re.compile(r"(?<=<!-- tests/reality/agreement.py -->\n).*?(?=<!-- end -->\n)", re.DOTALL)
 
 
@@ -23,6 +24,7 @@ class Row:
     metric: str
     real: str
     simulated: str
+    median: str
     differs: bool
 
     @property
@@ -36,6 +38,10 @@ class Row:
     def is_outcome(self):
         return self.metric.startswith(("lost(", "duplicated(", "reordered(", "generation("))
 
+    def is_too_rare(self) -> bool:
+        """Every real run on warm JVMs had this harm, and most seeds do not."""
+        return self.experiment.startswith(WARM) and float(self.real.split()[0]) > 0 and float(self.median) < 1
+
     def has_other_outcome(self):
         """No seed has the number of rebalances of a real run, or agrees with it on whether any record was affected."""
         real, simulated = ([float(end) for end in cell.split(" (")[0].split(" to ")]
@@ -47,7 +53,7 @@ class Row:
 
 def rows_of(page):
     cells = [[cell.strip() for cell in line.split("|")[1:-1]] for line in page.read_text().splitlines()]
-    return [Row(*row[:4], row[5] == "differs") for row in cells if len(row) == 6 and row[2].endswith(")")][1:]
+    return [Row(*row[:5], row[5] == "differs") for row in cells if len(row) == 6 and row[2].endswith(")")][1:]
 
 
 def problems(rewrite):
@@ -57,12 +63,14 @@ def problems(rewrite):
     missed = [row.name for row in outcomes if row.has_other_outcome()]
     wrong = [*known.compare("recordings/older", (row.name for row in older if row.differs)),
              *known.compare("recordings/quiet", (row.name for row in quiet if row.differs)),
-             *known.compare("recordings/outcomes", missed)]
+             *known.compare("recordings/outcomes", missed),
+             *known.compare("recordings/rare", (row.name for row in outcomes if row.is_too_rare()))]
     text = (f"In recordings of {len({row.experiment for row in quiet})} scenarios and variants on a quiet machine, "
             f"{len(outcomes) - len(missed)} of {len(outcomes)} outcomes (whether "
             f"records were lost, duplicated or reordered, and the number of rebalances) occur with at least one of 20 "
             f"seeds, and {sum(not row.differs for row in quiet)} of {len(quiet)} times and counts agree. "
-            f"These runs use that machine's speed, `{HOST}`. "
+            f"The {len({row.experiment for row in quiet if row.experiment.startswith(WARM)})} on warm JVMs are "
+            f"compared with the defaults, and the others with the speed of new JVMs, `{HOST}`. "
             f"In older recordings of {len({row.experiment for row in older})} experiments on a busy machine, "
             f"{sum(not row.differs for row in older)} of {len(older)} times and counts agree. Rows that compare 0 with "
             f"0 do not count. Some times of the model were fitted to these recordings, so new ones can agree less.")

@@ -37,14 +37,14 @@ def figure(experiment: str, measure: str, recorded: str) -> compare.Figure:
     return compare.Figure({"experiment": experiment, "figure": measure, "measure": measure, "recorded": recorded})
 
 
-def simulate(program: str, text: str, variant: str, figures: list[compare.Figure], seeds: str) -> None:
-    """Fills in the simulated values."""
+def simulate(program: str, text: str, variant: str, figures: list[compare.Figure], seeds: str, is_warm: bool) -> None:
+    """Fills in the simulated values. The defaults stand for warm JVMs."""
     with tempfile.NamedTemporaryFile("w", suffix=".yaml") as file:
         file.write(text)
         file.flush()
         shown = json.dumps([figure.measure for figure in figures])
         command = [program, "run", file.name, "--seeds", seeds, "--json", "--set", f"show={shown}",
-                   "--set", agreement.HOST]
+                   *([] if is_warm else ["--set", agreement.HOST])]
         done = subprocess.run(command + (["--variant", variant] if variant else []), capture_output=True, text=True)
     if done.returncode not in (0, 1):
         sys.exit(f"kafkasim exited with status {done.returncode}: {done.stderr}")
@@ -84,7 +84,8 @@ def main() -> int:
             parser.error("FILE needs --check, and must be a file in lessons.csv")
     for figures in experiments:
         file, _, variant = figures[0].experiment.partition(" ")
-        simulate(options.program, scenario_text(ROOT / file), variant, figures, "1..2" if options.check else "1..20")
+        simulate(options.program, scenario_text(ROOT / file), variant, figures, "1..2" if options.check else "1..20",
+                 file.startswith(agreement.WARM))
     everything = list(itertools.chain(*experiments))
     wrong = compare.outside_of_page(everything, PAGE) if options.check else []
     if not options.check:

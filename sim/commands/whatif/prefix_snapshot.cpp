@@ -1,5 +1,6 @@
 #include "sim/commands/whatif/prefix_snapshot.hpp"
 
+#include <algorithm>
 #include <iterator>
 #include <utility>
 
@@ -52,7 +53,8 @@ PrefixSnapshot::Snapshot PrefixSnapshot::before(Instant at) {
 }
 
 WhatIfRun PrefixSnapshot::with_entry_at(std::size_t entry, Instant at, const Symptom& symptom) {
-  Snapshot snapshot = before(at);
+  // The replication delay before a crash is at most twice the end of its range.
+  Snapshot snapshot = before(std::max(kStart, at - 2 * scenario_->cluster.host.replication_delay.high));
   snapshot.run.schedule_dormant_entry(rescheduled(*scenario_, entry, at - kStart), entry);
   return finish_what_if(snapshot.run, snapshot.lag, symptom, budget_);
 }

@@ -271,6 +271,13 @@ std::string spread(const std::vector<Result>& results, const TextOptions& option
   const Figure figures[] = {
       {"summary.row.failed", [](const Result& at) { return at.total["failed"]; }, grouped},
       {"summary.row.lost", [](const Result& at) { return at.total["lost"]; }, grouped},
+      {"summary.row.at-risk",
+       [](const Result& at) {
+         std::int64_t most = 0;
+         for (const auto& [name, records] : at.records) most = std::max(most, records["at_risk"]);
+         return at.has_broker_fault ? most : 0;
+       },
+       grouped},
       {"summary.row.duplicated", [](const Result& at) { return at.total["duplicated"]; }, grouped},
       {"summary.row.reordered", [](const Result& at) { return at.total["reordered"]; }, grouped},
       {in_part ? "summary.row.partition-gap" : "summary.row.gap", [](const Result& at) { return at.total["outage"]; },

@@ -118,7 +118,7 @@ void Recording::before(std::uint64_t number, const Event& event) {
     const Envelope& envelope = world().network.envelopes().at(event.payload);
     connection_ = envelope.connection;
     if (admin_ && requester() == admin_) admin_request_ = get<Request>(envelope.body);
-  } else if (event.kind == event_kind::entry) {
+  } else if (event.kind == event_kind::entry && event.target != entry_step::imminent) {
     entry_ = entry_of(world(), event);
     if (world().scenario().timeline[*entry_].verb().can_lose_data) snapshot_logs();
   } else if (event.kind == event_kind::end && world().phase == Phase::traffic) {

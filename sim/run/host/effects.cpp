@@ -109,6 +109,8 @@ struct Performer {
       written = ready;
       hold_until(reply.to, ready);
     }
+    if (written < world.timeline.imminent_crash) [[unlikely]]
+      written = delay_replication(world, reply.to.connection, reply.response, written);
     report_response(reply.to, &reply.response, written);
     world.network.transmit(reply.to.connection, reply.to.correlation, bytes, std::move(reply.response), written,
                            world.scheduler, world.rng);
@@ -225,6 +227,13 @@ struct Performer {
       world.history.batch_deleted(appended.partition, *batch);
   }
 
+  // See wait_for_role_change().
+  void lock_replica() {
+    if (world.now() <= host.demoting_until || world.scenario().rules.fixed_times) return;
+    host.demoting_until =
+        world.now() + draw_skewed(world.rng.choices(host.rng_stream), Choice::metadata_delay, 5ms, 150ms);
+  }
+
   // `what` is what `note` holds.
   template <class What>
   void tell(What& what, const Note& note) {
@@ -233,10 +242,9 @@ struct Performer {
     constexpr bool closed = std::is_same_v<What, BatchClosed>;
     if constexpr (closed)
       if (what.uncompressed_bytes != 0) charge_compression(world, host, what);
-    if constexpr (std::is_same_v<What, BecameFollower>)
-      if (world.now() > host.demoting_until && !world.scenario().rules.fixed_times)
-        host.demoting_until =
-            world.now() + draw_skewed(world.rng.choices(host.rng_stream), Choice::metadata_delay, 5ms, 150ms);
+    if constexpr (std::is_same_v<What, BecameFollower>) lock_replica();
+    if constexpr (std::is_same_v<What, ReplicaDeleted>)
+      if (!what.topic_deleted && !world.scenario().rules.equal_replica_times) lock_replica();
     if constexpr (std::is_same_v<What, LogTruncated>)
       host.disk.truncated(what.partition, point_at(host, what.partition, what.to));
     if constexpr (std::is_same_v<What, LogAppended>)

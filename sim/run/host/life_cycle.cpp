@@ -5,6 +5,7 @@
 #include <utility>
 
 #include "core/base/id_map.hpp"
+#include "sim/run/host/records_at_risk.hpp"
 #include "sim/run/host/runtime.hpp"
 #include "sim/run/host/storage.hpp"
 #include "sim/run/host/voters.hpp"
@@ -133,6 +134,7 @@ void on_started(World& world, Host& host, std::uint32_t generation) {
 void crash(World& world, Host& host) {
   if (host.state == ProcessState::down) return;
   world.hooks().process_ending(world, host);
+  drop_delayed_replication(world, host);
   const std::uint16_t died = host.generation;
   for (const ConnectionId id : std::exchange(host.accepted, {})) host.orphans.emplace_back(died, id);
   for (const auto& [channel, id] : std::exchange(host.channels, {})) {

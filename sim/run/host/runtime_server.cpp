@@ -62,18 +62,19 @@ bool server_end_alive(const World& world, const Connection& on) {
   return wait;
 }
 
-// R3.34: a broker holds a partition's lock while the replica becomes a follower. Several requests of a producer can
-// queue up meanwhile. They all fail, and their retries can be stored in another order.
-// A broker that is about to lead is slow, too: no real producer got more than two rejections from it, 30 ms apart.
+// R3.34: a broker holds a partition's lock while the replica becomes a follower or is deleted. Several requests of a
+// producer can queue up meanwhile. They all fail, and their retries can be stored in another order.
+// In journals of versions 4 and 5, a request for a replica that is about to lead waits, too.
 [[gnu::noinline]] Duration wait_for_role_change(const World& world, const Host& server, const ProduceRequest& request,
                                                 Instant ready) {
   constexpr int kReplicasPerRejection = 4;
+  const bool is_older = world.scenario().rules.equal_replica_times;
   const core::Broker& broker = *server.broker();
   for (const ProduceRequest::Partition& part : request.partitions) {
     const core::Partition* replica = broker.replicas().partition(part.partition);
-    if (replica == nullptr || replica->is_leader()) continue;
+    if (replica == nullptr ? is_older : replica->is_leader()) continue;
     const PartitionRegistration* next = broker.image().partition(part.partition);
-    if (broker.changes_replicas() && next != nullptr && next->leader == broker.id())
+    if (is_older && broker.changes_replicas() && next != nullptr && next->leader == broker.id())
       return world.scenario().cluster.host.partition.first_high * kReplicasPerRejection;
     return std::max(server.demoting_until - ready, Duration{});
   }

@@ -71,6 +71,34 @@ void lose_patience_later(World& world, std::size_t index) {
                                 static_cast<std::uint32_t>(index));
 }
 
+// The time between the batches of the first producer with acks=1 that has several records in each; otherwise 0.
+Duration batch_period(const Scenario& scenario) {
+  for (const ProducerSpec& producer : scenario.producers) {
+    if (producer.config.acks != Acks::leader || producer.rate.per_1000s == 0) continue;
+    const Duration spacing = std::max(Duration{1000s} / producer.rate.per_1000s, Duration{1});
+    if (spacing < producer.config.linger) return (producer.config.linger + spacing - 1ns) / spacing * spacing;
+  }
+  return {};
+}
+
+// For how long before this entry a leader does not send the records that it acknowledges. It is 0 unless the entry can
+// crash a broker. The value does not depend on the entry's time, which `why` varies.
+Duration replication_delay(const World& world, std::size_t index) {
+  const Entry& entry = world.scenario().timeline[index];
+  const auto is_client = [](const Target& target) { return target.kind == TargetKind::client; };
+  if (!entry.is<verbs::Crash, verbs::PowerLoss>() || entry.when.kind == When::Kind::condition ||
+      std::all_of(entry.targets.begin(), entry.targets.end(), is_client))
+    return {};
+  const DurationRange& range = world.scenario().cluster.host.replication_delay;
+  Stream random = stream(world.scenario().seed, "replication " + entry.stream_name);
+  const Duration delay = skewed(range.low, range.high, random.below(100));
+  // The batches of a real producer drift, but here they have almost the same times with every seed. Random rounding to
+  // whole batches keeps the mean delay, and makes the chance of a loss the same at every time.
+  const Duration period = batch_period(world.scenario());
+  if (period == Duration{} || period > range.high) return delay;
+  return (delay + period * static_cast<std::int64_t>(random.below(100)) / 100) / period * period;
+}
+
 // Every broker in service has applied what the controller has committed.
 bool brokers_know(const World& world) {
   const MetadataImage& truth = View{world}.metadata();
@@ -231,6 +259,9 @@ bool heard_of(World& world, std::size_t index) {
 }
 
 void schedule_entry(World& world, Instant at, std::size_t entry, std::uint16_t step) {
+  if (step == entry_step::apply)
+    if (const Duration delay = replication_delay(world, entry); delay > Duration{} && at - delay >= world.now())
+      world.scheduler.schedule(at - delay, entry_step::imminent, event_kind::entry, world.plan->acting_number[entry]);
   if (world.scenario().timeline[entry].verb().only_observes)
     world.scheduler.schedule_look(at, step, event_kind::entry, static_cast<std::uint32_t>(entry));
   else
@@ -332,6 +363,8 @@ void on_entry(World& world, std::size_t index, std::uint16_t step) {
         return;
     }
     apply_entry(world, index);
+  } else if (step == entry_step::imminent) {
+    world.timeline.imminent_crash = world.now() + replication_delay(world, index);
   } else if (step == entry_step::undo) {
     expire(world, index);
   } else if (step == entry_step::look) {

@@ -32,6 +32,7 @@ struct HostSpec {
   DurationRange teardown{20ms, 60ms};       // from a kill to the reset of the process's connections
   std::int64_t recovery_bytes = 100 << 20;  // per second and log directory thread
   std::int64_t page_cache_bytes = std::int64_t{8} << 30;
+  DurationRange replication_delay{0ms, 8ms};  // from an acknowledgement with acks=1 to the fetch response
   bool zero_copy = true;
   PartitionCosts partition{.first_low = 3ms, .first_high = 5ms};
 };

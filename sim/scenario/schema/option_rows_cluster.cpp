@@ -88,6 +88,10 @@ constexpr Option kClusterRows[] = {
     {"cluster/host/teardown", K::draw, "20ms..60ms",
      "The time from the crash of a process, a client included, until its machine resets the TCP connections.",
      "5ms..10ms"},
+    {"cluster/host/replication.delay", K::draw, "0ms..8ms",
+     "The time from an acknowledgement with `acks=1` until the leader sends the record to its followers. Small values "
+     "of a range are more frequent. It applies only just before a scheduled `crash` or `power_loss`, so it decides how "
+     "often those lose records. The most is 100ms.", "0s"},
     {"cluster/host/recovery", K::throughput, "100MiB/s",
      "The speed at which a broker scans unflushed log segments after an unclean shutdown. It applies to each "
      "recovery thread (`num.recovery.threads.per.data.dir`).", "20MiB/s"},
@@ -99,9 +103,8 @@ constexpr Option kClusterRows[] = {
      "Whether brokers send fetched records with sendfile on plaintext connections. `false` is a thought experiment in "
      "which the network thread copies each byte. See throughput.md.", "false"},
     {"cluster/host/replica.first", K::draw, "3ms..5ms",
-     "The time that a KRaft broker needs for each of the first 50 replicas of a metadata change, such as a leader "
-     "change. New replicas do not need it. The work around them takes 6 to 10 times this value. New JVMs that shared "
-     "two cores needed 5 to 15 ms under load. The most is 10s.", "500us..1ms"},
+     "The speed of a KRaft broker in a leader change. Each step takes a multiple of this time, as evidence.md shows. "
+     "The default fits warm JVMs that share two cores, and `5ms..15ms` fits new ones. The most is 10s.", "500us..1ms"},
     {"cluster/host/partitions.included", K::count, "100",
      "The number of partitions whose cost the fixed times include. The following keys apply to each further "
      "partition. The first 50 partitions of each internal topic are always included.", "0", "", 0, 1'000'000},

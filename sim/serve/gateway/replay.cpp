@@ -33,6 +33,10 @@ std::shared_ptr<const Scenario> with_journal(const Scenario& scenario, Replay re
   if (replay.journal->version < 3) use_rule(*served, &Rules::fixed_times);
   if (replay.journal->version < 4) use_rule(*served, &Rules::atomic_metadata);
   if (replay.journal->version < 5) use_rule(*served, &Rules::slow_new_replicas);
+  if (replay.journal->version < 6) {
+    use_rule(*served, &Rules::equal_replica_times);
+    served->cluster.host.replication_delay = {};
+  }
   auto outside = std::make_shared<OutsideSpec>(*scenario.outside);
   if (outlet == nullptr) outside->replayed = replay.journal->last_at() - kStart;
   outside->source = std::make_shared<JournalSource>(std::move(replay), outlet);

@@ -6,6 +6,7 @@
 
 #include "sim/record/recorder/waits/wait_reader.hpp"
 #include "sim/run/kernel/event_kind.hpp"
+#include "sim/run/timeline/timeline_runner.hpp"
 #include "sim/run/world/host.hpp"
 #include "sim/run/world/observer.hpp"
 #include "sim/run/world/world.hpp"
@@ -88,7 +89,7 @@ void WaitSampler::before(const World& world, Stamp stamp, const Event& event) {
   if (event.kind == event_kind::application && world.hosts[event.target].role == Role::producer &&
       stamp.at - std::exchange(last_send_, stamp.at) > kLongPause && tick_ > kDistantTick)
     sample_densely(stamp);
-  if (event.kind != event_kind::entry) return;
+  if (event.kind != event_kind::entry || event.target == entry_step::imminent) return;
   sample_densely(stamp);
   // The next sample must not stand for the time before a fault.
   if (last_change_ == stamp.at && last_ < stamp.at) sample(world, stamp);
