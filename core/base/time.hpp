@@ -19,12 +19,14 @@ struct SimulatedClock {
   static constexpr bool is_steady = true;
 };
 
-/// An instant of the run: nanoseconds since its start. Negative only for preloaded records.
+/// An instant of the run: nanoseconds since its start. Negative for preloaded records and before a warm start.
 using Instant = std::chrono::time_point<SimulatedClock>;
 
 using namespace std::chrono_literals;
 
 inline constexpr Instant kStart{};
+/// No event is earlier. It is the initial value of a time until which something is busy or has to wait.
+inline constexpr Instant kEarliest = kStart - 1h;
 inline constexpr Instant kNever{Duration{std::numeric_limits<std::int64_t>::max()}};
 
 constexpr std::int64_t nanoseconds(Instant at) { return at.time_since_epoch().count(); }

@@ -51,6 +51,9 @@ class Producer {
   /// `more`: the application calls send() again before the network thread gets to look, so that what it hands over
   /// meanwhile leaves together; it must do so at this instant (or at once when it is unblocked).
   std::int32_t send(const RecordRun& run, TopicId topic, PartitionChoice choice, Turn& turn, bool more = false);
+  /// Takes the next step towards the state of a producer that has written to the topic: it asks for the metadata, and
+  /// then connects to the leaders.
+  void prepare(TopicId topic, Turn& turn);
   /// A serializer has timed out inside send(). The Java producer then can only abort its transaction.
   void on_serializer_timeout();
   /// flush(): whatever is queued may leave at once; ends with CallReturned when every record handed over so far has its
@@ -280,7 +283,7 @@ class Producer {
   std::vector<Flush> flushes_;
   bool init_in_flight_ = false;
   bool init_dropped_ = false;  // a failed authentication has discarded InitProducerId, so no batch is ever sent
-  Instant init_not_before_{};
+  Instant init_not_before_ = kEarliest;
   ErrorCode init_error_ = ErrorCode::NONE;  // of InitProducerId: the next pass fails the queued batches with it
   TransactionManager transactions_;
   std::optional<TransactionManager::Next> to_coordinator_;  // waits for a connection, or for its time

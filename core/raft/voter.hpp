@@ -76,7 +76,7 @@ class Voter {
   struct Peer {
     NodeId id;
     Answer answer = Answer::none;
-    Instant next_request{};     // not before this
+    Instant next_request = kEarliest;     // not before this
     std::int64_t log_end = -1;  // its last fetch offset at this leader
     bool fetched = false;       // since check-quorum last found a majority
     friend bool operator==(const Peer&, const Peer&) = default;
@@ -151,7 +151,7 @@ class Voter {
   ReplicatedLog log_;
   std::int64_t high_watermark_ = 0;
   Instant deadline_ = kNever;  // of the role: the fetch timeout, the election timeout or check-quorum
-  Instant disk_busy_until_{};
+  Instant disk_busy_until_ = kEarliest;
   Instant shutdown_deadline_ = kNever;
   bool terminated_ = false;
   bool formed_ = false;

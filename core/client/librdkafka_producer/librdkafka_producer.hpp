@@ -32,6 +32,7 @@ class LibrdkafkaProducer {
   // --- the application's thread -------------------------------------------------------------------------------------
   /// produce() never blocks. The application is blocked() while it waits to repeat a call that returned _QUEUE_FULL.
   std::int32_t produce(RecordRun run, TopicId topic, PartitionChoice choice, Turn& turn, bool more);
+  void prepare(TopicId topic, Turn& turn);
   void flush(std::int32_t call, Turn& turn);
   ErrorCode begin_transaction() { return reported(transactions_.begin()); }
   void call_transaction(Operation operation, std::int32_t call, Turn& turn);

@@ -51,6 +51,13 @@ std::int32_t LibrdkafkaProducer::produce(RecordRun run, TopicId topic, Partition
   return taken;
 }
 
+void LibrdkafkaProducer::prepare(TopicId topic, Turn& turn) {
+  metadata_.add_topic(topic, turn.now);
+  for (TopicPartition tp{topic, 0}; tp.partition < metadata_.partition_count(topic); ++tp.partition)
+    if (const BrokerId leader = metadata_.leader(tp).id; leader.known()) network_.ready(leader, turn);
+  pass(turn);
+}
+
 void LibrdkafkaProducer::flush(std::int32_t call, Turn& turn) {
   flushes_.push_back(call);
   schedule_all();

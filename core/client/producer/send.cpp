@@ -114,6 +114,15 @@ std::int32_t Producer::send(const RecordRun& given, TopicId topic, PartitionChoi
   return appended.count;
 }
 
+void Producer::prepare(TopicId topic, Turn& turn) {
+  if (librdkafka_) return librdkafka_->prepare(topic, turn);
+  metadata_.add_topic(topic);
+  if (!metadata_.knows(topic)) metadata_.request_update();
+  for (TopicPartition tp{topic, 0}; tp.partition < partitions_for(topic); ++tp.partition)
+    if (const BrokerId leader = believed_leader(tp).id; leader.known()) network_.ready(leader, turn);
+  pass(turn);
+}
+
 void Producer::on_serializer_timeout() {
   if (!librdkafka_ && transactions_.state() == TransactionManager::State::in_transaction)
     transactions_.on_batch_failed(ErrorCode::REQUEST_TIMED_OUT);

@@ -257,7 +257,7 @@ void TransactionManager::on_response(const Response& response, Instant now) {
     started_ = true;
     QueuedRequest commit = item;
     commit.kind = Kind::commit_offsets;
-    commit.not_before = {};
+    commit.not_before = kEarliest;
     enqueue(std::move(commit));
   } else if (const auto* committed = get_if<TxnOffsetCommitResponse>(&response)) {
     if (!succeeded(committed->error)) return;

@@ -97,7 +97,7 @@ class TransactionManager {
   struct Next {
     Request request;
     BrokerId node;         // unknown: any broker
-    Instant not_before{};  // the backoff of a retry, which blocks the whole sender thread
+    Instant not_before = kEarliest;  // the backoff of a retry, which blocks the whole sender thread
     friend bool operator==(const Next&, const Next&) = default;
     FIELDS(request, node, not_before)
   };
@@ -145,7 +145,7 @@ class TransactionManager {
   };
   struct QueuedRequest {
     Kind kind = Kind::init;
-    Instant not_before{};
+    Instant not_before = kEarliest;
     Identity identity{};  // at the time when the request was queued
     bool commit = false;  // Kind::end: commit, not abort
     std::vector<OffsetCommitRequest::Partition> offsets{};

@@ -30,6 +30,8 @@ class ControllerHistory {
   void activated(const ControllerTerm& term);
   /// Ends the current term if it belongs to this host.
   void deactivated(HostIndex host, Instant now);
+  /// Time 0 of a warm start: only the current term stays, and it begins now.
+  void forget_warm_up();
 
   /// In order of time. The first term is that of time 0.
   const std::vector<ControllerTerm>& terms() const { return terms_; }

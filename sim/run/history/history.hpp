@@ -321,6 +321,8 @@ class History {
   void process_frozen(HostIndex who, bool frozen, Instant now);
   /// That member was cut off from its group's coordinator from `since` until now, and had nothing in hand to work on.
   void reachable_again(HostIndex member, Instant since, Instant now);
+  /// Time 0 of a warm start. Owners, positions and offsets stay, and each group has formed now.
+  void forget_warm_up();
   /// A partition that is there at time 0: who leads it, and where its log ends.
   void from_the_start(TopicPartition tp, BrokerId leader, Offset log_end);
   /// Adding the partitions of time 0 in ascending order is much faster than in the order in which brokers lead them.

@@ -397,7 +397,7 @@ void History::on(HostIndex who, const OffsetsCommitted& note, Instant now) {
   for (const auto& [tp, offset] : note.offsets) {
     group->committed[tp] = offset;
     PartitionHistory& partition = partitions_[tp];
-    partition.ends.sample_until(partition.log_end, now);
+    partition.ends.sample_until(partition.log_end, std::max(now, kStart));
     const std::int64_t lag = std::max<std::int64_t>(0, partition.ends.ends().back() - offset.value());
     add_commit(group->commits[tp], {offset, now, lag});
   }

@@ -104,6 +104,9 @@ class ShareHistory {
   void on(const NoteSource& source, const ShareAssignmentChanged& note, History& history);
   static void on(const NoteSource& source, const ShareAcknowledgementsCompleted& note, History& history);
 
+  /// As History::forget_warm_up(). The last change of each group and member stays, with the time 0.
+  void forget_warm_up();
+
   /// Takes the place of History::polled() for a share consumer.
   void polled(HostIndex member, const PollReturned& returned, Instant now, History& history);
 

@@ -45,7 +45,7 @@ bool is_routine(const World& world, const What& what) {
 struct Performer {
   World& world;
   Host& host;
-  Instant durable{};  // what is told after a flush that was waited for is told when it is done
+  Instant durable = kEarliest;  // what is told after a flush that was waited for is told when it is done
 
   void operator()(OpenChannel& open) {
     INVARIANT(!host.channels.contains(open.channel), "a channel is opened once");

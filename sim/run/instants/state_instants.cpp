@@ -57,8 +57,6 @@ constexpr std::uint64_t path_to(std::uint64_t path, std::uint64_t step) {
   return mixed ^ mixed >> 29;
 }
 
-bool is_set(Instant instant) { return instant != kNever && instant > kStart; }
-
 // Whether a T may hold an Instant. It saves the walk over containers of numbers.
 template <class T>
 constexpr bool kMayHoldInstant = !std::is_scalar_v<T> && !LeftOut<T> && !std::is_same_v<T, Duration> &&
@@ -88,7 +86,9 @@ SpecialInstant special_instant(const T& value) {
 
 class InstantFinder {
  public:
-  explicit InstantFinder(StateInstants& found) : found_{found} {}
+  InstantFinder(StateInstants& found, bool is_warm) : found_{found}, earliest_{is_warm ? kEarliest : kStart} {}
+
+  bool is_set(Instant instant) const { return instant != kNever && instant != kStart && instant > earliest_; }
 
   void host(Host& machine) {
     host_ = &machine;
@@ -209,6 +209,7 @@ class InstantFinder {
   }
 
   StateInstants& found_;
+  Instant earliest_;
   SpecialInstant special_;  // of the innermost object
   const Host* host_ = nullptr;
   std::int32_t key_ = 0;
@@ -220,7 +221,7 @@ class InstantFinder {
 StateInstants instants_of(World& world) {
   StateInstants found;
   found.held.reserve(1024);
-  InstantFinder finder{found};
+  InstantFinder finder{found, world.scenario().starts_warm};
   for (Host& host : world.hosts) finder.host(host);
   finder.walk(world.zookeeper, path_to(0, world.hosts.size()));
   finder.walk(world.consumers, path_to(0, world.hosts.size() + 1));

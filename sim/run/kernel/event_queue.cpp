@@ -204,7 +204,7 @@ std::vector<Event> EventQueue::in_order() const {
 void EventQueue::assign(const std::vector<Event>& ordered) {
   EventQueue fresh;
   fresh.floor_ = floor_;
-  fresh.base_ = static_cast<std::uint64_t>(floor_);
+  fresh.base_ = floor_;
   for (const Event& event : ordered) fresh.push(event);
   *this = std::move(fresh);
 }

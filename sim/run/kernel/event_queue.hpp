@@ -28,7 +28,7 @@ class EventQueue {
 
   /// Inserts behind everything already queued for that instant. event.at must not lie before the last popped time.
   void push(const Event& event) {
-    INVARIANT(nanoseconds(event.at) >= floor_, "nothing is scheduled before the present");
+    INVARIANT(event.at >= floor(), "nothing is scheduled before the present");
     const Entry entry = packed(event);
     ++size_;
     if (entry.at <= base_)
@@ -46,7 +46,7 @@ class EventQueue {
   /// Removes the earliest event.
   void pop() {
     if (head_ == tail_) refill();
-    floor_ = static_cast<std::int64_t>(window_[head_].at);
+    floor_ = window_[head_].at;
     ++head_;
     --size_;
   }
@@ -57,14 +57,14 @@ class EventQueue {
     const Entry& entry = window_[head_];
     ++head_;
     --size_;
-    floor_ = static_cast<std::int64_t>(entry.at);
+    floor_ = entry.at;
     return unpacked(entry);
   }
 
   bool empty() const { return size_ == 0; }
   std::size_t size() const { return size_; }
   /// No event may be pushed before this instant: the time of the last event popped.
-  Instant floor() const { return at_nanoseconds(floor_); }
+  Instant floor() const { return instant_of(floor_); }
 
   /// All pending events, in order.
   std::vector<Event> in_order() const;
@@ -110,12 +110,15 @@ class EventQueue {
     std::uint64_t what;
     std::uint64_t cause;
   };
+  // The queue's times are unsigned, and count from kEarliest.
+  static constexpr auto kOrigin = static_cast<std::uint64_t>(nanoseconds(kEarliest));
+  static Instant instant_of(std::uint64_t at) { return at_nanoseconds(static_cast<std::int64_t>(at + kOrigin)); }
   static Entry packed(const Event& event) {
-    return {static_cast<std::uint64_t>(nanoseconds(event.at)),
+    return {static_cast<std::uint64_t>(nanoseconds(event.at)) - kOrigin,
             std::uint64_t{event.payload} << 32 | std::uint64_t{event.kind} << 16 | event.target, event.cause};
   }
   static Event unpacked(const Entry& entry) {
-    return {at_nanoseconds(static_cast<std::int64_t>(entry.at)), static_cast<std::uint16_t>(entry.what),
+    return {instant_of(entry.at), static_cast<std::uint16_t>(entry.what),
             static_cast<std::uint16_t>(entry.what >> 16), static_cast<std::uint32_t>(entry.what >> 32), entry.cause};
   }
 
@@ -161,7 +164,7 @@ class EventQueue {
   std::size_t head_ = 0;  // window_[head_, tail_) is sorted and live; before it: consumed; behind it: room
   std::size_t tail_ = 0;
   std::uint64_t base_ = 0;
-  std::int64_t floor_ = 0;
+  std::uint64_t floor_ = 0;
   std::size_t size_ = 0;
   std::uint32_t levels_ = 0;    // bit per level that has an occupied bucket
   std::uint32_t free_ = kNone;  // list of unused chunks

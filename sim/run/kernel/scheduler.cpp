@@ -12,6 +12,13 @@ void Scheduler::skip_to(Instant to, const std::vector<Event>& events) {
   }
 }
 
+void Scheduler::restart_numbers() {
+  std::vector<Event> events = queued();
+  for (Event& event : events) event.cause &= kTimer | kLook;
+  skip_to(now_, events);
+  executed_ = 0;
+}
+
 void Scheduler::sweep() {
   queue_.erase_if([this](const Event& event) {
     if ((event.cause & kTimer) == 0 || timers_.wanted(event.payload)) return false;

@@ -17,6 +17,9 @@ namespace kafkasim::sim {
 /// A value: a copy goes on exactly as the original would.
 class Scheduler {
  public:
+  Scheduler() = default;
+  explicit Scheduler(Instant now) : now_{now} {}
+
   /// The instant of the event being executed.
   Instant now() const { return now_; }
   /// The number of the event being executed, from 1; 0 = the beginning, before the first.
@@ -86,6 +89,8 @@ class Scheduler {
   std::vector<Event> queued() const { return queue_.in_order(); }
   /// Advances the clock to `to` without an event. `events` replaces the queued events: it is queued() with other times.
   void skip_to(Instant to, const std::vector<Event>& events);
+  /// The next event gets the number 1, and the queued events get the beginning as their cause.
+  void restart_numbers();
 
   FIELDS(now_, executed_, queue_, timers_, fingerprint_)
   friend bool operator==(const Scheduler&, const Scheduler&) = default;

@@ -32,7 +32,7 @@ struct Degradation {
 
 /// Bytes leave a link one after the other.
 struct SerialQueue {
-  Instant busy_until{};
+  Instant busy_until = kEarliest;
   Duration work{};  // the time of everything that was offered so far
 
   /// When the last byte of something ready at `ready` (>= now) has passed a link on which it takes `time`. What is

@@ -88,6 +88,10 @@ class Network {
   const std::map<std::pair<HostIndex, HostIndex>, std::vector<Degradation>>& degradations() const { return degraded_; }
   const NetworkCosts& costs() const { return costs_; }
   const HostLink& link(HostIndex host) const { return links_.at(host); }
+  /// The busy times of the links start again at 0.
+  void forget_work() {
+    for (HostLink& host : links_) host.in.work = host.out.work = {};
+  }
   /// By Degradation::queue.
   const SerialQueue& queue(std::uint32_t number) const { return queues_.at(number - 1); }
 

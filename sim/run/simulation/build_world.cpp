@@ -21,6 +21,7 @@
 #include "sim/run/simulation/build_catalogue.hpp"
 #include "sim/run/simulation/build_storage.hpp"
 #include "sim/run/simulation/gc_roots.hpp"
+#include "sim/run/simulation/warm_start.hpp"
 #include "sim/run/timeline/network_faults.hpp"
 #include "sim/run/timeline/timeline_runner.hpp"
 #include "sim/run/workload/drivers.hpp"
@@ -107,7 +108,8 @@ struct Builder {
   std::vector<MetricUse> uses;
   std::shared_ptr<NameIndex> name_index = std::make_shared<NameIndex>();
 
-  explicit Builder(std::shared_ptr<const Scenario> from) : scenario{*from}, uses{metric_uses(scenario)} {
+  Builder(std::shared_ptr<const Scenario> from, Instant origin) : scenario{*from}, uses{metric_uses(scenario)} {
+    world.scheduler = Scheduler{origin};
     auto plan = std::make_shared<Plan>();
     plan->scenario = std::move(from);
     plan->hooks = kHooks;
@@ -169,8 +171,8 @@ struct Builder {
     host.rack = std::move(rack);
     const BrokerConfig& config = config_of(node);
     // The controller's event loop is one thread (R3.7).
-    host.io_threads.free_at.assign(role == Role::broker ? static_cast<std::size_t>(config.num_io_threads) : 1, kStart);
-    host.network_threads.assign(static_cast<std::size_t>(config.num_network_threads), kStart);
+    host.io_threads.free_at.assign(role == Role::broker ? static_cast<std::size_t>(config.num_io_threads) : 1, world.now());
+    host.network_threads.assign(static_cast<std::size_t>(config.num_network_threads), world.now());
     world.hosts.push_back(std::move(host));
     return world.hosts.back();
   }
@@ -343,14 +345,14 @@ struct Builder {
         }
       host.log_dir = std::move(disk);
       if (!host.in_cluster) {
-        world.scheduler.schedule(kStart + Disk::kScan, host.index, event_kind::writeback, 0);
+        world.scheduler.schedule(world.now() + Disk::kScan, host.index, event_kind::writeback, 0);
         continue;
       }
       fill_page_cache(world, host);
       host.program = make_program(world, host, true);
       host.state = ProcessState::running;
       if (anybody_has_ids()) host.broker()->set_producer_ids(std::int64_t{host.index} * kProducerIdBlock);
-      world.scheduler.schedule(kStart + drawn(host, Choice::timer_phase, Disk::kScan), host.index,
+      world.scheduler.schedule(world.now() + drawn(host, Choice::timer_phase, Disk::kScan), host.index,
                                event_kind::writeback, 0);
     }
     for (const auto& [tp, registration] : image.partitions)
@@ -377,19 +379,19 @@ struct Builder {
   void form_controller(Host& host, const MetadataImage& image, const IdMap<BrokerId, Duration>& first_heartbeat) {
     if (host.role == Role::controller) host.program = make_program(world, host, true);
     core::Controller& controller = *host.controller();
-    controller.form(image, std::int64_t{scenario.cluster.brokers} * kProducerIdBlock, kStart);
+    controller.form(image, std::int64_t{scenario.cluster.brokers} * kProducerIdBlock, world.now());
     for (const auto& [broker, phase] : first_heartbeat)
-      controller.assume_contact(broker, kStart + phase - config_of(broker).broker_heartbeat_interval);
+      controller.assume_contact(broker, world.now() + phase - config_of(broker).broker_heartbeat_interval);
     host.state = ProcessState::running;
     if (host.node.value() == scenario.cluster.first_controller())
-      world.controllers.activated({host.node, host.index, kFirstQuorumEpoch, kStart});
+      world.controllers.activated({host.node, host.index, kFirstQuorumEpoch, world.now()});
   }
 
   void clients() {
     for (std::size_t i = 0; i < scenario.producers.size(); ++i) producer(i);
     for (ConsumerDriver& driver : world.consumers)
       if (!driver.joins_later && !driver.member.manual_start)
-        start_at(driver.host, start_of(driver), driver.member.stop);
+        start_at(driver.host, lead_of(driver) + start_of(driver), driver.member.stop);
     for (const Host& host : world.hosts)
       if (host.role == Role::admin) start_at(host.index, Duration{}, std::nullopt);
     for (Host& host : world.hosts)
@@ -412,6 +414,13 @@ struct Builder {
       history.applications[host.index];
       for (const std::string& group : application.groups) history.groups[add_group_name(world, group)];
     }
+  }
+
+  // A member of a warm start begins before time 0. The random part varies the phases of its group's timers.
+  Duration lead_of(const ConsumerDriver& driver) const {
+    if (!starts_warm(scenario, driver)) return {};
+    Stream random = stream(scenario.seed, "warm start/" + scenario.consumers[driver.group].name);
+    return world.now() - kStart + 1us * static_cast<std::int64_t>(random.below(5'000'000));
   }
 
   // Members of a group are processes of their own. Unless told when, they start somewhen in a heartbeat interval, so
@@ -459,7 +468,8 @@ struct Builder {
       consumer_driver(world, *driver.member)->sender = host->index;
     }
     world.producers.push_back(std::move(driver));
-    if (!spec.manual_start) start_at(host->index, drawn(*host, spec.start), std::nullopt);
+    if (spec.manual_start) return;
+    start_at(host->index, drawn(*host, spec.start) + (spec.has_start ? 0ns : world.now() - kStart), std::nullopt);
   }
 
   void start_at(HostIndex index, Duration start, std::optional<Duration> stop) {
@@ -469,6 +479,29 @@ struct Builder {
     if (stop) world.scheduler.schedule(kStart + *stop, index, event_kind::stop_client, host.generation);
   }
 };
+
+void build_processes(Builder& builder) {
+  builder.hosts();
+  builder.index_names();
+  builder.restorer_hosts();
+  builder.index_names();
+  builder.network();
+  const std::vector<std::string> names = builder.host_names();
+  // A poll() that the timeline makes is told with what it returned. The analysis of a failover follows each record.
+  const bool polls = std::any_of(builder.scenario.timeline.begin(), builder.scenario.timeline.end(),
+                                 [](const Entry& entry) { return entry.is<verbs::Poll, verbs::FailOver>(); });
+  builder.world.history =
+      History{builder.scenario, builder.world.plan->names, names, polls || builder.asks([](const MetricUse& use) {
+                const bool of_readers = (use.name->domains & domain::consumers) != 0;
+                const bool timed = use.name->past == Past::polls || (use.name->past == Past::dates && of_readers);
+                return use.name->past == Past::deliveries || (timed && use.over_time);
+              })};
+  create_security_state(builder.world);
+  if (builder.world.plan->names->share_state_topic.known()) builder.world.shares.emplace(builder.scenario, names);
+  builder.cluster();
+  builder.clients();
+  if (builder.scenario.outside) builder.applications();
+}
 
 }  // namespace
 
@@ -495,30 +528,16 @@ World build_world(std::shared_ptr<const Scenario> scenario) {
     extend_timeline(world, std::move(scenario));
     return world;
   }
-  Builder builder{std::move(scenario)};
-  builder.hosts();
-  builder.index_names();
-  builder.restorer_hosts();
-  builder.index_names();
-  builder.network();
-  const std::vector<std::string> names = builder.host_names();
-  // A poll() that the timeline makes is told with what it returned. The analysis of a failover follows each record.
-  const bool polls = std::any_of(builder.scenario.timeline.begin(), builder.scenario.timeline.end(),
-                                 [](const Entry& entry) { return entry.is<verbs::Poll, verbs::FailOver>(); });
-  builder.world.history =
-      History{builder.scenario, builder.world.plan->names, names, polls || builder.asks([](const MetricUse& use) {
-                const bool of_readers = (use.name->domains & domain::consumers) != 0;
-                const bool timed = use.name->past == Past::polls || (use.name->past == Past::dates && of_readers);
-                return use.name->past == Past::deliveries || (timed && use.over_time);
-              })};
-  create_security_state(builder.world);
-  if (builder.world.plan->names->share_state_topic.known()) builder.world.shares.emplace(builder.scenario, names);
-  builder.cluster();
-  builder.clients();
-  if (builder.scenario.outside) builder.applications();
-  begin_alerts(builder.world);
-  begin_timeline(builder.world);
-  return std::move(builder.world);
+  for (const Duration length : kWarmUpTimes) {
+    Builder builder{scenario, scenario->starts_warm ? kStart - length : kStart};
+    build_processes(builder);
+    if (scenario->starts_warm && !warm_up(builder.world, length == kWarmUpTimes.back())) continue;
+    begin_alerts(builder.world);
+    begin_timeline(builder.world);
+    return std::move(builder.world);
+  }
+  INVARIANT(false, "the last attempt succeeds or throws");
+  return {};
 }
 
 }  // namespace kafkasim::sim

@@ -53,6 +53,46 @@ bool waits_for_thaw(std::uint16_t kind) {
 
 }  // namespace
 
+void dispatch_to_machine(World& world, const Event& event) {
+  if (event.kind == event_kind::packet) return on_packet(world, event.payload);
+  if (event.kind == event_kind::retransmit)
+    return world.network.retransmit(event.payload, event.target == 1, world.scheduler, world.rng);
+  Host& host = world.hosts.at(event.target);
+  if (host.frozen && waits_for_thaw(event.kind)) {
+    host.stash.push_back(event);
+    return;
+  }
+  world.lag_cache.has_run(host.index);
+  switch (event.kind) {
+    case event_kind::read:
+      return on_read(world, event.payload);
+    case event_kind::served:
+      return on_served(world, host, event.payload);
+    case event_kind::handled:
+      return on_handled(world, host, event.payload);
+    case event_kind::written:
+      return on_written(world, host, event.payload);
+    case event_kind::timer:
+      return on_timer(world, host, event.payload);
+    case event_kind::teardown:
+      return on_teardown(world, host, event.payload);
+    case event_kind::started:
+      return on_started(world, host, event.payload);
+    case event_kind::stopped:
+      return on_stopped(world, host, event.payload);
+    case event_kind::application:
+      return on_application(world, host, event.payload);
+    case event_kind::writeback:
+      on_writeback(world, host);
+      return;
+    case event_kind::stop_client:
+      if (event.payload == host.generation) shut_down(world, host);
+      return;
+    default:
+      INVARIANT(false, "every kind of event is handled");
+  }
+}
+
 Simulation::Simulation(std::shared_ptr<const Scenario> scenario) : world_{build_world(std::move(scenario))} {
   // The state at time 0 is known, not only what the first event touches.
   world_.touched = domain::all;
@@ -183,8 +223,6 @@ const Plan& Simulation::go_on_with(std::shared_ptr<const Scenario> scenario) {
 
 void Simulation::dispatch(const Event& event) {
   if (event.kind == event_kind::packet) return on_packet(world_, event.payload);
-  if (event.kind == event_kind::retransmit)
-    return world_.network.retransmit(event.payload, event.target == 1, world_.scheduler, world_.rng);
   if (event.kind == event_kind::entry) {
     world_.active_at = world_.now();
     return on_entry(world_, entry_of(world_, event), event.target);
@@ -196,41 +234,7 @@ void Simulation::dispatch(const Event& event) {
     if (world_.outside_history->ended) end_step(kDurationOver);
     return;
   }
-
-  Host& host = world_.hosts.at(event.target);
-  if (host.frozen && waits_for_thaw(event.kind)) {
-    host.stash.push_back(event);
-    return;
-  }
-  world_.lag_cache.has_run(host.index);
-  switch (event.kind) {
-    case event_kind::read:
-      return on_read(world_, event.payload);
-    case event_kind::served:
-      return on_served(world_, host, event.payload);
-    case event_kind::handled:
-      return on_handled(world_, host, event.payload);
-    case event_kind::written:
-      return on_written(world_, host, event.payload);
-    case event_kind::timer:
-      return on_timer(world_, host, event.payload);
-    case event_kind::teardown:
-      return on_teardown(world_, host, event.payload);
-    case event_kind::started:
-      return on_started(world_, host, event.payload);
-    case event_kind::stopped:
-      return on_stopped(world_, host, event.payload);
-    case event_kind::application:
-      return on_application(world_, host, event.payload);
-    case event_kind::writeback:
-      on_writeback(world_, host);
-      return;
-    case event_kind::stop_client:
-      if (event.payload == host.generation) shut_down(world_, host);
-      return;
-    default:
-      INVARIANT(false, "every kind of event is handled");
-  }
+  dispatch_to_machine(world_, event);
 }
 
 // The traffic ends; a settling run looks now and then whether it is done; at the bound it ends as it stands.

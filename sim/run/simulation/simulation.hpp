@@ -14,6 +14,8 @@
 
 namespace kafkasim::sim {
 
+/// Executes an event of the network or of a machine.
+void dispatch_to_machine(World& world, const Event& event);
 
 class Simulation {
  public:

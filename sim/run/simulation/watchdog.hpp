@@ -30,7 +30,7 @@ class Watchdog {
 
   std::uint64_t countdown_ = 1;    // events until the next check
   std::uint64_t idle_checks_ = 0;  // the checks since `progress_at_`
-  Instant progress_at_ = kStart;   // when a check last found that the simulated time had advanced
+  Instant progress_at_ = kEarliest;  // when a check last found that the simulated time had advanced
   std::uint16_t suspect_ = 0;      // the host that most of these checks have found busy
   bool obeys_requests_ = true;
   std::uint64_t votes_ = 0;        // the lead of `suspect_` in a majority vote

@@ -31,10 +31,24 @@ void call_consumer(World& world, ConsumerDriver& driver, Call&& call) {
   });
 }
 
+// A group that has worked before has committed offsets. An idle application would not always commit by itself.
+[[gnu::noinline]] void commit_before_the_start(World& world, ConsumerDriver& driver) {
+  const core::Consumer* consumer = world.hosts[driver.host].consumer();
+  if (consumer == nullptr || !driver.member.commits() || driver.unanswered > 0) return;
+  const GroupHistory& group = *world.history.group(world.scenario().consumers[driver.group].name);
+  Offsets offsets;
+  for (const TopicPartition tp : consumer->assignment())
+    if (!group.committed.contains(tp) && !consumer->awaits_position(tp) && consumer->position(tp).known())
+      offsets.push_back({tp, consumer->position(tp), LeaderEpoch{}});
+  if (!offsets.empty()) ask_commit(world, driver, std::move(offsets), false);
+}
+
 // The loop's next step: what the timeline asked for, else a poll.
 void poll_or_call(World& world, ConsumerDriver& driver) {
   if (world.registry && waits_for_registry(world, driver)) return;
   subscribe_again(world, driver);
+  if (world.now() < kStart) [[unlikely]]
+    commit_before_the_start(world, driver);
   if (!driver.calls.empty())
     make_call(world, driver);
   else if (!driver.member.manual && reads_something(world.hosts[driver.host]) && !waits_before_poll(world, driver))

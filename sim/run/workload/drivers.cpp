@@ -54,7 +54,7 @@ void on_process_started(World& world, Host& host) {
     consumer->unanswered = 0;
     consumer->sleep = {};
     consumer->asleep = false;
-    consumer->poll_began = kStart - consumer->member.poll_every;
+    consumer->poll_began = std::min(kStart, world.now()) - consumer->member.poll_every;
     consumer->wake = next_wake(*consumer);
     init_record_work(world, *consumer);
     world.scheduler.schedule(world.now(), host.index, event_kind::application,

@@ -371,7 +371,7 @@ void start_producer(World& world, ProducerDriver& driver) {
   driver.wake = {};
   driver.able_from = world.now();
   driver.sleeps_until = kNever;
-  begin_traffic(world, driver, spec.rate);
+  begin_traffic(world, driver, world.now() < kStart ? RateSpec{} : spec.rate);
   if (world.hosts[driver.host].state == ProcessState::running) drive_producer(world, driver);
 }
 

@@ -63,6 +63,7 @@ struct ProducerSpec {
   std::optional<Duration> phase;  // of an even rate; none: the seed decides
   std::optional<std::int64_t> count;
   DurationRange start{};
+  bool has_start = false;  // the scenario gives `start`
   bool manual_start = false;
   std::optional<Duration> stop;
   DistributionSpec value_size{.first = 100};
@@ -127,6 +128,7 @@ struct MemberSpec {
   PipelineSpec pipeline;
   ConsumerConfig config;
   ShareGroupConfig share_group;  // the settings of its share group, which are the same for all members
+  bool commits() const { return commit != CommitMode::none || pipeline.transactional(); }
   bool reads_committed() const { return share ? share_group.read_committed : config.read_committed; }
   /// Its application looks at each record by itself (sim/run/history/processing_state.hpp).
   bool one_by_one() const {
@@ -162,9 +164,7 @@ struct GroupSpec {
   bool used_by_timeline = false;  // which commits, resets, sends or deletes its offsets, or makes it subscribe
   /// group.id is set: readers of fixed partitions have one where somebody uses the group.
   bool has_id() const {
-    const auto commits = [](const MemberSpec& one) {
-      return one.commit != CommitMode::none || one.pipeline.transactional();
-    };
+    const auto commits = [](const MemberSpec& member) { return member.commits(); };
     return assign.empty() || used_by_timeline || std::any_of(members.begin(), members.end(), commits);
   }
   std::vector<int> bootstrap;
@@ -390,6 +390,8 @@ struct Scenario {
   std::uint64_t seed = 1;
   std::optional<Duration> duration;  // none: until the timeline has run
   Duration settle = 2min;
+  bool starts_warm = false;  // the clients without a start time of their own already work at time 0
+  Place start_place;         // of the key `start`
   bool skip_idle = true;  // the run may skip long idle periods
   /// Set by `--focus`; no file has it. If the list is not empty, the load may pause only within its times.
   std::optional<std::vector<LoadPause>> focus;

@@ -49,6 +49,18 @@ void read_head(Context& context, const SectionReader& top, Scenario& scenario) {
   top.read("duration", scenario.duration);
   top.read("settle", scenario.settle);
   top.read("skip.idle", scenario.skip_idle);
+  if (std::string start; top.read("start", start)) {
+    scenario.starts_warm = start == "warm";
+    scenario.start_place = top.field("start")->place;
+  }
+}
+
+void check_warm_start(const SectionReader& top, const Scenario& scenario) {
+  if (!scenario.starts_warm) return;
+  for (const TopicSpec& topic : scenario.topics)
+    if (topic.preload)
+      return top.error("start", "'start: warm' does not work with the 'preload' of topic " + topic.name +
+                                    ", because those records could be read or deleted before time 0; remove one key");
 }
 
 /// Of a scenario that has nothing beside Kafka.
@@ -123,6 +135,7 @@ Scenario read_scenario(Context& context, const Node& root, const LoadOptions& op
   complete_operations(context, scenario);
   check_security(context, scenario);
   check_quotas(context, scenario);
+  check_warm_start(top, scenario);
   check_release_features(context, scenario);
   for (const Entry& entry : scenario.timeline)
     for (GroupSpec& group : scenario.consumers)

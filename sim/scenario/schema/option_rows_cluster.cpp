@@ -19,6 +19,10 @@ constexpr Option kClusterRows[] = {
      "Switches single rules on or off, whatever the release is. `kafkasim rules 0.10.0 4.4` prints their names."},
     {"rules/*", K::boolean, "", "`true` selects the newer behaviour, and `false` the older one.", "false"},
     {"seed", K::count, "1", "The random seed. It determines every random value in the run.", "7"},
+    {"start", K::words, "cold",
+     "The state of the clients at time 0. With `warm`, the members have their partitions and committed offsets, and "
+     "the producers have their metadata, connections and ids. With `cold`, they start then, and a group needs some "
+     "seconds to form. A client with its own `start` always starts at that time.", "warm", "cold warm"},
     {"duration", K::duration, "determined by the timeline",
      "How long the producers send and the timeline runs, in simulated time. The settle phase follows it.",
      "60s", "", 1},

@@ -225,6 +225,7 @@ void read_producer(Context& context, const SectionReader& section, ProducerSpec&
   section.read("phase", producer.phase);
   section.read("count", producer.count);
   producer.start = read_start(context, section, producer.manual_start).value_or(producer.start);
+  producer.has_start = producer.has_start || section.has("start");
   if (section.read("stop", producer.stop) && *producer.stop <= producer.start.high && !producer.manual_start)
     section.error("stop", section.shown() + " stops before it starts");
   section.read("value.size", producer.value_size);
