@@ -4,13 +4,17 @@
 #include <algorithm>
 #include <filesystem>
 #include <map>
+#include <memory>
 #include <ostream>
 #include <set>
 
 #include "sim/commands/cli/command_line.hpp"
 #include "sim/common/text/number_format.hpp"
 #include "sim/common/util/output_error.hpp"
+#include "sim/run/simulation/simulation.hpp"
+#include "sim/run/simulation/warm_start.hpp"
 #include "sim/scenario/import/import.hpp"
+#include "sim/scenario/reader/reader.hpp"
 
 namespace kafkasim::sim {
 namespace {
@@ -92,6 +96,19 @@ void show_left_out(const ImportedConfig& found, const Terminal& terminal) {
   show_names(converted.mapped(), terminal);
 }
 
+// A client that never becomes ready is a finding about the user's files, and only a cold start can show it.
+std::string with_possible_start(std::string text) {
+  try {
+    for (Scenario& variant : load_scenario("", text).scenarios)
+      const Simulation started{std::make_shared<const Scenario>(std::move(variant))};
+  } catch (const WarmStartFailed&) {
+    constexpr std::string_view kWarm = "\nstart: warm\n";
+    text.replace(text.find(kWarm), kWarm.size(),
+                 "\n# A client does not become ready with these settings. Run the scenario to see why.\nstart: cold\n");
+  }
+  return text;
+}
+
 }  // namespace
 
 int import_command(const std::vector<std::string>& files, const std::string& cluster,
@@ -104,7 +121,7 @@ int import_command(const std::vector<std::string>& files, const std::string& clu
       found.empty()
           ? ""
           : write_scenario(found, paths.front() == "-" ? "" : std::filesystem::path{paths.front()}.stem().string());
-  terminal.out << scenario;
+  terminal.out << with_possible_start(scenario);
   show_left_out(found, terminal);
   if (scenario.empty())
     throw OutputError{printable_line(paths.front() == "-" ? kStandardInput : paths.front()) +

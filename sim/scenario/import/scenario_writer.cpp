@@ -65,7 +65,6 @@ const char* why_renamed(const std::string& wanted, const std::string& name) {
 }
 
 constexpr const char* kExampleTransaction = "100 records";
-constexpr int kDefaultHeartbeatMs = 3'000;
 
 // Builds the YAML tree of the scenario.
 class ScenarioWriter {
@@ -79,6 +78,7 @@ class ScenarioWriter {
     Node root = map_node();
     put_field(root, "name", text_node(name.empty() ? "imported" : printable_line(name)));
     if (!imported_.release.name.empty()) put_field(root, "kafka", text_node(imported_.release.name));
+    put_field(root, "start", text_node("warm"));
     put_field(root, "duration", text_node("30s"));
     put_field(root, "cluster", cluster());
     put_field(root, "topics", std::move(all_topics));
@@ -276,10 +276,6 @@ class ScenarioWriter {
     const std::string name = unique_name(client.name.empty() ? client.stand_in : client.name, "consumer", false);
     if (client.name.empty() && client.stand_in.empty())
       remark("The import found no group.id for a consumer, so its group is named " + name + ".");
-    if (parse_count(value_in(config, "heartbeat.interval.ms"), 3'600'000) > kDefaultHeartbeatMs)
-      remark(
-          "In the simulator, a member starts at a random time within its first heartbeat interval, unless it has a "
-          "start.");
     if (!client.name.empty()) needed_.push_back({client.principal, "read", "group", client.name, name});
     if (!client.name.empty() && name != client.name)
       remark("The group " + client.name + " is named " + name + ". " + why_renamed(client.name, name));

@@ -38,6 +38,7 @@ class Client:
     command: dict        # what Application.java runs
     start: float | None  # None: an entry of the timeline starts it
     stop: float | None = None
+    has_own_start: bool = False
 
 
 @dataclasses.dataclass
@@ -50,6 +51,7 @@ class Scenario:
     clients: list[Client]
     timeline: list[dict]  # each entry has its verb under "verb"
     checks: str           # the text of `expect` and `show`
+    is_warm: bool
 
 
 class Section:
@@ -157,8 +159,9 @@ def read_member(group: str, number: int, member: Section, has_start: bool) -> Cl
                    "on.revoked": member.read("on.revoked", one_of("commit"))}
         usual = 5000 if config.get("group.protocol", "").lower() == "consumer" else 3000
         spread = 0 if has_start or command["assign"] else int(config.get("heartbeat.interval.ms", usual)) / 1000
+        has_own_start = "start" in member.keys
         start = member.read("start", start_time, f"{random.uniform(0, spread):.6f}")
-        return Client(f"{group}/{number}", group, command, start, member.read("stop", values.seconds))
+        return Client(f"{group}/{number}", group, command, start, member.read("stop", values.seconds), has_own_start)
 
 
 def read_group(name: str, keys: dict, top: Section, timeline: list[dict]) -> list[Client]:
@@ -248,7 +251,8 @@ def read_scenario(text: str, variant: str, release: str) -> Scenario:
         if "duration" not in file:
             top.refused.append("a scenario without `duration`")
         scenario = Scenario(top.read("duration", values.seconds, "0"), top.read("settle", values.seconds, "2min"),
-                            brokers, config, topics, clients, timeline, f"{file.get('expect')} {file.get('show')}")
+                            brokers, config, topics, clients, timeline, f"{file.get('expect')} {file.get('show')}",
+                            top.read("start", one_of("cold", "warm")) == "warm")
     if top.refused:
         raise Refused(*dict.fromkeys(top.refused))
     return scenario

@@ -15,6 +15,7 @@ from rig.machines import Event
 from rig.scenario import Client, Scenario
 
 LONGEST_START_S = 60  # of a broker in a cluster without faults
+WARM_START_S = 20  # in this time, the groups of a warm start form
 QUIET_S = 2  # a group without committed offsets has caught up if it gets no record for this long
 
 
@@ -205,6 +206,14 @@ class Timeline:
             await asyncio.sleep(min(left, 1))
             for machine in self.cluster.machines.values():
                 machine.check()
+
+    async def start_warm_members(self) -> None:
+        members = [client for client in self.scenario.clients
+                   if self.scenario.is_warm and client.command["do"] == "consume" and not client.has_own_start]
+        for member in members:
+            self.later(member.start or 0, self.cluster.clients[member.name].start())
+            member.start = None
+        await self.pass_time(WARM_START_S if members else 0)
 
     async def run(self) -> None:
         begin = time.monotonic()

@@ -2,6 +2,7 @@
 import { byId, make } from "../common/dom.js";
 
 const TEMPLATE_TEXT = `name: acks=all loses no acknowledged record when the leader crashes
+start: warm
 duration: 30s
 topics:
   orders: { config: { min.insync.replicas: 2 } }
