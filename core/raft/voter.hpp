@@ -76,7 +76,7 @@ class Voter {
   struct Peer {
     NodeId id;
     Answer answer = Answer::none;
-    Instant next_request = kEarliest;     // not before this
+    Instant next_request = kEarliest;  // not before this
     std::int64_t log_end = -1;  // its last fetch offset at this leader
     bool fetched = false;       // since check-quorum last found a majority
     friend bool operator==(const Peer&, const Peer&) = default;

@@ -54,7 +54,7 @@ class QuorumObserver {
   NodeId target_;               // of the current attempt; unknown between two attempts
   Instant deadline_ = kNever;   // of the current attempt, which includes the setup of its connection
   bool leader_failed_ = false;  // the last attempt went to the leader and failed
-  Instant not_before_ = kEarliest;        // the earliest time of the next attempt
+  Instant not_before_ = kEarliest;  // the earliest time of the next attempt
 };
 
 }  // namespace kafkasim::core

@@ -16,7 +16,7 @@ namespace kafkasim::sim {
 struct DiskQueue {
   StreamId rng_stream = 0;
   Instant busy_until = kEarliest;
-  Instant writes_until = kEarliest;             // in the background, if nobody else wants the disk
+  Instant writes_until = kEarliest;   // in the background, if nobody else wants the disk
   std::int64_t slower = 1, than = 1;  // how many times slower than it should be: slower / than
   Duration extra_fsync{};
   Duration work{};              // the time of all accesses so far

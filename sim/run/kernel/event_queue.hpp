@@ -118,8 +118,8 @@ class EventQueue {
             std::uint64_t{event.payload} << 32 | std::uint64_t{event.kind} << 16 | event.target, event.cause};
   }
   static Event unpacked(const Entry& entry) {
-    return {instant_of(entry.at), static_cast<std::uint16_t>(entry.what),
-            static_cast<std::uint16_t>(entry.what >> 16), static_cast<std::uint32_t>(entry.what >> 32), entry.cause};
+    return {instant_of(entry.at), static_cast<std::uint16_t>(entry.what), static_cast<std::uint16_t>(entry.what >> 16),
+            static_cast<std::uint32_t>(entry.what >> 32), entry.cause};
   }
 
   // A list of chunks of the pool; all are full but the last, and `end` is the place behind its last entry.

@@ -42,7 +42,7 @@ struct Lane {
   StreamId rng_stream = 0;               // shared with earlier connections of the same conversation
   std::uint32_t written = 0;             // envelopes so far
   std::uint32_t received = 0;            // of them, in order
-  Instant last_arrival = kEarliest;                // nothing overtakes
+  Instant last_arrival = kEarliest;      // nothing overtakes
   std::vector<std::uint32_t> lost{};     // envelopes that wait for a retransmission, oldest first
   std::vector<std::uint32_t> waiting{};  // envelopes that are there, behind one that is not, oldest first
   std::uint8_t attempts = 0;             // retransmissions of the oldest lost one so far
@@ -91,7 +91,7 @@ struct Connection {
   // The server's side of it: one request at a time (R6.2).
   RingBuffer<std::uint32_t> unread{};  // request envelopes in the socket buffer
   bool muted = false;                  // a request is being worked on
-  Instant readable_from = kEarliest;             // the network thread is done with the last response
+  Instant readable_from = kEarliest;   // the network thread is done with the last response
   std::uint16_t network_thread = 0;
   RequestStream requests{};
   // The client's side: responses handled one after the other, in the order of their requests.

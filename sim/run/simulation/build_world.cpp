@@ -171,7 +171,8 @@ struct Builder {
     host.rack = std::move(rack);
     const BrokerConfig& config = config_of(node);
     // The controller's event loop is one thread (R3.7).
-    host.io_threads.free_at.assign(role == Role::broker ? static_cast<std::size_t>(config.num_io_threads) : 1, world.now());
+    host.io_threads.free_at.assign(role == Role::broker ? static_cast<std::size_t>(config.num_io_threads) : 1,
+                                   world.now());
     host.network_threads.assign(static_cast<std::size_t>(config.num_network_threads), world.now());
     world.hosts.push_back(std::move(host));
     return world.hosts.back();

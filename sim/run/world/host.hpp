@@ -118,8 +118,8 @@ struct Host {
       orphans;                           // of killed processes, by generation, until their teardown
   std::vector<Instant> network_threads;  // each busy until
   ThreadPool io_threads;
-  Instant codec_busy_until = kEarliest;         // of a client: it compresses or decompresses one batch at a time
-  Instant demoting_until = kEarliest;           // of a broker: produce requests wait for a replica that stops leading
+  Instant codec_busy_until = kEarliest;  // of a client: it compresses or decompresses one batch at a time
+  Instant demoting_until = kEarliest;    // of a broker: produce requests wait for a replica that stops leading
   std::int32_t queued = 0;            // requests read and not yet served
   std::vector<ConnectionId> waiting;  // readable, but the request queue is full
 

@@ -81,7 +81,7 @@ struct Timeline {
   std::size_t catching = 0;           // holds and drops in force
   std::size_t latest = 0;             // the entry that was done last; those that only look left out
   Instant latest_at = kNever;         // kNever: none has
-  Instant imminent_crash = kEarliest;           // `replication.delay` applies until this crash
+  Instant imminent_crash = kEarliest;  // `replication.delay` applies until this crash
   bool over = false;                  // every entry has run; what the last one did may still show
 
   friend bool operator==(const Timeline&, const Timeline&) = default;
