@@ -8,6 +8,7 @@ about: |
   applies replica.lag.time.max.ms (30 s, checked every 15 s). The controller applies broker.session.timeout.ms (9 s
   after the last heartbeat, so 7 to 10 s after the freeze begins). The session expires first, so writes stall about as
   long as after a leader crash. When the follower resumes, it is unfenced, catches up and rejoins the ISR automatically.
+start: warm
 duration: 60s
 topics:
   t: { assignment: [[1, 2, 3]], config: { min.insync.replicas: 2 } }
@@ -15,7 +16,7 @@ producers:
   careful: { topic: t, rate: 100/s, config: { acks: all } }
   hasty: { topic: t, rate: 100/s, config: { acks: 1, enable.idempotence: false } }
 consumers:
-  reader: { assign: [t-0], config: { auto.offset.reset: earliest } }
+  reader: { assign: [t-0] }
 timeline:
   - { id: nap, at: 10s, freeze: follower 1 of t-0, for: 20s }
 expect:

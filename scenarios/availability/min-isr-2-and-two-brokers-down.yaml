@@ -9,6 +9,7 @@ about: |
   either producer. Rejected records are not lost. The producer retries for up to delivery.timeout.ms (2 min) and
   succeeds when a second replica is back. The first rejection comes after 30 s, because the request that was in flight
   at the crash must first time out (request.timeout.ms).
+start: warm
 duration: 70s
 topics:
   safe: { assignment: [[1, 2, 3]], config: { min.insync.replicas: 2 } }
@@ -17,7 +18,7 @@ producers:
   careful: { topic: safe, rate: 50/s, config: { acks: all } }
   hasty: { topic: fast, rate: 50/s, config: { acks: 1, enable.idempotence: false } }
 consumers:
-  reader: { assign: [safe-0, fast-0], commit: none, config: { auto.offset.reset: earliest } }
+  reader: { assign: [safe-0, fast-0], commit: none }
 timeline:
   - { id: outage, at: 5s, crash: followers of safe-0, for: 45s }
   - { id: alone, wait: count(isr(safe-0)) == 1 }

@@ -9,15 +9,16 @@ about: |
   the ISR when it has not caught up for replica.lag.time.max.ms (10 s here). It checks at intervals of half that time,
   so this takes 10 to 15 s. Until then acks=all writes wait. acks=1 writes are acknowledged, but consumers cannot read
   them yet.
+start: warm
 duration: 60s
 cluster: { config: { replica.lag.time.max.ms: 10s } }
 topics:
   t: { assignment: [[1, 2, 3]], config: { min.insync.replicas: 2 } }
 producers:
-  careful: { topic: t, rate: 100/s, config: { acks: all } }
-  hasty: { topic: t, rate: 100/s, config: { acks: 1, enable.idempotence: false } }
+  careful: { topic: t, rate: 25/s, config: { acks: all } }
+  hasty: { topic: t, rate: 25/s, config: { acks: 1, enable.idempotence: false } }
 consumers:
-  reader: { topics: [t], config: { auto.offset.reset: earliest } }
+  reader: { topics: [t] }
 timeline:
   - { id: cut, at: 12s, cut: broker 3, from: broker 1, for: 30s }
 variants:

@@ -9,6 +9,7 @@ about: |
   min.insync.replicas=2 and reject acks=all writes. Until the brokers are fenced, acks=all also waits on every partition
   with a replica in that rack. For topic placed, the controller put one replica in each rack, so writes stall only until
   the fencing. Neither topic loses an acknowledged record.
+start: warm
 duration: 90s
 cluster: { brokers: 6, racks: { a: [1, 2], b: [3, 4], c: [5, 6] } }
 topics:

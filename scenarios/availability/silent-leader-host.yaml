@@ -9,6 +9,7 @@ about: |
   reaches request.timeout.ms (30 s), and only then asks another broker for metadata. A lower request.timeout.ms shortens
   the outage. TCP keepalive and broker.session.timeout.ms do not. If only the process is killed, its connections are
   reset immediately. Clients then wait only for the election and up to 1 s for metadata.
+start: warm
 duration: 180s
 topics:
   t: { assignment: [[1, 2, 3]] }

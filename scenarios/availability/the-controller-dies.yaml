@@ -9,6 +9,7 @@ about: |
   election after controller.quorum.fetch.timeout.ms (2 s). In ZooKeeper mode, the controller is one of the brokers. The
   others replace it only when its ZooKeeper session expires (zookeeper.session.timeout.ms, 18 s). Here that broker holds
   no replica of the producer's topic.
+start: warm
 duration: 40s
 cluster: { brokers: 4 }
 topics: { orders: { assignment: [[2, 3, 4]] } }

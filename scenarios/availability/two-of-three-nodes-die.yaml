@@ -10,6 +10,7 @@ about: |
   new controller has waited one broker session (9 s). Meanwhile broker 3 acknowledges acks=1 writes to the partition
   that it already leads. Consumers cannot read them yet, because the ISR cannot shrink. With three dedicated
   controllers, the same two brokers are fenced after about 9 s, and broker 3 takes over.
+start: warm
 duration: 70s
 cluster: { brokers: 3, controllers: 3 }
 topics:

@@ -9,14 +9,15 @@ about: |
   Consumers can read up to the high watermark, which stops advancing but covers every acknowledged record. Writes resume
   when a second rack returns, and no acknowledged record is lost. The controller is in none of the racks here and stays
   available.
+start: warm
 duration: 120s
 cluster: { brokers: 6, racks: { a: [1, 4], b: [2, 5], c: [3, 6] } }
 topics:
   t: { partitions: 6, config: { min.insync.replicas: 2 } }
 producers:
-  p: { topic: t, rate: 300/s, partition: round_robin, config: { acks: all } }
+  p: { topic: t, rate: 60/s, partition: round_robin, config: { acks: all } }
 consumers:
-  g: { topics: [t], config: { auto.offset.reset: earliest } }
+  g: { topics: [t] }
 timeline:
   - { id: first, at: 10s, crash: rack a, for: 80s }
   - { id: second, at: 30s, crash: rack b, for: 45s }

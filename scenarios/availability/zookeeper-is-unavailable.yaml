@@ -8,6 +8,7 @@ about: |
   majority is back, each session gets its full timeout of 18 s again, and only then is a new leader elected. With one
   server down, the other two are a majority, and the failover takes the usual time.
 kafka: "3.9"
+start: warm
 duration: 85s
 cluster: { brokers: 3, zookeeper: 3 }
 topics: { orders: { assignment: [[2, 3, 1]], config: { min.insync.replicas: 2 } } }

@@ -11,6 +11,7 @@ about: |
   process finds the znode of the old session and exits. It stays down until it is started once more. Both variants run
   Kafka 3.9, the last release with both modes.
 kafka: "3.9"
+start: warm
 duration: 45s
 cluster: { brokers: 3 }
 topics: { orders: { assignment: [[2, 3, 1]], config: { min.insync.replicas: 2 } } }

@@ -10,13 +10,14 @@ about: |
   producer writes to the new leader before that broker is ready. With acks=all those records were never acknowledged,
   so the producer retries them and nothing is lost. The cost is a longer write outage: writes stop when the followers
   stall, and not only during the failover.
+start: warm
 duration: 30s
 topics:
   orders: { assignment: [[1, 2, 3]], config: { min.insync.replicas: 2 } }
 producers:
   checkout: { topic: orders, rate: 2000/s, value.size: 512B, config: { acks: all } }
 consumers:
-  billing: { topics: [orders], members: 2, process: "lognormal(100us, p99 400us)", config: { auto.offset.reset: earliest } }
+  billing: { topics: [orders], members: 2, process: "lognormal(100us, p99 400us)" }
 timeline:
   - { id: pause, at: 8s, freeze: followers of orders-0, for: 3s }   # a long GC pause: no fetches
   - { id: kill, at: 10s, crash: leader of orders-0, for: 8s }

@@ -8,14 +8,13 @@ about: |
   in a batch, here after linger.ms=100. If the process exits before that, the buffered records are lost (here 50), and
   no exception is thrown. flush() blocks until every record sent so far is acknowledged or has failed. close() does the
   same, so call it before the program exits.
+start: warm
 topics: { orders: {} }
 producers:
   exits: { topic: orders, config: { linger.ms: 100 } }
   flushes: { topic: orders, config: { linger.ms: 100 } }
   closes: { topic: orders, config: { linger.ms: 100 } }
 timeline:
-  - { at: 5s, send: [exits, flushes, closes], records: 50, wait: false }
-  - { at: 5.5s, note: the producers have their metadata and connections }
   - { at: 6s, send: [exits, flushes, closes], records: 50, wait: false }
   - { at: 6.001s, flush: flushes }
   - { id: end, at: 6.002s, crash: exits }

@@ -9,6 +9,7 @@ about: |
   passes to send() again gets a new sequence number. Here the network drops the broker's responses for longer than
   delivery.timeout.ms. The records that were in flight when the link failed are stored twice. Records that failed later
   had never left the producer. With a delivery.timeout.ms longer than the outage, nothing fails or is duplicated.
+start: warm
 duration: 60s
 topics:
   t: { assignment: [[1, 2, 3]] }

@@ -9,6 +9,7 @@ about: |
   its log to the start of the new leader epoch. Here all acks=1 records of those 30 s are lost. With acks=all the
   isolated leader acknowledges nothing. That producer retries at the new leader after request.timeout.ms (30 s), and no
   acknowledged record is lost.
+start: warm
 duration: 60s
 topics:
   a: { assignment: [[1, 2, 3]] }

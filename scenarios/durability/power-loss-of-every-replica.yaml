@@ -8,6 +8,7 @@ about: |
   in-sync replica. If all replicas lose power at once, the records not yet written to disk are lost. With Linux defaults
   that is up to 35 s of traffic, and here it is all 20 s. flush.messages=1 prevents the loss, at the cost of an fsync
   per append on every replica. One in-sync replica on an independent power supply also prevents it, without any fsync.
+start: warm
 duration: 60s
 topics:
   t: { assignment: [[1, 2, 3]], config: { min.insync.replicas: 2 } }

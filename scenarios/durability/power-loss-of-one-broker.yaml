@@ -8,6 +8,7 @@ about: |
   acks=all the in-sync followers have every acknowledged record, and one of them becomes the leader. The restarted
   broker then fetches the missing records. A machine without power does not close its TCP connections. The producer
   therefore waits until request.timeout.ms expires, or until the machine is back and resets the connection.
+start: warm
 duration: 70s
 topics:
   orders: { assignment: [[1, 2, 3]], config: { min.insync.replicas: 2 } }

@@ -8,6 +8,7 @@ about: |
   its log is. A replica with a longer log truncates it, so even acks=all records can be lost. With false, the partition
   stays offline until the last in-sync replica returns. With min.insync.replicas=2, a replica whose removal takes the
   ISR below 2 becomes an eligible leader replica (ELR). The controller elects it cleanly with either setting.
+start: warm
 duration: 100s
 cluster: { brokers: 4, config: { replica.lag.time.max.ms: 10000 } }
 topics:

@@ -7,6 +7,7 @@ about: |
   It takes the controller election plus a full broker session. Heartbeats are not in the metadata log, so the new
   controller does not know when broker 1 sent its last one. It gives every broker a full broker.session.timeout.ms (9 s)
   from the time at which it becomes active. If only the leader crashes, the session counts from its last heartbeat.
+start: warm
 duration: 35s
 cluster: { brokers: 3, controllers: 3 }
 topics: { orders: { assignment: [[1, 2, 3]] } }

@@ -9,6 +9,7 @@ about: |
   ZooKeeper and reports success. The brokers reject its requests with STALE_CONTROLLER_EPOCH, so broker 4 stops while it
   still acts as the leader. From Kafka 1.1 on, the controller resigns first. Broker 4 then waits for 5 s and asks the
   new controller, which moves the leadership.
+start: warm
 duration: 40s
 cluster: { brokers: 4, zookeeper: 3 }
 topics: { orders: { assignment: [[4, 3, 2]], config: { min.insync.replicas: 2 } } }

@@ -7,6 +7,7 @@ about: |
   keep serving their partitions. Then a follower crashes. The leader cannot remove it from the ISR, because a controller
   has to commit that change. Writes with acks=all stall until the quorum is back, although two replicas are running
   and min.insync.replicas is 2. Writes with acks=1 are still acknowledged.
+start: warm
 duration: 90s
 cluster: { brokers: 3, controllers: 3 }
 topics:

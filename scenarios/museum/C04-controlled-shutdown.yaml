@@ -6,7 +6,9 @@ about: |
   It saves the wait for the broker's session to expire. In a controlled shutdown, the controller elects new leaders
   while the broker still runs, so the producer only has to find them. With controlled.shutdown.enable=false, the
   broker exits while it is the leader. Its partitions then accept no writes until the controller fences it, about 9 s
-  after its last heartbeat. A crash has the same effect. With acks=all, no record is lost in either case.
+  after its last heartbeat. A crash has the same effect. With acks=all, no record is lost in either case. With acks=1,
+  even a controlled shutdown can lose the last few records that the old leader acknowledged.
+start: warm
 duration: 30s
 topics:
   orders: { assignment: [[1, 2, 3], [2, 3, 1], [3, 1, 2]] }

@@ -8,6 +8,7 @@ about: |
   for it. The leader removes it after replica.lag.time.max.ms (here 5 s), and the writes are fast again. When the link
   recovers, the follower reaches the high watermark and rejoins. Kafka does not remember that it was slow, so the cycle
   repeats. With the default of 30 s the follower stays in the ISR, and writes are slow during each whole period.
+start: warm
 duration: 95s
 cluster: { config: { replica.lag.time.max.ms: 5s } }
 topics: { orders: { assignment: [[1, 2, 3]], config: { min.insync.replicas: 2 } } }

@@ -8,6 +8,7 @@ about: |
   elections. At the first fencing, the other dead broker is still unfenced and in the ISR, so it is elected. Its own
   fencing then moves the leadership to broker 3. Partition 0 prefers broker 1 and then 2, and partition 1 prefers 2 and
   then 1. In either order of fencing, one partition therefore has two elections for one outage. No record is lost.
+start: warm
 duration: 20s
 topics:
   orders: { assignment: [[1, 2, 3], [2, 1, 3]] }

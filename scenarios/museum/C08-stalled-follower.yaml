@@ -8,6 +8,7 @@ about: |
   sends heartbeats, so the leader has to remove it. That takes 30 to 45 s: replica.lag.time.max.ms is 30 s, and the
   leader checks every 15 s. Produce requests time out after 30 s, although the leader has appended their records.
   A producer without idempotence retries them, so the log gets duplicates without any crash.
+start: warm
 duration: 70s
 topics: { orders: { assignment: [[1, 2, 3]], config: { min.insync.replicas: 2 } } }
 producers:

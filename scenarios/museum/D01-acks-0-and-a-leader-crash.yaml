@@ -5,7 +5,9 @@ name: With acks=0, the producer reports success for records that no broker has
 about: |
   Nothing about its records. With acks=0 a record counts as sent when it is written to the socket. Here the leader
   stalls for 2 s and then crashes. The records in its socket buffer are lost, but every callback reports success. The
-  producer sees only a closed connection. With acks=1 it retries the unanswered records at the new leader.
+  producer sees only a closed connection. Rarely, it also loses the records that waited for the failover, because it
+  sends them before the new leader is ready. With acks=1 it retries the unanswered records at the new leader.
+start: warm
 duration: 25s
 topics:
   clicks: { assignment: [[1, 2, 3]] }
@@ -19,7 +21,7 @@ variants:
   acks-1: { producers.tracker.config.acks: 1 }
 expect:
   - failed(tracker) == 0
-  - acks-0: [lost(tracker) between 95 and 110, retries(tracker) == 0]
+  - acks-0: [lost(tracker) between 95 and 110 at 11s, retries(tracker) == 0]    # before the election
   - acks-1: [lost(tracker) <= 1, retries(tracker) > 0]
 plots: [acknowledged, lost]
 ask:

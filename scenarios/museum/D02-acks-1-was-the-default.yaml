@@ -7,6 +7,7 @@ about: |
   the followers' fetch requests are delayed for 1 s before the leader crashes. They are still in the ISR, so one of them
   becomes the leader. The old leader truncates the acknowledged records when it returns. From Kafka 3.0 on the default
   is acks=all with idempotence (KIP-679). That producer retries the same records at the new leader.
+start: warm
 duration: 35s
 topics:
   orders: { assignment: [[2, 3, 1]] }

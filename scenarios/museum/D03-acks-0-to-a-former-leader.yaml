@@ -6,6 +6,8 @@ about: |
   Yes. The producer sends to the former leader until it refreshes its metadata. That broker cannot return an error for a
   request with acks=0, so it drops the records and closes the connection. The producer then refreshes its metadata, but
   it does not retry them. With acks=1 or acks=all it gets NOT_LEADER_OR_FOLLOWER, and retries at the new leader.
+  Only acks=all is safe, though: acks=1 can lose the last few records that the former leader acknowledged.
+start: warm
 duration: 8s
 cluster: { config: { auto.leader.rebalance.enable: false } }
 topics:

@@ -11,6 +11,7 @@ about: |
   (KIP-106), so the partition is offline until the leader returns. min.insync.replicas=2 also prevents the loss, because
   the leader alone then rejects the records.
 kafka: "0.10"
+start: warm
 duration: 50s
 topics:
   orders: { assignment: [[1, 2, 3]] }

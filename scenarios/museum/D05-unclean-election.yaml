@@ -8,6 +8,7 @@ about: |
   leader when the broker's session expires, and the records that it lacks are lost. The KRaft controller of Kafka 3.8
   ignores the setting. Kafka 3.9 fixed that (KAFKA-12670).
 kafka: "3.9"
+start: warm
 duration: 60s
 cluster: { config: { replica.lag.time.max.ms: 4000 } }
 topics:

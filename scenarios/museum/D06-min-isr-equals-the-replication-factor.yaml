@@ -6,6 +6,7 @@ about: |
   The leader rejects every acks=all record with NOT_ENOUGH_REPLICAS until the broker is back in the ISR. It appends none
   of them, so the producer's retries create no duplicates. Records with acks=1 are still accepted. With
   min.insync.replicas=2 the same restart causes no outage.
+start: warm
 duration: 35s
 topics:
   orders: { assignment: [[1, 2, 3]], config: { min.insync.replicas: 3 } }

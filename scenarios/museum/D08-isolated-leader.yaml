@@ -8,13 +8,14 @@ about: |
   so it refreshes its metadata only every metadata.max.age.ms, 5 min by default. All records that the old leader
   acknowledges in that time are lost. A producer with acks=all gets no acknowledgement from it, times out, and loses
   nothing. Consumers on the old leader see none of the lost records, because its high watermark does not advance.
+start: warm
 duration: 55s
 topics:
   orders: { assignment: [[1, 2, 3]] }
 producers:
   checkout: { topic: orders, rate: 20/s, config: { acks: 1 } }
 consumers:
-  billing: { assign: [orders-0], commit: none, config: { auto.offset.reset: earliest } }
+  billing: { assign: [orders-0], commit: none }
 timeline:
   - { id: split, at: 5s, isolate: broker 1, except: clients, for: 40s }
 variants:

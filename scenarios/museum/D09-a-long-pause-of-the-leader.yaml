@@ -8,6 +8,7 @@ about: |
   until it has read the new metadata. It acknowledges the acks=1 requests that waited in its sockets and in the
   producer's buffer, and later truncates them. Requests with acks=all get NOT_LEADER_OR_FOLLOWER, and the producer
   retries them at the new leader.
+start: warm
 duration: 25s
 cluster: { config: { auto.leader.rebalance.enable: false } }
 topics:

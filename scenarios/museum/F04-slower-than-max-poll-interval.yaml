@@ -9,7 +9,7 @@ about: |
   finishes 50 s later, and its commit fails with CommitFailedException. This cycle repeats forever. A static member does
   not leave. It stops sending heartbeats, and the coordinator removes it after session.timeout.ms (45 s). The fix is to
   lower max.poll.records to at most 428 (300 s / 0.7 s), here to 400.
-duration: 30min
+duration: 20min
 settle: 0s
 topics:
   orders: { assignment: [[1, 2, 3]], preload: { records: 500, spacing: 1s } }

@@ -6,16 +6,18 @@ name: An eager rebalance stops all consumers until the last one has rejoined
 about: |
   In an eager rebalance, all partitions are revoked, and no member consumes until every member has rejoined. A member
   learns of the rebalance from its next heartbeat, within heartbeat.interval.ms (3 s). Here the members send their
-  heartbeats at almost the same time, so the other nine pause for less than 0.5 s. The partitions of the leaving
-  member wait for that heartbeat: under 1 s in this run, up to 3 s in general. Members with staggered heartbeats wait up
-  to 3 s for each other. A busy member rejoins only at its next poll(), and here it stalls the whole group for 14 s.
+  heartbeats at almost the same time, so the other nine usually pause for less than 0.5 s. If the rebalance begins
+  between their heartbeats, they wait up to 3 s for each other. The partitions of the leaving member wait for the last
+  heartbeat, also up to 3 s. A busy member rejoins only at its next poll(), here after 14 s. The others pause from their
+  next heartbeat until then, for 11 to 14 s.
+start: warm
 duration: 60s
 topics:
   orders: { partitions: 20 }
 producers:
-  checkout: { topic: orders, rate: 200/s, partition: round_robin }
+  checkout: { topic: orders, rate: 40/s, partition: round_robin }
 consumers:
-  billing: { topics: [orders], members: 10, config: { auto.offset.reset: earliest, partition.assignment.strategy: range } }
+  billing: { topics: [orders], members: 10, config: { partition.assignment.strategy: range } }
 timeline:
   - { id: nap, at: 29s, sleep: billing/1, for: 100ms }
   - { id: bye, at: 30s, leave: billing/10 }
@@ -28,15 +30,15 @@ expect:
   - all-poll: rebalance_pause(billing) < 3.2s
   - one-is-busy: rebalance_pause(billing) between 10s and 17s
   - unread(billing) == 0
-  - all-poll: [rebalance_pause(billing) < 1s, "rebalance_pause(billing, orders-8) < 0.5s"]
-  - one-is-busy: [rebalance_pause(billing) between 13.5s and 14.5s, "rebalance_pause(billing, orders-8) > 12s"]
+  - one-is-busy: rebalance_pause(billing) between 13.5s and 14.5s
+  - one-is-busy: rebalance_pause(billing, orders-8) > 10.9s    # 14 s minus one heartbeat, which can be 0.1 s late
 ask:
   - question: One of ten consumers leaves while another is busy for 15 s. How long do the other consumers pause?
     until: bye
     variant: one-is-busy
     answers:
       - up to 3 s, one heartbeat interval: rebalance_pause(billing) between 1s and 5s
-      - about 14 s, until the next poll(): rebalance_pause(billing) between 10s and 17s
+      - 11 to 14 s, until the next poll(): rebalance_pause(billing) between 10s and 17s
       - a few milliseconds, they keep their partitions: rebalance_pause(billing) < 1s
     overlooked: With the eager protocol, members revoke all their partitions and wait for the last member to rejoin.
     next: What does cooperative rebalancing change?

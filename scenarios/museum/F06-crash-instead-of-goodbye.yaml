@@ -8,13 +8,14 @@ about: |
   has passed since its last heartbeat. The other consumers keep consuming during that time. The coordinator then starts
   an eager rebalance, which pauses all consumers for at most about 3 s (heartbeat.interval.ms), as after a graceful
   shutdown.
+start: warm
 duration: 90s
 topics:
   orders: { partitions: 20 }
 producers:
-  checkout: { topic: orders, rate: 200/s, partition: round_robin }
+  checkout: { topic: orders, rate: 40/s, partition: round_robin }
 consumers:
-  billing: { topics: [orders], members: 10, config: { auto.offset.reset: earliest, partition.assignment.strategy: range } }
+  billing: { topics: [orders], members: 10, config: { partition.assignment.strategy: range } }
 timeline:
   - { id: kill, at: 30s, crash: billing/10 }
 expect:

@@ -9,13 +9,14 @@ about: |
   Static members (group.instance.id) cause no rebalance if they return within session.timeout.ms. If they return later,
   their partitions pause for the whole session timeout, and the group still rebalances 8 times. A static member that
   never returns is also detected only after the session timeout.
+start: warm
 duration: 100s
 topics:
   orders: { partitions: 8 }
 producers:
-  checkout: { topic: orders, rate: 200/s, partition: round_robin, config: { linger.ms: 200 } }
+  checkout: { topic: orders, rate: 16/s, partition: round_robin }
 consumers:
-  billing: { topics: [orders], members: 4, config: { auto.offset.reset: earliest, partition.assignment.strategy: range } }
+  billing: { topics: [orders], members: 4, config: { partition.assignment.strategy: range } }
 timeline:
   - { id: deploy, at: 20s, restart: billing, one_by_one: true, down: 5s, between: 10s }
 variants:

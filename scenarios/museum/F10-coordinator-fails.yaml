@@ -9,6 +9,7 @@ about: |
   group's __consumer_offsets partition and loads it. The new coordinator restarts the session timers, so no member is
   removed and the group does not rebalance. If __consumer_offsets has only one replica, commits fail until the crashed
   broker is back.
+start: warm
 duration: 60s
 cluster: { brokers: 4 }
 topics:
@@ -17,7 +18,7 @@ topics:
 producers:
   checkout: { topic: orders, rate: 200/s }
 consumers:
-  billing: { topics: [orders], commit: async, config: { auto.offset.reset: earliest } }
+  billing: { topics: [orders], commit: async }
 timeline:
   - { id: kill, at: 20s, crash: broker 4, for: 30s }
 variants:

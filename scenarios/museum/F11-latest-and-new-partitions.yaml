@@ -8,7 +8,8 @@ about: |
   partitions only when they refresh their metadata, every metadata.max.age.ms (5 min). The group then rebalances, finds
   no committed offset and resets to the log end. With earliest, nothing is skipped. Use latest only for the first start
   of a group, and earliest after that.
-duration: 7min
+start: warm
+duration: 6min
 topics:
   orders: { assignment: [[1, 2, 3]] }
 producers:
@@ -16,7 +17,7 @@ producers:
 consumers:
   billing: { topics: [orders], config: { auto.offset.reset: latest } }
 timeline:
-  - { id: grow, at: 1min, add_partitions: orders, to: 2 }
+  - { id: grow, at: 30s, add_partitions: orders, to: 2 }
 variants:
   latest: {}
   earliest: { consumers.billing.config.auto.offset.reset: earliest }

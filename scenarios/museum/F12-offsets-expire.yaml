@@ -8,6 +8,7 @@ about: |
   reprocesses the whole log. With latest, it skips everything that was written while it was down. Since Kafka 2.1
   (KIP-211), the retention period starts when the group becomes empty. Before that, an active group could also lose the
   offset of an idle partition. The default is seven days; this lesson uses one minute.
+start: warm
 duration: 5min
 cluster: { config: { offsets.retention.minutes: 1, offsets.retention.check.interval.ms: 10000 } }
 topics:

@@ -8,6 +8,7 @@ about: |
   behind by 0.2 s every second. It is five minutes behind after 25 minutes. Retention deletes whole segments, which
   delays the first loss a little. From then on, about 20 records/s are deleted unread. The application gets no
   exception, because auto.offset.reset moves the consumer forward each time.
+start: warm
 duration: 40min
 settle: 0s
 cluster: { config: { log.retention.check.interval.ms: 10000 } }

@@ -8,14 +8,15 @@ about: |
   traffic plus its share of the rest, about 125 of 200 records/s, but a consumer processes only 80/s. Doubling the
   partitions moves some of the other keys away, but the hot key alone still brings 100 records/s. The total consumer lag
   of the group hides the cause: three of the four partitions have almost no lag.
+start: warm
 duration: 2min
 settle: 0s
 topics:
   orders: { partitions: 4 }
 producers:
-  checkout: { topic: orders, rate: 200/s, start: 8s, key: "hot(50%, 1000)", config: { linger.ms: 100 } }
+  checkout: { topic: orders, rate: 200/s, key: "hot(50%, 1000)", config: { linger.ms: 100 } }
 consumers:
-  billing: { topics: [orders], members: 4, process: 12500us, config: { auto.offset.reset: earliest, max.poll.records: 50 } }
+  billing: { topics: [orders], members: 4, process: 12500us, config: { max.poll.records: 50 } }
 variants:
   four: {}
   eight: { topics.orders.partitions: 8, consumers.billing.members: 8 }

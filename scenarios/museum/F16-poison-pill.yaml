@@ -8,7 +8,8 @@ about: |
   consumer lag grows with the traffic. A crash or close() only passes the record to the next member, until no member is
   left. The consumer can instead skip the record after a few attempts or send it to a dead letter topic. The partition
   is then blocked only during those attempts.
-duration: 3min
+start: warm
+duration: 1min
 settle: 0s
 topics:
   orders: { assignment: [[1, 2, 3]] }
@@ -21,27 +22,26 @@ consumers:
     members: 3
     commit: sync.record
     on.failure: { fail.offsets: { orders-0: 37 }, then: retry }
-    config: { auto.offset.reset: earliest }
 variants:
   retry: {}
   close: { consumers.billing.on.failure.then: close }
   skip: { consumers.billing.on.failure: { then: skip, retries: 3, backoff: 2s } }
   dead-letter: { consumers.billing.on.failure.then: dead_letter(orders-dlt) }
 expect:
-  - retry: ["committed(billing, orders-0) == 37", position_lag(billing) > 2500, failures(billing) > 160]
+  - retry: ["committed(billing, orders-0) == 37", position_lag(billing) > 1000, failures(billing) > 55]
   - close: ["committed(billing, orders-0) == 37", failures(billing) == 3, members(billing) == 0]
   - skip: [given_up(billing) == 1, failures(billing) == 4, position_lag(billing) < 25]
   - dead-letter: [dead_lettered(billing) == 1, failures(billing) == 1, position_lag(billing) < 25]
 plots: [backlog]
 ask:
   - question: >-
-      The record at offset 37 always fails, and the consumer retries it forever. Which offset is committed after three
-      minutes?
+      The record at offset 37 always fails, and the consumer retries it forever. Which offset is committed after one
+      minute?
     variant: retry
     answers:
       - none, the first batch never finishes: committed(billing, orders-0) == none
       - 37, the offset of the bad record: committed(billing, orders-0) == 37
-      - the log end, after all valid records: committed(billing, orders-0) > 2500
+      - the log end, after all valid records: committed(billing, orders-0) > 1000
     overlooked: A partition is processed in order, so valid records wait behind the failing one.
     next: Does restarting the consumer help?
     next.answer: >-

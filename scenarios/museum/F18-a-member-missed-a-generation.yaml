@@ -8,13 +8,14 @@ about: |
   newer generation. Here it reads about 2,400 duplicates in that time. It then treats its partitions as lost and rejoins
   without owning any. Before the fixes of KAFKA-12984 and KAFKA-14639, the assignor could trust its
   outdated ownership claims. A partition could then have two owners in one generation, and both consumed it.
+start: warm
 duration: 3min
 topics:
   orders: { partitions: 6 }
 producers:
   checkout: { topic: orders, rate: 120/s, partition: round_robin }
 consumers:
-  billing: { topics: [orders], members: 3, config: { auto.offset.reset: earliest, partition.assignment.strategy: cooperative-sticky } }
+  billing: { topics: [orders], members: 3, config: { partition.assignment.strategy: cooperative-sticky } }
 timeline:
   - { id: nap, at: 20s, freeze: billing/1, for: 60s }
   - { id: calm, at: 100s, note: billing/1 has rejoined the group and owns two partitions again }

@@ -8,19 +8,21 @@ about: |
   no backpressure to producers. That changes when a consumer reads a lot of old data that is no longer in the page
   cache. Each fetch then occupies the disk and a network thread, and other clients that share them must wait. Here the
   producer's latency rises sharply when a new consumer reads the topic from the beginning.
-duration: 30s
-cluster: { config: { num.network.threads: 1 }, host: { page.cache: 64MiB }, disk: { throughput: 100MB/s } }
+start: warm
+duration: 20s
+settle: 0s
+cluster: { config: { num.network.threads: 1 }, host: { page.cache: 32MiB }, disk: { throughput: 100MB/s } }
 topics:
   orders: { assignment: [[1, 2, 3]] }
 producers:
   checkout: { topic: orders, rate: 400/s, value.size: 25KB }
 consumers:
-  billing: { topics: [orders], config: { auto.offset.reset: earliest } }
-  audit: { topics: [orders], start: 0s, config: { auto.offset.reset: earliest } }
+  billing: { topics: [orders] }
+  audit: { topics: [orders], config: { auto.offset.reset: earliest } }
 variants:
   quick: {}
   slow: { consumers.audit.process: 25ms }
-  from-the-disk: { consumers.audit.start: 20s }
+  from-the-disk: { consumers.audit.start: 13s }
 expect:
   - quick: latency(checkout, p99) < 20ms
   - slow: latency(checkout, p99) < 20ms

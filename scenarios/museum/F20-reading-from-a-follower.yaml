@@ -9,14 +9,16 @@ about: |
   that is behind the consumer's position responds with OFFSET_NOT_AVAILABLE or OFFSET_OUT_OF_RANGE. The consumer then
   retries or checks with the leader before it resets its position (KIP-392, Kafka 2.4). No record is skipped or read
   twice.
+start: warm
 duration: 60s
 cluster: { racks: [a, b, c], config: { replica.selector.class: org.apache.kafka.common.replica.RackAwareReplicaSelector } }
 topics:
   orders: { assignment: [[1, 2, 3]] }
+  __consumer_offsets: { assignment: [[1, 3]] }    # the crash does not delay offset commits
 producers:
   checkout: { topic: orders, rate: 100/s, rack: a }
 consumers:
-  billing: { topics: [orders], rack: b, config: { client.rack: b, auto.offset.reset: earliest } }
+  billing: { topics: [orders], rack: b, config: { client.rack: b } }
 timeline:
   - { id: reads, at: 15s, note: the consumer fetches from the replica in its rack }
   - { id: gone, at: 20s, crash: broker 2, for: 15s }

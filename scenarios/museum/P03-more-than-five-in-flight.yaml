@@ -8,6 +8,7 @@ about: |
   distinguish the retry of an older batch from an out-of-order batch. The producer therefore does not start if
   enable.idempotence is true and max.in.flight.requests.per.connection is above 5. To use six, you must turn idempotence
   off. One lost response is then enough to cause a duplicate.
+start: warm
 duration: 20s
 topics:
   orders: { assignment: [[1, 2, 3]] }

@@ -8,6 +8,7 @@ about: |
   arrive, so some failed records are in the log. The producer no longer knows which sequence number the broker expects.
   It bumps its epoch and restarts the sequence at 0. Later records are written once and in order. There is no guarantee
   either way for the records that were reported as failed.
+start: warm
 duration: 60s
 topics:
   orders: { assignment: [[1, 2, 3]] }

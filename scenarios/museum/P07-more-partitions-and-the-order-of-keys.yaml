@@ -8,7 +8,8 @@ about: |
   older records of such a key wait behind the backlog in the old partition, while its new records are consumed from the
   new partition first. Consumers without lag are barely affected. Stop the producers and let the consumers catch up
   before you add partitions, or create the topic with enough partitions.
-duration: 70s
+start: warm
+duration: 45s
 topics:
   orders: { partitions: 4 }
 producers:
@@ -16,8 +17,8 @@ producers:
 consumers:
   billing: { topics: [orders], process: 1ms, config: { auto.offset.reset: earliest, metadata.max.age.ms: 1000, max.poll.records: 50 } }
 timeline:
-  - { id: behind, at: 30s, slow: billing, process: 20ms, for: 30s }
-  - { id: growth, at: 50s, add_partitions: orders, to: 6, gets: ok }
+  - { id: behind, at: 5s, slow: billing, process: 20ms, for: 30s }
+  - { id: growth, at: 25s, add_partitions: orders, to: 6, gets: ok }
 variants:
   with-a-backlog: {}
   without: { timeline.behind.process: 1ms }

@@ -9,6 +9,7 @@ about: |
   of TimeoutException, and that record is never sent. Here the only replica is down for 100 s. To survive the whole
   outage, the buffer must hold the rate times the duration, here a little over 100 MB. delivery.timeout.ms must also be
   longer than the outage.
+start: warm
 duration: 3min
 topics:
   orders: { assignment: [[1]] }

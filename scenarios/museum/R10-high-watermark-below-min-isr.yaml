@@ -7,6 +7,7 @@ about: |
   watermark follows the leader, so consumers receive records that exist on one broker. From Kafka 3.7 on (KAFKA-15583),
   the high watermark stops. The consumer receives the records when a follower is back in the ISR.
 kafka: "3.6"
+start: warm
 duration: 45s
 topics:
   __consumer_offsets: { assignment: [[1]] }
@@ -14,7 +15,7 @@ topics:
 producers:
   checkout: { topic: orders, rate: 10/s, config: { acks: 1 } }
 consumers:
-  billing: { topics: [orders], config: { auto.offset.reset: earliest } }
+  billing: { topics: [orders] }
 timeline:
   - { id: down, at: 5s, crash: [broker 2, broker 3], for: 30s }
 variants:

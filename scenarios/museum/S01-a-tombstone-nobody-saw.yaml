@@ -9,13 +9,14 @@ about: |
   from the topic must read from the beginning to the end within that time. Consumer slow has read key anna and is frozen
   while anna is deleted. It keeps that key forever and gets no error. A consumer that starts from the beginning builds
   the correct table.
+start: warm
 cluster: { brokers: 3, config: { log.cleaner.backoff.ms: 1000 } }
 topics:
   users: { assignment: [[1, 2, 3]], config: { cleanup.policy: compact, internal.segment.bytes: 200, delete.retention.ms: 10000 } }
 producers:
   registry: { topic: users, config: { linger.ms: 0 } }
 consumers:
-  slow: { assign: [users-0], config: { auto.offset.reset: earliest } }
+  slow: { assign: [users-0] }
   fresh: { assign: [users-0], start: manual, config: { auto.offset.reset: earliest } }
 timeline:
   - { send: registry, batches: [[[anna, here]], [[bert, here]]] }

@@ -7,6 +7,7 @@ about: |
   active segment: the broker rolls it and deletes it, so the idle topic is empty after the next check. The slow topic
   gets a record every 30 s. Its active segment always has a recent record, so its first records stay until the segment
   rolls, which takes up to segment.ms (7 days).
+start: warm
 duration: 7min
 settle: 0s
 cluster: { brokers: 1 }

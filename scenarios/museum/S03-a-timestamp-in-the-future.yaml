@@ -8,6 +8,7 @@ about: |
   accepts any timestamp by default. One record that is 30 days ahead therefore keeps its segment and all later ones for
   30 days. From Kafka 4.0 on, message.timestamp.after.max.ms is one hour by default. The broker rejects the record with
   INVALID_TIMESTAMP, and retention continues.
+start: warm
 duration: 3min
 settle: 0s
 cluster: { brokers: 1, config: { log.retention.check.interval.ms: 10000 } }

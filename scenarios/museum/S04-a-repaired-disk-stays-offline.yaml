@@ -7,6 +7,7 @@ about: |
   It keeps serving its other directory. From Kafka 3.7 on (KIP-858), a KRaft broker reports the failure to the
   controller, which elects another leader for the partition. Kafka 3.6 did not support several directories in KRaft
   mode. Its controller never learns of the failure, so the partition is unavailable until the broker restarts.
+start: warm
 duration: 70s
 settle: 0s
 cluster: { disk: { dirs: 2 } }

@@ -9,6 +9,7 @@ about: |
   offset stopped advancing, and read_committed consumers stalled forever. Since 3.6 (KIP-890), the leader checks with
   the coordinator first and rejects the record. Since 4.0 (transaction.version 2), each transaction has its own epoch,
   so the late record has an old one. Variant unverified turns the check off to reproduce the old behavior.
+start: warm
 cluster: { features: { transaction.version: 0 } }
 topics:
   t: { assignment: [[1, 2, 3]] }
@@ -16,9 +17,8 @@ producers:
   p: { topic: t, config: { transactional.id: p, linger.ms: 0, request.timeout.ms: 4000, delivery.timeout.ms: 4000 } }
   plain: { topic: t, config: { linger.ms: 0 } }
 consumers:
-  careful: { assign: [t-0], config: { isolation.level: read_committed, auto.offset.reset: earliest } }
+  careful: { assign: [t-0], config: { isolation.level: read_committed } }
 timeline:
-  - wait: producer_epoch(p) == 0
   - { begin: p }
   - { id: late, hold: Produce request, from: p, to: leader of t-0, count: 1 }
   - { send: p, values: [x], gets: TimeoutException }

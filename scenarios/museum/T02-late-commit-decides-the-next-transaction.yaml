@@ -9,15 +9,15 @@ about: |
   the next transaction. The records sent so far are committed although the application aborts, and the later ones are
   aborted (KAFKA-17754). With transaction.version 2 (Kafka 4.0, KIP-890), each transaction has its own epoch, and the
   coordinator recognizes the late request as a duplicate.
+start: warm
 cluster: { features: { transaction.version: 1 } }
 topics:
   t: { assignment: [[1, 2, 3], [1, 2, 3]] }
 producers:
   p: { topic: t, config: { transactional.id: p, linger.ms: 0, request.timeout.ms: 4000 } }
 consumers:
-  careful: { assign: [t-0, t-1], config: { isolation.level: read_committed, auto.offset.reset: earliest } }
+  careful: { assign: [t-0, t-1], config: { isolation.level: read_committed } }
 timeline:
-  - wait: producer_epoch(p) == 0
   - { begin: p }
   - { send: p, values: [a], partition: 0 }
   - { id: late, hold: EndTxn request, from: p, count: 1 }

@@ -8,16 +8,16 @@ about: |
   the old producer. The old producer gets ProducerFencedException when it tries to commit, and it can only close. Its
   aborted record stays in the log. Consumers with the default isolation.level=read_uncommitted receive that record, and
   read_committed consumers do not.
+start: warm
 topics:
   t: { assignment: [[1, 2, 3]] }
 producers:
   old: { topic: t, config: { transactional.id: shop, linger.ms: 0 } }
   new: { topic: t, start: manual, config: { transactional.id: shop, linger.ms: 0 } }
 consumers:
-  careful: { assign: [t-0], config: { isolation.level: read_committed, auto.offset.reset: earliest } }
-  hasty: { assign: [t-0], config: { auto.offset.reset: earliest } }
+  careful: { assign: [t-0], config: { isolation.level: read_committed } }
+  hasty: { assign: [t-0] }
 timeline:
-  - wait: producer_epoch(old) == 0
   - { begin: old }
   - { send: old, values: [first], gets: ok }
   - { start: new }

@@ -8,15 +8,15 @@ about: |
   of the oldest open transaction. That also blocks non-transactional records from other producers. The coordinator
   aborts the transaction after transaction.timeout.ms (60 s), and it checks for timeouts every 10 s. Restarting the
   producer with the same transactional.id aborts the transaction immediately.
+start: warm
 topics:
   t: { assignment: [[1, 2, 3]] }
 producers:
   dead: { topic: t, config: { transactional.id: dead, linger.ms: 0 } }
   plain: { topic: t, rate: 10/s, start: manual, count: 900, config: { linger.ms: 0 } }
 consumers:
-  careful: { assign: [t-0], config: { isolation.level: read_committed, auto.offset.reset: earliest } }
+  careful: { assign: [t-0], config: { isolation.level: read_committed } }
 timeline:
-  - wait: producer_epoch(dead) == 0
   - { begin: dead }
   - { id: opens, send: dead, values: [x], gets: ok }
   - { crash: dead }

@@ -8,12 +8,13 @@ about: |
   and each marker uses one offset. Aborted records also keep their offsets. Here a read_committed consumer sees only
   offsets 0, 1, 3 and 7, and the log ends at 9. Offset differences, including consumer lag, therefore overstate the
   number of records. Count records instead of offsets, because a check for consecutive offsets raises false alarms.
+start: warm
 topics:
   t: { assignment: [[1, 2, 3]] }
 producers:
   p: { topic: t, config: { transactional.id: p, linger.ms: 0 } }
 consumers:
-  careful: { topics: [t], config: { isolation.level: read_committed, auto.offset.reset: earliest } }
+  careful: { topics: [t], config: { isolation.level: read_committed } }
 timeline:
   - { send: p, values: [a, b], transaction: commit, gets: ok }
   - { send: p, values: [c], transaction: commit, gets: ok }

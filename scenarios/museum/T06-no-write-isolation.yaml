@@ -8,13 +8,14 @@ about: |
   transactions can interleave. Here partition 0 has a before b, partition 1 has b before a, and both transactions
   commit. A database would call this cycle a dirty write (G0), but Kafka allows it. For one consistent order, use a
   single writer, or use keys to put related records in the same partition.
+start: warm
 topics:
   t: { assignment: [[1, 2, 3], [2, 3, 1]] }
 producers:
   a: { topic: t, config: { transactional.id: a, linger.ms: 0 } }
   b: { topic: t, config: { transactional.id: b, linger.ms: 0 } }
 consumers:
-  careful: { assign: [t-0, t-1], config: { isolation.level: read_committed, auto.offset.reset: earliest } }
+  careful: { assign: [t-0, t-1], config: { isolation.level: read_committed } }
 timeline:
   - { begin: a }
   - { begin: b }

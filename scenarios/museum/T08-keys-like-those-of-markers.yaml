@@ -8,13 +8,14 @@ about: |
   ordinary records. A record with the same key could remove the marker while the transaction's records were still in the
   log (KAFKA-14055). Those records then became part of the producer's next transaction, or of one that never ended. The
   cleaner now handles markers separately. Here it has compacted the log, and all markers are still there.
+start: warm
 cluster: { config: { log.cleaner.backoff.ms: 500 } }
 topics:
   t: { assignment: [[1, 2, 3]], config: { cleanup.policy: compact, internal.segment.bytes: 200, min.cleanable.dirty.ratio: 0.01 } }
 producers:
   p: { topic: t, config: { transactional.id: p, linger.ms: 0 } }
 consumers:
-  careful: { assign: [t-0], config: { isolation.level: read_committed, auto.offset.reset: earliest } }
+  careful: { assign: [t-0], config: { isolation.level: read_committed } }
 timeline:
   - { send: p, batches: [[[k1, kept]]], transaction: commit, gets: ok }
   - { send: p, batches: [[[k2, dropped]]], transaction: abort }

@@ -8,6 +8,7 @@ about: |
   the call fails with CommitFailedException, and the application can only abort the transaction. Before Kafka 2.5
   (KIP-447), the call included only the group id. Both commits succeeded and the output was duplicated, unless each
   input partition had its own transactional.id.
+start: warm
 topics:
   in: { assignment: [[1, 2, 3]] }
   out: { assignment: [[1, 2, 3]] }
@@ -17,7 +18,7 @@ producers:
   new: { topic: out, config: { transactional.id: new, linger.ms: 0 } }
 consumers:
   biller: { topics: [in], process: manual, commit: none, config: { auto.offset.reset: earliest, session.timeout.ms: 6000, heartbeat.interval.ms: 2000 } }
-  books: { assign: [out-0], config: { isolation.level: read_committed, auto.offset.reset: earliest } }
+  books: { assign: [out-0], config: { isolation.level: read_committed } }
 timeline:
   - { send: source, values: [a], gets: ok }
   - { poll: biller/1, timeout: 10s }

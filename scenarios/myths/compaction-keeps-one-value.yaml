@@ -8,10 +8,11 @@ about: |
   never compacts the active segment. It compacts older segments only when enough of the log is uncompacted
   (min.cleanable.dirty.ratio). Here ten products get 500 prices each, and a new consumer reads more than ten records. A
   consumer must therefore keep the last value that it reads for each key.
+start: warm
 duration: 60s
 cluster: { config: { log.cleaner.backoff.ms: 1000 } }
 topics: { prices: { assignment: [[1, 2, 3]], config: { cleanup.policy: compact, internal.segment.bytes: 20000 } } }
-producers: { shop: { topic: prices, rate: 100/s, start: 1s, count: 5000, key: sequence(10), config: { linger.ms: 0 } } }
+producers: { shop: { topic: prices, rate: 100/s, count: 5000, key: sequence(10), config: { linger.ms: 0 } } }
 consumers: { table: { assign: [prices-0], start: 58s, config: { auto.offset.reset: earliest } } }
 expect:
   - delivered(table) > 10

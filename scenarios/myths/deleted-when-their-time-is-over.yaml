@@ -9,6 +9,7 @@ about: |
   topic still has every record after 20 minutes. With segment.ms=30000, a segment expires one minute after its last
   record. Deletion can take up to five more minutes, because the broker checks only every
   log.retention.check.interval.ms.
+start: warm
 duration: 20min
 settle: 0s
 topics:

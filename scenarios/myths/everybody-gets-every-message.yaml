@@ -7,15 +7,16 @@ about: |
   No. Every consumer group receives every record, but Kafka assigns each partition to only one member of a group. Two
   applications with different group.id values each read all 1,000 orders. Two consumers with the same group.id read
   1,000 orders between them. A topic therefore works as a queue within a group and as publish-subscribe across groups.
+start: warm
 duration: 40s
 topics:
   orders: { partitions: 4 }
 producers:
-  shop: { topic: orders, rate: 100/s, start: 5s, count: 1000, key: uniform(100) }
+  shop: { topic: orders, rate: 100/s, count: 1000, key: uniform(100) }
 consumers:
-  billing: { topics: [orders], members: 2, config: { auto.offset.reset: earliest } }
-  mail: { topics: [orders], config: { auto.offset.reset: earliest } }
-  audit: { topics: [orders], config: { auto.offset.reset: earliest } }
+  billing: { topics: [orders], members: 2 }
+  mail: { topics: [orders] }
+  audit: { topics: [orders] }
 show:
   - records written: acked(shop)
   - records read by group billing: delivered(billing)

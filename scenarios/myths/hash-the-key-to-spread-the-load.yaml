@@ -8,11 +8,12 @@ about: |
   hash(device) % 12 as the key, only twelve distinct keys remain. Some of them collide on one partition, other
   partitions stay empty, and more consumers fall behind. A composite key, such as device and minute, does spread the
   load of one device. The cost is that the records of that device are no longer ordered.
+start: warm
 duration: 60s
 settle: 0s
 topics: { readings: { partitions: 12 } }
-producers: { devices: { topic: readings, rate: 1200/s, start: 8s, key: "hot(10%, 1000)", config: { linger.ms: 100 } } }
-consumers: { alarm: { topics: [readings], members: 12, process: 6ms, config: { auto.offset.reset: earliest, max.poll.records: 50 } } }
+producers: { devices: { topic: readings, rate: 1200/s, key: "hot(10%, 1000)", config: { linger.ms: 100 } } }
+consumers: { alarm: { topics: [readings], members: 12, process: 6ms, config: { max.poll.records: 50 } } }
 variants:
   device: {}
   hash-of-device: { producers.devices.key: "hot(10%, 12)" }

@@ -8,11 +8,12 @@ about: |
   Kafka does not create a replacement replica, although broker 4 is free. A newly added broker also gets no existing
   partitions until an operator reassigns them. The next crash therefore leaves one in-sync replica, and with
   min.insync.replicas=2 writes stop. If the partition was reassigned in between, writes resume after about ten seconds.
+start: warm
 duration: 900s
 settle: 0s
 cluster: { brokers: 4 }
 topics: { orders: { assignment: [[1, 2, 3]], config: { min.insync.replicas: 2 } } }
-producers: { shop: { topic: orders, rate: 30/s } }
+producers: { shop: { topic: orders, rate: 5/s } }
 timeline:
   - { id: first, at: 30s, crash: broker 2 }
   - { id: move, at: 890s, reassign: orders, to: [1, 3, 4] }

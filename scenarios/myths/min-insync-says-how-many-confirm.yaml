@@ -8,6 +8,7 @@ about: |
   leader to accept such a write. Here the third replica has 50 ms of extra latency in each direction, so a write takes
   about 100 ms with min.insync.replicas=1, 2 or 3. The setting matters when replicas fail. With one of three replicas
   left, a value of 1 accepts writes and a value of 2 rejects them with NOT_ENOUGH_REPLICAS.
+start: warm
 duration: 30s
 topics: { orders: { assignment: [[1, 2, 3]] } }
 producers: { shop: { topic: orders, rate: 5/s } }

@@ -9,6 +9,7 @@ about: |
   100 consecutive records go to the same partition. The load evens out over time, but over a short period one partition
   can receive everything. RoundRobinPartitioner still rotates on every record, and here it needs about ten times as many
   batches.
+start: warm
 duration: 20s
 topics: { clicks: { partitions: 12 } }
 producers: { web: { topic: clicks, rate: 2000/s, value.size: 100B } }

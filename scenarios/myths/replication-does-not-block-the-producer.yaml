@@ -8,6 +8,7 @@ about: |
   leader acknowledges a record only when all in-sync replicas have it. That adds a replication round trip to every
   write, and the slowest or most distant in-sync follower determines its length. acks=1 waits only for the leader.
   acks=0 does not wait for any response.
+start: warm
 duration: 30s
 topics: { orders: { assignment: [[1, 2, 3]] } }
 producers: { shop: { topic: orders, rate: 10/s, config: { linger.ms: 0, enable.idempotence: false } } }

@@ -8,6 +8,7 @@ about: |
   offline while its broker is down, here for about 90 s, and its data is lost if the disk fails. With three replicas,
   the failover to another broker takes about ten seconds. (In kafkasim, a topic gets three replicas unless the scenario
   says otherwise.)
+start: warm
 duration: 150s
 topics: { orders: { assignment: [[1]] } }
 producers: { shop: { topic: orders, rate: 100/s } }

@@ -8,6 +8,7 @@ about: |
   but with the default min.insync.replicas=1 the ISR can shrink to the leader alone. Here both followers are down, the
   leader keeps acknowledging writes, and then its machine loses power. Acknowledged records are lost. With
   min.insync.replicas=2, the leader rejects writes while it is alone. The producer retries, and nothing is lost.
+start: warm
 duration: 120s
 topics: { orders: { assignment: [[1, 2, 3]] } }
 producers: { shop: { topic: orders, rate: 100/s } }

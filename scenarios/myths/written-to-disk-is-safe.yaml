@@ -8,6 +8,7 @@ about: |
   system flushes the data up to about 35 s later. With one replica, a power failure loses these unflushed records. Three
   replicas on three machines lose nothing here, because only one machine loses power. flush.messages=1 forces an fsync
   for every batch. That is safe with one replica too, but it makes every write slower.
+start: warm
 duration: 2min
 topics:
   orders: { partitions: 1, replication.factor: 1 }

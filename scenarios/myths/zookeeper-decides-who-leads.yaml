@@ -8,6 +8,7 @@ about: |
   Kafka 4.0 removed it. With KRaft, the controllers store them in their own metadata log. While the controller is down,
   producers and consumers keep working with the current leaders. But if a leader crashes during that time, there is no
   failover. Its partitions are unavailable until the controller is back and elects new leaders.
+start: warm
 duration: 120s
 topics: { orders: { assignment: [[1, 2, 3]] } }
 producers: { shop: { topic: orders, rate: 100/s } }

@@ -8,6 +8,7 @@ about: |
   is true by default. The broker then has the topic created again with its own defaults: one partition and one replica.
   The old records and the old settings are gone. With auto.create.topics.enable=false, the topic stays deleted and the
   producer's sends fail.
+start: warm
 duration: 30s
 topics:
   orders: { partitions: 3, config: { min.insync.replicas: 2 } }

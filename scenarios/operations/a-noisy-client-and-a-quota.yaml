@@ -9,6 +9,7 @@ about: |
   record. It stores each request and then mutes the connection, until the rate is back at the quota. The backfill's
   buffer fills, and its send() blocks. The rate is measured over at least 10 s, so bursts of 10 MB still pass at full
   speed. The quota therefore improves the median latency of checkout, but not its worst latency.
+start: warm
 duration: 30s
 settle: 0s
 cluster: { brokers: 1, disk: { throughput: 6MB/s }, config: { log.flush.interval.messages: 1 } }

@@ -7,6 +7,7 @@ about: |
   controller still lists it as leader, so no partition is offline or under-replicated. Afterwards the partition is
   under-replicated for a few seconds, and the rule needs 10 s. Only a rule on the producer's own metrics fires.
   Monitor the clients as well as the brokers.
+start: warm
 duration: 50s
 topics:
   orders: { config: { min.insync.replicas: 2 } }

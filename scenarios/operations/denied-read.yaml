@@ -8,14 +8,15 @@ about: |
   to read orders for 5 s, and poll() throws TopicAuthorizationException. An application that does not catch it ends, and
   stays down after the ACL is deleted. An application that polls again resumes at its position and misses no record.
   The producer and the consumer of principal bob are not affected.
+start: warm
 duration: 25s
 topics:
   orders: { partitions: 1 }
 producers:
   checkout: { topic: orders, rate: 100/s }
 consumers:
-  billing: { topics: [orders], principal: alice, config: { auto.offset.reset: earliest } }
-  audit: { topics: [orders], principal: bob, config: { auto.offset.reset: earliest } }
+  billing: { topics: [orders], principal: alice }
+  audit: { topics: [orders], principal: bob }
 timeline:
   - { id: deny, at: 10s, acl: topic orders, principal: alice, deny: [read], for: 5s }
 variants:

@@ -8,6 +8,7 @@ about: |
   TopicAuthorizationException and are not retried. The same producer works again when the ACL is deleted. With acks=0
   the broker has no response in which it could report the error. It discards the records and closes the connection,
   and the producer reports the records as sent.
+start: warm
 duration: 15s
 topics:
   orders: { partitions: 1 }

@@ -9,6 +9,7 @@ about: |
   (broker.session.timeout.ms) and other replicas become leaders. With two directories in log.dirs (JBOD), the broker
   keeps running and reports the failure to the controller. Only the partitions in the full directory get a new leader,
   and that takes milliseconds.
+start: warm
 duration: 40s
 topics:
   orders: { assignment: [[1, 2, 3], [1, 2, 3]], config: { min.insync.replicas: 2 } }

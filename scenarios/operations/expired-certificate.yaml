@@ -8,6 +8,7 @@ about: |
   SslAuthenticationException. At 20 s a follower restarts and cannot connect to the leader. The ISR stays below
   min.insync.replicas, and the leader rejects writes with NOT_ENOUGH_REPLICAS. They resume when the certificate is
   renewed at 45 s, which needs no restart.
+start: warm
 duration: 55s
 cluster: { config: { security.inter.broker.protocol: SSL } }
 topics:

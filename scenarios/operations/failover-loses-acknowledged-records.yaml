@@ -10,6 +10,7 @@ about: |
   producer saw an error in that time. The mirror's lag is the recovery point (RPO). The 10 s until the operator moves
   the producer are the recovery time (RTO). The records of those 10 s were never acknowledged. They are in the
   producer's buffer when the failover stops it, so the summary counts them as `indeterminate`.
+start: warm
 duration: 25s
 topics:
   orders: { config: { min.insync.replicas: 2 } }

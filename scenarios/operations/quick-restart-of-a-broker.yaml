@@ -9,6 +9,7 @@ about: |
   process's last heartbeat. The broker retries every 2 s. The wait is the same after a clean shutdown, a kill during
   shutdown and a plain kill. A controller that was itself restarted has no sessions for fenced brokers, so it accepts
   the first attempt.
+start: warm
 duration: 130s
 cluster: { brokers: 4 }
 topics:

@@ -8,6 +8,7 @@ about: |
   replicas. The broker then stays in the replica lists, and its partitions are under-replicated until you reassign them.
   A partition whose only replica was on that broker has no leader. Here __consumer_offsets has a replica on the broker,
   too, so it must move like any other topic.
+start: warm
 duration: 30s
 settle: 0s
 cluster: { brokers: 4 }
@@ -18,7 +19,7 @@ topics:
 producers:
   checkout: { topic: orders, rate: 10/s }
 consumers:
-  billing: { topics: [orders], config: { auto.offset.reset: earliest } }
+  billing: { topics: [orders] }
 timeline:
   - { at: 8s, reassign: [orders, __consumer_offsets], to: [3, 1, 2] }
   - { reassign: metrics, to: [1] }

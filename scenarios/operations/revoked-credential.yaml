@@ -8,7 +8,8 @@ about: |
   keeps writing. The broker restarts at 30 s and is back at 40 s, but it rejects the producer's new connection. Calls of
   send() then fail with SaslAuthenticationException, and the queued records fail with TimeoutException. The same
   producer works again when the credential is restored at 50 s. With connections.max.reauth.ms = 10 s, the producer must
-  authenticate again about every 9 s, so the revocation takes effect at about 9 s.
+  authenticate again about every 9 s, so the revocation takes effect within that time.
+start: warm
 duration: 60s
 cluster: { brokers: 1 }
 topics:

@@ -9,6 +9,7 @@ about: |
   nothing. A restarted broker cannot register until 9 s after its last heartbeat, so it is out of every ISR for 10 s or
   more. If you wait only until its process is running, partitions fall below min.insync.replicas and reject acks=all
   writes. After the last restart, a preferred leader election restores the original leaders.
+start: warm
 duration: 120s
 cluster: { config: { auto.leader.rebalance.enable: false } }
 topics:

@@ -8,6 +8,7 @@ about: |
   still uses the old metadata.version, so a broker can return to the old software. Second, the operator finalizes the
   new metadata.version. After that, the controller rejects the registration of an older broker. It also rejects a
   downgrade of metadata.version, because Kafka 4.3 changed the metadata format. No record is lost or fails.
+start: warm
 duration: 80s
 cluster: { features: { metadata.version: "4.2" } }
 topics:

@@ -8,11 +8,12 @@ about: |
   process writes about 3,000 records to the second cluster again. The producer's idempotence does not prevent this,
   because the mirror is another producer. From then on, the same record has different offsets in the two clusters.
   With exactly.once.source.support, the mirror writes the records and its position in one transaction.
+start: warm
 duration: 100s
 topics:
   orders: {}
 producers:
-  checkout: { topic: orders, rate: 100/s }
+  checkout: { topic: orders, rate: 100/s, config: { linger.ms: 50 } }
 mirror: { topics: [orders] }
 timeline:
   - { id: kill, at: 90s, crash: mirror, for: 5s }

@@ -9,6 +9,7 @@ about: |
   broker deletes the oldest segment only if at least retention.bytes remain without it. It checks every
   log.retention.check.interval.ms (5 min by default, here 10 s). A partition can therefore exceed the limit by one
   segment plus the data written between two checks.
+start: warm
 duration: 60s
 settle: 0s
 cluster: { config: { log.retention.check.interval.ms: 10000 } }

@@ -9,6 +9,7 @@ about: |
   `latest` it skips the records that producers have already written there. With `earliest` it reads all 80 s again. A
   group that resumes from the newest checkpoint reads the records since that checkpoint again. Frequent checkpoints
   reduce these redeliveries, but they do not remove them.
+start: warm
 duration: 95s
 topics:
   orders: {}

@@ -8,6 +8,7 @@ about: |
   controller has fenced the broker and elected a new leader, about 9 s after the crash. That election also ends the
   write outage. Prometheus sees the metric at its next scrape, and the rule needs it to stay for 10 s.
   OfflinePartitions never fires, because the controller always lists a leader.
+start: warm
 duration: 70s
 topics:
   orders: { config: { min.insync.replicas: 2 } }

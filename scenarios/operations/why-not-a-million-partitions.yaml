@@ -42,7 +42,7 @@ show:
   - time for the brokers to apply the failover: dead(audit) - unnoticed(audit)
   - time from the start to a full ISR: elapsed(back, under_replicated() == 0)
 ask:
-  - question: A KRaft broker with 30 small partitions is back in all ISRs 4 s after its start. How long does it take with 3,000?
+  - question: A KRaft broker with 30 small partitions is back in all ISRs 5 s after its start. How long does it take with 3,000?
     until: back
     variant: kraft-3000
     answers:

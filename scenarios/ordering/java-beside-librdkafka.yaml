@@ -8,6 +8,7 @@ about: |
   clients for Python, Go, .NET and Node.js that are built on librdkafka use CRC32. Here two services write events for
   the same 100 customers to 12 partitions, and about nine of ten customers end up in two partitions. Their events then
   have no order, and two different consumers can own them. With partitioner=murmur2_random, librdkafka agrees with Java.
+start: warm
 duration: 10s
 topics: { customers: { partitions: 12 } }
 producers:

@@ -8,9 +8,10 @@ about: |
   while later requests are already on their way. librdkafka retries the rejected records after the leader has written
   the later ones. Even max.in.flight=1 does not help, because librdkafka builds the next request while the first is in
   flight and sends it before the retry. Only enable.idempotence=true keeps the order.
+start: warm
 duration: 20s
 topics: { orders: { assignment: [[1, 2]] } }
-producers: { checkout: { topic: orders, rate: 50/s, start: 10s, client: librdkafka } }
+producers: { checkout: { topic: orders, rate: 50/s, client: librdkafka } }
 timeline:
   - { at: 0s, degrade: checkout, latency: 100ms }
   - { at: 1s, shutdown: broker 2 }

@@ -8,9 +8,10 @@ about: |
   different partitions. Here group mail starts after all events are written and reads one partition after another. With
   a single partition, or with the order ID as the key, the events of each order arrive in sequence. With round-robin
   partitioning over three partitions, some events arrive after a later event of the same order.
+start: warm
 duration: 40s
 topics: { orders: { partitions: 3 } }
-producers: { shop: { topic: orders, rate: 30/s, start: 8s, count: 30, key: sequence(10), config: { linger.ms: 0 } } }
+producers: { shop: { topic: orders, rate: 30/s, count: 30, key: sequence(10), config: { linger.ms: 0 } } }
 consumers: { mail: { topics: [orders], start: 20s, config: { auto.offset.reset: earliest } } }
 variants:
   one-partition: { topics.orders.partitions: 1 }

@@ -9,7 +9,8 @@ about: |
   accept its records. A producer that starts later hashes keys over the new partition count. When the topic grows from 3
   to 6 partitions, about half of the keys are written to two partitions at the same time. Their order is lost, although
   both producers work correctly.
-duration: 380s
+start: warm
+duration: 330s
 topics:
   t: { partitions: 3 }
 producers:
@@ -21,7 +22,7 @@ timeline:
   - { id: both, at: 90s, note: both producers are writing }
 variants:
   default: {}
-  ten-seconds: { producers.old.config: { metadata.max.age.ms: 10000 } }
+  ten-seconds: { producers.old.config: { metadata.max.age.ms: 10000 }, duration: 110s }
 expect:
   - time(sent(new, t-3) > 0) < 62s
   - partition_of(new, k0) == 5                           # with 6 partitions; with 3 it is partition 2
