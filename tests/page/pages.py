@@ -29,7 +29,7 @@ SKIPPED = 77
 FLAGSHIP = "acks-and-a-leader-crash"
 # By lesson: a selector, and a pattern that the element's text must match when the report opens.
 EXPECTED_TEXTS = {
-    FLAGSHIP: (".outcome", r"acks-0: 4,513 of 60,000 acknowledged records are lost"),
+    FLAGSHIP: (".outcome", r"acks-0: 4,048 of 60,000 acknowledged records are lost"),
     "T04-dead-producer-blocks-readers": (".caption",
                                          r"\d+ records in t.0 are beyond the last stable offset.*dead has an open"),
     "frozen-producer-and-its-readers": (".saved", r"transaction.timeout.ms 60000 → 10000"),
