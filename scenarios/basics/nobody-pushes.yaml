@@ -7,12 +7,13 @@ about: |
   Group busy polls continuously and receives each order within milliseconds. Group seldom polls every 10 s and receives
   the orders that have accumulated. Neither group affects the producer. A poll() returns the records that the previous
   poll() fetched, so an order can wait for up to two poll intervals (20 s).
+start: warm
 duration: 60s
 topics: { orders: {} }
-producers: { shop: { topic: orders, rate: 20/s, start: 8s } }
+producers: { shop: { topic: orders, rate: 20/s } }
 consumers:
-  busy: { topics: [orders], config: { auto.offset.reset: earliest } }
-  seldom: { topics: [orders], poll.every: 10s, config: { auto.offset.reset: earliest } }
+  busy: { topics: [orders] }
+  seldom: { topics: [orders], poll.every: 10s }
 expect:
   - end_to_end(busy, p50) < 20ms
   - end_to_end(seldom, p50) > 4s

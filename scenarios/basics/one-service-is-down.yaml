@@ -9,15 +9,16 @@ about: |
   consuming. After its restart, the email service resumes from its committed offsets and receives every order. For
   comparison, producer till calls both services directly. Nearly all of its sales fail during those two minutes, because
   one of the two services does not respond.
-duration: 240s
+start: warm
+duration: 200s
 topics: { orders: { partitions: 3 } }
 direct: { call-email: {}, call-stock: {} }
 producers:
-  shop: { topic: orders, rate: 50/s, start: 8s, key: uniform(1000) }
-  till: { queue: [call-email, call-stock], rate: 50/s, start: 8s }
+  shop: { topic: orders, rate: 50/s, key: uniform(1000) }
+  till: { queue: [call-email, call-stock], rate: 50/s }
 consumers:
-  email: { topics: [orders], process: 5ms, config: { auto.offset.reset: earliest } }
-  stock: { topics: [orders], process: 2ms, config: { auto.offset.reset: earliest } }
+  email: { topics: [orders], process: 5ms }
+  stock: { topics: [orders], process: 2ms }
   called-email: { queue: call-email, process: 5ms }
   called-stock: { queue: call-stock, process: 2ms }
 timeline:

@@ -9,16 +9,17 @@ about: |
   starts after that and also receives all 100, because it sets auto.offset.reset=earliest. Group dashboard uses latest,
   so it receives only new records, and here there are none. Group audit then seeks to the beginning and reads all orders
   again.
+start: warm
 duration: 60s
 topics: { orders: { partitions: 1 } }
 producers: { shop: { topic: orders } }
 consumers:
-  email: { topics: [orders], config: { auto.offset.reset: earliest } }
-  audit: { topics: [orders], config: { auto.offset.reset: earliest } }
+  email: { topics: [orders] }
+  audit: { topics: [orders] }
   analytics: { topics: [orders], start: manual, config: { auto.offset.reset: earliest } }
   dashboard: { topics: [orders], start: manual, config: { auto.offset.reset: latest } }
 timeline:
-  - { at: 8s, send: shop, records: 100 }
+  - { send: shop, records: 100 }
   - { id: later, at: 20s, start: [analytics, dashboard] }
   - { id: replay, at: 40s, seek: audit/1, to: beginning }
 expect:

@@ -7,6 +7,7 @@ about: |
   the same key to its own topic with three partitions. By default the producer hashes the key, so all 30 go to one
   partition. An explicit partition number in the record overrides the key. A round-robin partitioner ignores the key and
   sends ten records to each partition, so the records of that key are no longer in one ordered log.
+start: warm
 duration: 10s
 topics: { by-key: { partitions: 3 }, explicit: { partitions: 3 }, in-turn: { partitions: 3 } }
 producers:

@@ -8,11 +8,11 @@ about: |
   into partitions. Each partition is an append-only log, and a record's position in that log is its offset. The producer
   hashes the key to choose the partition, so the three records with key anna are stored in one partition, in order. A
   consumer group reads the topic, and each partition is assigned to one of its members.
+start: warm
 topics: { orders: { partitions: 3 } }
 producers: { shop: { topic: orders, config: { linger.ms: 0 } } }
-consumers: { billing: { topics: [orders], members: 3, config: { auto.offset.reset: earliest } } }
+consumers: { billing: { topics: [orders], members: 3 } }
 timeline:
-  - { id: shared, wait: count(assignment(billing/3)) == 1 }
   - { send: shop, batches: [[[anna, created]], [[greta, created]], [[anna, paid]], [[hans, created]], [[greta, paid]], [[anna, shipped]]] }
   - { wait: delivered(billing) == 6 }
 expect:

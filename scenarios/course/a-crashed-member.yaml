@@ -37,15 +37,16 @@ expect:
       - rebalance_pause(billing, orders-1) between 6s and 14s
 show:
   - pause of orders-1: rebalance_pause(billing, orders-1)
+start: warm
 settle: 0s
 topics: { orders: { assignment: [[1], [2]] } }
 producers: { shop: { topic: orders } }
 consumers:
-  billing: { topics: [orders], commit: sync, members: 2, config: { auto.offset.reset: earliest } }
+  billing: { topics: [orders], commit: sync, members: 2 }
 timeline:
   - { send: shop, values: [a], partition: 0 }
   - { send: shop, values: [b], partition: 1 }
-  - wait: 15s
+  - wait: 1s
   - { id: now, crash: billing/2 }
   - { send: shop, values: [c], partition: 0 }
   - { send: shop, values: [d], partition: 1 }

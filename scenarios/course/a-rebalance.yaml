@@ -33,7 +33,7 @@ variants:
   changed:
     consumers.billing.config.partition.assignment.strategy: cooperative-sticky
 expect:
-  - owners(billing) == [billing/1, billing/2, billing/1] at 9s
+  - owners(billing) == [billing/1, billing/2, billing/1] at 1s
   - owners(billing) == [billing/1, billing/2, billing/3]
   - elapsed(now, count(assignment(billing/3)) == 1) > 9.5s
   - original:
@@ -48,6 +48,7 @@ expect:
 show:
   - pause of orders-0, which stays: rebalance_pause(billing, orders-0)
   - pause of orders-2, which moves: rebalance_pause(billing, orders-2)
+start: warm
 settle: 0s
 topics: { orders: { assignment: [[1], [2], [3]] } }
 producers: { shop: { topic: orders } }
@@ -57,9 +58,9 @@ consumers:
     commit: sync
     members: 2
     # The sticky assignor is eager, like the default one. It moves the same partition as cooperative-sticky.
-    config: { auto.offset.reset: earliest, partition.assignment.strategy: sticky }
+    config: { partition.assignment.strategy: sticky }
 timeline:
-  - wait: 10s
+  - wait: 1s
   - { slow: billing/2, process: 10s }
   - { send: shop, values: [a], partition: 1 }
   - wait: 100ms

@@ -35,6 +35,7 @@ expect:
       - values(changes-0) == [a, b, a, b, c]
   - changed:
       - values(changes-0) == [a, b, c]
+start: warm
 settle: 0s
 topics: { database: { assignment: [[1]] }, changes: { assignment: [[1]] } }
 producers: { shop: { topic: database } }
@@ -43,9 +44,9 @@ pipelines:
     from: [database]
     to: changes
     process: 1s
-    config: { auto.offset.reset: earliest, session.timeout.ms: 6000, heartbeat.interval.ms: 1000 }
+    config: { session.timeout.ms: 6000, heartbeat.interval.ms: 1000 }
 timeline:
-  - { send: shop, values: [a, b, c] }
+  - { send: shop, batches: [[[null, a], [null, b], [null, c]]] }  # one batch, so one poll() returns all three
   - wait: log_end(changes-0) == 2
   - wait: 500ms
   - { id: now, crash: connector, for: 1s }

@@ -36,12 +36,13 @@ expect:
       - lag(billing) <= 1
 show:
   - consumer lag: lag(billing)
+start: warm
 settle: 0s
 duration: 10s
 topics: { orders: { assignment: [[1]] } }
 producers: { shop: { topic: orders } }
 consumers:
-  billing: { assign: [orders-0], process: 2s, commit: sync.record, config: { auto.offset.reset: earliest } }
+  billing: { assign: [orders-0], process: 2s, commit: sync.record }
 timeline:
   - { at: 0.2s, send: shop, values: [a] }
   - { at: 1.2s, send: shop, values: [b] }

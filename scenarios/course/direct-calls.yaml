@@ -39,6 +39,7 @@ expect:
 show:
   - failed writes to Kafka: failed(shop)
   - failed direct calls: failed(caller)
+start: warm
 settle: 0s
 topics: { orders: { assignment: [[1]] } }
 direct: { call: {} }
@@ -46,7 +47,7 @@ producers:
   shop: { topic: orders }
   caller: { queue: call, rate: 1/s, start: 3s, count: 2 }
 consumers:
-  email: { assign: [orders-0], commit: sync, config: { auto.offset.reset: earliest } }
+  email: { assign: [orders-0], commit: sync }
   called: { queue: call }
 duration: 20s
 timeline:

@@ -39,6 +39,7 @@ expect:
       - delivered(books) == 5
 show:
   - invoices that "books" received: delivered(books)
+start: warm
 settle: 0s
 topics: { orders: { assignment: [[1]] }, invoices: { assignment: [[1]] } }
 producers: { shop: { topic: orders } }
@@ -48,11 +49,11 @@ pipelines:
     from: [orders]
     to: invoices
     process: 1s
-    config: { auto.offset.reset: earliest, session.timeout.ms: 6000, heartbeat.interval.ms: 1000 }
+    config: { session.timeout.ms: 6000, heartbeat.interval.ms: 1000 }
 consumers:
-  books: { assign: [invoices-0], commit: none, config: { auto.offset.reset: earliest, isolation.level: read_committed } }
+  books: { assign: [invoices-0], commit: none, config: { isolation.level: read_committed } }
 timeline:
-  - { send: shop, values: [a, b, c] }
+  - { send: shop, batches: [[[null, a], [null, b], [null, c]]] }  # one batch, so one poll() returns all three
   - wait: log_end(invoices-0) == 2
   - wait: 500ms
   - { id: now, crash: biller, for: 1s }

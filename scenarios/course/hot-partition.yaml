@@ -34,12 +34,13 @@ expect:
       - elapsed(now, processed(billing) == 6) < 3s
 show:
   - time for the six records: elapsed(now, processed(billing) == 6)
+start: warm
 settle: 0s
 topics: { orders: { assignment: [[1], [2], [3]] } }
 producers: { shop: { topic: orders } }
 consumers:
-  billing: { topics: [orders], commit: sync, members: 3, process: 1s, config: { auto.offset.reset: earliest } }
+  billing: { topics: [orders], commit: sync, members: 3, process: 1s }
 timeline:
-  - wait: 10s
+  - wait: 1s
   - { id: now, send: shop, batches: [[[anna, a]], [[anna, b]], [[anna, c]], [[anna, d]], [[anna, e]], [[anna, f]]] }
   - wait: 8s

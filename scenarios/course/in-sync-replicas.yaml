@@ -36,11 +36,12 @@ expect:
   - changed:
       - isr(orders-0) == [1, 2]
       - read(billing) == [a, b, c]
+start: warm
 settle: 0s
 topics: { orders: { assignment: [[1, 2, 3]] } }
 producers: { shop: { topic: orders } }
 consumers:
-  billing: { assign: [orders-0], commit: none, config: { auto.offset.reset: earliest } }
+  billing: { assign: [orders-0], commit: none }
 timeline:
   - { send: shop, values: [a, b] }
   - wait: 1s

@@ -28,9 +28,9 @@ ask:
       - three: delivered(workers/1) between 1 and 4
 variants:
   original:
-    consumers.workers: { commit: sync, config: { auto.offset.reset: earliest } }
+    consumers.workers: { commit: sync }
   changed:
-    consumers.workers: { share: true, config: { max.poll.records: 1, share.auto.offset.reset: earliest, share.acquire.mode: record_limit } }
+    consumers.workers: { share: true, config: { max.poll.records: 1, share.acquire.mode: record_limit } }
 expect:
   - original:
       - delivered(workers/1) == 6
@@ -42,12 +42,13 @@ show:
   - jobs of worker 1: delivered(workers/1)
   - jobs of worker 2: delivered(workers/2)
   - jobs of worker 3: delivered(workers/3)
+start: warm
 settle: 0s
 topics: { jobs: { assignment: [[1]] } }
 producers: { shop: { topic: jobs } }
 consumers:
   workers: { topics: [jobs], members: 3, process: 1s }
 timeline:
-  - wait: 20s
+  - wait: 1s
   - { id: now, send: shop, values: [a, b, c, d, e, f] }
   - wait: 10s

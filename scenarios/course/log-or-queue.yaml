@@ -39,6 +39,7 @@ expect:
 show:
   - old orders from Kafka: delivered(audit)
   - old orders from the queue: delivered(queue-audit)
+start: warm
 settle: 0s
 topics: { orders: { assignment: [[1]] } }
 queues: { jobs: {} }
@@ -46,7 +47,7 @@ producers:
   shop: { topic: orders }
   queue-shop: { queue: jobs, rate: 10/s, count: 3 }
 consumers:
-  billing: { assign: [orders-0], commit: none, config: { auto.offset.reset: earliest } }
+  billing: { assign: [orders-0], commit: none }
   audit: { assign: [orders-0], commit: none, config: { auto.offset.reset: earliest }, start: manual }
   queue-billing: { queue: jobs }
   queue-audit: { queue: jobs, start: 3s }

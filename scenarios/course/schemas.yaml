@@ -34,14 +34,15 @@ expect:
       - unreadable_offset(billing, orders-0) == 2
   - changed:
       - processed(billing) == 3
+start: warm
 settle: 0s
 topics: { orders: { assignment: [[1]], schemas: { 2: remove required } } }
 producers: { shop: { topic: orders } }
 consumers:
-  billing: { topics: [orders], commit: sync, on.error: retry, config: { auto.offset.reset: earliest } }
+  billing: { topics: [orders], commit: sync, on.error: retry }
 timeline:
   - { send: shop, values: [a, b] }
-  - wait: 10s
+  - wait: 1s
   - { id: now, restart: shop, schema: 2 }
   - wait: 10s
   - { send: shop, values: [c] }

@@ -36,6 +36,7 @@ expect:
       - restored_records(counter) == 0
 show:
   - records restored from the changelog: restored_records(counter)
+start: warm
 settle: 0s
 topics:
   clicks: { assignment: [[1]] }
@@ -47,9 +48,9 @@ pipelines:
     from: [clicks]
     to: forwarded
     state.store: { persistent: false }
-    config: { auto.offset.reset: earliest, session.timeout.ms: 6000, heartbeat.interval.ms: 1000 }
+    config: { session.timeout.ms: 6000, heartbeat.interval.ms: 1000 }
 timeline:
   - { send: web, batches: [[[anna, a]], [[ben, b]], [[anna, c]]] }
-  - wait: 10s
+  - wait: 1s
   - { id: now, restart: counter, down: 1s }
   - wait: 20s

@@ -36,11 +36,12 @@ expect:
       - values(orders-0) == [a, b, c]
   - changed:
       - read(billing) == [a, b, c]
+start: warm
 settle: 0s
 topics: { orders: { assignment: [[1]] } }
 producers: { shop: { topic: orders, config: { transactional.id: shop } } }
 consumers:
-  billing: { assign: [orders-0], commit: none, config: { auto.offset.reset: earliest, isolation.level: read_committed } }
+  billing: { assign: [orders-0], commit: none, config: { isolation.level: read_committed } }
 timeline:
   - { begin: shop }
   - { send: shop, values: [a, b] }

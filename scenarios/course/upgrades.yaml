@@ -40,6 +40,7 @@ expect:
       - latency(shop, max) > 3s
 show:
   - longest wait for an acknowledgement: latency(shop, max)
+start: warm
 settle: 0s
 duration: 60s
 topics: { orders: { assignment: [[1, 2, 3]], config: { min.insync.replicas: 2 } } }

@@ -11,13 +11,14 @@ about: |
   without a rebalance. Its partitions pause only for the 10 s of the restart, and the other members are not affected.
   With the consumer protocol (KIP-848), the other members also keep consuming. The crashed member's partitions still
   wait for its session to expire, and then for a heartbeat of their new owner.
-duration: 90s
+start: warm
+duration: 75s
 topics:
   orders: { partitions: 6 }
 producers:
   checkout: { topic: orders, rate: 600/s, partition: round_robin, config: { linger.ms: 100 } }
 consumers:
-  billing: { topics: [orders], members: 3, process.poll: 50ms, config: { auto.offset.reset: earliest } }
+  billing: { topics: [orders], members: 3, process.poll: 50ms }
 timeline:
   - { id: kill, at: 20s, crash: billing/3, for: 10s }
 variants:

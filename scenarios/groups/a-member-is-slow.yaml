@@ -11,13 +11,14 @@ about: |
   does not help, because the busy member has not left the group. The consumer protocol (KIP-848) has no such barrier.
   The new member waits only if its partition comes from the busy member. The other members keep consuming and
   committing, and nothing is redelivered.
-duration: 80s
+start: warm
+duration: 65s
 topics:
   orders: { partitions: 6 }
 producers:
   checkout: { topic: orders, rate: 600/s, partition: round_robin, config: { linger.ms: 100 } }
 consumers:
-  billing: { topics: [orders], members: 3, process.poll: 50ms, config: { auto.offset.reset: earliest } }
+  billing: { topics: [orders], members: 3, process.poll: 50ms }
 timeline:
   - { id: busy, at: 20s, sleep: billing/2, for: 30s }
   - { after: busy, delay: 1s, join: billing }

@@ -12,13 +12,14 @@ about: |
   new member. With the consumer protocol (KIP-848), too, only the partitions that move pause. The old owner revokes them
   at its next heartbeat, and the new member gets them at its own next heartbeat, up to 5 s later. Auto-commit commits
   them before they are revoked, so nothing is redelivered.
+start: warm
 duration: 32s
 topics:
   orders: { partitions: 6 }
 producers:
-  checkout: { topic: orders, rate: 600/s, partition: round_robin }
+  checkout: { topic: orders, rate: 600/s, partition: round_robin, config: { linger.ms: 50 } }
 consumers:
-  billing: { topics: [orders], members: 2, process.poll: 50ms, config: { auto.offset.reset: earliest } }
+  billing: { topics: [orders], members: 2, process.poll: 50ms }
 timeline:
   - { id: newcomer, at: 19.8s, join: billing }
 variants:

@@ -9,13 +9,14 @@ about: |
   LeaveGroup, because it is expected to return. Its partitions are not consumed until session.timeout.ms (45 s) has
   expired. With the consumer protocol (KIP-848), the member leaves with a last heartbeat. With the default uniform
   assignor, the others revoke nothing and get the free partitions with their next heartbeat, within 5 s.
-duration: 90s
+start: warm
+duration: 72s
 topics:
   orders: { partitions: 6 }
 producers:
   checkout: { topic: orders, rate: 600/s, partition: round_robin, config: { linger.ms: 100 } }
 consumers:
-  billing: { topics: [orders], members: 3, process.poll: 50ms, config: { auto.offset.reset: earliest } }
+  billing: { topics: [orders], members: 3, process.poll: 50ms }
 timeline:
   - { id: goodbye, at: 20s, leave: billing/3 }
 variants:

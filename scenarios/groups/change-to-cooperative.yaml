@@ -9,13 +9,14 @@ about: |
   (INCONSISTENT_GROUP_PROTOCOL), and that consumer fails. With one rolling restart, all members but the last fail. Use
   two. The first lists both assignors in partition.assignment.strategy, and the members still rebalance eagerly. The
   second removes range.
+start: warm
 duration: 90s
 topics:
   orders: { partitions: 6 }
 producers:
   checkout: { topic: orders, rate: 600/s, partition: round_robin, config: { linger.ms: 100 } }
 consumers:
-  billing: { topics: [orders], members: 3, process.poll: 50ms, config: { auto.offset.reset: earliest, partition.assignment.strategy: range } }
+  billing: { topics: [orders], members: 3, process.poll: 50ms, config: { partition.assignment.strategy: range } }
 timeline:
   - { id: first, at: 15s, restart: billing, one_by_one: true, down: 2s, between: 8s, config: { partition.assignment.strategy: [cooperative-sticky, range] } }
   - at: 50s

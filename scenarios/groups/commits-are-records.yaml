@@ -9,12 +9,13 @@ about: |
   partitions append six records, although the offsets are the same each time. The coordinator's broker then crashes.
   The new coordinator loads these records, so the restarted consumer resumes at the committed offsets. A group
   that uses subscribe() also stores its membership in this topic. Here the consumer uses assign() instead.
+start: warm
 topics:
   orders: { assignment: [[1, 2], [2, 1]] }
   __consumer_offsets: { assignment: [[3, 1, 2]] }
 producers: { shop: { topic: orders } }
 consumers:
-  billing: { assign: [orders-0, orders-1], commit: none, config: { auto.offset.reset: earliest } }
+  billing: { assign: [orders-0, orders-1], commit: none }
 timeline:
   - { send: shop, partition: 0, records: 10, gets: ok }
   - { send: shop, partition: 1, records: 10, gets: ok }

@@ -8,15 +8,15 @@ about: |
   passed since its last heartbeat. Its partitions are not consumed during that time. Then the group rebalances. With the
   eager protocol, every member revokes all its partitions and rejoins, so all members pause briefly. The rebalance takes
   at most one heartbeat.interval.ms (3 s) plus one poll. The new owners resume from the last committed offsets.
+start: warm
 duration: 90s
 topics:
   orders: { partitions: 6 }
 producers:
-  checkout: { topic: orders, rate: 600/s, key: uniform(100) }
+  checkout: { topic: orders, rate: 600/s, key: uniform(100), config: { linger.ms: 100 } }
 consumers:
-  billing: { topics: [orders], members: 3, process: 1ms, config: { auto.offset.reset: earliest, partition.assignment.strategy: range } }
+  billing: { topics: [orders], members: 3, process: 1ms, config: { partition.assignment.strategy: range } }
 timeline:
-  - { id: formed, wait: state(billing) == Stable }
   - { id: kill, at: 20s, crash: billing/3 }
   - { id: noticed, wait: state(billing) == PreparingRebalance }
   - { id: again, wait: state(billing) == Stable }

@@ -8,13 +8,14 @@ about: |
   records. Stored offsets identify a record that is redelivered after a crash. They do not identify a duplicate from a
   producer retry (here enable.idempotence=false), because the duplicate has its own offset. An ID that the producer puts
   into the record identifies both.
+start: warm
 duration: 90s
 topics:
   orders: { assignment: [[1, 2, 3]] }
 producers:
   checkout: { topic: orders, rate: 100/s, stop: 60s, config: { enable.idempotence: false, request.timeout.ms: 2000, delivery.timeout.ms: 60000 } }
 consumers:
-  billing: { topics: [orders], process: 1ms, deduplicate: none, config: { auto.offset.reset: earliest } }
+  billing: { topics: [orders], process: 1ms, deduplicate: none }
 timeline:
   - { hold: Produce response, from: broker 1, count: 3, for: 5s }  # written, but the producer times out and retries
   - { id: kill, at: 30s, crash: billing/1, for: 5s }

@@ -11,13 +11,14 @@ about: |
   so a rollback is one rolling restart, too. With group.consumer.migration.policy=disabled, the coordinator rejects the
   new members while a classic member is in the group, and those consumers fail. Only the last one succeeds, because it
   finds an empty group.
+start: warm
 duration: 60s
 topics:
   orders: { partitions: 6 }
 producers:
   checkout: { topic: orders, rate: 600/s, partition: round_robin, config: { linger.ms: 100 } }
 consumers:
-  billing: { topics: [orders], members: 3, process.poll: 50ms, config: { auto.offset.reset: earliest } }
+  billing: { topics: [orders], members: 3, process.poll: 50ms }
 timeline:
   - { id: upgrade, at: 15s, restart: billing, one_by_one: true, down: 2s, between: 12s, config: { group.protocol: consumer } }
   - at: 28s  # one member has been restarted

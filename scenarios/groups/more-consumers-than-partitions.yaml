@@ -8,11 +8,12 @@ about: |
   records/s arrive on 3 partitions, and one consumer processes 200 records/s. Two consumers process 400 records/s, and
   three process 600. The fourth, fifth and sixth get no partition and are idle. With 6 partitions, all six consumers
   work and the group keeps up.
-duration: 60s
+start: warm
+duration: 26s
 settle: 0s
 topics: { orders: { partitions: 3 } }
-producers: { shop: { topic: orders, rate: 900/s, start: 8s, key: uniform(1000), config: { linger.ms: 100 } } }
-consumers: { billing: { topics: [orders], members: 1, process: 5ms, config: { auto.offset.reset: earliest, max.poll.records: 50 } } }
+producers: { shop: { topic: orders, rate: 900/s, key: uniform(1000), config: { linger.ms: 100 } } }
+consumers: { billing: { topics: [orders], members: 1, process: 5ms, config: { max.poll.records: 50 } } }
 variants:
   one: {}
   two: { consumers.billing.members: 2 }
@@ -20,11 +21,11 @@ variants:
   six: { consumers.billing.members: 6 }
   six-and-6-partitions: { consumers.billing.members: 6, topics.orders.partitions: 6 }
 expect:
-  - one: processed(billing) between 9000 and 10800
-  - two: processed(billing) between 18000 and 21500
-  - three: processed(billing) between 28000 and 31500
-  - six: ["processed(billing) between 28000 and 31500", "count(assignment(billing/6)) == 0"]
-  - six-and-6-partitions: processed(billing) > 42000
+  - one: processed(billing) between 4500 and 5400
+  - two: processed(billing) between 9000 and 10750
+  - three: processed(billing) between 14000 and 15750
+  - six: ["processed(billing) between 14000 and 15750", "count(assignment(billing/6)) == 0"]
+  - six-and-6-partitions: processed(billing) > 21000
   - six: ["count(assignment(billing/4)) == 0", "count(assignment(billing/5)) == 0"]
   - six-and-6-partitions: unread(billing) < 500
 show:
@@ -35,9 +36,9 @@ ask:
       Three consumers read three partitions and fall behind. You start three more. How much does the group process now?
     variant: six
     answers:
-      - twice as much: processed(billing) > 42000
-      - 50% more: processed(billing) between 35000 and 42000
-      - the same as before: processed(billing) between 28000 and 31500
+      - twice as much: processed(billing) > 21000
+      - 50% more: processed(billing) between 17500 and 21000
+      - the same as before: processed(billing) between 14000 and 15750
     overlooked: Only one member of a group consumes a partition, so three members get no partition.
     next: What must change so that the other three get work, and what does that mean for keys?
     next.answer: >-

@@ -10,13 +10,14 @@ about: |
   same record, until the group is empty. If the consumer polls between retries, it stays in the group, and only that
   partition is blocked. If each consumer closes on the error, the group is empty within seconds. If each crashes and
   restarts, the group rebalances repeatedly.
+start: warm
 duration: 4min
 settle: 0s
 topics:
   orders: { partitions: 3 }
   orders-dlt: {}
 producers:
-  checkout: { topic: orders, rate: 60/s, key: sequence(30), config: { linger.ms: 400 } }
+  checkout: { topic: orders, rate: 60/s, key: sequence(30), config: { linger.ms: 900 } }
 consumers:
   billing:
     topics: [orders]
@@ -24,7 +25,7 @@ consumers:
     process: 5ms
     commit: sync
     on.failure: { fail.offsets: { orders-1: 300 }, then: retry }
-    config: { auto.offset.reset: earliest, max.poll.records: 20, max.poll.interval.ms: 60000 }
+    config: { max.poll.records: 20, max.poll.interval.ms: 60000 }
 variants:
   retry: {}
   poll-on: { consumers.billing.on.failure.keep.polling: true }

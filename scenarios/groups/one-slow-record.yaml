@@ -8,11 +8,12 @@ about: |
   not take over, because 20 s is less than max.poll.interval.ms. With worker threads, the other records are processed at
   once, but no longer in order. The committed offset still cannot pass the slow record, so the consumer lag of its
   partition grows, and a crash would redeliver all those records.
-duration: 45s
+start: warm
+duration: 35s
 topics:
   orders: { partitions: 4 }
 producers:
-  checkout: { topic: orders, rate: 200/s, partition: round_robin, start: 10s }
+  checkout: { topic: orders, rate: 200/s, partition: round_robin, config: { linger.ms: 100 } }
 consumers:
   billing:
     topics: [orders]
@@ -21,7 +22,7 @@ consumers:
     commit: sync
     slow.records: { offsets: { orders-0: 250 }, process: 20s }
 timeline:
-  - { id: slow, at: 15s, note: offset 250 of orders-0 is written }
+  - { id: slow, at: 5s, note: offset 250 of orders-0 is written }
 variants:
   poll-loop: {}
   worker-threads: { consumers.billing.workers: { threads: 4, order: none } }

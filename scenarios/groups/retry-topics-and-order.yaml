@@ -8,6 +8,7 @@ about: |
   failed one, so "cancelled" can be processed before "paid". A retry in place (blocking retry) keeps the order, but all
   other records of the partition wait. If order matters, retry in place, or send all later records of that key through
   the retry topic too.
+start: warm
 duration: 90s
 topics:
   orders: { partitions: 3 }
@@ -22,7 +23,7 @@ consumers:
     members: 3
     commit: sync
     on.failure: { fail: 1%, fail.times: 2, then: retry }
-    config: { auto.offset.reset: earliest, max.poll.records: 50 }
+    config: { max.poll.records: 50 }
 variants:
   in-place: { consumers.billing.on.failure.backoff: 1s }
   retry-topics:

@@ -6,9 +6,10 @@ name: A record that takes longer than max.poll.interval.ms is redelivered foreve
 about: |
   After 5 minutes the consumer's heartbeat thread leaves the group, and the other member receives the record. The first
   consumer finishes, but its commit fails locally with CommitFailedException. It rejoins, and the rebalance waits for
-  the second consumer, which leaves after its own 5 minutes. Processing starts again every 5 minutes, and no offset is
-  ever committed. A pending rebalance does not prevent a commit: a member that needs less than 5 minutes commits during
-  the rebalance and ends the loop.
+  the second consumer, which leaves after its own 5 minutes. Processing starts again every 5 minutes, and the record is
+  never committed. A pending rebalance does not prevent a commit: a member that needs less than 5 minutes commits
+  during the rebalance and ends the loop.
+start: warm
 duration: 40min
 settle: 0s
 topics:
@@ -20,14 +21,14 @@ consumers:
     topics: [t]
     members: { 1: { process: 420s }, 2: { process: 420s } }
     commit: sync
-    config: { max.poll.records: 1, max.poll.interval.ms: 5min, auto.offset.reset: earliest }
+    config: { max.poll.records: 1, max.poll.interval.ms: 5min }
 timeline:
-  - { id: one, at: 10s, send: p, records: 1 }
+  - { id: one, at: 1s, send: p, records: 1 }
 variants:
   both-slow: {}
   one-fast-enough: { consumers.g.members.2.process: 280s }
 expect:
-  - both-slow: [delivered(g) == 8, "committed(g, t-0) == none", "exceptions(g, CommitFailedException) between 6 and 8"]
+  - both-slow: [delivered(g) == 8, "committed(g, t-0) == 0", "exceptions(g, CommitFailedException) between 6 and 8"]
   - both-slow: total(state(g) == PreparingRebalance) > 15min  # 180 s of every 300 s
   - one-fast-enough: [delivered(g) == 2, "committed(g, t-0) == 1", "elapsed(one, committed(g, t-0) == 1) between 575s and 590s"]
 plots: [redelivered]

@@ -9,13 +9,14 @@ about: |
   dead-letters a record after one retry removes valid records as fast as they fail, here more than 500 in 30 s. A retry
   topic keeps those records but changes their order. Use the exception type to tell a bad record (permanent error) from
   an unavailable database (transient error).
-duration: 2min
+start: warm
+duration: 105s
 topics:
   orders: { partitions: 2 }
   orders-retry: { partitions: 2 }
   orders-dlt: {}
 producers:
-  checkout: { topic: orders, rate: 100/s, key: sequence(50), stop: 100s, config: { linger.ms: 100 } }
+  checkout: { topic: orders, rate: 100/s, key: sequence(50), stop: 70s, config: { linger.ms: 100 } }
 consumers:
   billing:
     topics: [orders]
@@ -23,7 +24,7 @@ consumers:
     process: 2ms
     commit: sync
     on.failure: { fail.during: 30s..60s, then: retry, backoff: 100ms, backoff.max: 5s }
-    config: { auto.offset.reset: earliest, max.poll.records: 50 }
+    config: { max.poll.records: 50 }
 variants:
   retry: {}
   skip: { consumers.billing.on.failure: { fail.during: 30s..60s, then: skip, retries: 1 } }

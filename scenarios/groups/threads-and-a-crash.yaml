@@ -8,6 +8,7 @@ about: |
   a worker thread. A crash loses those records. A manual commit before processing (commit: before) has the same effect,
   without the delay of the commit interval. To lose nothing, commit only an offset below which every record is
   processed. Some records are then processed twice after a crash.
+start: warm
 duration: 2min
 topics:
   orders: { partitions: 2 }
@@ -18,7 +19,7 @@ consumers:
     topics: [orders]
     process: 12ms
     workers: { threads: 4, order: key, pause.above: 500 records }
-    config: { auto.offset.reset: earliest, auto.commit.interval.ms: 1000 }
+    config: { auto.commit.interval.ms: 1000 }
 timeline:
   - { id: kill, at: 40s, crash: billing/1, for: 5s }
 variants:

@@ -8,7 +8,8 @@ about: |
   but records of one key are processed out of order. If records are distributed by key, the order per key is preserved
   and the consumer also keeps up, unless one key is hot. If they are distributed by partition, the consumer can use only
   one thread per assigned partition. Here that is two threads, and consumer lag grows.
-duration: 60s
+start: warm
+duration: 40s
 settle: 0s
 topics:
   orders: { partitions: 2 }
@@ -20,7 +21,6 @@ consumers:
     process: "exp(10ms)"
     commit: sync
     workers: { threads: 8, order: key, pause.above: 5000 records }
-    config: { auto.offset.reset: earliest }
 variants:
   by-key: {}
   by-partition: { consumers.billing.workers.order: partition }

@@ -8,6 +8,7 @@ about: |
   thousands of records wait for a thread. A crash would lose them. Apply backpressure: call pause() above a limit and
   resume() below it. The backlog then stays in the log, where consumer lag shows it. The consumer keeps calling poll()
   and stays in its group.
+start: warm
 duration: 60s
 settle: 0s
 topics:
@@ -19,7 +20,7 @@ consumers:
     topics: [orders]
     process: 10ms
     workers: { threads: 4, order: none }
-    config: { auto.offset.reset: earliest, auto.commit.interval.ms: 1000 }
+    config: { auto.commit.interval.ms: 1000 }
 variants:
   no-limit: {}
   pause-and-resume: { consumers.billing.workers.pause.above: 2000 records }

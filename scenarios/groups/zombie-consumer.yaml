@@ -8,13 +8,14 @@ about: |
   last committed offset. When the frozen consumer resumes, it does not know this and processes the rest of its batch.
   Those records are processed twice, by two members, and out of order. Its commit fails with CommitFailedException,
   because the group has a newer generation. Fencing protects offsets, not your database.
+start: warm
 duration: 100s
 topics:
   t: { partitions: 2 }
 producers:
-  p: { topic: t, rate: 200/s, start: 8s }
+  p: { topic: t, rate: 200/s }
 consumers:
-  g: { topics: [t], members: 2, process: 4ms, commit: sync, config: { auto.offset.reset: earliest, max.poll.records: 100 } }
+  g: { topics: [t], members: 2, process: 4ms, commit: sync, config: { max.poll.records: 100 } }
 timeline:
   - { id: nap, at: 20.05s, freeze: g/1, for: 60s }
 expect:

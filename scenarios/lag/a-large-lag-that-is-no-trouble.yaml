@@ -8,6 +8,7 @@ about: |
   healthy group. Group stuck stops consuming a quiet topic that receives 1 record/s. After four minutes its lag is only
   about 240, and it would take about 17 minutes to reach 1,000. Burrow evaluates the commit history instead: do the
   committed offsets advance, and does the lag ever fall? It reports OK for bulk and ERR for stuck.
+start: warm
 duration: 5min
 settle: 0s
 topics: { clicks: { assignment: [[1, 2, 3]] }, nights: { assignment: [[2, 3, 1]] } }
@@ -15,8 +16,8 @@ producers:
   web: { topic: clicks, rate: poisson(500/s), config: { linger.ms: 100 } }
   shop: { topic: nights, rate: 1/s }
 consumers:
-  bulk: { topics: [clicks], poll.every: 10s, config: { auto.offset.reset: earliest, max.poll.records: 10000 } }
-  stuck: { topics: [nights], config: { auto.offset.reset: earliest } }
+  bulk: { topics: [clicks], poll.every: 10s, config: { max.poll.records: 10000 } }
+  stuck: { topics: [nights] }
 timeline:
   - { id: stands, at: 60s, sleep: stuck/1, for: 280s }
 expect:

@@ -8,6 +8,7 @@ about: |
   it commits every 30 s, so its lag rises to 12,000. Group refunds stops at 20 s. Its topic gets 2 records a second,
   so its lag needs more than 8 minutes to reach 1,000. A rule with a threshold of 30 for this group
   fires within about 30 s. Choose the threshold for each group, or alert on lag in seconds.
+start: warm
 duration: 70s
 topics: { orders: {}, returns: {} }
 producers:

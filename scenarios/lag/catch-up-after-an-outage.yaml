@@ -9,13 +9,14 @@ about: |
   needs about 30 s, plus the 3 s that an empty group waits for members (group.initial.rebalance.delay.ms). The lag and
   the age of the records it reads fall linearly. By the same formula, a capacity of 1,100/s would need at least 10
   minutes. Spare capacity determines the time, not total capacity.
+start: warm
 duration: 130s
 topics:
   t: { partitions: 2 }
 producers:
   p: { topic: t, rate: 1000/s, config: { linger.ms: 20 } }
 consumers:
-  g: { topics: [t], members: 1, process: 333us, config: { auto.offset.reset: earliest, session.timeout.ms: 6s, heartbeat.interval.ms: 2s } }
+  g: { topics: [t], members: 1, process: 333us, config: { session.timeout.ms: 6s, heartbeat.interval.ms: 2s } }
 timeline:
   - { id: down, at: 15s, shutdown: g, for: 60s }
   - { id: back, after: down, delay: 60s, note: the consumer restarts }

@@ -9,6 +9,7 @@ about: |
   auto.offset.reset=earliest the consumer resumes at the log start offset, and the application gets no exception. The
   records in between are never delivered. Consumer lag includes them until the reset and then falls to 0, so it does not
   reveal the loss.
+start: warm
 duration: 100s
 cluster: { config: { log.retention.check.interval.ms: 1000 } }
 topics:

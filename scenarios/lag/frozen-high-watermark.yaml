@@ -9,22 +9,23 @@ about: |
   high watermark alone, and consumers keep up. With 2 the high watermark stops. The follower rejoins at its next fetch,
   because it only has to reach the high watermark, not the log end offset. Consumers can then read what it has
   replicated. The leader removes it again at the next check (every half replica.lag.time.max.ms), so the ISR flaps.
-duration: 83s
+start: warm
+duration: 75s
 settle: 0s
 cluster: { brokers: 2, config: { replica.lag.time.max.ms: 10s } }
 topics:
   t: { assignment: [[1, 2]], config: { min.insync.replicas: 1 } }
 producers:
-  p: { topic: t, rate: 600/s, start: 8s, value.size: 1000B, config: { acks: 1, enable.idempotence: false } }
+  p: { topic: t, rate: 600/s, value.size: 1000B, config: { acks: 1, enable.idempotence: false } }
 consumers:
-  reader: { topics: [t], config: { auto.offset.reset: earliest } }
+  reader: { topics: [t] }
 timeline:
-  - { id: slow, at: 6s, degrade: broker 2, to: broker 1, bandwidth: 200KB/s }
+  - { id: slow, at: 0s, degrade: broker 2, to: broker 1, bandwidth: 200KB/s }
 variants:
   min-1: {}
   min-2: { topics.t.config: { min.insync.replicas: 2 } }
 expect:
-  - elapsed(slow, isr(t-0) == [1]) between 12s and 19s
+  - elapsed(slow, isr(t-0) == [1]) between 10s and 17s
   - min-1: [isr_shrinks(t-0) == 1, isr_expands(t-0) == 0, delivered(reader) > 44000, position_lag(reader) < 700]
   - min-2: [isr_shrinks(t-0) >= 9, isr_expands(t-0) >= 8, delivered(reader) between 11000 and 16000]
   - failed(p) == 0

@@ -8,14 +8,15 @@ about: |
   1,000 records/s. Its partition receives those 400/s plus a quarter of the rest, about 550/s in total. Its consumer can
   process 400/s, so the lag grows by about 150 records/s without limit, while the other consumers have spare capacity.
   More consumers do not help. Records without a key spread evenly, but they have no order per key.
-duration: 60s
+start: warm
+duration: 52s
 settle: 0s
 topics:
   t: { partitions: 4 }
 producers:
-  p: { topic: t, rate: 1000/s, start: 8s, key: "hot(40%, 1000)", config: { linger.ms: 100 } }
+  p: { topic: t, rate: 1000/s, key: "hot(40%, 1000)", config: { linger.ms: 100 } }
 consumers:
-  g: { topics: [t], members: 4, process: 2.5ms, config: { auto.offset.reset: earliest, max.poll.records: 100 } }
+  g: { topics: [t], members: 4, process: 2.5ms, config: { max.poll.records: 100 } }
 variants:
   keyed: {}
   eight-members: { consumers.g.members: 8 }

@@ -9,6 +9,7 @@ about: |
   of the time. The lag grows by 4 x 20 = 80 records/s, all on eight partitions. That is about 10,000 after 2 minutes
   and, at the same rate, 288,000 after an hour. The real limit is 600 records/s. A group keeps up if incoming rate x
   ceil(partitions / consumers) / partitions is below one consumer's capacity.
+start: warm
 duration: 2min
 settle: 0s
 topics:
@@ -16,7 +17,7 @@ topics:
 producers:
   p: { topic: t, rate: 720/s, partition: round_robin, config: { linger.ms: 1s, batch.size: 65536 } }
 consumers:
-  g: { topics: [t], members: 8, process: 10ms, config: { auto.offset.reset: earliest } }
+  g: { topics: [t], members: 8, process: 10ms }
 variants:
   eight: {}
   six: { consumers.g.members: 6 }
@@ -24,9 +25,9 @@ variants:
   slower-traffic: { producers.p.rate: 590/s }
 expect:
   - eight: [count(assignment(g/1)) == 2, count(assignment(g/5)) == 1]
-  - eight: position_lag(g) between 9400 and 12200      # 80/s, plus the 3 to 6 s before the group forms
+  - eight: backlog(g) between 9400 and 10400           # 80/s, plus up to 1 s of traffic
   - eight: position_lag(g, t-8) < 200
-  - six: position_lag(g) between 14000 and 18400       # grows by 120/s
+  - six: backlog(g) between 14000 and 15200            # grows by 120/s
   - twelve: position_lag(g) < 2000
   - slower-traffic: position_lag(g) < 3000              # 98% utilization: the lag does not grow
 show:
@@ -41,8 +42,8 @@ ask:
       after two minutes?
     variant: eight
     answers:
-      - near 0, because the group has spare capacity: position_lag(g) < 5000
-      - near 10,000, because some members fall behind: position_lag(g) between 9400 and 12200
+      - near 0, because the group has spare capacity: backlog(g) < 5000
+      - near 10,000, because some members fall behind: backlog(g) between 9400 and 10400
     overlooked: Four consumers own two partitions each and are overloaded. The other four cannot take any of that load.
     next: How many consumers would be enough?
     next.answer: >-

@@ -9,14 +9,15 @@ about: |
   partitions receive more than 100 records/s, and their lag grows by 43 records/s in total, although the group as a
   whole has enough capacity. With 12 partitions and consumers, one partition (105 keys) still falls behind. With 15 the
   busiest partition has 78 keys, and the group keeps up.
-duration: 130s
+start: warm
+duration: 2min
 settle: 0s
 topics:
   t: { partitions: 10 }
 producers:
-  p: { topic: t, rate: 1000/s, start: 10s, key: sequence(1000), config: { linger.ms: 1s, batch.size: 65536 } }
+  p: { topic: t, rate: 1000/s, key: sequence(1000), config: { linger.ms: 1s, batch.size: 65536 } }
 consumers:
-  g: { topics: [t], members: 10, process: 10ms, config: { auto.offset.reset: earliest, max.poll.records: 100 } }
+  g: { topics: [t], members: 10, process: 10ms, config: { max.poll.records: 100 } }
 variants:
   ten: {}
   twelve: { topics.t.partitions: 12, consumers.g.members: 12 }

@@ -8,14 +8,15 @@ about: |
   hot key to four partitions in turn. The busiest partition then gets 23%, and no backlog builds up. But four
   consumers now receive the records of that key, in no common order. The remaining consumer lag consists of records
   that the consumers have processed since their last auto-commit.
+start: warm
 duration: 30s
 settle: 0s
 topics:
   clicks: { partitions: 8 }
 producers:
-  web: { topic: clicks, rate: 500/s, start: 8s, key: "hot(80%, 100)", config: { linger.ms: 100 } }
+  web: { topic: clicks, rate: 500/s, key: "hot(80%, 100)", config: { linger.ms: 100 } }
 consumers:
-  stats: { topics: [clicks], members: 8, process: 5ms, config: { auto.offset.reset: earliest, max.poll.records: 50 } }
+  stats: { topics: [clicks], members: 8, process: 5ms, config: { max.poll.records: 50 } }
 variants:
   hashed: {}
   salted: { producers.web.partition: { k0: [0, 1, 2, 3], others: hash } }

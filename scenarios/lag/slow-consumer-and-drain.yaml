@@ -10,13 +10,14 @@ about: |
   1,000 records/s and is gone after about 10 s. The consumer lag, which kafka-consumer-groups shows, follows the backlog
   but is higher. It also counts the records processed since the last auto-commit, up to 5 s earlier
   (auto.commit.interval.ms).
+start: warm
 duration: 60s
 topics:
   orders: { partitions: 1 }
 producers:
   checkout: { topic: orders, rate: 1000/s }
 consumers:
-  billing: { topics: [orders], process: 0.5ms, config: { auto.offset.reset: earliest, max.poll.records: 100 } }
+  billing: { topics: [orders], process: 0.5ms, config: { max.poll.records: 100 } }
 timeline:
   - { id: slow, at: 15s, slow: billing, process: 2ms, for: 20s }
 expect:

@@ -8,6 +8,7 @@ about: |
   100, so the lag grows while every write is acknowledged in milliseconds. An operator or a script must watch the lag
   and set a quota. With a quota of about 50 records/s, set at a lag of 2,000, the consumer catches up. The backlog then
   grows in the producer: its buffer fills and send() blocks. The application must be able to wait or to send less.
+start: warm
 duration: 90s
 settle: 0s
 topics: { orders: { partitions: 1 } }
@@ -18,7 +19,7 @@ consumers:
     topics: [orders]
     process: 10ms
     commit: sync
-    config: { auto.offset.reset: earliest, max.poll.records: 50 }
+    config: { max.poll.records: 50 }
 timeline:
   - { id: limit, when: lag(billing) > 2000, quota: checkout, producer_byte_rate: 50KB/s }
 variants:
@@ -26,13 +27,13 @@ variants:
   quota: {}
 expect:
   - failed(checkout) == 0
-  - no-quota: lag(billing) between 9300 and 9900
+  - no-quota: lag(billing) between 9000 and 9200  # 100/s for 90 s, plus one poll and the time for commits
   - no-quota: throttled(checkout, max) == 0s
   - no-quota: latency(checkout, p99) < 20ms
   - quota: max(lag(billing)) between 2000 and 2500
   - quota: lag(billing) < 400
   - quota: blocked(checkout, max) between 1s and 3s
-  - quota: not_taken(checkout) between 9700 and 10600
+  - quota: not_taken(checkout) between 9100 and 10000  # 150/s for 70 s, minus the buffer
 show:
   - consumer lag at the end: lag(billing)
   - longest time that send() blocked: blocked(checkout, max)

@@ -9,6 +9,7 @@ about: |
   are still acknowledged within milliseconds, but consumers receive nothing. With min.insync.replicas=1, delivery
   resumes after 30 to 45 s, when the leader shrinks the ISR (replica.lag.time.max.ms plus the time to the next check).
   With min.insync.replicas=2, it resumes only when a follower is back.
+start: warm
 duration: 100s
 topics:
   a: { assignment: [[1, 2, 3]], config: { min.insync.replicas: 1 } }
@@ -18,8 +19,8 @@ producers:
   pb: { topic: b, rate: 100/s, config: { acks: 1, enable.idempotence: false } }
   careful: { topic: a, rate: 100/s, config: { acks: all } }
 consumers:
-  ga: { topics: [a], config: { auto.offset.reset: earliest } }
-  gb: { topics: [b], config: { auto.offset.reset: earliest } }
+  ga: { topics: [a] }
+  gb: { topics: [b] }
 timeline:
   - { id: cut, at: 10s, cut: broker 1, from: [broker 2, broker 3], for: 60s }
   - { id: quiet, at: 12s, note: the responses in flight have arrived }

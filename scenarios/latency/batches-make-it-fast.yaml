@@ -9,6 +9,7 @@ about: |
   more bytes, and it reaches about 145,000/s. The other three variants are thought experiments. Without zero copy, the
   network thread is three times as busy, but it is not the limit here. Without the page cache, each append and each
   fetch waits for the disk: about 150,000/s. If each batch also costs a seek (random access), it is about 17,000/s.
+start: warm
 duration: 1s
 settle: 0s
 cluster:
@@ -28,8 +29,7 @@ consumers:
   stats:
     assign: [clicks-0]
     commit: none
-    start: 0s
-    config: { auto.offset.reset: earliest, fetch.min.bytes: 1000000 }
+    config: { fetch.min.bytes: 1000000 }
 variants:
   kafka: {}
   no-batches: { producers.bulk.config.batch.size: 0 }

@@ -9,6 +9,7 @@ about: |
   send() does not block. A 2 MiB buffer fills up, and send() blocks (backpressure). The wait then moves into the
   application, and the produce latency of later records does not include it. If send() blocks for max.block.ms, it fails
   with BufferExhaustedException, a TimeoutException, and that record is never sent.
+start: warm
 duration: 40s
 topics:
   t: { partitions: 1 }

@@ -9,6 +9,7 @@ about: |
   latency, because a follower learns the new high watermark only from its next fetch response. That response comes with
   the next record, or after replica.fetch.wait.max.ms (500 ms) at the latest. The added delay does not depend on
   distance: it is about 20 ms at 50 records/s and 500 ms at 1 record/s.
+start: warm
 duration: 60s
 cluster: { racks: [a, b, c], network: { jitter: 0ms, between.racks: +0.5ms } }
 topics:
@@ -18,8 +19,8 @@ producers:
   often: { topic: busy, rate: 50/s, value.size: 10KB, rack: a, config: { linger.ms: 0 } }
   seldom: { topic: quiet, rate: 1/s, value.size: 10KB, rack: a, config: { linger.ms: 0 } }
 consumers:
-  reader: { topics: [busy], rack: c, config: { client.rack: c, auto.offset.reset: earliest } }
-  watcher: { topics: [quiet], rack: c, config: { client.rack: c, auto.offset.reset: earliest } }
+  reader: { topics: [busy], rack: c, config: { client.rack: c } }
+  watcher: { topics: [quiet], rack: c, config: { client.rack: c } }
 variants:
   far: {}
   near: { cluster.config: { replica.selector.class: org.apache.kafka.common.replica.RackAwareReplicaSelector } }

@@ -8,6 +8,7 @@ about: |
   as they can, and each variant has another limit. A link of 1 Gbit/s carries 125 MB/s. A flush after each batch keeps
   the disk busy at about 165 MB/s. One network thread is saturated by TLS, and one I/O thread by about 1,400 MB/s. If
   the broker is 20 ms away, it is almost idle and receives only about 250 MB/s: the producers wait for responses.
+start: warm
 duration: 1s
 settle: 0s
 cluster: { brokers: 1, config: { offsets.topic.replication.factor: 1 } }

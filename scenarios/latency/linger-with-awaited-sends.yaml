@@ -8,6 +8,7 @@ about: |
   each acknowledgement, as with send().get(), never adds a second record to the batch. It sends one record per linger.ms
   plus one round trip, so ten records take 50 s. Fifty such threads on one producer share each batch. Asynchronous sends
   fill batches, and full batches are sent immediately. Only the last, partial batch waits for linger.ms.
+start: warm
 cluster: { brokers: 1, controllers: 1 }
 topics:
   t: { partitions: 1, replication.factor: 1 }

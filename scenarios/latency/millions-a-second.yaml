@@ -8,6 +8,7 @@ about: |
   with batch.size=131072 and acks=all. Each writes to a partition with three replicas and a different leader. In this
   simulation each producer reaches about a million records/s. Real throughput depends on the hardware. With one record
   per request, a producer reaches only 1,000 to 4,000 records/s (see the lesson batches-make-it-fast).
+start: warm
 duration: 20s
 settle: 0s
 topics:

@@ -9,6 +9,7 @@ about: |
   arrive within broker.session.timeout.ms. Records wait 5 x 5 / (2 x 6) = 2.1 s on average. Consumers wait just as long,
   even for acks=1 records. A follower that freezes for 12 s is fenced after 7 to 10 s, and latency then returns to
   normal. Topic r2 has no replica on the slow broker, so its producer, pr, is not affected.
+start: warm
 duration: 48s
 topics:
   t: { assignment: [[1, 2, 3]], config: { min.insync.replicas: 2 } }
@@ -19,8 +20,8 @@ producers:
   ps: { topic: s, rate: 20/s, config: { acks: 1, enable.idempotence: false } }
   pr: { topic: r2, rate: 20/s, config: { acks: all } }
 consumers:
-  gt: { assign: [t-0], config: { auto.offset.reset: earliest } }
-  gs: { assign: [s-0], config: { auto.offset.reset: earliest } }
+  gt: { assign: [t-0] }
+  gs: { assign: [s-0] }
 timeline:
   - { id: nap, every: 6s from 1s until 46s, freeze: broker 3, for: 5s }
 variants:

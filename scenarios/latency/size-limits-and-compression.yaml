@@ -8,6 +8,7 @@ about: |
   runs. With a higher max.request.size, the broker receives a batch of 0.4 MB, which fits max.message.bytes (1 MiB). If
   the topic has its own compression.type, the leader rewrites each batch and checks the size again. With gzip that
   takes about 50 ms of an I/O thread per batch. With `uncompressed` the batch has 2 MB again, and the leader rejects it.
+start: warm
 duration: 10s
 topics:
   documents: { config: { compression.type: producer } }

@@ -7,6 +7,7 @@ about: |
   per second and a linger.ms of 5 ms, each batch holds one record and keeps about 85% of its size. With a linger.ms of
   500 ms, a batch holds about 50 records and shrinks to 25%. Many partitions with keyed records also make batches small.
   Encrypted or already compressed values have no repetition, so no batch size helps them.
+start: warm
 duration: 10s
 topics:
   events: {}

@@ -7,18 +7,19 @@ about: |
   reads and encrypts each byte for each consumer, which takes about 2.2 ns. Here three consumers read 250 MB/s each.
   If one of them uses TLS, the network thread is busier, but the throughput stays the same. If all three use it, the
   thread is saturated at about 450 MB/s, and the producer's requests also wait for it.
+start: warm
 duration: 2s
 settle: 0s
 cluster:
   brokers: 1
-  config: { num.network.threads: 1, offsets.topic.replication.factor: 1, group.initial.rebalance.delay.ms: 0 }
+  config: { num.network.threads: 1, offsets.topic.replication.factor: 1 }
 topics: { video: { partitions: 3 } }
 producers:
   camera: { topic: video, rate: 1000/s, value.size: 250KB, config: { batch.size: 1000000 } }
 consumers:
-  archive: { topics: [video], start: 0s, config: { auto.offset.reset: earliest } }
-  preview: { topics: [video], start: 0s, config: { auto.offset.reset: earliest } }
-  search: { topics: [video], start: 0s, config: { auto.offset.reset: earliest } }
+  archive: { topics: [video] }
+  preview: { topics: [video] }
+  search: { topics: [video] }
 variants:
   plaintext: {}
   tls:

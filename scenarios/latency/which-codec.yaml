@@ -7,8 +7,8 @@ about: |
   gzip takes 250 ms of the producer's CPU time for that, and zstd takes 70 ms. snappy and lz4 take less than 30 ms, and
   leave 36%. The brokers store and replicate the compressed batches, and the consumer decompresses them. The saving
   therefore applies to the network and the disks. zstd is a good default, and lz4 suits producers with little CPU time.
+start: warm
 duration: 5s
-cluster: { config: { group.initial.rebalance.delay.ms: 0 } }
 topics:
   events: {}
 producers:
@@ -19,7 +19,7 @@ producers:
     payload: json
     config: { compression.type: none, linger.ms: 20, batch.size: 65536 }
 consumers:
-  analytics: { topics: [events], start: 0s, config: { auto.offset.reset: earliest } }
+  analytics: { topics: [events] }
 variants:
   none: {}
   gzip: { producers.app.config.compression.type: gzip }

@@ -8,14 +8,15 @@ about: |
   errors.deadletterqueue.topic.name, the worker writes the record to that topic. These settings cover converters and
   transformations; errors in the task's own writes reach the topic only if the connector reports them. This lesson
   models the task as a consumer that closes, skips the record or sends it to a dead letter topic.
-duration: 20s
+start: warm
+duration: 10s
 settle: 0s
 topics: { orders: { assignment: [[1, 2, 3]] }, orders-dlq: { assignment: [[1, 2, 3]] } }
 producers: { shop: { topic: orders } }
 consumers:
-  sink: { topics: [orders], commit: sync, on.failure: { fail.offsets: { orders-0: 2 } }, config: { auto.offset.reset: earliest } }
+  sink: { topics: [orders], commit: sync, on.failure: { fail.offsets: { orders-0: 2 } } }
 timeline:
-  - { at: 10s, send: shop, values: [a, b, bad, d, e] }
+  - { send: shop, values: [a, b, bad, d, e] }
 variants:
   tolerance-none: { consumers.sink.on.failure.then: close }
   tolerance-all: { consumers.sink.on.failure.then: skip }

@@ -7,22 +7,23 @@ about: |
   offset.flush.interval.ms (60 s), after it has asked the task to flush. The consumer lag therefore grows to a minute of
   records, although nothing is waiting. After a crash, the task receives all records since the last commit again, so
   its writes should be upserts. This lesson models the task as a consumer that commits at that interval.
-duration: 180s
+start: warm
+duration: 150s
 topics: { orders: { assignment: [[1, 2, 3]] } }
 producers: { shop: { topic: orders, rate: 10/s } }
 consumers:
   sink:
     topics: [orders]
-    start: 0s
-    config: { auto.offset.reset: earliest, auto.commit.interval.ms: 60s, session.timeout.ms: 6s, heartbeat.interval.ms: 1s }
+    config: { auto.commit.interval.ms: 60s, session.timeout.ms: 6s, heartbeat.interval.ms: 1s }
 timeline:
-  - { id: dies, at: 170s, crash: sink, for: 1s }
+  - { id: flush, wait: "committed(sink, orders-0) > 600", within: 130s }
+  - { id: dies, after: flush, delay: 47s, crash: sink, for: 1s }
 variants:
   flush-60s: {}
   flush-10s: { consumers.sink.config.auto.commit.interval.ms: 10s }
 expect:
   - skipped(sink) == 0
-  - backlog(sink) < 10 from 10s to dies
+  - backlog(sink) < 10 from 0s to dies
   - flush-60s: [processed_again(sink) between 430 and 510, max(lag(sink)) between 580 and 620]
   - flush-10s: [processed_again(sink) between 1 and 105]
 show:

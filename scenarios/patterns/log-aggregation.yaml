@@ -9,14 +9,15 @@ about: |
   about 40,000 lines behind and needs over a minute to catch up. That backlog is in the brokers' logs, and not in the
   memory of a server or the indexer. The servers never block. The alerting and archive groups read the same topic and
   stay current. The limit is retention: the indexer must catch up before the brokers delete the backlog.
+start: warm
 duration: 120s
 topics: { logs: { partitions: 3 } }
 producers:
-  servers: { topic: logs, instances: 5, rate: 100/s, start: 5s, value.size: 200B, config: { linger.ms: 200 } }
+  servers: { topic: logs, instances: 5, rate: 100/s, value.size: 200B, config: { linger.ms: 200 } }
 consumers:
-  indexer: { topics: [logs], start: 0s, process: 1ms, config: { auto.offset.reset: earliest } }
-  alerting: { topics: [logs], start: 0s, config: { auto.offset.reset: earliest } }
-  archive: { topics: [logs], start: 0s, config: { auto.offset.reset: earliest } }
+  indexer: { topics: [logs], process: 1ms }
+  alerting: { topics: [logs] }
+  archive: { topics: [logs] }
 timeline:
   - { id: incident, at: 15s, rate: servers, to: 1000/s, for: 10s }
 expect:

@@ -9,17 +9,18 @@ about: |
   each, so a backlog grows. At 5,000 unread records an autoscaling rule adds ten consumers. The group catches up. The
   readings of each device stay in order. With the type of reading as the key, there are only three keys. At most three
   partitions get records, each more than one consumer can process, so the added consumers do not stop the lag.
-duration: 45s
+start: warm
+duration: 40s
 settle: 0s
 topics: { readings: { partitions: 12 } }
 producers:
-  gateway: { topic: readings, instances: 3, rate: 300/s, start: 5s, key: uniform(100000), config: { linger.ms: 200 } }
+  gateway: { topic: readings, instances: 3, rate: 300/s, key: uniform(100000), config: { linger.ms: 200 } }
 consumers:
   storage:
     topics: [readings]
     members: 2
     process: 5ms
-    config: { auto.offset.reset: earliest, max.poll.records: 100 }
+    config: { max.poll.records: 100 }
 timeline:
   - { id: scale, when: position_lag(storage) > 5000, join: storage, members: 10 }
 variants:

@@ -8,8 +8,8 @@ about: |
   record stores each header's key, value and two lengths, so a traceparent header of 55 B adds 68 B: a batch of one
   100 B record grows from 170 B to 238 B. Error handlers also use headers. The record in the dead letter topic keeps its
   key and value, and its headers tell where it came from, how often it failed, and with which exception.
+start: warm
 duration: 10s
-cluster: { config: { group.initial.rebalance.delay.ms: 0 } }
 topics:
   orders: {}
   orders-dlt: {}
@@ -19,9 +19,7 @@ producers:
 consumers:
   billing:
     topics: [orders]
-    start: 0s
     on.failure: { fail.offsets: { orders-0: 20 }, retries: 2, then: dead_letter(orders-dlt) }
-    config: { auto.offset.reset: earliest }
 expect:
   - batch_bytes(plain, mode) == 170
   - batch_bytes(traced, mode) == 238

@@ -7,13 +7,14 @@ about: |
   Running clients keep working. A client asks the registry once for each schema and keeps the response in memory. A
   restarted process has an empty cache. Its send() tries the registry four times and throws within 7 s, for one record
   after the other. A restarted consumer cannot deserialize any record. If it skips such records, it skips valid ones.
+start: warm
 duration: 50s
 topics:
   orders: { schemas: {} }
 producers:
   checkout: { topic: orders, rate: 50/s }
 consumers:
-  billing: { topics: [orders], on.failure: { fail: unreadable, then: skip }, config: { auto.offset.reset: earliest } }
+  billing: { topics: [orders], on.failure: { fail: unreadable, then: skip } }
 timeline:
   - { id: outage, at: 10s, crash: registry, for: 30s }
 variants:

@@ -9,25 +9,25 @@ about: |
   acknowledges them. If it crashes before it saves the position, it resends some events after the restart. No event is
   lost, but consumers must deduplicate by event ID. This lesson models the outbox table as a topic with one replica,
   which holds the events in commit order.
+start: warm
 duration: 90s
 topics:
   outbox: { replication.factor: 1 }
   events: { assignment: [[2, 3, 1]] }
 producers:
-  shop: { topic: outbox, rate: 50/s, count: 300, key: sequence(20) }
+  shop: { topic: outbox, rate: 50/s, burst: 10, count: 300, key: sequence(20) }
 pipelines:
   relay:
     from: [outbox]
     to: events
     delivery: at_least_once
     process: 5ms
-    consumer.config: { max.poll.records: 20, auto.offset.reset: earliest, session.timeout.ms: 6000, heartbeat.interval.ms: 1500 }
+    consumer.config: { max.poll.records: 20, session.timeout.ms: 6000, heartbeat.interval.ms: 1500 }
     producer.config: { linger.ms: 0 }
 consumers:
-  billing: { topics: [events], process: 1ms, commit: sync, config: { auto.offset.reset: earliest } }
+  billing: { topics: [events], process: 1ms, commit: sync }
 timeline:
-  - wait: log_end(events-0) >= 100
-  - wait: lag(relay-group) > 2  # events are sent, but the relay has not saved its position
+  - wait: log_end(events-0) >= 105  # half of a burst is sent, but the relay has not saved its position
   - { id: dies, crash: relay, for: 2s }
 variants:
   reads-by-id: { consumers.billing.deduplicate: id }

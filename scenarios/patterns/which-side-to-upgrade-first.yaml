@@ -8,6 +8,7 @@ about: |
   required field and passes that check. A consumer with version 1 needs the field, so its poll() throws at the first new
   record. The consumer is stuck at that offset until its own upgrade, 20 s later. In the other order there is no error.
   FULL compatibility checks both directions. The registry then rejects version 2, and every send() throws.
+start: warm
 duration: 40s
 registry: { compatibility: BACKWARD }
 topics:
@@ -15,7 +16,7 @@ topics:
 producers:
   checkout: { topic: orders, rate: 50/s }
 consumers:
-  billing: { topics: [orders], on.error: retry, config: { auto.offset.reset: earliest } }
+  billing: { topics: [orders], on.error: retry }
 timeline:
   - { id: new-producer, at: 10s, restart: checkout, schema: 2 }
   - { id: new-consumer, at: 30s, restart: billing, schema: 2 }

@@ -9,6 +9,7 @@ about: |
   is acknowledged, so a new consumer receives only unconsumed messages. SQS deletes those too after its retention
   period: 60 s here, and 4 days by default. A Kafka share group acknowledges each record like a queue, but deletes
   none. A new member of that group receives no acknowledged order, but a new share group can receive all 1,000.
+start: warm
 duration: 120s
 topics: { orders: {} }
 queues: { rabbit: {}, untouched: {}, sqs: { kind: sqs }, forgotten: { kind: sqs, retention: 60s }, stream: { kind: redis } }
@@ -29,10 +30,9 @@ consumers:
   stream-new: { queue: stream, start: 60s, from: new }
 variants:
   consumer-group:
-    consumers.billing.config: { auto.offset.reset: earliest }
     consumers.audit.config: { auto.offset.reset: earliest }
   share-group:
-    consumers.billing: { share: true, members: { 1: {}, 2: { start: 60s } }, config: { share.auto.offset.reset: earliest } }
+    consumers.billing: { share: true, members: { 1: {}, 2: { start: 60s } } }
     consumers.audit: { share: true, config: { share.auto.offset.reset: earliest } }
     consumers.audit-by-default.share: true
 expect:

@@ -10,6 +10,7 @@ about: |
   always receives the failing order first. A quorum queue dead-letters it after 21 deliveries (delivery limit 20), and
   SQS after maxReceiveCount (10 here). A Redis stream keeps it pending until a consumer claims it. A direct call fails
   after the caller's last attempt.
+start: warm
 duration: 30s
 settle: 0s
 topics: { orders: {} }
@@ -28,9 +29,9 @@ consumers:
   stream-work: { queue: stream, members: 2, process: 1ms, on.failure: { fail.keys: [k499] } }
   called: { queue: service, members: 2, process: 1ms, on.failure: { fail.keys: [k499] } }
 variants:
-  consumer-group: { consumers.kafka.config.auto.offset.reset: earliest }
+  consumer-group: {}
   share-group:
-    consumers.kafka: { share: true, on.failure: { then: release }, config: { share.auto.offset.reset: earliest, share.acknowledgement.mode: explicit } }
+    consumers.kafka: { share: true, on.failure: { then: release }, config: { share.acknowledgement.mode: explicit } }
 expect:
   - consumer-group: [processed(kafka) == 499]
   - share-group: [processed(kafka) == 999, "deliveries(kafka, k499) == 5", archived(kafka) == 1]

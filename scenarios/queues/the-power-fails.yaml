@@ -9,6 +9,7 @@ about: |
   so it loses them too. A quorum queue has replicas on other nodes and loses none. Redis keeps what its last snapshot or
   fsync covered. With snapshots that is 0 or about 100 orders here. With an append-only file it loses up to one second
   of orders (appendfsync everysec) or none (always).
+start: warm
 duration: 60s
 topics:
   orders: { assignment: [[1, 2, 3]], config: { min.insync.replicas: 2 } }

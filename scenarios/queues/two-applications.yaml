@@ -9,6 +9,7 @@ about: |
   order is stored in both. If two applications share one RabbitMQ queue, each receives every second order. With direct
   calls the sender must call both services, and calls to a service that is down fail. A Kafka share group
   divides the orders among its members like a queue. Each application needs its own share group, but no second topic.
+start: warm
 duration: 60s
 topics: { orders: {} }
 queues: { for-billing: {}, for-audit: {}, shared: {}, stream: { kind: redis } }
@@ -29,13 +30,11 @@ consumers:
   stream-audit: { queue: stream }
   called: { queue: billing-service }
 variants:
-  consumer-group:
-    consumers.billing.config: { auto.offset.reset: earliest }
-    consumers.audit.config: { auto.offset.reset: earliest }
+  consumer-group: {}
   share-group:
-    consumers.billing: { share: true, config: { share.auto.offset.reset: earliest } }
-    consumers.audit: { share: true, config: { share.auto.offset.reset: earliest } }
-    consumers.both: { topics: [orders], share: true, members: 2, config: { share.auto.offset.reset: earliest } }
+    consumers.billing: { share: true }
+    consumers.audit: { share: true }
+    consumers.both: { topics: [orders], share: true, members: 2 }
 expect:
   - share-group: [delivered(both) == 1000, delivered(both/1) < 1000, delivered(both/2) < 1000]
   - delivered(billing) == delivered(audit)

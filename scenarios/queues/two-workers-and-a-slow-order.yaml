@@ -10,12 +10,13 @@ about: |
   with free capacity. Later orders overtake the slow one and all orders that its worker has prefetched, so the prefetch
   limit determines how many are late. A single active consumer keeps the sequence but leaves the second worker idle. An
   SQS FIFO queue keeps it per customer (message group); a standard queue does not guarantee it.
-duration: 40s
+start: warm
+duration: 20s
 topics: { orders: { partitions: 2 } }
 queues: { one: {}, ten: {}, unlimited: {}, single: { single.active.consumer: true }, fifo: { kind: sqs, fifo: true }, stream: { kind: redis } }
 producers:
-  shop: { topic: orders, rate: 100/s, count: 1000, key: sequence(5), start: 20s }
-  store: { queue: [one, ten, unlimited, single, fifo, stream], rate: 100/s, count: 1000, key: sequence(5), start: 20s }
+  shop: { topic: orders, rate: 100/s, count: 1000, key: sequence(5) }
+  store: { queue: [one, ten, unlimited, single, fifo, stream], rate: 100/s, count: 1000, key: sequence(5) }
 consumers:
   kafka: { topics: [orders], members: 2, process: 1ms, deduplicate: id }
   prefetch-1: { queue: one, members: 2, process: 1ms, prefetch: 1 }
@@ -25,9 +26,9 @@ consumers:
   by-customer: { queue: fifo, members: 2, process: 1ms }
   redis-group: { queue: stream, members: 2, process: 1ms }
 timeline:
-  - { id: hard, at: 19s, slow: kafka, process: 995ms }
+  - { id: hard, at: 0s, slow: kafka, process: 995ms }
   - { when: delivered(kafka) > 0, undo: hard }
-  - { at: 20s, slow: [prefetch-1, prefetch-10, no-limit, single-active, by-customer, redis-group], process: 995ms, for: 9ms }
+  - { at: 0s, slow: [prefetch-1, prefetch-10, no-limit, single-active, by-customer, redis-group], process: 995ms, for: 9ms }
 variants:
   consumer-group: {}
   share-group: { topics.orders.partitions: 1, consumers.kafka.share: true }

@@ -1,6 +1,7 @@
 # How does the produce latency grow with the load for acks=0, acks=1 and acks=all?
 # yaml-language-server: $schema=../scenario.schema.json
 name: One producer, one partition, records of 1 kB
+start: warm
 duration: 2s
 topics:
   orders: { partitions: 1 }

@@ -1,6 +1,7 @@
 # How likely is the loss of acknowledged records for each acks and min.insync.replicas?
 # yaml-language-server: $schema=../scenario.schema.json
 name: Two brokers shut down and one loses power, at random times
+start: warm
 duration: 60s
 cluster: { racks: [a, b, c], network: { between.racks: +20ms } }
 topics:

@@ -1,6 +1,7 @@
 # How long do partitions pause when a consumer joins a group, by group size and protocol?
 # yaml-language-server: $schema=../scenario.schema.json
 name: A consumer joins a group that reads 64 partitions
+start: warm
 duration: 28s
 topics:
   orders: { partitions: 64, replication.factor: 1 }

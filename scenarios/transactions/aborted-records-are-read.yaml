@@ -8,14 +8,15 @@ about: |
   consumer with the default isolation.level=read_uncommitted receives all records at once, including aborted ones. A
   read_committed consumer filters out aborted records and receives the others only after their transaction commits. That
   adds up to one transaction's duration to the latency: about 0.5 s on average for transactions of 1 s.
+start: warm
 duration: 60s
 topics:
   orders: { partitions: 1 }
 producers:
   shop: { topic: orders, rate: 200/s, transaction: { every: 1s, abort: 10% }, config: { transactional.id: shop } }
 consumers:
-  careful: { topics: [orders], config: { isolation.level: read_committed, auto.offset.reset: earliest } }
-  hasty: { topics: [orders], config: { auto.offset.reset: earliest } }
+  careful: { topics: [orders], config: { isolation.level: read_committed } }
+  hasty: { topics: [orders] }
 expect:
   - aborted_reads(careful) == 0
   - aborted_reads(hasty) > 0

@@ -8,6 +8,7 @@ about: |
   database row is not part of it. The application crashes after the email and before the commit. After the restart it
   receives the order again, sends a second email and commits one invoice. Make external side effects idempotent, with a
   key that the receiver checks.
+start: warm
 topics:
   orders: { assignment: [[1, 2, 3]] }
   invoices: { assignment: [[2, 3, 1]] }
@@ -16,7 +17,7 @@ producers:
   app: { topic: invoices, config: { transactional.id: app, linger.ms: 0 } }
 consumers:
   biller: { topics: [orders], process: manual, commit: none, config: { auto.offset.reset: earliest } }
-  books: { assign: [invoices-0], config: { isolation.level: read_committed, auto.offset.reset: earliest } }
+  books: { assign: [invoices-0], config: { isolation.level: read_committed } }
 timeline:
   - { send: customer, values: [order], gets: ok }
   - { poll: biller/1, timeout: 10s }

@@ -10,13 +10,14 @@ about: |
   admin client times out after a minute. It ends sooner if a retry finds no open transaction or the fence hits a commit
   instead of a send. With version 1, the first attempt stops the producer. To remove a producer reliably, stop its
   process first.
+start: warm
 duration: 2min
 topics:
   orders: { partitions: 1 }
 producers:
   p: { topic: orders, rate: 20/s, transaction: { every: 1s }, config: { transactional.id: p } }
 consumers:
-  careful: { topics: [orders], config: { isolation.level: read_committed, auto.offset.reset: earliest } }
+  careful: { topics: [orders], config: { isolation.level: read_committed } }
 timeline:
   - { id: fence, at: 20.7s, fence: p }
 variants:

@@ -8,6 +8,7 @@ about: |
   offset of the oldest open transaction. Later records are withheld, even those that other producers have committed. The
   transaction coordinator aborts the transaction after transaction.timeout.ms (60 s). It checks every 10 s, so the stall
   lasts 60 to 70 s. A lower timeout shortens it. read_uncommitted consumers are not affected.
+start: warm
 duration: 4min
 topics:
   payments: { partitions: 1 }
@@ -15,8 +16,8 @@ producers:
   frozen: { topic: payments, rate: 10/s, phase: 0s, transaction: { every: 1s }, config: { transactional.id: frozen } }
   lively: { topic: payments, rate: 10/s, transaction: { every: 1s }, config: { transactional.id: lively } }
 consumers:
-  careful: { topics: [payments], config: { isolation.level: read_committed, auto.offset.reset: earliest } }
-  hasty: { topics: [payments], config: { auto.offset.reset: earliest } }
+  careful: { topics: [payments], config: { isolation.level: read_committed } }
+  hasty: { topics: [payments] }
 timeline:
   - { id: freezes, at: 30s, freeze: frozen, for: 2min }
 variants:

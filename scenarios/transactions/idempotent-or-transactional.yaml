@@ -9,6 +9,7 @@ about: |
   transaction (transactional.id) adds atomic writes across partitions. Both producers crash between a debit and its
   credit. The idempotent producer leaves half a transfer that every consumer can read. The transactional producer's
   debit is aborted, and read_committed consumers never receive it.
+start: warm
 topics:
   debits: { assignment: [[1, 2, 3]] }
   credits: { assignment: [[2, 3, 1]] }
@@ -16,9 +17,8 @@ producers:
   idempotent: { topics: [debits, credits], config: { linger.ms: 0 } }
   transactional: { topics: [debits, credits], config: { linger.ms: 0, transactional.id: bank } }
 consumers:
-  books: { assign: [debits-0, credits-0], config: { isolation.level: read_committed, auto.offset.reset: earliest } }
+  books: { assign: [debits-0, credits-0], config: { isolation.level: read_committed } }
 timeline:
-  - wait: producer_epoch(transactional) == 0
   - { drop: Produce response, from: leader of debits-0, count: 2 }
   - { send: idempotent, values: [debit-1], gets: ok }
   - { crash: idempotent }

@@ -9,6 +9,7 @@ about: |
   transaction in initTransactions(). With a different ID, for example one with a random suffix, the transaction stays
   open. The transaction coordinator aborts it only after transaction.timeout.ms (60 s), and it checks every 10 s.
   Consumers stall for 60 to 70 s.
+start: warm
 duration: 100s
 topics:
   payments: { partitions: 1 }
@@ -16,7 +17,7 @@ producers:
   shop: { topic: payments, rate: 100/s, transaction: { every: 50 records }, config: { transactional.id: shop-1 } }
   heir: { topic: payments, rate: 100/s, start: manual, transaction: { every: 50 records }, config: { transactional.id: shop-1 } }
 consumers:
-  ledger: { topics: [payments], config: { isolation.level: read_committed, auto.offset.reset: earliest } }
+  ledger: { topics: [payments], config: { isolation.level: read_committed } }
 timeline:
   - { id: dies, at: 20.2s, crash: shop }
   - { after: dies, delay: 2s, start: heir }
@@ -25,7 +26,7 @@ variants:
   another-id: { producers.heir.config: { transactional.id: shop-2 } }
 expect:
   - same-id: elapsed(dies, open_transactions(payments-0) == 0) between 2s and 2.5s
-  - same-id: gap(ledger) < 6s  # the longest gap is the group's first rebalance
+  - same-id: gap(ledger) < 3.5s  # the 2 s until the restart, plus up to two transactions
   - another-id: gap(ledger) between 59s and 72s
   - aborted_reads(ledger) == 0
   - skipped(ledger) == 0

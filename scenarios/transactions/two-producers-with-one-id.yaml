@@ -10,6 +10,7 @@ about: |
   retry of the second. About one send in ten then fails, and the first instance commits nothing more. The second times
   out in initTransactions(). An instance that sends only a few records per second is fenced, as in version 1. Give each
   instance its own ID, and keep that ID across restarts.
+start: warm
 duration: 100s
 topics:
   orders: { partitions: 1 }
