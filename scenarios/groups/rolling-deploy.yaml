@@ -10,16 +10,15 @@ about: |
   Their own partitions pause during the restart. Static membership pays off if restarts are short or moving a partition
   is expensive (caches, state stores). The consumer protocol (KIP-848) needs about 20 rebalances. Only the partitions
   that move pause, but each waits up to 5 s for a heartbeat. With restarts of 5 s, the other three pause for about 100
-  partition-seconds in total. The eager group needs 50 to 200, because a change that falls between the heartbeats of its
+  partition-seconds in total. The eager group needs 50 to 150, because a change that falls between the heartbeats of its
   members stops all partitions for 3 s.
-start: warm
 duration: 170s
 topics:
   orders: { partitions: 20 }
 producers:
   checkout: { topic: orders, rate: 40/s, partition: round_robin, config: { linger.ms: 300 } }
 consumers:
-  billing: { topics: [orders], members: 10, process.poll: 50ms }
+  billing: { topics: [orders], members: 10, process.poll: 50ms, config: { auto.offset.reset: earliest } }
 timeline:
   - { id: deploy, at: 20s, restart: billing, one_by_one: true, down: 5s, between: 10s }
 variants:
@@ -33,12 +32,10 @@ expect:
   - static: [rebalances(billing) == 0, paused_partition_seconds(billing) between 100s and 106s]  # 20 x (5 s + linger.ms)
   - unread(billing) == 0
   - eager: paused_partition_seconds(billing) between 45s and 180s
-  # Two partitions wait 3 s in each of the 10 joins, and 0 to 3 s in each of the 10 leaves.
-  - cooperative: paused_partition_seconds(billing) between 60s and 120s
+  - cooperative: paused_partition_seconds(billing) between 80s and 120s
   - kip-848: rebalances(billing) between 18 and 20 after deploy
   - kip-848: [rebalance_pause(billing) < 5.3s after deploy, redelivered(billing) == 0]
-  # Two partitions wait 0 to 5 s in each of the 20 changes: a mean of 100 s, with a standard deviation of 13 s.
-  - kip-848: paused_partition_seconds(billing) between 75s and 125s after deploy
+  - kip-848: paused_partition_seconds(billing) between 85s and 125s after deploy
 ask:
   - question: >-
       Ten consumers each have a group.instance.id. They are restarted one at a time, and each is down for 5 s. How many

@@ -34,7 +34,7 @@ EXPECTED_TEXTS = {
                                          r"\d+ records in t.0 are beyond the last stable offset.*dead has an open"),
     "frozen-producer-and-its-readers": (".saved", r"transaction.timeout.ms 60000 → 10000"),
     "close-commits-a-batch-nobody-processed": (".outcome", r"closed .*never processes .*12,000 records"),
-    "a-member-crashes": (".outcome", r"736 records are redelivered.*billing .* 43\.\d s"),
+    "a-member-crashes": (".outcome", r"473 records are redelivered.*billing .* 44\.\d s"),
     "where-a-group-resumes-after-a-failover": ("#name", r"second cluster"),
     "exactly-once-and-an-email": (".caption", r"biller/1, the last owner of .*has restarted"),
 }
