@@ -174,7 +174,7 @@ class Runner {
                  (result.variant.empty() ? "" : " --variant " + shell_word(result.variant));
     const bool harmed = std::any_of(results.begin(), results.end(), [](const Result& result) {
       const std::optional<Symptom> found = worst_symptom(result, "");
-      return found && found->kind != SymptomKind::passed;
+      return found && found->kind != SymptomKind::passed && !is_start_up_effect(result, *found);
     });
     return harmed ? std::optional{std::string{}} : std::nullopt;
   }
@@ -441,6 +441,9 @@ class Runner {
     if (!options_.json) {
       separate();
       terminal_.out << seeds_text(results, text_options({}));
+      if (const std::string hint = warm_start_text(results, text_options({}));
+          !hint.empty() && !std::exchange(has_named_warm_start_, true))
+        terminal_.out << hint;
       for (const Result& result : results)
         if (!result.holds()) {
           terminal_.out << commands_text({"run.next.replay-label"},
@@ -465,6 +468,7 @@ class Runner {
   std::optional<RunOutput> output_;
   std::optional<OutputFile> page_;
   std::vector<PageRun> pages_;
+  bool has_named_warm_start_ = false;
   std::vector<Result> results_;
   std::size_t runs_ = 0;  // in all, without seeds
   bool printed_ = false;

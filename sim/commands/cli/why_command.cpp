@@ -26,6 +26,7 @@
 #include "sim/common/util/parallel.hpp"
 #include "sim/present/terminal/progress.hpp"
 #include "sim/record/result/coverage.hpp"
+#include "sim/record/result/start_up.hpp"
 #include "sim/run/check/verdict.hpp"
 #include "sim/run/simulation/simulation.hpp"
 #include "sim/run/world/host.hpp"
@@ -92,8 +93,10 @@ class WhyCommand {
     const bool of_records = asked.kind == SymptomKind::lost || asked.kind == SymptomKind::duplicated ||
                             asked.kind == SymptomKind::reordered;
     if (runs_.variants.front()->outside && asked.expectation == 0 && !of_records) return problems_in_journal();
-    const Message others =
+    Message others =
         failed.empty() ? Message{} : Message{"why.failed-checks", {{"checks", failed}, {"first", failed.front()}}};
+    for (const Result& result : results_)
+      if (!others && options_.subject.empty()) others = warm_start_hint(result);
     return say(asked.expectation > 0 ? "why.check-passes"
                : asked.kind          ? "why.no-such-harm"
                                      : "why.no-problem",
@@ -162,14 +165,15 @@ class WhyCommand {
   // The index of the most affected variant, or results_.size() if no variant is affected.
   std::size_t choose_variant(const WhySubject& asked) {
     std::size_t chosen = results_.size();
-    std::tuple<bool, bool, int, std::int64_t> best_rank{};
+    std::tuple<bool, bool, bool, int, std::int64_t> best_rank{};
     for (std::size_t i = 0; i < results_.size(); ++i) {
       const std::optional<Symptom> found = symptom_in(asked, results_[i]);
       if (!found) continue;
       // As in worst_symptom(), diverged replicas come before all other kinds.
       const int seriousness = found->kind == SymptomKind::diverged ? 1 : -static_cast<int>(found->kind);
-      const std::tuple rank{found->expectation.has_value(), asked.kind || !is_routine_delay(results_[i], *found),
-                            seriousness, amount(results_[i], *found)};
+      const std::tuple rank{found->expectation.has_value(), !is_start_up_effect(results_[i], *found),
+                            asked.kind || !is_routine_delay(results_[i], *found), seriousness,
+                            amount(results_[i], *found)};
       if (chosen == results_.size() || rank > best_rank) {
         chosen = i;
         best_rank = rank;

@@ -18,7 +18,6 @@
 #include "sim/record/openmetrics/metrics_recorder.hpp"
 #include "sim/record/recorder/fact_recorder.hpp"
 #include "sim/record/recorder/series.hpp"
-#include "sim/record/recorder/start_up_meter.hpp"
 #include "sim/record/replay/page_recorder.hpp"
 #include "sim/record/replay/record_picture.hpp"
 #include "sim/record/result/coverage.hpp"
@@ -96,7 +95,7 @@ void write_latencies(const View& view, const std::filesystem::path& folder) {
 }
 
 // What the plots need beside the series.
-std::string plots_json(const Scenario& scenario, const std::vector<StartUpMeter::StartUp>& start_ups) {
+std::string plots_json(const Scenario& scenario, const Named<StartUpFigures>& start_ups) {
   JsonWriter json;
   json.begin_object();
   json.fields({{"format", 1}, {"plots", scenario.plots}});
@@ -104,20 +103,19 @@ std::string plots_json(const Scenario& scenario, const std::vector<StartUpMeter:
   for (const Trait& label : scenario.labels) json.field(label.of, label.text);
   json.end_object();
   json.key("start_up_end_s").begin_object();
-  for (const auto& start_up : start_ups) json.field(start_up.group, JsonText{seconds_text(start_up.end - kStart)});
+  for (const auto& [group, start_up] : start_ups)
+    if (start_up.is_separate()) json.field(group, JsonText{seconds_text(start_up.end - kStart)});
+  json.end_object();
+  json.key("latency_after_start_up").begin_object();
+  for (const auto& [group, start_up] : start_ups) {
+    if (!start_up.separates_latency()) continue;
+    json.key(group).begin_array();
+    for (const auto& [latency, records] : start_up.distribution) json.row({JsonText{millis_text(latency)}, records});
+    json.end_array();
+  }
   json.end_object();
   json.end_object();
   return json.take() + "\n";
-}
-
-void add_start_ups(const std::vector<StartUpMeter::StartUp>& start_ups, Result& result) {
-  for (const auto& start_up : start_ups) {
-    const auto after = [&](std::int64_t percent) { return start_up.rest.percentile(percent).value_or(Duration{}); };
-    result.start_up_latency.emplace_back(start_up.group, LatencyFigures{.count = 1, .max = start_up.longest});
-    result.latency_after_start_up.emplace_back(
-        start_up.group,
-        LatencyFigures{.count = start_up.rest.count(), .p50 = after(50), .p99 = after(99), .max = after(100)});
-  }
 }
 
 // A label replaces the list of settings by which the summary otherwise describes a client.
@@ -184,8 +182,6 @@ std::optional<Result> run_recorded(std::shared_ptr<const Scenario> scenario, con
   if (with_page) observers.add(page.emplace(simulation.world()));
   RecordPictures pictures;
   if (with_page || watch.pictures != nullptr) observers.add(pictures);
-  StartUpMeter start_up{simulation.world()};
-  if (watch.story && !scenario->consumers.empty()) observers.add(start_up);
   std::optional<FactRecorder> recorder;
   if (watch.story || with_page) observers.add(recorder.emplace(simulation.world()));
   if (watch.observer != nullptr) observers.add(*watch.observer);
@@ -219,8 +215,6 @@ std::optional<Result> run_recorded(std::shared_ptr<const Scenario> scenario, con
     for (StoryLine& line : finding_lines(index, result.findings)) lines.push_back(std::move(line));
     result.story = narrate(index, result, std::move(lines));
   }
-  const std::vector<StartUpMeter::StartUp> start_ups = start_up.finish(simulation.world());
-  add_start_ups(start_ups, result);
   add_labels(*scenario, result);
   if (series) series->finish(simulation.world(), verdict);
   if (watch.charts) {
@@ -240,7 +234,7 @@ std::optional<Result> run_recorded(std::shared_ptr<const Scenario> scenario, con
     if (trace) trace->close();
     std::filesystem::create_directory(*watch.folder / "series");
     for (const auto& [name, text] : series->files(view)) write_file(*watch.folder / "series" / name, text);
-    write_file(*watch.folder / "series" / "plots.json", plots_json(*scenario, start_ups));
+    write_file(*watch.folder / "series" / "plots.json", plots_json(*scenario, result.start_ups));
     if (!scenario->curves.empty()) write_file(*watch.folder / "series" / "curves.csv", series->curves.csv());
     if (metrics) write_file(*watch.folder / kMetricsFile, metrics->finish(simulation.world(), watch.start_date));
     write_latencies(view, *watch.folder);

@@ -13,7 +13,8 @@
 
 namespace kafkasim::sim {
 
-/// `stalled`: the simulated time stopped advancing. `broken`: the simulator violated an invariant.
+/// `stalled`: the simulated time stopped advancing, or the warm start failed.
+/// `broken`: the simulator violated an invariant.
 enum class RunStatus : std::uint8_t { passed, failed, stalled, broken };
 
 struct RunRecord {

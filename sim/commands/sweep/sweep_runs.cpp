@@ -7,6 +7,7 @@
 
 #include "core/base/invariant.hpp"
 #include "sim/commands/sweep/boundary_search.hpp"
+#include "sim/commands/sweep/start_up_metrics.hpp"
 #include "sim/common/util/parallel.hpp"
 #include "sim/common/util/run_limits.hpp"
 #include "sim/present/terminal/progress.hpp"
@@ -15,6 +16,7 @@
 #include "sim/run/expect/type_check.hpp"
 #include "sim/run/metrics/outcome_fingerprint.hpp"
 #include "sim/run/simulation/simulation.hpp"
+#include "sim/run/simulation/warm_start.hpp"
 
 namespace kafkasim::sim {
 namespace {
@@ -148,6 +150,7 @@ void record_outcome(const Simulation& simulation, RunRecord& record) {
 std::vector<SweepMetric> metrics_of(const Scenario& scenario, Diagnostics& diagnostics) {
   std::vector<SweepMetric> metrics;
   for (MetricSource& source : metric_sources(scenario, diagnostics)) metrics.push_back(std::move(source.metric));
+  for (SweepMetric& metric : start_up_metrics(scenario, metrics)) metrics.push_back(std::move(metric));
   return metrics;
 }
 
@@ -157,10 +160,13 @@ RunRecord simulate_run(const Scenario& scenario, std::uint64_t seed) {
   try {
     Simulation simulation{seeded};
     simulation.leave_out_latency_parts();
-    simulation.run();
     RunRecord record{.seed = seed};
+    Diagnostics ignored;
+    run_with_start_ups(simulation, metrics_of(scenario, ignored), record);
     record_outcome(simulation, record);
     return record;
+  } catch (const WarmStartFailed& failure) {
+    return {.seed = seed, .status = RunStatus::stalled, .error = failure.what()};
   } catch (const InvariantViolation& violation) {
     return {.seed = seed, .status = RunStatus::broken, .error = violation.what()};
   } catch (const RunStopped& stopped) {

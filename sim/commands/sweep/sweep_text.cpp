@@ -4,6 +4,7 @@
 #include <cmath>
 #include <map>
 
+#include "sim/commands/sweep/start_up_metrics.hpp"
 #include "sim/commands/sweep/text_table.hpp"
 #include "sim/common/text/number_format.hpp"
 #include "sim/present/terminal/command_text.hpp"
@@ -65,7 +66,8 @@ TextRow metric_row(const SweepDefinition& sweep, const CellSummary& cell, std::s
 std::string metric_text(const SweepDefinition& sweep, const SweepSummary& summary, std::size_t index,
                         const Style& style, bool& shows_difference) {
   const SweepMetric& metric = sweep.metrics[index];
-  const std::string heading = "\n  " + style(Colour::bold, printable_line(metric.name));
+  const std::string heading = "\n  " + style(Colour::bold, printable_line(metric.name)) +
+                              (metric_after_start_up(sweep, summary, index) ? kIncludingStartUp : "");
   const SampleSummary& first = summary.cells.front().metrics[index].values;
   const auto everywhere = [&](const auto& condition) {
     return std::all_of(summary.cells.begin(), summary.cells.end(),
@@ -193,6 +195,9 @@ std::string statistics_text(const SweepDefinition& sweep, const SweepSummary& su
   bool shows_difference = false;
   for (std::size_t i = 0; i < sweep.metrics.size(); ++i) {
     const std::string& name = sweep.metrics[i].name;
+    if (is_after_start_up(sweep.metrics[i])) continue;
+    if (const auto after = metric_after_start_up(sweep, summary, i))
+      text += metric_text(sweep, summary, *after, style, shows_difference);
     if (name == kFailedMetric)
       text += expectations_text(sweep, summary, i, style);
     else if (name != kThroughputMetric && name != kNotTakenMetric)

@@ -5,6 +5,7 @@
 #include <set>
 
 #include "sim/commands/sweep/boundary_search.hpp"
+#include "sim/commands/sweep/start_up_metrics.hpp"
 #include "sim/commands/sweep/sweep_directory.hpp"
 #include "sim/commands/sweep/text_table.hpp"
 #include "sim/common/util/files.hpp"
@@ -114,8 +115,14 @@ SweepEstimates read_estimates(const std::filesystem::path& directory) {
   if (store.size() < sweep.runs()) refuse_incomplete(directory, store);
   const SweepSummary summary = summarize_sweep(store);
   for (std::size_t metric = 0; metric < sweep.metrics.size(); ++metric) {
-    estimates.means.push_back(quantity_of(sweep, summary, metric, false));
-    estimates.differences.push_back(quantity_of(sweep, summary, metric, true));
+    if (is_after_start_up(sweep.metrics[metric])) continue;
+    const auto add = [&](std::size_t index, const char* label) {
+      estimates.means.emplace_back(quantity_of(sweep, summary, index, false)).metric.name += label;
+      estimates.differences.emplace_back(quantity_of(sweep, summary, index, true)).metric.name += label;
+    };
+    const std::optional<std::size_t> after = metric_after_start_up(sweep, summary, metric);
+    if (after) add(*after, "");
+    add(metric, after ? kIncludingStartUp : "");
     if (estimates.means.back().is_failure_share() && summary.failures.size() == 1)
       estimates.means.back().metric.expression = summary.failures.begin()->first;
   }

@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <set>
 
+#include "sim/commands/sweep/start_up_metrics.hpp"
 #include "sim/commands/sweep/text_table.hpp"
 
 namespace kafkasim::sim {
@@ -12,7 +13,7 @@ namespace {
 std::string file_stem(const SweepMetric& metric) {
   constexpr std::size_t kMaxLength = 60;
   std::string stem;
-  for (const char c : metric.name.substr(0, kMaxLength)) {
+  for (const char c : metric.name.substr(0, std::min(kMaxLength, metric.name.rfind(kIncludingStartUp)))) {
     if ((c >= 'a' && c <= 'z') || (c >= '0' && c <= '9'))
       stem += c;
     else if (c >= 'A' && c <= 'Z')
@@ -76,7 +77,7 @@ class PictureSelection {
     std::stable_partition(varying.begin(), varying.end(),
                           [&](std::size_t i) { return estimates_.means[i].relative_range() > 0.1; });
     std::string names;
-    for (const std::size_t i : constant) names += (names.empty() ? "" : ", ") + sweep_.metrics[i].name;
+    for (const std::size_t i : constant) names += (names.empty() ? "" : ", ") + estimates_.means[i].metric.name;
     if (!names.empty()) pictures_.notes.push_back("no picture of the metrics that are equal in all cells: " + names);
     return varying;
   }

@@ -10,6 +10,7 @@
 #include "sim/commands/whatif/what_if_run.hpp"
 #include "sim/common/text/number_format.hpp"
 #include "sim/common/util/parallel.hpp"
+#include "sim/record/result/start_up.hpp"
 
 namespace kafkasim::sim {
 namespace {
@@ -307,7 +308,7 @@ class RemedyEvaluator {
     if (const std::int64_t waits = amount(after, SymptomKind::outage, symptom_.client);
         symptom_.kind == SymptomKind::pause && waits * 2 >= baseline_ &&
         amount(before, SymptomKind::outage, symptom_.client) <= 2 * baseline_ &&
-        !is_startup_wait(after, symptom_.client, Duration{waits}))
+        !is_start_up_wait(after, symptom_.client, Duration{waits}))
       return std::pair{SymptomKind::outage, waits};
     // A backlog may grow a little.
     const std::int64_t behind = unprocessed(before);

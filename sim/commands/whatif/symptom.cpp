@@ -9,6 +9,7 @@
 #include "core/base/time.hpp"
 #include "sim/analysis/causes/operations/store_counts.hpp"
 #include "sim/common/text/number_format.hpp"
+#include "sim/record/result/start_up.hpp"
 #include "sim/scenario/yaml/diagnostics.hpp"
 
 namespace kafkasim::sim {
@@ -81,21 +82,25 @@ void keep_one_order(std::vector<const Finding*>& findings, const ExpectationResu
 }
 
 // The slowest records of a group are often those from before its start. They say nothing about the usual latency.
-const Finding* select_latency(const std::vector<const Finding*>& findings) {
+const Finding* select_latency(const Result& result, const std::vector<const Finding*>& findings) {
   const Finding* tail = by_scope(findings, {Scope::p99});
   const Finding* median = by_scope(findings, {Scope::median});
-  const bool start = tail != nullptr && (tail->explanation.cause == Cause::initial_rebalance_delay ||
-                                         tail->explanation.cause == Cause::reader_came_late);
+  const bool start =
+      tail != nullptr && tail->entries.empty() && is_start_up_wait(result, tail->client, Duration{tail->amount});
   return start && median != nullptr && median->weight > 0 ? median : tail;
 }
 
-// A stall explains the slowest record if it makes up most of that record's wait. The waits until a group has started
+// Whether the finding comes before each effect of a start-up.
+bool is_later_problem(const Result& result, const Finding& finding) {
+  return (finding.weight > 0 || !finding.entries.empty() || finding.kind == SymptomKind::pause) &&
+         !is_start_up_effect(result, finding);
+}
+
+// A stall explains the slowest record if it makes up most of that record's wait. Minor waits without a known cause
 // count only if there are no others, or if a check measures the longest wait.
 const Finding* select_wait(std::vector<const Finding*> findings, bool longest) {
   const auto is_routine = [](const Finding* finding) {
-    const Cause cause = finding->explanation.cause;
-    return finding->weight == 0 && (cause == Cause::reader_came_late || cause == Cause::initial_rebalance_delay ||
-                                    cause == Cause::share_assignment_delay || cause == Cause::unknown);
+    return finding->weight == 0 && finding->explanation.cause == Cause::unknown;
   };
   const auto is_shown = [](const Finding* finding) { return finding->weight > 0; };
   if (!longest && std::any_of(findings.begin(), findings.end(), is_shown)) std::erase_if(findings, is_routine);
@@ -132,7 +137,7 @@ std::optional<Symptom> notable(const Result& result, const std::string& client,
     const Finding* largest = nullptr;
     for (const Finding& finding : result.findings)
       if (finding.kind == kind && finding.weight >= weight && matches_client(finding.client, client) &&
-          (largest == nullptr || finding.amount > largest->amount))
+          (largest == nullptr || finding.amount > largest->amount) && !is_start_up_effect(result, finding))
         largest = &finding;
     if (largest == nullptr) continue;
     const std::string affected = largest->client.substr(0, largest->client.find('/'));
@@ -149,7 +154,8 @@ std::optional<Symptom> measured(const Result& result, const std::string& client,
                                 std::initializer_list<SymptomKind> kinds) {
   for (const SymptomKind kind : kinds) {
     const std::string affected = client.empty() ? most_affected_client(result, kind) : client;
-    if (!affected.empty() && amount(result, kind, affected) > (is_time(kind) ? Duration{1s}.count() : 0))
+    if (!affected.empty() && amount(result, kind, affected) > (is_time(kind) ? Duration{1s}.count() : 0) &&
+        !is_start_up_effect(result, Symptom{kind, affected}))
       return Symptom{kind, affected};
   }
   return std::nullopt;
@@ -180,6 +186,27 @@ std::optional<Symptom> long_delay(const Result& result, const std::string& clien
   return worst;
 }
 
+// The symptom of a run whose metrics show only a start-up. A later delay comes first, even if it is much shorter.
+std::optional<Symptom> start_up_or_later_delay(const Result& result, const std::string& client) {
+  const Finding *start_up = nullptr, *delay = nullptr;
+  for (const Finding& finding : result.findings) {
+    if (!matches_client(finding.client, client)) continue;
+    if (is_start_up_effect(result, finding)) {
+      const bool counts = finding.weight > 0 || finding.kind == SymptomKind::passed;
+      if (counts && (start_up == nullptr || finding.weight > start_up->weight)) start_up = &finding;
+    } else if ((finding.kind == SymptomKind::outage || finding.kind == SymptomKind::pause) &&
+               is_later_problem(result, finding) && (delay == nullptr || finding.amount > delay->amount)) {
+      delay = &finding;
+    }
+  }
+  const Finding* chosen = start_up;
+  if (delay != nullptr && (start_up != nullptr || Duration{delay->amount} > 1s)) chosen = delay;
+  if (chosen == nullptr) return std::nullopt;
+  Symptom symptom{chosen->kind, chosen->client.substr(0, chosen->client.find('/'))};
+  if (chosen->kind == SymptomKind::lag || chosen->kind == SymptomKind::latency) symptom.scope = chosen->scope;
+  return symptom;
+}
+
 // Whether the symptom concerns less than 1 % of the records.
 bool is_minor(const Result& result, const Symptom& symptom) {
   return amount(result, symptom.kind, symptom.client) * 100 < result.total["sent"];
@@ -206,9 +233,12 @@ Selection select(const Result& result, const Symptom& symptom) {
       findings.push_back(&finding);
   if (kind == SymptomKind::reordered) keep_one_order(findings, expectation_of(result, symptom));
   if (symptom.scope) return {by_scope(findings, {*symptom.scope, Scope::incident})};
+  if (kind == SymptomKind::latency) return {select_latency(result, findings)};
+  const auto is_later = [&](const Finding* finding) { return is_later_problem(result, *finding); };
+  if (!symptom.expectation && std::any_of(findings.begin(), findings.end(), is_later))
+    std::erase_if(findings, [&](const Finding* finding) { return is_start_up_effect(result, *finding); });
   if (kind == SymptomKind::outage) return {select_wait(findings, symptom.expectation.has_value())};
   if (kind == SymptomKind::lag) return {select_lag(result, findings)};
-  if (kind == SymptomKind::latency) return {select_latency(findings)};
   if (is_time(kind)) return {by_scope(findings, {Scope::incident, Scope::maximum})};
   return by_cause(findings);
 }
@@ -290,14 +320,9 @@ ParsedSubject read_subject(std::string_view text) {
   return {asked, say("why.bad-subject", {{"subject", text}, {"hint", hint(text, words)}})};
 }
 
-bool is_startup_wait(const Result& result, const std::string& group, Duration longest) {
-  constexpr Duration kTolerance = 1s;
-  for (const auto& [name, figures] : result.delivery)
-    if (name == group && figures.comes_later) return true;
-  for (const auto& [name, figures] : result.groups)
-    if (name == group && !figures.rebalances.empty())
-      return kStart + longest <= later(figures.rebalances.front().span.end, kTolerance);
-  return false;
+bool is_start_up_effect(const Result& result, const Symptom& symptom) {
+  const Finding* finding = select(result, symptom).finding;
+  return finding != nullptr && is_start_up_effect(result, *finding);
 }
 
 std::string most_affected_client(const Result& result, SymptomKind kind) {
@@ -306,7 +331,7 @@ std::string most_affected_client(const Result& result, SymptomKind kind) {
   std::int64_t largest = 0;
   const bool waits = kind == SymptomKind::outage || kind == SymptomKind::latency;
   for (const auto& [client, value] : amounts_by_client(result, kind))
-    if (value > largest && !(waits && is_startup_wait(result, client, Duration{value}))) {
+    if (value > largest && !(waits && is_start_up_wait(result, client, Duration{value}))) {
       most_affected = client;
       largest = value;
     }
@@ -364,7 +389,8 @@ std::optional<Symptom> wrong_count_symptom(const Result& result, SymptomKind kin
   return Symptom{.kind = kind, .client = finding->client, .scope = Scope::end_of_run};
 }
 
-// The order is: failed expectations, diverged replicas, missing records, reordering, duplicates, and then delays.
+// The order is: failed expectations, diverged replicas, missing records, reordering, duplicates, delays, and then the
+// effects of a start-up.
 std::optional<Symptom> worst_symptom(const Result& result, const std::string& client) {
   constexpr int kFatal = 95, kLong = 86;  // the weights of findings on a client that stops, and on a long wait
   std::optional<Symptom> found = failed_expectation(result, client, true);
@@ -397,7 +423,7 @@ std::optional<Symptom> worst_symptom(const Result& result, const std::string& cl
   if (!found && !result.controllers.empty() && result.longest_controller_outage > 1s)
     found = named_symptom(result, SymptomKind::controller, 0, client);
   if (!found) found = notable(result, client, {SymptomKind::errors, SymptomKind::latency, SymptomKind::retained}, 1);
-  return found;
+  return found ? found : start_up_or_later_delay(result, client);
 }
 
 }  // namespace kafkasim::sim

@@ -68,8 +68,8 @@ std::string expectation_value(const Result& result, const Symptom& symptom);
 /// The amount that the headline states for the symptom in this run: a count, or a time in nanoseconds.
 std::int64_t amount(const Result& result, const Symptom& symptom);
 
-/// Whether the longest wait of a group's records is only the time until the group first started.
-bool is_startup_wait(const Result& result, const std::string& group, Duration longest);
+/// Whether the finding that explains the symptom belongs to the start-up of a group.
+bool is_start_up_effect(const Result& result, const Symptom& symptom);
 
 /// Whether the symptom is a delay that normal operation causes, such as linger.ms. The story does not show such delays.
 bool is_routine_delay(const Result& result, const Symptom& symptom);

@@ -9,6 +9,7 @@
 #include "sim/record/recorder/lag_meter.hpp"
 #include "sim/run/expect/evaluate.hpp"
 #include "sim/run/simulation/simulation.hpp"
+#include "sim/run/simulation/warm_start.hpp"
 #include "sim/run/world/observers.hpp"
 #include "sim/scenario/reader/reader.hpp"
 
@@ -20,10 +21,14 @@ std::optional<std::int64_t> whole_number(const ShownValue& shown) {
 }
 
 WhatIfRun run_what_if(Scenario scenario, const Symptom& symptom, const RunBudget& budget) {
-  Simulation simulation{showing_metric(std::move(scenario), symptom)};
-  simulation.leave_out_latency_parts();
-  LagMeter lag{simulation.world()};
-  return finish_what_if(simulation, lag, symptom, budget);
+  try {
+    Simulation simulation{showing_metric(std::move(scenario), symptom)};
+    simulation.leave_out_latency_parts();
+    LagMeter lag{simulation.world()};
+    return finish_what_if(simulation, lag, symptom, budget);
+  } catch (const WarmStartFailed&) {
+    return {.result = {}, .unfinished = true};
+  }
 }
 
 WhatIfRun finish_what_if(Simulation& simulation, LagMeter& lag, const Symptom& symptom, const RunBudget& budget) {

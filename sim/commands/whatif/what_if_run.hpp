@@ -20,7 +20,7 @@ struct WhatIfPlan;
 struct WhatIfRun {
   Result result;
   std::int64_t remaining = 0;  // the value of the symptom's metric
-  /// The run exceeded its budget, or the metric has no value. It proves nothing; `result` is empty.
+  /// The warm start failed, the run exceeded its budget, or the metric has no value. `result` is empty.
   bool unfinished = false;
   std::vector<LoadPause> pauses{};  // of a focused run
 };

@@ -6,6 +6,7 @@
 #include "core/base/stable_order.hpp"
 #include "sim/analysis/story/story.hpp"
 #include "sim/record/result/reasons.hpp"
+#include "sim/record/result/start_up.hpp"
 
 namespace kafkasim::sim {
 namespace {
@@ -99,6 +100,11 @@ Answer explain(const Result& result, Symptom symptom) {
     answer.finding = symptom.finding.emplace(*finding);
     answer.share = selection.share;
     answer.total_affected = selection.total_affected;
+    if (is_start_up_effect(result, *finding)) {
+      answer.start_up = {"why.start-up"};
+      if (find_figures(result.start_ups, finding->client)->warm_start_helps)
+        answer.start_up.set({"advice", Message{"why.warm-start"}});
+    }
   }
   answer.headline = headline_of(result, symptom, finding, answer.amount);
   if (const ExpectationResult* expected = expectation_of(result, symptom)) {
@@ -129,6 +135,7 @@ std::vector<std::pair<SymptomKind, Message>> other_symptoms(const Result& result
     const Symptom other{kind, most_affected_client(result, kind)};
     if (kind == symptom.kind || other.client.empty() || others.size() == kMost) continue;
     const Finding* finding = select(result, other).finding;
+    if (finding != nullptr && is_start_up_effect(result, *finding)) continue;
     // A wait with the cause of the selected wait is the same problem.
     if (is_time(kind) &&
         (finding == nullptr || finding->weight == 0 ||

@@ -34,6 +34,7 @@ struct Answer {
   std::vector<std::pair<SymptomKind, Message>> other_symptoms;  // set only if the user named no subject
   std::vector<std::string> unaffected_variants;                 // variants that do not have the symptom
   std::vector<Message> milder_variants;                         // variants that have much less of it
+  Message start_up;        // says that the problem belongs to the start-up of a group
   Message absent_problem;  // says that the problem that the user named did not occur
 
   /// The reasons, and the rule behind them, as two paragraphs.

@@ -141,6 +141,7 @@ std::string cause_text(const Answer& answer, std::size_t columns) {
   const auto [reasons, rule] = answer.cause_paragraphs();
   add((finding.symptom && !(finding.symptom == answer.headline) ? finding.symptom.sentence() + " " : "") + reasons);
   add(rule);
+  if (answer.start_up) add(answer.start_up.text());
   if (finding.kind == SymptomKind::failed && answer.total_affected > answer.amount)
     add(say("why.stored-anyway", {{"count", answer.total_affected - answer.amount}}));
   if (answer.share > finding.amount) add(say("why.largest", {{"share", answer.share}}));

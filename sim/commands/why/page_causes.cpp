@@ -43,8 +43,11 @@ void write_cause(JsonWriter& json, const Scenario& scenario, const Result& resul
   json.field("cause", id_of(finding.explanation.cause));
   const std::string subject{name(symptom.kind == SymptomKind::passed ? SymptomKind::skipped : symptom.kind)};
   json.field("subject", symptom.number > 0 ? subject + ":" + std::to_string(symptom.number) : subject);
-  json.field("headline", answer.headline.text());
+  json.field("headline", answer.start_up && symptom.kind != SymptomKind::passed
+                             ? say("summary.during-start-up", {{"what", answer.headline}})
+                             : answer.headline.text());
   json.key("amount").raw(is_time(symptom.kind) ? page::seconds(answer.amount) : std::to_string(answer.amount));
+  if (answer.start_up) json.field("start_up", true);
   json.field("timed", is_time(symptom.kind));
   json.key("says").begin_array();
   for (const std::string& paragraph : answer.cause_paragraphs())

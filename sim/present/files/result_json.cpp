@@ -307,6 +307,23 @@ void write_groups(JsonWriter& json, const Result& result) {
     json.key("share_groups").named(result.share_groups, [&](const auto& group) { write_share_group(json, group); });
 }
 
+void write_start_ups(JsonWriter& json, const Result& result) {
+  Named<StartUpFigures> separate;
+  for (const auto& entry : result.start_ups)
+    if (entry.second.is_separate()) separate.push_back(entry);
+  if (separate.empty()) return;
+  json.key("after_start_up").named(separate, [&](const StartUpFigures& of) {
+    json.record({{"from_s", in_seconds(of.end)},
+                 {"p50_ms", in_millis(of.latency.p50)},
+                 {"p99_ms", in_millis(of.latency.p99)},
+                 {"max_ms", in_millis(of.latency.max)},
+                 {"max_lag", of.max_lag},
+                 {"max_backlog", of.max_backlog},
+                 {"rebalances", of.rebalances},
+                 {"pause_s", in_seconds(of.pause)}});
+  });
+}
+
 void write_partition(JsonWriter& json, const PartitionFigures& of) {
   json.begin_object();
   json.fields({{"leader", of.leader}, {"leader_epoch", of.leader_epoch}});
@@ -388,6 +405,7 @@ void write(JsonWriter& json, const Result& result) {
     json.key("effects").named(result.effects, [&](const EffectFigures& one) { write_pipeline(json, one); });
   write_latencies(json, result);
   write_groups(json, result);
+  write_start_ups(json, result);
   json.key("partitions").named(result.partitions, [&](const PartitionFigures& one) { write_partition(json, one); });
   write_features(json, result);
   json.key("anomalies").list(result.anomalies, [&](const Anomaly& one) {

@@ -14,6 +14,7 @@
 #include "sim/record/result/coverage.hpp"
 #include "sim/record/result/reasons.hpp"
 #include "sim/record/result/result.hpp"
+#include "sim/record/result/start_up.hpp"
 #include "sim/run/history/history.hpp"
 #include "sim/run/world/view.hpp"
 #include "sim/scenario/model/network_verbs.hpp"
@@ -128,6 +129,15 @@ void write_run(JsonWriter& json, const Result& result) {
   json.key("lag").named(result.lag, [&](const LagFigures& of) {
     json.record({{"max", of.measured ? JsonScalar{of.max} : nullptr}, {"max_backlog", of.max_backlog}});
   });
+  json.key("after_start_up").begin_object();
+  for (const auto& [group, after] : result.start_ups)
+    if (after.is_separate())
+      json.key(group).record({{"from", time_json(after.end)},
+                              {"pause", JsonText{seconds(after.pause)}},
+                              {"max", after.max_lag},
+                              {"max_backlog", after.max_backlog}});
+  json.end_object();
+  if (const Message hint = warm_start_hint(result)) json.field("warm_start_hint", hint.text());
   if (!result.effects.empty()) write_effects(json, result);
 }
 
@@ -137,10 +147,12 @@ void write_story(JsonWriter& json, const Result& result, const PageRecorder& rep
   std::size_t diagram_count = 0;
   for (const std::size_t index : shown_story_lines(result.story)) {
     const StoryLine& line = result.story[index];
+    StoryLine labelled = line;
+    labelled.message = with_start_up_label(result, line);
     json.begin_object();
     json.fields({{"t", time_json(line.at)},
                  {"kind", name(line.kind)},
-                 {"text", line.text()},
+                 {"text", labelled.text()},
                  {"why", reason_text(line.reason)},
                  {"id", line.entry},
                  {"event", static_cast<std::int64_t>(line.event)},

@@ -98,20 +98,28 @@ std::optional<Chart> pauses_slide(const std::vector<RunData>& runs, const SlideO
   const std::size_t limit = std::max<std::size_t>(1, std::min<std::size_t>(12, kMaxBars / runs.size()));
   std::vector<StackedBar> bars;
   std::size_t total = 0;
+  bool omits_start_up = false;
   for (const RunData& run : runs) {
     const Csv& pauses = run.pauses;
     std::vector<StackedBar> own;
+    std::vector<StackedBar> of_start_up;
     for (std::size_t row = 0; row < pauses.rows.size(); ++row) {
       StackedBar bar{with_run_name(runs, run, pauses.text(row, pauses.column("partition")))};
       for (const std::size_t phase : kPhaseOrder)
         bar.add(phase, pauses.number(row, pauses.column("end_s") + 1 + phase));
-      if (bar.length > 0 && options.includes(pauses.text(row, 0))) own.push_back(std::move(bar));
+      const bool starts = is_in_start_up(run, pauses.text(row, 0), pauses.number(row, pauses.column("start_s")));
+      if (starts) bar.label += " (start-up)";
+      if (bar.length > 0 && options.includes(pauses.text(row, 0)))
+        (starts ? of_start_up : own).push_back(std::move(bar));
     }
+    if (own.empty()) own.swap(of_start_up);
+    omits_start_up = omits_start_up || !of_start_up.empty();
     stable_order(own, [](const StackedBar& a, const StackedBar& b) { return a.length > b.length; });
     total += own.size();
     own.resize(std::min(own.size(), limit));
     bars.insert(bars.end(), own.begin(), own.end());
   }
+  if (omits_start_up) chart.x_label += ", after start-up";
   leave_out(bars.size(), total, "the longest ", "pauses", nullptr, chart);
   return with_bars(std::move(chart), bars, kPhaseLabels);
 }

@@ -214,26 +214,30 @@ class PlotGrid {
     return variety.quantities ? "Records" : "Records " + row.lines.front().quantity;
   }
 
-  // Returns the number that a reader would look for on the line. It also shades the start-up that it leaves out.
+  // Returns the number that a reader would look for on the line.
   std::string figure_of(const PlotRow& row, const DataLine& line, const LineVariety& variety, Panel& panel) {
-    const double peak = highest(line.points);
     if (row.shape == Shape::level && (line.secondary || variety.quantities))
-      return line.quantity.substr(0, line.quantity.find(" (")) + " max " + value_text(peak, "");
+      return line.quantity.substr(0, line.quantity.find(" (")) + " " + maximum_of(row, line, "", panel);
     if (line.secondary) return "";
     if (row.shape == Shape::total)
       return value_text(line.points.back().y, "") + (variety.quantities ? " " + line.quantity : "");
-    if (row.shape == Shape::level) return "max " + value_text(peak, "");
+    if (row.shape == Shape::level) return maximum_of(row, line, "", panel);
+    return row.shape == Shape::latency ? maximum_of(row, line, "s", panel) : "";
+  }
+
+  // It also shades the start-up that it leaves out.
+  std::string maximum_of(const PlotRow& row, const DataLine& line, const char* unit, Panel& panel) {
+    const double peak = highest(line.points);
     const Axis y = panel.y.value_or(Axis{});
-    if (row.shape != Shape::latency) return "";
     const double start_up = row.has_start_up ? start_up_end(runs_[line.run], line.client) : 0;
     Points later = line.points;
     std::erase_if(later, [&](const Curve::Point& point) { return point.x <= start_up || std::isnan(point.y); });
-    if (start_up > chart_.x.low) {
+    if (start_up > chart_.x.low && !line.secondary) {
       panel.boxes.push_back({chart_.x.low, std::min(start_up, chart_.x.high), y.low, y.high, Palette::pale_blue});
       has_start_up_ = true;
     }
-    if (later.empty() || highest(later) == peak) return "max " + value_text(peak, "s");
-    return "max " + value_text(highest(later), "s") + " after start-up";
+    if (start_up == 0 || later.empty() || highest(later) == peak) return "max " + value_text(peak, unit);
+    return "max " + value_text(highest(later), unit) + " after start-up";
   }
 
   std::vector<PlotRow> rows_;

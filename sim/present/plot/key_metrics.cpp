@@ -58,6 +58,7 @@ struct SummaryMetric {
   const char *label, *unit, *section, *subsection, *field;
   bool sum;
   double factor = 1;
+  const char* after_start_up = nullptr;  // the field of that section that replaces it
 };
 
 constexpr SummaryMetric kSummaryMetrics[] = {
@@ -72,19 +73,22 @@ constexpr SummaryMetric kSummaryMetrics[] = {
     {"reordered", "records", "records", nullptr, "reordered", true},
     {"produce latency p99", "s", "latency", "produce", "p99_ms", false, 1e-3},
     {"median produce latency", "s", "latency", "produce", "p50_ms", false, 1e-3},
-    {"end-to-end latency p99", "s", "latency", "end_to_end", "p99_ms", false, 1e-3},
-    {"max consumer lag", "records", "lag", nullptr, "max", false},
+    {"end-to-end latency p99", "s", "latency", "end_to_end", "p99_ms", false, 1e-3, "p99_ms"},
+    {"max consumer lag", "records", "lag", nullptr, "max", false, 1, "max_lag"},
     {"acknowledged", "records", "records", nullptr, "acked", true},
     {"delivered", "records", "delivery", nullptr, "delivered", true},
 };
 
-double summary_value(const SummaryMetric& metric, const JsonValue& result) {
+double summary_value(const SummaryMetric& metric, const JsonValue& result, bool with_start_up) {
   const JsonValue section =
       metric.subsection == nullptr ? result[metric.section] : result[metric.section][metric.subsection];
   if (std::string_view{metric.section} == "records") return number_of(section["total"][metric.field]);
   double value = kNoValue;
   for (const std::string& member : section.keys()) {
-    const double part = number_of(section[member][metric.field]) * metric.factor;
+    const JsonValue after = result["after_start_up"][member];
+    const bool is_whole = with_start_up || metric.after_start_up == nullptr || !after;
+    const double part =
+        number_of(is_whole ? section[member][metric.field] : after[metric.after_start_up]) * metric.factor;
     value = metric.sum ? std::fmax(value, 0) + std::fmax(part, 0) : std::fmax(value, part);
   }
   return value;
@@ -145,7 +149,11 @@ std::vector<ComparedMetric> compared_metrics(const std::vector<RunData>& runs) {
     stable_order(summary, [&](const auto& a, const auto& b) { return !is_latency(a) && is_latency(b); });
   for (const SummaryMetric& metric : summary) {
     metrics.push_back({metric.label, metric.unit, {}});
-    for (const RunData& run : runs) metrics.back().values.push_back(summary_value(metric, run.result));
+    for (const RunData& run : runs) {
+      const double value = metrics.back().values.emplace_back(summary_value(metric, run.result, false));
+      if (std::abs(value - summary_value(metric, run.result, true)) > 0)
+        metrics.back().label = std::string{metric.label} + " after start-up";
+    }
   }
   std::vector<ComparedMetric> distinct;
   for (ComparedMetric& metric : metrics) {

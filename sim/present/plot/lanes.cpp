@@ -81,9 +81,13 @@ std::vector<LaneEvent> rebalance_events(const RunData& run) {
     bool first = true;
     for (const JsonValue& rebalance : groups[group]["rebalances"].elements()) {
       const double begin = number_of(rebalance["start_s"]), end = number_of(rebalance["end_s"]);
-      const std::string label = std::exchange(first, false) ? kFirstJoin
-                                : std::isnan(end)           ? "unfinished"
-                                                            : short_seconds(end - begin);
+      const bool is_first = std::exchange(first, false);
+      if (is_first && end == 0) continue;  // the group has started warm
+      if (!is_first && !events.empty() && is_in_start_up(run, group, end)) {
+        events.back().end = end;  // it continues the first join
+        continue;
+      }
+      const std::string label = is_first ? kFirstJoin : std::isnan(end) ? "unfinished" : short_seconds(end - begin);
       if (begin <= run.last)
         events.push_back(
             {begin, std::isnan(end) ? run.last : end, names.size() > 1 ? run.label_of(group) + ": " + label : label});
@@ -142,7 +146,7 @@ std::vector<LaneEvent> outage_events(const RunData& run, bool writes) {
     if (writes ? id != "finding.write-outage" : !read) continue;
     const double begin = number_of(finding["from"]), end = number_of(finding["to"]),
                  length = number_of(finding["amount"]);
-    if (!(begin <= end && length > 0)) continue;
+    if (!(begin <= end && length > 0) || (!writes && is_in_start_up(run, client, end))) continue;
     const std::vector<std::string> affected = finding["partitions"].strings();
     add_outage({client, begin, end, length, length, {affected.begin(), affected.end()}}, outages);
   }

@@ -162,7 +162,7 @@ void drop_zero_lines(std::vector<DataLine>& lines) {
 
 PlotRow row_of(const PlotDefinition& definition, const std::vector<RunData>& runs, const SlideOptions& options) {
   PlotRow row{definition.title, definition.shape};
-  row.has_start_up = definition.plot == "end-to-end";
+  row.has_start_up = definition.plot == "end-to-end" || definition.shape == Shape::level;
   for (const auto& [quantity, use] : definition.quantities) {
     std::vector<DataLine> lines = lines_of(quantity, row.shape, runs, options);
     const auto is_zero = [](const DataLine& line) { return highest(line.points) == 0; };
@@ -217,12 +217,27 @@ PlotRow offsets_row(const std::vector<RunData>& runs, const SlideOptions& option
   return row;
 }
 
+DataLine percentile_line(std::size_t number, const RunData& run, const LatencyCurve& curve) {
+  DataLine line{number, curve.client, curve.end_to_end ? "end to end" : "produce", curve.points};
+  if (!curve.end_to_end) return line;
+  const JsonValue distributions = run.presentation["latency_after_start_up"];  // earlier releases did not write them
+  if (!distributions && start_up_end(run, curve.client) > 0) line.quantity += " including start-up";
+  Points after;
+  double records = 0;
+  for (const JsonValue& point : distributions[curve.client].elements())
+    if (const std::vector<JsonValue> pair = point.elements(); pair.size() == 2 && number_of(pair[1]) > 0) {
+      records = std::max(records, number_of(pair[1]));
+      after.push_back({records / number_of(pair[1]), number_of(pair[0]) / 1000});
+    }
+  return after.empty() ? line : DataLine{number, curve.client, "end to end after start-up", std::move(after)};
+}
+
 PlotRow percentiles_row(const std::vector<RunData>& runs, const SlideOptions& options) {
   PlotRow row{"Latency by percentile", Shape::percentile};
   for (std::size_t r = 0; r < runs.size(); ++r)
     for (const LatencyCurve& curve : runs[r].distributions)
       if (options.includes(curve.client))
-        row.lines.push_back({r, curve.client, curve.end_to_end ? "end to end" : "produce", curve.points});
+        row.lines.push_back(percentile_line(r, runs[r], curve));
   return row;
 }
 

@@ -106,6 +106,10 @@ std::vector<std::string> clients_with_column(const Csv& series, std::string_view
   return names;
 }
 
+bool is_in_start_up(const RunData& run, const std::string& group, double time) {
+  return time < number_of(run.presentation["start_up_end_s"][group]);
+}
+
 double start_up_end(const RunData& run, const std::string& group) {
   const double end = std::fmax(0, number_of(run.presentation["start_up_end_s"][group]));
   for (std::size_t row = 0; end > 0 && row < run.end_to_end.rows.size(); ++row)

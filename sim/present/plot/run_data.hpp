@@ -47,6 +47,8 @@ struct RunData {
   Points points(Csv RunData::*series, const std::string& column) const;
 };
 
+/// Whether the time, in seconds, lies before the end of a separate start-up of the group.
+bool is_in_start_up(const RunData& run, const std::string& group, double time);
 /// Returns the time of the last sample that covers the start-up of the group, or 0 if it has none.
 double start_up_end(const RunData& run, const std::string& group);
 /// Returns the expressions of the run's `show` and `expect` lines.

@@ -4,12 +4,14 @@
 #include <algorithm>
 #include <functional>
 #include <string_view>
+#include <type_traits>
 
 #include "sim/common/text/number_format.hpp"
 #include "sim/present/terminal/outside_rows.hpp"
 #include "sim/present/terminal/row_builder.hpp"
 #include "sim/present/terminal/schema_rows.hpp"
 #include "sim/present/terminal/shown_rows.hpp"
+#include "sim/record/result/start_up.hpp"
 
 namespace kafkasim::sim {
 namespace {
@@ -52,13 +54,7 @@ class SummaryRows : public RowBuilder {
       add_schema_rows(variants_, client.name, subject_, rows_);
       end_to_end(client);
       lag(client);
-      add<GroupFigures>({"summary.row.rebalances"}, &Result::groups, client, {[](const GroupFigures& group) {
-                          return std::max<std::int64_t>(0, std::ssize(group.rebalances) - 1);
-                        }},
-                        row_of(count, 0, 40, {"rebalances", "generation"}));
-      add<GroupFigures>({"summary.row.pause"}, &Result::groups, client,
-                        {[](const GroupFigures& group) { return group.longest_pause().count(); }},
-                        row_of(duration, 0, 66, {"rebalance_pause", "paused_partition_seconds"}));
+      rebalances(client);
       recovery_breakdown(client);
     }
   }
@@ -235,35 +231,101 @@ class SummaryRows : public RowBuilder {
       add<LagFigures>({label}, &Result::lag, client, figures,
                       row_of(count, uncommitted ? 30 : 0, weight, {"lag"}, remark));
     };
-    if (variants_.size() == 1) return row("summary.row.lag", {maximum, last}, 52, note);
-    row("summary.row.max-lag", {maximum}, 52, note);
-    row("summary.row.final-lag", {last}, 48, nullptr);
+    const bool separate = separates(client, [&](const Result& result, const StartUpFigures& after) {
+      return after.max_lag.value_or(0) < find_figures(result.lag, client.name)->max;
+    });
+    const std::size_t first = rows_.size();
+    if (variants_.size() == 1)
+      row("summary.row.lag", {maximum, last}, 52, note);
+    else
+      row("summary.row.max-lag", {maximum}, 52, note);
+    if (separate) {
+      mark_with_start_up(first);
+      const auto later_maximum = [](const StartUpFigures& after) { return after.max_lag.value_or(kUnmeasured); };
+      const auto at_end = [&](const StartUpFigures&) { return last(*find_figures(variants_[0].lag, client.name)); };
+      if (variants_.size() == 1)
+        add_later({"summary.row.later-lag"}, client, {later_maximum, at_end}, count, 52);
+      else
+        add_later({"summary.row.later-max-lag"}, client, {later_maximum}, count, 52);
+    }
+    if (variants_.size() > 1) row("summary.row.final-lag", {last}, 48, nullptr);
+  }
+
+  // Whether the start-up changes a figure in some variant, and all variants have a value without it.
+  template <class Predicate>
+  bool separates(const Client& client, Predicate&& changes) const {
+    bool changed = false;
+    for (const Result& result : variants_)
+      if (const StartUpFigures* start_up = find_figures(result.start_ups, client.name)) {
+        if (start_up->kind == StartUpFigures::Kind::mixed) return false;
+        changed = changed || (start_up->is_separate() && changes(result, *start_up));
+      }
+    return changed;
+  }
+
+  static Message after_label(const Message& label) { return {"summary.after-start-up", {{"what", label}}}; }
+
+  // The rows from `first` on cover the whole run. Only the full summary needs them beside those after the start-up.
+  void mark_with_start_up(std::size_t first) {
+    for (std::size_t i = first; i < rows_.size(); ++i) {
+      rows_[i].weight = 5;
+      rows_[i].note = {"summary.note.with-start-up"};
+    }
+  }
+
+  void add_later(const Message& label, const Client& client,
+                 const std::vector<std::function<std::int64_t(const StartUpFigures&)>>& figures, FigureUnit unit,
+                 int weight) {
+    add<StartUpFigures>(label, &Result::start_ups, client, figures, row_of(unit, 5, weight));
+  }
+
+  void rebalances(const Client& client) {
+    const auto number = [](const GroupFigures& of) { return std::max<std::int64_t>(0, std::ssize(of.rebalances) - 1); };
+    const std::size_t first = rows_.size();
+    add<GroupFigures>({"summary.row.rebalances"}, &Result::groups, client, {number},
+                      row_of(count, 0, 40, {"rebalances", "generation"}));
+    add<GroupFigures>({"summary.row.pause"}, &Result::groups, client,
+                      {[](const GroupFigures& group) { return group.longest_pause().count(); }},
+                      row_of(duration, 0, 66, {"rebalance_pause", "paused_partition_seconds"}));
+    if (!separates(client, [&](const Result& result, const StartUpFigures& after) {
+          const GroupFigures* whole = find_figures(result.groups, client.name);
+          return whole != nullptr && (after.rebalances < number(*whole) || after.pause < whole->longest_pause());
+        }))
+      return;
+    mark_with_start_up(first);
+    add_later(after_label({"summary.row.rebalances"}), client,
+              {[](const StartUpFigures& after) { return after.rebalances; }}, count, 40);
+    add_later({"summary.row.later-pause"}, client, {[](const StartUpFigures& after) { return after.pause.count(); }},
+              duration, 66);
   }
 
   // The start-up of a group dominates the high percentiles of a healthy run, so it gets its own row.
   void end_to_end(const Client& client) {
-    const bool separate = std::all_of(variants_.begin(), variants_.end(), [&](const Result& result) {
-      return find_figures(result.start_up_latency, client.name) != nullptr;
-    });
-    latencies("summary.row.end-to-end", &Result::end_to_end_latency, client, "end_to_end", separate ? -45 : 0);
-    if (!separate) return;
-    latencies("summary.row.after-start-up", &Result::latency_after_start_up, client, "end_to_end");
-    add<LatencyFigures>({"summary.row.start-up"}, &Result::start_up_latency, client,
-                        {[](const LatencyFigures& latency) { return latency.max.count(); }}, row_of(duration, 0, 45));
+    const std::size_t first = rows_.size();
+    latencies("summary.row.end-to-end", &Result::end_to_end_latency, client, "end_to_end");
+    if (!separates(client, [](const Result&, const StartUpFigures& of) { return of.separates_latency(); })) return;
+    mark_with_start_up(first);
+    latencies("summary.row.end-to-end", &Result::start_ups, client, "end_to_end");
+    add_later({"summary.row.start-up"}, client, {[](const StartUpFigures& of) { return of.longest_latency.count(); }},
+              duration, 45);
   }
 
+  static const LatencyFigures& latency_in(const LatencyFigures& figures) { return figures; }
+  static const LatencyFigures& latency_in(const StartUpFigures& figures) { return figures.latency; }
+
   // A single run has one row. Variants have a row for each percentile, which keeps the columns narrow.
-  void latencies(const char* label, const Named<LatencyFigures> Result::* member, const Client& client,
-                 std::string_view name, int bonus = 0) {
+  template <class Values>
+  void latencies(const char* label, const Named<Values> Result::* member, const Client& client, std::string_view name) {
     const auto value = [](Duration LatencyFigures::*figure) {
-      return [figure](const LatencyFigures& latency) {
-        return latency.count == 0 ? kUnmeasured : (latency.*figure).count();
+      return [figure](const Values& figures) {
+        return latency_in(figures).count == 0 ? kUnmeasured : (latency_in(figures).*figure).count();
       };
     };
-    const auto row = [&](const char* statistic,
-                         const std::vector<std::function<std::int64_t(const LatencyFigures&)>>& figures, int weight) {
-      add<LatencyFigures>({label, {{"statistic", statistic}}}, member, client, figures,
-                          row_of(duration, 0, weight + bonus, {name}));
+    const auto row = [&](const char* statistic, const std::vector<std::function<std::int64_t(const Values&)>>& figures,
+                         int weight) {
+      const Message text{label, {{"statistic", statistic}}};
+      add<Values>(std::is_same_v<Values, StartUpFigures> ? after_label(text) : text, member, client, figures,
+                  row_of(duration, 0, weight, {name}));
     };
     const auto p50 = value(&LatencyFigures::p50), p99 = value(&LatencyFigures::p99), max = value(&LatencyFigures::max);
     if (variants_.size() == 1 && client.instances.size() == 1) return row("p50 / p99 / max", {p50, p99, max}, 55);
@@ -312,7 +374,9 @@ class SummaryRows : public RowBuilder {
     MetricRow total{subject_, {"summary.row.recovery"}, {}, 20};
     for (const Result& result : variants_) {
       const GroupFigures* figures = find_figures(result.groups, client.name);
-      longest.push_back(figures == nullptr ? nullptr : figures->longest_recovery());
+      longest.push_back(figures == nullptr ? nullptr : figures->longest_recovery(after_start_up(result, client.name)));
+      if (figures != nullptr && longest.back() != figures->longest_recovery())
+        total.label = after_label({"summary.row.recovery"});
       const PauseFigures* const pause = longest.back();
       total.cells.push_back(pause == nullptr ? "-" : short_duration(pause->span.end - pause->span.begin));
     }

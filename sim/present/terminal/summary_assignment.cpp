@@ -52,7 +52,8 @@ bool shows_assignment(const std::vector<Result>& variants, const std::string& gr
     const GroupFigures* figures = group_in(result, group);
     if (figures == nullptr) continue;
     members = std::max(members, figures->assignment.size());
-    relevant = relevant || figures->rebalances.size() > 1 ||
+    const StartUpFigures* start_up = find_figures(result.start_ups, group);
+    relevant = relevant || (start_up != nullptr && start_up->rebalances > 0) ||
                (previous != nullptr && previous->assignment != figures->assignment);
     previous = figures;
     for (const auto& [member, owned] : figures->assignment) relevant = relevant || owned.empty();

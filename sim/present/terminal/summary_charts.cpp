@@ -7,6 +7,7 @@
 #include "sim/common/text/number_format.hpp"
 #include "sim/present/terminal/style.hpp"
 #include "sim/present/terminal/summary_text.hpp"
+#include "sim/record/result/start_up.hpp"
 
 namespace kafkasim::sim {
 namespace {
@@ -28,15 +29,18 @@ class TextCharts {
     std::vector<Csv> tables;
     std::string group;
     double top = 0;
+    double top_of_start_up = 0;
     for (const Result& result : variants_) {
       const Csv& table = tables.emplace_back(parse_csv(result.*series));
       for (const auto& [name, figures] : result.delivery) {
         const std::size_t column = table.column(name + suffix);
         std::size_t samples = 0;
         double peak = 0;
+        const double from = static_cast<double>(nanoseconds(after_start_up(result, name) - kStart)) / 1e9;
         for (std::size_t row = 0; row < table.rows.size(); ++row) {
           samples += table.number(row, column) > 0 ? 1 : 0;
-          peak = std::fmax(peak, table.number(row, column));
+          double& highest = (row == 0 ? 0 : table.number(row - 1, 0)) < from ? top_of_start_up : peak;
+          highest = std::fmax(highest, table.number(row, column));
         }
         if (samples < kMinSamples || peak <= top) continue;
         group = name;
@@ -45,8 +49,8 @@ class TextCharts {
     }
     if (group.empty()) return "";
     const std::string limit = is_time ? short_duration(Duration{std::llround(top * 1e6)}) : grouped(std::llround(top));
-    const std::string title =
-        say(is_time ? "summary.chart.latency" : "summary.chart.lag", {{"group", group}, {"top", limit}});
+    const Message scale{is_time ? "summary.chart.latency" : "summary.chart.lag", {{"group", group}, {"top", limit}}};
+    const std::string title = top_of_start_up > top ? say("summary.after-start-up", {{"what", scale}}) : scale.text();
     std::string text = "  " + cut_short(title, options_.columns - 2) + "\n";
     for (std::size_t i = 0; i < tables.size(); ++i)
       text += row(variants_[i].variant, style_(Colour::cyan, bars(tables[i], group + suffix, top)));

@@ -12,6 +12,7 @@
 #include "sim/present/terminal/style.hpp"
 #include "sim/record/result/coverage.hpp"
 #include "sim/record/result/reasons.hpp"
+#include "sim/record/result/start_up.hpp"
 
 namespace kafkasim::sim {
 namespace {
@@ -268,6 +269,10 @@ std::string spread(const std::vector<Result>& results, const TextOptions& option
   // While one partition was silent others were not.
   const bool in_part = std::any_of(results.begin(), results.end(),
                                    [](const Result& at) { return at.total["outage"] > at.total["gap"]; });
+  bool lag_is_separate = false;
+  for (const Result& result : results)
+    for (const auto& [name, after] : result.start_ups)
+      lag_is_separate = lag_is_separate || after.max_lag.value_or(0) < find_figures(result.lag, name)->max;
   const Figure figures[] = {
       {"summary.row.failed", [](const Result& at) { return at.total["failed"]; }, grouped},
       {"summary.row.lost", [](const Result& at) { return at.total["lost"]; }, grouped},
@@ -282,11 +287,10 @@ std::string spread(const std::vector<Result>& results, const TextOptions& option
       {"summary.row.reordered", [](const Result& at) { return at.total["reordered"]; }, grouped},
       {in_part ? "summary.row.partition-gap" : "summary.row.gap", [](const Result& at) { return at.total["outage"]; },
        time},
-      {"summary.row.max-lag",
+      {lag_is_separate ? "summary.row.later-max-lag" : "summary.row.max-lag",
        [](const Result& at) {
          std::int64_t most = -1;  // no group has a committed offset
-         for (const auto& [name, lag] : at.lag)
-           if (has_lag(lag)) most = std::max(most, lag.max);
+         for (const auto& [name, after] : at.start_ups) most = std::max(most, after.max_lag.value_or(-1));
          return most;
        },
        [](std::int64_t lag) { return lag < 0 ? "-" : grouped(lag); }},
@@ -376,6 +380,7 @@ Result shown_safely(Result result) {
     join_lines(one.value);
   }
   for (StoryLine& one : result.story) {
+    one.message = with_start_up_label(result, one);
     join_lines(one.message);
     join_lines(one.reason);
   }
@@ -401,11 +406,17 @@ std::string lesson_text(const std::vector<Result>& variants, const TextOptions& 
          after_empty_line(alerts_text(variants, options)) +
          after_empty_line(table_text(variants, options) + load_text(variants, options)) +
          (assignment ? after_empty_line(assignment_table_text(variants, options)) : "") + pending(variants, options) +
-         closing(variants, options) +
+         warm_start_text(variants, options) + closing(variants, options) +
          after_empty_line(paragraph(say("summary.answer", {{"text", variants.front().about}}), options));
 }
 
 }  // namespace
+
+std::string warm_start_text(const std::vector<Result>& results, const TextOptions& options) {
+  for (const Result& result : results)
+    if (const Message hint = warm_start_hint(result)) return paragraph(hint.text(), options);
+  return "";
+}
 
 std::string commands_text(const Message& label, const std::vector<SuggestedCommand>& commands,
                           const TextOptions& options) {
@@ -439,7 +450,7 @@ std::string summary_text(const std::vector<Result>& results, const TextOptions& 
          after_empty_line(alerts_text(variants, options)) + after_empty_line(table_text(variants, options)) +
          after_empty_line(load_text(variants, options)) + after_empty_line(assignment_table_text(variants, options)) +
          after_empty_line(expectations_text(variants, options)) + after_empty_line(coverage_text(variants, options)) +
-         pending(variants, options) + closing(variants, options);
+         pending(variants, options) + warm_start_text(variants, options) + closing(variants, options);
 }
 
 std::string quiet_text(const Result& raw, const TextOptions& options) {

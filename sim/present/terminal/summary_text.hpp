@@ -48,4 +48,7 @@ std::string assignment_table_text(const std::vector<Result>& variants, const Tex
 /// summary_table.cpp
 std::string table_text(const std::vector<Result>& variants, const TextOptions& options);
 
+/// The line that mentions `start: warm`, if one of the runs needs it.
+std::string warm_start_text(const std::vector<Result>& results, const TextOptions& options);
+
 }  // namespace kafkasim::sim

@@ -8,7 +8,8 @@
 
 namespace kafkasim::sim {
 
-LagMeter::LagMeter(const World& world) : groups_(world.scenario().consumers.size()), now_{world.now()} {}
+LagMeter::LagMeter(const World& world)
+    : groups_(world.scenario().consumers.size()), start_ups_{world}, now_{world.now()} {}
 
 void LagMeter::report_to(Extremes& extremes, const World& world) {
   extremes_ = &extremes;
@@ -26,6 +27,7 @@ void LagMeter::executing(const World& world, std::uint64_t /*number*/, const Eve
     look(world);
   traffic_ = world.phase == Phase::traffic;
   now_ = event.at;
+  start_ups_.advance(world, now_);
 }
 
 const LagFigures& LagMeter::finish(const World& world, std::size_t group) {
@@ -74,6 +76,9 @@ void LagMeter::measure(const View& view, std::size_t number) {
     figures.drained = now_;
   }
 
+  if (start_ups_.group(number).completed != kNever)
+    measure_after_start_up(view, number, cached.appended, cached.backlog_may_jump);
+
   // The backlog costs more to compute. Below its peak, a bound is enough.
   group.bound += std::exchange(cached.appended, 0);
   const std::int64_t peak = extremes_ == nullptr ? figures.max_backlog : extremes_->highest(group.backlog_column);
@@ -84,6 +89,17 @@ void LagMeter::measure(const View& view, std::size_t number) {
   if (group.bound <= figures.max_backlog) return;
   figures.max_backlog = group.bound;
   figures.max_backlog_at = now_;
+}
+
+void LagMeter::measure_after_start_up(const View& view, std::size_t number, std::int64_t appended, bool may_jump) {
+  LagFigures& figures = groups_[number].figures;
+  std::int64_t& bound = groups_[number].later_bound;
+  figures.max_after_start_up = std::max(figures.max_after_start_up, figures.at_end.value_or(0));
+  if (bound < 0 || may_jump || bound + appended > figures.max_backlog_after_start_up)
+    bound = lag_sum(view, GroupId{static_cast<std::int32_t>(number)}, LagKind::backlog).value_or(0);
+  else
+    bound += appended;
+  figures.max_backlog_after_start_up = std::max(figures.max_backlog_after_start_up, bound);
 }
 
 }  // namespace kafkasim::sim

@@ -6,6 +6,7 @@
 #include <vector>
 
 #include "core/base/time.hpp"
+#include "sim/record/recorder/start_up_meter.hpp"
 #include "sim/run/world/observer.hpp"
 
 namespace kafkasim::sim {
@@ -24,6 +25,7 @@ struct LagFigures {
   std::optional<std::int64_t> with_traffic;  // when the traffic ended
   bool measured = false;                     // the lag had a value at some time
   bool at_first_commit = false;              // the maximum was there when the group first committed
+  std::int64_t max_after_start_up = 0, max_backlog_after_start_up = 0;  // 0 without a complete start-up
 };
 
 /// It reads the values at the end of each instant in which they may have changed.
@@ -40,18 +42,22 @@ class LagMeter : public EventObserver {
   void noted(const World&, HostIndex, const Note&) override {}
   /// The figures of a group of the scenario, after the last event.
   const LagFigures& finish(const World& world, std::size_t group);
+  const StartUpMeter& start_ups() const { return start_ups_; }
 
  private:
   struct Group {
     LagFigures figures;
     std::int64_t partitions = 0;  // that had a lag at the maximum
     std::int64_t bound = 0;       // the backlog cannot be larger now
+    std::int64_t later_bound = -1;  // the same for the peak after the start-up; -1 until that is first measured
     std::size_t lag_column = 0, backlog_column = 0;  // in `extremes_`
   };
   void look(const World& world);
   void measure(const View& view, std::size_t number);
+  void measure_after_start_up(const View& view, std::size_t number, std::int64_t appended, bool may_jump);
 
   std::vector<Group> groups_;
+  StartUpMeter start_ups_;
   Extremes* extremes_ = nullptr;
   std::vector<std::size_t> changed_;
   Instant now_ = kStart;

@@ -20,7 +20,10 @@ void LatencyWindow::advance(const LatencyHistogram& histogram) {
 }
 
 std::optional<Duration> LatencyWindow::percentile(std::int64_t percent) const {
-  std::int64_t rank = (count_ * percent + 99) / 100;
+  return at_rank((count_ * percent + 99) / 100);
+}
+
+std::optional<Duration> LatencyWindow::at_rank(std::int64_t rank) const {
   for (const auto& [top, count] : added_) {
     rank -= count;
     if (rank <= 0) return std::min(top, max_);

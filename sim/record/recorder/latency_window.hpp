@@ -20,6 +20,8 @@ class LatencyWindow {
   std::int64_t count() const { return count_; }
   /// The value at the nearest rank, with the precision of the histogram. An empty window has none.
   std::optional<Duration> percentile(std::int64_t percent) const;
+  /// The smallest value has the rank 1.
+  std::optional<Duration> at_rank(std::int64_t rank) const;
 
  private:
   using Buckets = std::vector<std::pair<Duration, std::int64_t>>;

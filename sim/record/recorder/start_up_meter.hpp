@@ -1,38 +1,46 @@
-// Separates the end-to-end latencies of a group's start-up from those of the rest of the run.
+// The rule that says when the start-up of a group ends. docs/measurements.md describes it for users.
 #pragma once
 
 #include <cstdint>
-#include <string>
 #include <vector>
 
 #include "sim/record/recorder/latency_window.hpp"
-#include "sim/run/world/observer.hpp"
 
 namespace kafkasim::sim {
 
-/// A group's start-up ends when it has processed 99 % of the backlog that it found at its first delivery, or when a
-/// later rebalance begins. Partitions that it does not consume yet do not count. If the timeline acts before that, the
-/// group has no separate start-up, because the causes of its latencies are mixed.
-class StartUpMeter : public EventObserver {
+struct World;
+
+/// A group has formed when its first members have joined, no rebalance is in progress, and its partitions have owners
+/// with positions. Its start-up is complete when it has also caught up. A timeline entry, a failure of a member or a
+/// further rebalance before that time leaves it incomplete, because later delays then have several causes.
+class StartUpMeter {
  public:
-  struct StartUp {
-    std::string group;
-    Instant end = kNever;
-    Duration longest{};         // of the latencies until `end`
-    LatencyWindow rest{};       // the latencies after `end`
-    std::int64_t backlog = -1;  // at the first delivery
+  struct Group {
+    bool is_open = true;      // the meter still checks it; a group that starts warm is never open
+    bool starts_by_default = false;  // its first members have no start time of their own
+    Instant formed = kNever;  // for a group that was disturbed earlier, the time of that or of its first position
+    Instant completed = kNever;
+    Duration longest_latency{}, longest_gap{};  // until the later of these times
+    LatencyWindow latencies{};                  // it was last advanced at `completed`
+    std::int64_t records = 0;                   // in its partitions when it had formed
+    std::size_t rebalances = 0;                 // until it had formed, including the first one
+    std::vector<std::size_t> first_members{};   // in World::consumers
   };
 
   explicit StartUpMeter(const World& world);
 
-  bool watches(std::size_t /*note_kind*/) const override { return false; }
-  void executing(const World& world, std::uint64_t /*number*/, const Event& event) override;
-  void noted(const World& /*world*/, HostIndex /*who*/, const Note& /*note*/) override {}
-  /// Returns the start-ups that have ended and have delayed records noticeably. Call it once, after the run.
-  std::vector<StartUp> finish(const World& world);
+  /// Call it before the first event of each instant.
+  void advance(const World& world, Instant now) {
+    if (now >= next_check_) check(world, now);
+  }
+  bool is_finished() const { return next_check_ == kNever; }
+  /// `number` is an index into Scenario::consumers.
+  const Group& group(std::size_t number) const { return groups_[number]; }
 
  private:
-  std::vector<StartUp> groups_;
+  void check(const World& world, Instant now);
+
+  std::vector<Group> groups_;
   Instant next_check_ = kStart;
 };
 

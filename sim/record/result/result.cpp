@@ -10,6 +10,7 @@
 #include "sim/record/result/figure_reader.hpp"
 #include "sim/record/result/outside_figures.hpp"
 #include "sim/record/result/share_figures.hpp"
+#include "sim/record/result/start_up.hpp"
 #include "sim/run/check/divergence.hpp"
 #include "sim/run/check/failover.hpp"
 #include "sim/run/check/outages.hpp"
@@ -167,9 +168,6 @@ class Filler {
       (spec.share() ? share_groups : groups).read(view_, verdict_, subject, delivery.values);
       delivery.set("committed_unprocessed", delivery["never_processed"]);
       delivery.abandoned = history->abandoned();
-      delivery.comes_later = std::all_of(spec.members.begin(), spec.members.end(), [](const MemberSpec& member) {
-        return member.manual_start || (member.start && member.start->low > 10s);
-      });
       for (const auto& [tp, meter] : history->gap_by_partition)
         delivery.waited = std::max(delivery.waited, meter.longest(view_.now()));
       if (spec.share()) result_.share_groups.emplace_back(spec.name, share_figures(view_, spec, delivery));
@@ -414,11 +412,12 @@ Duration GroupFigures::longest_pause() const {
   return longest;
 }
 
-const PauseFigures* GroupFigures::longest_recovery() const {
+const PauseFigures* GroupFigures::longest_recovery(Instant from) const {
   const PauseFigures* longest = nullptr;
   for (const RebalanceFigures& one : rebalances)
     for (const PauseFigures& pause : one.anatomy)
-      if (longest == nullptr || pause.span.end - pause.span.begin > longest->span.end - longest->span.begin)
+      if (pause.span.begin >= from &&
+          (longest == nullptr || pause.span.end - pause.span.begin > longest->span.end - longest->span.begin))
         longest = &pause;
   return longest;
 }
@@ -476,8 +475,10 @@ Result make_result(const Simulation& simulation, const Verdict& verdict, const s
   filler.records();
   filler.applications();
   filler.groups();
-  for (std::size_t group = 0; group < scenario.consumers.size(); ++group)
+  for (std::size_t group = 0; group < scenario.consumers.size(); ++group) {
     result.lag.emplace_back(scenario.consumers[group].name, lag.finish(simulation.world(), group));
+    result.start_ups.emplace_back(scenario.consumers[group].name, start_up_figures(simulation.world(), lag, group));
+  }
   filler.mirror();
   filler.schemas();
   add_outside_figures(view, verdict, result);

@@ -110,7 +110,6 @@ struct DeliveryFigures : Figures<figure_table::kGroup> {
   bool share = false;  // of a share group
   // Not in the document:
   Duration waited{};           // the longest that records of a partition lay there and none came
-  bool comes_later = false;    // the scenario starts it in the middle of the run: what lay there waits for nobody
   std::int64_t abandoned = 0;  // of given_up: not processed in a later delivery
 };
 
@@ -139,6 +138,29 @@ using QueueFigures = Figures<figure_table::kQueue>;
 struct LatencyFigures {
   std::int64_t count = 0;
   Duration mean{}, p50{}, p90{}, p99{}, p999{}, max{};
+};
+
+/// The start-up of a group, and its figures for the rest of the run.
+struct StartUpFigures {
+  static constexpr Duration kNoticeable = 500ms;
+  /// none: it has no visible effect. mixed: it is incomplete, or no record follows it.
+  enum class Kind : std::uint8_t { none, mixed, separate };
+
+  Kind kind = Kind::none;
+  Instant formed = kStart, end = kStart;  // a mixed start-up ends when the group has formed
+  Duration longest_latency{};             // end to end, during the start-up
+  Duration longest_wait{};                // that the start-up accounts for, as a latency or as a gap
+  bool warm_start_helps = false;
+  // After a separate start-up, and otherwise for the whole run:
+  LatencyFigures latency;  // without the mean and p999
+  std::optional<std::int64_t> max_lag;
+  std::int64_t max_backlog = 0, rebalances = 0;
+  Duration pause{};
+  /// Only after a separate start-up: latencies, each with the number of records that took at least as long.
+  std::vector<std::pair<Duration, std::int64_t>> distribution;
+
+  bool is_separate() const { return kind == Kind::separate; }
+  bool separates_latency() const { return is_separate() && longest_latency >= kNoticeable; }
 };
 
 /// Where the time of acknowledged records went, by part of a batch's way (LatencyPart): their means add up to the
@@ -184,8 +206,8 @@ struct GroupFigures {
   std::vector<RebalanceFigures> rebalances;    // [0] is the first formation
   bool consumer_protocol = false;              // the group's type at the end; `generation` is then the group epoch
   Duration longest_pause() const;
-  /// Until the next reader had caught up; null: nothing paused.
-  const PauseFigures* longest_recovery() const;
+  /// Until the next reader had caught up; null: nothing paused at or after `from`.
+  const PauseFigures* longest_recovery(Instant from = kStart) const;
 };
 
 struct SharePartitionFigures {
@@ -254,8 +276,7 @@ struct Result {
   Named<DeliveryFigures> delivery;
   Named<EffectFigures> effects;  // by pipeline
   Named<LatencyFigures> produce_latency, end_to_end_latency;
-  // Of the groups that have a separate start-up (StartUpMeter); not in the document. They have p50, p99 and max.
-  Named<LatencyFigures> start_up_latency, latency_after_start_up;
+  Named<StartUpFigures> start_ups;  // of all groups
   std::string lag_series, end_to_end_series;  // as CSV, for the charts on a terminal; not in the document
   Named<SplitFigures> latency_split;  // by producer
   Named<LagFigures> lag;

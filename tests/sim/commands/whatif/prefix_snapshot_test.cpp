@@ -64,4 +64,11 @@ TEST_CASE("a snapshot gives the same results for an entry at another time", "[wh
   }
 }
 
+TEST_CASE("a rerun whose warm start fails proves nothing", "[why]") {
+  const auto scenarios = testing::load_text(
+      "name: x\nstart: warm\nduration: 1s\ntopics: { t: {} }\n"
+      "consumers: { g: { topics: [t], config: { auto.offset.reset: none } } }\n");
+  CHECK(run_what_if(*scenarios.at(0), {}).unfinished);
+}
+
 }  // namespace kafkasim::sim::prefix_snapshot_test

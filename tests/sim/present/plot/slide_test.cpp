@@ -54,13 +54,12 @@ std::size_t labels_with(const Chart& chart, const std::string& text) {
 
 }  // namespace
 
-TEST_CASE("the start-up explains the high p99 of a healthy run, and a fault in it prevents the separation", "[plot]") {
-  const Result healthy = *run_recorded(testing::load_text(kHealthy).front(), {});
-  CHECK(healthy.end_to_end_latency.at(0).second.p99 > 3s);
-  CHECK(healthy.start_up_latency.at(0).second.max == healthy.end_to_end_latency.at(0).second.max);
-  CHECK(healthy.latency_after_start_up.at(0).second.max < 50ms);
-  const std::string early = std::string{kHealthy} + "timeline: [{ at: 2s, freeze: all brokers, for: 9s }]";
-  CHECK(run_recorded(testing::load_text(early).front(), {})->start_up_latency.empty());
+TEST_CASE("the percentiles of a healthy run leave out the start-up", "[plot]") {
+  const Recorded healthy{kHealthy};
+  CHECK(number_of(healthy.runs.at(0).result["latency"]["end_to_end"]["g"]["p99_ms"]) > 3000);
+  const PlotRow row = rows_of("latency-cdf", healthy.runs, {}).at(0);
+  REQUIRE(row.lines.size() == 2);
+  for (const DataLine& line : row.lines) CHECK(line.points.back().y < 0.05);
 }
 
 TEST_CASE("the default picture has the lost records, the lag and the latency, unless the scenario names plots",

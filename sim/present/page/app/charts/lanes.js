@@ -125,10 +125,11 @@ export function drawQueues(frame) {
 }
 
 /**
- * The time spans of a group's rebalances, without the one that forms the group.
- * @param {Group} group
+ * The time spans of a group's rebalances, without those of its start-up.
+ * @param {Run} run @param {string} name of the group
  */
-export function rebalances(group) {
+export function rebalances(run, name) {
+  const group = run.groups[name], from = run.after_start_up?.[name]?.from ?? 0;
   /** @type {{begin: number, end: number | null, members: string[]}[]} */
   const found = [];
   let current = null;
@@ -136,7 +137,8 @@ export function rebalances(group) {
     if ((state === "joining" || state === "assigning") && !current) found.push(current = { begin: t, end: /** @type {number | null} */ (null), members: /** @type {string[]} */ ([]) });
     if (current && (state === "working" || state === "empty" || state === "dead")) { current.end = t; current = null; }
   }
-  return found.filter((span, i) => i > 0 || !group.states[0][4] && group.states[0][2] > 1);
+  const first = group.states[0], wasFormed = first && (first[1] === "working" || !first[4] && first[2] > 1);
+  return found.filter((span, i) => (i > 0 || wasFormed) && (span.end === null || span.end > from));
 }
 
 /**

@@ -41,6 +41,8 @@ interface Cause {
   cause?: string;
   /** Records, or seconds if `timed` is true. */
   amount: number; timed: boolean;
+  /** It is an effect of the start-up of a group. */
+  start_up?: boolean;
   explains: number; of_all: number; from: number | null; to: number | null;
   way: number[]; lines: number[];
   /** Untested candidate fixes, as PATH=VALUE. */
@@ -183,6 +185,9 @@ interface Run {
   };
   /** The exact peaks of each group. */
   lag?: Record<string, { max: number | null; max_backlog: number }>;
+  /** The figures of the groups that have a separate start-up, from its end on. */
+  after_start_up?: Record<string, { from: number; pause: number; max: number | null; max_backlog: number }>;
+  warm_start_hint?: string;
   closeups: Closeup[];
 }
 

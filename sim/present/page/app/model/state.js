@@ -285,10 +285,11 @@ export function consumerProgress(run, groupName, partition, t) {
 export const consumes = (group, partition) => group.owners.some(o => o[2].includes(partition));
 
 /**
- * The longest pause of a group's partitions. Data of earlier releases has it only among the causes.
+ * The longest pause of a group's partitions after its start-up. Data of earlier releases has it only among the causes.
  * @param {Run} run @param {string} group
  */
-export const longestPause = (run, group) => run.delivery[group]?.pause ?? causeOf(run, "pause", [group])?.amount ?? 0;
+export const longestPause = (run, group) =>
+  run.after_start_up?.[group]?.pause ?? run.delivery[group]?.pause ?? causeOf(run, "pause", [group])?.amount ?? 0;
 
 /**
  * The records that a group committed but never processed. Data of earlier releases has them only among the causes.

@@ -77,7 +77,8 @@ export function headlineProblems(run) {
   const isDelay = (/** @type {Cause} */ c) => c.timed || c.harm === "lag";
   const covered = (/** @type {Cause} */ c) => (c.timed || c.harm === "lost") && Object.keys(run.producers).some(producer => isInstanceOf(producer, c.of));
   const minor = (/** @type {Cause} */ c) => c.timed && c.amount <= SHORT_WAIT || isDelay(c) && (totalCount(run, "lost") > 0 || c.lines.every(index => run.story[index].lesser));
-  const causes = (run.causes || []).filter(c => !covered(c) && !minor(c));
+  const hasLaterCause = (run.causes || []).some(c => !c.start_up);
+  const causes = (run.causes || []).filter(c => !covered(c) && !minor(c) && !(c.start_up && hasLaterCause));
   return causes.filter(c => !isDelay(c) || c === causes.find(other => other.of === c.of && isDelay(other))).slice(0, MAX_PROBLEMS);
 }
 
@@ -85,6 +86,7 @@ export function headlineProblems(run) {
 export function showHeadline(root, runs, run, choose) {
   root.textContent = "";
   const lost = totalCount(run, "lost"), acked = totalCount(run, "acked"), line = make(root, "p", "outcome"), producers = Object.keys(run.producers);
+  if (run.warm_start_hint) make(root, "p", "small", run.warm_start_hint);
   const describeAcks = (/** @type {string} */ producer) => `producer ${producer} with acks=${(run.settings.values[producer] || {}).acks}`;
   const addWhyButton = (/** @type {Cause | undefined} */ cause) => {
     if (!cause) return;

@@ -1,0 +1,103 @@
+#include "sim/commands/sweep/start_up_metrics.hpp"
+
+#include <cmath>
+#include <string>
+
+#include "sim/record/result/start_up.hpp"
+#include "sim/run/simulation/simulation.hpp"
+#include "sim/run/world/observers.hpp"
+
+namespace kafkasim::sim {
+namespace {
+
+constexpr const char* kAfterStartUp = " after start-up";
+
+// An expression is `before`, the name of a group and `after`. A negative value means that there is none.
+struct StartUpRow {
+  const char *before, *after;
+  std::int64_t (*value)(const StartUpFigures&);
+};
+
+std::int64_t known_latency(const StartUpFigures& of, Duration value) {
+  return of.latency.count == 0 ? -1 : value.count();
+}
+
+constexpr StartUpRow kStartUpRows[] = {
+    {"end_to_end(", ",p50)", [](const StartUpFigures& of) { return known_latency(of, of.latency.p50); }},
+    {"end_to_end(", ",p90)", [](const StartUpFigures& of) { return known_latency(of, of.latency.p90); }},
+    {"end_to_end(", ",p99)", [](const StartUpFigures& of) { return known_latency(of, of.latency.p99); }},
+    {"end_to_end(", ",max)", [](const StartUpFigures& of) { return known_latency(of, of.latency.max); }},
+    {"max(lag(", "))", [](const StartUpFigures& of) { return of.max_lag.value_or(-1); }},
+    {"max(backlog(", "))", [](const StartUpFigures& of) { return of.max_backlog; }},
+    {"rebalances(", ")", [](const StartUpFigures& of) { return of.rebalances; }},
+    {"rebalance_pause(", ")", [](const StartUpFigures& of) { return nanoseconds(of.pause); }}};
+
+struct StartUpSource {
+  const StartUpRow* row = nullptr;  // null if no start-up affects the metric
+  std::size_t group = 0;
+};
+
+StartUpSource start_up_source(const Scenario& scenario, std::string expression) {
+  std::erase(expression, ' ');
+  for (const StartUpRow& row : kStartUpRows)
+    for (std::size_t group = 0; expression.starts_with(row.before) && group < scenario.consumers.size(); ++group)
+      if (expression == row.before + scenario.consumers[group].name + row.after) return {&row, group};
+  return {};
+}
+
+bool can_have_start_up(const Scenario& scenario, std::size_t group) {
+  for (const MemberSpec& member : scenario.consumers[group].members)
+    if (member.start) return true;
+  return !scenario.starts_warm;
+}
+
+}  // namespace
+
+std::vector<SweepMetric> start_up_metrics(const Scenario& scenario, const std::vector<SweepMetric>& metrics) {
+  std::vector<SweepMetric> added;
+  for (const SweepMetric& metric : metrics)
+    if (const auto [row, group] = start_up_source(scenario, metric.expression);
+        row != nullptr && can_have_start_up(scenario, group))
+      added.push_back({metric.name + kAfterStartUp, metric.expression + kAfterStartUp, metric.unit});
+  return added;
+}
+
+void run_with_start_ups(Simulation& simulation, const std::vector<SweepMetric>& metrics, RunRecord& record) {
+  const World& world = simulation.world();
+  bool needs_peaks = false;  // only these need an observer for the whole run
+  for (const SweepMetric& metric : metrics)
+    if (metric.expression.starts_with("max(") && start_up_source(world.scenario(), metric.expression).row != nullptr)
+      needs_peaks = true;
+  LagMeter lag{world};
+  ObserverList observers;
+  observers.add(lag);
+  simulation.observe(&observers);
+  while (lag.watches_events() && (needs_peaks || !lag.start_ups().is_finished()) && simulation.step()) {
+  }
+  simulation.observe(nullptr);
+  simulation.run();
+  for (const SweepMetric& metric : metrics) {
+    const auto [row, group] = start_up_source(world.scenario(), metric.expression);
+    if (row == nullptr) continue;
+    const StartUpFigures figures = start_up_figures(world, lag, group);
+    if (const std::int64_t value = row->value(figures); value >= 0 && figures.kind != StartUpFigures::Kind::mixed)
+      record.values[metric.name + kAfterStartUp] = static_cast<double>(value) / (metric.unit == "ms" ? 1e6 : 1);
+  }
+}
+
+std::optional<std::size_t> metric_after_start_up(const SweepDefinition& sweep, const SweepSummary& summary,
+                                                 std::size_t metric) {
+  for (std::size_t i = 0; i < sweep.metrics.size(); ++i) {
+    if (!is_after_start_up(sweep.metrics[i]) || sweep.metrics[i].name != sweep.metrics[metric].name + kAfterStartUp)
+      continue;
+    for (const CellSummary& cell : summary.cells) {
+      const SampleSummary &whole = cell.metrics[metric].values, &after = cell.metrics[i].values;
+      if (after.count > 0 && std::abs(whole.mean - after.mean) > whole.mean / 100) return i;
+    }
+  }
+  return std::nullopt;
+}
+
+bool is_after_start_up(const SweepMetric& metric) { return metric.expression.ends_with(kAfterStartUp); }
+
+}  // namespace kafkasim::sim
