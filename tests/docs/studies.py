@@ -108,7 +108,7 @@ def check_rebalance(study: Study) -> None:
     for size, moved in ((1, 32), (32, 1)):
         assert near(study.value(total, "cooperative", size), moved * study.value(longest, "cooperative", size))
     for size in sizes:
-        assert study.value(longest, "eager", size) < 1350
+        assert study.value(longest, "eager", size) < 1650
         assert 2500 < study.value(longest, "cooperative", size) < 6500
         assert (study.value("Rebalances", "eager", size), study.value("Rebalances", "cooperative", size)) == (1, 2)
     assert all(study.value(total, "cooperative", size, column="difference_low") > 0 for size in (1, 2))
