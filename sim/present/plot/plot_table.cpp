@@ -236,8 +236,7 @@ PlotRow percentiles_row(const std::vector<RunData>& runs, const SlideOptions& op
   PlotRow row{"Latency by percentile", Shape::percentile};
   for (std::size_t r = 0; r < runs.size(); ++r)
     for (const LatencyCurve& curve : runs[r].distributions)
-      if (options.includes(curve.client))
-        row.lines.push_back(percentile_line(r, runs[r], curve));
+      if (options.includes(curve.client)) row.lines.push_back(percentile_line(r, runs[r], curve));
   return row;
 }
 

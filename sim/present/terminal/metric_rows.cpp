@@ -316,7 +316,7 @@ class SummaryRows : public RowBuilder {
   // A single run has one row. Variants have a row for each percentile, which keeps the columns narrow.
   template <class Values>
   void latencies(const char* label, const Named<Values> Result::* member, const Client& client, std::string_view name) {
-    const auto value = [](Duration LatencyFigures::*figure) {
+    const auto value = [](Duration LatencyFigures::* figure) {
       return [figure](const Values& figures) {
         return latency_in(figures).count == 0 ? kUnmeasured : (latency_in(figures).*figure).count();
       };

@@ -16,7 +16,7 @@ struct World;
 class StartUpMeter {
  public:
   struct Group {
-    bool is_open = true;      // the meter still checks it; a group that starts warm is never open
+    bool is_open = true;             // the meter still checks it; a group that starts warm is never open
     bool starts_by_default = false;  // its first members have no start time of their own
     Instant formed = kNever;  // for a group that was disturbed earlier, the time of that or of its first position
     Instant completed = kNever;

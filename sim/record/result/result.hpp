@@ -276,7 +276,7 @@ struct Result {
   Named<DeliveryFigures> delivery;
   Named<EffectFigures> effects;  // by pipeline
   Named<LatencyFigures> produce_latency, end_to_end_latency;
-  Named<StartUpFigures> start_ups;  // of all groups
+  Named<StartUpFigures> start_ups;            // of all groups
   std::string lag_series, end_to_end_series;  // as CSV, for the charts on a terminal; not in the document
   Named<SplitFigures> latency_split;  // by producer
   Named<LagFigures> lag;

@@ -5,4 +5,4 @@ kafkasim_module(history
   HOT append_times.cpp burrow_window.cpp controller_history.cpp dated_count.cpp histogram.cpp history.cpp
     history_deletions.cpp history_groups.cpp history_partitions.cpp history_producers.cpp interval_set.cpp
     latency_split.cpp log_summary.cpp paged_counts.cpp share_history.cpp single_copies.cpp takeovers.cpp
-  SOURCES outside_history.cpp pause_parts.cpp pipeline_inputs.cpp special_members.cpp warm_history.cpp)
+  SOURCES outside_history.cpp pause_parts.cpp pipeline_inputs.cpp special_members.cpp)

@@ -16,4 +16,10 @@ void ControllerHistory::deactivated(HostIndex host, Instant now) {
   if (!terms_.empty() && terms_.back().host == host && terms_.back().end == kNever) terms_.back().end = now;
 }
 
+[[gnu::cold]] void ControllerHistory::forget_warm_up() {
+  if (terms_.empty()) return;
+  terms_.erase(terms_.begin(), terms_.end() - 1);
+  terms_.front().begin = kStart;
+}
+
 }  // namespace kafkasim::sim

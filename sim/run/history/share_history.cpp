@@ -1,6 +1,7 @@
 #include "sim/run/history/share_history.hpp"
 
 #include <algorithm>
+#include <utility>
 
 namespace kafkasim::sim {
 namespace {
@@ -215,6 +216,18 @@ std::int64_t archived_unprocessed(const GroupHistory& group, TopicPartition tp, 
     each_gap(deliveries_in(group, tp).worked, first, last,
              [&](std::int64_t begin, std::int64_t end) { records += partition.archived.count(begin, end); });
   return records;
+}
+
+[[gnu::cold]] void ShareHistory::forget_warm_up() {
+  for (auto& [id, group] : groups_) {
+    for (auto& [tp, partition] : group.partitions) partition.started = {partition.started.host};
+    if (!group.changes.empty()) group.changes.erase(group.changes.begin(), group.changes.end() - 1);
+    for (auto& change : group.changes) change.source = {change.source.host};
+    IdMap<HostIndex, std::size_t> last;
+    auto earlier = std::exchange(group.assignments, {});
+    for (std::size_t i = 0; i < earlier.size(); ++i) last[earlier[i].source.host] = i;
+    for (const auto& [member, index] : last) group.assignments.push_back({{member}, std::move(earlier[index].note)});
+  }
 }
 
 }  // namespace kafkasim::sim

@@ -251,7 +251,8 @@ function showCloseups() {
  * @param {HTMLElement} root
  */
 function showRebalances(root) {
-  const run = runs[chosen], found = Object.keys(run.groups).flatMap(name => rebalances(run, name).map(rebalance => ({ name, rebalance })));
+  const run = runs[chosen],
+        found = Object.keys(run.groups).flatMap(name => rebalances(run, name).map(rebalance => ({name, rebalance})));
   const length = (/** @type {typeof found[0]} */ { rebalance }) => (rebalance.end || run.end) - rebalance.begin, kind = (/** @type {typeof found[0]} */ entry) => entry.name + Math.round(2 * length(entry));
   const sorted = found.sort((a, b) => length(b) - length(a)), seenKinds = new Set();
   const longest = sorted.filter(entry => !seenKinds.has(kind(entry)) && seenKinds.add(kind(entry))).slice(0, 3).sort((a, b) => a.rebalance.begin - b.rebalance.begin);

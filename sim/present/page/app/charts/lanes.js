@@ -137,7 +137,7 @@ export function rebalances(run, name) {
     if ((state === "joining" || state === "assigning") && !current) found.push(current = { begin: t, end: /** @type {number | null} */ (null), members: /** @type {string[]} */ ([]) });
     if (current && (state === "working" || state === "empty" || state === "dead")) { current.end = t; current = null; }
   }
-  const first = group.states[0], wasFormed = first && (first[1] === "working" || !first[4] && first[2] > 1);
+  const first = group.states[0], wasFormed = first && (first[1] === 'working' || !first[4] && first[2] > 1);
   return found.filter((span, i) => (i > 0 || wasFormed) && (span.end === null || span.end > from));
 }
 

@@ -22,17 +22,17 @@ function drawSeries(frame, title, y, ticks, format, lines) {
   const { x, run, width } = frame, { step } = run.series, height = y.range()[0];
   const later = (/** @type {Series} */ l) => withoutNulls(l.values.slice(Math.ceil((l.from ?? 0) / step)));
   const peak = (/** @type {Series} */ l) =>
-    `${l.name || title}: at most ${format(l.peak ?? maxOf(later(l)))}${l.from ? " after start-up" : ""}`;
+      `${l.name || title}: at most ${format(l.peak ?? maxOf(later(l)))}${l.from ? ' after start-up' : ''}`;
   const chart = addChart(frame, title, height + 20, `${title}. ${lines.map(peak).join("; ")}`);
   drawGrid(frame, chart, y, ticks, format);
   const view = svg(chart, "svg", { x: LEFT, y: 0, width: width - RIGHT - LEFT, height: height + 1, style: "overflow: hidden" });
   const legend = make(/** @type {Element} */ (chart.previousElementSibling), "span", "legend");
   const startUp = Math.max(0, ...lines.map(l => l.from ?? 0));
   if (startUp > 0 && x(startUp) > LEFT) {
-    const shade = { fill: "#56b4e9", opacity: 0.2 }, size = { width: 22, height: 9 };
-    svg(view, "rect", { width: x(startUp) - LEFT, height, ...shade });
-    svg(svg(legend, "svg", { ...size, "aria-hidden": "true" }), "rect", { ...size, ...shade });
-    legend.append("start-up ");
+    const shade = {fill: '#56b4e9', opacity: 0.2}, size = {width: 22, height: 9};
+    svg(view, 'rect', {width: x(startUp) - LEFT, height, ...shade});
+    svg(svg(legend, 'svg', {...size, 'aria-hidden': 'true'}), 'rect', {...size, ...shade});
+    legend.append('start-up ');
   }
   for (const { values, kind, name } of lines) {
     const draw = d3.line().defined((/** @type {any} */ v) => v !== null).x((/** @type {any} */ _, /** @type {number} */ i) => x((i + 0.5) * step) - LEFT).y((/** @type {any} */ v) => y(v));
@@ -63,9 +63,14 @@ export function drawEndToEnd(frame) {
   const names = Object.keys(frame.run.groups).filter(name => withoutNulls(table[name + " p99_ms"] ?? []).length).slice(0, 3);
   if (!names.length) return;
   const maxMs = Math.max(100, maxInColumns(frame.runs, "end_to_end", "p99_ms"));
-  const lines = names.flatMap((name, n) => [["p99_ms", "worst", "p99"], ["p50_ms", "typical", "median"]].map(([key, kind, label]) =>
-    ({ values: table[`${name} ${key}`], from: frame.run.after_start_up?.[name]?.from,
-      kind: `${kind} n${n}`, name: names.length > 1 ? `${name}, ${label}` : label })));
+  const lines = names.flatMap(
+      (name, n) => [['p99_ms', 'worst', 'p99'], ['p50_ms', 'typical', 'median']].map(
+          ([key, kind, label]) => ({
+            values: table[`${name} ${key}`],
+            from: frame.run.after_start_up?.[name]?.from,
+            kind: `${kind} n${n}`,
+            name: names.length > 1 ? `${name}, ${label}` : label
+          })));
   const y = d3.scaleLog().domain([1, maxMs]).range([84, 8]).clamp(true);
   drawSeries(frame, "End-to-end latency", y, [1, 10, 100, 1000, 10000, 100000].filter(v => v <= maxMs * 1.5), v => formatDuration(v / 1000), lines);
 }
@@ -102,8 +107,23 @@ export function drawLag(frame) {
     const after = run.after_start_up?.[name], from = after?.from;
     const exact = after ?? run.lag?.[name], backlog = run.series.backlog?.[name], share = group && group.share;
     if (backlog ? exact?.max !== null : committed.length)
-      lines.push({ values: backlog ? run.series.lag[name] : committedLag, kind: `typical n${n % 3}`, name: label + (share ? "by acknowledgements" : "by committed offset"), peak: exact?.max, from });
-    lines.push({ values: backlog ?? positionLag(), kind: `read n${n % 3}`, name: label + (backlog ? "backlog" : share ? "by acknowledgements" : "by consumer position"), peak: exact?.max_backlog, from });
+      lines.push({
+        values: backlog ? run.series.lag[name] : committedLag,
+        kind: `typical n${n % 3}`,
+        name: label + (share ? 'by acknowledgements' : 'by committed offset'),
+        peak: exact?.max,
+        from
+      });
+    lines.push({
+      values: backlog ?? positionLag(),
+      kind: `read n${n % 3}`,
+      name: label +
+          (backlog   ? 'backlog' :
+               share ? 'by acknowledgements' :
+                       'by consumer position'),
+      peak: exact?.max_backlog,
+      from
+    });
   });
   const maxLag = Math.max(maxInColumns(runs, "lag", ""), ...lines.map(l => maxOf(withoutNulls(l.values))));
   if (!lines.length || maxLag < 100) return;

@@ -186,7 +186,13 @@ interface Run {
   /** The exact peaks of each group. */
   lag?: Record<string, { max: number | null; max_backlog: number }>;
   /** The figures of the groups that have a separate start-up, from its end on. */
-  after_start_up?: Record<string, { from: number; pause: number; max: number | null; max_backlog: number }>;
+  after_start_up?: Record < string, {
+    from: number;
+    pause: number;
+    max: number|null;
+    max_backlog: number
+  }
+  > ;
   warm_start_hint?: string;
   closeups: Closeup[];
 }

@@ -289,7 +289,7 @@ export const consumes = (group, partition) => group.owners.some(o => o[2].includ
  * @param {Run} run @param {string} group
  */
 export const longestPause = (run, group) =>
-  run.after_start_up?.[group]?.pause ?? run.delivery[group]?.pause ?? causeOf(run, "pause", [group])?.amount ?? 0;
+    run.after_start_up?.[group]?.pause ?? run.delivery[group]?.pause ?? causeOf(run, 'pause', [group])?.amount ?? 0;
 
 /**
  * The records that a group committed but never processed. Data of earlier releases has them only among the causes.

@@ -86,7 +86,7 @@ export function headlineProblems(run) {
 export function showHeadline(root, runs, run, choose) {
   root.textContent = "";
   const lost = totalCount(run, "lost"), acked = totalCount(run, "acked"), line = make(root, "p", "outcome"), producers = Object.keys(run.producers);
-  if (run.warm_start_hint) make(root, "p", "small", run.warm_start_hint);
+  if (run.warm_start_hint) make(root, 'p', 'small', run.warm_start_hint);
   const describeAcks = (/** @type {string} */ producer) => `producer ${producer} with acks=${(run.settings.values[producer] || {}).acks}`;
   const addWhyButton = (/** @type {Cause | undefined} */ cause) => {
     if (!cause) return;

@@ -26,8 +26,10 @@ function keyEvents(run, name) {
     if (leader !== before && t > 0 && !fullIsr) found.push({ t, text: leader >= 0 ? `broker ${leader} elected` : "partition offline", priority: 3 });
   });
   for (const c of partition.cuts) found.push({ t: c.t, text: `broker ${c.broker} ${c.lost ? "loses" : "truncates"} ${formatCount(c.to - c.from)} records`, priority: 3 });
-  for (const [groupName, group] of Object.entries(run.groups)) for (const { begin } of consumes(group, name) ? rebalances(run, groupName) : [])
-    if (run.faults.some(f => f.start <= begin)) found.push({ t: begin, text: `group ${groupName} rebalances`, priority: 1 });
+  for (const [groupName, group] of Object.entries(run.groups))
+    for (const {begin} of consumes(group, name) ? rebalances(run, groupName) : [])
+      if (run.faults.some(f => f.start <= begin))
+        found.push({t: begin, text: `group ${groupName} rebalances`, priority: 1});
   const chosen = found.sort((a, b) => b.priority - a.priority || a.t - b.t).slice(0, MAX_LABELS).sort((a, b) => a.t - b.t);
   return chosen.filter((e, i) => !chosen.slice(0, i).some(o => o.text === e.text));
 }

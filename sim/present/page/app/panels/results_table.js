@@ -85,8 +85,10 @@ export function showResultsTable(root, runs, choice, callbacks) {
     if (runs.some(r => unprocessed(r, group))) addRow(`${group}: committed, not processed`, column => unprocessed(column.run, group), () => undefined, "skipped", group);
     const omitsStartUp = runs.some(r => longestPause(r, group) < (r.delivery[group]?.pause ?? 0));
     /** @type {[string, string, (run: Run) => number][]} */
-    const times = [["last stable offset stalled", "outage", r => longestLsoStall(r, [group])],
-      [omitsStartUp ? "longest pause after start-up" : "longest pause", "pause", r => longestPause(r, group)]];
+    const times = [
+      ['last stable offset stalled', 'outage', r => longestLsoStall(r, [group])],
+      [omitsStartUp ? 'longest pause after start-up' : 'longest pause', 'pause', r => longestPause(r, group)]
+    ];
     for (const [title, harm, length] of times)
       if (runs.some(r => length(r) > 1)) addRow(`${group}: ${title}`, column => length(column.run) ? formatDuration(length(column.run)) : "", undefined, harm, group);
   }
