@@ -77,6 +77,9 @@ void SharePartitionManager::on_state_read(const StatePersister::Completed& compl
   }
   if (error == ErrorCode::NONE) {
     entry->state.emplace(loaded.state, settings);
+    // Kafka stores the start offset with the first acknowledgement. The group of a warm start has worked before.
+    if (loaded.reset && context.turn.now < kStart)
+      context.persister.submit({ShareStateOperation::write, loaded.state, next_number_++});
     context.turn.out.note(std::move(loaded));
     return retry_group_fetches(key, context);
   }

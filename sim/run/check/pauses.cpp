@@ -72,6 +72,7 @@ void add_unnoticed(const View& view, const GroupHistory& group, Pauses& pauses) 
 }  // namespace
 
 std::vector<Rebalance::Pause> pauses_of(const GroupHistory& group, const Rebalance& rebalance, Instant now) {
+  if (rebalance.end == kStart) return {};  // the group has formed before a warm start, and so before a fault at time 0
   Pauses pauses;
   for (const Rebalance::Pause& pause : rebalance.pauses)
     if (pause.begin <= rebalance.end) pauses.push_back(pause);
