@@ -83,7 +83,17 @@ void find_compaction(Analyzer& analyzer, TopicPartition tp, const CompactionFact
   }
 }
 
+// The changelog of every healthy state store has outdated records in its active segment.
+bool is_normal_for_changelog(const View& view, TopicPartition tp, const UncleanedFact& uncleaned) {
+  if (uncleaned.reason != UncleanedFact::Reason::active_segment) return false;
+  for (const GroupSpec& group : view.scenario().consumers)
+    if (group.prototype.pipeline.store.changelog == view.names().topic(tp.topic)) return true;
+  return false;
+}
+
 void find_uncleaned(Analyzer& analyzer, TopicPartition tp, const UncleanedFact& uncleaned) {
+  // A cold run keeps the finding, because released results have it.
+  if (analyzer.index.view.scenario().starts_warm && is_normal_for_changelog(analyzer.index.view, tp, uncleaned)) return;
   static constexpr std::string_view kReasons[] = {"uncleaned.active-segment",     "uncleaned.newer-in-segment",
                                                   "uncleaned.check-interval",     "uncleaned.dirty-ratio",
                                                   "uncleaned.min-compaction-lag", "uncleaned.open-transaction",

@@ -105,6 +105,7 @@ void narrate_schemas(Narration& story, const RegistryState& registry) {
     const std::int32_t client = story.index.host_fact(event.host).spec;
     const bool first = told.emplace(event.kind, client, event.partition.topic, event.version, event.other).second;
     const bool routine = event.version == 1 && event.other <= 1;
+    if (routine && story.index.view.scenario().starts_warm) continue;  // version 1 is in use before time 0
     story.add({event.first, event.event}, StoryKind::action, first && !routine ? 88 : 40,
               schema_message(story.index, kIds[static_cast<std::size_t>(event.kind)], event));
   }

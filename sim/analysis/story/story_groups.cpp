@@ -68,6 +68,10 @@ class GroupNarrator {
     return story_.add(stamp, kind, weight, std::move(message), std::move(reason));
   }
 
+  bool has_formed_before_the_run() const {
+    return !facts_.states.empty() && facts_.states.front().at == kStart && index_.view.scenario().starts_warm;
+  }
+
   Decision decision_of(std::size_t decision) const { return index_.facts.decisions[decision].decided.decision; }
 
   // Whether the member was removed after a new process of its host had joined as another member. A static member
@@ -181,8 +185,9 @@ class GroupNarrator {
     const bool delayed = !rebalance.consumer_protocol && rebalance.removed.empty() && delay > Duration{} &&
                          rebalance.end.at - rebalance.begin.at >= delay;
     const Message reason = delayed ? Message{"story.initial-delay", {{"delay", delay}}} : Message{};
-    Message message{number == 0 ? "story.group-forms" : "story.group-resumes", {{"members", rebalance.members}}};
-    int weight = number == 0 ? 20 : 72;
+    const bool is_first = number == 0 && !has_formed_before_the_run();
+    Message message{is_first ? "story.group-forms" : "story.group-resumes", {{"members", rebalance.members}}};
+    int weight = is_first ? 20 : 72;
     if (number > 0 && facts_.rebalances[number - 1].members == 0 && facts_.rebalances[number - 1].end.known()) {
       const Instant since = facts_.rebalances[number - 1].end.at;
       message.set({"since", since});
@@ -288,7 +293,8 @@ class GroupNarrator {
       backlog += position.backlog;
     }
     // A backlog is expected when a group starts with the run.
-    const bool late = !facts_.rebalances.empty() && burst.front().stamp.at > kStart + 10s;
+    const bool late =
+        has_formed_before_the_run() || (!facts_.rebalances.empty() && burst.front().stamp.at > kStart + 10s);
     const bool out_of_range = burst.front().source == PositionFact::Source::out_of_range;
     add(burst.front().stamp, StoryKind::group, late ? 55 : 12,
         {"story.starts-at-earliest", {{"partitions", index_.names(partitions)}, {"backlog", backlog}}},

@@ -15,15 +15,22 @@ struct StampedChange {
   bool has_other_id = false;  // the consumer has joined again and stays a member
 };
 
+// The history dates the state of a warm start before the first event.
+bool is_initial_state(const NoteSource& source) { return source.event == 0; }
+
 void narrate_share_membership(Narration& story, const GroupSpec& group, const ShareGroupHistory& history) {
   using Reason = ShareGroupChanged::Reason;
   std::vector<StampedChange> changes;
   std::map<std::string, int> member_ids;  // by consumer
-  for (const auto& [source, change] : history.changes)
+  for (const auto& [source, change] : history.assignments)
+    if (is_initial_state(source)) member_ids[story.index.host_fact(source.host).name] = 1;
+  for (const auto& [source, change] : history.changes) {
+    if (is_initial_state(source)) continue;
     if (change.reason == Reason::joined || change.reason == Reason::left || change.reason == Reason::session_expired) {
       const int ids = member_ids[change.member] += change.reason == Reason::joined ? 1 : -1;
       changes.push_back({{source.at, source.event}, &change, change.reason == Reason::session_expired && ids > 0});
     }
+  }
   const Duration session = group.prototype.share_group.session_timeout.value_or(
       story.index.view.scenario().cluster.config.share.session_timeout);
   const auto same_reason = [](const StampedChange& a, const StampedChange& b) {
@@ -55,6 +62,7 @@ void narrate_share_assignments(Narration& story, const ShareGroupHistory& histor
     const Stamp stamp{source.at, source.event};
     const MessageArgument member{"member", story.index.name(source.host)};
     const bool changed = std::exchange(previous[source.host], change.partitions) != change.partitions;
+    if (is_initial_state(source)) continue;
     if (change.reason == ShareAssignmentChanged::Reason::poll_interval_exceeded)
       story.add(stamp, StoryKind::group, 85, {"story.share.poll-interval", {member, {"group", history.name}}},
                 {"story.share.poll-interval-reason"});
@@ -67,8 +75,10 @@ void narrate_share_assignments(Narration& story, const ShareGroupHistory& histor
 
 void narrate_share_start(Narration& story, const ShareGroupHistory& history) {
   Stamp first;
-  for (const auto& [tp, partition] : history.partitions)
+  for (const auto& [tp, partition] : history.partitions) {
+    if (is_initial_state(partition.started)) return;
     first = std::min(first, Stamp{partition.started.at, partition.started.event});
+  }
   std::vector<TopicPartition> partitions;
   for (const auto& [tp, partition] : history.partitions)
     if (partition.started.at < first.at + 1s) partitions.push_back(tp);

@@ -15,6 +15,7 @@
 #include "sim/common/util/output_error.hpp"
 #include "sim/common/util/parallel.hpp"
 #include "sim/run/expect/condition.hpp"
+#include "sim/run/simulation/warm_start.hpp"
 
 namespace kafkasim::sim {
 namespace {
@@ -273,7 +274,7 @@ class Shrinker {
     return failures;
   }
 
-  // An edit can keep a timeline from ending, or multiply the events of a run.
+  // An edit can keep a timeline from ending or a client from starting warm, or multiply the events of a run.
   TrialRun run_bounded(const ScenarioPtr& scenario, bool with_findings) const {
     constexpr std::uint64_t kTimesTheEvents = 5, kSpareEvents = 200'000;
     const std::uint64_t limit = kTimesTheEvents * best_events_ + kSpareEvents;
@@ -281,6 +282,8 @@ class Shrinker {
       return run_trial(scenario, with_findings, [&](std::uint64_t events) { return events < limit && !cancelled_; });
     } catch (const RunStopped& stopped) {
       if (is_user_stop(stopped)) throw;
+      return {};
+    } catch (const WarmStartFailed&) {
       return {};
     }
   }

@@ -16,6 +16,7 @@
 #include "sim/common/util/json_writer.hpp"
 #include "sim/present/files/message_json.hpp"
 #include "sim/present/terminal/summary_text.hpp"
+#include "sim/record/recorder/initial_notes.hpp"
 #include "sim/run/history/history.hpp"
 #include "sim/run/progress/progress.hpp"
 #include "sim/run/queues/queue_runtime.hpp"
@@ -344,6 +345,7 @@ bool is_cut_off(const View& view, const Host& host) {
 std::optional<Beliefs> beliefs_at(std::shared_ptr<const Scenario> scenario, Instant at) {
   Simulation simulation{std::move(scenario)};
   BeliefObserver observer{at};
+  note_initial_state(simulation.world(), observer);
   simulation.inspect_at(at);
   simulation.observe(&observer);
   while (!observer.beliefs() && simulation.step()) {

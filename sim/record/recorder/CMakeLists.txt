@@ -7,6 +7,6 @@ kafkasim_module(recorder
     extremes.cpp latency_window.cpp start_up_meter.cpp
     waits/wait_consumers.cpp waits/wait_coordinators.cpp waits/wait_groups.cpp waits/wait_producers.cpp
     waits/wait_reader.cpp waits/wait_requests.cpp waits/wait_restores.cpp waits/wait_sampler.cpp
-  SOURCES fault_series.cpp impairment_links.cpp labels.cpp partition_availability.cpp
+  SOURCES fault_series.cpp impairment_links.cpp initial_notes.cpp labels.cpp partition_availability.cpp
     record_end_state.cpp record_real_latency.cpp series_columns.cpp waits/wait_disks.cpp
     waits/wait_reconciliation.cpp waits/wait_share_groups.cpp)

@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "core/coordinator/shards.hpp"
+#include "sim/record/recorder/initial_notes.hpp"
 #include "sim/record/recorder/recording.hpp"
 #include "sim/run/kernel/event_kind.hpp"
 #include "sim/run/timeline/timeline_runner.hpp"
@@ -35,10 +36,19 @@ Recording::Recording(const World& world)
   const History::Groups& histories = world.history.groups();
   for (const GroupSpec& spec : world.scenario().consumers) {
     const GroupId id = spec.has_id() ? view().group(spec.name) : GroupId{};
-    groups_.push_back({.id = id, .place = histories.index_of(histories.find(spec.name))});
+    const GroupHistory& history = *world.history.group(spec.name);
+    groups_.push_back({.id = id,
+                       .place = histories.index_of(histories.find(spec.name)),
+                       .epoch = history.epoch,
+                       .members = history.size});
     facts_.groups.emplace_back().offsets_partition =
         partition_of_key(view(), id.known() ? view().names().offsets_topic : TopicId{}, spec.name, offsets_partitions);
+    if (!history.rebalances.empty())  // it has formed before a warm start
+      facts_.groups.back().states = {{kStart, history.state, history.epoch, history.size, history.consumer_protocol}};
   }
+  // Without these facts, the first restart of a member would count as the start of its group.
+  for (const ConsumerDriver& driver : world.consumers)
+    if (host(driver.host).up()) facts_.starts.push_back({now_, driver.host, {}});
   for (const auto& [tp, registration] : view().metadata().partitions) {
     PartitionState* state = add_partition(tp, registration.leader);
     if (state != nullptr && !view().names().automatic_topics.empty()) state->initial = registration;
@@ -184,7 +194,9 @@ Facts Recording::finish() {
   return std::move(facts_);
 }
 
-FactRecorder::FactRecorder(const World& world) : recording_{std::make_unique<Recording>(world)} {}
+FactRecorder::FactRecorder(const World& world) : recording_{std::make_unique<Recording>(world)} {
+  note_initial_state(world, *this);
+}
 FactRecorder::~FactRecorder() = default;
 
 bool FactRecorder::watches(std::size_t note_kind) const { return recording_->watches(note_kind); }

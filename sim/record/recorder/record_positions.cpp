@@ -225,14 +225,14 @@ std::int64_t Recording::processed_in(HostIndex member, TopicPartition tp, std::i
   return records;
 }
 
-// The history knows only the commits of consumers.
+// The history knows only the commits of consumers. The commits before a warm start count as made at time 0.
 Instant Recording::last_commit(std::size_t group, TopicPartition tp) const {
   const auto consumption = groups_[group].partitions.find(tp);
   const Instant other = consumption == groups_[group].partitions.end() ? kNever : consumption->second.other_commit;
   const auto& commits = groups_[group].history(world())->commits;
   const auto own = commits.find(tp);
   if (own == commits.end()) return other;
-  return other == kNever ? own->second.back().at : std::max(other, own->second.back().at);
+  return std::max(other == kNever ? kStart : other, own->second.back().at);
 }
 
 void Recording::record_offset_reset(const OffsetCommitRequest& request) {

@@ -25,6 +25,7 @@ HeartbeatTracker::HeartbeatTracker(const World& world) : hosts_(world.hosts.size
     if (!world.scenario().consumers[driver.group].assign.empty()) continue;  // a manual assignment has no session
     hosts_[driver.host].session_timeout = driver.member.config.session_timeout;
     hosts_[driver.host].max_interval = driver.member.config.heartbeat_interval * 4 / 3;
+    if (world.hosts[driver.host].up()) hosts_[driver.host].last_heartbeat = kStart;
     if (!driver.member.share) continue;
     const ShareBrokerConfig& defaults = world.scenario().cluster.config.share;
     hosts_[driver.host].session_timeout = driver.member.share_group.session_timeout.value_or(defaults.session_timeout);

@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "sim/record/control/control_plane.hpp"
+#include "sim/record/recorder/initial_notes.hpp"
 #include "sim/record/recorder/series.hpp"
 #include "sim/record/replay/ack_tracker.hpp"
 #include "sim/record/replay/control_tracker.hpp"
@@ -87,7 +88,11 @@ struct PageRecorder::Trackers {
   bool host_changed = false;  // a note reported a change of a host that World::touched does not show
 };
 
-PageRecorder::PageRecorder(const World& world) : trackers_{std::make_unique<Trackers>(world)} {}
+PageRecorder::PageRecorder(const World& world) : trackers_{std::make_unique<Trackers>(world)} {
+  note_initial_state(world, *this);
+  for (const ConsumerDriver& driver : world.consumers)
+    if (world.hosts[driver.host].up()) trackers_->groups.update(world, driver.host, kStart);
+}
 PageRecorder::~PageRecorder() = default;
 
 bool PageRecorder::watches(std::size_t kind) const {
@@ -174,7 +179,7 @@ void PageRecorder::noted(const World& world, HostIndex host, const Note& note) {
              holds_alternative<QuorumRoleChanged>(note)) {
     trackers.host_changed = true;
   }
-  trackers.diagrams.noted(world, host, note);
+  if (world.scheduler.executing() > 0) trackers.diagrams.noted(world, host, note);  // the initial state is no event
 }
 
 void PageRecorder::finish(const World& world, const Verdict& verdict, const LossTime& loss_time) {
