@@ -158,7 +158,14 @@ Outcome run(const std::string& written, bool twice = false, bool checks_lag = fa
     outcome.fail("valid", sim::render(loaded.diagnostics, false));
     return outcome;
   }
-  sim::Simulation simulation{std::make_shared<const sim::Scenario>(loaded.scenarios.front())};
+  std::optional<sim::Simulation> started;
+  try {
+    started.emplace(std::make_shared<const sim::Scenario>(loaded.scenarios.front()));
+  } catch (const std::exception& error) {
+    outcome.fail("invariants", std::string{"before time 0: "} + error.what());
+    return outcome;
+  }
+  sim::Simulation& simulation = *started;
   std::optional<PlainLag> lag;  // it takes as long as the run
   if (checks_lag) simulation.observe(&lag.emplace(simulation.world()));
   try {

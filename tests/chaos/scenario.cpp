@@ -275,6 +275,22 @@ std::string on_the_second_day(Draft draft) {
   return scenario.replace(value, scenario.find('\n', value) - value, "48h");
 }
 
+// Before Kafka 4.3, the first member that subscribes by pattern under the consumer protocol ends with INVALID_REQUEST.
+bool can_start_warm(const Draft& draft) {
+  for (const std::string& group : draft.cast().groups)
+    if (draft.release() < 403 && draft.has_owner(group) && draft.has(group, "pattern:") &&
+        draft.has(group, "group.protocol: consumer"))
+      return false;
+  return !draft.contains("preload:");
+}
+
+// Half of the scenarios that can start warm do so. The choice has its own random stream.
+std::string with_drawn_start(const Draft& draft, std::string scenario, std::uint64_t seed) {
+  Draws draws{Draws{seed}.next()};
+  if (draws.one_in(2) && can_start_warm(draft)) scenario.insert(scenario.find("\nduration: "), "\nstart: warm");
+  return scenario;
+}
+
 }  // namespace
 
 std::string overlapping_scenario(std::uint64_t seed) {
@@ -290,7 +306,7 @@ std::string overlapping_scenario(std::uint64_t seed) {
   for (const std::string& group : draft.cast().groups)
     if (draws.one_in(4) && draft.has_owner(group) && !draft.has(group, "start:") && !draft.contains(group + "/"))
       draft.add_key(group, "start: " + number(draft.draw_time(draws)) + "ms");
-  return two_days ? on_the_second_day(std::move(draft)) : draft.scenario();
+  return with_drawn_start(draft, two_days ? on_the_second_day(draft) : draft.scenario(), seed);
 }
 
 std::string single_feature_scenario(std::uint64_t seed) {
@@ -304,7 +320,7 @@ std::string single_feature_scenario(std::uint64_t seed) {
                                                : Control::single};
   Draft draft = Writer{number, options}.draft();
   if (kind == 2) add_features(draft, optional_features(), number);
-  return draft.scenario();
+  return with_drawn_start(draft, draft.scenario(), seed);
 }
 
 namespace {
@@ -339,7 +355,8 @@ std::string scenario_text(std::uint64_t seed) {
   // Not every client of the applications can fail over or read a damaged log.
   if (draws.one_in(2) && !draft.contains("fail_over") && !draft.contains("damage"))
     add_features(draft, applications(), seed);
-  return seed % 3 == 0 && draft.cast().brokers > 1 ? with_brokers_from_zero(draft.scenario()) : draft.scenario();
+  const std::string scenario = with_drawn_start(draft, draft.scenario(), seed);
+  return seed % 3 == 0 && draft.cast().brokers > 1 ? with_brokers_from_zero(scenario) : scenario;
 }
 
 }  // namespace kafkasim::chaos
