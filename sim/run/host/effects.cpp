@@ -227,9 +227,9 @@ struct Performer {
       world.history.batch_deleted(appended.partition, *batch);
   }
 
-  // See wait_for_role_change().
+  // See wait_for_role_change(). The followers of time 0 have never led.
   void lock_replica() {
-    if (world.now() <= host.demoting_until || world.scenario().rules.fixed_times) return;
+    if (world.now() == kStart || world.now() <= host.demoting_until || world.scenario().rules.fixed_times) return;
     host.demoting_until =
         world.now() + draw_skewed(world.rng.choices(host.rng_stream), Choice::metadata_delay, 5ms, 150ms);
   }

@@ -94,13 +94,16 @@ TEST_CASE("seconds have at most five decimal places", "[page]") {
 }
 
 TEST_CASE("the records that are not replicated after a failover are those above the follower's offset", "[page]") {
-  std::string text;
-  RunWatch watch;
-  watch.page = &text;
-  const auto scenario = testing::load("durability/acks-and-a-leader-crash.yaml").at(1);
-  REQUIRE(scenario->variant == "acks-1");
-  REQUIRE(run_recorded(scenario, watch));
-  const PageJson data = PageJson::parse(text);
+  const PageJson data = page_of(R"(
+name: The follower cannot reach the new leader
+duration: 25s
+topics: { orders: { assignment: [[1, 2, 3]] } }
+producers: { checkout: { topic: orders, rate: 2000/s, config: { acks: 1 } } }
+timeline:
+  - { at: 3s, freeze: followers of orders-0, for: 3s }
+  - { at: 5s, crash: broker 1 }
+  - { at: 10s, cut: broker 3, from: broker 2, for: 12s }
+)");
   const auto during_catch_up = [](const PageJson& curve) {
     std::vector<page::Curve::Point> points;
     for (std::size_t i = 0; i < curve.size(); i += 2)

@@ -134,7 +134,7 @@ TEST_CASE("the far end of time is an instant like others", "[kernel][event_queue
 
 TEST_CASE("nothing is pushed before the last popped time", "[kernel][event_queue]") {
   EventQueue queue;
-  CHECK_THROWS_AS(queue.push(event_at(-1)), InvariantViolation);
+  CHECK_THROWS_AS(queue.push(event_at(nanoseconds(kEarliest) - 1)), InvariantViolation);
   queue.push(event_at(100));
   queue.pop();
   CHECK_THROWS_AS(queue.push(event_at(99)), InvariantViolation);

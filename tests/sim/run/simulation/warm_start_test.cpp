@@ -60,7 +60,8 @@ TEST_CASE("a healthy warm run has no finding and no event", "[warm]") {
   for (const auto& scenario : healthy_scenarios()) {
     INFO(scenario->variant);
     const Result result = run_recorded(scenario, {}).value();
-    CHECK(result.findings.empty());
+    // A finding without a weight is not reported. It answers `why` about a normal latency or lag.
+    for (const Finding& finding : result.findings) CHECK(finding.weight == 0);
     CHECK(result.story.empty());
   }
 }
