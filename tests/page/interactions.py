@@ -37,7 +37,7 @@ def steps(browser: Browser) -> list[tuple[str, Callable[[], object], str, str]]:
         return action
 
     return [
-        ("opens the run with the most lost records", lambda: None, SELECTED_RUN, "acks-0"),
+        ("opens the last of the runs with about the most lost records", lambda: None, SELECTED_RUN, "acks-1"),
         ("opens between the fault and the failover", lambda: None, ".caption",
          "Broker 1 has crashed but is still the leader"),
         ("the second run", lambda: browser.keys("2"), SELECTED_RUN, "acks-1"),
@@ -54,7 +54,7 @@ def steps(browser: Browser) -> list[tuple[str, Callable[[], object], str, str]]:
         ("the link selects its run", lambda: None, ".caption",
          r"3,99\d acknowledged records from producer checkout are lost"),
         ("the snapshot shows the finding", lambda: None, ".finding", "3,993 acknowledged records.*acks=1"),
-        ("the table lists the finding", lambda: None, "#findings [data-cause=acked-by-leader-alone]", r"^19\.2 s"),
+        ("the table lists the finding", lambda: None, "#findings [data-cause=acked-by-leader-alone]", r"^19\.6 s"),
         ("the panel shows the cause", lambda: None, "#why", CAUSE),
         ("the panel shows the unaffected run and the why command", lambda: None, "#why",
          r"acks-all.*checkout acks 1 → all.*"

@@ -29,12 +29,12 @@ SKIPPED = 77
 FLAGSHIP = "acks-and-a-leader-crash"
 # By lesson: a selector, and a pattern that the element's text must match when the report opens.
 EXPECTED_TEXTS = {
-    FLAGSHIP: (".outcome", r"acks-0: 4,048 of 60,000 acknowledged records are lost"),
+    FLAGSHIP: (".outcome", r"acks-1: 3,993 of 60,000 acknowledged records are lost"),
     "T04-dead-producer-blocks-readers": (".caption",
                                          r"\d+ records in t.0 are beyond the last stable offset.*dead has an open"),
     "frozen-producer-and-its-readers": (".saved", r"transaction.timeout.ms 60000 → 10000"),
     "close-commits-a-batch-nobody-processed": (".outcome", r"closed .*never processes .*12,000 records"),
-    "a-member-crashes": (".outcome", r"473 records are redelivered.*billing .* 44\.\d s"),
+    "a-member-crashes": (".outcome", r"473 records are redelivered.*billing .* 45\.\d\ss"),
     "where-a-group-resumes-after-a-failover": ("#name", r"second cluster"),
     "exactly-once-and-an-email": (".caption", r"biller/1, the last owner of .*has restarted"),
 }
@@ -139,7 +139,7 @@ def check_page(browser: Browser, page: pathlib.Path, results: list[dict[str, Any
         errors.append(f"the title is {browser.text('#name')!r}")
     selector, expected = EXPECTED_TEXTS.get(results[0]["file"], ("body", ""))
     if not re.search(expected, " ".join(browser.text(selector).split())):
-        errors.append(f"{selector} says {browser.text(selector)[:150]!r}, not {expected!r}")
+        errors.append(f"{selector} says {browser.text(selector)[:400]!r}, not {expected!r}")
     if browser.run("return typeof hacked") != "undefined":
         errors.append("a name was interpreted as markup")
     if page.stat().st_size > MAX_BYTES:

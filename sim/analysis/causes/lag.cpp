@@ -180,7 +180,8 @@ Explanation explain_uncommitted(const Analyzer& analyzer, std::int32_t group, co
         reset->stamp);
     return explanation;
   }
-  Analyzer::cite(explanation, {"reason.uncommitted", {{"records", sum.uncommitted}, {"last", sum.last_commit}}});
+  const Instant last = sum.last_commit == kStart ? kNever : sum.last_commit;  // a warm start commits before time 0
+  Analyzer::cite(explanation, {"reason.uncommitted", {{"records", sum.uncommitted}, {"last", last}}});
   // A failed commit or a blocked member is a better explanation than the commit interval.
   const std::string& name = analyzer.index.group_spec(group).name;
   const Instant since = sum.last_commit == kNever ? kStart : sum.last_commit;

@@ -161,7 +161,8 @@ class PositionAnalysis {
     }
     if (position_.previous) explain_handover(explanation, *position_.previous);
     if (before_first_commit) return explain_source(explanation, Cause::told_to_read_again);
-    Analyzer::cite(explanation, {"position.committed", {{"last", position_.last_commit}}});
+    const bool is_of_warm_start = position_.last_commit == kStart;  // its real time is before 0
+    Analyzer::cite(explanation, {"position.committed", {{"last", is_of_warm_start ? kNever : position_.last_commit}}});
   }
 
   // Whether the timeline committed an offset whose record the group had processed by then.

@@ -290,7 +290,9 @@ std::string spread(const std::vector<Result>& results, const TextOptions& option
       {lag_is_separate ? "summary.row.later-max-lag" : "summary.row.max-lag",
        [](const Result& at) {
          std::int64_t most = -1;  // no group has a committed offset
-         for (const auto& [name, after] : at.start_ups) most = std::max(most, after.max_lag.value_or(-1));
+         for (const auto& [name, lag] : at.lag)
+           if (const auto* after = find_figures(at.start_ups, name); has_lag(lag))
+             most = std::max(most, after == nullptr ? lag.max : after->max_lag.value_or(-1));
          return most;
        },
        [](std::int64_t lag) { return lag < 0 ? "-" : grouped(lag); }},

@@ -127,7 +127,7 @@ bool warm_up(World& world, bool is_last_attempt) {
     const Scenario& scenario = world.scenario();
     throw WarmStartFailed{scenario.file + ":" + std::to_string(scenario.start_place.line) +
                           ": 'start: warm' does not work, because " + obstacle +
-                          "; write 'start: cold' to see what happens, or give that client its own 'start'"};
+                          "; write 'start: cold' to see the cause"};
   }
   clear_counters(world);
   for (ProducerDriver& driver : world.producers)
