@@ -1,7 +1,7 @@
 name: a buffer of two partitions dies with its producer
 duration: 30s
 topics: { t: { partitions: 2 } }
-producers: { p: { topic: t, rate: 100/s, partition: round_robin, config: { linger.ms: 60000, batch.size: 1000000 } } }
+producers: { p: { topic: t, rate: 100/s, phase: 0s, partition: round_robin, config: { linger.ms: 60000, batch.size: 1000000 } } }
 timeline: [{ id: mid, at: 5s, note: x }, { at: 10.005s, crash: p }]
 expect:
   - sent(p) == 1001

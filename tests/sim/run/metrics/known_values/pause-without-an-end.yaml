@@ -2,7 +2,7 @@ name: the only reader dies, and nobody comes after it
 duration: 100s
 settle: 0s
 topics: { t: {} }
-producers: { p: { topic: t, rate: 10/s, stop: 20s } }
+producers: { p: { topic: t, rate: 10/s, phase: 0s, stop: 20s } }
 consumers: { g: { topics: [t], config: { auto.offset.reset: earliest, auto.commit.interval.ms: 1000 } } }
 timeline: [{ id: kill, at: 10s, crash: g/1 }, { id: late, at: 70s, note: x }]
 expect:
