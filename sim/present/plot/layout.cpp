@@ -12,14 +12,14 @@ namespace {
 constexpr double kWidth = 1280.0 / 20, kHeight = 720.0 / 20;
 // The heights of the parts, in lines of text.
 constexpr double kHeading = 2.6, kTitle = 1.5, kNote = 1.3, kPanelGap = 0.9, kTicks = 1.9, kAxisName = 1.4;
-constexpr double kLegendRow = 1.6, kFoot = 0.4, kMinPanelHeight = 5;
-constexpr double kSmall = 0.85, kBold = 1.12, kLarge = 1.15;  // widths of text relative to the plain font
+constexpr double kLegendRow = 1.4, kFoot = 0.4, kStripGap = 0.3, kMinPanelHeight = 5;
+constexpr double kSmall = 0.85, kBold = 1.15, kLarge = 1.15 * kBold;  // widths of text relative to the plain font
 // Limits in ems for names from the scenario, which leave enough space for the curves.
 constexpr double kMaxRowLabelWidth = 15, kMaxLegendWidth = 27;
-constexpr double kColumnGap = 2.6, kMargin = 1;  // ems
+constexpr double kColumnGap = 2.6, kMargin = 1, kEntryGap = 1.1;  // ems
 constexpr std::size_t kMaxLines = 12;            // with more marks, a panel shows only the bands of faults
 
-enum class TextStyle { heading = 1, title, note, axis_name, remark, vertical, header };
+enum class TextStyle { heading = 1, title, note, axis_name, remark, vertical };
 
 // The horizontal geometry of a chart, in ems.
 struct Widths {
@@ -55,7 +55,8 @@ std::string one_line(std::string text) {
 double outside(const Axis& x) { return x.logarithmic ? x.low / 4 : x.low - (x.high - x.low); }
 
 void add_sets(const Panel& panel, double dummy, DataFiles& data_files) {
-  Columns bands, lines, bars, boxes;
+  Columns bands, lines, bars, boxes, arrows;
+  arrows.number(dummy).number(dummy).number(1).number(1).end_row();
   bands.number(dummy).number(dummy).end_row();
   lines.number(dummy).end_row();
   bars.number(dummy).number(1).number(1).number(1).end_row();
@@ -71,8 +72,10 @@ void add_sets(const Panel& panel, double dummy, DataFiles& data_files) {
   for (const Bar& bar : panel.bars) bars.number(bar.x).number(bar.from).number(bar.to).number(bar.colour).end_row();
   for (const Box& box : panel.boxes)
     boxes.number(box.left).number(box.right).number(box.bottom).number(box.top).number(box.colour).end_row();
+  for (const Arrow& arrow : panel.arrows)
+    arrows.number(arrow.from).number(arrow.to).number(arrow.y).number(arrow.colour).end_row();
   const std::pair<const char*, Columns*> sets[] = {
-      {"bands", &bands}, {"lines", &lines}, {"bars", &bars}, {"boxes", &boxes}};
+      {"bands", &bands}, {"lines", &lines}, {"bars", &bars}, {"boxes", &boxes}, {"arrows", &arrows}};
   for (const auto& [name, columns] : sets) {
     columns->end_set();
     data_files[name] += columns->str();
@@ -108,22 +111,23 @@ class Placement {
   Placement(const Chart& chart, double height, double growth)
       : chart_{chart}, widths_{chart}, height_{height}, growth_{growth} {
     // Each file starts with a dummy row, because gnuplot rejects empty files.
-    words_.number(0).number(0).number(0).text("none").end_row();
+    words_.number(0).number(0).number(0).text("none").number(1).number(0).end_row();
     ticks_.number(0).number(0).number(0).text("none").end_row();
-    legend_.number(1).number(1).number(-1).number(-1).text("none").end_row();
+    legend_.number(1).number(1).number(-1).number(-1).text("none").number(0).end_row();
     const double max_width = widths_.picture - 2 * kMargin;
+    const double left = std::max(kMargin, std::min(widths_.left, max_width - kLarge * text_width(chart.heading)));
     // A long heading has a second line.
     std::string heading = chart.heading;
     const std::size_t blank = heading.find(' ', heading.size() / 2);
     if (text_width(heading) > max_width / kLarge && blank != std::string::npos) {
-      line(TextStyle::heading, widths_.picture / 2, kHeading, elide_end(heading.substr(0, blank), max_width / kLarge));
+      line(TextStyle::heading, left, kHeading, elide_end(heading.substr(0, blank), max_width / kLarge));
       heading.erase(0, blank + 1);
       used_ -= kHeading - kTitle;
     }
-    line(TextStyle::heading, widths_.picture / 2, kHeading, elide_end(heading, max_width / kLarge));
+    line(TextStyle::heading, left, kHeading, elide_end(heading, max_width / kLarge));
     if (!chart.subheading.empty()) {
       used_ -= 0.5;
-      line(TextStyle::axis_name, widths_.picture / 2, kTitle, elide_end(chart.subheading, max_width / kSmall));
+      line(TextStyle::note, left, kTitle, elide_end(chart.subheading, widths_.picture - left));
     }
     const double top = used_;
     const std::span<const Panel> panels{chart.panels};
@@ -135,7 +139,8 @@ class Placement {
     }
     text(TextStyle::vertical, kMargin, (top + used_ - kTicks) / 2, chart.y_label);
     add_remark();
-    add_legend();
+    if (!chart.legend.empty()) used_ += kFoot;
+    add_legend(chart.legend, widths_.left);
     used_ += kFoot;
   }
 
@@ -150,6 +155,8 @@ class Placement {
                    {"panels", panels_.str()},
                    {"curves", curves_.str()},
                    {"points", points_.str()},
+                   {"areas", areas_.str()},
+                   {"corners", corners_.str()},
                    {"words", words_.str()},
                    {"ticks", ticks_.str()},
                    {"legend", legend_.str()}});
@@ -169,23 +176,35 @@ class Placement {
     used_ += lines;
   }
 
-  void add_legend() {
-    const double left = widths_.left;
+  static double key_width(const LegendEntry& entry) { return entry.kind == Stroke::square ? 1.3 : 2.2; }
+  static double entry_width(const LegendEntry& entry) {
+    return key_width(entry) + kSmall * std::min(text_width(entry.text), kMaxLegendWidth) + kEntryGap;
+  }
+
+  void add_legend(const std::vector<LegendEntry>& entries, double left) {
     double x = left;
-    if (!chart_.legend.empty()) used_ += kFoot;
-    constexpr double kKey = 2.6, kEntryGap = 1.3;  // widths of the line sample and of the gap between entries
-    for (const LegendEntry& entry : chart_.legend) {
-      const std::string label = elide_middle(entry.text, kMaxLegendWidth);
-      const double width = kKey + text_width(label);
-      if (x > left && x + width > widths_.picture - kMargin) {
+    for (const LegendEntry& entry : entries) {
+      if (x > left && x + entry_width(entry) > widths_.picture) {
         x = left;
         used_ += kLegendRow;
       }
       legend_.number(entry.kind).number(entry.colour).number(x / widths_.picture);
-      legend_.number(screen_y(used_ + kLegendRow / 2)).text(one_line(label)).end_row();
-      x += width + kEntryGap;
+      legend_.number(screen_y(used_ + kLegendRow / 2)).text(one_line(elide_middle(entry.text, kMaxLegendWidth)));
+      legend_.number(key_width(entry)).end_row();
+      x += entry_width(entry);
     }
-    if (!chart_.legend.empty()) used_ += kLegendRow;
+    if (!entries.empty()) used_ += kLegendRow;
+  }
+
+  void add_caption(const Panel& first) {
+    if (first.caption.empty()) return;
+    used_ += 0.2;
+    line(TextStyle::title, widths_.left, kLegendRow, elide_end(first.caption, (widths_.picture - widths_.left) / kBold));
+    double start = widths_.right() + kEntryGap;
+    for (const LegendEntry& entry : first.legend) start -= entry_width(entry);
+    const bool is_beside = start > widths_.left + kBold * text_width(first.caption) + 1;
+    if (is_beside && !first.legend.empty()) used_ -= kLegendRow;
+    add_legend(first.legend, is_beside ? start : widths_.left);
   }
 
   // The remark goes next to the centred axis name if it fits there, and otherwise below it.
@@ -205,8 +224,7 @@ class Placement {
       for (const bool header : {true, false}) {
         const std::string& title = header ? row[column].header : row[column].title;
         if (title.empty()) continue;
-        text(header ? TextStyle::header : TextStyle::title, header ? x + widths_.panel / 2 : x,
-             used_ + offset + kTitle / 2, elide_middle(title, max_width / kBold));
+        text(TextStyle::title, x, used_ + offset + kTitle / 2, elide_middle(title, max_width / kBold));
         offset += kTitle;
       }
       for (const std::string& note : row[column].notes) {
@@ -219,15 +237,19 @@ class Placement {
   }
 
   void add_row(std::span<const Panel> row, bool lowest) {
-    add_row_texts(row);
     const Panel& first = row.front();
+    add_caption(first);
+    if (first.attached)
+      used_ -= kStripGap;
+    else
+      add_row_texts(row);
     const double least = first.height > 0 ? first.height : kMinPanelHeight;
     const double lines = first.framed ? least * growth_ : least;
     if (first.framed) growing_ += least;
     const bool labelled = first.framed && (lowest || first.x);
     for (std::size_t column = 0; column < row.size(); ++column) add_panel(row[column], column, lines, labelled);
     text(TextStyle::vertical, kMargin + 0.4, used_ + lines / 2, first.y_label);
-    used_ += lines + (labelled ? kTicks : first.framed ? kPanelGap : 0.3);
+    used_ += lines + (labelled ? kTicks : first.framed ? kPanelGap : kStripGap);
     const std::string& axis_name = first.x_label.empty() ? chart_.x_label : first.x_label;
     named_axis_ = labelled && !axis_name.empty();
     if (named_axis_) line(TextStyle::axis_name, (widths_.left + widths_.right()) / 2, kAxisName, axis_name);
@@ -243,6 +265,13 @@ class Placement {
     }
   }
 
+  void add_area(const Area& area) {
+    ++area_count_;
+    areas_.number(area.colour).number(area.translucent ? 0.22 : 1).end_row();
+    for (const Curve::Point& corner : area.corners) corners_.number(corner.x).number(corner.y).end_row();
+    corners_.end_set();
+  }
+
   void add_panel(const Panel& panel, std::size_t column, double lines, bool labelled) {
     ++panel_count_;
     const Axis& x = panel.x ? *panel.x : chart_.x;
@@ -255,7 +284,10 @@ class Placement {
     for (const Axis* axis : {&x, &y}) panels_.number(axis->low).number(axis->high).number(axis->logarithmic ? 1 : 0);
     panels_.number(curve_count_ + 1);
     curve_count_ += static_cast<double>(curves.size());
-    panels_.number(curve_count_).number(panel.framed ? 1 : 0).end_row();
+    panels_.number(curve_count_).number(panel.framed ? 1 : 0).number(area_count_ + 1);
+    add_area({1, {{x.low, y.low}, {x.low, y.low}, {x.low, y.low}}});  // gnuplot needs at least one
+    for (const Area& area : panel.areas) add_area(area);
+    panels_.number(area_count_).end_row();
     if (panel.framed) add_ticks(1, thinned(x, widths_.panel, true), labelled);
     add_ticks(2, thinned(y, lines, false), column == 0);
     for (const Curve& curve : curves) {
@@ -265,16 +297,16 @@ class Placement {
     }
     add_sets(panel, outside(x), files_);
     for (const TextLabel& word : panel.labels)
-      words_.number(panel_count_).number(word.x).number(word.y).text(one_line(word.text)).end_row();
+      words_.number(panel_count_).number(word.x).number(word.y).text(one_line(word.text)).number(word.colour).number(static_cast<int>(word.style)).end_row();
   }
 
   const Chart& chart_;
   Widths widths_;
   double height_, growth_;
-  double used_ = 0, growing_ = 0, panel_count_ = 0, curve_count_ = 0;
+  double used_ = 0, growing_ = 0, panel_count_ = 0, curve_count_ = 0, area_count_ = 0;
   bool named_axis_ = false;  // the last line so far is the name of a horizontal axis
   DataFiles files_;
-  Columns panels_, curves_, points_, words_, ticks_, texts_, legend_;
+  Columns panels_, curves_, points_, areas_, corners_, words_, ticks_, texts_, legend_;
 };
 
 // Smaller text also gives longer lines, so the chart needs no more lines than before.
@@ -283,8 +315,6 @@ double fitting_zoom(const Chart& chart) {
 }
 
 }  // namespace
-
-int palette_colour(std::size_t i) { return static_cast<int>(i % 7) + 1; }
 
 double note_width(const Chart& chart) { return Widths{chart}.panel; }
 

@@ -1,6 +1,7 @@
 // Lays out a chart as a grid of panels with their texts. The result is a set of data files that plots/panels.gp draws.
 #pragma once
 
+#include <cstdint>
 #include <map>
 #include <optional>
 #include <string>
@@ -8,6 +9,7 @@
 
 #include "sim/present/plot/axis.hpp"
 #include "sim/present/plot/marks.hpp"
+#include "sim/present/plot/palette.hpp"
 
 namespace kafkasim::sim {
 
@@ -21,19 +23,11 @@ struct Plot {
   std::string script{};  // the script is plots/SCRIPT.gp, or plots/NAME.gp if this is empty
 };
 
-/// The colours of plots/style.gp.
-struct Palette {
-  static constexpr int blue = 1, vermilion = 2, green = 3, purple = 4, orange = 5, sky = 6, black = 7, yellow = 8,
-                       grey = 9, pale_vermilion = 10, pale_grey = 11, pale_blue = 12, brown = 13, indigo = 14,
-                       olive = 15, wine = 16;
-};
-/// Returns the colour of the i-th curve, counted from 0.
-int palette_colour(std::size_t i);
-
 /// The kinds of curves that plots/run.gp draws.
 struct Stroke {
   static constexpr int thin = 1, thick = 2, wide = 3, dashed = 4, dotted = 5, square = 6;
   static constexpr int large_dots = 7;  // each of the next four kinds has smaller dots
+  static constexpr int hairline = 12, thin_dashes = 13, thin_dots = 14, medium = 15;
 };
 
 /// The coordinates of all shapes are in the units of the axes. The plot's script maps `kind` and `colour` (see Palette)
@@ -62,9 +56,26 @@ struct Box {
   int colour = 1;
 };
 
+/// A filled polygon that lies within its panel.
+struct Area {
+  int colour = 1;
+  Points corners;
+  bool translucent = false;
+};
+
+/// A horizontal arrow.
+struct Arrow {
+  double from = 0, to = 0, y = 0;
+  int colour = 1;
+};
+
+/// (x, y) is the left end of the text, or the middle of a vertical one.
 struct TextLabel {
+  enum class Style : std::uint8_t { plain, bold, vertical };
   double x = 0, y = 0;
   std::string text;
+  int colour = Palette::black;
+  Style style = Style::plain;
 };
 
 struct LegendEntry {
@@ -86,8 +97,13 @@ struct Panel {
   std::optional<Axis> x{}, y{};      // replace the axes of the chart
   bool framed = true;                // false omits the border, the grid and the horizontal axis
   std::string header{};              // names a column, above its title
+  std::vector<Area> areas{};
+  std::vector<Arrow> arrows{};
   // These members apply to a whole row of the grid, and are read from its first panel.
   std::string x_label{}, y_label{};   // `x_label` is for a row with its own `x`
+  std::string caption{};              // a bold line across all columns
+  std::vector<LegendEntry> legend{};  // beside the caption, or below it
+  bool attached = false;              // no space separates it from the row above
 };
 
 struct Chart {
