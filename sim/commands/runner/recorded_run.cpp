@@ -12,11 +12,13 @@
 #include "sim/common/util/files.hpp"
 #include "sim/common/util/json_writer.hpp"
 #include "sim/common/util/run_limits.hpp"
+#include "sim/present/files/flow_json.hpp"
 #include "sim/present/files/hgrm.hpp"
 #include "sim/present/files/result_json.hpp"
 #include "sim/present/page_data/page_data.hpp"
 #include "sim/record/openmetrics/metrics_recorder.hpp"
 #include "sim/record/recorder/fact_recorder.hpp"
+#include "sim/record/recorder/flow/flow_recorder.hpp"
 #include "sim/record/recorder/series.hpp"
 #include "sim/record/replay/page_recorder.hpp"
 #include "sim/record/replay/record_picture.hpp"
@@ -148,7 +150,7 @@ EarlyStop end_early(Simulation& simulation) {
 
 std::vector<std::string> recorded_files(const Scenario& scenario) {
   std::vector<std::string> files{"result.json",        "events.ndjson.zst",    "latency/split.csv",
-                                 "latency/pauses.csv", std::string{kPageData}, "series/plots.json"};
+                                 "latency/pauses.csv", std::string{kPageData}, "series/plots.json", "series/flow.json"};
   for (const char* series : {"lag", "throughput", "latency", "availability", "faults", "backlog", "records", "offsets",
                              "changes", "end_to_end", "extremes"})
     files.push_back("series/" + std::string{series} + ".csv");
@@ -176,7 +178,12 @@ std::optional<Result> run_recorded(std::shared_ptr<const Scenario> scenario, con
   std::optional<PageRecorder> page;
   const bool with_page =
       (watch.folder && (watch.files.page || plots_need_page(scenario->plots))) || watch.page != nullptr;
-  if (with_page || watch.folder || watch.charts)
+  std::optional<FlowRecorder> flow;
+  if (with_page || watch.folder || (watch.charts && !scenario->consumers.empty())) {
+    observers.add(flow.emplace(simulation.world(), watch.files, with_page || watch.folder));
+    lag.record_gaps();
+  }
+  if (with_page || watch.folder)
     observers.add(series.emplace(simulation.world(), watch.folder ? std::optional{watch.files} : std::nullopt));
   if (watch.folder) lag.report_to(series->extremes, simulation.world());
   if (with_page) observers.add(page.emplace(simulation.world()));
@@ -217,10 +224,9 @@ std::optional<Result> run_recorded(std::shared_ptr<const Scenario> scenario, con
   }
   add_labels(*scenario, result);
   if (series) series->finish(simulation.world(), verdict);
-  if (watch.charts) {
-    result.lag_series = series->lag.csv();
-    result.end_to_end_series = series->end_to_end.csv();
-  }
+  if (flow)
+    result.flows =
+        std::make_shared<Flows>(flow->finish(simulation.world(), verdict, lag, series ? &series->faults() : nullptr));
   if (watch.pictures != nullptr) *watch.pictures = pictures.finish(view);
   if (page) {
     const std::pair<std::string, std::string> causes =
@@ -235,6 +241,7 @@ std::optional<Result> run_recorded(std::shared_ptr<const Scenario> scenario, con
     std::filesystem::create_directory(*watch.folder / "series");
     for (const auto& [name, text] : series->files(view)) write_file(*watch.folder / "series" / name, text);
     write_file(*watch.folder / "series" / "plots.json", plots_json(*scenario, result.start_ups));
+    write_file(*watch.folder / "series" / "flow.json", flow_json(result, SIZE_MAX) + "\n");
     if (!scenario->curves.empty()) write_file(*watch.folder / "series" / "curves.csv", series->curves.csv());
     if (metrics) write_file(*watch.folder / kMetricsFile, metrics->finish(simulation.world(), watch.start_date));
     write_latencies(view, *watch.folder);

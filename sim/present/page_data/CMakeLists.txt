@@ -1,4 +1,4 @@
 # Writes page.json, the data of the HTML report, from the result of the analysis and the recorded replay.
 kafkasim_module(page_data
-  DEPENDS replay result
+  DEPENDS files replay result
   SOURCES page_data.cpp)

@@ -6,6 +6,7 @@
 #include "sim/common/text/csv.hpp"
 #include "sim/common/text/number_format.hpp"
 #include "sim/common/util/version.hpp"
+#include "sim/present/files/flow_json.hpp"
 #include "sim/record/recorder/labels.hpp"
 #include "sim/record/recorder/series.hpp"
 #include "sim/record/replay/json_helpers.hpp"
@@ -287,6 +288,8 @@ std::string page_data(const World& world, const Facts& facts, const Verdict& ver
         return std::max(acked, finding.stamp.at);
     return acked;
   });
+  constexpr std::size_t kMaxFlows = 8;
+  const std::string flow = flow_json(result, kMaxFlows);
   std::string text;
   // Halves the resolution of the curves until the data is small enough.
   for (page::Resolution resolution{.end = view.now()}; resolution.divisor >= 50; resolution.divisor /= 2) {
@@ -307,6 +310,7 @@ std::string page_data(const World& world, const Facts& facts, const Verdict& ver
     }
     json.end_object();
     page::write_series(json, view.scenario(), series);
+    json.key("flow").raw(flow);
     if (!pictures.empty()) write_pictures(json.key("pictures"), pictures);
     if (const StepTexts& step = view.scenario().step; !step.idea.empty())
       json.key("step").record({{"idea", step.idea},

@@ -1,13 +1,12 @@
 // Draws consumer lag and end-to-end latency as one row of characters for each variant, with the faults below.
 #include <algorithm>
 #include <array>
-#include <cmath>
+#include <tuple>
 
-#include "sim/common/text/csv.hpp"
 #include "sim/common/text/number_format.hpp"
 #include "sim/present/terminal/style.hpp"
 #include "sim/present/terminal/summary_text.hpp"
-#include "sim/record/result/start_up.hpp"
+#include "sim/record/recorder/flow/flow.hpp"
 
 namespace kafkasim::sim {
 namespace {
@@ -23,38 +22,33 @@ class TextCharts {
     cells_ = std::min<std::size_t>(60, options.columns - std::min(options.columns - 8, left_ + 18));
   }
 
-  // Draws the group with the highest peak, on one linear scale for all variants.
-  std::string chart(std::string Result::* series, const std::string& suffix, bool is_time) const {
-    constexpr std::size_t kMinSamples = 10;
-    std::vector<Csv> tables;
+  // Draws the worst group, on one linear scale for all variants.
+  std::string chart(bool is_latency) const {
     std::string group;
-    double top = 0;
-    double top_of_start_up = 0;
+    std::pair<std::int64_t, std::int64_t> worst{0, 0};
+    for (const Result& result : variants_)
+      for (const auto& [name, figures] : result.delivery)
+        if (const Flow* flow = flow_of(result, name); flow != nullptr && is_long_enough(*flow, is_latency))
+          if (const std::pair rank{is_latency ? flow->harmed : 0, peak(result, name, is_latency)}; rank > worst)
+            std::tie(group, worst) = std::pair{name, rank};
+    std::int64_t top = 0;
+    for (const Result& result : variants_) top = std::max(top, peak(result, group, is_latency));
+    if (top == 0) return "";
+    Message title{is_latency ? "summary.chart.latency" : "summary.chart.lag",
+                  {{"group", group}, {"top", is_latency ? short_duration(Duration{top}) : grouped(top)}}};
+    std::string text;
+    bool is_clipped = false, has_undelivered = false;
     for (const Result& result : variants_) {
-      const Csv& table = tables.emplace_back(parse_csv(result.*series));
-      for (const auto& [name, figures] : result.delivery) {
-        const std::size_t column = table.column(name + suffix);
-        std::size_t samples = 0;
-        double peak = 0;
-        const double from = static_cast<double>(nanoseconds(after_start_up(result, name) - kStart)) / 1e9;
-        for (std::size_t row = 0; row < table.rows.size(); ++row) {
-          samples += table.number(row, column) > 0 ? 1 : 0;
-          double& highest = (row == 0 ? 0 : table.number(row - 1, 0)) < from ? top_of_start_up : peak;
-          highest = std::fmax(highest, table.number(row, column));
-        }
-        if (samples < kMinSamples || peak <= top) continue;
-        group = name;
-        top = peak;
-      }
+      const std::vector<std::int64_t> values = cell_values(result, group, is_latency);
+      for (const std::int64_t value : values)
+        if (value > top) (value == kNeverArrives.count() ? has_undelivered : is_clipped) = true;
+      text += row(result.variant, style_(Colour::cyan, bars(values, top)));
     }
-    if (group.empty()) return "";
-    const std::string limit = is_time ? short_duration(Duration{std::llround(top * 1e6)}) : grouped(std::llround(top));
-    const Message scale{is_time ? "summary.chart.latency" : "summary.chart.lag", {{"group", group}, {"top", limit}}};
-    const std::string title = top_of_start_up > top ? say("summary.after-start-up", {{"what", scale}}) : scale.text();
-    std::string text = "  " + cut_short(title, options_.columns - 2) + "\n";
-    for (std::size_t i = 0; i < tables.size(); ++i)
-      text += row(variants_[i].variant, style_(Colour::cyan, bars(tables[i], group + suffix, top)));
-    return text;
+    if (is_clipped) title = {"summary.after-start-up", {{"what", title}}};
+    if (has_undelivered) title = {"summary.chart.never", {{"what", title}}};
+    std::string heading;
+    for (const std::string& line : wrap(title.text(), options_.columns - 2)) heading += "  " + line + "\n";
+    return heading + text;
   }
 
   // The time axis, with a mark for each fault that begins or ends.
@@ -62,32 +56,64 @@ class TextCharts {
     std::string marks(cells_, '-');
     for (const Result& result : variants_)
       for (const StoryLine& line : result.story)
-        if (line.kind == StoryKind::fault) marks[cell_of(static_cast<double>((line.at - kStart).count()))] = '^';
+        if (line.kind == StoryKind::fault) marks[cell_of(line.at)] = '^';
     const bool faults = marks.find('^') != std::string::npos;
     return row(faults ? say("summary.chart.faults") : "", marks + " " + style_(Colour::dim, short_duration(end_)));
   }
 
  private:
-  std::size_t cell_of(double nanoseconds) const {
-    const double share = nanoseconds / static_cast<double>(std::max<std::int64_t>(1, end_.count()));
+  std::size_t cell_of(Instant at) const {
+    const double share = static_cast<double>((at - kStart).count()) / static_cast<double>(std::max<std::int64_t>(1, end_.count()));
     return std::min(cells_ - 1, static_cast<std::size_t>(share * static_cast<double>(cells_)));
   }
 
-  // A cell shows the highest sample of its time, and is blank without one.
-  std::string bars(const Csv& table, const std::string& name, double top) const {
+  static const Flow* flow_of(const Result& result, const std::string& group) {
+    if (!result.flows) return nullptr;
+    for (const Flow& flow : result.flows->clients)
+      if (flow.is_group && flow.name == group) return &flow;
+    return nullptr;
+  }
+
+  static bool is_long_enough(const Flow& flow, bool is_latency) {
+    constexpr std::ptrdiff_t kMinSamples = 10;
+    const auto has_lag = [](std::int64_t lag) { return lag > 0; };
+    return (is_latency ? std::ssize(flow.latency) : std::count_if(flow.lag.begin(), flow.lag.end(), has_lag)) >= kMinSamples;
+  }
+
+  // The figure of the table.
+  static std::int64_t peak(const Result& result, const std::string& group, bool is_latency) {
+    const StartUpFigures* figures = find_figures(result.start_ups, group);
+    return figures == nullptr ? 0 : is_latency ? figures->latency.max.count() : figures->max_lag.value_or(0);
+  }
+
+  // A cell has the highest value of its time, or -1.
+  std::vector<std::int64_t> cell_values(const Result& result, const std::string& group, bool is_latency) const {
+    std::vector<std::int64_t> values(cells_, -1);
+    const Flow* flow = flow_of(result, group);
+    if (flow == nullptr) return values;
+    if (is_latency) {
+      for (const LatencyRow& sent : flow->latency)
+        for (std::size_t cell = cell_of(sent.from); cell <= cell_of(sent.to - 1ns); ++cell)
+          values[cell] = std::max<std::int64_t>(values[cell], sent.max.count());
+      return values;
+    }
+    auto gap = flow->lag_gaps.begin();
+    for (std::size_t i = 0; i < flow->lag.size(); ++i) {
+      const Instant at = result.flows->sample_times[i];
+      while (gap != flow->lag_gaps.end() && gap->to < at) ++gap;
+      if (gap == flow->lag_gaps.end() || at <= gap->from) values[cell_of(at)] = std::max(values[cell_of(at)], flow->lag[i]);
+    }
+    return values;
+  }
+
+  std::string bars(const std::vector<std::int64_t>& values, std::int64_t top) const {
     static constexpr std::array kBlocks = {"\u2581", "\u2582", "\u2583", "\u2584",
                                            "\u2585", "\u2586", "\u2587", "\u2588"};
     static constexpr std::array kPlain = {"_", ".", ":", "-", "=", "+", "*", "#"};
-    std::vector<double> values(cells_, std::nan(""));
-    const std::size_t column = table.column(name);
-    for (std::size_t i = 0; i < table.rows.size(); ++i) {
-      double& value = values[cell_of(table.number(i, 0) * 1e9)];
-      value = std::fmax(value, table.number(i, column));
-    }
     std::string text;
-    for (const double value : values) {
-      const auto level = static_cast<std::size_t>(std::lround(std::fmin(1, std::fmax(0, value / top)) * 7));
-      text += std::isnan(value) ? " " : (options_.unicode ? kBlocks : kPlain)[level];
+    for (const std::int64_t value : values) {
+      const auto level = static_cast<std::size_t>((std::clamp<std::int64_t>(value, 0, top) * 7 + top / 2) / top);
+      text += value < 0 ? " " : value == kNeverArrives.count() ? "x" : (options_.unicode ? kBlocks : kPlain)[level];
     }
     return text;
   }
@@ -109,8 +135,7 @@ std::string charts_text(const std::vector<Result>& variants, const TextOptions& 
   constexpr std::size_t kMaxVariants = 4;
   if (variants.size() > kMaxVariants) return "";
   const TextCharts charts{variants, options};
-  const std::string text =
-      charts.chart(&Result::lag_series, "", false) + charts.chart(&Result::end_to_end_series, " p99_ms", true);
+  const std::string text = charts.chart(false) + charts.chart(true);
   return text.empty() ? text : text + charts.axis();
 }
 

@@ -2,6 +2,7 @@
 
 #include <utility>
 
+#include "core/replication/partition.hpp"
 #include "sim/record/recorder/extremes.hpp"
 #include "sim/run/progress/lag_sum.hpp"
 #include "sim/run/world/world.hpp"
@@ -58,6 +59,9 @@ void LagMeter::measure(const View& view, std::size_t number) {
   GroupLag::Sum& sum = cached.sums[kCommitted];
   const std::optional<std::int64_t> lag = figures.at_end = lag_sum(view, id, LagKind::committed);
   if (extremes_ != nullptr) extremes_->observe(group.lag_column, now_, lag);
+  if (const std::int64_t unknown = std::ssize(cached.parts) - sum.known;
+      records_gaps_ && std::exchange(group.unknown, unknown) != unknown)
+    update_gaps(view, number);
   if (traffic_) figures.with_traffic = lag;
   figures.measured = figures.measured || lag.has_value();
   // Another reader of the cache may have seen a value that did not last until the end of its instant.
@@ -89,6 +93,23 @@ void LagMeter::measure(const View& view, std::size_t number) {
   if (group.bound <= figures.max_backlog) return;
   figures.max_backlog = group.bound;
   figures.max_backlog_at = now_;
+}
+
+void LagMeter::update_gaps(const View& view, std::size_t number) {
+  bool lacks_leader = false, lacks_offset = false;
+  const GroupLag& cached = view.lag_cache().groups[number];
+  for (const auto& [tp, part] : cached.parts) {
+    if (part.lag[static_cast<std::size_t>(LagKind::committed)] >= 0 || view.metadata().partition(tp) == nullptr) continue;
+    const core::Partition* leader = view.leader_replica(tp);
+    lacks_leader = leader == nullptr || !leader->is_leader();
+    if (lacks_leader) break;
+    lacks_offset = lacks_offset || view.history().partition(tp).log_end > 0;
+  }
+  std::vector<LagGap>& gaps = groups_[number].gaps;
+  const bool is_open = !gaps.empty() && gaps.back().to == kNever, is_unknown = lacks_leader || lacks_offset;
+  if (is_open && is_unknown && gaps.back().lacks_leader == lacks_leader) return;
+  if (is_open) gaps.back().to = now_;
+  if (is_unknown) gaps.push_back({now_, kNever, lacks_leader});
 }
 
 void LagMeter::measure_after_start_up(const View& view, std::size_t number, std::int64_t appended, bool may_jump) {

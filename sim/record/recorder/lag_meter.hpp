@@ -28,6 +28,12 @@ struct LagFigures {
   std::int64_t max_after_start_up = 0, max_backlog_after_start_up = 0;  // 0 without a complete start-up
 };
 
+/// A time in which a partition with records had no consumer lag, so that the sum over the partitions was incomplete.
+struct LagGap {
+  Instant from{}, to = kNever;
+  bool lacks_leader = false;  // otherwise the partition had no committed offset
+};
+
 /// It reads the values at the end of each instant in which they may have changed.
 class LagMeter : public EventObserver {
  public:
@@ -35,6 +41,10 @@ class LagMeter : public EventObserver {
 
   /// It then also reports the extremes of each interval, which must outlive it.
   void report_to(Extremes& extremes, const World& world);
+
+  /// It then also records the gaps of each group.
+  void record_gaps() { records_gaps_ = true; }
+  const std::vector<LagGap>& gaps(std::size_t group) const { return groups_[group].gaps; }
 
   bool watches_events() const override { return !groups_.empty(); }
   bool watches(std::size_t) const override { return false; }
@@ -51,9 +61,12 @@ class LagMeter : public EventObserver {
     std::int64_t bound = 0;       // the backlog cannot be larger now
     std::int64_t later_bound = -1;  // the same for the peak after the start-up; -1 until that is first measured
     std::size_t lag_column = 0, backlog_column = 0;  // in `extremes_`
+    std::vector<LagGap> gaps;
+    std::int64_t unknown = 0;  // the partitions without a lag when `gaps` was last updated
   };
   void look(const World& world);
   void measure(const View& view, std::size_t number);
+  void update_gaps(const View& view, std::size_t number);
   void measure_after_start_up(const View& view, std::size_t number, std::int64_t appended, bool may_jump);
 
   std::vector<Group> groups_;
@@ -63,6 +76,7 @@ class LagMeter : public EventObserver {
   Instant now_ = kStart;
   std::uint64_t version_ = 0;  // of the LagCache
   bool traffic_ = true;        // it ran when the instant began
+  bool records_gaps_ = false;
 };
 
 }  // namespace kafkasim::sim

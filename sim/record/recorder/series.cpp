@@ -43,11 +43,15 @@ Count believed_availability(const View& view, TopicPartition tp, const Partition
   return partition.isr.size() < partition.replicas.size() ? 2 : 3;
 }
 
-Count nearest_rank(std::vector<std::int64_t>& values, std::size_t percent) {
-  if (values.empty()) return std::nullopt;
-  const auto rank = values.begin() + static_cast<std::ptrdiff_t>((values.size() * percent + 99) / 100 - 1);
-  std::nth_element(values.begin(), rank, values.end());
-  return *rank;
+void add_latency_columns(const std::string& client, const LatencyWindow& window, SeriesTable& table) {
+  for (const auto& [name, percent] : {std::pair{" p50_ms", 50}, {" p99_ms", 99}, {" max_ms", 100}})
+    table.add(
+        client + name,
+        [&window, rank = percent](const View&) {
+          const std::optional<Duration> value = window.percentile(rank);
+          return value ? Count{value->count()} : Count{};
+        },
+        SeriesTable::Format::millis);
 }
 
 FileChoice with_end(FileChoice files, const Scenario& scenario) {
@@ -125,21 +129,10 @@ Instant SeriesRecorder::next_sample(Instant last, Duration interval) const {
 }
 
 void SeriesRecorder::add_report_columns(const View& view) {
-  for (Producer& producer : producers_)
-    for (const auto& [name, percent] : {std::pair{" p50_ms", 50U}, {" p99_ms", 99U}, {" max_ms", 100U}})
-      latency.add(
-          view.host(producer.host).name + name,
-          [&producer, rank = percent](const View&) { return nearest_rank(producer.latencies, rank); },
-          SeriesTable::Format::millis);
+  for (const Producer& producer : producers_)
+    add_latency_columns(view.host(producer.host).name, producer.latencies, latency);
   for (std::size_t group = 0; group < latencies_.size(); ++group)
-    for (const auto& [name, percent] : {std::pair{" p50_ms", 50}, {" p99_ms", 99}, {" max_ms", 100}})
-      end_to_end.add(
-          view.scenario().consumers[group].name + name,
-          [&window = latencies_[group], rank = percent](const View&) {
-            const std::optional<Duration> value = window.percentile(rank);
-            return value ? Count{value->count()} : Count{};
-          },
-          SeriesTable::Format::millis);
+    add_latency_columns(view.scenario().consumers[group].name, latencies_[group], end_to_end);
   for (const GroupId group : all_groups(view)) {
     add_lag_columns(view, group, lag);
     report_backlog.add(view.names().group(group),
@@ -199,7 +192,7 @@ void SeriesRecorder::end_instant(const View& view) {
 
 bool SeriesRecorder::watches(std::size_t note_kind) const {
   return note_kind == kNoteKind<BatchClosed> || note_kind == kNoteKind<RecordsRejected> ||
-         note_kind == kNoteKind<BatchAcked> || note_kind == kNoteKind<PartitionChanged>;
+         note_kind == kNoteKind<PartitionChanged>;
 }
 
 void SeriesRecorder::executing(const World& world, std::uint64_t, const Event& event) {
@@ -226,12 +219,8 @@ void SeriesRecorder::noted(const World& world, HostIndex who, const Note& note) 
   if (producer == producers_.end() || producer->host != who) return;
   if (const auto* closed = get_if<BatchClosed>(&note)) {
     for (const RecordRun& run : closed->runs) count_sent(*producer, run);
-  } else if (const auto* rejected = get_if<RecordsRejected>(&note)) {
-    count_sent(*producer, rejected->run);
-  } else if (const Payload* payload = world.history.payload(get<BatchAcked>(note).payload)) {
-    for (const RecordRun& run : payload->runs)
-      for (std::int32_t i = 0; i < run.count; ++i)
-        producer->latencies.push_back(nanoseconds(world.now() - run.timestamp(i)));
+  } else {
+    count_sent(*producer, get<RecordsRejected>(note).run);
   }
 }
 
@@ -251,12 +240,12 @@ void SeriesRecorder::sample_report(const View& view) {
   record_levels(view);
   for (std::size_t group = 0; group < latencies_.size(); ++group)
     latencies_[group].advance(view.history().group(view.scenario().consumers[group].name)->end_to_end);
-  for (SeriesTable* table : {&lag, &report_backlog, &throughput, &latency, &end_to_end, &availability})
-    table->sample(view);
   for (Producer& producer : producers_) {
-    producer.latencies.clear();
+    producer.latencies.advance(view.history().producer(producer.host)->latency);
     producer.acked.push_back(view.history().producer(producer.host)->counts.acked);
   }
+  for (SeriesTable* table : {&lag, &report_backlog, &throughput, &latency, &end_to_end, &availability})
+    table->sample(view);
   for (std::size_t group = 0; group < delivered_.size(); ++group)
     delivered_[group].push_back(view.history().group(view.scenario().consumers[group].name)->delivered);
 }

@@ -80,7 +80,7 @@ class SeriesRecorder : public EventObserver {
     HostIndex host = 0;
     std::vector<std::int64_t> sent{};       // by row: counted when the batch is closed, dated by send()
     std::vector<std::int64_t> acked{};      // by row, since time 0
-    std::vector<std::int64_t> latencies{};  // of the records that were acknowledged since the last sample
+    LatencyWindow latencies{};  // of the records that were acknowledged since the last sample
   };
 
   Instant next_sample(Instant last, Duration interval) const;

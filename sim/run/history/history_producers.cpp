@@ -77,7 +77,7 @@ void History::not_handed_over(HostIndex producer, TopicId, const RecordRun& run)
 
 void History::lost_in_buffer(HostIndex producer, TopicPartition tp, const RecordRun& run, Instant now) {
   ProducerHistory& at = producers_.at(producer);
-  at.unsent.push_back({tp, run.first, run.count, run.handed_over, now, ErrorCode::NONE});
+  at.unsent.push_back({tp, run.first, run.count, run.handed_over, now, ErrorCode::NONE, run.spacing});
   at.by_partition[tp].sent += run.count;
   if (tp.partition < 0) return at.runs.skip(run);
   at.runs.add(tp, run);
@@ -105,6 +105,8 @@ void History::on(HostIndex who, BatchClosed& note, Instant now) {
   payload.closed = now;
   ++at.open_batches;
   INVARIANT(payload.records > 0, "a batch holds records");
+  RecordCounts& counts = at.by_partition[note.partition];
+  payload.position = std::exchange(counts.batched, counts.batched + payload.records);
   if (at.outside) return;
   const Instant oldest = payload.runs.front().handed_over;
   const std::int64_t records = payload.records;
@@ -113,7 +115,7 @@ void History::on(HostIndex who, BatchClosed& note, Instant now) {
     INVARIANT(at.split_records >= 0, "a batch that was too large goes again in parts");
     return;
   }
-  at.by_partition[note.partition].sent += records;
+  counts.sent += records;
   hand_over(at.gap_by_partition[note.partition], records, oldest);
   hand_over(partitions_[note.partition].unavailable, records, oldest);
   for (const RecordRun& run : payload.runs) at.runs.add(note.partition, run);
@@ -193,7 +195,7 @@ void History::on(HostIndex who, const RecordsRejected& note, Instant now) {
   at.counts.failed += note.run.count;
   at.by_partition[note.partition].sent += note.run.count;
   at.by_partition[note.partition].failed += note.run.count;
-  at.unsent.push_back({note.partition, note.run.first, note.run.count, note.run.handed_over, now, note.error});
+  at.unsent.push_back({note.partition, note.run.first, note.run.count, note.run.handed_over, now, note.error, note.run.spacing});
   at.exceptions[note.error] += note.run.count;
   at.runs.skip(note.run);
   at.gap.failed(note.run.count, now);

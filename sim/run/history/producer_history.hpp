@@ -38,9 +38,10 @@ struct Payload {
   Offset base_offset;     // set when the batch is acknowledged; unknown with acks=0
   Instant closed{};       // when the batch stopped accepting records
   Instant done = kNever;  // when the batch was acknowledged or failed
+  std::int64_t position = 0;  // the records in the producer's earlier batches for this partition
 
   friend bool operator==(const Payload&, const Payload&) = default;
-  FIELDS(state, partition, size_bytes, records, runs, error, base_offset, closed, done, resent, superseded, split_slot)
+  FIELDS(state, partition, size_bytes, records, runs, error, base_offset, closed, done, resent, superseded, split_slot, position)
 };
 
 /// Counters that exist per producer and per producer and partition.
@@ -49,8 +50,9 @@ struct RecordCounts {
   std::int64_t acked = 0;
   std::int64_t failed = 0;   // includes records that send() rejected
   std::int64_t removed = 0;  // by retention or compaction
+  std::int64_t batched = 0;  // only per partition; a record counts again when its batch is split
   friend bool operator==(const RecordCounts&, const RecordCounts&) = default;
-  FIELDS(sent, acked, failed, removed)
+  FIELDS(sent, acked, failed, removed, batched)
 };
 
 /// Measures runs of consecutive records that go to the same partition, in the order of the send() calls. Batches are
@@ -91,13 +93,14 @@ struct UnsentRecords {
   Instant since{};                    // when they were passed to send()
   Instant at{};                       // when they failed, or their process ended
   ErrorCode error = ErrorCode::NONE;  // NONE if their process ended
+  Duration spacing{};                 // between their calls of send()
   /// Whether the records were meant for `tp`, or timed out while they waited for the metadata of its topic.
   bool affects(TopicPartition tp) const {
     const bool timed_out = error == ErrorCode::REQUEST_TIMED_OUT || error == ErrorCode::LOCAL_MSG_TIMED_OUT;
     return partition == tp || (partition == TopicPartition{tp.topic, -1} && timed_out);
   }
   friend bool operator==(const UnsentRecords&, const UnsentRecords&) = default;
-  FIELDS(partition, first, count, since, at, error)
+  FIELDS(partition, first, count, since, at, error, spacing)
 };
 
 /// The indices of a producer's records that compaction, or DeleteRecords within a batch, removed from one partition.

@@ -190,6 +190,7 @@ std::int64_t deliver_from(World& world, HostIndex member, const std::string& gro
       count_redeliveries(known->second.handed_out, resumed, run->duplicate, first.value(), first.value() + count);
     PollReturned poll;
     poll.records.push_back({tp, first, count, run->skip + passed, run->batch});
+    if (world.observer != nullptr) world.observer->polled_second_cluster(world, member, poll);
     world.history.polled(member, poll, world.now());
     world.history.processed(member, tp, first, count, world.now());
     next += count;

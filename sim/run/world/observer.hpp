@@ -41,6 +41,8 @@ class EventObserver {
   virtual void call_began(const World& /*world*/, HostIndex /*who*/) {}
   virtual void call_returned(const World& /*world*/, HostIndex /*who*/, const CallReturned& /*returned*/) {}
   virtual void poll_returned(const World& /*world*/, HostIndex /*who*/, const PollReturned& /*returned*/) {}
+  /// A group that has failed over receives records without a simulated client.
+  virtual void polled_second_cluster(const World& /*world*/, HostIndex /*who*/, const PollReturned& /*returned*/) {}
 
   /// A server has finished the request on this connection. `response` is null for acks=0, and leaves the server at
   /// `sent`. It is called only if `watches_responses` is set, which is data so that other runs save a virtual call.

@@ -35,6 +35,9 @@ class ObserverList : public EventObserver {
   void poll_returned(const World& world, HostIndex who, const PollReturned& returned) override {
     for (EventObserver* observer : of_events_) observer->poll_returned(world, who, returned);
   }
+  void polled_second_cluster(const World& world, HostIndex who, const PollReturned& returned) override {
+    for (EventObserver* observer : of_events_) observer->polled_second_cluster(world, who, returned);
+  }
   void responded(const World& world, std::uint32_t connection, const Response* response, Instant sent) override {
     for (EventObserver* observer : of_events_) observer->responded(world, connection, response, sent);
   }

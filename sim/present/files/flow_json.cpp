@@ -1,0 +1,85 @@
+#include "sim/present/files/flow_json.hpp"
+
+#include <algorithm>
+
+#include "sim/common/text/number_format.hpp"
+#include "sim/common/util/json_writer.hpp"
+#include "sim/record/recorder/flow/flow.hpp"
+#include "sim/record/result/result.hpp"
+
+namespace kafkasim::sim {
+namespace {
+
+JsonText flow_seconds(Duration time) {
+  if (time == kNeverArrives) return {"-1"};
+  std::string text = seconds_text(time - time % 1us);
+  text.erase(text.find_last_not_of('0') + 1);
+  if (text.ends_with('.')) text.pop_back();
+  return {text};
+}
+
+JsonText flow_time(Instant at) { return at == kNever ? JsonText{"null"} : flow_seconds(at - kStart); }
+
+// The figures that the summary prints. Of several instances, the slowest one counts.
+void write_flow_figures(JsonWriter& json, const Flow& flow, const Result& result) {
+  LatencyFigures latency;
+  if (flow.is_group) {
+    const StartUpFigures& figures = *find_figures(result.start_ups, flow.name);
+    latency = figures.latency;
+    json.fields({{"start_up_end_s", flow_time(figures.is_separate() ? figures.end : kStart)},
+                 {"max_lag", figures.max_lag},
+                 {"max_backlog", figures.max_backlog}});
+  } else {
+    json.field("consumed", flow.consumed);
+    for (const auto& [name, figures] : result.produce_latency)
+      if (name.substr(0, name.find('/')) == flow.name && figures.max >= latency.max) latency = figures;
+  }
+  json.fields({{"p50_s", latency.count > 0 ? flow_seconds(latency.p50) : JsonText{"null"}},
+               {"max_s", latency.count > 0 ? flow_seconds(latency.max) : JsonText{"null"}}});
+}
+
+void write_flow(JsonWriter& json, const Flow& flow, const Result& result) {
+  json.begin_object();
+  json.fields({{"name", flow.name}, {"kind", flow.is_group ? "group" : "producer"}});
+  write_flow_figures(json, flow, result);
+  json.key("latency").list(flow.latency, [&](const LatencyRow& row) {
+    json.row({flow_time(row.from), flow_time(row.to), row.records, flow_seconds(row.p50), flow_seconds(row.p99),
+              flow_seconds(row.max), flow_seconds(row.slowest_arrived)});
+  });
+  json.key("marks").list(flow.marks, [&](const FlowMark& mark) {
+    json.begin_object();
+    json.fields({{"kind", mark.kind}, {"label", mark.label.text()}});
+    json.key("times").begin_array();
+    for (std::size_t i = 0; i < mark.edges.size(); i += 2)
+      json.row({flow_time(mark.edges[i]), flow_time(mark.edges[i + 1])});
+    json.end_array();
+    json.end_object();
+  });
+  if (const FlowMark& slow = flow.slow_partitions; !slow.edges.empty())
+    json.key("slow_partitions")
+        .record({{"label", slow.label.text()}, {"from_s", flow_time(slow.edges[0])}, {"to_s", flow_time(slow.edges[1])}});
+  json.key("waiting").list(flow.waiting, [&](const WaitingRow& row) {
+    json.row({flow_time(row.at), row.records[0], row.records[1], row.records[2], row.records[3], row.records[4]});
+  });
+  json.key("lag_gaps").list(flow.lag_gaps, [&](const LagGap& gap) {
+    json.row({flow_time(gap.from), flow_time(std::min(gap.to, kStart + result.simulated + 1us)),
+              gap.lacks_leader ? "no leader" : "no committed offset"});
+  });
+  json.end_object();
+}
+
+}  // namespace
+
+std::string flow_json(const Result& result, std::size_t limit) {
+  JsonWriter json{JsonWriter::Style::one_line};
+  json.begin_object();
+  json.fields({{"format", 1}, {"traffic_end_s", flow_time(result.flows->traffic_end)}});
+  std::size_t groups = 0, producers = 0;
+  json.key("clients").list(result.flows->clients, [&](const Flow& flow) {
+    if ((flow.is_group ? groups : producers)++ < limit) write_flow(json, flow, result);
+  });
+  json.end_object();
+  return json.take();
+}
+
+}  // namespace kafkasim::sim

@@ -1,0 +1,61 @@
+// The way of each client's records over time: their latency by send time, and where they wait. The plots, the report
+// and the charts of the summary all draw it.
+#pragma once
+
+#include <array>
+#include <cstdint>
+#include <string>
+#include <vector>
+
+#include "core/base/time.hpp"
+#include "sim/common/text/message.hpp"
+#include "sim/record/recorder/lag_meter.hpp"
+
+namespace kafkasim::sim {
+
+/// The latency of a record that does not arrive.
+inline constexpr Duration kNeverArrives = Duration::max();
+
+/// The records that were sent in [from, to). A record counts at its first delivery, or at its acknowledgement.
+struct LatencyRow {
+  Instant from{}, to{};
+  std::int64_t records = 0;
+  Duration p50{}, p99{}, max{};
+  Duration slowest_arrived{};
+};
+
+struct WaitingRow {
+  enum Place : std::uint8_t { in_producer, in_log, skipped, failed, lost };
+  Instant at{};
+  std::array<std::int64_t, 5> records{};  // by Place
+};
+
+/// The send times of records that share an outcome, or the times in which send() was blocked.
+struct FlowMark {
+  const char* kind = "";  // see series/flow.json in docs/results.md
+  Message label;
+  std::vector<Instant> edges{};  // the start and the end of each period
+};
+
+/// The records of a producer with all its instances, or the records for a group.
+struct Flow {
+  std::string name;
+  bool is_group = false;
+  bool consumed = false;     // of a producer: each of its records is for a group
+  std::int64_t harmed = 0;   // records that are lost, have failed or never arrive
+  Duration slowest{};        // of the records that arrive
+  std::vector<LatencyRow> latency{};
+  std::vector<FlowMark> marks{};
+  FlowMark slow_partitions{};  // it has a period only if the slowest records belong to one episode
+  std::vector<WaitingRow> waiting{};
+  std::vector<LagGap> lag_gaps{};
+  std::vector<std::int64_t> lag{};  // at Flows::sample_times; -1 if it is unknown
+};
+
+struct Flows {
+  std::vector<Flow> clients;  // the worst one first
+  std::vector<Instant> sample_times;
+  Instant traffic_end = kNever;
+};
+
+}  // namespace kafkasim::sim

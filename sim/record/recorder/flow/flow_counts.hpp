@@ -1,0 +1,67 @@
+// The counts from which a Flow is made. They are kept for each interval of time, so their size does not depend on the
+// number of records.
+#pragma once
+
+#include <array>
+#include <cstdint>
+#include <vector>
+
+#include "sim/record/recorder/flow/coarse_histogram.hpp"
+#include "sim/record/recorder/flow/flow.hpp"
+
+namespace kafkasim::sim {
+
+struct FlowInterval {
+  enum Count : std::uint8_t {
+    // The records that were sent in the interval. A lost or failed record may have been delivered.
+    sent,
+    lost,
+    failed,
+    duplicated,
+    redelivered,
+    explained,     // lost or failed, and not delivered
+    before_start,  // below the group's first position
+    filtered,      // aborted or compacted
+    missing,       // not delivered for any other reason
+    // The changes during the interval. The last three cover only records that are never delivered.
+    left_producer,
+    arrived,
+    became_lost,
+    became_failed,
+    became_dropped,
+    blocked_ns,
+    // The levels at its end.
+    held,  // not yet processed, and delivered or preloaded
+    backlog,
+    kCounts
+  };
+  std::array<std::int64_t, kCounts> counts{};
+  CoarseHistogram latencies;  // of the records that were sent in it
+};
+
+struct FlowCounts {
+  Flow flow;
+  std::vector<FlowInterval> intervals{1};
+  std::int64_t pending = 0, dropped = 0;  // undelivered records without a response; `dropped`: their process has ended
+  std::int64_t copies = 0;                // as the metric `duplicated` counts them
+  std::int64_t passed = 0;                // records that the group has skipped or left unprocessed
+
+  std::int64_t total(FlowInterval::Count count) const;
+};
+
+/// The intervals of a finished run.
+struct FlowGrid {
+  std::vector<Instant> edges;  // interval i is [edges[i], edges[i + 1])
+  Duration shown{};            // the length of the time axis that the result is meant for
+};
+
+// Defined in flow_rows.cpp.
+
+/// Returns the starts and the ends of the periods in which the count is above `minimum`, without short interruptions.
+std::vector<Instant> flow_periods(const FlowGrid& grid, const FlowCounts& client, FlowInterval::Count count,
+                                  std::int64_t minimum = 0);
+/// Merges the intervals into about 100 rows. An interval that contains one of the `cuts` starts a row.
+std::vector<LatencyRow> latency_rows(const FlowGrid& grid, const FlowCounts& client, std::vector<Instant> cuts);
+std::vector<WaitingRow> waiting_rows(const FlowGrid& grid, const FlowCounts& client);
+
+}  // namespace kafkasim::sim

@@ -1,0 +1,87 @@
+#include "sim/record/recorder/flow/flow_marks.hpp"
+
+#include <algorithm>
+#include <utility>
+
+#include "sim/run/check/verdict.hpp"
+#include "sim/run/history/history.hpp"
+
+namespace kafkasim::sim {
+namespace {
+
+// The reasons for which a group does not receive records that are in the log.
+struct UndeliveredReasons {
+  std::int64_t unread = 0, skipped = 0, before_start = 0;
+  bool aborted = false, compacted = false;
+};
+
+UndeliveredReasons undelivered_reasons(const View& view, const Verdict& verdict, const GroupHistory& group) {
+  const DeliveryVerdict& delivery = verdict.groups.find(group.name)->second.all;
+  UndeliveredReasons reasons{delivery.unread, delivery.skipped.total()};
+  const bool reads_committed = view.group_spec(group.name)->prototype.reads_committed();
+  for (const auto& [tp, began] : group.began) {
+    const PartitionHistory& partition = view.history().partition(tp);
+    reasons.aborted = reasons.aborted || (reads_committed && !partition.aborted.empty());
+    reasons.compacted = reasons.compacted || !partition.compacted.empty();
+    if (began <= partition.preloaded) continue;
+    reasons.before_start += began - partition.preloaded;
+    if (const auto read = group.partitions.find(tp); read != group.partitions.end())
+      reasons.before_start -= read->second.handed_out.count(partition.preloaded, began);
+  }
+  return reasons;
+}
+
+// The label gives a reason only if that reason accounts for exactly these records.
+const char* missing_label(const FlowCounts& client, const UndeliveredReasons& reasons, std::int64_t records) {
+  if (records == client.dropped) return "flow.dropped";
+  if (records == client.pending) return "flow.pending";
+  if (records == reasons.unread) return "flow.unread";
+  if (records == reasons.skipped) return "flow.skipped";
+  return client.flow.is_group ? "flow.missing" : "flow.unacknowledged";
+}
+
+}  // namespace
+
+void add_flow_marks(const View& view, const Verdict& verdict, const FlowGrid& grid, FlowCounts& client) {
+  using enum FlowInterval::Count;
+  const GroupHistory* group = client.flow.is_group ? view.history().group(client.flow.name) : nullptr;
+  const UndeliveredReasons reasons =
+      group != nullptr ? undelivered_reasons(view, verdict, *group) : UndeliveredReasons{};
+  const bool is_filtered =
+      (reasons.aborted || reasons.compacted) && reasons.unread + reasons.skipped + client.pending + client.dropped == 0;
+  std::int64_t early = reasons.before_start;
+  for (FlowInterval& interval : client.intervals) {
+    auto& counts = interval.counts;
+    const std::int64_t rest = std::max<std::int64_t>(0, counts[sent] - interval.latencies.count() - counts[explained]);
+    counts[before_start] = std::min(rest, early);
+    early -= counts[before_start];
+    counts[is_filtered ? filtered : missing] = rest - counts[before_start];
+  }
+  const auto add = [&](const char* kind, FlowInterval::Count count, const char* label, std::int64_t records) {
+    if (std::vector<Instant> edges = flow_periods(grid, client, count); records > 0 && !edges.empty())
+      client.flow.marks.push_back({kind, Message{label, {{"records", records}}}, std::move(edges)});
+    return records;
+  };
+  std::int64_t& harmed = client.flow.harmed;
+  harmed += add("lost", lost, "flow.lost", client.total(lost));
+  harmed += add("failed", failed, "flow.failed", client.total(failed));
+  harmed += add("missing", missing, missing_label(client, reasons, client.total(missing)), client.total(missing));
+  add("duplicated", duplicated, "flow.duplicated", client.copies);
+  add("omitted", before_start, "flow.before-start", client.total(before_start));
+  add("omitted", filtered,
+      !reasons.compacted ? "flow.aborted"
+      : reasons.aborted  ? "flow.filtered"
+                         : "flow.compacted",
+      client.total(filtered));
+  if (group != nullptr) {
+    add("redelivered", redelivered, "flow.redelivered", group->redelivered);
+    client.passed = reasons.skipped + group->abandoned();
+    for (const Unworked& unprocessed : group->unworked()) client.passed += unprocessed.records;
+  }
+  // The first send() of a producer waits briefly for metadata.
+  if (const Duration blocked{client.total(blocked_ns)}; blocked >= 250ms)
+    client.flow.marks.push_back({"blocked", Message{"flow.blocked", {{"time", blocked}}},
+                                 flow_periods(grid, client, blocked_ns, (blocked / 5000).count())});
+}
+
+}  // namespace kafkasim::sim

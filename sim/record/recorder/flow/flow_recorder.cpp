@@ -1,0 +1,151 @@
+#include "sim/record/recorder/flow/flow_recorder.hpp"
+
+#include <algorithm>
+#include <utility>
+
+#include "sim/run/check/verdict.hpp"
+#include "sim/run/progress/lag_sum.hpp"
+#include "sim/run/world/world.hpp"
+
+namespace kafkasim::sim {
+namespace {
+
+// The preloaded and the delivered records that the group has not processed once.
+std::int64_t held_records(const View& view, GroupId id) {
+  const GroupHistory& history = view.history().group(id);
+  std::int64_t records = 0;
+  for (const auto& [tp, part] : view.lag_cache().groups[static_cast<std::size_t>(id.value())].parts) {
+    const std::int64_t preloaded = view.history().partition(tp).preloaded;
+    records += preloaded;
+    if (const auto at = history.partitions.find(tp); at != history.partitions.end())
+      records += at->second.handed_out.size() - at->second.handed_out.count(0, preloaded) - at->second.worked.size();
+  }
+  for (const ConsumerDriver& member : view.members(id))
+    GroupProgress{view, id}.each_polled(member, [&](const PolledRecords& range, std::int64_t from, std::int64_t to) {
+      if (from < to) records -= to - from - history.partitions.at(range.partition).worked.count(from, to);
+    });
+  return records;
+}
+
+}  // namespace
+
+std::size_t FlowRecorder::interval_at(Instant at) const {
+  if (at >= edges_.back()) return edges_.size() - 1;
+  return static_cast<std::size_t>(std::upper_bound(edges_.begin() + 1, edges_.end(), at) - edges_.begin() - 1);
+}
+
+void FlowRecorder::add(FlowCounts& client, RecordRun run, FlowInterval::Count count, Instant arrival) {
+  const Instant last = run.timestamp(run.count - 1);
+  last_send_ = std::max(last_send_, last);
+  while (run.count > 0) {
+    const std::size_t i = interval_at(run.handed_over);
+    const bool is_split = i + 1 < edges_.size() && last >= edges_[i + 1];
+    const auto part =
+        is_split ? static_cast<std::int32_t>((edges_[i + 1] - run.handed_over - 1ns) / run.spacing + 1) : run.count;
+    if (arrival != kNever) client.intervals[i].latencies.add_run(arrival - run.handed_over, run.spacing, part);
+    (arrival == kNever ? client.intervals[i] : client.intervals.back()).counts[count] += part;
+    run.pass(part);
+  }
+}
+
+std::vector<FlowRecorder::Reader>& FlowRecorder::readers_of(const World& world, TopicPartition tp) {
+  const auto found = readers_.find(tp);
+  return found != readers_.end() ? found->second : add_readers(world, tp);
+}
+
+void FlowRecorder::executing(const World& world, std::uint64_t /*number*/, const Event& event) {
+  for (; next_ <= event.at; next_ = next_edge(next_)) {
+    sample(View{world, next_ - 1ns});
+    edges_.push_back(next_);
+    for (FlowCounts& client : clients_) client.intervals.emplace_back();
+  }
+}
+
+// The other records are counted at the end of the run, because the history keeps them.
+void FlowRecorder::noted(const World& world, HostIndex producer, const Note& note) {
+  const Payload* payload = world.history.payload(get<BatchAcked>(note).payload);
+  if (payload == nullptr) return;
+  const auto count = [&](FlowCounts& client) {
+    for (const RecordRun& run : payload->runs) add(client, run, FlowInterval::sent);
+    client.intervals.back().counts[FlowInterval::left_producer] += payload->records;
+  };
+  for (const Reader& reader : readers_of(world, payload->partition)) count(clients_[reader.group]);
+  if (!complete_) return;
+  FlowCounts& client = clients_[senders_.at(producer).client];
+  count(client);
+  for (const RecordRun& run : payload->runs) add(client, run, FlowInterval::arrived, world.now());
+}
+
+void FlowRecorder::poll_returned(const World& world, HostIndex member, const PollReturned& returned) {
+  if (returned.records.empty()) return;
+  const std::size_t group = View{world}.consumer_driver(member)->group;
+  for (const PolledRecords& range : returned.records) {
+    const Payload* payload = world.history.payload(range.batch->payload);
+    std::vector<Reader>& readers = readers_of(world, range.partition);
+    const auto reader = std::partition_point(readers.begin(), readers.end(),
+                                             [group](const Reader& earlier) { return earlier.group < group; });
+    if (payload == nullptr || reader == readers.end() || reader->group != group) continue;
+    IntervalSet& delivered = reader->delivered[world.history.producer_of(range.batch->payload).value_or(0)];
+    const auto count = [&](std::int64_t from, std::int64_t to, bool is_first) {
+      each_part(payload->runs, static_cast<std::int32_t>(from - payload->position),
+                static_cast<std::int32_t>(to - from), [&](const RecordRun& run) {
+                  if (!is_first) return add(clients_[group], run, FlowInterval::redelivered);
+                  add(clients_[group], run, FlowInterval::arrived, world.now());
+                  reader->slowest = std::max(reader->slowest, world.now() - run.handed_over);
+                });
+    };
+    const std::int64_t first = payload->position + range.skip, end = first + range.count;
+    std::int64_t repeated = range.count;
+    each_gap(delivered, first, end, [&](std::int64_t from, std::int64_t to) {
+      count(from, to, true);
+      repeated -= to - from;
+    });
+    delivered.insert(first, end);
+    if (repeated == 0) continue;
+    // A copy at another offset is a duplicate, and no redelivery.
+    const auto& partitions = world.history.group(GroupId{static_cast<std::int32_t>(group)}).partitions;
+    if (const auto at = partitions.find(range.partition);
+        at != partitions.end() && at->second.handed_out.contains(range.first.value()))
+      count(first, first + repeated, false);
+  }
+}
+
+std::vector<PayloadId> FlowRecorder::unusual_batches(const ProducerHistory& history, const ProducerVerdict& judged) {
+  std::vector<PayloadId> batches;
+  history.payloads.each([&](PayloadId id, const Payload& payload) {
+    bool is_unusual = payload.state != Payload::State::acked;
+    for (const IntervalSet* records : {&judged.lost_records, &judged.duplicated_records})
+      for (const RecordRun& run : payload.runs)
+        is_unusual = is_unusual || (!records->empty() && records->count(run.first, run.first + run.count) > 0);
+    if (is_unusual && !payload.superseded) batches.push_back(id);
+  });
+  return batches;
+}
+
+void FlowRecorder::sample(const View& view) {
+  for (std::size_t group = 0; group < view.scenario().consumers.size(); ++group) {
+    const GroupId id{static_cast<std::int32_t>(group)};
+    clients_[group].flow.lag.push_back(lag_sum(view, id, LagKind::committed).value_or(-1));
+    if (!complete_) continue;
+    auto& counts = clients_[group].intervals.back().counts;
+    counts[FlowInterval::backlog] = lag_sum(view, id, LagKind::backlog).value_or(0);
+    counts[FlowInterval::held] = held_records(view, id);
+  }
+  if (complete_) sample_producers(view);
+}
+
+void FlowRecorder::sample_producers(const View& view) {
+  for (auto& [index, sender] : senders_) {
+    const ProducerDriver* driver = view.producer_driver(index);
+    if (driver == nullptr || view.host(index).producer() == nullptr) continue;
+    last_seen_[view.host(index).node.value()] = view.now();
+    const LatencyHistogram& ended = view.history().producer(index)->blocked;
+    const Duration open = driver->blocked && !driver->calling ? view.now() - driver->blocked_since : Duration{};
+    const std::int64_t total = (ended.mean() * ended.count() + open).count();
+    std::int64_t& blocked = clients_[sender.client].intervals.back().counts[FlowInterval::blocked_ns];
+    blocked = std::max(blocked, std::min(total - std::exchange(sender.blocked_ns, total),
+                                         (view.now() + 1ns - edges_.back()).count()));
+  }
+}
+
+}  // namespace kafkasim::sim

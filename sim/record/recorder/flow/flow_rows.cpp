@@ -1,0 +1,120 @@
+// Reduces the counts of all intervals to the rows and periods that a picture can show.
+#include <algorithm>
+#include <cstdlib>
+
+#include "sim/record/recorder/flow/flow_counts.hpp"
+
+namespace kafkasim::sim {
+namespace {
+
+std::int64_t waiting_total(const WaitingRow& row) {
+  std::int64_t total = 0;
+  for (const std::int64_t records : row.records) total += records;
+  return total;
+}
+
+// Keeps the lowest and the highest row of each part of the time, and the last row.
+std::vector<WaitingRow> extreme_rows(const std::vector<WaitingRow>& rows, Duration part) {
+  std::vector<WaitingRow> kept;
+  const auto keep = [&kept](const WaitingRow& row) {
+    if (kept.size() > 1 && kept.back().records == row.records && kept[kept.size() - 2].records == row.records)
+      kept.pop_back();
+    if (kept.empty() || kept.back().at < row.at) kept.push_back(row);
+  };
+  for (std::size_t first = 0, next = 0; first < rows.size(); first = next) {
+    std::size_t low = first, high = first;
+    for (; next < rows.size() && rows[next].at <= rows[first].at + part; ++next) {
+      if (waiting_total(rows[next]) < waiting_total(rows[low])) low = next;
+      if (waiting_total(rows[next]) >= waiting_total(rows[high])) high = next;
+    }
+    keep(rows[std::min(low, high)]);
+    keep(rows[std::max(low, high)]);
+  }
+  keep(rows.back());
+  return kept;
+}
+
+}  // namespace
+
+std::int64_t FlowCounts::total(FlowInterval::Count count) const {
+  std::int64_t sum = 0;
+  for (const FlowInterval& interval : intervals) sum += interval.counts[count];
+  return sum;
+}
+
+std::vector<Instant> flow_periods(const FlowGrid& grid, const FlowCounts& client, FlowInterval::Count count,
+                                  std::int64_t minimum) {
+  std::vector<Instant> edges;
+  bool has_other_records = false;  // since the last period; at a low rate, many intervals have no record at all
+  for (std::size_t i = 0; i < client.intervals.size(); ++i) {
+    if (client.intervals[i].counts[count] <= minimum) {
+      has_other_records = has_other_records || client.intervals[i].counts[FlowInterval::sent] > 0;
+      continue;
+    }
+    if (!edges.empty() && grid.edges[i] - edges.back() <= grid.shown / (has_other_records ? 50 : 15))
+      edges.pop_back();
+    else
+      edges.push_back(grid.edges[i]);
+    edges.push_back(grid.edges[i + 1]);
+    has_other_records = false;
+  }
+  return edges;
+}
+
+std::vector<LatencyRow> latency_rows(const FlowGrid& grid, const FlowCounts& client, std::vector<Instant> cuts) {
+  constexpr std::int64_t kEnoughRecords = 30;  // a row with fewer can be three times as long
+  std::sort(cuts.begin(), cuts.end());
+  std::vector<LatencyRow> rows;
+  LatencyRow row;
+  CoarseHistogram arrived;
+  const auto end_row = [&] {
+    const auto percentile = [&](std::int64_t percent) {
+      const std::int64_t rank = (row.records * percent + 99) / 100;
+      return rank > arrived.count() ? kNeverArrives : arrived.at_rank(rank);
+    };
+    if (row.records == 0) return;
+    rows.push_back({row.from, row.to, row.records, percentile(50), percentile(99), percentile(100),
+                    arrived.count() > 0 ? arrived.max() : kNeverArrives});
+    row = {};
+    arrived = {};
+  };
+  auto cut = cuts.begin();
+  for (std::size_t i = 0; i < client.intervals.size(); ++i) {
+    for (; cut != cuts.end() && *cut < grid.edges[i + 1]; ++cut) end_row();
+    if (grid.edges[i] - row.from >= grid.shown / (row.records < kEnoughRecords ? 33 : 100)) end_row();
+    const FlowInterval& interval = client.intervals[i];
+    const std::int64_t records =
+        interval.latencies.count() + interval.counts[FlowInterval::explained] + interval.counts[FlowInterval::missing];
+    if (records == 0) continue;
+    if (row.records == 0) row.from = grid.edges[i];
+    row.to = grid.edges[i + 1];
+    row.records += records;
+    arrived.merge(interval.latencies);
+  }
+  end_row();
+  return rows;
+}
+
+std::vector<WaitingRow> waiting_rows(const FlowGrid& grid, const FlowCounts& client) {
+  using enum FlowInterval::Count;
+  std::vector<WaitingRow> rows;
+  FlowInterval sum;
+  for (std::size_t i = 0; i < client.intervals.size(); ++i) {
+    const auto& now = client.intervals[i].counts;
+    auto& total = sum.counts;
+    for (const auto count : {sent, before_start, left_producer, arrived, became_lost, became_failed, became_dropped})
+      total[count] += now[count];
+    const std::int64_t gone = total[before_start] + total[became_lost] + total[became_failed] + total[became_dropped];
+    const std::int64_t waiting = std::max<std::int64_t>(0, total[sent] - total[arrived] + now[held] - gone);
+    // A record can be processed before it is acknowledged.
+    std::int64_t in_producer = std::max<std::int64_t>(0, total[sent] - total[left_producer]);
+    if (client.flow.is_group) in_producer = std::min(in_producer, waiting);
+    // `waiting` still has the records that the group has passed, and the backlog has those that it will process again.
+    const std::int64_t stored = std::max<std::int64_t>(0, waiting - in_producer), in_log = std::min(stored, now[backlog]);
+    const std::int64_t skipped = std::min(stored - in_log, client.passed) + total[became_dropped];
+    rows.push_back({grid.edges[i + 1], {in_producer, in_log, skipped, total[became_failed], total[became_lost]}});
+  }
+  return extreme_rows(rows, grid.shown / 250);
+}
+
+}  // namespace kafkasim::sim
