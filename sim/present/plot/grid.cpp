@@ -8,14 +8,16 @@
 #include <utility>
 
 #include "core/base/stable_order.hpp"
+#include "sim/present/plot/flow/flow_panels.hpp"
 #include "sim/present/plot/key_metrics.hpp"
 #include "sim/present/plot/lanes.hpp"
 #include "sim/present/plot/line_styles.hpp"
+#include "sim/present/plot/seed_bands.hpp"
 
 namespace kafkasim::sim {
 namespace {
 
-constexpr std::size_t kMaxOverlaidRuns = 5, kMaxColumns = 4, kMaxClients = 6, kMaxCrossings = 4, kMaxNoteLines = 3;
+constexpr std::size_t kMaxOverlaidRuns = 5, kMaxColumns = 4, kMaxClients = 6, kMaxCrossings = 4, kMaxNoteLines = 4;
 
 // Compares the highest values of two lines in 200 parts of the time.
 std::size_t crossings(const Points& a, const Points& b) {
@@ -60,8 +62,13 @@ struct LineVariety {
 // Keeps the clients with the highest peaks. Returns the number of all clients.
 std::size_t limit_clients(PlotRow& row, std::size_t limit) {
   std::map<std::string, double> peaks;
-  for (const DataLine& line : row.lines) peaks[line.client] = std::max(peaks[line.client], highest(line.points));
-  std::vector<std::pair<std::string, double>> ranked{peaks.begin(), peaks.end()};
+  std::vector<std::pair<std::string, double>> ranked;  // flows come with the worst one first, which decides a tie
+  for (const DataLine& line : row.lines) {
+    if (!peaks.contains(line.client)) ranked.emplace_back(line.client, 0);
+    const bool is_harmed = line.flow != nullptr && line.flow->has_harm();
+    peaks[line.client] = is_harmed ? HUGE_VAL : std::max({peaks[line.client], highest(line.points), highest(line.high)});
+  }
+  for (auto& [client, peak] : ranked) peak = peaks[client];
   stable_order(ranked, [](const auto& a, const auto& b) { return a.second > b.second; });
   for (std::size_t i = limit; i < ranked.size(); ++i)
     std::erase_if(row.lines, [&](const DataLine& line) { return line.client == ranked[i].first; });
@@ -75,7 +82,7 @@ double last_change(const std::vector<PlotRow>& rows) {
     for (const DataLine& line : row.lines)
       for (std::size_t i = 0; row.shape != Shape::percentile && i < line.points.size(); ++i)
         if (const Curve::Point& point = line.points[i];
-            !std::isnan(point.y) && (i == 0 || row.shape == Shape::latency || point.y != line.points[i - 1].y))
+            !std::isnan(point.y) && (i == 0 || row.shape == Shape::latency || row.shape == Shape::send_time || point.y != line.points[i - 1].y))
           last = std::max(last, point.x);
   return last;
 }
@@ -92,18 +99,47 @@ Axis percentile_axis(const PlotRow& row) {
   return axis;
 }
 
-// Joins the items with commas, in lines of at most `width` ems.
-std::vector<std::string> wrapped(const std::string& title, const std::vector<std::string>& items, double width) {
-  std::vector<std::string> lines{title};
-  for (std::size_t i = 0; i < items.size(); ++i) {
-    const std::string item = items[i] + (i + 1 < items.size() ? "," : "");
-    if (i == 0) lines.back() += ":";
-    if (text_width(lines.back() + " " + item) <= width || lines.size() == kMaxNoteLines)
-      lines.back() += " " + item;
+// Joins the items with semicolons, in lines of at most `width` ems. An item that is too long breaks between its words.
+std::vector<std::string> wrapped(const std::vector<std::string>& items, double width) {
+  std::vector<std::string> lines;
+  const auto add = [&](const std::string& text) {
+    if (!lines.empty() && (text_width(lines.back() + " " + text) <= width || lines.size() == kMaxNoteLines))
+      lines.back() += " " + text;
     else
-      lines.push_back(item);
+      lines.push_back(text);
+  };
+  for (std::size_t i = 0; i < items.size(); ++i) {
+    std::string item = items[i] + (i + 1 < items.size() ? ";" : "");
+    for (const std::string_view space : {" (", ", ", " after"})
+      if (const std::size_t at = item.find(space); at != std::string::npos && text_width(item) > width) {
+        add(item.substr(0, at + space.find(' ')));
+        item.erase(0, at + space.find(' ') + 1);
+      }
+    add(item);
   }
   return lines;
+}
+
+bool is_flow_row(const PlotRow& row) { return row.shape == Shape::send_time || row.shape == Shape::waiting; }
+
+// Two or three clients of a single run each get a column, if all rows draw their flows. Returns a run for each column.
+std::vector<RunData> split_by_client(std::vector<PlotRow>& rows, const RunData& run) {
+  std::vector<const FlowData*> clients;
+  for (const PlotRow& row : rows) {
+    if (!is_flow_row(row) || row.lines.size() != rows.front().lines.size()) return {};
+    for (std::size_t i = 0; i < row.lines.size(); ++i) {
+      if (i == clients.size()) clients.push_back(row.lines[i].flow);
+      if (clients[i] != row.lines[i].flow) return {};
+    }
+  }
+  if (clients.size() < 2 || clients.size() > 3) return {};
+  std::vector<RunData> columns(clients.size(), run);
+  for (std::size_t i = 0; i < clients.size(); ++i) {
+    const std::string &name = clients[i]->name, words = run.label_of(name);
+    columns[i].label = words != name ? words : (clients[i]->is_group ? "group " : "producer ") + name;
+    for (PlotRow& row : rows) row.lines[i].run = i;
+  }
+  return columns;
 }
 
 Panel blank_panel() { return {.rows = {{0, ""}}, .height = 0.1, .framed = false}; }
@@ -125,9 +161,8 @@ class PlotGrid {
     chart_.columns = cells_.size() > kMaxColumns ? (cells_.size() + 1) / 2 : cells_.size();
     chart_.zoom *= 1 - 0.06 * static_cast<double>(chart_.columns - 1);
     leave_out(shown, runs.size(), "the first ", "runs", "--variant", chart_);
-    const std::size_t limit = std::clamp<std::size_t>(Legend::kColours / rows_.size(), 3, kMaxClients);
     for (PlotRow& row : rows_) {
-      leave_out(limit, limit_clients(row, limit), "the highest ", "clients", "--client", chart_);
+      leave_out(kMaxClients, limit_clients(row, kMaxClients), "the highest ", row.by_partition ? "partitions" : "clients", row.by_partition ? nullptr : "--client", chart_);
       if (overlay_ || LineVariety{row}.clients)
         std::erase_if(row.lines, [](const DataLine& line) { return line.secondary; });
     }
@@ -136,14 +171,15 @@ class PlotGrid {
   Chart chart() && {
     // The width of a panel depends on the labels of all vertical axes.
     Chart measured = chart_;
-    for (const PlotRow& row : rows_) measured.panels.push_back({.y = value_axis(row), .y_label = "unit"});
+    for (const PlotRow& row : rows_) measured.panels.push_back({.y = axes_.emplace_back(value_axis(row, runs_)), .y_label = "unit"});
     if (options_.events) measured.panels.push_back(empty_strip());
     width_ = note_width(measured);
+    em_ = (chart_.x.high - chart_.x.low) / label_width(measured);
     for (std::size_t first = 0; first < cells_.size(); first += chart_.columns)
       add_block(std::span{cells_}.subspan(first, std::min(chart_.columns, cells_.size() - first)),
                 label_width(measured));
     chart_.legend = legend_.entries();
-    if (has_start_up_) chart_.legend.push_back({Stroke::square, Palette::pale_blue, "start-up of the group"});
+    if (has_start_up_) chart_.legend.push_back({Stroke::square, Hue::start_up, "start-up of the group"});
     return std::move(chart_);
   }
 
@@ -166,14 +202,70 @@ class PlotGrid {
     }
     fill_row();
     for (const PlotRow& row : rows_) {
-      for (const Cell cell : cells) chart_.panels.push_back(panel_of(row, cell));
+      const std::size_t first = chart_.panels.size();
+      std::vector<Panel> panels;
+      std::vector<LegendEntry> legend;
+      for (const Cell cell : cells) panels.push_back(panel_of(row, cell, legend));
+      if (row.shape == Shape::send_time) {
+        add_outcome_strips(row, cells, panels);
+        fill_row();
+      }
+      for (Panel& panel : panels) chart_.panels.push_back(std::move(panel));
       fill_row();
+      Panel& top = chart_.panels[first];
+      top.caption = title_of(row);
+      top.legend = std::move(legend);
+      if (cells_.size() == 1 && top.notes.size() == 1 && 1.2 * text_width(top.caption + top.notes[0]) < width_)
+        top.caption += ": " + std::exchange(top.notes, {}).front();
     }
   }
 
-  Panel panel_of(const PlotRow& row, Cell cell) {
-    Panel panel{.y = value_axis(row)};
-    panel.y_label = row.shape == Shape::total || row.shape == Shape::level ? "records"
+  std::vector<const DataLine*> lines_in(const PlotRow& row, Cell cell) const {
+    std::vector<const DataLine*> lines;
+    for (const DataLine& line : row.lines)
+      if (&runs_[line.run] >= cell.data() && &runs_[line.run] < cell.data() + cell.size()) lines.push_back(&line);
+    return lines;
+  }
+
+  // The run or the client that tells the line from the others of its panel.
+  std::string owner_of(const DataLine& line, const LineVariety& variety) const {
+    return overlay_ ? name_of(runs_, runs_[line.run]) : variety.clients ? runs_[line.run].label_of(line.client) : "";
+  }
+
+  // The strips take over the notes of the panels below them.
+  void add_outcome_strips(const PlotRow& row, std::span<const Cell> cells, std::vector<Panel>& panels) {
+    std::vector<std::vector<FlowData::Outcome>> outcomes(cells.size());
+    bool has_never = false;
+    for (std::size_t i = 0; i < cells.size(); ++i)
+      for (const DataLine* line : lines_in(row, cells[i])) {
+        has_never = has_never || std::max(highest(line->points), highest(line->high)) == HUGE_VAL;
+        if (line->flow == nullptr) continue;
+        const std::string owner = owner_of(*line, LineVariety{row});
+        for (const FlowData::Outcome& outcome : line->flow->outcomes)
+          outcomes[i].emplace_back(outcome).label.insert(0, owner.empty() ? "" : owner + ": ");
+      }
+    std::vector<Panel> strips = outcome_strips(outcomes, has_never, scale());
+    for (std::size_t i = 0; i < cells.size(); ++i) {
+      strips[i].notes = std::exchange(panels[i].notes, {});
+      panels[i].attached = true;
+      chart_.panels.push_back(std::move(strips[i]));
+    }
+  }
+
+  PanelScale scale() const { return {chart_.x, em_}; }
+
+  void add_guides(const PlotRow& row, Cell cell, Panel& panel) const {
+    panel.marks = marks_of(cell, chart_.x);
+    const double end = cell.front().traffic_end;
+    bool is_shared = true;
+    for (const RunData& run : cell) is_shared = is_shared && std::abs(run.traffic_end - end) < em_;
+    if (is_shared) mark_traffic_end(end, &row == &rows_.front(), scale(), panel);
+  }
+
+  Panel panel_of(const PlotRow& row, Cell cell, std::vector<LegendEntry>& row_legend) {
+    const Axis& y = axes_[static_cast<std::size_t>(&row - rows_.data())];
+    Panel panel{.y = y};
+    panel.y_label = row.shape == Shape::total || row.shape == Shape::level || row.shape == Shape::waiting ? "records"
                     : row.shape == Shape::rate                             ? "records/s"
                     : row.shape == Shape::offset                           ? "offset"
                     : row.shape == Shape::metric                           ? ""
@@ -182,40 +274,45 @@ class PlotGrid {
       panel.x = percentile_axis(row);
       panel.x_label = "percentile";
     } else {
-      panel.marks = marks_of(cell, chart_.x);
+      add_guides(row, cell, panel);
     }
-    std::vector<const DataLine*> lines;
-    for (const DataLine& line : row.lines)
-      if (&runs_[line.run] >= cell.data() && &runs_[line.run] < cell.data() + cell.size()) lines.push_back(&line);
+    const std::vector<const DataLine*> lines = lines_in(row, cell);
     const LineVariety variety{row};
     std::vector<std::string> figures;
     for (std::size_t i = 0; i < lines.size(); ++i) {
       const DataLine& line = *lines[i];
-      const std::string owner = overlay_          ? name_of(runs_, runs_[line.run])
-                                : variety.clients ? runs_[line.run].label_of(line.client)
-                                                  : "";
+      const std::string owner = owner_of(line, variety);
       const std::string label = owner.empty()        ? line.quantity
                                 : variety.quantities ? owner + ": " + line.quantity
                                                      : owner;
-      draw_line(line, row.shape, i, lines.size(), label, legend_, panel);
+      if (line.flow == nullptr || !owner.empty())
+        draw_line(lines, i, row.shape, label, legend_, panel);
+      else if (row.shape == Shape::send_time)
+        draw_latency_band(*line.flow, scale(), panel, row_legend);
+      else
+        draw_waiting_areas(*line.flow, runs_[line.run], scale(), panel, row_legend);
       if (const std::string figure = figure_of(row, line, variety, panel); !figure.empty())
-        figures.push_back(figure + (owner.empty() ? "" : " (" + owner + ")"));
+        figures.push_back((owner.empty() ? "" : owner + ": ") + figure);
     }
     if (lines.empty()) figures.emplace_back(row.shape == Shape::total ? "0" : "no data");
     for (const Curve& curve : panel.curves)
-      if (row.shape == Shape::rate && figures.empty() && highest(curve.points) > value_axis(row).high)
+      if (row.shape == Shape::rate && figures.empty() && highest(curve.points) > y.high)
         figures.emplace_back("bursts go beyond the axis");
-    panel.notes = wrapped(title_of(row, variety), figures, width_);
+    panel.notes = wrapped(figures, width_ + 1);
     return panel;
   }
 
-  static std::string title_of(const PlotRow& row, const LineVariety& variety) {
+  std::string title_of(const PlotRow& row) const {
+    const LineVariety variety{row};
+    if (row.shape == Shape::send_time && (overlay_ || variety.clients)) return row.title + " (slowest record)";
     if (!row.title.empty()) return row.title;
     return variety.quantities ? "Records" : "Records " + row.lines.front().quantity;
   }
 
   // Returns the number that a reader would look for on the line.
   std::string figure_of(const PlotRow& row, const DataLine& line, const LineVariety& variety, Panel& panel) {
+    if (line.flow != nullptr) shade_start_up(line.flow->start_up_end, panel);
+    if (line.flow != nullptr || !line.high.empty() || row.by_partition) return line.figure;
     if (row.shape == Shape::level && (line.secondary || variety.quantities))
       return line.quantity.substr(0, line.quantity.find(" (")) + " " + maximum_of(row, line, "", panel);
     if (line.secondary) return "";
@@ -225,17 +322,20 @@ class PlotGrid {
     return row.shape == Shape::latency ? maximum_of(row, line, "s", panel) : "";
   }
 
+  void shade_start_up(double end, Panel& panel) {
+    if (end <= chart_.x.low) return;
+    const Axis y = panel.y.value_or(Axis{});
+    panel.boxes.push_back({chart_.x.low, std::min(end, chart_.x.high), y.low, y.high, Hue::start_up});
+    has_start_up_ = true;
+  }
+
   // It also shades the start-up that it leaves out.
   std::string maximum_of(const PlotRow& row, const DataLine& line, const char* unit, Panel& panel) {
     const double peak = highest(line.points);
-    const Axis y = panel.y.value_or(Axis{});
     const double start_up = row.has_start_up ? start_up_end(runs_[line.run], line.client) : 0;
     Points later = line.points;
     std::erase_if(later, [&](const Curve::Point& point) { return point.x <= start_up || std::isnan(point.y); });
-    if (start_up > chart_.x.low && !line.secondary) {
-      panel.boxes.push_back({chart_.x.low, std::min(start_up, chart_.x.high), y.low, y.high, Palette::pale_blue});
-      has_start_up_ = true;
-    }
+    if (!line.secondary) shade_start_up(start_up, panel);
     if (start_up == 0 || later.empty() || highest(later) == peak) return "max " + value_text(peak, unit);
     return "max " + value_text(highest(later), unit) + " after start-up";
   }
@@ -248,6 +348,8 @@ class PlotGrid {
   std::vector<Cell> cells_;
   Legend legend_;
   double width_ = 0;  // of a panel, in ems
+  double em_ = 0;     // see PanelScale
+  std::vector<Axis> axes_;  // of the rows
   bool has_start_up_ = false;
 };
 
@@ -257,6 +359,7 @@ bool can_overlay(const std::vector<PlotRow>& rows, std::size_t runs) {
   if (runs < 2 || runs > kMaxOverlaidRuns) return false;
   for (const PlotRow& row : rows) {
     if (const LineVariety variety{row}; variety.clients || variety.quantities) return false;
+    if (is_flow_row(row) && runs <= kMaxColumns) return false;  // a column has room for the details
     // The backlog shows what happens while the lag is undefined, and only a panel of its own has room for it.
     if (row.shape == Shape::level && std::any_of(row.lines.begin(), row.lines.end(), has_long_gap)) return false;
     for (const DataLine& a : row.lines)
@@ -268,7 +371,16 @@ bool can_overlay(const std::vector<PlotRow>& rows, std::size_t runs) {
 }
 
 Chart grid_chart(std::vector<PlotRow> rows, const std::vector<RunData>& runs, const SlideOptions& options) {
-  return PlotGrid{std::move(rows), runs, options}.chart();
+  const bool has_seeds = has_several_seeds(runs);
+  std::vector<RunData> columns;
+  if (has_seeds) columns = combine_seeds(runs, rows);
+  if (runs.size() == 1) columns = split_by_client(rows, runs.front());
+  Chart chart = PlotGrid{std::move(rows), columns.empty() ? runs : columns, options}.chart();
+  if (runs.size() == 1) chart.heading = empty_slide(runs, options).heading;
+  if (has_seeds)
+    chart.subheading = "Median and range of " + std::to_string(runs.size() / columns.size()) +
+                       " seeds. The timeline is that of seed " + runs.front().result["seed"].text() + ".";
+  return chart;
 }
 
 }  // namespace kafkasim::sim

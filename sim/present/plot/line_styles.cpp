@@ -8,10 +8,6 @@
 namespace kafkasim::sim {
 namespace {
 
-constexpr std::array<int, Legend::kColours> kLineColours{
-    Palette::blue,  Palette::orange, Palette::green, Palette::purple,    Palette::black, Palette::sky,
-    Palette::brown, Palette::indigo, Palette::olive, Palette::vermilion, Palette::wine};
-
 // Averages adjacent samples of a low rate. Otherwise it would alternate between 0 and one record per interval.
 Points smoothed(const Points& rates) {
   constexpr double kRecords = 20;  // in a typical averaged interval
@@ -57,15 +53,6 @@ Axis latency_axis_with_zero(double lowest_positive, double high, bool has_zero) 
   return axis;
 }
 
-// No line shows a sample that has a gap on both sides.
-Points isolated(const Points& points) {
-  const auto is_gap = [&](std::size_t i) { return i >= points.size() || std::isnan(points[i].y); };
-  Points found;
-  for (std::size_t i = 0; i < points.size(); ++i)
-    if (!is_gap(i) && (i == 0 || is_gap(i - 1)) && is_gap(i + 1)) found.push_back(points[i]);
-  return found;
-}
-
 // The gaps keep gnuplot from joining the dots.
 Curve dots(const Points& points, int kind, int colour) {
   Curve curve{kind, colour, {}};
@@ -85,29 +72,22 @@ std::size_t turns(const Points& points) {
   return count;
 }
 
-// A line that turns more often than a picture can show would fill an area. Only its peaks remain.
-Points without_dense_turns(const Points& points) {
-  constexpr std::size_t kMaxTurns = 150, kPointsPerPeak = 8;
-  if (turns(points) <= kMaxTurns) return points;
-  Points peaks;
-  std::size_t merged = 0;  // the points that the last peak stands for; 0 if it must stay
-  for (std::size_t i = 0; i < points.size(); ++i) {
-    const bool stays =
-        i < 2 || std::isnan(points[i].y) || (points[i].y == points[i - 1].y && points[i].y == points[i - 2].y);
-    if (stays || merged % kPointsPerPeak == 0)
-      peaks.push_back(points[i]);
-    else if (points[i].y > peaks.back().y)
-      peaks.back() = points[i];
-    merged = stays ? 0 : merged + 1;
-  }
-  return peaks;
-}
-
-int stroke_of(const Points& points, std::size_t index, std::size_t count) {
-  constexpr std::array kStrokes{Stroke::wide, Stroke::thick, Stroke::dashed, Stroke::thin, Stroke::dotted};
+// The lines of a panel have the same weight. A line is dashed if it would hide an earlier one. Offsets are equal for
+// most of the time, so each of their lines has its own style.
+int stroke_of(const std::vector<const DataLine*>& lines, std::size_t index, Shape shape) {
+  constexpr std::array kOffsets{Stroke::wide, Stroke::thick, Stroke::dashed, Stroke::thin, Stroke::dotted};
   constexpr std::size_t kMaxTurnsOfThickLine = 60;
-  if (turns(points) > kMaxTurnsOfThickLine) return Stroke::thin;
-  return kStrokes[std::min(index + (count > 3 ? 0 : 1), kStrokes.size() - 1)];
+  if (shape == Shape::offset) return kOffsets[std::min(index + (lines.size() > 3 ? 0 : 1), kOffsets.size() - 1)];
+  const double peak = highest(lines[index]->points);
+  std::size_t hidden = 0;
+  bool is_dense = false;
+  for (std::size_t i = 0; i < lines.size(); ++i) {
+    const double other = highest(lines[i]->points);
+    hidden += i < index && std::min(other, peak) >= 0.95 * std::max(other, peak) ? 1 : 0;
+    is_dense = is_dense || (shape != Shape::send_time && shape != Shape::waiting && !lines[i]->secondary &&
+                            turns(lines[i]->points) > kMaxTurnsOfThickLine);
+  }
+  return is_dense ? Stroke::thin : hidden == 0 ? Stroke::medium : hidden == 1 ? Stroke::dashed : Stroke::dotted;
 }
 
 // A latency is a dot for each interval that has records, so nothing is drawn where nothing was measured.
@@ -139,23 +119,43 @@ int Legend::colour_of(const std::string& label, int kind, int preferred) {
   const auto is_free = [&](int colour) {
     return std::none_of(entries_.begin(), entries_.end(), [&](const auto& entry) { return entry.colour == colour; });
   };
-  const auto* free = std::find_if(kLineColours.begin(), kLineColours.end(), is_free);
-  const int other = free == kLineColours.end() ? Palette::grey : *free;
+  int other = Palette::pale_grey;
+  for (const int spare : {Palette::pale_vermilion, Palette::pale_blue, Palette::yellow, Palette::light_indigo})
+    other = is_free(spare) ? spare : other;
+  if (const auto* free = std::find_if(kNameColours.begin(), kNameColours.end(), is_free); free != kNameColours.end())
+    other = *free;
   entries_.push_back({kind, preferred != 0 && is_free(preferred) ? preferred : other, label});
   return entries_.back().colour;
 }
 
-Axis value_axis(const PlotRow& row) {
+Axis value_axis(const PlotRow& row, std::span<const RunData> runs) {
   double low = 0, lowest_positive = HUGE_VAL, high = 0;
-  bool has_zero = false;
-  for (const DataLine& line : row.lines)
-    for (const Curve::Point& point : line.points) {
-      low = std::fmin(low, point.y);
-      high = std::fmax(high, point.y);
-      if (point.y > 0) lowest_positive = std::min(lowest_positive, point.y);
-      has_zero = has_zero || point.y == 0;
-    }
-  if (row.shape == Shape::latency || row.shape == Shape::percentile)
+  bool has_zero = false, has_never = false;
+  for (const DataLine& line : row.lines) {
+    const double first = line.points.front().x, last = line.points.back().x;
+    Points details;
+    if (line.flow != nullptr)
+      details = row.shape == Shape::send_time ? line.flow->latency_line(FlowData::median, first, last)
+                                              : runs[line.run].points(&RunData::lag, line.client);
+    if (line.flow != nullptr && row.shape == Shape::send_time)
+      for (const Curve::Point& point : line.flow->latency_line(FlowData::p99, first, last)) details.push_back(point);
+    for (const Points* points : {&line.points, &line.low, &line.high, &std::as_const(details)})
+      for (const Curve::Point& point : *points) {
+        has_never = has_never || point.y == HUGE_VAL;
+        if (point.y == HUGE_VAL || point.x < first || point.x > last) continue;
+        low = std::fmin(low, point.y);
+        high = std::fmax(high, point.y);
+        if (point.y > 0) lowest_positive = std::min(lowest_positive, point.y);
+        has_zero = has_zero || point.y == 0;
+      }
+  }
+  // The top of the axis means "never" then, so no latency may be close to it.
+  if (has_never) {
+    Axis axis = latency_axis_with_zero(std::min(lowest_positive, 0.01), std::max(high, 0.9), has_zero);
+    axis.high *= 2.5;
+    return axis;
+  }
+  if (row.shape == Shape::latency || row.shape == Shape::send_time || row.shape == Shape::percentile)
     return latency_axis_with_zero(lowest_positive, high, has_zero);
   Axis axis = row.shape == Shape::rate ? rate_axis(row)
               : row.in_seconds         ? duration_axis(std::max(high, -low))
@@ -166,22 +166,65 @@ Axis value_axis(const PlotRow& row) {
   return axis;
 }
 
-void draw_line(const DataLine& line, Shape shape, std::size_t index, std::size_t count, const std::string& label,
-               Legend& legend, Panel& panel) {
-  const Axis y = panel.y.value_or(Axis{});
-  Points points = shape == Shape::rate    ? smoothed(line.points)
-                  : shape == Shape::level ? without_dense_turns(line.points)
-                                          : line.points;
+Points without_dense_turns(const Points& points) {
+  constexpr std::size_t kMaxTurns = 150, kPointsPerPeak = 8;
+  if (turns(points) <= kMaxTurns) return points;
+  Points peaks;
+  std::size_t merged = 0;  // the points that the last peak stands for; 0 if it must stay
+  for (std::size_t i = 0; i < points.size(); ++i) {
+    const bool stays =
+        i < 2 || std::isnan(points[i].y) || (points[i].y == points[i - 1].y && points[i].y == points[i - 2].y);
+    if (stays || merged % kPointsPerPeak == 0)
+      peaks.push_back(points[i]);
+    else if (points[i].y > peaks.back().y)
+      peaks.back() = points[i];
+    merged = stays ? 0 : merged + 1;
+  }
+  return peaks;
+}
+
+Points within_axis(Points points, const Axis& y) {
   for (Curve::Point& point : points)
-    if (y.logarithmic && point.y == 0) point.y = y.ticks.front().at;
+    if (y.logarithmic) point.y = point.y == 0 ? y.ticks.front().at : std::min(point.y, y.high * 0.9999);
+  return points;
+}
+
+void add_curve(Curve curve, double shortest, Panel& panel) {
+  const Points& points = curve.points;
+  Points single;
+  for (std::size_t first = 0, end = 0; first < points.size(); first = ++end) {
+    Curve::Point peak = points[first];
+    for (; end < points.size() && !std::isnan(points[end].y); ++end) peak = points[end].y > peak.y ? points[end] : peak;
+    if (end > first && points[end - 1].x - points[first].x <= shortest) single.push_back(peak);
+  }
+  const int colour = panel.curves.emplace_back(std::move(curve)).colour;
+  if (!single.empty()) panel.curves.push_back(dots(single, Stroke::large_dots + 1, colour));
+}
+
+void add_band(const Points& lower, const Points& upper, const Area& style, Panel& panel) {
+  for (std::size_t low = 0, up = 0; low < lower.size(); ++low, ++up) {
+    Area area = style;
+    for (; low < lower.size() && !std::isnan(lower[low].y); ++low) area.corners.push_back(lower[low]);
+    std::reverse(area.corners.begin(), area.corners.end());
+    for (; up < upper.size() && !std::isnan(upper[up].y); ++up) area.corners.push_back(upper[up]);
+    if (area.corners.size() > 2) panel.areas.push_back(std::move(area));
+  }
+}
+
+void draw_line(const std::vector<const DataLine*>& lines, std::size_t index, Shape shape, const std::string& label,
+               Legend& legend, Panel& panel) {
+  const DataLine& line = *lines[index];
+  const Axis y = panel.y.value_or(Axis{});
+  const auto drawn = [&](const Points& points) {
+    return within_axis(shape == Shape::rate ? smoothed(points) : shape == Shape::level ? without_dense_turns(points) : points, y);
+  };
   const int kind = shape == Shape::latency ? Stroke::large_dots
                    : line.secondary        ? Stroke::thin
-                                           : stroke_of(points, index, count);
+                                           : stroke_of(lines, index, shape);
   const int colour = legend.colour_of(label, kind, label == line.quantity ? line.colour : 0);
-  if (shape == Shape::latency) return draw_latency(line, std::move(points), index, colour, panel);
-  const Points single = isolated(points);
-  panel.curves.push_back({kind, colour, std::move(points)});
-  if (!single.empty()) panel.curves.push_back(dots(single, Stroke::large_dots + 1, colour));
+  add_band(drawn(line.low), drawn(line.high), {colour, {}, true}, panel);
+  if (shape == Shape::latency) return draw_latency(line, drawn(line.points), index, colour, panel);
+  add_curve({kind, colour, drawn(line.points)}, shape == Shape::send_time ? line.points.back().x / 100 : 0, panel);
 }
 
 }  // namespace kafkasim::sim

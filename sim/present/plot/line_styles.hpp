@@ -2,6 +2,7 @@
 #pragma once
 
 #include <cstddef>
+#include <span>
 #include <string>
 #include <vector>
 
@@ -12,8 +13,6 @@ namespace kafkasim::sim {
 /// Each label has one colour in all panels, and no other label has that colour.
 class Legend {
  public:
-  static constexpr std::size_t kColours = 11;
-
   /// Returns the colour of the label, and adds the label if it is new. `preferred` is 0 for any colour.
   int colour_of(const std::string& label, int kind, int preferred);
   const std::vector<LegendEntry>& entries() const { return entries_; }
@@ -23,11 +22,19 @@ class Legend {
 };
 
 /// Returns the vertical axis that all panels of the row share.
-Axis value_axis(const PlotRow& row);
+Axis value_axis(const PlotRow& row, std::span<const RunData> runs);
 
-/// Adds a line to a panel that has its vertical axis. It is line `index` of `count` there. Later lines are thinner or
-/// dashed, so that they do not hide an equal earlier one.
-void draw_line(const DataLine& line, Shape shape, std::size_t index, std::size_t count, const std::string& label,
+/// Moves the latencies 0 and HUGE_VAL to the ends of a logarithmic axis.
+Points within_axis(Points points, const Axis& y);
+/// A line that turns more often than a picture can show would fill an area. Only its peaks remain.
+Points without_dense_turns(const Points& points);
+/// Adds the curve, and a dot for each of its parts that is at most `shortest` long.
+void add_curve(Curve curve, double shortest, Panel& panel);
+/// Fills the space between two lines that have the same gaps.
+void add_band(const Points& lower, const Points& upper, const Area& style, Panel& panel);
+
+/// Adds `lines[index]` to a panel that has its vertical axis.
+void draw_line(const std::vector<const DataLine*>& lines, std::size_t index, Shape shape, const std::string& label,
                Legend& legend, Panel& panel);
 
 }  // namespace kafkasim::sim

@@ -18,22 +18,22 @@ struct SeriesColumns {
   int colour = 0;
 };
 
-constexpr SeriesColumns kLag{"consumer lag", &RunData::lag, "", Palette::blue};
-constexpr SeriesColumns kBacklog{"backlog (not yet processed)", &RunData::backlog, "", Palette::green};
-constexpr SeriesColumns kAcknowledged{"acknowledged", &RunData::records, " acked", Palette::blue};
-constexpr SeriesColumns kLost{"lost", &RunData::records, " lost", Palette::vermilion};
-constexpr SeriesColumns kLostCopies{"lost in a queue", &RunData::records, " lost_copies", Palette::vermilion};
-constexpr SeriesColumns kFailed{"failed", &RunData::records, " failed", Palette::black};
-constexpr SeriesColumns kDuplicated{"duplicated", &RunData::records, " duplicated", Palette::indigo};
-constexpr SeriesColumns kReordered{"reordered", &RunData::records, " reordered", Palette::purple};
-constexpr SeriesColumns kRemoved{"removed by cleanup", &RunData::records, " removed", Palette::brown};
-constexpr SeriesColumns kProcessed{"processed", &RunData::records, " processed", Palette::blue};
-constexpr SeriesColumns kRedelivered{"redelivered", &RunData::records, " redelivered", Palette::indigo};
-constexpr SeriesColumns kSkipped{"skipped", &RunData::records, " skipped", Palette::vermilion};
-constexpr SeriesColumns kUnprocessed{"never processed", &RunData::records, " never_processed", Palette::black};
-constexpr SeriesColumns kOutOfOrder{"out of order", &RunData::records, " processed_out_of_order", Palette::purple};
-constexpr SeriesColumns kTwice{"with duplicate output", &RunData::records, " effects_twice", Palette::indigo};
-constexpr SeriesColumns kMissing{"without output", &RunData::records, " effects_missing", Palette::vermilion};
+constexpr SeriesColumns kLag{"consumer lag", &RunData::lag, "", Palette::dark_grey};
+constexpr SeriesColumns kBacklog{"backlog (not yet processed)", &RunData::backlog, "", Hue::in_log};
+constexpr SeriesColumns kAcknowledged{"acknowledged", &RunData::records, " acked", Hue::recovery};
+constexpr SeriesColumns kLost{"lost", &RunData::records, " lost", Hue::lost};
+constexpr SeriesColumns kLostCopies{"lost in a queue", &RunData::records, " lost_copies", Hue::lost};
+constexpr SeriesColumns kFailed{"failed", &RunData::records, " failed", Hue::failed};
+constexpr SeriesColumns kDuplicated{"duplicated", &RunData::records, " duplicated", Hue::repeated};
+constexpr SeriesColumns kReordered{"reordered", &RunData::records, " reordered"};
+constexpr SeriesColumns kRemoved{"removed by cleanup", &RunData::records, " removed"};
+constexpr SeriesColumns kProcessed{"processed", &RunData::records, " processed", Hue::recovery};
+constexpr SeriesColumns kRedelivered{"redelivered", &RunData::records, " redelivered", Hue::repeated};
+constexpr SeriesColumns kSkipped{"skipped", &RunData::records, " skipped", Hue::not_delivered};
+constexpr SeriesColumns kUnprocessed{"never processed", &RunData::records, " never_processed", Hue::failed};
+constexpr SeriesColumns kOutOfOrder{"out of order", &RunData::records, " processed_out_of_order"};
+constexpr SeriesColumns kTwice{"with duplicate output", &RunData::records, " effects_twice", Hue::repeated};
+constexpr SeriesColumns kMissing{"without output", &RunData::records, " effects_missing", Hue::lost};
 
 enum class ColumnUse : std::uint8_t { always, if_any, secondary };  // `if_any`: unless it is 0 in all runs
 
@@ -51,21 +51,21 @@ const std::vector<PlotDefinition>& plot_table() {
       {"lag", "Consumer lag", Shape::level, {{kLag, always}, {kBacklog, secondary}}},
       {"backlog", "Backlog (records not yet processed)", Shape::level, {{kBacklog, always}}},
       {"end-to-end",
-       "End-to-end latency",
+       "End-to-end latency by delivery time",
        Shape::latency,
-       {{{"max end-to-end latency", &RunData::end_to_end, " max_ms", Palette::purple}, always},
-        {{"median", &RunData::end_to_end, " p50_ms", Palette::sky}, secondary}}},
+       {{{"max end-to-end latency", &RunData::end_to_end, " max_ms", Palette::light_indigo}, always},
+        {{"median", &RunData::end_to_end, " p50_ms", Hue::latency}, secondary}}},
       {"latency",
-       "Produce latency",
+       "Produce latency by acknowledgement time",
        Shape::latency,
-       {{{"max produce latency", &RunData::latency, " max_ms", Palette::purple}, always},
-        {{"median", &RunData::latency, " p50_ms", Palette::sky}, secondary}}},
+       {{{"max produce latency", &RunData::latency, " max_ms", Palette::light_indigo}, always},
+        {{"median", &RunData::latency, " p50_ms", Hue::latency}, secondary}}},
       {"throughput",
        "Throughput",
        Shape::rate,
        {{{"sent", &RunData::throughput, " sent", Palette::grey}, secondary},
-        {{"acknowledged", &RunData::throughput, " acked", Palette::blue}, always},
-        {{"delivered", &RunData::throughput, " delivered", Palette::orange}, always}}},
+        {{"acknowledged", &RunData::throughput, " acked", Hue::recovery}, always},
+        {{"delivered", &RunData::throughput, " delivered"}, always}}},
       {kProblemsPlot,
        "",
        Shape::total,
@@ -73,9 +73,8 @@ const std::vector<PlotDefinition>& plot_table() {
         {kLostCopies, if_any},
         {kFailed, if_any},
         {kSkipped, if_any},
-        {kDuplicated, if_any},
-        {kTwice, if_any},
-        {kMissing, if_any}}},
+        {kDuplicated, if_any}}},
+      {kOutputProblemsPlot, "", Shape::total, {{kTwice, if_any}, {kMissing, if_any}}},
       {"durability", "", Shape::total, {{kAcknowledged, always}}},
       {"durability",
        "",
@@ -211,8 +210,22 @@ PlotRow offsets_row(const std::vector<RunData>& runs, const SlideOptions& option
         row.lines.push_back({r, "", "log end on " + column.substr(replica.size()), points(column)});
     if (!std::equal(stable.begin(), stable.end(), watermark.begin(), watermark.end(),
                     [](const Curve::Point& a, const Curve::Point& b) { return !(a.y < b.y); }))
-      row.lines.push_back({r, "", "last stable offset", stable, Palette::black});
-    if (highest(start) > 0) row.lines.push_back({r, "", "log start", start, Palette::vermilion});
+      row.lines.push_back({r, "", "last stable offset", stable});
+    if (highest(start) > 0) row.lines.push_back({r, "", "log start", start});
+  }
+  return row;
+}
+
+// A column of RunData::lag is named "GROUP PARTITION".
+PlotRow partition_lag_row(const std::vector<RunData>& runs, const SlideOptions& options) {
+  PlotRow row{.title = "Consumer lag of each partition", .shape = Shape::level, .by_partition = true};
+  for (std::size_t r = 0; r < runs.size(); ++r) {
+    const bool has_groups = clients_with_column(runs[r].lag, "").size() > 1;
+    for (const std::string& column : runs[r].lag.names)
+      if (const std::size_t blank = column.find(' ');
+          blank != std::string::npos && options.includes(column.substr(0, blank)))
+        row.lines.push_back({r, has_groups ? column : column.substr(blank + 1), kLag.name,
+                             in_range(runs[r].points(&RunData::lag, column), options), kLag.colour});
   }
   return row;
 }
@@ -255,8 +268,12 @@ PlotRow metric_row(const std::string& column, const std::vector<RunData>& runs, 
 
 std::vector<PlotRow> rows_of(std::string_view plot, const std::vector<RunData>& runs, const SlideOptions& options) {
   std::vector<PlotRow> rows;
+  const bool draws_flows =
+      has_flows(runs) && (plot == "end-to-end" || plot == "latency" || plot == "waiting" || plot == kMainLatencyPlot);
+  if (draws_flows) rows.push_back(flow_row(plot, runs, options));
+  if (plot == "partition-lag") rows.push_back(partition_lag_row(runs, options));
   for (const PlotDefinition& definition : plot_table())
-    if (definition.plot == plot) rows.push_back(row_of(definition, runs, options));
+    if (definition.plot == plot && !draws_flows) rows.push_back(row_of(definition, runs, options));
   if (plot == "offsets") rows.push_back(offsets_row(runs, options));
   if (plot == "latency-cdf") rows.push_back(percentiles_row(runs, options));
   const std::vector<std::string>& metrics = runs.front().curves.names;

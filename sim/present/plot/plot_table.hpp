@@ -14,13 +14,19 @@ namespace kafkasim::sim {
 
 /// The plot of the lost, failed, skipped and duplicated records. It has no data if there are none.
 inline constexpr std::string_view kProblemsPlot = "problems";
+/// The same for the duplicate and the missing output of pipelines.
+inline constexpr std::string_view kOutputProblemsPlot = "output problems";
+/// The latency of the groups, and that of the producers whose problems no group would show.
+inline constexpr std::string_view kMainLatencyPlot = "main latency";
 
 enum class Shape : std::uint8_t {
   total,       // a running total of records
   level,       // a number of records, with the extremes of each interval
   offset,      // a position in a log
   rate,        // records a second in each interval
-  latency,     // seconds, for the intervals that have records
+  latency,     // seconds, by arrival; only for results without flows
+  send_time,   // the highest latency in seconds by send time; HUGE_VAL if a record never arrives
+  waiting,     // the records that are sent and not processed
   percentile,  // seconds by rank, not by time
   metric,      // a value of `plot --metric`
 };
@@ -32,6 +38,9 @@ struct DataLine {
   Points points;
   int colour = 0;          // preferred; 0 for any
   bool secondary = false;  // it is drawn only beside a single other line
+  const FlowData* flow = nullptr;  // the details, for a panel that has only this line
+  std::string figure{};            // replaces the number that the points would give
+  Points low{}, high{};            // the range of several seeds, of which `points` is the median
 };
 
 /// The data of one panel, for all runs.
@@ -41,7 +50,11 @@ struct PlotRow {
   std::vector<DataLine> lines{};
   bool has_start_up = false;  // the start-up of the groups dominates its values
   bool in_seconds = false;    // of a metric
+  bool by_partition = false;  // DataLine::client names a partition, whose samples can miss its peak
 };
+
+/// Defined in flow_lines.cpp: the row of `end-to-end`, `latency`, `waiting` or kMainLatencyPlot.
+PlotRow flow_row(std::string_view plot, const std::vector<RunData>& runs, const SlideOptions& options);
 
 /// Returns the rows of a plot that have data within the chosen time.
 std::vector<PlotRow> rows_of(std::string_view plot, const std::vector<RunData>& runs, const SlideOptions& options);

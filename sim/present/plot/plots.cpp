@@ -2,7 +2,9 @@
 
 #include <algorithm>
 
+#include "sim/present/plot/seed_bands.hpp"
 #include "sim/present/plot/slide.hpp"
+#include "sim/scenario/model/plot_names.hpp"
 
 namespace kafkasim::sim {
 namespace {
@@ -23,12 +25,13 @@ std::vector<RunData> page_of(const std::vector<RunData>& runs, std::size_t first
 
 std::vector<Plot> plots_of(const std::vector<RunData>& runs) {
   std::vector<Plot> plots{{"overview", lay_out(slide_chart(runs, {.events = true})), "run"}};
+  const auto pools = [&runs](const char* name) { return has_several_seeds(runs) && !find_plot(name)->alone; };
   for (std::size_t first = 0; first < runs.size(); first += kRunsPerPage) {
     const std::vector<RunData> page = page_of(runs, first);
     const std::string number = first == 0 ? "" : "-" + std::to_string(first / kRunsPerPage + 1);
     for (const char* name : {"durability", "latency", "lag", "throughput", "delivery", "effects", "offsets",
-                             "end-to-end", "latency-cdf", "latency-split", "availability", "pauses"})
-      if (const std::optional<Chart> chart = named_chart(page, {.plots = {name}, .events = true}))
+                             "end-to-end", "latency-cdf", "latency-split", "availability", "pauses", "waiting"})
+      if (const std::optional<Chart> chart = named_chart(first == 0 && pools(name) ? runs : page, {.plots = {name}, .events = true}))
         plots.push_back({name + number, lay_out(*chart), "run"});
   }
   return plots;

@@ -64,6 +64,26 @@ std::vector<LatencyCurve> read_distributions(const fs::path& folder, const Csv& 
   return distributions;
 }
 
+// For a result without flows, the gaps are the samples in which a partition has lost its lag.
+std::vector<Mark> lag_gaps_of(const RunData& run, const std::string& group) {
+  for (const FlowData& flow : run.flows)
+    if (flow.is_group && flow.name == group) return flow.lag_gaps;
+  std::vector<Mark> gaps;
+  const Csv& lag = run.lag;
+  for (std::size_t column = 1; column < lag.names.size(); ++column) {
+    double known = HUGE_VAL;  // just after the last sample that has a value
+    for (std::size_t row = 0; lag.names[column].starts_with(group + " ") && row < lag.rows.size(); ++row) {
+      if (!std::isnan(lag.number(row, column))) {
+        if (!gaps.empty() && gaps.back().begin == known) gaps.back().end = lag.number(row, 0);
+        known = lag.number(row, 0) + 1e-9;
+      } else if (known < HUGE_VAL && !std::isnan(lag.number(row - 1, column))) {
+        gaps.push_back({known, HUGE_VAL, false, ""});
+      }
+    }
+  }
+  return gaps;
+}
+
 }  // namespace
 
 std::string RunData::label_of(const std::string& client) const {
@@ -82,9 +102,14 @@ Points RunData::points(Csv RunData::*series, const std::string& column) const {
                      : series == &RunData::curves       ? "curves "
                      : series == &RunData::availability ? "availability "
                                                         : "";
-  const auto between = extremes.find(file + column);
-  if (between == extremes.end()) return found;
-  found.insert(found.begin(), between->second.begin(), between->second.end());
+  if (const auto between = extremes.find(file + column); between != extremes.end())
+    found.insert(found.begin(), between->second.begin(), between->second.end());
+  if (series == &RunData::lag)
+    for (const Mark& gap : lag_gaps_of(*this, column)) {
+      for (Curve::Point& point : found)
+        if (point.x >= gap.begin && point.x < gap.end) point.y = std::nan("");
+      found.push_back({gap.begin, std::nan("")});
+    }
   stable_order(found, [](const Curve::Point& a, const Curve::Point& b) { return a.x < b.x; });
   return found;
 }
@@ -104,6 +129,12 @@ std::vector<std::string> clients_with_column(const Csv& series, std::string_view
       if (std::string name = column.substr(0, column.size() - ending.size()); name.find(' ') == std::string::npos)
         names.push_back(std::move(name));
   return names;
+}
+
+bool has_flows(const std::vector<RunData>& runs) {
+  for (const RunData& run : runs)
+    if (run.flows.empty()) return false;
+  return true;
 }
 
 bool is_in_start_up(const RunData& run, const std::string& group, double time) {
@@ -144,6 +175,9 @@ RunData read_run(const fs::path& directory, const std::string& folder) {
       run.extremes[extremes.text(row, 1) + " " + extremes.text(row, 2)].push_back({at, extremes.number(row, 3)});
   run.presentation = read_json(from / "series" / "plots.json");
   run.plots = run.presentation["plots"].strings();
+  const JsonValue flows = read_json(from / "series" / "flow.json");
+  run.flows = read_flows(flows);
+  run.traffic_end = number_of(flows["traffic_end_s"]);
   run.path = from;
   run.result = document;
   run.split = read_csv(from / "latency" / "split.csv");

@@ -9,6 +9,7 @@
 
 #include "sim/common/util/json_value.hpp"
 #include "sim/present/plot/columns.hpp"
+#include "sim/present/plot/flow/flow_data.hpp"
 #include "sim/present/plot/layout.hpp"
 #include "sim/present/plot/marks.hpp"
 
@@ -36,6 +37,8 @@ struct RunData {
   Csv pauses;                                  // latency/pauses.csv: the times in which a partition had no consumer
   std::map<std::string, Points> extremes;      // series/extremes.csv, by "FILE COLUMN"
   std::vector<LatencyCurve> distributions;
+  std::vector<FlowData> flows;  // the worst client first; earlier releases did not record them
+  double traffic_end = 0;       // NaN if it is unknown
   JsonValue result;  // result.json
   JsonValue presentation;          // series/plots.json
   std::vector<std::string> plots;  // those that the scenario names
@@ -44,9 +47,11 @@ struct RunData {
   /// Returns the scenario's label of a client, or else its name.
   std::string label_of(const std::string& client) const;
   /// Returns the samples of a column with the extremes between them. All values are NaN if the column is missing.
+  /// A consumer lag is NaN while it is the sum of only some partitions.
   Points points(Csv RunData::*series, const std::string& column) const;
 };
 
+bool has_flows(const std::vector<RunData>& runs);
 /// Whether the time, in seconds, lies before the end of a separate start-up of the group.
 bool is_in_start_up(const RunData& run, const std::string& group, double time);
 /// Returns the time of the last sample that covers the start-up of the group, or 0 if it has none.

@@ -6,6 +6,7 @@
 
 #include "sim/common/util/output_error.hpp"
 #include "sim/present/plot/grid.hpp"
+#include "sim/present/plot/seed_bands.hpp"
 #include "sim/scenario/model/plot_names.hpp"
 
 namespace kafkasim::sim {
@@ -41,7 +42,8 @@ std::string heading_of(const std::vector<RunData>& runs) {
   return same_scenario ? first.scenario : std::to_string(runs.size()) + " runs side by side";
 }
 
-// The problems of the records, the consumer lag and a latency. Many runs are compared by their totals.
+// The latency and the waiting records. Queues and older results have no flows, so they get the problems of the records,
+// the consumer lag and a latency. Many runs are compared by their totals.
 Chart default_chart(const std::vector<RunData>& runs, const SlideOptions& options) {
   std::vector<PlotRow> rows;
   const auto add = [&](std::string_view plot) {
@@ -49,13 +51,19 @@ Chart default_chart(const std::vector<RunData>& runs, const SlideOptions& option
     rows.insert(rows.end(), found.begin(), found.end());
     return !found.empty();
   };
-  add(kProblemsPlot);
-  add("lag");
-  if (!add("end-to-end")) add("latency");
+  add(kOutputProblemsPlot);
+  if (has_flows(runs) && runs.front().result["queues"].keys().empty()) {
+    add(kMainLatencyPlot);
+    add("waiting");
+  } else {
+    add(kProblemsPlot);
+    add("lag");
+    if (!add("end-to-end")) add("latency");
+  }
   if (rows.empty()) add("acknowledged");
   const bool has_choice = options.from || options.to || !options.clients.empty();
   std::optional<Chart> chart;
-  if (runs.size() > 4 && !has_choice && !can_overlay(rows, runs.size())) chart = bars_slide(runs, options);
+  if (runs.size() > 4 && !has_several_seeds(runs) && !has_choice && !can_overlay(rows, runs.size())) chart = bars_slide(runs, options);
   if (!chart && !rows.empty()) chart = grid_chart(std::move(rows), runs, options);
   if (!chart && has_choice) throw OutputError{"no chosen client sent or consumed a record in this time"};
   if (!chart) chart = values_slide(runs, options);
@@ -69,6 +77,12 @@ bool SlideOptions::includes(const std::string& client) const {
   return clients.empty() || std::any_of(clients.begin(), clients.end(), [&](const std::string& chosen) {
            return client == chosen || client.starts_with(chosen + "/");
          });
+}
+
+bool SlideOptions::includes_instance_of(const std::string& client) const {
+  for (const std::string& chosen : clients)
+    if (chosen.starts_with(client + "/")) return true;
+  return includes(client);
 }
 
 void check_slide_options(const SlideOptions& options) {

@@ -25,6 +25,8 @@ struct SlideOptions {
 
   /// Whether the client, or the client of this instance or member, is chosen.
   bool includes(const std::string& client) const;
+  /// Whether the client or one of its instances is chosen.
+  bool includes_instance_of(const std::string& client) const;
 };
 
 /// Throws OutputError for an unknown plot, and for options that do not fit together.

@@ -15,9 +15,11 @@ struct PlotName {
   bool over_time = true;
 };
 
-inline constexpr std::array<PlotName, 24> kPlotNames{{
+inline constexpr std::array<PlotName, 26> kPlotNames{{
     {"lag"},
+    {"partition-lag"},
     {"backlog"},
+    {"waiting"},
     {"end-to-end"},
     {"latency"},
     {.name = "latency-cdf", .over_time = false},

@@ -1,0 +1,103 @@
+#include "sim/present/plot/flow/flow_data.hpp"
+
+#include <algorithm>
+#include <cmath>
+#include <utility>
+
+#include "sim/present/plot/run_data.hpp"
+
+namespace kafkasim::sim {
+namespace {
+
+// Leaves out the rows that an edit has damaged.
+std::vector<std::vector<double>> number_rows(const JsonValue& table, std::size_t columns) {
+  constexpr double kLargest = 1e15;
+  std::vector<std::vector<double>> rows;
+  for (const JsonValue& row : table.elements()) {
+    std::vector<double> numbers;
+    for (const JsonValue& field : row.elements())
+      if (const double number = number_of(field); number < kLargest) numbers.push_back(number);
+    if (numbers.size() == columns) rows.push_back(std::move(numbers));
+  }
+  return rows;
+}
+
+std::vector<Mark> read_periods(const JsonValue& table) {
+  std::vector<Mark> periods;
+  for (const JsonValue& row : table.elements())
+    if (const std::vector<JsonValue> of = row.elements(); of.size() > 1 && number_of(of[0]) <= number_of(of[1]))
+      periods.push_back({number_of(of[0]), number_of(of[1]), false, of.back().string()});
+  return periods;
+}
+
+}  // namespace
+
+bool FlowData::has_harm() const {
+  for (const Outcome& outcome : outcomes)
+    if (outcome.never_arrives()) return true;
+  return false;
+}
+
+// A row is a point in its middle. A sudden change is a step between two rows, so that it does not seem to start early.
+Points FlowData::latency_line(LatencyColumn column, double first, double last) const {
+  constexpr double kSudden = 4;
+  Points line;
+  double end = 0;
+  for (const std::vector<double>& row : latency) {
+    if (row[to] <= first || row[from] >= last) continue;
+    const double begin = std::max(first, row[from]), value = row[column];
+    if (line.empty()) {
+      line.push_back({begin, value});
+    } else if (const double before = line.back().y; begin - end > (std::min(last, latency.back()[to]) - first) / 15) {
+      line.insert(line.end(), {{end, before}, {end, std::nan("")}, {begin, value}});
+    } else if (std::max(value, before) > kSudden * std::min(value, before)) {
+      line.insert(line.end(), {{value > before ? begin : end, before}, {value > before ? begin : end, value}});
+    }
+    end = std::min(last, row[to]);
+    line.push_back({(begin + end) / 2, value});
+  }
+  if (!line.empty()) line.push_back({end, line.back().y});
+  return line;
+}
+
+Points FlowData::waiting_line(std::size_t places, double first, double last) const {
+  Points line;
+  Curve::Point before{HUGE_VAL, 0};
+  for (const std::vector<double>& row : waiting) {
+    Curve::Point point{row[0], 0};
+    for (std::size_t place = 1; place <= places; ++place) point.y += row[place];
+    for (const double edge : {first, last})
+      if (before.x < edge && edge < point.x)
+        line.push_back({edge, std::lerp(before.y, point.y, (edge - before.x) / (point.x - before.x))});
+    if (point.x >= first && point.x <= last) line.push_back(point);
+    before = point;
+  }
+  return line;
+}
+
+std::vector<FlowData> read_flows(const JsonValue& document) {
+  std::vector<FlowData> flows;
+  for (const JsonValue& client : document["clients"].elements()) {
+    const JsonValue slow = client["slow_partitions"];
+    FlowData flow{.name = client["name"].string(),
+                  .is_group = client["kind"].string() == "group",
+                  .consumed = client["consumed"].text() == "true",
+                  .start_up_end = std::fmax(0, number_of(client["start_up_end_s"])),
+                  .p50 = number_of(client["p50_s"]),
+                  .max = number_of(client["max_s"]),
+                  .max_lag = number_of(client["max_lag"]),
+                  .max_backlog = number_of(client["max_backlog"]),
+                  .latency = number_rows(client["latency"], FlowData::kLatencyColumns),
+                  .waiting = number_rows(client["waiting"], FlowData::kWaitingColumns),
+                  .lag_gaps = read_periods(client["lag_gaps"]),
+                  .slow_partitions = {number_of(slow["from_s"]), number_of(slow["to_s"]), false, slow["label"].string()}};
+    for (std::vector<double>& row : flow.latency)
+      for (double& value : row) value = value < 0 ? HUGE_VAL : value;
+    for (const JsonValue& mark : client["marks"].elements())
+      flow.outcomes.push_back({mark["kind"].string(), mark["label"].string(), read_periods(mark["times"])});
+    flows.push_back(std::move(flow));
+  }
+  return flows;
+}
+
+}  // namespace kafkasim::sim

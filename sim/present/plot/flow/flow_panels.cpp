@@ -1,0 +1,183 @@
+#include "sim/present/plot/flow/flow_panels.hpp"
+
+#include <algorithm>
+#include <cmath>
+#include <utility>
+
+#include "sim/present/plot/line_styles.hpp"
+
+namespace kafkasim::sim {
+namespace {
+
+constexpr double kOutcomeLane = 1.35;  // lines of text
+constexpr std::size_t kMaxOutcomeLanes = 3;
+
+void add_once(const LegendEntry& entry, std::vector<LegendEntry>& legend) {
+  for (const LegendEntry& known : legend)
+    if (known.text == entry.text) return;
+  legend.push_back(entry);
+}
+
+// The value at this share of the axis' length.
+double at_share(const Axis& y, double share) {
+  return y.logarithmic ? y.low * std::pow(y.high / y.low, share) : std::lerp(y.low, y.high, share);
+}
+
+// Whether no curve of the panel enters the rectangle.
+bool is_free_area(const Panel& panel, double left, double right, double bottom, double top) {
+  for (const Curve& curve : panel.curves)
+    for (std::size_t i = 1; i < curve.points.size(); ++i) {
+      const Curve::Point &a = curve.points[i - 1], &b = curve.points[i];
+      if (a.x <= right && b.x >= left && std::fmin(a.y, b.y) <= top && std::fmax(a.y, b.y) >= bottom) return false;
+    }
+  return true;
+}
+
+// Writes the text within the period, if it has room there.
+bool label_period(const Mark& period, const std::string& text, int colour, std::initializer_list<double> shares,
+                  PanelScale scale, Panel& panel) {
+  const Axis y = panel.y.value_or(Axis{});
+  const double left = std::max(period.begin, scale.x.low) + scale.em / 2, right = left + text_width(text) * scale.em;
+  for (const double share : shares)
+    if (right <= std::min(period.end, scale.x.high) &&
+        is_free_area(panel, left, right, at_share(y, share - 0.06), at_share(y, share + 0.06))) {
+      panel.labels.push_back({left, at_share(y, share), text, colour});
+      return true;
+    }
+  return false;
+}
+
+int outcome_colour(const std::string& kind) {
+  if (kind == "lost") return Hue::lost;
+  if (kind == "failed") return Hue::failed;
+  if (kind == "blocked") return Hue::in_producer;
+  return kind == "missing" || kind == "omitted" ? Hue::not_delivered : Hue::repeated;
+}
+
+// Draws the bars and the label at the height 0. The label is on the widest bar, or else in the widest space beside one.
+Panel outcome_lane(const FlowData::Outcome& outcome, PanelScale scale) {
+  Panel lane;
+  const Axis& x = scale.x;
+  const int colour = outcome_colour(outcome.kind);
+  bool is_cut = false;
+  for (const Mark& time : outcome.times) {
+    is_cut = is_cut || time.begin < x.low || time.end > x.high + scale.em;
+    const double left = std::min(std::max(time.begin, x.low), x.high - scale.em / 4);
+    if (time.end > x.low && time.begin < x.high)
+      lane.boxes.push_back({left, std::min(std::max(time.end, left + scale.em / 4), x.high), 0, 0, colour});
+  }
+  if (lane.boxes.empty()) return lane;
+  constexpr double kBoldWidth = 1.15;
+  const std::string text = elide_end(outcome.label + (is_cut                  ? " in the whole run"
+                                                      : lane.boxes.size() > 1 ? " in total"
+                                                                              : ""),
+                                     (x.high - x.low) / scale.em / kBoldWidth);
+  const double pad = scale.em * 0.4, length = text_width(text) * kBoldWidth * scale.em;
+  const bool is_light = colour == Hue::in_producer || colour == Hue::not_delivered;
+  const auto place = [&](double left, int ink) { lane.labels.assign(1, {left, 0, text, ink, TextLabel::Style::bold}); };
+  const int beside = is_light ? Palette::black : colour;
+  if (lane.boxes.front().left - x.low >= length + pad) place(lane.boxes.front().left - length - pad, beside);
+  for (std::size_t i = 0; i < lane.boxes.size(); ++i)
+    if ((i + 1 < lane.boxes.size() ? lane.boxes[i + 1].left : x.high + scale.em) - lane.boxes[i].right >= length + 2 * pad)
+      place(lane.boxes[i].right + pad, beside);
+  for (const Box& bar : lane.boxes)
+    if (bar.right - bar.left >= length + pad)
+      place((bar.left + bar.right - length) / 2, is_light ? Palette::black : Palette::white);
+  // Without such a place, the bars are thin and the label is above them.
+  const bool is_thin = lane.labels.empty();
+  if (is_thin) place(std::min(lane.boxes.front().left, x.high - length), beside);
+  lane.labels.front().y = kOutcomeLane * (is_thin ? 0.4 : 0.54);
+  for (Box& bar : lane.boxes) bar = {bar.left, bar.right, kOutcomeLane, kOutcomeLane * (is_thin ? 0.8 : 0.08), colour};
+  return lane;
+}
+
+}  // namespace
+
+void draw_latency_band(const FlowData& flow, PanelScale scale, Panel& panel, std::vector<LegendEntry>& legend) {
+  const Axis y = panel.y.value_or(Axis{});
+  const auto line = [&](FlowData::LatencyColumn column) {
+    return within_axis(flow.latency_line(column, scale.x.low, scale.x.high), y);
+  };
+  const LegendEntry median{Stroke::medium, Hue::latency, "median"}, p99{Stroke::thick, Palette::light_indigo, "p99"},
+      maximum{Stroke::hairline, Palette::black, "max"};
+  add_band(line(FlowData::median), line(FlowData::maximum), {Palette::pale_indigo, {}}, panel);
+  for (const auto& [column, style] :
+       {std::pair{FlowData::p99, &p99}, {FlowData::maximum, &maximum}, {FlowData::median, &median}})
+    add_curve({style->kind, style->colour, line(column)}, style == &maximum ? -1 : scale.em / 2, panel);
+  for (const LegendEntry* entry : {&median, &p99, &maximum}) add_once(*entry, legend);
+  if (const Mark& slow = flow.slow_partitions; !slow.label.empty() && slow.begin >= scale.x.low && slow.end <= scale.x.high)
+    if (!label_period(slow, slow.label, Hue::latency, {0.5, 0.35, 0.65}, scale, panel))
+      label_period({slow.end, HUGE_VAL, false, ""}, slow.label, Hue::latency, {0.88}, scale, panel);
+}
+
+void draw_waiting_areas(const FlowData& flow, const RunData& run, PanelScale scale, Panel& panel,
+                        std::vector<LegendEntry>& legend) {
+  static constexpr std::pair<int, const char*> kPlaces[] = {{Hue::in_producer, "in the producer"},
+                                                            {Hue::in_log, "in the log"},
+                                                            {Hue::not_delivered, "skipped or dropped"},
+                                                            {Hue::failed, "failed"},
+                                                            {Palette::light_red, "lost"}};
+  const Axis y = panel.y.value_or(Axis{});
+  const Points total = flow.waiting_line(std::size(kPlaces), scale.x.low, scale.x.high);
+  // The first place is on top, so the records that stay missing form the base.
+  Points upper = total;
+  for (std::size_t place = 0; place < std::size(kPlaces); ++place) {
+    Points lower = flow.waiting_line(place + 1, scale.x.low, scale.x.high);
+    double thickness = 0;
+    for (std::size_t i = 0; i < lower.size(); ++i) {
+      lower[i].y = total[i].y - lower[i].y;
+      thickness = std::max(thickness, upper[i].y - lower[i].y);
+    }
+    if (thickness > y.high / 200) {
+      add_band(lower, upper, {kPlaces[place].first, {}}, panel);
+      add_once({Stroke::square, kPlaces[place].first, kPlaces[place].second}, legend);
+    }
+    upper = std::move(lower);
+  }
+  if (std::isnan(flow.max_lag)) return;
+  const Points lag = run.points(&RunData::lag, flow.name), drawn = without_dense_turns(lag);
+  panel.curves.push_back({Stroke::hairline, Palette::dark_grey, drawn});
+  add_once({Stroke::hairline, Palette::dark_grey,
+            drawn.size() < lag.size() ? "peaks of the consumer lag" : "consumer lag (falls at each commit)"},
+           legend);
+  for (const Mark& gap : flow.lag_gaps)
+    if (!label_period(gap, "lag unknown: " + gap.label, Palette::dark_grey, {0.9}, scale, panel))
+      label_period(gap, "lag unknown", Palette::dark_grey, {0.9}, scale, panel);
+}
+
+std::vector<Panel> outcome_strips(const std::vector<std::vector<FlowData::Outcome>>& columns, bool has_never,
+                                  PanelScale scale) {
+  std::vector<Panel> strips(columns.size(), {.rows = {{0, ""}}, .height = 0.05, .framed = false});
+  for (const bool never : {false, true}) {
+    std::vector<std::vector<Panel>> lanes(columns.size());
+    std::size_t count = never && has_never ? 1 : 0;
+    for (std::size_t i = 0; i < columns.size(); ++i) {
+      for (const FlowData::Outcome& outcome : columns[i])
+        if (outcome.never_arrives() == never && lanes[i].size() < kMaxOutcomeLanes * (never ? 2 : 1))
+          if (Panel lane = outcome_lane(outcome, scale); !lane.boxes.empty()) lanes[i].push_back(std::move(lane));
+      count = std::max(count, lanes[i].size());
+    }
+    for (std::size_t i = 0; i < columns.size(); ++i) {
+      Panel& strip = strips[i];
+      double top = strip.height += kOutcomeLane * static_cast<double>(count);
+      if (never && count > 0) strip.rows.assign(1, {top - kOutcomeLane * 0.6, "never"});
+      for (const Panel& lane : lanes[i]) {
+        top -= kOutcomeLane;
+        for (const Box& bar : lane.boxes)
+          strip.boxes.push_back({bar.left, bar.right, top + bar.bottom, top + bar.top, bar.colour});
+        strip.labels.emplace_back(lane.labels.front()).y += top;
+      }
+    }
+  }
+  return strips;
+}
+
+void mark_traffic_end(double at, bool with_label, PanelScale scale, Panel& panel) {
+  if (!(at > scale.x.low && at < scale.x.high - scale.em / 4)) return;
+  const Axis y = panel.y.value_or(Axis{});
+  panel.curves.push_back({Stroke::thin_dots, Palette::dark_grey, {{at, y.low}, {at, y.high}}});
+  if (with_label)
+    panel.labels.push_back({at + 0.8 * scale.em, at_share(y, 0.5), "traffic ends", Palette::dark_grey, TextLabel::Style::vertical});
+}
+
+}  // namespace kafkasim::sim

@@ -1,0 +1,30 @@
+// Draws the flow of one client in full: its latency by send time, and the places in which its records wait.
+#pragma once
+
+#include <string>
+#include <vector>
+
+#include "sim/present/plot/plot_table.hpp"
+
+namespace kafkasim::sim {
+
+/// The time axis of a panel, and the seconds that one em of its labels covers.
+struct PanelScale {
+  const Axis& x;
+  double em = 0;
+};
+
+// The panel has its vertical axis. Each function adds the missing entries to `legend`.
+void draw_latency_band(const FlowData& flow, PanelScale scale, Panel& panel, std::vector<LegendEntry>& legend);
+void draw_waiting_areas(const FlowData& flow, const RunData& run, PanelScale scale, Panel& panel,
+                        std::vector<LegendEntry>& legend);
+
+/// Returns the strips above the latency panels of a row, given the outcomes of each column. They have the same height.
+/// The lowest lanes, named "never", have the records that do not arrive. `has_never` reserves such a lane.
+std::vector<Panel> outcome_strips(const std::vector<std::vector<FlowData::Outcome>>& columns, bool has_never,
+                                  PanelScale scale);
+
+/// Adds a dotted line at the end of the traffic, unless that is the end of the axis.
+void mark_traffic_end(double at, bool with_label, PanelScale scale, Panel& panel);
+
+}  // namespace kafkasim::sim

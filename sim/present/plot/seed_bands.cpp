@@ -1,0 +1,120 @@
+#include "sim/present/plot/seed_bands.hpp"
+
+#include <algorithm>
+#include <cmath>
+#include <set>
+#include <utility>
+
+#include "sim/present/plot/key_metrics.hpp"
+
+namespace kafkasim::sim {
+namespace {
+
+// Returns the highest value of the line after each position's predecessor, or NaN where the line has a gap.
+std::vector<double> peaks_at(const Points& line, const std::vector<double>& positions, bool keeps_last) {
+  std::vector<double> peaks;
+  std::size_t next = 0;
+  for (const double x : positions) {
+    double peak = std::nan("");
+    for (; next < line.size() && line[next].x <= x; ++next) peak = std::fmax(peak, line[next].y);
+    if (std::isnan(peak) && next > 0 && (next < line.size() || keeps_last)) peak = line[next - 1].y;
+    peaks.push_back(peak);
+  }
+  return peaks;
+}
+
+// The range of the seeds' totals or peaks, and the number of seeds in which records do not arrive.
+std::string range_figure(const std::vector<const DataLine*>& seeds, const PlotRow& row) {
+  const Shape shape = row.shape;
+  if (shape != Shape::total && seeds.front()->flow == nullptr) return "";
+  double low = HUGE_VAL, high = 0;
+  std::size_t harmed = 0;
+  for (const DataLine* line : seeds) {
+    const double value = shape == Shape::total     ? line->points.back().y
+                         : shape == Shape::waiting ? line->flow->max_lag
+                                                   : line->flow->max;
+    low = std::fmin(low, value);
+    high = std::fmax(high, value);
+    harmed += shape == Shape::send_time && line->flow->has_harm() ? 1 : 0;
+  }
+  const char* unit = shape == Shape::send_time ? "s" : "";
+  std::string text;
+  if (low <= high) {
+    text = (shape == Shape::total ? "" : shape == Shape::waiting ? "max consumer lag " : "max ") + value_text(low, unit);
+    if (value_text(low, unit) != value_text(high, unit)) text += " to " + value_text(high, unit);
+    if (shape == Shape::total) text += " " + seeds.front()->quantity;
+  }
+  if (harmed == 0) return text;
+  return text + (text.empty() ? "" : ", ") + "missing records in " + std::to_string(harmed) + " of " +
+         std::to_string(seeds.size()) + " seeds";
+}
+
+DataLine median_line(const std::vector<const DataLine*>& seeds, const PlotRow& row) {
+  constexpr int kSteps = 400;
+  double first = HUGE_VAL, last = 0;
+  for (const DataLine* line : seeds) {
+    first = std::min(first, line->points.front().x);
+    last = std::max(last, line->points.back().x);
+  }
+  std::vector<double> positions;
+  for (int i = 0; i <= kSteps; ++i) {
+    const double share = static_cast<double>(i) / kSteps;
+    positions.push_back(row.shape == Shape::percentile ? first * std::pow(last / first, share) : std::lerp(first, last, share));
+  }
+  std::vector<std::vector<double>> known(positions.size());
+  for (const DataLine* line : seeds) {
+    const std::vector<double> peaks =
+        peaks_at(line->points, positions, row.shape == Shape::total || row.shape == Shape::waiting);
+    for (std::size_t i = 0; i < peaks.size(); ++i)
+      if (!std::isnan(peaks[i])) known[i].push_back(peaks[i]);
+  }
+  const DataLine& any = *seeds.front();
+  DataLine median{any.run, any.client, any.quantity, {}, any.colour, any.secondary, nullptr, range_figure(seeds, row)};
+  for (std::size_t i = 0; i < positions.size(); ++i) {
+    std::vector<double>& values = known[i];
+    std::sort(values.begin(), values.end());
+    if (values.empty()) values.push_back(std::nan(""));
+    median.points.push_back({positions[i], values[values.size() / 2]});
+    median.low.push_back({positions[i], values.front()});
+    median.high.push_back({positions[i], values.back()});
+  }
+  return median;
+}
+
+}  // namespace
+
+bool has_several_seeds(const std::vector<RunData>& runs) {
+  std::set<std::string> variants, cases;
+  for (const RunData& run : runs) {
+    const std::string seed = "seed-" + run.result["seed"].text();
+    if (run.scenario != runs.front().scenario || run.folder.find(seed) == std::string::npos || !run.label.empty()) return false;
+    variants.insert(run.variant);
+    cases.insert(seed + " " + run.variant);
+  }
+  return cases.size() == runs.size() && variants.size() < runs.size();
+}
+
+std::vector<RunData> combine_seeds(const std::vector<RunData>& runs, std::vector<PlotRow>& rows) {
+  std::vector<RunData> variants;
+  std::vector<std::size_t> variant_of;
+  for (const RunData& run : runs) {
+    std::size_t index = 0;
+    while (index < variants.size() && variants[index].variant != run.variant) ++index;
+    if (index == variants.size()) variants.push_back(run);
+    variant_of.push_back(index);
+  }
+  for (PlotRow& row : rows) {
+    std::vector<DataLine> medians;
+    for (DataLine& line : row.lines) line.run = variant_of[line.run];
+    for (const DataLine& line : row.lines) {
+      std::vector<const DataLine*> seeds;
+      for (const DataLine& other : row.lines)
+        if (other.run == line.run && other.client == line.client && other.quantity == line.quantity) seeds.push_back(&other);
+      if (seeds.front() == &line) medians.push_back(median_line(seeds, row));
+    }
+    row.lines = std::move(medians);
+  }
+  return variants;
+}
+
+}  // namespace kafkasim::sim
