@@ -140,7 +140,8 @@ void FlowRecorder::sample_producers(const View& view) {
     if (driver == nullptr || view.host(index).producer() == nullptr) continue;
     last_seen_[view.host(index).node.value()] = view.now();
     const LatencyHistogram& ended = view.history().producer(index)->blocked;
-    const Duration open = driver->blocked && !driver->calling ? view.now() - driver->blocked_since : Duration{};
+    const bool is_in_send = driver->blocked && !driver->calling && driver->transaction.stands_until == kNever;
+    const Duration open = is_in_send ? view.now() - driver->blocked_since : Duration{};
     const std::int64_t total = (ended.mean() * ended.count() + open).count();
     std::int64_t& blocked = clients_[sender.client].intervals.back().counts[FlowInterval::blocked_ns];
     blocked = std::max(blocked, std::min(total - std::exchange(sender.blocked_ns, total),
