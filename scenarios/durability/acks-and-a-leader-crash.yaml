@@ -36,7 +36,7 @@ expect:
   - acks-0: lost(checkout) < 5000
   - acks-1: gap(checkout) < elapsed(pause, leader(orders-0) == 2)
   - acks-all: gap(checkout) > elapsed(pause, leader(orders-0) == 2)
-plots: [lost, acknowledged]
+plots: [end-to-end, waiting]
 ask:
   - question: >-
       The followers stall, and the leader crashes 2 s later. What happens to the records that were acknowledged with

@@ -78,7 +78,7 @@ constexpr Template kSummaryTemplates[] = {
     {"summary.row.compacted", "compacted before the group read them"},
     {"summary.row.deleted-before-start", "deleted before the group started"},
     {"summary.row.out-of-order", "delivered out of order"},
-    {"summary.row.unread", "unread at the end"},
+    {"summary.row.unread", "unread at the end, after up to {time}"},
     {"summary.row.end-to-end", "end-to-end latency {statistic}"},
     {"summary.after-start-up", "{what} after start-up"},
     {"summary.during-start-up", "during start-up, {what}"},

@@ -291,6 +291,8 @@ class PlotGrid {
         draw_latency_band(*line.flow, scale(), panel, row_legend);
       else
         draw_waiting_areas(*line.flow, runs_[line.run], scale(), panel, row_legend);
+      if (line.flow != nullptr && !owner.empty() && row.shape == Shape::waiting)
+        draw_lag_line(*line.flow, runs_[line.run], panel.curves.back().colour, panel, row_legend);
       if (const std::string figure = figure_of(row, line, variety, panel); !figure.empty())
         figures.push_back((owner.empty() ? "" : owner + ": ") + figure);
     }
@@ -298,6 +300,12 @@ class PlotGrid {
     for (const Curve& curve : panel.curves)
       if (row.shape == Shape::rate && figures.empty() && highest(curve.points) > y.high)
         figures.emplace_back("bursts go beyond the axis");
+    // Several groups share the name of their figure.
+    constexpr std::string_view kLag = ": max consumer lag ";
+    if (figures.size() > 1 && std::all_of(figures.begin(), figures.end(), [kLag](const std::string& figure) { return figure.find(kLag) != std::string::npos; })) {
+      for (std::string& figure : figures) figure.replace(figure.rfind(kLag), kLag.size(), " ");
+      figures.front().insert(0, "max consumer lag of ");
+    }
     panel.notes = wrapped(figures, width_ + 1);
     return panel;
   }

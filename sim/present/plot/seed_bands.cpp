@@ -17,7 +17,11 @@ std::vector<double> peaks_at(const Points& line, const std::vector<double>& posi
   for (const double x : positions) {
     double peak = std::nan("");
     for (; next < line.size() && line[next].x <= x; ++next) peak = std::fmax(peak, line[next].y);
-    if (std::isnan(peak) && next > 0 && (next < line.size() || keeps_last)) peak = line[next - 1].y;
+    if (std::isnan(peak) && next > 0 && (next < line.size() || keeps_last)) {
+      const Curve::Point &before = line[next - 1], &after = line[std::min(next, line.size() - 1)];
+      const bool slopes = after.x > before.x && std::isfinite(before.y + after.y);
+      peak = slopes ? std::lerp(before.y, after.y, (x - before.x) / (after.x - before.x)) : before.y;
+    }
     peaks.push_back(peak);
   }
   return peaks;
@@ -105,6 +109,10 @@ std::vector<RunData> combine_seeds(const std::vector<RunData>& runs, std::vector
   }
   for (PlotRow& row : rows) {
     std::vector<DataLine> medians;
+    for (std::size_t i = row.lines.size(); row.shape == Shape::waiting && i-- > 0;)
+      if (const DataLine& line = row.lines[i]; !std::isnan(line.flow->max_lag) && !runs[line.run].lag.rows.empty())
+        row.lines.push_back({line.run, line.client, "consumer lag", runs[line.run].points(&RunData::lag, line.client),
+                             Palette::dark_grey, true});
     for (DataLine& line : row.lines) line.run = variant_of[line.run];
     for (const DataLine& line : row.lines) {
       std::vector<const DataLine*> seeds;

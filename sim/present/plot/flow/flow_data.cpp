@@ -40,7 +40,7 @@ bool FlowData::has_harm() const {
 
 // A row is a point in its middle. A sudden change is a step between two rows, so that it does not seem to start early.
 Points FlowData::latency_line(LatencyColumn column, double first, double last) const {
-  constexpr double kSudden = 4;
+  constexpr double kSuddenRise = 4, kSuddenFall = 30;
   Points line;
   double end = 0;
   for (const std::vector<double>& row : latency) {
@@ -50,7 +50,7 @@ Points FlowData::latency_line(LatencyColumn column, double first, double last) c
       line.push_back({begin, value});
     } else if (const double before = line.back().y; begin - end > (std::min(last, latency.back()[to]) - first) / 15) {
       line.insert(line.end(), {{end, before}, {end, std::nan("")}, {begin, value}});
-    } else if (std::max(value, before) > kSudden * std::min(value, before)) {
+    } else if (value > kSuddenRise * before || before > kSuddenFall * value) {
       line.insert(line.end(), {{value > before ? begin : end, before}, {value > before ? begin : end, value}});
     }
     end = std::min(last, row[to]);

@@ -27,7 +27,8 @@ std::string latency_figure(const FlowData& flow, const SlideOptions& options) {
   const bool is_part = options.from || options.to;
   const double first = is_part ? options.from.value_or(0) : flow.start_up_end;
   double slowest = -1, at_start_up = 0;
-  bool has_never = false, has_repeats = false;
+  bool has_never = false;
+  std::string repeats;
   for (const std::vector<double>& row : flow.latency) {
     if (row[FlowData::from] >= options.to.value_or(HUGE_VAL)) break;
     double& peak = row[FlowData::to] > first ? slowest : at_start_up;
@@ -36,14 +37,13 @@ std::string latency_figure(const FlowData& flow, const SlideOptions& options) {
   }
   if (slowest < 0 || std::isnan(flow.max)) return flow.is_group ? "no record arrives" : "no acknowledgement";
   for (const FlowData::Outcome& outcome : flow.outcomes)
-    has_repeats = has_repeats || (flow.is_group && (outcome.kind == "redelivered" || outcome.kind == "duplicated"));
-  const std::string maximum = short_seconds(is_part || has_repeats ? slowest : flow.max);
-  std::string text = has_never ? (flow.is_group ? "if delivered, " : "if acknowledged, ")
-                     : is_part ? ""
-                               : "median " + value_text(flow.p50, "s") + ", ";
-  text += "max " + maximum;
+    if (flow.is_group && (outcome.kind == "redelivered" || outcome.kind == "duplicated"))
+      repeats += std::string{repeats.empty() ? "" : " and "} + (outcome.kind == "duplicated" ? "duplicates" : "redeliveries");
+  const std::string maximum = short_seconds(is_part || !repeats.empty() ? slowest : flow.max);
+  const char* missing = flow.is_group ? "not all arrive, the others within " : "not all succeed, the others within ";
+  std::string text = (has_never ? missing : is_part ? "max " : "median " + value_text(flow.p50, "s") + ", max ") + maximum;
   if (is_part) return text;
-  if (maximum != short_seconds(flow.max)) text += " (" + short_seconds(flow.max) + " with repeated deliveries)";
+  if (maximum != short_seconds(flow.max)) text += " (" + short_seconds(flow.max) + " with " + repeats + ")";
   return at_start_up > flow.max ? text + " after start-up" : text;
 }
 

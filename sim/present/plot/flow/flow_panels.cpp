@@ -110,6 +110,15 @@ void draw_latency_band(const FlowData& flow, PanelScale scale, Panel& panel, std
       label_period({slow.end, HUGE_VAL, false, ""}, slow.label, Hue::latency, {0.88}, scale, panel);
 }
 
+void draw_lag_line(const FlowData& flow, const RunData& run, int colour, Panel& panel, std::vector<LegendEntry>& legend) {
+  const Points lag = run.points(&RunData::lag, flow.name), drawn = without_dense_turns(lag);
+  if (std::isnan(flow.max_lag) || lag.empty()) return;
+  panel.curves.push_back({Stroke::hairline, colour, drawn});
+  add_once({Stroke::hairline, Palette::dark_grey,
+            drawn.size() < lag.size() ? "peaks of the consumer lag" : "consumer lag (falls at each commit)"},
+           legend);
+}
+
 void draw_waiting_areas(const FlowData& flow, const RunData& run, PanelScale scale, Panel& panel,
                         std::vector<LegendEntry>& legend) {
   static constexpr std::pair<int, const char*> kPlaces[] = {{Hue::in_producer, "in the producer"},
@@ -135,11 +144,7 @@ void draw_waiting_areas(const FlowData& flow, const RunData& run, PanelScale sca
     upper = std::move(lower);
   }
   if (std::isnan(flow.max_lag)) return;
-  const Points lag = run.points(&RunData::lag, flow.name), drawn = without_dense_turns(lag);
-  panel.curves.push_back({Stroke::hairline, Palette::dark_grey, drawn});
-  add_once({Stroke::hairline, Palette::dark_grey,
-            drawn.size() < lag.size() ? "peaks of the consumer lag" : "consumer lag (falls at each commit)"},
-           legend);
+  draw_lag_line(flow, run, Palette::dark_grey, panel, legend);
   for (const Mark& gap : flow.lag_gaps)
     if (!label_period(gap, "lag unknown: " + gap.label, Palette::dark_grey, {0.9}, scale, panel))
       label_period(gap, "lag unknown", Palette::dark_grey, {0.9}, scale, panel);

@@ -16,6 +16,7 @@ struct PanelScale {
 
 // The panel has its vertical axis. Each function adds the missing entries to `legend`.
 void draw_latency_band(const FlowData& flow, PanelScale scale, Panel& panel, std::vector<LegendEntry>& legend);
+void draw_lag_line(const FlowData& flow, const RunData& run, int colour, Panel& panel, std::vector<LegendEntry>& legend);
 void draw_waiting_areas(const FlowData& flow, const RunData& run, PanelScale scale, Panel& panel,
                         std::vector<LegendEntry>& legend);
 

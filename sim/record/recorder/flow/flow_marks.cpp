@@ -59,7 +59,7 @@ void add_flow_marks(const View& view, const Verdict& verdict, const FlowGrid& gr
   }
   const auto add = [&](const char* kind, FlowInterval::Count count, const char* label, std::int64_t records) {
     if (std::vector<Instant> edges = flow_periods(grid, client, count); records > 0 && !edges.empty())
-      client.flow.marks.push_back({kind, Message{label, {{"records", records}}}, std::move(edges)});
+      client.flow.marks.push_back({kind, Message{label, {{"records", records}, {"time", view.now() - edges.front()}}}, std::move(edges)});
     return records;
   };
   std::int64_t& harmed = client.flow.harmed;
