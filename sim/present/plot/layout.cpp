@@ -276,8 +276,9 @@ class Placement {
     ++panel_count_;
     const Axis& x = panel.x ? *panel.x : chart_.x;
     const Axis y = !panel.rows.empty() ? Axis{panel.height, 0, false, panel.rows} : panel.y.value_or(chart_.y);
-    const std::vector<Curve> none{{1, 1, {{outside(x), y.low}}}};
-    const std::vector<Curve>& curves = panel.curves.empty() ? none : panel.curves;
+    std::vector<Curve> curves = panel.guides;
+    curves.insert(curves.end(), panel.curves.begin(), panel.curves.end());
+    if (curves.empty()) curves.push_back({1, 1, {{outside(x), y.low}}});
     const double left = widths_.left_of(column);
     panels_.number(screen_y(used_ + lines)).number(screen_y(used_));
     panels_.number(left / widths_.picture).number((left + widths_.panel) / widths_.picture);

@@ -25,6 +25,8 @@ double at_share(const Axis& y, double share) {
 
 // Whether no curve of the panel enters the rectangle.
 bool is_free_area(const Panel& panel, double left, double right, double bottom, double top) {
+  for (const Curve& guide : panel.guides)
+    if (guide.points.front().x >= left && guide.points.front().x <= right) return false;
   for (const Curve& curve : panel.curves)
     for (std::size_t i = 1; i < curve.points.size(); ++i) {
       const Curve::Point &a = curve.points[i - 1], &b = curve.points[i];
@@ -180,7 +182,7 @@ std::vector<Panel> outcome_strips(const std::vector<std::vector<FlowData::Outcom
 void mark_traffic_end(double at, bool with_label, PanelScale scale, Panel& panel) {
   if (!(at > scale.x.low && at < scale.x.high - scale.em / 4)) return;
   const Axis y = panel.y.value_or(Axis{});
-  panel.curves.push_back({Stroke::thin_dots, Palette::dark_grey, {{at, y.low}, {at, y.high}}});
+  panel.guides.push_back({Stroke::thin_dots, Palette::dark_grey, {{at, y.low}, {at, y.high}}});
   if (with_label)
     panel.labels.push_back({at + 0.8 * scale.em, at_share(y, 0.5), "traffic ends", Palette::dark_grey, TextLabel::Style::vertical});
 }

@@ -15,14 +15,11 @@ namespace {
 
 struct Number {
   const char *plot, *section, *field;
-  const char* subsection = nullptr;  // of a latency, whose field is in milliseconds
 };
 
 constexpr Number kNumbers[] = {
     {"lag", "lag", "max"},
     {"backlog", "lag", "max_backlog"},
-    {"latency", "latency", "max_ms", "produce"},
-    {"end-to-end", "latency", "max_ms", "end_to_end"},
     {"acknowledged", "records", "acked"},
     {"lost", "records", "lost"},
     {"failed", "records", "failed"},
@@ -40,10 +37,45 @@ double drawn_peak(const Chart& chart, const Number& number) {
   double peak = 0;
   for (const Curve& curve : panel.curves)
     for (const Curve::Point& point : curve.points)
-      if (point.x <= chart.x.high && point.y <= y.high &&
-          (std::string_view{number.plot} != "lag" || curve.colour == Palette::blue))
-        peak = std::fmax(peak, point.y == y.ticks.front().at && y.ticks.front().label == "0" ? 0 : point.y);
+      if (point.x <= chart.x.high && point.y <= y.high &&  (std::string_view{number.plot} != "lag" || curve.colour != Hue::in_log))
+        peak = std::fmax(peak, point.y);
   return peak;
+}
+
+// The peak of the metric is then a partial sum, which no picture draws.
+bool peaks_in_a_gap(const RunData& run, const std::string& group) {
+  const double at = number_of(run.result["lag"][group]["max_at_s"]);
+  for (const FlowData& flow : run.flows)
+    for (const Mark& gap : flow.lag_gaps)
+      if (flow.name == group && at >= gap.begin && at < gap.end) return true;
+  return false;
+}
+
+void check_flow(const FlowData& flow, const JsonValue& result) {
+  double records = 0, slowest = 0;
+  for (const std::vector<double>& row : flow.latency) {
+    records += row[FlowData::records];
+    if (row[FlowData::slowest_arrived] < HUGE_VAL) slowest = std::max(slowest, row[FlowData::slowest_arrived]);
+  }
+  if (flow.is_group) {
+    const JsonValue latency = result["latency"]["end_to_end"][flow.name];
+    const double maximum = std::fmax(0, number_of(latency["max_ms"]) / 1000);
+    CHECK(slowest <= maximum + 1e-9);
+    if (!flow.outcomes.empty()) return;
+    CHECK(slowest == Approx(maximum).margin(1e-6));
+    CHECK(records == number_of(latency["count"]));
+    return;
+  }
+  const auto total = [&](const char* field) {
+    double sum = 0;
+    for (const std::string& name : result["records"].keys())
+      sum += matches_client(name, flow.name) ? number_of(result["records"][name][field]) : 0;
+    return sum;
+  };
+  CHECK(records == total("sent"));
+  CHECK(slowest == std::fmax(0, flow.max));
+  CHECK(flow.waiting.back().at(4) == total("failed"));
+  CHECK(flow.waiting.back().at(5) == total("lost"));
 }
 
 void check_numbers(const std::shared_ptr<const Scenario>& scenario) {
@@ -56,18 +88,22 @@ void check_numbers(const std::shared_ptr<const Scenario>& scenario) {
   run_recorded(scenario, watch);
   const std::vector<RunData> runs{read_run(folder.path("out"), "")};
   for (const Number& number : kNumbers) {
-    const JsonValue section = runs[0].result[number.section];
-    const JsonValue clients = number.subsection == nullptr ? section : section[number.subsection];
+    const JsonValue clients = runs[0].result[number.section];
     for (const std::string& client : clients.keys()) {
-      const double expected = number_of(clients[client][number.field]) / (number.subsection == nullptr ? 1 : 1000);
+      const double expected = number_of(clients[client][number.field]);
       if (client == "total" || !(expected > 0)) continue;
       INFO(scenario->file << " [" << scenario->variant << "] " << scenario->name << ": " << number.plot << " of "
                           << client);
       const std::optional<Chart> chart = named_chart(runs, {.plots = {number.plot}, .clients = {client}});
-      // The histogram of a latency has buckets of 0.1 %.
-      CHECK((chart ? drawn_peak(*chart, number) : 0) ==
-            Approx(expected).epsilon(number.subsection == nullptr ? 0 : 0.002));
+      if (std::string_view{number.plot} == "lag" && peaks_in_a_gap(runs[0], client))
+        CHECK((chart ? drawn_peak(*chart, number) : 0) <= expected);
+      else
+        CHECK((chart ? drawn_peak(*chart, number) : 0) == expected);
     }
+  }
+  for (const FlowData& flow : runs[0].flows) {
+    INFO(scenario->file << " [" << scenario->variant << "] " << scenario->name << ": " << flow.name);
+    check_flow(flow, runs[0].result);
   }
   CHECK(is_legible(slide_chart(runs, {})));
 }

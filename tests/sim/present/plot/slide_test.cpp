@@ -65,11 +65,13 @@ TEST_CASE("the percentiles of a healthy run leave out the start-up", "[plot]") {
 TEST_CASE("the default picture has the lost records, the lag and the latency, unless the scenario names plots",
           "[plot]") {
   std::vector<RunData> runs = crash().runs;
-  const auto rows = [](const Chart& chart) { return chart.panels.size() / chart.columns - 1; };
+  const auto rows = [](const Chart& chart) {
+    return std::count_if(chart.panels.begin(), chart.panels.end(), [](const Panel& row) { return !row.caption.empty(); });
+  };
   const Chart chart = slide_chart(runs, {});
-  REQUIRE(rows(chart) == 3);
-  CHECK(highest(chart.panels[chart.columns].curves.at(0).points) == number_of(runs[0].result["records"]["p"]["lost"]));
-  CHECK(chart.panels.back().y.value_or(Axis{}).logarithmic);
+  REQUIRE(rows(chart) == 2);
+  CHECK(labels_with(chart, runs[0].result["records"]["p"]["lost"].text() + " lost") == 1);
+  CHECK(chart.panels.at(2 * chart.columns).y.value_or(Axis{}).logarithmic);
   CHECK(labels_with(chart, "crashes") == chart.columns);
   CHECK(spare_lines(chart) >= 0);
   CHECK(rows(slide_chart({runs[1]}, {})) == 2);
@@ -123,11 +125,11 @@ producers: { p: { topic: t } }
 timeline: [{ at: 1s, send: p, records: 1 }, { at: 9s, send: p, records: 1 }]
 show: [lost(p)]
 )"};
-  const Chart chart = slide_chart(two.runs, {});
-  for (const Curve& curve : chart.panels.back().curves) {
-    REQUIRE(curve.points.size() == 4);
-    CHECK(std::isnan(curve.points[1].y));
-  }
+  const Chart chart = slide_chart(two.runs, {.plots = {"latency"}});
+  REQUIRE_FALSE(chart.panels.back().curves.empty());
+  for (const Curve& curve : chart.panels.back().curves)
+    for (std::size_t i = 1; i < curve.points.size(); ++i)
+      CHECK((std::isnan(curve.points[i - 1].y) || curve.points[i].x - curve.points[i - 1].x < 1));
   CHECK(labels_with(slide_chart(two.runs, {.plots = {"values"}}), "0") == 1);
 }
 

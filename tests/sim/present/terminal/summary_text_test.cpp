@@ -3,6 +3,7 @@
 #include "sim/analysis/story/story.hpp"
 #include "sim/common/text/number_format.hpp"
 #include "sim/present/terminal/metric_rows.hpp"
+#include "sim/record/recorder/flow/flow.hpp"
 #include "tests/sim/present/terminal/result_sample.hpp"
 #include "tests/support/catch.hpp"
 #include "tests/support/snapshot.hpp"
@@ -183,9 +184,14 @@ TEST_CASE("a text chart rises with the lag, and marks the fault at its time", "[
   result.simulated = 60s;
   result.delivery.emplace_back("g", DeliveryFigures{});
   result.story.push_back({kStart + 30s, StoryKind::fault, {}});
-  result.lag_series = "time_s,g\n";
-  for (int second = 0; second < 60; ++second)
-    result.lag_series += std::to_string(second) + ".5," + (second < 30 ? "0" : "700") + "\n";
+  result.start_ups.emplace_back("g", StartUpFigures{}).second.max_lag = 700;
+  const auto flows = std::make_shared<Flows>();
+  flows->clients.push_back({"g", true});
+  for (int second = 0; second < 60; ++second) {
+    flows->sample_times.push_back(kStart + second * 1s + 500ms);
+    flows->clients[0].lag.push_back(second < 30 ? 0 : 700);
+  }
+  result.flows = flows;
   const std::string text = charts_text({result}, {});
   CHECK(text.find(std::string(30, '_') + std::string(30, '#')) != std::string::npos);
   CHECK(text.find(" " + std::string(30, '-') + "^" + std::string(29, '-')) != std::string::npos);

@@ -1,0 +1,129 @@
+// The latency by send time and the waiting records, from a run to the panels. The producers send 100 records a second.
+#include <cmath>
+
+#include "sim/present/files/run_folders.hpp"
+#include "sim/present/plot/plot_table.hpp"
+#include "sim/record/recorder/flow/coarse_histogram.hpp"
+#include "tests/support/catch.hpp"
+#include "tests/support/run_cli.hpp"
+#include "tests/support/scratch.hpp"
+
+namespace kafkasim::sim::flow_test {
+namespace {
+
+enum Place : std::uint8_t { in_producer = 1, in_log, skipped, failed, lost };
+
+std::vector<RunData> record(const std::string& config, const std::string& timeline, const char* seeds = "1..1") {
+  const testing::Scratch folder;
+  const std::string scenario = R"(
+name: flow
+start: warm
+duration: 30s
+topics: { t: { assignment: [[1, 2, 3], [2, 3, 1]] } }
+consumers: { g: { topics: [t], config: { session.timeout.ms: 6000, heartbeat.interval.ms: 1000 } } }
+producers: { p: { topic: t, rate: 100/s, key: uniform(100), config: { )" +
+                               config + " } } }\ntimeline: [" + timeline + "]\n";
+  const auto run = testing::run_cli({"run", folder.write(scenario), "--seeds", seeds, "--out", folder.path("out")});
+  INFO(run.err);
+  REQUIRE(run.code == 0);
+  std::vector<RunData> runs;
+  for (const std::string& name : run_folders(folder.path("out"))) runs.push_back(read_run(folder.path("out"), name));
+  return runs;
+}
+
+const FlowData& group_of(const RunData& run) { return run.flows.at(run.flows.at(0).is_group ? 0 : 1); }
+
+double latency_at(const RunData& run, double sent) {
+  return highest(group_of(run).latency_line(FlowData::maximum, sent, sent + 0.02));
+}
+
+double waiting_at(const RunData& run, Place place, double time) {
+  return group_of(run).waiting_line(place, time, HUGE_VAL).at(0).y -
+         group_of(run).waiting_line(place - 1U, time, HUGE_VAL).at(0).y;
+}
+
+// The first send time and the last one.
+Mark period_of(const RunData& run, const std::string& kind) {
+  for (const FlowData::Outcome& outcome : group_of(run).outcomes)
+    if (outcome.kind == kind) return {outcome.times.front().begin, outcome.times.back().end, false, outcome.label};
+  return {};
+}
+
+}  // namespace
+
+TEST_CASE("a coarse histogram has each rank of a run within 2 %", "[flow]") {
+  for (const Duration spacing : {Duration{}, Duration{7us}, Duration{3ms}, Duration{1s}}) {
+    CoarseHistogram histogram, rest;
+    histogram.add_run(1ms + 999 * spacing, spacing, 400);
+    rest.add_run(1ms + 599 * spacing, spacing, 600);
+    histogram.merge(rest);
+    CHECK(histogram.at_rank(1000) == 1ms + 999 * spacing);
+    for (int rank = 1; rank < 1000; rank += 37)
+      CHECK(std::chrono::abs(histogram.at_rank(rank) - (1ms + (rank - 1) * spacing)) * 50 <= histogram.at_rank(rank));
+  }
+}
+
+TEST_CASE("a record that is sent during a freeze waits in the producer until its end", "[flow]") {
+  const RunData run = record("acks: all", "{ at: 10s, freeze: broker 3, for: 5s }").at(0);
+  CHECK(latency_at(run, 9.9) < 0.02);
+  for (const double sent : {10.1, 12.0, 14.0}) {
+    CHECK(latency_at(run, sent) == Approx(15 - sent).margin(0.4));
+    CHECK(waiting_at(run, in_producer, sent) == Approx(100 * (sent - 10)).margin(3));
+    CHECK(waiting_at(run, in_log, sent) == 0);
+  }
+  CHECK(run.traffic_end == Approx(30).margin(0.011));
+}
+
+TEST_CASE("the records for a dead consumer never arrive, and a partial consumer lag is a gap", "[flow]") {
+  std::vector<RunData> runs = record("acks: all", "{ at: 4s, crash: g }, { at: 10s, crash: broker 2 }");
+  CHECK(latency_at(runs[0], 5) == HUGE_VAL);
+  CHECK(waiting_at(runs[0], in_log, 29) == Approx(2500).margin(3));  // without those that are processed and uncommitted
+  for (const bool has_flows : {true, false}) {                       // as a result of an earlier release
+    if (!has_flows) runs[0].flows.clear();
+    double highest_lag = 0;
+    for (const Curve::Point& point : runs[0].points(&RunData::lag, "g")) {
+      if (point.x > 10 && point.x < 16) CHECK(std::isnan(point.y));
+      if (point.x > 4.1) CHECK_FALSE(point.y < highest_lag - 1);
+      if (point.x > 4.1) highest_lag = std::fmax(highest_lag, point.y);
+    }
+    CHECK(highest_lag > 2500);
+  }
+}
+
+TEST_CASE("a redelivered record keeps the latency of its first delivery", "[flow]") {
+  const RunData run = record("acks: all", "{ at: 10s, crash: g, for: 1s }").at(0);
+  const double redelivered = number_of(run.result["delivery"]["g"]["redelivered"]);
+  REQUIRE(redelivered > 0);
+  CHECK(period_of(run, "redelivered").begin == Approx(10 - redelivered / 100).margin(0.1));
+  CHECK(latency_at(run, 9.9) < 0.02);
+  CHECK(latency_at(run, 10.1) > 5);
+}
+
+TEST_CASE("lost records count from their acknowledgement, and stay in the picture", "[flow]") {
+  const RunData run =
+      record("acks: 1", "{ at: 8s, cut: broker 1, from: [broker 2, broker 3] }, { at: 10s, crash: broker 1 }").at(0);
+  CHECK(period_of(run, "lost").begin == Approx(8).margin(0.1));
+  CHECK(period_of(run, "lost").end == Approx(10).margin(0.1));
+  for (const double time : {11, 29}) CHECK(waiting_at(run, lost, time) == number_of(run.result["records"]["p"]["lost"]));
+}
+
+TEST_CASE("the time in a blocked send() is marked, and so are the records that fail there", "[flow]") {
+  const RunData run = record("buffer.memory: 65536, max.block.ms: 1000", "{ at: 10s, freeze: broker 3, for: 5s }").at(0);
+  CHECK(period_of(run, "blocked").begin > 10);
+  CHECK(period_of(run, "blocked").end == Approx(15).margin(0.1));
+  CHECK(period_of(run, "failed").begin == Approx(period_of(run, "blocked").begin).margin(0.1));
+  CHECK(waiting_at(run, failed, 29) == number_of(run.result["records"]["p"]["failed"]));
+}
+
+TEST_CASE("several seeds give one line, and a band that reaches the worst seed", "[flow]") {
+  const std::vector<RunData> runs = record("acks: all", "{ at: 10s, crash: broker 1 }", "1..3");
+  double worst = 0, band = 0;
+  for (const RunData& run : runs) worst = std::max(worst, group_of(run).max);
+  const Chart chart = slide_chart(runs, {.plots = {"end-to-end"}});
+  CHECK(chart.columns == 1);
+  for (const Area& area : chart.panels.back().areas) band = std::max(band, highest(area.corners));
+  CHECK(band == worst);
+  CHECK(highest(chart.panels.back().curves.front().points) < worst);
+}
+
+}  // namespace kafkasim::sim::flow_test
