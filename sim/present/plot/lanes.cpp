@@ -6,6 +6,7 @@
 #include <utility>
 
 #include "core/base/stable_order.hpp"
+#include "sim/present/plot/reactions.hpp"
 #include "sim/present/plot/slide.hpp"
 
 namespace kafkasim::sim {
@@ -14,6 +15,9 @@ namespace {
 constexpr double kLaneHeight = 1.25;  // lines of text
 constexpr double kLabelGap = 0.35;    // ems between a tick and its label
 constexpr double kSameTime = 0.005;   // changes closer than this fraction of the run count as one event
+constexpr double kArrowHead = 0.8;    // ems
+constexpr double kOverhang = 2;       // ems that a label may extend into the gap right of its column
+constexpr std::size_t kStripRows = 5, kLabelForms = 4, kMinSeries = 3;
 constexpr const char* kLongestLaneName = "write outages";
 constexpr const char* kFirstJoin = "first join";
 
@@ -168,33 +172,71 @@ std::vector<LaneEvent> outage_events(const RunData& run, bool writes) {
   return events;
 }
 
-// Places as many events as possible with their labels in `rows` rows, and puts the others below these.
-std::vector<PlacedEvent> place_in_rows(const std::vector<LaneEvent>& events, std::size_t rows, double last,
-                                       double width) {
+// Returns the positions on the lane at which the event's label can start, the best first.
+std::vector<double> label_starts(const LaneEvent& event, double length, double last, double em) {
+  std::vector<double> starts{(event.is_arrow ? event.end : event.begin) + kLabelGap * em};
+  if (event.is_arrow && event.end - event.begin > length + 3 * em)
+    starts.push_back((event.begin + event.end - length) / 2);
+  starts.push_back(event.begin - length);
+  std::erase_if(starts, [&](double start) { return start < 0 || start + length > last + kOverhang * em; });
+  return starts;
+}
+
+// Places as many events as possible with their labels in `rows` rows, and puts the others below these. It leaves out
+// the `skipped` longest forms of each label.
+std::vector<PlacedEvent> place_in_rows(const std::vector<LaneEvent>& events, std::size_t rows, std::size_t skipped,
+                                       double last, double width) {
   const double em = last / width;
+  const auto length_of = [&](const std::string& label) { return (text_width(label) + kLabelGap) * em; };
   std::vector<std::vector<std::pair<double, double>>> occupied(rows);
   std::vector<PlacedEvent> placed;
   for (const LaneEvent& event : events) {
-    const std::string label = elide_end(event.label, width * 0.9);
-    const double length = (text_width(label) + kLabelGap) * em;
-    PlacedEvent best{{event.begin, event.end, ""}, rows, 0};
-    std::vector<double> starts{event.begin + kLabelGap * em, event.begin - length};
-    std::erase_if(starts, [&](double start) { return start < 0 || start + length > last + em; });
-    if (starts.empty()) starts.push_back(last - length);  // the label crosses its own tick
-    for (std::size_t row = 0; row < rows && best.row == rows; ++row)
-      for (const double start : starts) {
+    std::string label = event.label;
+    const auto fits = [&] { return !label_starts(event, length_of(label), last, em).empty(); };
+    for (std::size_t form = 0; form < event.shorter.size() && (form < skipped || !fits()); ++form)
+      label = event.shorter[form];
+    if (!fits())
+      label = elide_end(label,
+                        std::max(event.begin, last + em - (event.is_arrow ? event.end : event.begin)) / em - kLabelGap);
+    const double length = length_of(label);
+    PlacedEvent best{event, rows, 0};
+    best.event.label.clear();
+    for (const double start : label_starts(event, length, last, em))
+      for (std::size_t row = 0; row < rows && best.row == rows && !label.empty(); ++row) {
         const double from = std::min(start, event.begin),
                      to = std::max({start + length, event.end, event.begin + em / 2});
         if (std::any_of(occupied[row].begin(), occupied[row].end(),
                         [&](const auto& other) { return from < other.second && other.first < to; }))
           continue;
         occupied[row].emplace_back(from, to);
-        best = {{event.begin, event.end, label}, row, start};
-        break;
+        best = {event, row, start};
+        best.event.label = label;
       }
     placed.push_back(std::move(best));
   }
+  const auto used = std::count_if(occupied.begin(), occupied.end(), [](const auto& row) { return !row.empty(); });
+  for (PlacedEvent& event : placed) event.row = std::min(event.row, static_cast<std::size_t>(used));
   return placed;
+}
+
+// The first event of each series gets the label for all of them.
+void label_series(std::vector<LaneEvent>& events) {
+  for (LaneEvent& first : events) {
+    if (first.series.empty() || first.label.empty()) continue;
+    std::vector<double> lengths;
+    for (const LaneEvent& event : events)
+      if (event.series == first.series && event.is_arrow == first.is_arrow) lengths.push_back(event.end - event.begin);
+    if (lengths.size() < kMinSeries) continue;
+    for (LaneEvent& event : events)
+      if (event.series == first.series && event.is_arrow == first.is_arrow)
+        event = {event.begin, event.end, "", {}, event.series, event.is_arrow};
+    const std::string times = " (" + std::to_string(lengths.size()) + " times)",
+                      least = short_seconds(*std::min_element(lengths.begin(), lengths.end())),
+                      most = short_seconds(*std::max_element(lengths.begin(), lengths.end()));
+    first.label =
+        first.series + (!first.is_arrow ? "" : " after " + least + (least == most ? "" : " to " + most)) + times;
+    first.shorter = {first.label, first.label, first.series + times, first.series};
+  }
 }
 
 std::size_t rows_used(const std::vector<PlacedEvent>& placed) {
@@ -203,20 +245,38 @@ std::size_t rows_used(const std::vector<PlacedEvent>& placed) {
   return rows;
 }
 
-void draw_lane(const EventLane& lane, const std::vector<PlacedEvent>& placed, Panel& strip) {
+// `em` is in seconds.
+void draw_lane(const EventLane& lane, const std::vector<PlacedEvent>& placed, double em, Panel& strip) {
   for (const auto& [event, row, label_at] : placed) {
     const double top = strip.height + kLaneHeight * static_cast<double>(row) + 0.08, bottom = top + kLaneHeight - 0.16;
-    if (event.end > event.begin) strip.boxes.push_back({event.begin, event.end, bottom, top, lane.bar_colour});
-    strip.bars.push_back({event.begin, top, bottom, lane.colour});
-    if (!event.label.empty()) strip.labels.push_back({label_at, (top + bottom) / 2, event.label});
+    const double middle = (top + bottom) / 2;
+    if (!event.label.empty()) strip.labels.push_back({label_at, middle, event.label, lane.text_colour});
+    if (!event.is_arrow) {
+      // Text is hard to read on green, so that bar is a line below the label.
+      const double bar_top = lane.bar_colour == Hue::recovery ? bottom - 0.12 : top;
+      if (event.end > event.begin) strip.boxes.push_back({event.begin, event.end, bottom, bar_top, lane.bar_colour});
+      strip.bars.push_back({event.begin, top, bottom, lane.colour});
+    } else if (event.end - event.begin < kArrowHead * em) {
+      strip.bars.push_back({event.end, top, bottom, lane.colour});
+    } else if (!event.label.empty() && event.begin < label_at &&
+               label_at < event.end) {  // the label interrupts the arrow
+      strip.boxes.push_back({event.begin, label_at - kLabelGap * em, middle + 0.06, middle - 0.06, lane.colour});
+      strip.arrows.push_back({label_at + (text_width(event.label) + kLabelGap) * em, event.end, middle, lane.colour});
+    } else {
+      strip.arrows.push_back({event.begin, event.end, middle, lane.colour});
+    }
   }
 }
 
 // Places the events that lie on the axis.
 std::vector<PlacedEvent> place_on_axis(EventLane lane, const Axis& x, double width) {
   std::erase_if(lane.events, [&](const LaneEvent& event) { return event.end < x.low || event.begin > x.high; });
-  for (LaneEvent& event : lane.events)
-    event = {std::max(event.begin, x.low) - x.low, std::min(event.end, x.high) - x.low, event.label};
+  std::erase_if(lane.events, [&](const LaneEvent& event) { return event.is_arrow && event.end > x.high; });
+  for (LaneEvent& event : lane.events) {
+    if (event.begin < x.low) event.series.clear();  // its length on the axis is not its delay
+    event.begin = std::max(event.begin, x.low) - x.low;
+    event.end = std::min(event.end, x.high) - x.low;
+  }
   std::vector<PlacedEvent> placed = place_events(lane, x.high - x.low, width);
   for (PlacedEvent& shifted : placed)
     for (double* time : {&shifted.event.begin, &shifted.event.end, &shifted.label_at}) *time += x.low;
@@ -239,7 +299,7 @@ std::vector<Panel> strips_of(const std::vector<std::vector<EventLane>>& lanes, c
     strip.framed = false;
     for (std::size_t lane = 0; lane < rows.size(); ++lane) {
       if (rows[lane] == 0) continue;
-      draw_lane(of_column[lane], place_on_axis(of_column[lane], x, width), strip);
+      draw_lane(of_column[lane], place_on_axis(of_column[lane], x, width), (x.high - x.low) / width, strip);
       strip.rows.push_back({strip.height + kLaneHeight / 2, of_column[lane].name});
       strip.height += kLaneHeight * static_cast<double>(rows[lane]);
     }
@@ -274,31 +334,133 @@ std::vector<SharedMark> shared_marks(std::span<const RunData> runs, const Axis& 
   return marks;
 }
 
+// Returns "leader", "leader of 2 partitions" or "follower" for a fault of one broker, and otherwise "".
+std::string role_at_fault(const RunData& run, const Mark& mark) {
+  constexpr std::string_view kBroker = "broker ";
+  if (!mark.fault || mark.hosts.size() != 1 || !mark.hosts.front().starts_with(kBroker)) return "";
+  const JsonValue partitions = run.result["partitions"];
+  std::set<std::string> led;
+  bool follows = false;
+  for (const std::string& partition : partitions.keys()) {
+    if (partition.starts_with("__")) continue;
+    const std::string leader = leader_before(run, partition, mark.begin);
+    if (leader.empty()) return "";
+    if (leader == mark.hosts.front()) led.insert(partition);
+    follows = follows || partitions[partition]["replicas"][mark.hosts.front().substr(kBroker.size())];
+  }
+  if (!led.empty()) return led.size() == partitions.keys().size() ? "leader" : "leader of " + partitions_text(led);
+  // The result lists the replicas at the end of the run.
+  const bool moved =
+      std::any_of(run.marks.begin(), run.marks.end(), [](const Mark& other) { return other.verb == "reassign"; });
+  return follows && !moved ? "follower" : "";
+}
+
+// The label names the role of a broker if that is the same in all runs. Each form ends with `suffix`.
+LaneEvent entry_event(std::span<const RunData> runs, const Mark& mark, const std::string& suffix) {
+  constexpr std::size_t kMaxMarksWithRoles = 12;
+  const std::string brief = (mark.short_label.empty() ? mark.label : mark.short_label) + suffix;
+  LaneEvent event{mark.begin, mark.end, mark.label + suffix, {mark.label + suffix, brief}, mark.label + suffix};
+  if (mark.hosts.size() != 1 || !mark.label.starts_with(mark.hosts.front() + " ")) return event;
+  const std::string &host = mark.hosts.front(), effect = event.label.substr(host.size());
+  const std::vector<Mark>& marks = runs.front().marks;
+  if (std::any_of(marks.begin(), marks.end(),
+                  [&](const Mark& other) { return other.verb == mark.verb && other.hosts != mark.hosts; }))
+    event.series = (host.starts_with("broker ")           ? "a broker"
+                    : host.find('/') != std::string::npos ? "one of " + host.substr(0, host.find('/'))
+                                                          : host) +
+                   effect;
+  const std::string role = marks.size() > kMaxMarksWithRoles ? "" : role_at_fault(runs.front(), mark);
+  if (role.empty() || !brief.starts_with(host) ||
+      std::any_of(runs.begin() + 1, runs.end(), [&](const RunData& run) { return role_at_fault(run, mark) != role; }))
+    return event;
+  const std::string word = role.substr(0, role.find(' ')), brief_effect = brief.substr(host.size());
+  event.label = host + " (" + role + ")" + effect;
+  event.shorter = {host + " (" + word + ")" + effect, host + " (" + word + ")" + brief_effect,
+                   marks.size() == 1 ? word + brief_effect : brief};
+  return event;
+}
+
+// Returns the reactions that all runs have within about two pixels.
+std::vector<LaneEvent> reaction_events(std::span<const RunData> runs, const Axis& x) {
+  const auto is_near = [&](double a, double b) {
+    return std::isnan(a) ? std::isnan(b) : std::abs(a - b) <= (x.high - x.low) / 500;
+  };
+  std::vector<std::vector<Reaction>> of_runs;
+  for (const RunData& run : runs) of_runs.push_back(reactions_of(run));
+  std::vector<LaneEvent> events;
+  for (const Reaction& reaction : of_runs.front()) {
+    std::vector<double> delays{reaction.at - reaction.cause};
+    for (const std::vector<Reaction>& others : std::span{of_runs}.subspan(1))
+      if (const auto same = std::find_if(others.begin(), others.end(),
+                                         [&](const Reaction& other) {
+                                           return other.kind == reaction.kind && other.client == reaction.client &&
+                                                  is_near(other.at, reaction.at) &&
+                                                  is_near(other.cause, reaction.cause);
+                                         });
+          same != others.end())
+        delays.push_back(same->at - same->cause);
+    if (delays.size() < runs.size()) continue;
+    const std::string name = reaction_name(runs.front(), reaction);
+    const std::string series =
+        reaction_name(runs.front(), {reaction.kind, reaction.cause, reaction.at, reaction.client});
+    using enum Reaction::Kind;
+    const int rank = reaction.kind == in_sync || reaction.kind == coordinator ? 2
+                     : reaction.kind == producer_switch                       ? 1
+                                                                              : 0;
+    if (std::isnan(reaction.cause)) {
+      events.push_back({reaction.at, reaction.at, name, {}, series, false, rank});
+      continue;
+    }
+    const std::string least = short_seconds(*std::min_element(delays.begin(), delays.end())),
+                      most = short_seconds(*std::max_element(delays.begin(), delays.end())),
+                      delay = least == most ? most : least + " to " + most;
+    const std::string full = name + " after " + delay;
+    events.push_back({reaction.cause, reaction.at, full, {full, full, name}, series, true, rank});
+    if (reaction.kind == producer_switch) events.back().shorter = {name, name, name, "switches"};
+  }
+  return events;
+}
+
 }  // namespace
 
 std::vector<EventLane> lanes_of(const RunData& run) {
   EventLane faults{"faults", Palette::black, Palette::pale_grey, 3},
       actions{"actions", Palette::grey, Palette::pale_grey, 2};
-  for (const Mark& mark : run.marks)
-    (mark.fault ? faults : actions).events.push_back({mark.begin, mark.fault ? mark.end : mark.begin, mark.label});
+  for (Mark mark : run.marks) {
+    if (!mark.fault && mark.end >= run.last) mark.end = mark.begin;
+    (mark.fault ? faults : actions).events.push_back(entry_event({&run, 1}, mark, ""));
+  }
   return {std::move(faults),
           std::move(actions),
-          {"controller", Palette::black, Palette::black, 2, controller_events(run)},
-          {"new leader", Palette::purple, Palette::purple, 2, change_events(run, false)},
-          {"new ISR", Palette::green, Palette::green, 2, change_events(run, true)},
-          {"rebalances", Palette::blue, Palette::pale_blue, 2, rebalance_events(run)},
-          {kLongestLaneName, Palette::vermilion, Palette::pale_vermilion, 3, outage_events(run, true)},
-          {"read outages", Palette::vermilion, Palette::pale_vermilion, 3, outage_events(run, false)},
+          {"controller", Hue::recovery, Palette::pale_grey, 2, controller_events(run)},
+          {"new leader", Hue::recovery, Palette::pale_grey, 2, change_events(run, false)},
+          {"new ISR", Hue::recovery, Palette::pale_grey, 2, change_events(run, true)},
+          {"rebalances", Hue::recovery, Hue::recovery, 2, rebalance_events(run)},
+          {kLongestLaneName, Hue::in_producer, Hue::in_producer, 3, outage_events(run, true)},
+          {"read outages", Hue::in_log, Hue::in_log, 3, outage_events(run, false)},
           {"alerts", Palette::black, Palette::yellow, 2, alert_events(run)}};
 }
 
 std::vector<PlacedEvent> place_events(const EventLane& lane, double last, double width) {
   std::vector<LaneEvent> events = lane.events;
   stable_order(events, [](const LaneEvent& a, const LaneEvent& b) { return a.begin < b.begin; });
-  std::vector<PlacedEvent> placed = place_in_rows(events, lane.max_rows, last, width);
-  if (rows_used(placed) <= lane.max_rows) return placed;
+  constexpr std::size_t kMaxSeparateLabels = 8;
+  for (const bool as_series : {events.size() > kMaxSeparateLabels, true}) {
+    std::vector<LaneEvent> labelled = events;
+    if (as_series) label_series(labelled);
+    const auto labels =
+        std::count_if(labelled.begin(), labelled.end(), [](const LaneEvent& event) { return !event.label.empty(); });
+    for (std::size_t skipped = 0; skipped < kLabelForms; ++skipped) {
+      std::vector<PlacedEvent> placed =
+          place_in_rows(labelled, lane.max_rows - (labels < std::ssize(events) ? 1 : 0), skipped, last, width);
+      if (labels == std::count_if(placed.begin(), placed.end(),
+                                  [](const PlacedEvent& mark) { return !mark.event.label.empty(); }))
+        return placed;
+    }
+  }
+  label_series(events);
   stable_order(events, [](const LaneEvent& a, const LaneEvent& b) { return a.end - a.begin > b.end - b.begin; });
-  return place_in_rows(events, lane.max_rows - 1, last, width);
+  return place_in_rows(events, lane.max_rows - 1, 2, last, width);
 }
 
 Panel empty_strip() {
@@ -316,6 +478,7 @@ std::vector<Mark> marks_of(std::span<const RunData> runs, const Axis& x) {
 
 std::vector<Panel> timeline_strips(RunColumns columns, const Axis& x, double width) {
   std::vector<std::vector<EventLane>> lanes;
+  std::size_t entry_rows = 0;
   for (const std::span<const RunData> runs : columns) {
     EventLane lane{"", Palette::black, Palette::pale_grey, 4};
     const std::vector<SharedMark> marks = shared_marks(runs, x);
@@ -326,11 +489,25 @@ std::vector<Panel> timeline_strips(RunColumns columns, const Axis& x, double wid
                              }) == 1;
       std::string only;
       for (const std::string& name : names) only += (!only.empty() ? ", " : is_unique ? " (only in " : " (in ") + name;
-      lane.events.push_back({mark.begin, mark.end, mark.label + (names.size() < runs.size() ? only + ")" : "")});
+      lane.events.push_back(entry_event(runs, mark, names.size() < runs.size() ? only + ")" : ""));
     }
-    lanes.push_back({lane});
+    const EventLane reactions{"", Hue::recovery, Hue::recovery, 0, reaction_events(runs, x), Hue::recovery};
+    if (reactions.events.size() > 1) lane.max_rows = 3;
+    entry_rows = std::max(entry_rows, rows_used(place_on_axis(lane, x, width)));
+    lanes.push_back({lane, reactions});
   }
-  return strips_of(lanes, {0}, x, width, 0);
+  for (std::vector<EventLane>& of_column : lanes)
+    of_column.back().max_rows = std::max<std::size_t>(kStripRows - entry_rows, 3);
+  // All columns leave out the same kinds, so that a missing reaction does not look like a difference between the runs.
+  for (const int rank : {2, 1}) {
+    bool is_crowded = false;
+    for (const std::vector<EventLane>& of_column : lanes)
+      for (const PlacedEvent& placed : place_on_axis(of_column.back(), x, width))
+        is_crowded = is_crowded || placed.event.label.empty() || (rank == 2 && placed.row + entry_rows >= kStripRows);
+    for (std::vector<EventLane>& of_column : lanes)
+      std::erase_if(of_column.back().events, [&](const LaneEvent& event) { return is_crowded && event.rank == rank; });
+  }
+  return strips_of(lanes, {0, 1}, x, width, HUGE_VAL);
 }
 
 std::vector<Panel> event_strips(RunColumns columns, const Axis& x, double width, double max_height) {

@@ -14,6 +14,10 @@ namespace kafkasim::sim {
 struct LaneEvent {
   double begin = 0, end = 0;  // seconds; equal for an event without a duration
   std::string label;
+  std::vector<std::string> shorter{};  // other forms of the label, from the longest to the shortest
+  std::string series{};  // in a crowded lane, the events that have the same text here share it as one label
+  bool is_arrow = false;
+  int rank = 0;  // a crowded lane of reactions leaves out rank 2, and then rank 1
 };
 
 struct EventLane {
@@ -21,6 +25,7 @@ struct EventLane {
   int colour = 1, bar_colour = 1;  // of the tick at an event's start, and of the bar over its duration
   std::size_t max_rows = 2;
   std::vector<LaneEvent> events{};
+  int text_colour = Palette::black;
 };
 
 /// Returns all lanes of a run, including the empty ones, in a fixed order.
@@ -32,8 +37,9 @@ struct PlacedEvent {
   double label_at = 0;  // the left end of the label, in seconds
 };
 
-/// Places every event in one of the lane's rows. No label overlaps another event of its row. If not all labels fit, the
-/// longest events get theirs, and the last row has the other events. The lane is `width` ems and `last` seconds wide.
+/// Places every event in one of the lane's rows. No label overlaps another event of its row. If not even the short
+/// labels fit, the longest events get theirs, and the last row has the others. The lane is `width` ems and `last`
+/// seconds wide.
 std::vector<PlacedEvent> place_events(const EventLane& lane, double last, double width);
 
 /// Returns a placeholder that gives a chart the same left margin as the strips of event_strips().
@@ -44,8 +50,8 @@ using RunColumns = std::span<const std::span<const RunData>>;
 
 /// Returns the timeline entries of the runs that begin on the axis or before it, each once, in the order of time.
 std::vector<Mark> marks_of(std::span<const RunData> runs, const Axis& x);
-/// Returns a strip with the timeline entries for each column. The strips have the same height, which is above 0, and
-/// are `width` ems wide.
+/// Returns a strip for each column, with the timeline entries and the reactions that all its runs share. The strips
+/// have the same height, which is above 0, and are `width` ems wide.
 std::vector<Panel> timeline_strips(RunColumns columns, const Axis& x, double width);
 /// Returns such strips with all lanes of the first run of each column. To keep the strips within `max_height` lines, it
 /// leaves out lanes other than the faults, the least important first.

@@ -15,6 +15,13 @@ constexpr std::pair<const char*, const char*> kVerbWords[] = {{"acl", "an ACL ch
                                                               {"fence", "it is fenced"},
                                                               {"remove broker", "it is removed"}};
 
+std::vector<std::string> split_field(const std::string& field, std::string_view separator) {
+  std::vector<std::string> parts;
+  for (std::size_t from = 0; from < field.size(); from += parts.back().size() + separator.size())
+    parts.push_back(field.substr(from, field.find(separator, from) - from));
+  return parts;
+}
+
 }  // namespace
 
 std::vector<Mark> read_marks(const Csv& faults, double last) {
@@ -33,7 +40,24 @@ std::vector<Mark> read_marks(const Csv& faults, double last) {
     if (text.ends_with(' ')) text = text.size() > 1 ? text.substr(0, text.size() - 1) + ": " + verb : verb;
     std::replace(text.begin(), text.end(), '\n', ' ');
     text.erase(0, text.find_first_not_of(' '));
-    marks.push_back({from, std::isnan(to) ? last : std::min(to, last), faults.text(row, fault) == "1", text});
+    const Mark mark{from,
+                    std::fmin(to, last),
+                    faults.text(row, fault) == "1",
+                    text,
+                    faults.text(row, faults.column("short_label")),
+                    faults.text(row, faults.column("verb")),
+                    split_field(faults.text(row, faults.column("struck")), " + ")};
+    const std::vector<std::string> steps = split_field(faults.text(row, faults.column("steps_s")), " + ");
+    if (steps.empty()) marks.push_back(mark);
+    for (std::size_t i = 0; i < std::min(steps.size(), mark.hosts.size()); ++i)
+      if (const Csv times{{"", ""}, {split_field(steps[i], "..")}}; times.number(0, 0) <= last)
+        marks.push_back({times.number(0, 0),
+                         std::fmin(times.number(0, 1), last),
+                         true,
+                         mark.hosts[i] + " restarts",
+                         "",
+                         mark.verb,
+                         {mark.hosts[i]}});
   }
   stable_order(marks, [](const Mark& a, const Mark& b) { return a.begin < b.begin; });
   return marks;

@@ -9,7 +9,7 @@
 #include "sim/run/world/view.hpp"
 #include "sim/run/world/world.hpp"
 #include "sim/scenario/model/control_verbs.hpp"
-#include "sim/scenario/model/network_verbs.hpp"
+#include "sim/scenario/model/process_verbs.hpp"
 
 namespace kafkasim::sim {
 namespace {
@@ -20,18 +20,31 @@ bool affects_any(const EntryState& state, const std::vector<HostIndex>& hosts) {
   });
 }
 
-std::string fault_row(const View& view, const Entry& entry, const std::vector<HostIndex>& hosts, Instant start,
-                      Instant end) {
+// Adds the process that a rolling restart has just stopped, or ends the step of the process that is running again.
+void follow_restart(const World& world, const EntryState& state, Instant now,
+                    std::vector<FaultSeries::Application>& steps) {
+  if (!steps.empty() && steps.back().end == kNever &&
+      (steps.size() < state.restarted || (state.stopping.empty() && state.to_start.empty() &&
+                                          world.hosts[steps.back().hosts.front()].state == ProcessState::running)))
+    steps.back().end = now;
+  if (steps.size() < state.restarted)
+    steps.push_back({steps.empty() ? state.applied_at : now, kNever, {state.hosts[steps.size()]}});
+}
+
+std::string fault_time(Instant at) { return at == kNever ? "" : seconds_text(at - kStart); }
+
+// Returns the fields before `steps_s`.
+std::string fault_row(const View& view, std::size_t index, const FaultSeries::Application& application) {
+  const Entry& entry = view.scenario().timeline[index];
   std::string names;
-  for (const HostIndex host : hosts) names += (names.empty() ? "" : " + ") + view.host(host).name;
-  std::string label = entry.is<verbs::Note>() ? entry.get<verbs::Note>().text
-                                              : hosts_text(view, hosts) + " " + verb_word(entry, hosts.size() != 1);
-  if (hosts.size() > 3) label = std::to_string(hosts.size()) + " machines " + verb_word(entry, true);
-  if (const auto* isolate = entry.get_if<verbs::Isolate>(); isolate != nullptr && isolate->except_clients)
-    label += ", but not from clients";
-  return csv_field(entry.id) + "," + verb_name(entry) + "," + csv_field(names) + "," + seconds_text(start - kStart) +
-         "," + (end == kNever ? "" : seconds_text(end - kStart)) + "," + (entry.verb().fault ? "1" : "0") + "," +
-         csv_field(label) + "\n";
+  for (const HostIndex host : application.hosts) names += (names.empty() ? "" : " + ") + view.host(host).name;
+  EntryLabel label = plot_label(view, entry, application.hosts);
+  const std::string& got = view.timeline().entries[index].got;
+  if (entry.verb().admin_request && entry.when.kind != When::Kind::every && !got.empty() && got != "ok")
+    label = {label.full + " (" + got + ")", label.brief + " (fails)"};
+  return csv_field(entry.id) + "," + verb_name(entry) + "," + csv_field(names) + "," + fault_time(application.start) +
+         "," + fault_time(application.end) + "," + (entry.verb().fault ? "1" : "0") + "," + csv_field(label.full) +
+         "," + csv_field(label.brief);
 }
 
 }  // namespace
@@ -39,7 +52,7 @@ std::string fault_row(const View& view, const Entry& entry, const std::vector<Ho
 FaultSeries::FaultSeries(const World& world) {
   const std::vector<Entry>& entries = world.scenario().timeline;
   for (std::size_t i = 0; i < entries.size(); ++i)
-    if (entries[i].when.kind == When::Kind::every) repeated_[i];
+    if (entries[i].when.kind == When::Kind::every || verbs::is_rolling_restart(entries[i])) repeated_[i];
 }
 
 void FaultSeries::observe(const World& world, Instant next_event) {
@@ -47,6 +60,10 @@ void FaultSeries::observe(const World& world, Instant next_event) {
     const EntryState& state = world.timeline.entries[index];
     if (state.applied_at == kNever) continue;
     auto& [next, applied, first_open] = repetitions;
+    if (world.scenario().timeline[index].when.kind != When::Kind::every) {
+      follow_restart(world, state, last_event_, applied);
+      continue;
+    }
     // Each application schedules the next one.
     if (applied.empty() || (state.again != next && next <= last_event_))
       applied.push_back(
@@ -65,17 +82,22 @@ void FaultSeries::observe(const World& world, Instant next_event) {
 std::vector<FaultSeries::Application> FaultSeries::applications(const View& view, std::size_t entry) const {
   const EntryState& state = view.timeline().entries[entry];
   if (state.applied_at == kNever) return {};
-  if (repeated_.contains(entry)) return repeated_.at(entry).applications;
+  if (view.scenario().timeline[entry].when.kind == When::Kind::every) return repeated_.at(entry).applications;
   return {{state.applied_at, state.ended, state.hosts}};
 }
 
 std::string FaultSeries::csv(const View& view) const {
-  std::string text = "id,verb,struck,start_s,end_s,fault,label\n";
+  std::string text = "id,verb,struck,start_s,end_s,fault,label,short_label,steps_s\n";
   const std::vector<Entry>& entries = view.scenario().timeline;
-  for (std::size_t i = 0; i < entries.size(); ++i)
+  for (std::size_t i = 0; i < entries.size(); ++i) {
+    if (entries[i].is<verbs::Wait, verbs::Expect>()) continue;
+    std::string steps;
+    if (repeated_.contains(i) && entries[i].when.kind != When::Kind::every)
+      for (const Application& step : repeated_.at(i).applications)
+        steps += (steps.empty() ? "" : " + ") + fault_time(step.start) + ".." + fault_time(step.end);
     for (const Application& application : applications(view, i))
-      if (!entries[i].is<verbs::Wait, verbs::Expect>())
-        text += fault_row(view, entries[i], application.hosts, application.start, application.end);
+      text += fault_row(view, i, application) + "," + steps + "\n";
+  }
   return text;
 }
 

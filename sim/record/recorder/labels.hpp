@@ -21,4 +21,10 @@ std::string hosts_text(const View& view, const std::vector<HostIndex>& hosts);
 /// Formats a rate: "2,000/s". Empty if the rate is not a single number.
 std::string rate_text(const RateSpec& rate);
 
+struct EntryLabel {
+  std::string full, brief;  // `brief` is for narrow plots
+};
+/// Says what an entry does to `hosts`, with its values: "billing/1 takes 50 ms per record".
+EntryLabel plot_label(const View& view, const Entry& entry, const std::vector<HostIndex>& hosts);
+
 }  // namespace kafkasim::sim

@@ -1,0 +1,47 @@
+// Finds the cluster's reactions in a stored result, and the timeline entry that caused each.
+#pragma once
+
+#include <cstdint>
+#include <string>
+#include <vector>
+
+#include "sim/present/plot/run_data.hpp"
+
+namespace kafkasim::sim {
+
+struct Reaction {
+  enum class Kind : std::uint8_t {
+    election,
+    unclean_election,
+    preferred_election,
+    no_leader,
+    leader_returns,
+    controller,
+    rebalance,
+    unfinished_rebalance,
+    empty_group,
+    coordinator,
+    reassigned,
+    isr_shrink,
+    in_sync,
+    producer_switch
+  };
+  Kind kind = Kind::election;
+  double cause =
+      0;  // the start or the end of the entry that caused it, in seconds; NaN if the result does not show one
+  double at = 0;
+  std::string client{};  // the group or the producer
+  int count = 1;         // for an election, the number of partitions
+};
+
+/// Returns the reactions in the order of time. The start-up of a group is no reaction.
+std::vector<Reaction> reactions_of(const RunData& run);
+/// Returns the reaction without its delay, such as "new leaders".
+std::string reaction_name(const RunData& run, const Reaction& reaction);
+/// Returns the times of the elections and rebalances that have a cause, or none if there are more than six.
+std::vector<double> reaction_times(const RunData& run);
+
+/// Returns the leader of a partition just before a time, such as "broker 1". It is empty if no leader is known.
+std::string leader_before(const RunData& run, const std::string& partition, double time);
+
+}  // namespace kafkasim::sim
