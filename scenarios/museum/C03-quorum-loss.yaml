@@ -34,7 +34,7 @@ expect:
 show:
   - longest write outage with acks=all: gap(shop)
   - longest write outage with acks=1: gap(tracker)
-plots: [acknowledged]
+plots: [latency]
 labels: { shop: acks=all, tracker: acks=1 }
 ask:
   - question: The controllers have no majority, and a follower crashes. How long do writes with acks=all stall?

@@ -28,7 +28,7 @@ expect:
   - lost(shop) == 0
 show:
   - ISR shrinks: isr_shrinks(orders-0)
-plots: [acknowledged]
+plots: [latency]
 ask:
   - question: A follower is slow three times for 20 s. replica.lag.time.max.ms is 5 s. How often does the ISR shrink?
     until: slow

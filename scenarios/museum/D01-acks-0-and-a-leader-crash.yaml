@@ -23,7 +23,7 @@ expect:
   - failed(tracker) == 0
   - acks-0: [lost(tracker) between 95 and 110 at 11s, retries(tracker) == 0]    # before the election
   - acks-1: [lost(tracker) <= 1, retries(tracker) > 0]
-plots: [acknowledged, lost]
+plots: [latency, lost]
 ask:
   - question: >-
       A producer sends 50 records per second with acks=0. The leader stalls for 2 s and then crashes. What happens to

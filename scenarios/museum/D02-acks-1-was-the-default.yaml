@@ -25,7 +25,7 @@ expect:
   - identical(orders)
   - kafka-2-8: lost(checkout) between 45 and 55
   - kafka-3-0: lost(checkout) == 0
-plots: [lost]
+plots: [latency, lost]
 ask:
   - question: >-
       A producer of Kafka 2.8 has the default settings, and the topic has three replicas. The followers are 1 s behind

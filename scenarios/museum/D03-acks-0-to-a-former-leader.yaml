@@ -28,7 +28,7 @@ expect:
 show:
   - NOT_LEADER_OR_FOLLOWER errors received: errors(tracker, NOT_LEADER_OR_FOLLOWER)
   - records lost: lost(tracker)
-plots: [values]
+plots: [latency, lost]
 ask:
   - question: An operator moves the leadership of a partition. No broker fails. Does a producer with acks=0 lose records?
     until: move

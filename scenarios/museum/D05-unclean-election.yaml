@@ -26,7 +26,7 @@ expect:
   - disabled: [lost(checkout) == 0, unavailable(orders-0) > 30s]
   - enabled-in-3-8: [lost(checkout) == 0, unavailable(orders-0) > 30s]
   - enabled-in-3-9: [lost(checkout) between 125 and 135, unavailable(orders-0) < 12s]
-plots: [acknowledged, lost]
+plots: [latency, lost]
 ask:
   - question: >-
       Unclean leader election is enabled in Kafka 3.9. The follower has been cut off for 13 s when the leader crashes for

@@ -25,7 +25,7 @@ expect:
   - gap(tracker) < 1s
   - min-isr-3: [gap(checkout) > 15s, "errors(checkout, NOT_ENOUGH_REPLICAS) > 0"]
   - min-isr-2: gap(checkout) < 1s
-plots: [acknowledged]
+plots: [latency]
 labels: { checkout: acks=all, tracker: acks=1 }
 ask:
   - question: >-

@@ -27,7 +27,7 @@ expect:
   - short: [leader(orders-0) == 1, lost(checkout) == 0, gap(checkout) between 5.9s and 6.1s]
   - long: [leader(orders-0) == 2, lost(checkout) > 0]
   - long-with-acks-all: [leader(orders-0) == 2, lost(checkout) == 0, "errors(checkout, NOT_LEADER_OR_FOLLOWER) > 0"]
-plots: [acknowledged, lost]
+plots: [latency, lost]
 ask:
   - question: >-
       The leader freezes for 15 s, and another broker becomes the leader. What happens to the acks=1 requests that wait

@@ -25,7 +25,7 @@ show:
   - records committed before processing: committed(billing, orders-0)
   - records processed before the crash: processed(billing)
   - records never processed: never_processed(billing)
-plots: [values]
+plots: [waiting]
 ask:
   - question: A consumer polls and commits ten records. It crashes after processing four. Who processes the other six?
     until: kill

@@ -41,4 +41,5 @@ show:
   - records never processed after a plain crash: never_processed(killed)
   - ... after close(): never_processed(closed)
   - ... after a crash with a worker thread: never_processed(threaded)
-plots: [values]
+plots: [delivery]
+labels: { killed: plain crash, closed: close(), threaded: crash with a worker thread }

@@ -48,4 +48,4 @@ ask:
 show:
   - rebalances for 4 consumers: rebalances(billing)
   - longest pause of a partition: rebalance_pause(billing)
-plots: [values]
+plots: [ownership]

@@ -26,7 +26,7 @@ expect:
   - latest: skipped(billing, orders-1) between 2000 and 3100
   - earliest: skipped(billing, orders-1) == 0
   - skipped(billing, orders-0) == 0
-plots: [skipped]
+plots: [end-to-end, skipped]
 ask:
   - question: >-
       A topic gets a second partition, and its consumers use auto.offset.reset=latest. Which records of the new

@@ -26,7 +26,7 @@ expect:
   - four: partition_share(checkout, orders-1) between 59% and 66%
   - four: ["position_lag(billing, orders-0) < 50", "position_lag(billing, orders-2) < 50"]
   - four: position_lag(billing, orders-3) < 50
-plots: [backlog]
+plots: [partition-lag]
 ask:
   - question: >-
       Half of all records have the same key, and its partition lags by thousands of records. You double the partitions

@@ -50,4 +50,4 @@ show:
   - median end-to-end latency: end_to_end(billing, p50)
   - records skipped: skipped(billing)
   - records redelivered: redelivered(billing)
-plots: [values]
+plots: [end-to-end]

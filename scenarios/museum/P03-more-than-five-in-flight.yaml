@@ -26,7 +26,7 @@ expect:
 show:
   - retries after a lost response: retries(checkout)
   - duplicated records: duplicated(checkout)
-plots: [values]
+plots: [latency, duplicated]
 ask:
   - question: >-
       Idempotence was turned off to allow six in-flight requests. The response to one request is lost. What is the

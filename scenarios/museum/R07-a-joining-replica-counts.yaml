@@ -34,7 +34,7 @@ show:
   - log end offset on broker 2: log_end(orders-0 on broker 2) at 8s
   - log end offset on broker 3 (proposed): log_end(orders-0 on broker 3) at 8s
   - high watermark: high_watermark(orders-0) at 8s
-plots: [values]
+plots: [offsets]
 ask:
   - question: >-
       The ISR is 1,2. The leader has asked to add broker 3 and has no response yet. Broker 3 stops fetching for 6 s.

@@ -26,7 +26,7 @@ expect:
   - delivered(billing) == 450
   - kafka-3-6: end_to_end(billing, max) < 10s           # until the controller has fenced the followers
   - kafka-3-7: end_to_end(billing, max) > 30s
-plots: [offsets, processed]
+plots: [end-to-end, offsets]
 ask:
   - question: >-
       In Kafka 3.7, both followers are down for 30 s, and min.insync.replicas is 2. The producer uses acks=1. When does

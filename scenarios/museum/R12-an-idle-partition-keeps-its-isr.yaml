@@ -36,7 +36,7 @@ ask:
     next.answer: >-
       The record waits until the leader's next ISR check, at most 5 s here (half of replica.lag.time.max.ms). The
       follower has already exceeded the 10 s, so that check removes it.
-plots: [values]
+plots: [availability]
 show:
   - ISR at 25 s, before the record arrives: isr(orders-0) at 25s
   - produce latency of the record: latency(checkout, max)

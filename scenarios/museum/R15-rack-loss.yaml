@@ -35,7 +35,7 @@ ask:
     next.answer: >-
       No. The controller uses broker.rack only when it places new partitions. You must move the existing replicas with a
       reassignment, for example with kafka-reassign-partitions.sh.
-plots: [values]
+plots: [availability]
 show:
   - under-replicated partitions: under_replicated()
   - partitions below min.insync.replicas: under_min_isr()

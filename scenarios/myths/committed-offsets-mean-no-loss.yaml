@@ -25,7 +25,7 @@ expect:
 show:
   - records never processed: never_processed(billing)
   - records processed twice: processed_again(billing)
-plots: [values]
+plots: [delivery]
 ask:
   - question: >-
       A consumer commits each batch before it processes it. It crashes in the middle of 100 records and restarts. What

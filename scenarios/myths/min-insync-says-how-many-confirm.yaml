@@ -25,7 +25,7 @@ expect:
 show:
   - median produce latency with one slow follower: latency(shop, p50)
   - ISR: isr(orders-0)
-plots: [values]
+plots: [latency-split]
 ask:
   - question: >-
       A partition has three replicas, and one of them is 50 ms away. With acks=all and min.insync.replicas=2, how long

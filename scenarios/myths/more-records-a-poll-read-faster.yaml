@@ -28,7 +28,7 @@ expect:
 show:
   - records processed before the crash: processed(billing) at kill
   - records redelivered after the crash: redelivered(billing)
-plots: [values]
+plots: [processed, redelivered]
 ask:
   - question: >-
       A lagging consumer needs 2 ms per record. You raise max.poll.records from 500 to 5,000. How many records does it

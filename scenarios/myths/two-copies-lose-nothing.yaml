@@ -23,7 +23,7 @@ expect:
   - acks-1: lost(shop) > 1000
   - acks-all: lost(shop) > 1000
   - acks-all-minimum-2: [lost(shop) == 0, failed(shop) == 0]
-plots: [lost]
+plots: [latency, lost]
 ask:
   - question: >-
       A topic has three replicas, and the producer uses acks=all. Both followers are down when the leader loses power.

@@ -22,7 +22,7 @@ variants:
   three-copies: { topics.orders.replication.factor: 3 }
 show:
   - median produce latency: latency(shop, p50)
-plots: [lost]
+plots: [latency, lost]
 expect:
   - one-copy: lost(shop) > 500
   - flush-each: lost(shop) == 0

@@ -59,4 +59,5 @@ ask:
       RabbitMQ requeues the orders as soon as the connection closes, and so does a Kafka share group. SQS redelivers
       them when the visibility timeout (30 s) expires. A Kafka consumer group reassigns the partition after
       session.timeout.ms (45 s).
-plots: [values]
+plots: [redelivered]
+labels: { kafka: Kafka, rabbit-work: RabbitMQ, sqs-work: SQS, stream-work: Redis, claimed-work: Redis with claims }

@@ -31,7 +31,7 @@ show:
   - jobs processed after 80 s: processed(workers)
   - jobs processed again: processed_again(workers)
   - jobs processed out of order: processed_out_of_order(workers)
-plots: [values]
+plots: [delivery]
 ask:
   - question: >-
       A topic has one partition. Four workers form a share group, and each acquires one job at a time. How many of them

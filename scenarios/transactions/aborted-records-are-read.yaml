@@ -34,7 +34,7 @@ show:
   - mean wait for the transaction commit: commit_wait(careful, mean)
   - mean end-to-end latency, read_committed: end_to_end(careful, mean)
   - mean end-to-end latency, read_uncommitted: end_to_end(hasty, mean)
-plots: [values]
+plots: [processed]
 labels: { careful: read_committed consumer, hasty: read_uncommitted consumer }
 ask:
   - question: >-

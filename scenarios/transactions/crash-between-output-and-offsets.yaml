@@ -41,7 +41,7 @@ expect:
 show:
   - records with duplicate output (batches of 10): effects(biller, twice)
   - records without output: effects(biller, missing)
-plots: [values]
+plots: [effects]
 ask:
   - question: >-
       A service bills ten orders at a time and then commits their offsets. It crashes just after the tenth bill is

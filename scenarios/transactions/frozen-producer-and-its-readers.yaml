@@ -35,7 +35,7 @@ show:
   - longest stall, read_committed: gap(careful)
   - longest stall, read_uncommitted: gap(hasty)
 labels: { lively: producer that keeps running, careful: read_committed consumer, hasty: read_uncommitted consumer }
-plots: [values]
+plots: [end-to-end]
 ask:
   - question: >-
       A transactional producer freezes for two minutes in an open transaction. Another producer keeps committing to the

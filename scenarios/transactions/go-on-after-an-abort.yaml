@@ -41,7 +41,7 @@ expect:
 show:
   - output records that failed and were aborted: failed(biller)
   - input records without output: effects(biller, missing)
-plots: [values]
+plots: [effects]
 ask:
   - question: >-
       A transaction that bills ten orders fails. The application aborts it and keeps polling. How many times are these

@@ -42,7 +42,7 @@ expect:
 show:
   - records with duplicate output: effects(biller, twice)
   - records without output: effects(biller, missing)
-plots: [values]
+plots: [effects]
 ask:
   - question: >-
       A service bills a batch of ten orders one by one and then commits their offsets. It crashes in the middle of the

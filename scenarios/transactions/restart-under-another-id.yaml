@@ -31,7 +31,7 @@ expect:
   - aborted_reads(ledger) == 0
   - skipped(ledger) == 0
   - lost() == 0
-plots: [processed]
+plots: [end-to-end, waiting]
 labels: { heir: restarted producer }
 ask:
   - question: >-

@@ -36,7 +36,7 @@ show:
   - failed records, first instance: failed(first)
   - last acknowledgement, first instance: last(acked(first))
   - acknowledged records, second instance: acked(second)
-plots: [acknowledged, failed]
+plots: [throughput, failed]
 ask:
   - question: >-
       An instance of a service sends 100 records/s in transactions and continues after errors. A second instance starts
