@@ -30,7 +30,7 @@ expect:
   - lost() == 0
   - errors(careful) == 0
 labels: { careful: producer with acks=all, hasty: producer with acks=1 }
-plots: [acknowledged]
+plots: [latency, end-to-end]
 ask:
   - question: >-
       A topic has three replicas and min.insync.replicas=2. One follower freezes for 20 s. How long does a producer with

@@ -35,7 +35,7 @@ expect:
   - failed(careful) == 0
   - under_min_isr() == 0
 labels: { careful: producer with acks=all, hasty: producer with acks=1 }
-plots: [acknowledged, processed]
+plots: [latency, end-to-end]
 ask:
   - question: >-
       Two of three brokers crash, and min.insync.replicas is 2. What happens to records that are sent with acks=1?

@@ -37,7 +37,7 @@ expect:
   - isr_expands(t-0) == 1                  # broker 3 rejoins after the link heals, at the next TCP SYN retry
   - identical(t)
 labels: { careful: producer with acks=all, hasty: producer with acks=1 }
-plots: [acknowledged]
+plots: [latency]
 ask:
   - question: >-
       Packets from follower broker 3 to the leader are dropped. The other direction works. Which component detects the

@@ -58,4 +58,4 @@ show:
   - ... acks=1: gap(hasty)
   - ... request.timeout.ms of 10 s: gap(quick)
   - write outage, process killed: gap(late)
-plots: [values]
+plots: [latency]

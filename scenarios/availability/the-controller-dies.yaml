@@ -31,7 +31,7 @@ expect:
 show:
   - time until a new controller is active: elapsed(kill, controller_changes() == 1)
   - time until the new topic exists: elapsed(kill, leader(payments-0) == 2)
-plots: [acknowledged]
+plots: [latency]
 ask:
   - question: The active controller of a quorum of three crashes. What happens to a producer of an existing topic?
     until: kill

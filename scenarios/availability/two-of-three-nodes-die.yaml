@@ -34,7 +34,7 @@ expect:
   - gap(tracker) < 1s
   - lost(shop) == 0
 labels: { shop: producer whose leader crashes, tracker: producer whose leader stays up }
-plots: [acknowledged]
+plots: [latency]
 ask:
   - question: Two of three combined nodes crash, and min.insync.replicas is 1. When do writes resume?
     until: kill

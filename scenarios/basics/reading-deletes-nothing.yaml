@@ -36,7 +36,8 @@ show:
   - records delivered to dashboard (starts late, latest): delivered(dashboard)
   - records delivered to audit (replays the log once): delivered(audit)
   - records still in the log: log_end(orders-0) - log_start(orders-0)
-plots: [values]
+plots: [processed]
+labels: { analytics: new group from earliest, dashboard: new group from latest }
 ask:
   - question: >-
       Two services have read all 100 orders. A third starts in a new consumer group with auto.offset.reset=earliest.

@@ -31,7 +31,7 @@ expect:
   - identical(a)
   - identical(b)
 labels: { careful: producer with acks=all, hasty: producer with acks=1 }
-plots: [acknowledged, lost]
+plots: [latency]
 ask:
   - question: >-
       For 30 s the leader is isolated from the other brokers and the controller, but not from its clients. What happens

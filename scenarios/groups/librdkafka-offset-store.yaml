@@ -56,4 +56,4 @@ ask:
 show:
   - committed offset at the crash: committed(billing, orders-0) at kill
   - records never processed: never_processed(billing)
-plots: [values]
+plots: [delivery]

@@ -30,7 +30,7 @@ expect:
   - six-and-6-partitions: unread(billing) < 500
 show:
   - records processed: processed(billing)
-plots: [values]
+plots: [backlog]
 ask:
   - question: >-
       Three consumers read three partitions and fall behind. You start three more. How much does the group process now?

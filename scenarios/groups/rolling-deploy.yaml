@@ -54,4 +54,4 @@ ask:
 show:
   - rebalances: rebalances(billing) after deploy
   - pause, summed over all partitions: paused_partition_seconds(billing) after deploy
-plots: [values]
+plots: [ownership]

@@ -32,7 +32,7 @@ expect:
 show:
   - records never processed: never_processed(billing)
   - records processed twice: processed_again(billing)
-plots: [values]
+plots: [delivery]
 ask:
   - question: A consumer with auto-commit passes its records to four worker threads and crashes. Which records are lost?
     until: kill

@@ -34,7 +34,7 @@ expect:
 show:
   - records processed out of order per key: processed_out_of_order(billing)
   - records processed: processed(billing)
-plots: [values]
+plots: [delivery]
 ask:
   - question: >-
       A consumer has eight worker threads, and any free thread takes the next record. Are the records of one key

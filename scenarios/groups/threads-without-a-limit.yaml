@@ -45,4 +45,4 @@ ask:
 show:
   - max records in the consumer's memory: max(in_hand(billing))
   - max consumer lag: max(lag(billing))
-plots: [values]
+plots: [backlog, lag]

@@ -31,7 +31,7 @@ show:
   - records redelivered to the new owner: redelivered(g)
   - records processed by both consumers: processed_again(g)
   - commits rejected with CommitFailedException: exceptions(g, CommitFailedException)
-plots: [values]
+plots: [partition-lag, redelivered]
 ask:
   - question: >-
       A consumer freezes for a minute in the middle of a batch, then resumes and finishes the batch. What happens to

@@ -32,7 +32,7 @@ show:
   - Burrow status, group bulk: burrow(bulk)
   - max consumer lag, group stuck (growing): max(lag(stuck))
   - Burrow status, group stuck: burrow(stuck)
-plots: [values]
+plots: [lag]
 ask:
   - question: >-
       A consumer has been stuck for four minutes. Its topic receives one order per second, and the alert fires at a lag

@@ -41,5 +41,5 @@ ask:
     next.answer: >-
       Spread the hot key over several partitions with a salt, or send the records without a key. Both options lose the
       order of that key. To keep the order, make the consumer of the hot partition faster.
-plots: [backlog]
+plots: [partition-lag]
 labels: { p: producer, g: consumer group }

@@ -39,7 +39,7 @@ show:
   - max produce latency, acks=1: latency(pa, max)
   - max produce latency, acks=all: latency(careful, max)
   - max time until a consumer reads a record: end_to_end(ga, max)
-plots: [values]
+plots: [latency, end-to-end]
 labels:
   pa: producer with acks=1 to topic a
   pb: producer with acks=1 to topic b

@@ -34,7 +34,11 @@ expect:
   - near: end_to_end(watcher, p50) between 500ms and 506ms  # replica.fetch.wait.max.ms expires first
   - unread(reader) == 0
   - far: end_to_end(reader, p50) between 2.5ms and 4ms
-labels: { often: producer of 50 records/s, seldom: producer of 1 record/s }
+labels:
+  often: producer of 50 records/s
+  seldom: producer of 1 record/s
+  reader: consumer of 50 records/s
+  watcher: consumer of 1 record/s
 ask:
   - question: >-
       A topic receives 50 records/s. Its consumers switch from the leader in another rack to a follower in their own
@@ -55,4 +59,4 @@ show:
   - bytes that the consumer fetches across racks: bytes_between_racks(reader)
   - median end-to-end latency, busy topic: end_to_end(reader, p50)
   - median end-to-end latency, quiet topic: end_to_end(watcher, p50)
-plots: [values]
+plots: [end-to-end]

@@ -34,7 +34,7 @@ expect:
 show:
   - throughput: throughput(p)
   - median produce latency: latency(p, p50)
-plots: [values]
+plots: [latency-split]
 ask:
   - question: >-
       A producer sends as fast as send() returns. You make buffer.memory four times as large. What happens to its

@@ -66,4 +66,4 @@ ask:
       The controller removes it if it sends no heartbeat for broker.session.timeout.ms (9 s). The leader removes it if
       it has not caught up for replica.lag.time.max.ms (30 s). Freezes of 5 s reach neither limit, so an operator must
       stop the broker or lower a timeout.
-plots: [values]
+plots: [end-to-end]

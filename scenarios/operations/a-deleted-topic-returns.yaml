@@ -33,7 +33,7 @@ show:
   - partitions at the end: count(leader(orders))
   - replicas of orders-0 before the deletion: count(replicas(orders-0)) at deletion
   - replicas of orders-0 at the end: count(replicas(orders-0))
-plots: [values]
+plots: [availability]
 ask:
   - question: You delete a topic with three partitions while its producer runs. The brokers have default settings. What follows?
     until: deletion

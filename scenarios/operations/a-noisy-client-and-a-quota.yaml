@@ -44,4 +44,4 @@ ask:
     next.answer: >-
       The producer can send up to 3 MB/s in total, if its records are spread evenly over the three leaders. Each broker
       measures and enforces the 1 MB/s independently.
-plots: [values]
+plots: [latency-cdf]

@@ -22,7 +22,7 @@ variants:
 show:
   - longest throttle time: throttled(reports, max)
   - records consumed with a quota of 50 KB/s: delivered(reports)
-plots: [values]
+plots: [processed]
 expect:
   - large-fetches: [delivered(reports) between 2800 and 3000, gap(reports) between 19.8s and 20.4s]
   - small-fetches: [delivered(reports) > 4500, "throttled(reports, max) < 3s"]

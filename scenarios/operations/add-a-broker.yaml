@@ -35,7 +35,7 @@ expect:
 show:
   - bytes of orders-3 on the new broker 4: size(orders-3 on broker 4)
   - partitions that broker 4 leads: leads(broker 4)
-plots: [values]
+plots: [availability]
 ask:
   - question: Three brokers lead four partitions. You start a fourth broker and do nothing else. What does it lead?
     until: added

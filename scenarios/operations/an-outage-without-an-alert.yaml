@@ -42,4 +42,4 @@ ask:
     next.answer: >-
       record-send-rate and buffer-available-bytes fall during the outage. record-queue-time-max rises to about 10 s when
       the waiting records are sent. record-error-rate stays at 0, because no record fails.
-plots: [values]
+plots: [availability]

@@ -32,7 +32,7 @@ expect:
   - gap(checkout) between 20s and 28s
   - failed(checkout) == 0
   - count(isr(orders-0)) == 2
-plots: [acknowledged, failed]
+plots: [latency]
 labels: { checkout: connected producer, new-instance: new producer }
 ask:
   - question: The leader's certificate expires at 5 s, and its follower restarts at 20 s. When does the ISR shrink?

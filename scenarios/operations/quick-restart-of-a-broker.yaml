@@ -61,5 +61,5 @@ show:
   - time until the broker is back, after a clean shutdown: elapsed(clean_again, not fenced(broker 2))
   - ... after a kill during shutdown: elapsed(short_again, isr(t-1) == [1, 3])
   - ... after a restart of the controller: elapsed(first_try, not fenced(broker 2))
-plots: [values]
+plots: [availability]
 labels: { p: producer }

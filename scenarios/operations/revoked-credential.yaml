@@ -31,7 +31,7 @@ expect:
   - lost(checkout) == 0
   - default: elapsed(revoke, failed(checkout) > 0) > 25s
   - reauthentication: elapsed(revoke, failed(checkout) > 0) < 15s
-plots: [acknowledged]
+plots: [latency]
 ask:
   - question: A running producer's credential is revoked at 5 s, and its broker restarts at 30 s. When do sends fail?
     until: revoke

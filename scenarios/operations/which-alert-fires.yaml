@@ -39,4 +39,4 @@ ask:
       Prometheus's own metric up is 0 for the crashed broker at the next scrape, because that scrape fails. Strimzi's
       rule ScrapeProblem uses it but waits 3 minutes. UnderReplicatedPartitions rises only after the controller has
       fenced the broker.
-plots: [values]
+plots: [availability]

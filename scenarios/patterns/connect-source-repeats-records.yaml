@@ -34,7 +34,7 @@ expect:
   - exactly-once: effects(connector, twice) == 0
 show:
   - rows written twice: effects(connector, twice)
-plots: [values]
+plots: [effects]
 ask:
   - question: >-
       A source connector copies 10 rows a second, and its worker stores the source offset every 60 s. The worker crashes

@@ -29,7 +29,7 @@ expect:
   - consumer-restarts: ["given_up(billing) between 3 and 14", "failed(checkout) == 0"]
 show:
   - valid records that the consumer skipped: given_up(billing)
-plots: [acknowledged, processed]
+plots: [end-to-end]
 ask:
   - question: >-
       A producer and a consumer use a schema registry and have been running for a while. The registry crashes and is
