@@ -27,9 +27,9 @@ small_bold = bold_of(points * 0.85)
 heading = bold_of(points * 1.15)
 # sim/present/plot/palette.hpp names these colours. The first eight follow Okabe and Ito's palette for colour-blind
 # readers.
-array palette[23] = [0x0072B2, 0xD0342C, 0x007A5A, 0xCC79A7, 0xEEAE3C, 0x6CB2E2, 0x000000, 0xF0E442, 0xBBBBBB, 0xF2B3AE, \
+array palette[27] = [0x0072B2, 0xD0342C, 0x007A5A, 0xCC79A7, 0xEEAE3C, 0x6CB2E2, 0x000000, 0xF0E442, 0xBBBBBB, 0xF2B3AE, \
   0xDDDDDD, 0xBFE0F5, 0x8C510A, 0x4B2A91, 0x999933, 0x882255, 0xE8756E, 0xBE9FEA, 0xE8DFF5, 0x606060, 0xFFFFFF, 0x1FB5B5, \
-  0xF3ECD9]
+  0xF3ECD9, 0x62BD98, 0xB39B6E, 0xDB7412, 0xB5179E]
 colour(i) = palette[int(i)]
 set border 3 lw 1.5 lc rgb '#444444'
 set tics nomirror out scale 0.6 textcolor rgb '#222222'

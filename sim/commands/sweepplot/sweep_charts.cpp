@@ -6,14 +6,16 @@
 #include <numeric>
 #include <span>
 
+#include "core/base/stable_order.hpp"
 #include "sim/commands/sweep/text_table.hpp"
 #include "sim/commands/sweepplot/scales.hpp"
+#include "sim/present/plot/key_metrics.hpp"
 
 namespace kafkasim::sim {
 namespace {
 
 constexpr double kNoEstimate = std::numeric_limits<double>::quiet_NaN();
-constexpr std::size_t kLinesPerSlide = 7;  // the number of colours
+constexpr std::size_t kLinesPerSlide = kNameColours.size();
 constexpr std::size_t kRowsPerSlide = 16, kColumnsPerSlide = 12;
 constexpr std::size_t kMaxMarkedPoints = 40;  // a longer line marks only its isolated and saturated points
 constexpr double kMaxLineLabelWidth = 26;     // ems; longer labels in the legend omit the names of the axes
@@ -88,6 +90,10 @@ std::string quantity_title(const SweepDefinition& sweep, const SweepQuantity& qu
          (quantity.is_difference ? ": difference from " + baseline : "");
 }
 
+int quantity_colour(const SweepQuantity& quantity) {
+  return quantity.is_failure_share() ? Hue::neutral : metric_colour(quantity.metric.expression);
+}
+
 // `interval` names the shape that shows the confidence intervals, and is empty if the chart has none.
 SweepChart blank_chart(const SweepDefinition& sweep, const SweepQuantity& quantity, const std::string& interval) {
   SweepChart result;
@@ -153,23 +159,23 @@ struct LinePoint {
 };
 
 // Adds points that have no gap between them. Their intervals become a band or bars.
-void add_segment(SweepChart& result, const std::vector<LinePoint>& points, int colour, bool as_band) {
+void add_segment(Chart& chart, const std::vector<LinePoint>& points, int colour, bool as_band) {
   if (points.empty()) return;
-  Chart& chart = result.chart;
-  Curve line{SweepStroke::line, colour, {}}, band{SweepStroke::line, colour, {}};
+  Curve line{SweepStroke::line, colour, {}};
+  Area band{colour, {}, true};
   std::vector<Curve::Point> lower_edge;
   bool has_interval = false;
   as_band = as_band && points.size() > 1;
   for (const auto& [x, estimate] : points) {
     const ConfidenceInterval range = visible_interval(estimate, chart.y);
     line.points.push_back({x, estimate.mean});
-    band.points.push_back({x, range.high});
+    band.corners.push_back({x, range.high});
     lower_edge.push_back({x, range.low});
     has_interval = has_interval || estimate.interval;
     if (!as_band && estimate.interval) chart.panels[0].bars.push_back({x, range.low, range.high, colour});
   }
-  band.points.insert(band.points.end(), lower_edge.rbegin(), lower_edge.rend());
-  if (as_band && has_interval) result.bands.push_back(std::move(band));
+  band.corners.insert(band.corners.end(), lower_edge.rbegin(), lower_edge.rend());
+  if (as_band && has_interval) chart.panels[0].areas.push_back(std::move(band));
   chart.panels[0].curves.push_back(std::move(line));
   for (const auto& [x, estimate] : points)
     if (points.size() <= kMaxMarkedPoints || estimate.saturated)
@@ -197,17 +203,20 @@ std::vector<SweepChart> line_charts(const SweepDefinition& sweep, const SweepQua
       append_part(result.chart.remark, "; ", "lines: " + varying_text(sweep, axis_headings(sweep), axis));
     for (std::size_t i = 0; i < slide.size(); ++i) {
       const auto number = std::find(all_lines.begin(), all_lines.end(), slide[i]) - all_lines.begin();
-      const int colour = palette_colour(all_lines.size() <= kLinesPerSlide ? static_cast<std::size_t>(number) : i);
+      const int colour =
+          all_lines.size() == 1
+              ? quantity_colour(quantity)
+              : palette_colour(all_lines.size() <= kLinesPerSlide ? static_cast<std::size_t>(number) : i);
       std::vector<LinePoint> points;
       for (const std::size_t cell : slide[i]) {
         if (is_drawn(cell)) {
           points.push_back({positions[cell], *quantity.cells[cell]});
         } else {
-          add_segment(result, points, colour, as_band);
+          add_segment(result.chart, points, colour, as_band);
           points.clear();
         }
       }
-      add_segment(result, points, colour, as_band);
+      add_segment(result.chart, points, colour, as_band);
       const TextRow texts = values_only ? axis_labels(sweep, slide[i][0]) : setting_texts(sweep, slide[i][0]);
       if (const std::string label = varying_text(sweep, texts, axis); !label.empty())
         result.chart.legend.push_back({SweepStroke::key, colour, label});
@@ -239,20 +248,34 @@ Scale row_scale(const SweepDefinition& sweep, std::span<const std::size_t> cells
   return category_scale(labels, elide_middle(varying_text(sweep, axis_headings(sweep), skipped), 24), true);
 }
 
+// The difference that counts as noise: the median width of the confidence intervals, and at least 5 % of the values.
+double noise_of(const SweepQuantity& quantity, double low, double high) {
+  constexpr double kMinRelativeRange = 0.05;
+  // An outage in some seeds gives a wide interval, but it is not noise.
+  if (low >= 0 && high > 10 * low) return 0;
+  std::vector<double> widths;
+  for (const std::optional<CellEstimate>& cell : quantity.cells)
+    if (cell) widths.push_back(cell->interval ? cell->interval->high - cell->interval->low : 0);
+  stable_order(widths, [](double a, double b) { return a < b; });
+  return std::max(widths.empty() ? 0 : widths[(widths.size() - 1) / 2], kMinRelativeRange * std::max(-low, high));
+}
+
 // The shade of each cell. It follows the logarithm if the values are far apart.
 std::vector<double> shades_of(const SweepQuantity& quantity) {
+  constexpr double kFullShade = 3;  // times the noise; a smaller range stays pale
   double low = std::numeric_limits<double>::infinity(), high = -low;
   for (const std::optional<CellEstimate>& cell : quantity.cells) {
     if (cell) low = std::min(low, cell->mean);
     if (cell) high = std::max(high, cell->mean);
   }
+  const double noise = noise_of(quantity, low, high);
   const bool logarithmic = low > 0 && high > 100 * low;
   std::vector<double> shades;
   for (const std::optional<CellEstimate>& cell : quantity.cells)
-    shades.push_back(!cell         ? kNoEstimate
-                     : high <= low ? 0
-                     : logarithmic ? std::log(cell->mean / low) / std::log(high / low)
-                                   : (cell->mean - low) / (high - low));
+    shades.push_back(!cell                 ? kNoEstimate
+                     : high - low <= noise ? 0
+                     : logarithmic         ? std::log(cell->mean / low) / std::log(high / low)
+                                           : (cell->mean - low) / std::max(high - low, kFullShade * noise));
   return shades;
 }
 
@@ -266,7 +289,8 @@ void fill_heat_map(SweepChart& result, const SweepDefinition& sweep, const Sweep
   double widest = 0;
   for (std::size_t i = 0; i < cells.size(); ++i) {
     const std::optional<CellEstimate>& estimate = quantity.cells[cells[i]];
-    const HeatTile tile{i % columns, i / columns, shades[cells[i]], !sweep.is_valid(cells[i])};
+    const HeatTile tile{i % columns, i / columns, shades[cells[i]], !sweep.is_valid(cells[i]),
+                        quantity_colour(quantity)};
     result.tiles.push_back(tile);
     invalid = invalid || tile.invalid;
     if (tile.invalid) continue;
@@ -324,6 +348,7 @@ std::vector<SweepChart> heat_maps(const SweepDefinition& sweep, const SweepQuant
   const std::vector<double> shades = shades_of(quantity);
   const TextRow headings = axis_headings(sweep);
   SweepChart blank = blank_chart(sweep, quantity, "");
+  if (highest_number(shades) == 0) blank.chart.remark += "; one colour: no clear difference";
   if (!quantity.is_failure_share())
     blank.chart.heading += " by " + varying_text(sweep, headings, axis) + " and " + headings[axis];
   std::vector<SweepChart> charts;
@@ -365,8 +390,8 @@ std::vector<SweepChart> interval_charts(const SweepDefinition& sweep, const Swee
         continue;
       }
       const ConfidenceInterval range = visible_interval(*estimate, chart.x);
-      panel.curves.push_back({SweepStroke::line, Palette::blue, {{range.low, y}, {range.high, y}}});
-      add_marker(chart, {estimate->mean, y}, Palette::blue, estimate->saturated);
+      panel.curves.push_back({SweepStroke::line, quantity_colour(quantity), {{range.low, y}, {range.high, y}}});
+      add_marker(chart, {estimate->mean, y}, quantity_colour(quantity), estimate->saturated);
       const std::string sign = quantity.is_difference && estimate->mean > 0 ? "+" : "";
       panel.labels.push_back(label_beside(chart, range, y, sign + estimate_text(estimate->mean, quantity.metric.unit)));
     }
@@ -377,18 +402,14 @@ std::vector<SweepChart> interval_charts(const SweepDefinition& sweep, const Swee
 
 Plot sweep_plot(const SweepChart& chart) {
   Plot plot{chart.name, lay_out(chart.chart), "sweep"};
-  // Each file starts with a dummy row, because gnuplot rejects empty files.
-  Columns outlines, tiles;
-  outlines.number(0).number(0).number(0).end_row();
-  tiles.number(0).number(0).number(0).end_row();
-  for (const Curve& band : chart.bands)
-    for (const Curve::Point& point : band.points)
-      outlines.number(point.x).number(point.y).number(&point == &band.points.back() ? band.colour : 0).end_row();
+  // The file starts with a dummy row, because gnuplot rejects empty files.
+  Columns tiles;
+  tiles.number(0).number(0).number(0).number(1).end_row();
   for (const HeatTile& tile : chart.tiles) {
     tiles.number(static_cast<double>(tile.column)).number(static_cast<double>(tile.row));
-    tiles.number(tile.invalid ? -2 : std::isnan(tile.shade) ? -1 : tile.shade).end_row();
+    tiles.number(tile.invalid ? -2 : std::isnan(tile.shade) ? -1 : tile.shade).number(tile.colour).end_row();
   }
-  plot.data_files.insert({{"outlines", outlines.str()}, {"tiles", tiles.str()}});
+  plot.data_files["tiles"] = tiles.str();
   return plot;
 }
 

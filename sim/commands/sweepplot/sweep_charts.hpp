@@ -18,13 +18,13 @@ struct SweepStroke {
 /// A cell of a heat map. Its centre is at the number of its column and row.
 struct HeatTile {
   std::size_t column = 0, row = 0;
-  double shade = 0;  // from 0 for the lowest value to 1 for the highest; NaN without a value
+  double shade = 0;  // from 0 for the lowest value to at most 1; NaN without a value
   bool invalid = false;
+  int colour = Hue::neutral;
 };
 
 struct SweepChart {
-  Chart chart;                 // has one panel
-  std::vector<Curve> bands{};  // the outlines of the confidence bands
+  Chart chart;  // has one panel
   std::vector<HeatTile> tiles{};
   std::string name{};  // of the files
 };

@@ -5,6 +5,7 @@
 #include <span>
 
 #include "core/base/stable_order.hpp"
+#include "sim/present/plot/key_metrics.hpp"
 #include "sim/present/plot/slide.hpp"
 #include "sim/run/history/latency_split.hpp"
 
@@ -12,15 +13,30 @@ namespace kafkasim::sim {
 namespace {
 
 constexpr std::size_t kMaxBars = 16;
-constexpr const char* kPartLabels[kLatencyParts] = {"client queue", "retries and backoff", "network",   "broker queue",
-                                                    "append",       "replication",         "purgatory", "compression",
-                                                    "throttled"};
+
+struct BarPart {
+  const char* label;
+  int colour;
+};
+
+constexpr BarPart kProduceParts[kLatencyParts] = {
+    {"client queue", Hue::in_producer}, {"retries and backoff", Hue::repeated},
+    {"network", Palette::blue},         {"broker queue", Palette::purple},
+    {"append", Palette::brown},         {"replication", Palette::teal},
+    {"purgatory", Palette::olive},      {"compression", Palette::light_indigo},
+    {"throttled", Palette::wine}};
 
 // The phases of a recovery, in the order of the columns of latency/pauses.csv.
 constexpr std::size_t kRecoveryPhases = 9;
-constexpr const char* kPhaseLabels[kRecoveryPhases] = {"detection", "offset commit",     "rebalance listeners",
-                                                       "JoinGroup", "SyncGroup",         "first fetch",
-                                                       "catch-up",  "target assignment", "heartbeat and poll()"};
+constexpr BarPart kRecoveryParts[kRecoveryPhases] = {{"detection", Hue::no_consumer},
+                                                     {"offset commit", Palette::brown},
+                                                     {"rebalance listeners", Palette::wine},
+                                                     {"JoinGroup", Palette::purple},
+                                                     {"SyncGroup", Palette::teal},
+                                                     {"first fetch", Palette::olive},
+                                                     {"catch-up", Hue::recovery},
+                                                     {"target assignment", Palette::blue},
+                                                     {"heartbeat and poll()", Palette::pale_blue}};
 // The same phases in their order in time. Only a run with the consumer protocol has the last two columns.
 constexpr std::size_t kPhaseOrder[kRecoveryPhases] = {0, 1, 2, 3, 4, 7, 8, 5, 6};
 
@@ -41,18 +57,18 @@ std::string with_run_name(const std::vector<RunData>& runs, const RunData& run, 
   return name.empty() ? label : label.empty() ? name : name + ": " + label;
 }
 
-// The legend names the parts that are visible. Part i has the colour i + 1.
-std::optional<Chart> with_bars(Chart chart, const std::vector<StackedBar>& bars, std::span<const char* const> labels) {
+// The legend names the parts that are visible.
+std::optional<Chart> with_bars(Chart chart, const std::vector<StackedBar>& bars, std::span<const BarPart> parts) {
   constexpr double kVisible = 0.002;  // of the longest bar
   double longest = 0;
   for (const StackedBar& bar : bars) longest = std::max(longest, bar.length);
   if (longest == 0) return std::nullopt;
   Panel& panel = chart.panels.emplace_back();
-  std::vector<bool> visible(labels.size());
+  std::vector<bool> visible(parts.size());
   for (const StackedBar& bar : bars) {
     double left = 0;
     for (const auto& [part, seconds] : bar.parts) {
-      panel.boxes.push_back({left, left + seconds, panel.height + 1.7, panel.height + 0.3, static_cast<int>(part) + 1});
+      panel.boxes.push_back({left, left + seconds, panel.height + 1.7, panel.height + 0.3, parts[part].colour});
       left += seconds;
       visible[part] = visible[part] || seconds > kVisible * longest;
     }
@@ -60,8 +76,8 @@ std::optional<Chart> with_bars(Chart chart, const std::vector<StackedBar>& bars,
     panel.rows.push_back({panel.height + 1, bar.label});
     panel.height += 2;
   }
-  for (std::size_t part = 0; part < labels.size(); ++part)
-    if (visible[part]) chart.legend.push_back({Stroke::square, static_cast<int>(part) + 1, labels[part]});
+  for (std::size_t part = 0; part < parts.size(); ++part)
+    if (visible[part]) chart.legend.push_back({Stroke::square, parts[part].colour, parts[part].label});
   chart.x = duration_axis(longest);
   return chart;
 }
@@ -87,9 +103,12 @@ std::optional<Chart> latency_split_slide(const std::vector<RunData>& runs, const
             bar.add(part, split.number(row, split.column("mean_ms")) / 1000);
     }
   }
-  leave_out(kMaxBars, bars.size(), "the first ", "producers", "--client", chart);
-  bars.resize(std::min(bars.size(), kMaxBars));
-  return with_bars(std::move(chart), bars, kPartLabels);
+  leave_out(kMaxBars, bars.size(), "the slowest ", "producers", "--client", chart);
+  std::vector<double> lengths;
+  for (const StackedBar& bar : bars) lengths.push_back(bar.length);
+  std::vector<StackedBar> slowest;
+  for (const std::size_t i : worst_indices(lengths, kMaxBars)) slowest.push_back(bars[i]);
+  return with_bars(std::move(chart), slowest, kProduceParts);
 }
 
 std::optional<Chart> pauses_slide(const std::vector<RunData>& runs, const SlideOptions& options) {
@@ -101,10 +120,12 @@ std::optional<Chart> pauses_slide(const std::vector<RunData>& runs, const SlideO
   bool omits_start_up = false;
   for (const RunData& run : runs) {
     const Csv& pauses = run.pauses;
+    const bool has_groups = run.result["groups"].keys().size() > 1;
     std::vector<StackedBar> own;
     std::vector<StackedBar> of_start_up;
     for (std::size_t row = 0; row < pauses.rows.size(); ++row) {
-      StackedBar bar{with_run_name(runs, run, pauses.text(row, pauses.column("partition")))};
+      const std::string group = has_groups ? run.label_of(pauses.text(row, 0)) + ", " : "";
+      StackedBar bar{with_run_name(runs, run, group + pauses.text(row, pauses.column("partition")))};
       for (const std::size_t phase : kPhaseOrder)
         bar.add(phase, pauses.number(row, pauses.column("end_s") + 1 + phase));
       const bool starts = is_in_start_up(run, pauses.text(row, 0), pauses.number(row, pauses.column("start_s")));
@@ -121,7 +142,7 @@ std::optional<Chart> pauses_slide(const std::vector<RunData>& runs, const SlideO
   }
   if (omits_start_up) chart.x_label += ", after start-up";
   leave_out(bars.size(), total, "the longest ", "pauses", nullptr, chart);
-  return with_bars(std::move(chart), bars, kPhaseLabels);
+  return with_bars(std::move(chart), bars, kRecoveryParts);
 }
 
 }  // namespace kafkasim::sim

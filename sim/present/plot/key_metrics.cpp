@@ -9,6 +9,7 @@
 #include "core/base/stable_order.hpp"
 #include "sim/common/text/number_format.hpp"
 #include "sim/present/plot/axis.hpp"
+#include "sim/present/plot/slide.hpp"
 
 namespace kafkasim::sim {
 namespace {
@@ -57,24 +58,25 @@ std::vector<std::string> expectation_lines(const RunData& run) {
 struct SummaryMetric {
   const char *label, *unit, *section, *subsection, *field;
   bool sum;
+  int colour = Hue::neutral;
   double factor = 1;
   const char* after_start_up = nullptr;  // the field of that section that replaces it
 };
 
 constexpr SummaryMetric kSummaryMetrics[] = {
-    {"lost", "records", "records", nullptr, "lost", true},
-    {"failed", "records", "records", nullptr, "failed", true},
-    {"duplicated", "records", "records", nullptr, "duplicated", true},
-    {"duplicate output", "records", "effects", nullptr, "twice", true},
-    {"missing output", "records", "effects", nullptr, "missing", true},
-    {"skipped", "records", "delivery", nullptr, "skipped", true},
-    {"redelivered", "records", "delivery", nullptr, "redelivered", true},
-    {"longest write outage", "s", "partitions", nullptr, "unavailable_s", false},
-    {"reordered", "records", "records", nullptr, "reordered", true},
-    {"produce latency p99", "s", "latency", "produce", "p99_ms", false, 1e-3},
-    {"median produce latency", "s", "latency", "produce", "p50_ms", false, 1e-3},
-    {"end-to-end latency p99", "s", "latency", "end_to_end", "p99_ms", false, 1e-3, "p99_ms"},
-    {"max consumer lag", "records", "lag", nullptr, "max", false, 1, "max_lag"},
+    {"lost", "records", "records", nullptr, "lost", true, Hue::lost},
+    {"failed", "records", "records", nullptr, "failed", true, Hue::failed},
+    {"duplicated", "records", "records", nullptr, "duplicated", true, Hue::repeated},
+    {"duplicate output", "records", "effects", nullptr, "twice", true, Hue::repeated},
+    {"missing output", "records", "effects", nullptr, "missing", true, Hue::lost},
+    {"skipped", "records", "delivery", nullptr, "skipped", true, Hue::lost},
+    {"redelivered", "records", "delivery", nullptr, "redelivered", true, Hue::repeated},
+    {"longest write outage", "s", "partitions", nullptr, "unavailable_s", false, Hue::write_outage},
+    {"reordered", "records", "records", nullptr, "reordered", true, Hue::reordered},
+    {"produce latency p99", "s", "latency", "produce", "p99_ms", false, Hue::latency, 1e-3},
+    {"median produce latency", "s", "latency", "produce", "p50_ms", false, Hue::latency, 1e-3},
+    {"end-to-end latency p99", "s", "latency", "end_to_end", "p99_ms", false, Hue::latency, 1e-3, "p99_ms"},
+    {"max consumer lag", "records", "lag", nullptr, "max", false, Hue::in_log, 1, "max_lag"},
     {"acknowledged", "records", "records", nullptr, "acked", true},
     {"delivered", "records", "delivery", nullptr, "delivered", true},
 };
@@ -94,7 +96,84 @@ double summary_value(const SummaryMetric& metric, const JsonValue& result, bool 
   return value;
 }
 
+constexpr std::pair<const char*, int> kMetricColours[] = {{"lost(", Hue::lost},
+                                                          {"skipped(", Hue::lost},
+                                                          {"failed(", Hue::failed},
+                                                          {"duplicated(", Hue::repeated},
+                                                          {"redelivered(", Hue::repeated},
+                                                          {"reordered(", Hue::reordered},
+                                                          {"latency(", Hue::latency},
+                                                          {"end_to_end(", Hue::latency},
+                                                          {"blocked(", Hue::in_producer},
+                                                          {"unavailable(", Hue::write_outage},
+                                                          {"lag(", Hue::in_log},
+                                                          {"backlog(", Hue::in_log},
+                                                          {"rebalance_pause(", Hue::no_consumer}};
+
+// "latency(checkout, p99)" becomes "latency(, p99)".
+std::string without_client(std::string expression) {
+  const std::size_t begin = expression.rfind('(') + 1;
+  return expression.erase(begin, expression.find_first_of(",)", begin) - begin);
+}
+
 }  // namespace
+
+int metric_colour(const std::string& expression, const JsonValue& result) {
+  const std::string call = expression.substr(expression.starts_with("max(") ? 4 : 0);
+  if (std::count(call.begin(), call.end(), '(') != 1) return Hue::neutral;
+  for (const auto& [name, colour] : kMetricColours)
+    if (call.starts_with(name)) return colour;
+  if (!call.starts_with("gap(") && !call.starts_with("partition_gap(")) return Hue::neutral;
+  const std::size_t begin = call.find('(') + 1;
+  const std::string client = call.substr(begin, call.find_first_of(",)", begin) - begin);
+  return result["delivery"][client] ? Hue::in_log : result["records"][client] ? Hue::write_outage : Hue::neutral;
+}
+
+ComparedMetric shown_metric(const std::vector<RunData>& runs, const std::string& label) {
+  const JsonValue line = runs.front().result["shown_values"][label];
+  ComparedMetric metric{label, line["unit"].string(), {}, true};
+  metric.expression = line["expression"].string();
+  metric.colour = metric_colour(metric.expression, runs.front().result);
+  for (const RunData& run : runs) metric.values.push_back(number_of(run.result["shown_values"][label]["value"]));
+  return metric;
+}
+
+double highest_number(const std::vector<double>& numbers) {
+  double high = 0;
+  for (const double number : numbers) high = std::fmax(high, number);
+  return high;
+}
+
+std::vector<std::size_t> worst_indices(const std::vector<double>& scores, std::size_t limit) {
+  std::vector<std::size_t> indices;
+  for (std::size_t i = 0; i < scores.size(); ++i) indices.push_back(i);
+  stable_order(indices, [&](std::size_t a, std::size_t b) { return scores[a] > scores[b]; });
+  indices.resize(std::min(indices.size(), limit));
+  stable_order(indices, [](std::size_t a, std::size_t b) { return a < b; });
+  return indices;
+}
+
+std::vector<RunData> worst_runs(const std::vector<RunData>& runs, const std::vector<double>& scores,
+                                std::size_t limit) {
+  std::vector<RunData> worst;
+  for (const std::size_t r : worst_indices(scores, limit)) worst.emplace_back(runs[r]).label = name_of(runs, runs[r]);
+  return worst;
+}
+
+std::vector<std::size_t> drawn_metrics(const std::vector<ComparedMetric>& metrics, std::size_t limit) {
+  std::vector<double> drawn(limit, 1);
+  drawn.resize(metrics.size());
+  for (std::size_t late = limit; late < metrics.size(); ++late) {
+    if (metrics[late].colour == Hue::neutral) continue;
+    std::size_t best = late;
+    for (std::size_t i = late; i-- > 0;)
+      if (drawn[i] > 0 && without_client(metrics[i].expression) == without_client(metrics[late].expression) &&
+          highest_number(metrics[i].values) < highest_number(metrics[best].values))
+        best = i;
+    std::swap(drawn[best], drawn[late]);
+  }
+  return worst_indices(drawn, limit);
+}
 
 std::string value_text(double value, const std::string& unit) {
   if (std::isnan(value)) return "none";
@@ -132,13 +211,8 @@ std::vector<std::vector<std::string>> measured_lines(const std::vector<RunData>&
 
 std::vector<ComparedMetric> compared_metrics(const std::vector<RunData>& runs) {
   std::vector<ComparedMetric> metrics;
-  const JsonValue shown = runs.front().result["shown_values"];
-  for (const std::string& label : shown.keys()) {
-    const JsonValue unit = shown[label]["unit"];
-    metrics.push_back({label, unit.string(), {}, true});
-    for (const RunData& run : runs)
-      metrics.back().values.push_back(number_of(run.result["shown_values"][label]["value"]));
-  }
+  for (const std::string& label : runs.front().result["shown_values"].keys())
+    metrics.push_back(shown_metric(runs, label));
   // The produce latency comes last, unless the scenario's lines ask about it.
   const std::vector<std::string> lines = expressions_of(runs.front());
   std::vector<SummaryMetric> summary{std::begin(kSummaryMetrics), std::end(kSummaryMetrics)};
@@ -149,6 +223,7 @@ std::vector<ComparedMetric> compared_metrics(const std::vector<RunData>& runs) {
     stable_order(summary, [&](const auto& a, const auto& b) { return !is_latency(a) && is_latency(b); });
   for (const SummaryMetric& metric : summary) {
     metrics.push_back({metric.label, metric.unit, {}});
+    metrics.back().colour = metric.colour;
     for (const RunData& run : runs) {
       const double value = metrics.back().values.emplace_back(summary_value(metric, run.result, false));
       if (std::abs(value - summary_value(metric, run.result, true)) > 0)

@@ -1,4 +1,4 @@
-// Selects the single values that a picture prints or compares.
+// Selects the values, rows and runs that a picture prints or compares.
 #pragma once
 
 #include <string>
@@ -22,7 +22,24 @@ struct ComparedMetric {
   std::vector<double> values;  // NaN for a run without a value
   bool shown = false;          // it is a line of `show`
   bool differs = false;        // between the runs
+  std::string expression{};    // of a line of `show`
+  int colour = Hue::neutral;
 };
+
+/// Returns the colour of what an expression such as "max(lag(billing))" measures, or Hue::neutral. With any other
+/// colour, a higher value is worse. `result` tells producers from groups.
+int metric_colour(const std::string& expression, const JsonValue& result = {});
+/// Returns the numbers of a line of `show`.
+ComparedMetric shown_metric(const std::vector<RunData>& runs, const std::string& label);
+/// Returns the highest number, and at least 0.
+double highest_number(const std::vector<double>& numbers);
+
+/// Returns the indices of the `limit` highest scores in ascending order. Among equal scores, the first ones stay.
+std::vector<std::size_t> worst_indices(const std::vector<double>& scores, std::size_t limit);
+/// Returns the runs with these indices. They keep the names that they have among all runs.
+std::vector<RunData> worst_runs(const std::vector<RunData>& runs, const std::vector<double>& scores, std::size_t limit);
+/// Returns the indices of the first `limit` metrics, except that a worse client replaces a better one of its metric.
+std::vector<std::size_t> drawn_metrics(const std::vector<ComparedMetric>& metrics, std::size_t limit);
 
 /// Returns the numbers of `show` and the main metrics of the summary, without those that are 0 in all runs. Those that
 /// differ come first.

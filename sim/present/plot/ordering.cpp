@@ -82,27 +82,33 @@ std::map<std::string, std::vector<Stretch>> stretches_of(const JsonValue& places
 struct Order {
   std::string producer, partition;
   std::vector<Stretch> stretches;
-  double reordered = 0;
+  double reordered = 0, late = 0;  // records of the producer, and those in this partition
 };
 
-// The first partition with a late record, of the producer with the most reordered records.
+// The partition with the most late records, of the producer with the most reordered records.
 Order order_of(const RunData& run, const SlideOptions& options) {
   const JsonValue places = read_json(run.path / "page.json")["places"];
   Order best;
   for (const std::string& producer : places.keys()) {
     if (!options.includes(producer)) continue;
     const double reordered = std::fmax(0, number_of(run.result["records"][producer]["reordered"]));
-    for (auto& [partition, stretches] : stretches_of(places[producer]))
-      if (best.stretches.empty() ||
-          std::pair{reordered, stretches.size() > 1} > std::pair{best.reordered, best.stretches.size() > 1})
-        best = {producer, partition, std::move(stretches), reordered};
+    for (auto& [partition, stretches] : stretches_of(places[producer])) {
+      double late = 0;
+      for (const Stretch& stretch : stretches) late += stretch.late ? stretch.count : 0;
+      if (best.stretches.empty() || std::pair{reordered, late} > std::pair{best.reordered, best.late})
+        best = {producer, partition, std::move(stretches), reordered, late};
+    }
   }
   return best;
 }
 
 void draw_order(std::vector<Stretch> stored, double width, Panel& panel) {
   constexpr std::size_t kMaxBoxes = 7;
-  if (stored.size() > kMaxBoxes) panel.title += " (only the first ones are drawn)";
+  if (stored.size() > kMaxBoxes) panel.title += " (an excerpt)";
+  // The excerpt includes the first late records.
+  const auto late = std::find_if(stored.begin(), stored.end(), [](const Stretch& part) { return part.late; });
+  if (late != stored.end() && late - stored.begin() >= std::ptrdiff_t{kMaxBoxes})
+    stored.erase(stored.begin(), late + 1 - kMaxBoxes);
   stored.resize(std::min(stored.size(), kMaxBoxes));
   const double pitch = width / static_cast<double>(std::max<std::size_t>(1, stored.size()));
   const double box = std::min(panel.height * 0.36, 4.0), top = box / 2, bottom = panel.height - box / 2;
@@ -116,13 +122,13 @@ void draw_order(std::vector<Stretch> stored, double width, Panel& panel) {
     // The others are lost or in other partitions.
     if (part.count <= part.last - part.first) label = value_text(part.count, "") + " of " + label;
     for (const auto& [x, y] : {std::pair{from, top}, {to, bottom}}) {
-      panel.boxes.push_back({x + 0.2, x + pitch - 0.2, y + box / 2, y - box / 2,
-                             part.late ? Palette::pale_vermilion : Palette::pale_blue});
+      panel.boxes.push_back(
+          {x + 0.2, x + pitch - 0.2, y + box / 2, y - box / 2, part.late ? Hue::reordered : Palette::pale_blue});
       const std::string text = elide_middle(label, pitch - 0.6);
-      panel.labels.push_back({x + (pitch - text_width(text)) / 2, y, text});
+      panel.labels.push_back({x + (pitch - text_width(text)) / 2, y, text, text_colour_on(panel.boxes.back().colour)});
     }
     panel.curves.push_back({part.late ? Stroke::thick : Stroke::thin,
-                            part.late ? Palette::vermilion : Palette::blue,
+                            part.late ? Hue::reordered : Hue::neutral,
                             {{from + pitch / 2, box}, {to + pitch / 2, panel.height - box}}});
   }
 }
@@ -133,11 +139,13 @@ std::optional<Chart> ordering_slide(const std::vector<RunData>& runs, const Slid
   constexpr std::size_t kMaxRuns = 4;
   Chart chart = empty_slide(runs, options);
   chart.remark = "# counts the records of the producer; truncated records and duplicates are left out";
-  leave_out(kMaxRuns, runs.size(), "the first ", "runs", "--variant", chart);
-  chart.legend = {{Stroke::thin, Palette::blue, "records in the order of send()"},
-                  {Stroke::thick, Palette::vermilion, "stored after records that were sent later"}};
+  leave_out(kMaxRuns, runs.size(), "the worst ", "runs", "--variant", chart);
+  chart.legend = {{Stroke::thin, Hue::neutral, "records in the order of send()"},
+                  {Stroke::thick, Hue::reordered, "stored after records that were sent later"}};
+  std::vector<double> reordered;
+  for (const RunData& run : runs) reordered.push_back(runs.size() > kMaxRuns ? order_of(run, options).reordered : 0);
   std::vector<Order> orders;
-  for (std::size_t r = 0; r < std::min(runs.size(), kMaxRuns); ++r) {
+  for (const std::size_t r : worst_indices(reordered, kMaxRuns)) {
     const Order& order = orders.emplace_back(order_of(runs[r], options));
     Panel& panel = chart.panels.emplace_back();
     const std::string name = name_of(runs, runs[r]);

@@ -5,6 +5,7 @@
 
 #include "core/base/stable_order.hpp"
 #include "sim/common/util/files.hpp"
+#include "sim/present/plot/key_metrics.hpp"
 #include "sim/present/plot/lanes.hpp"
 #include "sim/present/plot/slide.hpp"
 
@@ -40,20 +41,49 @@ Owners owners_of(const std::vector<JsonValue>& changes, double last) {
 }
 
 // A pause ends when the partition has an owner again, without the time in which that one fetches and catches up.
+// An empty `partition` stands for all.
 std::vector<Period> pauses_of(const Csv& pauses, const std::string& group, const std::string& partition) {
   std::vector<Period> periods;
   for (std::size_t row = 0; row < pauses.rows.size(); ++row) {
-    if (pauses.text(row, 0) != group || pauses.text(row, 1) != partition) continue;
+    if (pauses.text(row, 0) != group || (!partition.empty() && pauses.text(row, 1) != partition)) continue;
     const auto number = [&](const char* column) { return std::fmax(0, pauses.number(row, pauses.column(column))); };
     periods.push_back({number("start_s"), number("end_s") - number("catch_up_s") - number("first_fetch_s"), ""});
   }
   return periods;
 }
 
+double longest_pause(const RunData& run, const std::string& group, const std::string& partition = "") {
+  double longest = 0;
+  for (const Period& pause : pauses_of(run.pauses, group, partition))
+    if (!is_in_start_up(run, group, pause.end)) longest = std::max(longest, pause.end - pause.begin);
+  return longest;
+}
+
+// Returns the chosen groups. The first has the longest pause, or else the most changes of owners.
+std::vector<std::string> groups_with_owners(const std::vector<RunData>& runs, const SlideOptions& options) {
+  std::vector<std::string> names;
+  std::pair<double, double> worst;
+  for (const RunData& run : runs) {
+    const JsonValue groups = read_json(run.path / "page.json")["groups"];
+    for (const std::string& name : groups.keys()) {
+      const auto changes = static_cast<double>(groups[name]["owners"].elements().size());
+      // The members of a share group do not own their partitions.
+      if (changes == 0 || !options.includes(name) || run.result["share_groups"][name]) continue;
+      auto known = std::find(names.begin(), names.end(), name);
+      if (known == names.end()) known = names.insert(known, name);
+      const std::pair score{longest_pause(run, name), changes};
+      if (score > worst) known->swap(names.front());
+      worst = std::max(worst, score);
+    }
+  }
+  return names;
+}
+
 // The legend names the members unless there are more of them than colours.
 MemberColours member_colours(const std::vector<Owners>& runs, std::vector<LegendEntry>& legend) {
-  constexpr int kColours[] = {Palette::sky,  Palette::yellow, Palette::pale_blue,
-                              Palette::grey, Palette::purple, Palette::green};
+  // The colours that resemble that of a pause come last.
+  constexpr int kColours[] = {Palette::purple, Palette::olive, Palette::brown,
+                              Palette::wine,   Palette::blue,  Palette::teal};
   MemberColours colours;
   for (const Owners& owners : runs)
     for (const auto& [partition, periods] : owners)
@@ -62,7 +92,7 @@ MemberColours member_colours(const std::vector<Owners>& runs, std::vector<Legend
     colour = kColours[i++ % std::size(kColours)];
     if (colours.size() <= std::size(kColours)) legend.push_back({Stroke::square, colour, member});
   }
-  legend.push_back({Stroke::square, Palette::vermilion, "pause: no member consumes"});
+  legend.push_back({Stroke::square, Hue::no_consumer, "pause: no member consumes"});
   return colours;
 }
 
@@ -79,19 +109,22 @@ class OwnerRows {
         if (pause.begin > period.begin) free = std::min(free, pause.begin);
       add(period, free, period.member, colours_.at(period.member), y, pitch, panel);
     }
-    for (const Period& pause : pauses)
-      add(pause, pause.end, short_seconds(pause.end - pause.begin), Palette::vermilion, y, pitch, panel);
+    for (const Period& pause : pauses) {
+      const std::string length = short_seconds(pause.end - pause.begin), label = "no consumer for " + length;
+      const bool fits = (text_width(label) + 1) * em_ <= std::min(pause.end, x_.high) - std::max(pause.begin, x_.low);
+      add(pause, pause.end, fits ? label : length, Hue::no_consumer, y, pitch, panel);
+    }
   }
 
  private:
   void add(const Period& period, double free, const std::string& label, int colour, double y, double pitch,
            Panel& panel) const {
-    constexpr double kMinWidth = 0.15, kMinPitch = 1;  // ems, and lines
+    constexpr double kMinWidth = 0.15, kMinPitch = 0.85;  // ems, and lines
     const double left = std::max(period.begin, x_.low), right = std::min(period.end, x_.high);
     if (right <= left) return;
     panel.boxes.push_back({left, std::max(right, left + kMinWidth * em_), y + 0.44 * pitch, y - 0.44 * pitch, colour});
     if (pitch >= kMinPitch && (text_width(label) + 0.6) * em_ <= std::min(free, right) - left)
-      panel.labels.push_back({left + 0.4 * em_, y, label});
+      panel.labels.push_back({left + 0.4 * em_, y, label, text_colour_on(colour)});
   }
 
   Axis x_;
@@ -103,38 +136,35 @@ class OwnerRows {
 
 std::optional<Chart> ownership_slide(const std::vector<RunData>& runs, const SlideOptions& options) {
   constexpr std::size_t kMaxRows = 26, kMaxRuns = 6;
-  const std::size_t shown = std::min(runs.size(), kMaxRuns);
-  std::vector<JsonValue> groups;
-  std::string group;  // the one with the most changes
-  std::size_t most = 0;
-  for (std::size_t r = 0; r < shown; ++r) {
-    const JsonValue& of_run = groups.emplace_back(read_json(runs[r].path / "page.json")["groups"]);
-    for (const std::string& name : of_run.keys()) {
-      const std::size_t changes = of_run[name]["owners"].elements().size();
-      // The members of a share group do not own their partitions.
-      if (changes <= most || !options.includes(name) || runs[r].result["share_groups"][name]) continue;
-      most = changes;
-      group = name;
-    }
-  }
-  if (group.empty()) return std::nullopt;
+  const std::vector<std::string> groups = groups_with_owners(runs, options);
+  if (groups.empty()) return std::nullopt;
+  const std::string& group = groups.front();
+  std::vector<double> pauses;
+  for (const RunData& run : runs) pauses.push_back(longest_pause(run, group));
+  const std::vector<RunData> drawn = worst_runs(runs, pauses, kMaxRuns);
+  const std::size_t shown = drawn.size();
   Chart chart = time_slide(runs, options, HUGE_VAL);
-  leave_out(shown, runs.size(), "the first ", "runs", "--variant", chart);
+  leave_out(1, groups.size(), ("group " + runs.front().label_of(group) + ", ").c_str(), "groups", "--client", chart);
+  leave_out(shown, runs.size(), "the worst ", "runs", "--variant", chart);
   std::vector<Owners> owners;
-  for (std::size_t r = 0; r < shown; ++r) {
+  for (const RunData& run : drawn) {
     Panel& panel = chart.panels.emplace_back();
-    panel.title = name_of(runs, runs[r]);
-    for (const auto& [partition, periods] :
-         owners.emplace_back(owners_of(groups[r][group]["owners"].elements(), HUGE_VAL)))
-      panel.rows.push_back({0, partition});
+    panel.title = run.label;
+    const JsonValue changes = read_json(run.path / "page.json")["groups"][group]["owners"];
+    std::vector<std::string> partitions;
+    for (const auto& [partition, periods] : owners.emplace_back(owners_of(changes.elements(), HUGE_VAL)))
+      partitions.push_back(partition);
     // "orders-2" comes before "orders-10".
-    stable_order(panel.rows, [](const Tick& a, const Tick& b) { return a.label.size() < b.label.size(); });
-    leave_out(kMaxRows / shown, panel.rows.size(), "the first ", "partitions", nullptr, chart);
-    panel.rows.resize(std::clamp<std::size_t>(panel.rows.size(), 1, kMaxRows / shown));
+    stable_order(partitions, [](const std::string& a, const std::string& b) { return a.size() < b.size(); });
+    leave_out(kMaxRows / shown, partitions.size(), "the worst ", "partitions", nullptr, chart);
+    pauses.clear();
+    for (const std::string& partition : partitions) pauses.push_back(longest_pause(run, group, partition));
+    for (const std::size_t i : worst_indices(pauses, kMaxRows / shown)) panel.rows.push_back({0, partitions[i]});
+    if (panel.rows.empty()) panel.rows.emplace_back();
     panel.height = 1;
   }
   MemberColours colours = member_colours(owners, chart.legend);
-  const std::span<const RunData> column{runs.data(), shown};
+  const std::span<const RunData> column{drawn};
   const Panel strip = timeline_strips({&column, 1}, chart.x, label_width(chart)).front();
   chart.panels.insert(chart.panels.begin(), strip);
   const double height = std::max(2.0, 0.999 + spare_lines(chart) / static_cast<double>(shown));
@@ -142,12 +172,12 @@ std::optional<Chart> ownership_slide(const std::vector<RunData>& runs, const Sli
   for (std::size_t r = 0; r < shown; ++r) {
     Panel& panel = chart.panels[r + 1];
     panel.height = height;
-    panel.marks = runs[r].marks;
+    panel.marks = drawn[r].marks;
     const double pitch = height / static_cast<double>(panel.rows.size());
     for (std::size_t i = 0; i < panel.rows.size(); ++i) {
       Tick& row = panel.rows[i];
       row.at = pitch * (static_cast<double>(i) + 0.5);
-      rows.draw(owners[r][row.label], pauses_of(runs[r].pauses, group, row.label), row.at, pitch, panel);
+      rows.draw(owners[r][row.label], pauses_of(drawn[r].pauses, group, row.label), row.at, pitch, panel);
     }
   }
   return chart;

@@ -12,12 +12,18 @@ struct Palette {
                        grey = 9, pale_vermilion = 10, pale_grey = 11, pale_blue = 12, brown = 13, indigo = 14,
                        olive = 15, wine = 16, light_red = 17, light_indigo = 18, pale_indigo = 19, dark_grey = 20,
                        white = 21, teal = 22, beige = 23;
+  static constexpr int light_green = 24, khaki = 25, dark_orange = 26, magenta = 27;
 };
 
 struct Hue {
   static constexpr int lost = Palette::vermilion, failed = Palette::black, repeated = Palette::dark_grey;
   static constexpr int in_producer = Palette::orange, in_log = Palette::sky, not_delivered = Palette::grey;
   static constexpr int latency = Palette::indigo, recovery = Palette::green, start_up = Palette::beige;
+  static constexpr int reordered = Palette::magenta, no_consumer = in_log, neutral = Palette::blue;
+  // The states of a partition. Black text is legible on all of them.
+  static constexpr int in_sync = Palette::light_green, under_replicated = Palette::yellow;
+  static constexpr int below_min_isr = Palette::khaki, write_outage = in_producer;
+  static constexpr int unavailable = Palette::dark_orange;
 };
 
 /// These colours only tell clients, members, brokers or variants apart.
@@ -26,5 +32,13 @@ inline constexpr std::array kNameColours{Palette::blue,  Palette::purple, Palett
 
 /// Returns the colour of the i-th name, counted from 0.
 inline int palette_colour(std::size_t i) { return kNameColours[i % kNameColours.size()]; }
+
+/// Returns the colour of text on a box.
+inline int text_colour_on(int background) {
+  for (const int dark : {Palette::blue, Palette::vermilion, Palette::green, Palette::black, Palette::brown,
+                         Palette::indigo, Palette::wine, Palette::dark_grey, Palette::magenta})
+    if (background == dark) return Palette::white;
+  return Palette::black;
+}
 
 }  // namespace kafkasim::sim

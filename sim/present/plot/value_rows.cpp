@@ -11,7 +11,6 @@
 namespace kafkasim::sim {
 namespace {
 
-constexpr std::size_t kMaxValueRows = 8;
 constexpr double kRowLabelLine = 1.2;  // height of a label above its row
 
 // Returns the items of the line "LABEL: [a, b]", or nothing if there is no such line with a flat list.
@@ -91,19 +90,14 @@ bool varies(const ValueRow& row) {
   });
 }
 
-double longest_bar(const ValueRow& row) {
-  double longest = 0;
-  for (const double number : row.numbers) longest = std::fmax(longest, number);
-  return longest;
-}
-
 // Numbers of one unit share a scale. Between runs, a row gets its own scale if its bars would be too short to compare.
 void assign_scales(std::vector<ValueRow>& rows) {
   constexpr double kMinLength = 0.05;  // of the longest bar
   std::map<std::string, double> longest;
-  for (const ValueRow& row : rows) longest[row.unit] = std::max(longest[row.unit], longest_bar(row));
+  for (const ValueRow& row : rows) longest[row.unit] = std::max(longest[row.unit], highest_number(row.numbers));
   for (ValueRow& row : rows)
-    row.scale = varies(row) && longest_bar(row) < kMinLength * longest[row.unit] ? "row " + row.label : row.unit;
+    row.scale =
+        varies(row) && highest_number(row.numbers) < kMinLength * longest[row.unit] ? "row " + row.label : row.unit;
 }
 
 std::vector<ValueRow> number_rows(const std::vector<RunData>& runs) {
@@ -141,21 +135,22 @@ bool draw_items(const std::vector<std::string>& items, bool records, double min_
     }
     const bool repeated = records && std::find(items.begin(), item, *item) != item;
     repeats = repeats || repeated;
-    panel.boxes.push_back({x, right, area.bottom, area.top, repeated ? Palette::pale_vermilion : Palette::pale_blue});
-    panel.labels.push_back({(x + right - text_width(text)) / 2, y, text});
+    panel.boxes.push_back({x, right, area.bottom, area.top, repeated ? Hue::repeated : Palette::pale_blue});
+    panel.labels.push_back({(x + right - text_width(text)) / 2, y, text, text_colour_on(panel.boxes.back().colour)});
     x = right + kGap;
   }
   return repeats;
 }
 
-int colour_of_scale(const ValueRow& row, const std::vector<ValueRow>& rows) {
-  constexpr int kColours[] = {Palette::blue, Palette::green, Palette::purple, Palette::orange, Palette::sky};
+int colour_of_bar(const ValueRow& row, const std::vector<ValueRow>& rows) {
+  if (row.colour != Hue::neutral) return row.colour;
   std::vector<std::string> scales;
   for (const ValueRow& other : rows)
-    if (other.lists.empty() && std::count(scales.begin(), scales.end(), other.scale) == 0)
+    if (other.lists.empty() && other.colour == Hue::neutral &&
+        std::count(scales.begin(), scales.end(), other.scale) == 0)
       scales.push_back(other.scale);
   const auto index = std::find(scales.begin(), scales.end(), row.scale) - scales.begin();
-  return kColours[static_cast<std::size_t>(index) % std::size(kColours)];
+  return palette_colour(static_cast<std::size_t>(index));
 }
 
 void draw_number(const ValueRow& row, std::size_t run, const std::vector<ValueRow>& rows, Box area, Panel& panel) {
@@ -184,8 +179,8 @@ std::vector<ValueRow> value_rows(const std::vector<RunData>& runs) {
   stable_order(rows, [&](const ValueRow& a, const ValueRow& b) {
     return std::find(labels.begin(), labels.end(), a.label) < std::find(labels.begin(), labels.end(), b.label);
   });
-  for (ValueRow& row : rows) row.words = in_words(row.label, runs.front());
-  rows.resize(std::min(rows.size(), kMaxValueRows));
+  for (ValueRow& row : rows)
+    row.words = in_words(row.label, runs.front()) + (row.scale == row.unit ? "" : " (own scale)");
   return rows;
 }
 
@@ -218,14 +213,14 @@ void add_value_rows(const std::vector<ValueRow>& rows, Chart& chart, double pitc
       if (run == 0)
         panel.labels.push_back({0, top + (single ? height : above) / 2, elide_middle(row.words, max_label)});
       if (row.lists.empty()) {
-        area.colour = colour_of_scale(row, rows);
+        area.colour = colour_of_bar(row, rows);
         draw_number(row, run, rows, area, panel);
       } else {
         repeats = draw_items(row.lists[run], row.records, item_width, area, panel) || repeats;
       }
     }
   }
-  if (repeats) chart.legend = {{Stroke::square, Palette::pale_vermilion, "repeated value"}};
+  if (repeats) chart.legend = {{Stroke::square, Hue::repeated, "repeated value"}};
 }
 
 }  // namespace kafkasim::sim

@@ -14,13 +14,14 @@ struct ValueRow {
   std::string label;
   std::string unit{};
   std::vector<double> numbers{};  // NaN for a run without a value
-  std::string scale{};            // rows with the same name here share their scale and their colour
+  std::string scale{};            // rows with the same name here share their scale
   std::vector<std::vector<std::string>> lists{};
   std::string words{};   // the label as it is drawn
   bool records = false;  // the lists have the values of records, so a repeated value is marked
+  int colour = Hue::neutral;  // neutral bars get a colour for each scale
 };
 
-/// Returns as many rows as fit a slide: the lines of `show`, and the lists of records in `expect`.
+/// Returns the lines of `show`, and the lists of records in `expect`.
 std::vector<ValueRow> value_rows(const std::vector<RunData>& runs);
 
 /// Adds a panel with these rows to each column of the chart. `pitch` is the distance between rows in lines.

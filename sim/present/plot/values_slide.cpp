@@ -9,13 +9,7 @@
 namespace kafkasim::sim {
 namespace {
 
-constexpr std::size_t kMaxMetrics = 4, kMaxRunsInColumns = 4;
-
-double longest(const ComparedMetric& metric) {
-  double high = 0;
-  for (const double value : metric.values) high = std::fmax(high, value);
-  return high;
-}
+constexpr std::size_t kMaxMetrics = 4, kMaxValueRows = 8, kMaxRunsInColumns = 4;
 
 // Metrics of one unit share a scale, unless that would make the bars of this one too short to compare.
 void add_bars(const ComparedMetric& metric, const std::vector<ComparedMetric>& metrics, Panel& panel) {
@@ -25,12 +19,12 @@ void add_bars(const ComparedMetric& metric, const std::vector<ComparedMetric>& m
   const double half = std::min(0.7 * pitch, kMaxThickness) / 2;
   double high = 0;
   for (const ComparedMetric& other : metrics)
-    if (other.unit == metric.unit && longest(other) <= kMaxScaleRatio * longest(metric))
-      high = std::max(high, longest(other));
+    if (other.unit == metric.unit && highest_number(other.values) <= kMaxScaleRatio * highest_number(metric.values))
+      high = std::max(high, highest_number(other.values));
   for (std::size_t r = 0; r < metric.values.size(); ++r) {
     const double value = metric.values[r], length = std::fmax(value, 0);
     const double y = panel.rows[r].at = pitch * (static_cast<double>(r) + 0.5);
-    if (length > 0) panel.boxes.push_back({0, length, y + half, y - half, Palette::blue});
+    if (length > 0) panel.boxes.push_back({0, length, y + half, y - half, metric.colour});
     if (pitch >= kMinLabelPitch) panel.labels.push_back({length, y, " " + value_text(value, metric.unit)});
   }
   panel.x = metric.unit == "s" ? duration_axis(high * 1.25) : count_axis(high * 1.35);
@@ -71,7 +65,10 @@ std::optional<Chart> bars_slide(const std::vector<RunData>& runs, const SlideOpt
   // The lines of `show` say what the scenario is about.
   if (std::any_of(metrics.begin(), metrics.end(), [](const ComparedMetric& metric) { return metric.shown; })) {
     std::erase_if(metrics, [](const ComparedMetric& metric) { return !metric.shown; });
-    leave_out(kMaxMetrics, metrics.size(), "the first ", "values", nullptr, chart);
+    leave_out(kMaxMetrics, metrics.size(), "", "values", nullptr, chart);
+    std::vector<ComparedMetric> drawn;
+    for (const std::size_t i : drawn_metrics(metrics, kMaxMetrics)) drawn.push_back(metrics[i]);
+    metrics = std::move(drawn);
   }
   metrics.resize(std::min(metrics.size(), kMaxMetrics));
   return bars(runs, metrics, std::move(chart));
@@ -79,17 +76,20 @@ std::optional<Chart> bars_slide(const std::vector<RunData>& runs, const SlideOpt
 
 std::optional<Chart> values_slide(const std::vector<RunData>& runs, const SlideOptions& options) {
   if (runs.size() > kMaxRunsInColumns) return bars_slide(runs, options);
-  const std::vector<ValueRow> rows = value_rows(runs);
-  if (rows.empty()) return std::nullopt;
+  const std::vector<ValueRow> lines = value_rows(runs);
+  if (lines.empty()) return std::nullopt;
   Chart chart = empty_slide(runs, options);
+  std::vector<ComparedMetric> metrics;
+  for (const ValueRow& line : lines) metrics.emplace_back(shown_metric(runs, line.label)).unit = line.unit;
+  std::vector<ValueRow> rows;
+  for (const std::size_t i : drawn_metrics(metrics, kMaxValueRows))
+    rows.emplace_back(lines[i]).colour = metrics[i].colour;
+  leave_out(rows.size(), lines.size(), "", "values", nullptr, chart);
   double label = 0;
   for (const ValueRow& row : rows) label = std::max(label, text_width(row.words));
   if (runs.size() > 1 && rows.size() <= 2 && label * static_cast<double>(rows.size()) < 50 &&
-      rows.front().lists.empty() && rows.back().lists.empty()) {
-    std::vector<ComparedMetric> metrics;
-    for (const ValueRow& row : rows) metrics.push_back({row.label, row.unit, row.numbers, true});
+      rows.front().lists.empty() && rows.back().lists.empty())
     return bars(runs, metrics, std::move(chart));
-  }
   chart.columns = runs.size();
   if (rows.size() <= 4 && runs.size() <= 3 && label < 28) chart.zoom *= 1.3;
   const auto drawn = [&](double pitch) {

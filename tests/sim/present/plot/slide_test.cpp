@@ -111,7 +111,7 @@ timeline: [{ at: 100.5s, send: p, records: 500 }, { at: 300.5s, freeze: broker 1
   CHECK(highest(slide_chart(runs, {.plots = {"backlog"}}).panels.back().curves.at(0).points) ==
         number_of(runs[0].result["lag"]["g"]["max_backlog"]));
   const Box outage = slide_chart(runs, {.plots = {"availability"}}).panels.back().boxes.at(2);
-  CHECK(outage.colour == Palette::vermilion);
+  CHECK(outage.colour == Hue::unavailable);
   CHECK(outage.left == 300.5);
   CHECK(outage.right == 301.5);
   CHECK(rows_of("lag", runs, {.from = 200, .to = 204}).at(0).lines.at(0).points.size() > 400);
@@ -183,9 +183,8 @@ TEST_CASE("the pictures of losses and ordering have the counts of result.json", 
     const JsonValue counts = crash().runs[r].result["records"]["p"];
     CHECK(highest(lost.panels.back().curves[r].points) == number_of(counts["lost"]));
     const std::vector<Box>& boxes = order.panels[r].boxes;
-    CHECK(std::any_of(boxes.begin(), boxes.end(), [](const Box& box) {
-            return box.colour == Palette::pale_vermilion;
-          }) == (number_of(counts["reordered"]) > 0));
+    CHECK(std::any_of(boxes.begin(), boxes.end(), [](const Box& box) { return box.colour == Hue::reordered; }) ==
+          (number_of(counts["reordered"]) > 0));
   }
 }
 
@@ -201,7 +200,7 @@ timeline: [{ at: 12s, crash: g/2 }]
   const Chart chart = slide_chart(group.runs, {.plots = {"ownership"}});
   Box longest;
   for (const Box& box : chart.panels.back().boxes)
-    if (box.colour == Palette::vermilion && box.right - box.left > longest.right - longest.left) longest = box;
+    if (box.colour == Hue::no_consumer && box.right - box.left > longest.right - longest.left) longest = box;
   CHECK(longest.left == Approx(12));
   CHECK(longest.right == Approx(22).margin(1.1));
   CHECK(labels_with(chart, "g/1") >= 2);
