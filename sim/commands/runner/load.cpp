@@ -10,6 +10,7 @@
 #include "sim/common/text/number_format.hpp"
 #include "sim/common/util/output_error.hpp"
 #include "sim/common/util/utf8.hpp"
+#include "sim/run/expect/compiled.hpp"
 #include "sim/run/expect/condition.hpp"
 #include "sim/scenario/yaml/diagnostic_text.hpp"
 #include "sim/scenario/yaml/private_values.hpp"
@@ -82,7 +83,7 @@ void add_curves(std::vector<ScenarioPtr>& variants, const std::vector<std::strin
     auto scenario = std::make_shared<Scenario>(*variant);
     for (const std::string& metric : metrics) {
       const std::size_t colon = metric.find(": ");
-      const ShowLine line{metric.substr(0, colon), colon == std::string::npos ? metric : metric.substr(colon + 2), {}};
+      ShowLine line{metric.substr(0, colon), colon == std::string::npos ? metric : metric.substr(colon + 2), {}};
       std::vector<Diagnostic> problems;
       const Condition compiled = compile_curve(line, *scenario, problems);
       const std::string option = "--metric '" + metric + "': ";
@@ -90,6 +91,14 @@ void add_curves(std::vector<ScenarioPtr>& variants, const std::vector<std::strin
       if (const Dimension dimension = compiled.dimension();
           dimension == Dimension::word || dimension == Dimension::list || is_per_partition(dimension))
         throw OutputError{option + "this is not a single number; name one partition, or use count() or sum()"};
+      bool is_cumulative = false;
+      each_name(compiled.line()->test, false, [&](const Term& term, bool over_time) {
+        is_cumulative = is_cumulative || over_time || term.name.name->measure == Measure::statistic;
+      });
+      if (is_cumulative)
+        line.label += compiled.is_final() || compiled.line()->scope.kind == TimeScope::Kind::plain
+                          ? " since the start of the run"
+                          : ", cumulative";
       scenario->curves.push_back(line);
     }
     variant = std::move(scenario);

@@ -103,6 +103,18 @@ std::vector<RunData> chosen_runs(const fs::path& directory, const std::vector<st
   return runs;
 }
 
+// Names the plots that show a latency of --metric for each interval.
+void suggest_latency_plots(const PlotOptions& options, const Terminal& terminal) {
+  for (const auto& [call, plot] : {std::pair{"latency(", "latency"}, {"end_to_end(", "end-to-end"}}) {
+    bool is_used = false;
+    for (const std::string& metric : options.metrics)
+      if (const std::size_t at = metric.rfind(call); at != std::string::npos)
+        is_used = is_used || at == 0 || metric[at - 1] != '_';
+    if (is_used && std::count(options.plots.begin(), options.plots.end(), plot) == 0)
+      terminal.err << "kafkasim: " << call << ") is cumulative; for each interval, use --plot " << plot << "\n";
+  }
+}
+
 }  // namespace
 
 int picture_command(const PlotOptions& options, const Terminal& terminal) {
@@ -124,6 +136,7 @@ int picture_command(const PlotOptions& options, const Terminal& terminal) {
   if (!is_legible(chart))
     throw OutputError{"the plots do not fit into the picture; choose fewer plots or variants, or a higher --size"};
   if (!chart.advice.empty()) terminal.err << "kafkasim: " << printable_line(chart.advice) << "\n";
+  suggest_latency_plots(options, terminal);
   const Plot plot{fs::path{options.output}.stem().string(), lay_out(chart), "run"};
   const Glyphs glyphs = Glyphs::installed();
   if (format != "svg" && std::any_of(plot.data_files.begin(), plot.data_files.end(),
