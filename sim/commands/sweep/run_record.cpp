@@ -50,6 +50,7 @@ std::string record_line(const RunRecord& record, const SweepDefinition& sweep) {
     json.key(metric.name).raw(value ? decimal_text(*value) : "null");
   }
   json.end_object();
+  if (record.warm_start_helps) json.field("warm_start_helps", true);
   if (!record.error.empty()) {
     json.field("error", record.error);
     json.key("replay").string("kafkasim run " + shell_word(sweep.file) + set_options(sweep.sets) +
@@ -75,6 +76,7 @@ std::optional<RunRecord> read_run_record(const JsonValue& line, const SweepDefin
   for (const SweepMetric& metric : sweep.metrics)
     if (const std::string text = values[metric.name].text(); !text.empty() && text != "null")
       record.values[metric.name] = std::strtod(text.c_str(), nullptr);
+  record.warm_start_helps = line["warm_start_helps"].text() == "true";
   record.error = line["error"].string();
   return record;
 }

@@ -25,6 +25,7 @@ struct RunRecord {
   std::vector<std::pair<std::string, bool>> expectations{};  // the text, and whether it holds
   std::map<std::string, double> values{};                    // by metric; without those that have no value
   std::string error{};                                       // why the run did not finish
+  bool warm_start_helps = false;                             // `start: warm` would leave out the start-up of a group
 
   std::optional<double> value(const std::string& metric) const;
 };

@@ -80,6 +80,7 @@ void run_with_start_ups(Simulation& simulation, const std::vector<SweepMetric>& 
     const auto [row, group] = start_up_source(world.scenario(), metric.expression);
     if (row == nullptr) continue;
     const StartUpFigures figures = start_up_figures(world, lag, group);
+    record.warm_start_helps = record.warm_start_helps || figures.warm_start_helps;
     if (const std::int64_t value = row->value(figures); value >= 0 && figures.kind != StartUpFigures::Kind::mixed)
       record.values[metric.name + kAfterStartUp] = static_cast<double>(value) / (metric.unit == "ms" ? 1e6 : 1);
   }

@@ -55,6 +55,7 @@ MetricSummary summarize_metric(const SweepMetric& metric, std::vector<double> va
 void count_outcome(const RunRecord& record, SweepSummary& summary) {
   RunsWithStatus& runs = summary.statuses[record.status];
   if (runs.count++ == 0) runs.first = record;
+  summary.warm_start_helps = summary.warm_start_helps || record.warm_start_helps;
   std::set<std::string> failed;
   for (const auto& [text, holds] : record.expectations)
     if (!holds && failed.insert(text).second) ++summary.failures[text];

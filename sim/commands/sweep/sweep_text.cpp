@@ -6,6 +6,7 @@
 
 #include "sim/commands/sweep/start_up_metrics.hpp"
 #include "sim/commands/sweep/text_table.hpp"
+#include "sim/common/text/message.hpp"
 #include "sim/common/text/number_format.hpp"
 #include "sim/present/terminal/command_text.hpp"
 #include "sim/present/terminal/style.hpp"
@@ -192,18 +193,22 @@ std::string statistics_text(const SweepDefinition& sweep, const SweepSummary& su
                             const Terminal& terminal) {
   const Style style{terminal.out_colours};
   std::string text;
-  bool shows_difference = false;
+  bool shows_difference = false, shows_start_up = false;
   for (std::size_t i = 0; i < sweep.metrics.size(); ++i) {
     const std::string& name = sweep.metrics[i].name;
     if (is_after_start_up(sweep.metrics[i])) continue;
-    if (const auto after = metric_after_start_up(sweep, summary, i))
+    if (const auto after = metric_after_start_up(sweep, summary, i)) {
       text += metric_text(sweep, summary, *after, style, shows_difference);
+      shows_start_up = true;
+    }
     if (name == kFailedMetric)
       text += expectations_text(sweep, summary, i, style);
     else if (name != kThroughputMetric && name != kNotTakenMetric)
       text += metric_text(sweep, summary, i, style, shows_difference);
   }
   text += "\n" + indented_paragraph(explanation_text(sweep, summary, shows_difference), terminal.columns);
+  if (shows_start_up && summary.warm_start_helps)
+    text += indented_paragraph(say("summary.warm-start"), terminal.columns);
   if (const auto failed = summary.statuses.find(RunStatus::failed); failed != summary.statuses.end()) {
     const std::string run = scenario + sweep.run_options(failed->second.first.cell, failed->second.first.seed);
     text += "\n  Repeat, explain or reduce the first failed run:\n";

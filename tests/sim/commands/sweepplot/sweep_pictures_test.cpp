@@ -92,14 +92,45 @@ TEST_CASE("an invalid cell is a gap in a curve and hatched in a heat map", "[swe
   const std::vector<SweepChart> charts = pictures_of(estimates).charts;
   CHECK(curves_of_kind(charts.at(0), SweepStroke::line).size() == 3);
   CHECK(charts[0].chart.panels[0].bars.size() == 2);  // the two isolated points
-  REQUIRE(charts[0].bands.size() == 1);
-  CHECK(charts[0].bands[0].points.front().y == 4.5);
-  CHECK(charts[0].bands[0].points.back().y == 3.5);
+  REQUIRE(charts[0].chart.panels[0].areas.size() == 1);
+  CHECK(charts[0].chart.panels[0].areas[0].corners.front().y == 4.5);
+  CHECK(charts[0].chart.panels[0].areas[0].corners.back().y == 3.5);
   const SweepChart& map = charts.at(1);
   for (const HeatTile& tile : map.tiles) CHECK(tile.invalid == (tile.row == 0 && tile.column == 1));
   Texts numbers;
   for (const TextLabel& label : map.chart.panels[0].labels) numbers.push_back(label.text);
   CHECK(numbers == Texts{"1 ms", "3 ms", "4 ms", "5 ms", "6 ms"});
+}
+
+TEST_CASE("a heat map shades only differences that exceed the noise", "[sweep-pictures]") {
+  const auto darkest = [](double low, double high, double margin) {
+    SweepEstimates estimates = made_estimates({make_axis("variant", {"a", "b"}), make_axis("n", {"1", "2", "3"})});
+    for (auto& cell : estimates.means[0].cells)
+      cell = CellEstimate{low, ConfidenceInterval{low - margin, low + margin}};
+    estimates.means[0].cells[0] = CellEstimate{high, ConfidenceInterval{high - margin, high + margin}};
+    return pictures_of(estimates).charts.at(1).tiles.at(0).shade;
+  };
+  CHECK(darkest(6.85, 6.86, 0.001) == 0);
+  CHECK(darkest(10, 15, 4) == 0);
+  CHECK(darkest(10, 16, 2) == 0.5);
+  CHECK(darkest(10, 15, 0.1) == 1);
+  CHECK(darkest(0, 5, 4) == 1);
+}
+
+TEST_CASE("a sweep suggests a warm start only if that leaves the start-up out", "[sweep-pictures]") {
+  const auto suggests = [](const std::string& group) {
+    const testing::Scratch scratch;
+    const std::string file = scratch.write(
+        "name: s\nduration: 15s\ntopics: { t: {} }\nproducers: { p: { topic: t, rate: 20/s } }\n"
+        "consumers: { g: { topics: [t], config: { auto.offset.reset: earliest }" +
+        group);
+    const testing::CliResult result = testing::run_cli({"sweep", file, "--seeds", "2"});
+    REQUIRE(result.code == exit_code::holds);
+    return result.out.find("start: warm") != std::string::npos;
+  };
+  CHECK(suggests(" } }\n"));
+  CHECK(!suggests(" } }\nstart: warm\n"));
+  CHECK(!suggests(", start: 2s } }\n"));
 }
 
 TEST_CASE("named axes start with the paired differences", "[sweep-pictures]") {
