@@ -8,6 +8,7 @@
 #include "sim/present/files/message_json.hpp"
 #include "sim/present/page_data/page_data.hpp"
 #include "sim/record/replay/json_helpers.hpp"
+#include "sim/record/result/start_up.hpp"
 
 namespace kafkasim::sim {
 namespace {
@@ -110,7 +111,13 @@ std::pair<std::string, std::string> page_causes(const Scenario& scenario, const 
   for (const Symptom& symptom : reported_symptoms(result)) write_cause(causes, scenario, result, symptom);
   causes.end_array();
   findings.begin_array();
-  for (const std::size_t i : page::shown_findings(result)) write_finding(findings, result.findings[i]);
+  for (const std::size_t i : page::shown_findings(result)) {
+    Finding finding = result.findings[i];
+    // The message of unread records names the start itself.
+    if (finding.kind != SymptomKind::passed && is_start_up_effect(result, finding))
+      finding.symptom = Message{"summary.during-start-up", {{"what", finding.symptom}}};
+    write_finding(findings, finding);
+  }
   findings.end_array();
   return {causes.take(), findings.take()};
 }
