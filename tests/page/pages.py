@@ -20,6 +20,7 @@ from concurrent.futures import ThreadPoolExecutor
 from typing import Any
 
 from browser import Browser
+from flow_charts import check_flow_charts
 from interactions import check_interactions
 
 MAX_BYTES = 3_000_000
@@ -169,7 +170,7 @@ def main() -> int:
         for (file, page), results in zip(built, futures, strict=True):
             errors, elapsed = check_page(browser, page, results.result())
             if file.stem == FLAGSHIP:
-                errors += check_interactions(browser, page)
+                errors += check_interactions(browser, page) + check_flow_charts(browser, program, page.parent)
             failures += bool(errors)
             load_times[file.name] = elapsed
             if errors or words:

@@ -6,9 +6,9 @@ set(app ${CMAKE_CURRENT_LIST_DIR}/app)
 # A module must be listed after the modules that it imports. File names must be unique across the folders.
 set(MODULES
     common/dom common/cause_links
-    model/state model/text model/search
-    charts/frame charts/lanes charts/pauses charts/log_offsets charts/series charts/time_charts charts/closeup
-    charts/latency
+    model/state model/text model/search model/flow
+    charts/frame charts/lanes charts/pauses charts/log_offsets charts/line_chart charts/flow_charts charts/throughput
+    charts/time_charts charts/closeup charts/latency
     panels/quiz panels/findings panels/player panels/legend panels/headline panels/why_panel panels/results_table
     panels/event_list panels/scenario panels/poster panels/summary
     snapshot/machines snapshot/producers snapshot/snapshot snapshot/record_boxes

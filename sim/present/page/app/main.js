@@ -39,6 +39,8 @@ let rerun = null;
 let panels = [];
 /** @type {Set<string> | null} The partitions that the user selected. Null means the most eventful ones. */
 let pickedPartitions = null;
+/** The label of the clients that the user selected for the latency chart. */
+let pickedClients = "";
 /** @type {RecordBoxes | null} */
 let records = null;
 /** @type {Player} */
@@ -160,7 +162,7 @@ function build() {
     const panel = make(root, "article", "run");
     if (sideBySide) make(panel, "h2", "", shownRun.label); else make(panel, "h2", "unseen", "The run at the selected time and over time");
     const snapshot = new SnapshotView(make(panel, "div", "stage"), shownRun, visiblePartitions(shownRun));
-    return { snapshot, charts: new TimeCharts(make(panel, "div", "tracks"), shownRun, { seek: t => player.seek(t), runs }) };
+    return { snapshot, charts: new TimeCharts(make(panel, "div", "tracks"), shownRun, { seek: t => player.seek(t), pickClients, runs }) };
   });
   records = run.pictures && !sideBySide ? new RecordBoxes(byId("records"), run.pictures, {}) : null;
   byId("records").hidden = !records;
@@ -176,6 +178,12 @@ function build() {
   isOpening = false;
   addTooltips(root);
   if (rerun) rerun.show(run, runs);
+}
+
+/** @param {string} label */
+function pickClients(label) {
+  pickedClients = label;
+  redraw(player.visibleRange);
 }
 
 function togglePresentation() {
@@ -200,7 +208,7 @@ function showTime(t) {
 function redraw(range) {
   panels.forEach(({ snapshot, charts }) => {
     snapshot.setRange(range, runs);
-    charts.draw(range, snapshot.logs.map(log => log.name));
+    charts.draw(range, snapshot.logs.map(log => log.name), pickedClients);
     snapshot.show(player.t);
   });
 }
@@ -339,6 +347,7 @@ function open(newRuns) {
   sideBySide = fragment.run === "all" && several();
   if (Number(fragment.run) > 0) chosen = Math.min(runs.length, Number(fragment.run)) - 1;
   pair = pickedPartitions = null;
+  pickedClients = "";
   isOpening = true;
   if (player) player.reset();
   showReport();

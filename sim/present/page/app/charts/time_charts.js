@@ -1,13 +1,15 @@
 // All charts of one run over time, with a common playhead: faults, leaders, logs, latency, throughput and lag.
 import { causeLinkAt } from "../common/cause_links.js";
 import { make, svg, fontScale } from "../common/dom.js";
+import { flowViews } from "../model/flow.js";
 import { LEFT, RIGHT, addChart } from "./frame.js";
 import { drawQueues, drawLeaderLanes, drawAssignment } from "./lanes.js";
 import { drawLogOffsets } from "./log_offsets.js";
-import { drawEndToEnd, drawLag, drawThroughput, drawLatency } from "./series.js";
+import { drawLatencyChart, drawWaitingChart } from "./flow_charts.js";
+import { drawThroughput } from "./throughput.js";
 
 export class TimeCharts {
-  /** @param {HTMLElement} root @param {Run} run @param {{seek: (t: number) => void, runs: Run[]}} options */
+  /** @param {HTMLElement} root @param {Run} run @param {{seek: (t: number) => void, pickClients: (label: string) => void, runs: Run[]}} options */
   constructor(root, run, options) {
     this.root = root;
     this.run = run;
@@ -27,9 +29,9 @@ export class TimeCharts {
 
   /**
    * Draws all charts for a time range. After that, show() moves only the playhead.
-   * @param {number[]} range @param {string[]} names partitions
+   * @param {number[]} range @param {string[]} names partitions @param {string} clients the label of a FlowView
    */
-  draw(range, names) {
+  draw(range, names, clients) {
     const frame = this.frame = this.makeFrame(range), small = names.length > 2;
     this.root.textContent = "";
     this.drawFaults();
@@ -37,10 +39,8 @@ export class TimeCharts {
     for (const group of Object.keys(this.run.groups)) drawAssignment(frame, group, names);
     names.forEach((name, i) => drawLogOffsets(frame, name, { height: small ? 46 : 200, last: i === names.length - 1,
       title: small ? (i ? " " : "Log end offsets (dotted: consumer position)") : `Log end offset of ${name} on each broker` }));
-    drawLatency(frame);
+    this.drawFlow(clients);
     drawThroughput(frame);
-    drawLag(frame);
-    drawEndToEnd(frame);
     drawQueues(frame);
     const playhead = this.playhead = make(this.root, "div", "playhead");
     make(playhead, "span", "", "now");
@@ -60,6 +60,34 @@ export class TimeCharts {
   show(t) {
     this.t = t;
     if (this.playhead) this.playhead.style.transform = `translateX(${this.frame.x(t) * this.frame.unit}px)`;
+  }
+
+  /**
+   * Draws the latency and the waiting records, below the buttons that select their clients.
+   * @param {string} label
+   */
+  drawFlow(label) {
+    const views = flowViews(this.run), shown = views.find(view => view.label === label) ?? views[0];
+    if (views.length > 1) {
+      const list = make(this.root, "p", "chips");
+      list.setAttribute("role", "group");
+      list.setAttribute("aria-label", "Clients in the charts of latency and waiting records");
+      list.onpointerdown = list.onpointermove = event => event.stopPropagation();  // a click here must not move the playhead
+      views.forEach((view, i) => {
+        const button = make(list, "button", "chip", view.label);
+        button.setAttribute("aria-pressed", String(view === shown));
+        button.onclick = () => {
+          const position = scrollY;
+          this.options.pickClients(view.label);
+          this.root.querySelectorAll("button")[i].focus({ preventScroll: true });
+          scrollTo(scrollX, position);
+        };
+      });
+    }
+    for (const clients of shown?.sets ?? []) {
+      drawLatencyChart(this.frame, clients);
+      drawWaitingChart(this.frame, clients);
+    }
   }
 
   /** Draws a bar for the duration of each fault. */

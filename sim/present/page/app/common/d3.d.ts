@@ -10,9 +10,6 @@ interface Scale {
 }
 interface LineGenerator<T> {
   (points: T[]): string | null;
-  x(get: (point: T, index: number) => number): LineGenerator<T>;
-  y(get: (point: T, index: number) => number): LineGenerator<T>;
-  defined(get: (point: T, index: number) => boolean): LineGenerator<T>;
 }
 declare namespace d3 {
   function format(specifier: string): (value: number) => string;

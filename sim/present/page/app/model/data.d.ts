@@ -118,6 +118,24 @@ interface QuizQuestion {
   answers: { text: string; holds: boolean; figures: [string, string][] }[];
 }
 
+/** The send times of the records with one outcome, or the periods of a blocked send(). */
+interface FlowMark { kind: string; label: string; times: [number, number][] }
+/** The latencies and the waiting records of a client. The maximums are those of the summary, after the start-up. */
+interface FlowClient {
+  name: string; kind: "group" | "producer";
+  /** A group reads all records of this producer. */
+  consumed?: boolean;
+  start_up_end_s?: number; max_s: number | null; max_lag?: number | null; max_backlog?: number;
+  /** By send time: [from, to, records, median, p99, maximum, maximum of the records that arrived]. -1 means never. */
+  latency: number[][];
+  marks: FlowMark[];
+  slow_partitions?: { label: string; from_s: number; to_s: number };
+  /** [t, in the producer, in the log, skipped, failed, lost] */
+  waiting: number[][];
+  /** The periods in which the consumer lag is unknown: [from, to, reason]. */
+  lag_gaps?: [number, number, string][];
+}
+
 interface Run {
   label: string;
   format: number; version: string; scenario: string; about: string; variant: string; kafka: string; seed: string;
@@ -173,6 +191,8 @@ interface Run {
   held?: Record<string, [number, number | null, string | null, number][]>;
   /** Queues and their consumers. Absent if the scenario has no queues. */
   beside?: { who: string; what: string; most: number; curve: Curve }[];
+  /** The worst client is first. Absent in data of earlier releases. */
+  flow?: { traffic_end_s: number | null; clients: FlowClient[] };
   series: {
     step: number;
     latency: Record<string, (number | null)[]>;

@@ -6,6 +6,18 @@ export const formatCount = d3.format(",d");
 export const formatDuration = t => (t < 0.0995 ? d3.format(".0f")(t * 1000) + " ms" : t < 99.5 ? d3.format(".1f")(t) + " s"
   : t < 600 ? d3.format(".0f")(t) + " s" : t >= 7200 ? `${Math.floor(t / 3600)} h ${Math.floor(t / 60) % 60} min` : `${Math.floor(t / 60)} min ${Math.round(t % 60)} s`);
 /**
+ * A latency with the digits and units of the terminal's summary.
+ * @param {number} t
+ */
+export function formatLatency(t) {
+  if (t < 119.95) {
+    const [value, unit] = t && t < 0.0009995 ? [t * 1e6, "us"] : t && t < 0.9995 ? [t * 1000, "ms"] : [t, "s"];
+    return `${value < 99.95 ? Math.round(value * 10) / 10 : Math.round(value)} ${unit}`;
+  }
+  const s = Math.round(t), counts = [s / 86400, s / 3600 % 24, s / 60 % 60, s % 60].map(Math.floor), first = counts.findIndex(Boolean);
+  return ["d", "h", "min", "s"].flatMap((unit, i) => counts[i] && i < first + 2 ? [`${counts[i]} ${unit}`] : []).join(" ");
+}
+/**
  * The CSS class with a broker's colour: c1 to c6. Further brokers reuse them with a stripe.
  * @param {number} broker
  */

@@ -1,0 +1,130 @@
+"""Tests the report's charts of latency, waiting records and throughput by what they draw."""
+from __future__ import annotations
+
+import pathlib
+import re
+import subprocess
+import tarfile
+from collections.abc import Iterator
+
+from browser import Browser
+from interactions import CLOCK, press
+
+Facts = Iterator[tuple[str, bool]]
+LATENCY, WAITING, THROUGHPUT = (f"[data-chart={name}]" for name in ("latency", "waiting", "throughput"))
+EARLIEST = "topics: [orders], config: { auto.offset.reset: earliest }"
+PRODUCER = "producers: { checkout: { topic: orders, rate: 100/s, key: uniform(1000) } }"
+
+# Reads the points of a path in the units of the axes. The values are valid only on a linear axis.
+READ_PATH = """
+const chart = document.querySelector(arguments[0]), number = n => parseFloat(n.textContent.replaceAll(",", ""));
+const axis = (selector, key, shift) => {
+  const [a, b] = chart.querySelectorAll(selector), at = n => n.getAttribute(key) - shift;
+  return v => number(a) + (v - at(a)) / (at(b) - at(a)) * (number(b) - number(a));
+};
+const time = axis(".tick", "x", 0), value = axis(".lane", "y", 4);
+return chart.querySelector("[role=img] path" + arguments[1]).getAttribute("d").split("M").slice(1)
+  .map(line => line.split("L").map(point => point.split(",")).map(([x, y]) => [time(x), value(y)]));
+"""
+
+
+def lines(browser: Browser, chart: str, style: str) -> list[list[list[float]]]:
+    return browser.run(READ_PATH, chart, style)
+
+
+def styles(browser: Browser, selector: str, name: str = "stroke") -> list[str]:
+    return browser.run("return [...document.querySelectorAll(arguments[0])]"
+                       ".map(n => getComputedStyle(n)[arguments[1]])", selector, name)
+
+
+def four_groups(browser: Browser, summary: str) -> Facts:
+    for chart in (LATENCY, WAITING):
+        curves = f"{chart} [role=img] path.curve"
+        yield "four colours", len(set(styles(browser, curves))) == 4
+        yield "equal weights", len(set(styles(browser, curves, "strokeWidth"))) == 1
+        peaks = re.findall(r"up to ([\d,.]+(?: m?s)?)", browser.text(f"{chart} .legend"))
+        yield f"the summary has {peaks}", len(peaks) == 4 and all(peak in summary for peak in peaks)
+    time = browser.text(CLOCK)
+    press(browser, ".tracks .chip:nth-child(2)")
+    yield "the worst group is first and keeps the focus", "archive" in browser.text(".chip:focus")
+    yield "one group in full", bool(styles(browser, f"{LATENCY} .median") and styles(browser, ".consumer-lag"))
+    yield "the playhead stays", browser.text(CLOCK) == time
+    browser.keys("+")
+    yield "zoom keeps the selection", "archive" in browser.text(".tracks [aria-pressed=true]")
+
+
+def ten_groups(browser: Browser, _: str) -> Facts:
+    legend = browser.text(f"{LATENCY} .legend")
+    yield "the slowest group is drawn", "g9" in legend
+    yield "a note counts the groups", "6 of 10" in legend
+
+
+def slow_consumer(browser: Browser, _: str) -> Facts:
+    yield "each chart marks the end of the traffic", len(styles(browser, ".traffic-end")) == 3
+    yield "the latency is one line", len(lines(browser, LATENCY, ".median")) == 1
+    rates = [rate for t, rate in lines(browser, THROUGHPUT, ".rate-delivered")[0] if 10 < t < 70]
+    yield "50 records/s are delivered", 45 < min(rates) <= max(rates) < 55
+
+
+def dead_consumer(browser: Browser, _: str) -> Facts:
+    yield "the heading counts the unread records", "2,600" in browser.text(f"{LATENCY} figcaption")
+    yield "they have a bar", bool(styles(browser, f"{LATENCY} .is-missing"))
+    yield "they are in the log", 2550 < max(count for t, count in lines(browser, WAITING, ".in-log")[0]) < 2650
+    yield "nothing is delivered", all(
+        rate < 1 for t, rate in lines(browser, THROUGHPUT, ".rate-delivered")[0] if t > 15)
+
+
+def unknown_lag(browser: Browser, _: str) -> Facts:
+    lag = lines(browser, WAITING, ".consumer-lag")
+    yield "the lag has a gap", not any(line[0][0] < 38 and line[-1][0] > 30.1 for line in lag)
+    counts = [count for line in lag for t, count in line if t > 11]
+    yield "the lag never falls", counts == sorted(counts) and counts[-1] > 3900
+
+
+def start_up(browser: Browser, _: str) -> Facts:
+    browser.run("document.querySelector('#findings > button')?.click()")
+    yield "a finding has the label", "during start-up" in browser.text("#findings")
+
+
+def earlier_release(browser: Browser, _: str) -> Facts:
+    yield "the heading names the delivery time", "delivery time" in browser.text(LATENCY)
+    yield "both charts are drawn", bool(lines(browser, LATENCY, ".median") and lines(browser, WAITING, ".in-log"))
+
+
+def scenario(seconds: int, groups: dict[str, str], topic: str = "", timeline: str = "") -> str:
+    consumers = ", ".join(f"{name}: {{ {EARLIEST}, {keys} }}" for name, keys in groups.items())
+    return (f"duration: {seconds}s\ntopics: {{ orders: {{ {topic} }} }}\n{PRODUCER}\n"
+            f"consumers: {{ {consumers} }}\ntimeline: [{timeline}]\n")
+
+
+BILLING = {"billing": "members: 1"}
+CASES = {
+    four_groups: scenario(120, {"billing": "members: 2, process: 1ms", "search": "members: 2, process: 8ms",
+                                "mail": "process: 6ms", "archive": "process: 12ms"},
+                          "partitions: 4", "{ at: 30s, rate: checkout, to: 500/s, for: 10s }"),
+    ten_groups: scenario(20, {f"g{i}": f"process: {2 * i + 1}ms" for i in range(10)}),
+    slow_consumer: scenario(40, {"billing": "process: 20ms"}),
+    dead_consumer: scenario(40, BILLING, timeline="{ at: 14s, crash: billing }"),
+    unknown_lag: scenario(50, BILLING, "assignment: [[1, 2, 3], [2, 3, 1]]",
+                          "{ at: 10s, shutdown: billing }, { at: 30s, crash: broker 2 }"),
+    start_up: scenario(20, BILLING),
+}
+
+
+def check_flow_charts(browser: Browser, program: str, folder: pathlib.Path) -> list[str]:
+    with tarfile.open(pathlib.Path(__file__).parent.parent / "released" / "8e1e34bc.tar.xz") as archive:
+        archive.extractall(folder)
+    commands = {earlier_release: ["report", str(folder / "8e1e34bc" / "result"), "-o"]}
+    for check, text in CASES.items():
+        file = folder / f"{check.__name__}.yaml"
+        file.write_text(text)
+        commands[check] = ["run", str(file), "--report"]
+    errors = []
+    browser.size(1280)
+    for check, command in commands.items():
+        page = folder / f"{check.__name__}.html"
+        summary = subprocess.run([program, *command, str(page)], check=True, capture_output=True, text=True).stdout
+        browser.open(page)
+        errors += [f"{check.__name__}: not true: {fact}" for fact, holds in check(browser, summary) if not holds]
+        errors += browser.console_messages()
+    return errors
