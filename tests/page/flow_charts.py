@@ -42,8 +42,9 @@ def four_groups(browser: Browser, summary: str) -> Facts:
         curves = f"{chart} [role=img] path.curve"
         yield "four colours", len(set(styles(browser, curves))) == 4
         yield "equal weights", len(set(styles(browser, curves, "strokeWidth"))) == 1
-        peaks = re.findall(r"up to ([\d,.]+(?: m?s)?)", browser.text(f"{chart} .legend"))
-        yield f"the summary has {peaks}", len(peaks) == 4 and all(peak in summary for peak in peaks)
+    for selector, count in ((f"{LATENCY} .legend", 4), (f"{WAITING} figcaption", 1)):
+        peaks = re.findall(r"up to ([\d,.]+(?: m?s)?)", browser.text(selector))
+        yield f"the summary has {peaks}", len(peaks) == count and all(peak in summary for peak in peaks)
     time = browser.text(CLOCK)
     press(browser, ".tracks .chip:nth-child(2)")
     yield "the worst group is first and keeps the focus", "archive" in browser.text(".chip:focus")
@@ -117,7 +118,7 @@ def check_flow_charts(browser: Browser, program: str, folder: pathlib.Path) -> l
     commands = {earlier_release: ["report", str(folder / "8e1e34bc" / "result"), "-o"]}
     for check, text in CASES.items():
         file = folder / f"{check.__name__}.yaml"
-        file.write_text(text)
+        file.write_text(f"name: {file.stem}\n{text}")
         commands[check] = ["run", str(file), "--report"]
     errors = []
     browser.size(1280)

@@ -3,7 +3,7 @@
 import { svg } from "../common/dom.js";
 import { NEVER, clientCount, counterparts, describeLatency, describeWaiting, isNever, lagLines, mostWaiting, totalWaiting } from "../model/flow.js";
 import { maxOf, sum } from "../model/state.js";
-import { formatCount, formatLatency } from "../model/text.js";
+import { formatCount, formatLatency, keepUnitsAttached } from "../model/text.js";
 import { LEFT, RIGHT } from "./frame.js";
 import { CHARACTER, LineChart } from "./line_chart.js";
 
@@ -23,18 +23,18 @@ const startUpEnd = clients => maxOf(clients.map(client => client.start_up_end_s 
  * @param {Run} run @param {string} title @param {FlowClient} client @param {string} figures
  */
 function heading(run, title, client, figures) {
-  return title + (figures ? ": " + figures : "") + (clientCount(run, client.kind) > 1 ? ` (${client.kind} ${client.name})` : "");
+  return title + (figures ? ": " + keepUnitsAttached(figures) : "") + (clientCount(run, client.kind) > 1 ? ` (${client.kind} ${client.name})` : "");
 }
 
 /**
  * Draws a line for each of the worst clients. The line of the worst client is on top.
  * @param {LineChart} chart @param {FlowClient[]} clients @param {string} meaning of a line
- * @param {(client: FlowClient) => number[][][]} lines @param {(client: FlowClient) => string} figures
+ * @param {(client: FlowClient) => number[][][]} lines @param {(client: FlowClient) => string} [figures]
  */
 function drawClients(chart, clients, meaning, lines, figures) {
   const shown = clients.slice(0, MAX_LINES), names = shown.map(client => client.name).sort(), { kind } = clients[0], count = clientCount(chart.frame.run, kind);
   const style = (/** @type {FlowClient} */ client) => `curve name${names.indexOf(client.name) + 1}`;  // the order of the clients differs between runs
-  for (const client of shown) chart.addKey(style(client), [client.name, figures(client)].filter(Boolean).join(": "));
+  for (const client of shown) chart.addKey(style(client), figures ? `${client.name}: ${figures(client)}` : client.name);
   chart.addKey("", `Each line shows ${meaning}.` + (shown.length < count ? ` The chart has ${shown.length} of ${count} ${kind}s.` : ""));
   for (const client of shown.reverse()) chart.draw(style(client), lines(client));
 }
@@ -122,9 +122,9 @@ export function drawWaitingChart(frame, clients) {
   const most = maxOf(runs.flatMap(other => counterparts(other, clients).flatMap(client => [mostWaiting(client), ...single ? lagLines(other, client).flat().map(point => point[1]) : []])));
   const y = d3.scaleLinear().domain([0, 1.1 * Math.max(5, most)]).range([HEIGHT, 4]);
   const title = !run.flow ? "Backlog in the log" : worst.kind === "group" ? "Sent, but not processed" : "Sent, but not acknowledged" + (clients.some(client => client.waiting.some(sample => sample[5])) ? ", or lost" : "");
-  const chart = new LineChart(frame, { id: "waiting", title: heading(run, title, worst, describeWaiting(worst)), startUp: startUpEnd(clients), y, ticks: y.ticks(3), format: formatCount });
+  const chart = new LineChart(frame, { id: "waiting", title: heading(run, title, worst, describeWaiting(run, worst)), startUp: startUpEnd(clients), y, ticks: y.ticks(3), format: formatCount });
   if (!single) {
-    drawClients(chart, clients, worst.kind === "group" ? "the unprocessed records" : "the total of a producer", client => [client.waiting.map(sample => [sample[0], totalWaiting(sample)])], describeWaiting);
+    drawClients(chart, clients, worst.kind === "group" ? "the unprocessed records, not the consumer lag" : "the total of a producer", client => [client.waiting.map(sample => [sample[0], totalWaiting(sample)])]);
     return;
   }
   const edge = (/** @type {number} */ column) => worst.waiting.map(sample => [sample[0], sum(sample.slice(column))]);

@@ -59,7 +59,7 @@ export class LineChart {
     const placed = lines.filter(line => line.length).map(line => line.map(([t, value]) => [this.frame.x(t), this.y(value)]));
     svg(this.view, "path", { d: placed.map(line => "M" + line.map(point => point.map(v => v.toFixed(1))).join("L")).join(""), class: style });
     if (!style.startsWith("area")) for (const line of placed)
-      if (line[line.length - 1][0] - line[0][0] < 4) svg(this.view, "circle", { cx: line[0][0], cy: line[0][1], r: 1.5, class: style });
+      if (line[line.length - 1][0] - line[0][0] < 4) svg(this.view, "circle", { cx: line[line.length >> 1][0], cy: line[0][1], r: 1.5, class: style });
   }
 
   /**

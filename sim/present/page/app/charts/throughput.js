@@ -9,14 +9,15 @@ const NEIGHBOURS = 4;
 
 /**
  * Averages recurring bursts, such as the results of poll(), over the time between them. A pause that is much longer
- * than the neighbouring pauses remains at zero. The total does not change.
- * @param {number[]} rates
+ * than those before it or after it remains at zero. The total does not change.
+ * @param {number[]} rates @param {number} longest period, in samples
  */
-function averageBursts(rates) {
+function averageBursts(rates, longest) {
   const bursts = rates.flatMap((rate, i) => rate ? [i] : []), gaps = bursts.slice(1).map((next, k) => next - bursts[k]), averages = rates.slice();
   let start = bursts[0];
   bursts.forEach((i, k) => {
-    const period = gaps.slice(Math.max(0, k - NEIGHBOURS), k + NEIGHBOURS + 1).sort((a, b) => b - a)[1] ?? 1;  // the longest gap may be an outage
+    const sides = [gaps.slice(Math.max(0, k - NEIGHBOURS), k), gaps.slice(k + 1, k + 1 + NEIGHBOURS)].filter(side => side.length);
+    const period = sides.length ? Math.min(longest, ...sides.map(maxOf)) : 1;
     const recurs = k < gaps.length && gaps[k] <= 2 * period, end = Math.min(rates.length, i + (recurs ? gaps[k] : period));
     if (recurs && end - start < 0.9 * period) return;
     averages.fill(sum(rates.slice(start, end)) / (end - start), start, end);
@@ -27,7 +28,8 @@ function averageBursts(rates) {
 
 /** @param {Run} run @param {string} suffix */
 function totalRates(run, suffix) {
-  const columns = Object.entries(run.series.throughput).filter(([name]) => name.endsWith(" " + suffix)).map(([, rates]) => averageBursts(rates.map(rate => rate ?? 0)));
+  const longest = suffix === "delivered" ? Infinity : Math.ceil(1 / run.series.step);  // a producer's longer pauses must remain visible
+  const columns = Object.entries(run.series.throughput).filter(([name]) => name.endsWith(" " + suffix)).map(([, rates]) => averageBursts(rates.map(rate => rate ?? 0), longest));
   return (columns[0] ?? []).map((_, i) => sum(columns.map(column => column[i])));
 }
 

@@ -120,10 +120,11 @@ export function describeLatency(run, client) {
 
 /**
  * The peak of a group's consumer lag as in the summary, or of a producer's unacknowledged records.
- * @param {FlowClient} client
+ * @param {Run} run @param {FlowClient} client
  */
-export function describeWaiting(client) {
+export function describeWaiting(run, client) {
   if (client.kind === "producer") return `up to ${formatCount(mostWaiting(client))}`;
   if (client.max_lag === undefined) return "";
-  return (client.max_lag === null ? `consumer lag unknown, backlog up to ${formatCount(client.max_backlog ?? 0)}` : `consumer lag up to ${formatCount(client.max_lag)}`) + afterStartUp(client);
+  const endsUnknown = client.lag_gaps?.some(([, to]) => to >= run.end);
+  return (client.max_lag === null ? `consumer lag unknown, backlog up to ${formatCount(client.max_backlog ?? 0)}` : `consumer lag up to ${formatCount(client.max_lag)}${endsUnknown ? " or more" : ""}`) + afterStartUp(client);
 }
