@@ -149,8 +149,8 @@ EarlyStop end_early(Simulation& simulation) {
 }  // namespace
 
 std::vector<std::string> recorded_files(const Scenario& scenario) {
-  std::vector<std::string> files{"result.json",        "events.ndjson.zst",    "latency/split.csv",
-                                 "latency/pauses.csv", std::string{kPageData}, "series/plots.json", "series/flow.json"};
+  std::vector<std::string> files{"result.json",          "events.ndjson.zst", "latency/split.csv", "latency/pauses.csv",
+                                 std::string{kPageData}, "series/plots.json", "series/flow.json"};
   for (const char* series : {"lag", "throughput", "latency", "availability", "faults", "backlog", "records", "offsets",
                              "changes", "end_to_end", "extremes"})
     files.push_back("series/" + std::string{series} + ".csv");

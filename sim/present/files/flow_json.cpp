@@ -57,7 +57,8 @@ void write_flow(JsonWriter& json, const Flow& flow, const Result& result) {
   });
   if (const FlowMark& slow = flow.slow_partitions; !slow.edges.empty())
     json.key("slow_partitions")
-        .record({{"label", slow.label.text()}, {"from_s", flow_time(slow.edges[0])}, {"to_s", flow_time(slow.edges[1])}});
+        .record(
+            {{"label", slow.label.text()}, {"from_s", flow_time(slow.edges[0])}, {"to_s", flow_time(slow.edges[1])}});
   json.key("waiting").list(flow.waiting, [&](const WaitingRow& row) {
     json.row({flow_time(row.at), row.records[0], row.records[1], row.records[2], row.records[3], row.records[4]});
   });

@@ -248,7 +248,7 @@ void write_series(JsonWriter& json, const Scenario& scenario, const SeriesRecord
   for (const std::string& group : groups)
     for (const char* column : {" delivered", " p50_ms", " p99_ms"}) columns.insert(group + column);
   json.key("series").begin_object();
-  json.field("step", JsonText{seconds(sampling_interval(scenario.duration.value_or(40s)))});
+  json.field("step", JsonText{seconds(series.interval())});
   write_columns(json.key("lag"), series.lag, groups);
   write_columns(json.key("backlog"), series.report_backlog, groups);
   write_columns(json.key("throughput"), series.throughput, columns);

@@ -12,12 +12,13 @@
 #include "sim/present/plot/key_metrics.hpp"
 #include "sim/present/plot/lanes.hpp"
 #include "sim/present/plot/line_styles.hpp"
+#include "sim/present/plot/reactions.hpp"
 #include "sim/present/plot/seed_bands.hpp"
 
 namespace kafkasim::sim {
 namespace {
 
-constexpr std::size_t kMaxOverlaidRuns = 5, kMaxColumns = 4, kMaxClients = 6, kMaxCrossings = 4, kMaxNoteLines = 4;
+constexpr std::size_t kMaxOverlaidRuns = 5, kMaxColumns = 4, kMaxClients = 6, kMaxCrossings = 4, kMaxNoteLines = 6;
 
 // Compares the highest values of two lines in 200 parts of the time.
 std::size_t crossings(const Points& a, const Points& b) {
@@ -54,21 +55,26 @@ struct LineVariety {
     for (const DataLine& a : row.lines)
       for (const DataLine& b : row.lines) {
         quantities = quantities || (a.quantity != b.quantity && !a.secondary && !b.secondary);
-        clients = clients || (a.run == b.run && a.quantity == b.quantity && a.client != b.client);
+        clients = clients ||
+                  (a.run == b.run && (a.quantity == b.quantity || row.shape == Shape::total) && a.client != b.client);
       }
   }
 };
 
-// Keeps the clients with the highest peaks. Returns the number of all clients.
+// The worst client has the fewest acknowledged or processed records.
+bool is_progress(const PlotRow& row) { return !row.lines.empty() && row.lines.front().colour == Hue::recovery; }
+
+// Keeps the worst clients. Returns the number of all clients.
 std::size_t limit_clients(PlotRow& row, std::size_t limit) {
   std::map<std::string, double> peaks;
   std::vector<std::pair<std::string, double>> ranked;  // flows come with the worst one first, which decides a tie
   for (const DataLine& line : row.lines) {
     if (!peaks.contains(line.client)) ranked.emplace_back(line.client, 0);
     const bool is_harmed = line.flow != nullptr && line.flow->has_harm();
-    peaks[line.client] = is_harmed ? HUGE_VAL : std::max({peaks[line.client], highest(line.points), highest(line.high)});
+    peaks[line.client] =
+        is_harmed ? HUGE_VAL : std::max({peaks[line.client], highest(line.points), highest(line.high)});
   }
-  for (auto& [client, peak] : ranked) peak = peaks[client];
+  for (auto& [client, peak] : ranked) peak = is_progress(row) ? -peaks[client] : peaks[client];
   stable_order(ranked, [](const auto& a, const auto& b) { return a.second > b.second; });
   for (std::size_t i = limit; i < ranked.size(); ++i)
     std::erase_if(row.lines, [&](const DataLine& line) { return line.client == ranked[i].first; });
@@ -82,7 +88,8 @@ double last_change(const std::vector<PlotRow>& rows) {
     for (const DataLine& line : row.lines)
       for (std::size_t i = 0; row.shape != Shape::percentile && i < line.points.size(); ++i)
         if (const Curve::Point& point = line.points[i];
-            !std::isnan(point.y) && (i == 0 || row.shape == Shape::latency || row.shape == Shape::send_time || point.y != line.points[i - 1].y))
+            !std::isnan(point.y) &&
+            (i == 0 || row.shape == Shape::latency || row.shape == Shape::send_time || point.y != line.points[i - 1].y))
           last = std::max(last, point.x);
   return last;
 }
@@ -138,6 +145,8 @@ std::vector<RunData> split_by_client(std::vector<PlotRow>& rows, const RunData& 
     const std::string &name = clients[i]->name, words = run.label_of(name);
     columns[i].label = words != name ? words : (clients[i]->is_group ? "group " : "producer ") + name;
     for (PlotRow& row : rows) row.lines[i].run = i;
+    for (const FlowData* other : clients)
+      if (other != clients[i]) columns[i].other_clients.push_back(other->name);
   }
   return columns;
 }
@@ -162,7 +171,8 @@ class PlotGrid {
     chart_.zoom *= 1 - 0.06 * static_cast<double>(chart_.columns - 1);
     leave_out(shown, runs.size(), "the first ", "runs", "--variant", chart_);
     for (PlotRow& row : rows_) {
-      leave_out(kMaxClients, limit_clients(row, kMaxClients), "the highest ", row.by_partition ? "partitions" : "clients", row.by_partition ? nullptr : "--client", chart_);
+      leave_out(kMaxClients, limit_clients(row, kMaxClients), is_progress(row) ? "the lowest " : "the highest ",
+                row.by_partition ? "partitions" : "clients", row.by_partition ? nullptr : "--client", chart_);
       if (overlay_ || LineVariety{row}.clients)
         std::erase_if(row.lines, [](const DataLine& line) { return line.secondary; });
     }
@@ -171,7 +181,8 @@ class PlotGrid {
   Chart chart() && {
     // The width of a panel depends on the labels of all vertical axes.
     Chart measured = chart_;
-    for (const PlotRow& row : rows_) measured.panels.push_back({.y = axes_.emplace_back(value_axis(row, runs_)), .y_label = "unit"});
+    for (const PlotRow& row : rows_)
+      measured.panels.push_back({.y = axes_.emplace_back(value_axis(row, runs_)), .y_label = "unit"});
     if (options_.events) measured.panels.push_back(empty_strip());
     width_ = note_width(measured);
     em_ = (chart_.x.high - chart_.x.low) / label_width(measured);
@@ -254,27 +265,36 @@ class PlotGrid {
 
   PanelScale scale() const { return {chart_.x, em_}; }
 
-  void add_guides(const PlotRow& row, Cell cell, Panel& panel) const {
+  void add_guides(Cell cell, const Axis& y, Panel& panel) const {
     panel.marks = marks_of(cell, chart_.x);
+    if (cell.size() > 1) return;
+    for (const double at : reaction_times(cell.front()))
+      panel.guides.push_back({Stroke::thin_dashes, Hue::recovery, {{at, y.low}, {at, y.high}}});
+  }
+
+  void add_traffic_end(const PlotRow& row, Cell cell, Panel& panel) const {
     const double end = cell.front().traffic_end;
-    bool is_shared = true;
-    for (const RunData& run : cell) is_shared = is_shared && std::abs(run.traffic_end - end) < em_;
-    if (is_shared) mark_traffic_end(end, &row == &rows_.front(), scale(), panel);
+    bool is_steady = false;
+    for (const RunData& run : cell) {
+      if (!(std::abs(run.traffic_end - end) < em_)) return;
+      for (const FlowData& flow : run.flows) is_steady = is_steady || flow.latency.size() >= kSteadyRows / 2;
+    }
+    if (is_steady && row.shape != Shape::percentile) mark_traffic_end(end, &row == &rows_.front(), scale(), panel);
   }
 
   Panel panel_of(const PlotRow& row, Cell cell, std::vector<LegendEntry>& row_legend) {
     const Axis& y = axes_[static_cast<std::size_t>(&row - rows_.data())];
     Panel panel{.y = y};
     panel.y_label = row.shape == Shape::total || row.shape == Shape::level || row.shape == Shape::waiting ? "records"
-                    : row.shape == Shape::rate                             ? "records/s"
-                    : row.shape == Shape::offset                           ? "offset"
-                    : row.shape == Shape::metric                           ? ""
-                                                                           : "latency";
+                    : row.shape == Shape::rate                                                            ? "records/s"
+                    : row.shape == Shape::offset                                                          ? "offset"
+                    : row.shape == Shape::metric                                                          ? ""
+                                                                                                          : "latency";
     if (row.shape == Shape::percentile) {
       panel.x = percentile_axis(row);
       panel.x_label = "percentile";
     } else {
-      add_guides(row, cell, panel);
+      add_guides(cell, y, panel);
     }
     const std::vector<const DataLine*> lines = lines_in(row, cell);
     const LineVariety variety{row};
@@ -296,13 +316,16 @@ class PlotGrid {
       if (const std::string figure = figure_of(row, line, variety, panel); !figure.empty())
         figures.push_back((owner.empty() ? "" : owner + ": ") + figure);
     }
+    add_traffic_end(row, cell, panel);
     if (lines.empty()) figures.emplace_back(row.shape == Shape::total ? "0" : "no data");
     for (const Curve& curve : panel.curves)
       if (row.shape == Shape::rate && figures.empty() && highest(curve.points) > y.high)
         figures.emplace_back("bursts go beyond the axis");
     // Several groups share the name of their figure.
     constexpr std::string_view kLag = ": max consumer lag ";
-    if (figures.size() > 1 && std::all_of(figures.begin(), figures.end(), [kLag](const std::string& figure) { return figure.find(kLag) != std::string::npos; })) {
+    if (figures.size() > 1 && std::all_of(figures.begin(), figures.end(), [kLag](const std::string& figure) {
+          return figure.find(kLag) != std::string::npos;
+        })) {
       for (std::string& figure : figures) figure.replace(figure.rfind(kLag), kLag.size(), " ");
       figures.front().insert(0, "max consumer lag of ");
     }
@@ -325,7 +348,8 @@ class PlotGrid {
       return line.quantity.substr(0, line.quantity.find(" (")) + " " + maximum_of(row, line, "", panel);
     if (line.secondary) return "";
     if (row.shape == Shape::total)
-      return value_text(line.points.back().y, "") + (variety.quantities ? " " + line.quantity : "");
+      return value_text(line.points.back().y, "") +
+             (variety.quantities || !row.title.empty() || cells_.size() > 1 ? " " + line.quantity : "");
     if (row.shape == Shape::level) return maximum_of(row, line, "", panel);
     return row.shape == Shape::latency ? maximum_of(row, line, "s", panel) : "";
   }

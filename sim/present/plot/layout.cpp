@@ -199,7 +199,8 @@ class Placement {
   void add_caption(const Panel& first) {
     if (first.caption.empty()) return;
     used_ += 0.2;
-    line(TextStyle::title, widths_.left, kLegendRow, elide_end(first.caption, (widths_.picture - widths_.left) / kBold));
+    line(TextStyle::title, widths_.left, kLegendRow,
+         elide_end(first.caption, (widths_.picture - widths_.left) / kBold));
     double start = widths_.right() + kEntryGap;
     for (const LegendEntry& entry : first.legend) start -= entry_width(entry);
     const bool is_beside = start > widths_.left + kBold * text_width(first.caption) + 1;
@@ -298,7 +299,13 @@ class Placement {
     }
     add_sets(panel, outside(x), files_);
     for (const TextLabel& word : panel.labels)
-      words_.number(panel_count_).number(word.x).number(word.y).text(one_line(word.text)).number(word.colour).number(static_cast<int>(word.style)).end_row();
+      words_.number(panel_count_)
+          .number(word.x)
+          .number(word.y)
+          .text(one_line(word.text))
+          .number(word.colour)
+          .number(static_cast<int>(word.style))
+          .end_row();
   }
 
   const Chart& chart_;

@@ -97,7 +97,7 @@ struct Panel {
   std::optional<Axis> x{}, y{};      // replace the axes of the chart
   bool framed = true;                // false omits the border, the grid and the horizontal axis
   std::string header{};              // names a column, above its title
-  std::vector<Curve> guides{};  // lines that are no data, behind the curves
+  std::vector<Curve> guides{};       // lines that are no data, behind the curves
   std::vector<Area> areas{};
   std::vector<Arrow> arrows{};
   // These members apply to a whole row of the grid, and are read from its first panel.

@@ -72,22 +72,25 @@ std::size_t turns(const Points& points) {
   return count;
 }
 
-// The lines of a panel have the same weight. A line is dashed if it would hide an earlier one. Offsets are equal for
-// most of the time, so each of their lines has its own style.
+// The lines of a panel have the same weight. Only lines with the same peak differ, so that none hides another.
 int stroke_of(const std::vector<const DataLine*>& lines, std::size_t index, Shape shape) {
-  constexpr std::array kOffsets{Stroke::wide, Stroke::thick, Stroke::dashed, Stroke::thin, Stroke::dotted};
+  constexpr std::array kLayers{Stroke::wide, Stroke::thick, Stroke::thin, Stroke::dashed, Stroke::dotted};
   constexpr std::size_t kMaxTurnsOfThickLine = 60;
-  if (shape == Shape::offset) return kOffsets[std::min(index + (lines.size() > 3 ? 0 : 1), kOffsets.size() - 1)];
   const double peak = highest(lines[index]->points);
-  std::size_t hidden = 0;
+  std::size_t below = 0, equal = 0;
   bool is_dense = false;
   for (std::size_t i = 0; i < lines.size(); ++i) {
+    if (lines[i]->secondary) continue;
     const double other = highest(lines[i]->points);
-    hidden += i < index && std::min(other, peak) >= 0.95 * std::max(other, peak) ? 1 : 0;
-    is_dense = is_dense || (shape != Shape::send_time && shape != Shape::waiting && !lines[i]->secondary &&
-                            turns(lines[i]->points) > kMaxTurnsOfThickLine);
+    const bool is_equal = shape == Shape::offset || std::min(other, peak) >= 0.97 * std::max(other, peak);
+    equal += is_equal ? 1 : 0;
+    below += is_equal && i < index ? 1 : 0;
+    is_dense = is_dense ||
+               (shape != Shape::send_time && shape != Shape::waiting && turns(lines[i]->points) > kMaxTurnsOfThickLine);
   }
-  return is_dense ? Stroke::thin : hidden == 0 ? Stroke::medium : hidden == 1 ? Stroke::dashed : Stroke::dotted;
+  if (equal <= 1 || (is_dense && equal > 3)) return is_dense ? Stroke::thin : Stroke::medium;
+  if (equal == 2) return below == 0 ? Stroke::thick : is_dense ? Stroke::thin : Stroke::dashed;
+  return kLayers[std::min(below, kLayers.size() - 1)];
 }
 
 // A latency is a dot for each interval that has records, so nothing is drawn where nothing was measured.
@@ -152,7 +155,7 @@ Axis value_axis(const PlotRow& row, std::span<const RunData> runs) {
   // The top of the axis means "never" then, so no latency may be close to it.
   if (has_never) {
     Axis axis = latency_axis_with_zero(std::min(lowest_positive, 0.01), std::max(high, 0.9), has_zero);
-    axis.high *= 2.5;
+    axis.high *= 4;
     return axis;
   }
   if (row.shape == Shape::latency || row.shape == Shape::send_time || row.shape == Shape::percentile)
@@ -216,12 +219,17 @@ void draw_line(const std::vector<const DataLine*>& lines, std::size_t index, Sha
   const DataLine& line = *lines[index];
   const Axis y = panel.y.value_or(Axis{});
   const auto drawn = [&](const Points& points) {
-    return within_axis(shape == Shape::rate ? smoothed(points) : shape == Shape::level ? without_dense_turns(points) : points, y);
+    return within_axis(shape == Shape::rate    ? smoothed(points)
+                       : shape == Shape::level ? without_dense_turns(points)
+                                               : points,
+                       y);
   };
   const int kind = shape == Shape::latency ? Stroke::large_dots
                    : line.secondary        ? Stroke::thin
                                            : stroke_of(lines, index, shape);
-  const int colour = legend.colour_of(label, kind, label == line.quantity ? line.colour : 0);
+  const int colour = legend.colour_of(
+      label, line.secondary || shape == Shape::latency || shape == Shape::offset ? kind : Stroke::medium,
+      label == line.quantity ? line.colour : 0);
   add_band(drawn(line.low), drawn(line.high), {colour, {}, true}, panel);
   if (shape == Shape::latency) return draw_latency(line, drawn(line.points), index, colour, panel);
   add_curve({kind, colour, drawn(line.points)}, shape == Shape::send_time ? line.points.back().x / 100 : 0, panel);

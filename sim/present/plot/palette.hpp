@@ -27,7 +27,7 @@ struct Hue {
 };
 
 /// These colours only tell clients, members, brokers or variants apart.
-inline constexpr std::array kNameColours{Palette::blue,  Palette::purple, Palette::brown,
+inline constexpr std::array kNameColours{Palette::blue, Palette::purple, Palette::brown,
                                          Palette::teal, Palette::olive,  Palette::wine};
 
 /// Returns the colour of the i-th name, counted from 0.

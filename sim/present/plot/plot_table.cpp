@@ -25,13 +25,13 @@ constexpr SeriesColumns kLost{"lost", &RunData::records, " lost", Hue::lost};
 constexpr SeriesColumns kLostCopies{"lost in a queue", &RunData::records, " lost_copies", Hue::lost};
 constexpr SeriesColumns kFailed{"failed", &RunData::records, " failed", Hue::failed};
 constexpr SeriesColumns kDuplicated{"duplicated", &RunData::records, " duplicated", Hue::repeated};
-constexpr SeriesColumns kReordered{"reordered", &RunData::records, " reordered"};
+constexpr SeriesColumns kReordered{"reordered", &RunData::records, " reordered", Hue::reordered};
 constexpr SeriesColumns kRemoved{"removed by cleanup", &RunData::records, " removed"};
 constexpr SeriesColumns kProcessed{"processed", &RunData::records, " processed", Hue::recovery};
 constexpr SeriesColumns kRedelivered{"redelivered", &RunData::records, " redelivered", Hue::repeated};
 constexpr SeriesColumns kSkipped{"skipped", &RunData::records, " skipped", Hue::not_delivered};
-constexpr SeriesColumns kUnprocessed{"never processed", &RunData::records, " never_processed", Hue::failed};
-constexpr SeriesColumns kOutOfOrder{"out of order", &RunData::records, " processed_out_of_order"};
+constexpr SeriesColumns kUnprocessed{"never processed", &RunData::records, " never_processed", Palette::light_red};
+constexpr SeriesColumns kOutOfOrder{"out of order", &RunData::records, " processed_out_of_order", Hue::reordered};
 constexpr SeriesColumns kTwice{"with duplicate output", &RunData::records, " effects_twice", Hue::repeated};
 constexpr SeriesColumns kMissing{"without output", &RunData::records, " effects_missing", Hue::lost};
 
@@ -69,11 +69,7 @@ const std::vector<PlotDefinition>& plot_table() {
       {kProblemsPlot,
        "",
        Shape::total,
-       {{kLost, if_any},
-        {kLostCopies, if_any},
-        {kFailed, if_any},
-        {kSkipped, if_any},
-        {kDuplicated, if_any}}},
+       {{kLost, if_any}, {kLostCopies, if_any}, {kFailed, if_any}, {kSkipped, if_any}, {kDuplicated, if_any}}},
       {kOutputProblemsPlot, "", Shape::total, {{kTwice, if_any}, {kMissing, if_any}}},
       {"durability", "", Shape::total, {{kAcknowledged, always}}},
       {"durability",
@@ -198,6 +194,9 @@ std::string featured_partition(const std::vector<RunData>& runs) {
 PlotRow offsets_row(const std::vector<RunData>& runs, const SlideOptions& options) {
   const std::string partition = featured_partition(runs), replica = partition + " log_end on ";
   PlotRow row{"Offsets of " + partition, Shape::offset};
+  bool start_moves = false;
+  for (const RunData& run : runs)
+    start_moves = start_moves || highest(run.points(&RunData::offsets, partition + " log_start")) > 0;
   for (std::size_t r = 0; r < runs.size() && !partition.empty(); ++r) {
     const auto points = [&](const std::string& column) {
       return in_range(runs[r].points(&RunData::offsets, column), options);
@@ -211,7 +210,7 @@ PlotRow offsets_row(const std::vector<RunData>& runs, const SlideOptions& option
     if (!std::equal(stable.begin(), stable.end(), watermark.begin(), watermark.end(),
                     [](const Curve::Point& a, const Curve::Point& b) { return !(a.y < b.y); }))
       row.lines.push_back({r, "", "last stable offset", stable});
-    if (highest(start) > 0) row.lines.push_back({r, "", "log start", start});
+    if (start_moves) row.lines.push_back({r, "", "log start", start});
   }
   return row;
 }
@@ -220,6 +219,8 @@ PlotRow offsets_row(const std::vector<RunData>& runs, const SlideOptions& option
 PlotRow partition_lag_row(const std::vector<RunData>& runs, const SlideOptions& options) {
   PlotRow row{.title = "Consumer lag of each partition", .shape = Shape::level, .by_partition = true};
   for (std::size_t r = 0; r < runs.size(); ++r) {
+    for (const Mark& mark : runs[r].marks)
+      if (mark.verb.find("partitions") != std::string::npos) row.title = "Consumer lag of each initial partition";
     const bool has_groups = clients_with_column(runs[r].lag, "").size() > 1;
     for (const std::string& column : runs[r].lag.names)
       if (const std::size_t blank = column.find(' ');
@@ -249,7 +250,8 @@ PlotRow percentiles_row(const std::vector<RunData>& runs, const SlideOptions& op
   PlotRow row{"Latency by percentile", Shape::percentile};
   for (std::size_t r = 0; r < runs.size(); ++r)
     for (const LatencyCurve& curve : runs[r].distributions)
-      if (options.includes(curve.client)) row.lines.push_back(percentile_line(r, runs[r], curve));
+      if (options.includes(curve.client) && !curve.client.ends_with("/sender"))
+        row.lines.push_back(percentile_line(r, runs[r], curve));
   return row;
 }
 

@@ -37,8 +37,9 @@ struct RunData {
   Csv pauses;                                  // latency/pauses.csv: the times in which a partition had no consumer
   std::map<std::string, Points> extremes;      // series/extremes.csv, by "FILE COLUMN"
   std::vector<LatencyCurve> distributions;
-  std::vector<FlowData> flows;  // the worst client first; earlier releases did not record them
-  double traffic_end = 0;       // NaN if it is unknown
+  std::vector<FlowData> flows;             // the worst client first; earlier releases did not record them
+  double traffic_end = 0;                  // NaN if it is unknown
+  std::vector<std::string> other_clients;  // they have their own columns, so this one omits their events
   JsonValue result;  // result.json
   JsonValue presentation;          // series/plots.json
   std::vector<std::string> plots;  // those that the scenario names

@@ -44,7 +44,10 @@ std::string range_figure(const std::vector<const DataLine*>& seeds, const PlotRo
   const char* unit = shape == Shape::send_time ? "s" : "";
   std::string text;
   if (low <= high) {
-    text = (shape == Shape::total ? "" : shape == Shape::waiting ? "max consumer lag " : "max ") + value_text(low, unit);
+    text = (shape == Shape::total     ? ""
+            : shape == Shape::waiting ? "max consumer lag "
+                                      : "max ") +
+           value_text(low, unit);
     if (value_text(low, unit) != value_text(high, unit)) text += " to " + value_text(high, unit);
     if (shape == Shape::total) text += " " + seeds.front()->quantity;
   }
@@ -63,7 +66,8 @@ DataLine median_line(const std::vector<const DataLine*>& seeds, const PlotRow& r
   std::vector<double> positions;
   for (int i = 0; i <= kSteps; ++i) {
     const double share = static_cast<double>(i) / kSteps;
-    positions.push_back(row.shape == Shape::percentile ? first * std::pow(last / first, share) : std::lerp(first, last, share));
+    positions.push_back(row.shape == Shape::percentile ? first * std::pow(last / first, share)
+                                                       : std::lerp(first, last, share));
   }
   std::vector<std::vector<double>> known(positions.size());
   for (const DataLine* line : seeds) {
@@ -91,7 +95,8 @@ bool has_several_seeds(const std::vector<RunData>& runs) {
   std::set<std::string> variants, cases;
   for (const RunData& run : runs) {
     const std::string seed = "seed-" + run.result["seed"].text();
-    if (run.scenario != runs.front().scenario || run.folder.find(seed) == std::string::npos || !run.label.empty()) return false;
+    if (run.scenario != runs.front().scenario || run.folder.find(seed) == std::string::npos || !run.label.empty())
+      return false;
     variants.insert(run.variant);
     cases.insert(seed + " " + run.variant);
   }
@@ -117,7 +122,8 @@ std::vector<RunData> combine_seeds(const std::vector<RunData>& runs, std::vector
     for (const DataLine& line : row.lines) {
       std::vector<const DataLine*> seeds;
       for (const DataLine& other : row.lines)
-        if (other.run == line.run && other.client == line.client && other.quantity == line.quantity) seeds.push_back(&other);
+        if (other.run == line.run && other.client == line.client && other.quantity == line.quantity)
+          seeds.push_back(&other);
       if (seeds.front() == &line) medians.push_back(median_line(seeds, row));
     }
     row.lines = std::move(medians);

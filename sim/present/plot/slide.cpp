@@ -63,7 +63,8 @@ Chart default_chart(const std::vector<RunData>& runs, const SlideOptions& option
   if (rows.empty()) add("acknowledged");
   const bool has_choice = options.from || options.to || !options.clients.empty();
   std::optional<Chart> chart;
-  if (runs.size() > 4 && !has_several_seeds(runs) && !has_choice && !can_overlay(rows, runs.size())) chart = bars_slide(runs, options);
+  if (runs.size() > 4 && !has_several_seeds(runs) && !has_choice && !can_overlay(rows, runs.size()))
+    chart = bars_slide(runs, options);
   if (!chart && !rows.empty()) chart = grid_chart(std::move(rows), runs, options);
   if (!chart && has_choice) throw OutputError{"no chosen client sent or consumed a record in this time"};
   if (!chart) chart = values_slide(runs, options);
@@ -181,7 +182,7 @@ Chart time_slide(const std::vector<RunData>& runs, const SlideOptions& options, 
   if (from >= end) throw OutputError{"--from must be before the end of the run at " + short_seconds(end)};
   const bool trims = !options.from && !options.to && last_change > 0 && last_change < end * 0.7;
   if (trims) chart.remark = "unchanged until the end at " + short_seconds(end);
-  chart.x = time_axis(from, options.to.value_or(trims ? last_change * 1.15 : end));
+  chart.x = time_axis(from, options.to.value_or(trims ? last_change * 1.15 : std::max(end, last_change * 1.01)));
   return chart;
 }
 

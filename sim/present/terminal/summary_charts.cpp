@@ -63,7 +63,8 @@ class TextCharts {
 
  private:
   std::size_t cell_of(Instant at) const {
-    const double share = static_cast<double>((at - kStart).count()) / static_cast<double>(std::max<std::int64_t>(1, end_.count()));
+    const double share =
+        static_cast<double>((at - kStart).count()) / static_cast<double>(std::max<std::int64_t>(1, end_.count()));
     return std::min(cells_ - 1, static_cast<std::size_t>(share * static_cast<double>(cells_)));
   }
 
@@ -77,7 +78,8 @@ class TextCharts {
   static bool is_long_enough(const Flow& flow, bool is_latency) {
     constexpr std::ptrdiff_t kMinSamples = 10;
     const auto has_lag = [](std::int64_t lag) { return lag > 0; };
-    return (is_latency ? std::ssize(flow.latency) : std::count_if(flow.lag.begin(), flow.lag.end(), has_lag)) >= kMinSamples;
+    return (is_latency ? std::ssize(flow.latency) : std::count_if(flow.lag.begin(), flow.lag.end(), has_lag)) >=
+           kMinSamples;
   }
 
   // The figure of the table.
@@ -101,7 +103,8 @@ class TextCharts {
     for (std::size_t i = 0; i < flow->lag.size(); ++i) {
       const Instant at = result.flows->sample_times[i];
       while (gap != flow->lag_gaps.end() && gap->to < at) ++gap;
-      if (gap == flow->lag_gaps.end() || at <= gap->from) values[cell_of(at)] = std::max(values[cell_of(at)], flow->lag[i]);
+      if (gap == flow->lag_gaps.end() || at <= gap->from)
+        values[cell_of(at)] = std::max(values[cell_of(at)], flow->lag[i]);
     }
     return values;
   }

@@ -60,7 +60,8 @@ void LagMeter::measure(const View& view, std::size_t number) {
   const std::optional<std::int64_t> lag = figures.at_end = lag_sum(view, id, LagKind::committed);
   if (extremes_ != nullptr) extremes_->observe(group.lag_column, now_, lag);
   if (const std::int64_t unknown = std::ssize(cached.parts) - sum.known;
-      records_gaps_ && std::exchange(group.unknown, unknown) != unknown)
+      records_gaps_ &&
+      (std::exchange(group.unknown, unknown) != unknown || (unknown > 0 && now_ >= group.next_gap_check)))
     update_gaps(view, number);
   if (traffic_) figures.with_traffic = lag;
   figures.measured = figures.measured || lag.has_value();
@@ -96,10 +97,12 @@ void LagMeter::measure(const View& view, std::size_t number) {
 }
 
 void LagMeter::update_gaps(const View& view, std::size_t number) {
+  groups_[number].next_gap_check = later(now_, 100ms);
   bool lacks_leader = false, lacks_offset = false;
   const GroupLag& cached = view.lag_cache().groups[number];
   for (const auto& [tp, part] : cached.parts) {
-    if (part.lag[static_cast<std::size_t>(LagKind::committed)] >= 0 || view.metadata().partition(tp) == nullptr) continue;
+    if (part.lag[static_cast<std::size_t>(LagKind::committed)] >= 0 || view.metadata().partition(tp) == nullptr)
+      continue;
     const core::Partition* leader = view.leader_replica(tp);
     lacks_leader = leader == nullptr || !leader->is_leader();
     if (lacks_leader) break;

@@ -63,6 +63,7 @@ class LagMeter : public EventObserver {
     std::size_t lag_column = 0, backlog_column = 0;  // in `extremes_`
     std::vector<LagGap> gaps;
     std::int64_t unknown = 0;  // the partitions without a lag when `gaps` was last updated
+    Instant next_gap_check{};  // the reason of a gap can change while that number stays
   };
   void look(const World& world);
   void measure(const View& view, std::size_t number);

@@ -67,6 +67,7 @@ class SeriesRecorder : public EventObserver {
 
   /// The name and the content of each file.
   std::vector<std::pair<std::string, std::string>> files(const View& view) const;
+  Duration interval() const { return interval_; }
   const FaultSeries& faults() const { return faults_; }
 
   // The first sample of these is one interval after time 0. `report_backlog` is in no file.
@@ -80,7 +81,7 @@ class SeriesRecorder : public EventObserver {
     HostIndex host = 0;
     std::vector<std::int64_t> sent{};       // by row: counted when the batch is closed, dated by send()
     std::vector<std::int64_t> acked{};      // by row, since time 0
-    LatencyWindow latencies{};  // of the records that were acknowledged since the last sample
+    LatencyWindow latencies{};              // of the records that were acknowledged since the last sample
   };
 
   Instant next_sample(Instant last, Duration interval) const;

@@ -278,7 +278,7 @@ struct Result {
   Named<EffectFigures> effects;  // by pipeline
   Named<LatencyFigures> produce_latency, end_to_end_latency;
   Named<StartUpFigures> start_ups;            // of all groups
-  std::shared_ptr<const Flows> flows;  // null unless something draws the run; not in the document
+  std::shared_ptr<const Flows> flows;         // null unless something draws the run; not in the document
   Named<SplitFigures> latency_split;  // by producer
   Named<LagFigures> lag;
   std::optional<MirrorFigures> mirror;

@@ -195,7 +195,8 @@ void History::on(HostIndex who, const RecordsRejected& note, Instant now) {
   at.counts.failed += note.run.count;
   at.by_partition[note.partition].sent += note.run.count;
   at.by_partition[note.partition].failed += note.run.count;
-  at.unsent.push_back({note.partition, note.run.first, note.run.count, note.run.handed_over, now, note.error, note.run.spacing});
+  at.unsent.push_back(
+      {note.partition, note.run.first, note.run.count, note.run.handed_over, now, note.error, note.run.spacing});
   at.exceptions[note.error] += note.run.count;
   at.runs.skip(note.run);
   at.gap.failed(note.run.count, now);

@@ -41,7 +41,8 @@ struct Payload {
   std::int64_t position = 0;  // the records in the producer's earlier batches for this partition
 
   friend bool operator==(const Payload&, const Payload&) = default;
-  FIELDS(state, partition, size_bytes, records, runs, error, base_offset, closed, done, resent, superseded, split_slot, position)
+  FIELDS(state, partition, size_bytes, records, runs, error, base_offset, closed, done, resent, superseded, split_slot,
+         position)
 };
 
 /// Counters that exist per producer and per producer and partition.

@@ -30,6 +30,16 @@ std::vector<Mark> read_periods(const JsonValue& table) {
   return periods;
 }
 
+// Returns 1 for a sudden rise of the median or the maximum, -1 for a sudden fall, and otherwise 0.
+int sudden_change(const std::vector<double>& before, const std::vector<double>& after) {
+  constexpr double kRise = 4, kFall = 30;
+  for (const auto column : {FlowData::maximum, FlowData::median}) {
+    if (after[column] > kRise * before[column]) return 1;
+    if (before[column] > kFall * after[column]) return -1;
+  }
+  return 0;
+}
+
 }  // namespace
 
 bool FlowData::has_harm() const {
@@ -40,19 +50,20 @@ bool FlowData::has_harm() const {
 
 // A row is a point in its middle. A sudden change is a step between two rows, so that it does not seem to start early.
 Points FlowData::latency_line(LatencyColumn column, double first, double last) const {
-  constexpr double kSuddenRise = 4, kSuddenFall = 30;
   Points line;
   double end = 0;
+  const std::vector<double>* previous = nullptr;
   for (const std::vector<double>& row : latency) {
     if (row[to] <= first || row[from] >= last) continue;
     const double begin = std::max(first, row[from]), value = row[column];
-    if (line.empty()) {
+    if (previous == nullptr) {
       line.push_back({begin, value});
     } else if (const double before = line.back().y; begin - end > (std::min(last, latency.back()[to]) - first) / 15) {
       line.insert(line.end(), {{end, before}, {end, std::nan("")}, {begin, value}});
-    } else if (value > kSuddenRise * before || before > kSuddenFall * value) {
-      line.insert(line.end(), {{value > before ? begin : end, before}, {value > before ? begin : end, value}});
+    } else if (const int change = sudden_change(*previous, row); change != 0) {
+      line.insert(line.end(), {{change > 0 ? begin : end, before}, {change > 0 ? begin : end, value}});
     }
+    previous = &row;
     end = std::min(last, row[to]);
     line.push_back({(begin + end) / 2, value});
   }
@@ -79,18 +90,19 @@ std::vector<FlowData> read_flows(const JsonValue& document) {
   std::vector<FlowData> flows;
   for (const JsonValue& client : document["clients"].elements()) {
     const JsonValue slow = client["slow_partitions"];
-    FlowData flow{.name = client["name"].string(),
-                  .is_group = client["kind"].string() == "group",
-                  .consumed = client["consumed"].text() == "true",
-                  .start_up_end = std::fmax(0, number_of(client["start_up_end_s"])),
-                  .p50 = number_of(client["p50_s"]),
-                  .max = number_of(client["max_s"]),
-                  .max_lag = number_of(client["max_lag"]),
-                  .max_backlog = number_of(client["max_backlog"]),
-                  .latency = number_rows(client["latency"], FlowData::kLatencyColumns),
-                  .waiting = number_rows(client["waiting"], FlowData::kWaitingColumns),
-                  .lag_gaps = read_periods(client["lag_gaps"]),
-                  .slow_partitions = {number_of(slow["from_s"]), number_of(slow["to_s"]), false, slow["label"].string()}};
+    FlowData flow{
+        .name = client["name"].string(),
+        .is_group = client["kind"].string() == "group",
+        .consumed = client["consumed"].text() == "true",
+        .start_up_end = std::fmax(0, number_of(client["start_up_end_s"])),
+        .p50 = number_of(client["p50_s"]),
+        .max = number_of(client["max_s"]),
+        .max_lag = number_of(client["max_lag"]),
+        .max_backlog = number_of(client["max_backlog"]),
+        .latency = number_rows(client["latency"], FlowData::kLatencyColumns),
+        .waiting = number_rows(client["waiting"], FlowData::kWaitingColumns),
+        .lag_gaps = read_periods(client["lag_gaps"]),
+        .slow_partitions = {number_of(slow["from_s"]), number_of(slow["to_s"]), false, slow["label"].string()}};
     for (std::vector<double>& row : flow.latency)
       for (double& value : row) value = value < 0 ? HUGE_VAL : value;
     for (const JsonValue& mark : client["marks"].elements())

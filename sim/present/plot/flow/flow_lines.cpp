@@ -38,16 +38,20 @@ std::string latency_figure(const FlowData& flow, const SlideOptions& options) {
   if (slowest < 0 || std::isnan(flow.max)) return flow.is_group ? "no record arrives" : "no acknowledgement";
   for (const FlowData::Outcome& outcome : flow.outcomes)
     if (flow.is_group && (outcome.kind == "redelivered" || outcome.kind == "duplicated"))
-      repeats += std::string{repeats.empty() ? "" : " and "} + (outcome.kind == "duplicated" ? "duplicates" : "redeliveries");
+      repeats +=
+          std::string{repeats.empty() ? "" : " and "} + (outcome.kind == "duplicated" ? "duplicates" : "redeliveries");
   const std::string maximum = short_seconds(is_part || !repeats.empty() ? slowest : flow.max);
   const char* missing = flow.is_group ? "not all arrive, the others within " : "not all succeed, the others within ";
-  std::string text = (has_never ? missing : is_part ? "max " : "median " + value_text(flow.p50, "s") + ", max ") + maximum;
+  std::string text = (has_never ? missing
+                      : is_part ? "max "
+                                : "median " + value_text(flow.p50, "s") + ", max ") +
+                     maximum;
   if (is_part) return text;
   if (maximum != short_seconds(flow.max)) text += " (" + short_seconds(flow.max) + " with " + repeats + ")";
   return at_start_up > flow.max ? text + " after start-up" : text;
 }
 
-std::string waiting_figure(const FlowData& flow, const RunData& run, const SlideOptions& options) {
+std::string waiting_figure(const FlowData& flow, const RunData& run, bool is_compared, const SlideOptions& options) {
   if (!flow.is_group) return "";
   const bool has_lag = !std::isnan(flow.max_lag);
   double peak = has_lag ? flow.max_lag : flow.max_backlog, drawn = 0;
@@ -56,7 +60,12 @@ std::string waiting_figure(const FlowData& flow, const RunData& run, const Slide
       drawn = std::fmax(drawn, point.y);
   if (options.from || options.to) peak = drawn;
   if (has_lag && drawn < peak) return "max consumer lag " + value_text(peak, "") + " or more";  // it was a partial sum
-  return (has_lag ? "max consumer lag " : "max backlog ") + value_text(peak, "") + (drawn > peak ? " after start-up" : "");
+  // The start-up of another run may not be separate, and its figure then includes it.
+  if (drawn > peak && is_compared)
+    return (has_lag ? "max consumer lag " : "max backlog ") + value_text(drawn, "") + " (" + value_text(peak, "") +
+           " after start-up)";
+  return (has_lag ? "max consumer lag " : "max backlog ") + value_text(peak, "") +
+         (drawn > peak ? " after start-up" : "");
 }
 
 }  // namespace
@@ -81,11 +90,14 @@ PlotRow flow_row(std::string_view plot, const std::vector<RunData>& runs, const 
                                                 : flow.latency_line(FlowData::maximum, first, last),
                            .colour = is_waiting ? 0 : Hue::latency,
                            .flow = &flow,
-                           .figure = is_waiting ? waiting_figure(flow, runs[r], options) : latency_figure(flow, options)});
+                           .figure = is_waiting ? waiting_figure(flow, runs[r], runs.size() > 1, options)
+                                                : latency_figure(flow, options)});
     }
   if (is_waiting)
-    row.title = has_group ? (has_producer ? "Sent, but not processed (group) or not acknowledged (producer)" : "Sent, but not processed")
-                : has_loss ? "Sent, but not acknowledged, or lost" : "Sent, but not acknowledged";
+    row.title = has_group  ? (has_producer ? "Sent, but not processed (group) or not acknowledged (producer)"
+                                           : "Sent, but not processed")
+                : has_loss ? "Sent, but not acknowledged, or lost"
+                           : "Sent, but not acknowledged";
   else
     row.title = std::string{!has_group     ? "Produce latency"
                             : has_producer ? "End-to-end (group) and produce (producer) latency"

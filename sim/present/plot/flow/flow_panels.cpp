@@ -27,6 +27,10 @@ double at_share(const Axis& y, double share) {
 bool is_free_area(const Panel& panel, double left, double right, double bottom, double top) {
   for (const Curve& guide : panel.guides)
     if (guide.points.front().x >= left && guide.points.front().x <= right) return false;
+  for (const Area& area : panel.areas)
+    for (const Curve::Point& corner : area.corners)
+      if (area.colour != Palette::pale_indigo && corner.x >= left && corner.x <= right && corner.y > bottom)
+        return false;
   for (const Curve& curve : panel.curves)
     for (std::size_t i = 1; i < curve.points.size(); ++i) {
       const Curve::Point &a = curve.points[i - 1], &b = curve.points[i];
@@ -47,6 +51,18 @@ bool label_period(const Mark& period, const std::string& text, int colour, std::
       return true;
     }
   return false;
+}
+
+// If about half of the records wait, the median alternates between two levels. Its steps would fill the panel.
+Points without_frequent_steps(const Points& line) {
+  constexpr std::size_t kMaxSteps = 8;
+  Points broken;
+  for (const Curve::Point& point : line) {
+    if (!broken.empty() && broken.back().x == point.x && std::abs(std::log10(point.y / broken.back().y)) > 1)
+      broken.push_back({point.x, std::nan("")});
+    broken.push_back(point);
+  }
+  return broken.size() > line.size() + kMaxSteps ? broken : line;
 }
 
 int outcome_colour(const std::string& kind) {
@@ -70,9 +86,9 @@ Panel outcome_lane(const FlowData::Outcome& outcome, PanelScale scale) {
   }
   if (lane.boxes.empty()) return lane;
   constexpr double kBoldWidth = 1.15;
-  const std::string text = elide_end(outcome.label + (is_cut                  ? " in the whole run"
-                                                      : lane.boxes.size() > 1 ? " in total"
-                                                                              : ""),
+  const std::string text = elide_end(outcome.label + (is_cut ? " in the whole run"
+                                                      : lane.boxes.size() > 1 && outcome.kind != "blocked" ? " in total"
+                                                                                                           : ""),
                                      (x.high - x.low) / scale.em / kBoldWidth);
   const double pad = scale.em * 0.4, length = text_width(text) * kBoldWidth * scale.em;
   const bool is_light = colour == Hue::in_producer || colour == Hue::not_delivered;
@@ -80,7 +96,8 @@ Panel outcome_lane(const FlowData::Outcome& outcome, PanelScale scale) {
   const int beside = is_light ? Palette::black : colour;
   if (lane.boxes.front().left - x.low >= length + pad) place(lane.boxes.front().left - length - pad, beside);
   for (std::size_t i = 0; i < lane.boxes.size(); ++i)
-    if ((i + 1 < lane.boxes.size() ? lane.boxes[i + 1].left : x.high + scale.em) - lane.boxes[i].right >= length + 2 * pad)
+    if ((i + 1 < lane.boxes.size() ? lane.boxes[i + 1].left : x.high + scale.em) - lane.boxes[i].right >=
+        length + 2 * pad)
       place(lane.boxes[i].right + pad, beside);
   for (const Box& bar : lane.boxes)
     if (bar.right - bar.left >= length + pad)
@@ -102,17 +119,21 @@ void draw_latency_band(const FlowData& flow, PanelScale scale, Panel& panel, std
   };
   const LegendEntry median{Stroke::medium, Hue::latency, "median"}, p99{Stroke::thick, Palette::light_indigo, "p99"},
       maximum{Stroke::hairline, Palette::black, "max"};
+  const bool is_continuous = flow.latency.size() >= kSteadyRows;  // otherwise single records need dots
   add_band(line(FlowData::median), line(FlowData::maximum), {Palette::pale_indigo, {}}, panel);
   for (const auto& [column, style] :
        {std::pair{FlowData::p99, &p99}, {FlowData::maximum, &maximum}, {FlowData::median, &median}})
-    add_curve({style->kind, style->colour, line(column)}, style == &maximum ? -1 : scale.em / 2, panel);
+    add_curve({style->kind, style->colour, style == &maximum ? line(column) : without_frequent_steps(line(column))},
+              style == &maximum || is_continuous ? -1 : scale.em / 2, panel);
   for (const LegendEntry* entry : {&median, &p99, &maximum}) add_once(*entry, legend);
-  if (const Mark& slow = flow.slow_partitions; !slow.label.empty() && slow.begin >= scale.x.low && slow.end <= scale.x.high)
+  if (const Mark& slow = flow.slow_partitions;
+      !slow.label.empty() && slow.begin >= scale.x.low && slow.end <= scale.x.high)
     if (!label_period(slow, slow.label, Hue::latency, {0.5, 0.35, 0.65}, scale, panel))
       label_period({slow.end, HUGE_VAL, false, ""}, slow.label, Hue::latency, {0.88}, scale, panel);
 }
 
-void draw_lag_line(const FlowData& flow, const RunData& run, int colour, Panel& panel, std::vector<LegendEntry>& legend) {
+void draw_lag_line(const FlowData& flow, const RunData& run, int colour, Panel& panel,
+                   std::vector<LegendEntry>& legend) {
   const Points lag = run.points(&RunData::lag, flow.name), drawn = without_dense_turns(lag);
   if (std::isnan(flow.max_lag) || lag.empty()) return;
   panel.curves.push_back({Stroke::hairline, colour, drawn});
@@ -125,7 +146,7 @@ void draw_waiting_areas(const FlowData& flow, const RunData& run, PanelScale sca
                         std::vector<LegendEntry>& legend) {
   static constexpr std::pair<int, const char*> kPlaces[] = {{Hue::in_producer, "in the producer"},
                                                             {Hue::in_log, "in the log"},
-                                                            {Hue::not_delivered, "skipped or dropped"},
+                                                            {Hue::not_delivered, "never processed"},
                                                             {Hue::failed, "failed"},
                                                             {Palette::light_red, "lost"}};
   const Axis y = panel.y.value_or(Axis{});
@@ -141,7 +162,8 @@ void draw_waiting_areas(const FlowData& flow, const RunData& run, PanelScale sca
     }
     if (thickness > y.high / 200) {
       add_band(lower, upper, {kPlaces[place].first, {}}, panel);
-      add_once({Stroke::square, kPlaces[place].first, kPlaces[place].second}, legend);
+      add_once({Stroke::square, kPlaces[place].first, place == 2 && !flow.is_group ? "dropped" : kPlaces[place].second},
+               legend);
     }
     upper = std::move(lower);
   }
@@ -183,8 +205,17 @@ void mark_traffic_end(double at, bool with_label, PanelScale scale, Panel& panel
   if (!(at > scale.x.low && at < scale.x.high - scale.em / 4)) return;
   const Axis y = panel.y.value_or(Axis{});
   panel.guides.push_back({Stroke::thin_dots, Palette::dark_grey, {{at, y.low}, {at, y.high}}});
-  if (with_label)
-    panel.labels.push_back({at + 0.8 * scale.em, at_share(y, 0.5), "traffic ends", Palette::dark_grey, TextLabel::Style::vertical});
+  if (!with_label) return;
+  TextLabel label{at + 0.8 * scale.em, at_share(y, 0.5), "traffic ends", Palette::dark_grey,
+                  TextLabel::Style::vertical};
+  for (const double side : {-0.8, 0.8})
+    for (const double share : {0.3, 0.7, 0.5})
+      if (const double x = at + side * scale.em;
+          is_free_area(panel, x - scale.em / 2, x + scale.em / 2, at_share(y, share - 0.2), at_share(y, share + 0.2))) {
+        label.x = x;
+        label.y = at_share(y, share);
+      }
+  panel.labels.push_back(label);
 }
 
 }  // namespace kafkasim::sim

@@ -8,6 +8,9 @@
 
 namespace kafkasim::sim {
 
+/// A flow with fewer latency rows has single sends, and no steady traffic.
+inline constexpr std::size_t kSteadyRows = 25;
+
 /// The time axis of a panel, and the seconds that one em of its labels covers.
 struct PanelScale {
   const Axis& x;
@@ -16,7 +19,8 @@ struct PanelScale {
 
 // The panel has its vertical axis. Each function adds the missing entries to `legend`.
 void draw_latency_band(const FlowData& flow, PanelScale scale, Panel& panel, std::vector<LegendEntry>& legend);
-void draw_lag_line(const FlowData& flow, const RunData& run, int colour, Panel& panel, std::vector<LegendEntry>& legend);
+void draw_lag_line(const FlowData& flow, const RunData& run, int colour, Panel& panel,
+                   std::vector<LegendEntry>& legend);
 void draw_waiting_areas(const FlowData& flow, const RunData& run, PanelScale scale, Panel& panel,
                         std::vector<LegendEntry>& legend);
 

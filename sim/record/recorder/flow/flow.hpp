@@ -41,9 +41,9 @@ struct FlowMark {
 struct Flow {
   std::string name;
   bool is_group = false;
-  bool consumed = false;     // of a producer: each of its records is for a group
-  std::int64_t harmed = 0;   // records that are lost, have failed or never arrive
-  Duration slowest{};        // of the records that arrive
+  bool consumed = false;    // of a producer: each of its records is for a group
+  std::int64_t harmed = 0;  // records that are lost, have failed or never arrive
+  Duration slowest{};       // of the records that arrive, after the start-up
   std::vector<LatencyRow> latency{};
   std::vector<FlowMark> marks{};
   FlowMark slow_partitions{};  // it has a period only if the slowest records belong to one episode

@@ -40,6 +40,21 @@ const char* missing_label(const FlowCounts& client, const UndeliveredReasons& re
   return client.flow.is_group ? "flow.missing" : "flow.unacknowledged";
 }
 
+// A run can end with its traffic. The last records are then in transit, unless they have waited clearly longer than
+// those that arrived before them.
+bool are_in_transit(const FlowGrid& grid, const FlowCounts& client) {
+  constexpr int kRecent = 20;  // intervals
+  const std::vector<Instant> periods = flow_periods(grid, client, FlowInterval::missing);
+  if (periods.empty()) return false;
+  Duration usual{};
+  int seen = 0;
+  for (std::size_t i = client.intervals.size(); i-- > 0 && seen < kRecent;) {
+    usual = std::max(usual, client.intervals[i].latencies.max());
+    seen += client.intervals[i].latencies.count() > 0 && grid.edges[i] < periods.front() ? 1 : 0;
+  }
+  return grid.edges.back() - periods.front() <= 2 * usual + grid.shown / 100;
+}
+
 }  // namespace
 
 void add_flow_marks(const View& view, const Verdict& verdict, const FlowGrid& grid, FlowCounts& client) {
@@ -59,9 +74,15 @@ void add_flow_marks(const View& view, const Verdict& verdict, const FlowGrid& gr
   }
   const auto add = [&](const char* kind, FlowInterval::Count count, const char* label, std::int64_t records) {
     if (std::vector<Instant> edges = flow_periods(grid, client, count); records > 0 && !edges.empty())
-      client.flow.marks.push_back({kind, Message{label, {{"records", records}, {"time", view.now() - edges.front()}}}, std::move(edges)});
+      client.flow.marks.push_back(
+          {kind, Message{label, {{"records", records}, {"time", view.now() - edges.front()}}}, std::move(edges)});
     return records;
   };
+  if (reasons.skipped + client.dropped == 0 && are_in_transit(grid, client)) {
+    if (grid.edges.back() - flow_periods(grid, client, missing).front() > grid.shown / 50)
+      add("omitted", missing, "flow.in-transit", client.total(missing));
+    for (FlowInterval& interval : client.intervals) interval.counts[missing] = 0;
+  }
   std::int64_t& harmed = client.flow.harmed;
   harmed += add("lost", lost, "flow.lost", client.total(lost));
   harmed += add("failed", failed, "flow.failed", client.total(failed));
@@ -76,6 +97,8 @@ void add_flow_marks(const View& view, const Verdict& verdict, const FlowGrid& gr
   if (group != nullptr) {
     add("redelivered", redelivered, "flow.redelivered", group->redelivered);
     client.passed = reasons.skipped + group->abandoned();
+    for (const auto& [act, incident] : group->work)
+      client.passed += act.first == WorkAct::dead_lettered ? incident.distinct : 0;
     for (const Unworked& unprocessed : group->unworked()) client.passed += unprocessed.records;
   }
   // The first send() of a producer waits briefly for metadata.

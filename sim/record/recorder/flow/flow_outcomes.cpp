@@ -210,10 +210,12 @@ Flows FlowRecorder::finish(const World& world, const Verdict& verdict, const Lag
     add_flow_marks(view, verdict, grid, clients_[i]);
     std::vector<Instant> own_cuts = cuts;
     for (const FlowMark& mark : flow.marks) own_cuts.insert(own_cuts.end(), mark.edges.begin(), mark.edges.end());
-    if (flow.is_group) own_cuts.push_back(lag.start_ups().group(i).completed);
+    const Instant started = flow.is_group ? lag.start_ups().group(i).completed : kNever;
+    own_cuts.push_back(started);
     flow.latency = latency_rows(grid, clients_[i], std::move(own_cuts));
     for (const LatencyRow& row : flow.latency)
-      if (row.slowest_arrived != kNeverArrives) flow.slowest = std::max(flow.slowest, row.slowest_arrived);
+      if (row.slowest_arrived != kNeverArrives && (started == kNever || row.to > started))
+        flow.slowest = std::max(flow.slowest, row.slowest_arrived);
     if (complete_) flow.waiting = waiting_rows(grid, clients_[i]);
     if (flow.is_group) flow.lag_gaps = lag.gaps(i);
     if (flow.is_group && complete_) add_slow_partitions(i, flow);

@@ -27,6 +27,15 @@ std::int64_t held_records(const View& view, GroupId id) {
   return records;
 }
 
+// Without a committed offset, the backlog starts after the records that a stopped member had polled.
+std::int64_t dropped_before_a_commit(const GroupHistory& history) {
+  std::int64_t records = 0;
+  for (const auto& [tp, part] : history.partitions)
+    for (const auto& [first, dropped] : part.dropped)
+      records += history.committed.contains(tp) ? 0 : dropped.end - first;
+  return records;
+}
+
 }  // namespace
 
 std::size_t FlowRecorder::interval_at(Instant at) const {
@@ -128,7 +137,8 @@ void FlowRecorder::sample(const View& view) {
     clients_[group].flow.lag.push_back(lag_sum(view, id, LagKind::committed).value_or(-1));
     if (!complete_) continue;
     auto& counts = clients_[group].intervals.back().counts;
-    counts[FlowInterval::backlog] = lag_sum(view, id, LagKind::backlog).value_or(0);
+    counts[FlowInterval::backlog] =
+        lag_sum(view, id, LagKind::backlog).value_or(0) + dropped_before_a_commit(view.history().group(id));
     counts[FlowInterval::held] = held_records(view, id);
   }
   if (complete_) sample_producers(view);
@@ -144,8 +154,8 @@ void FlowRecorder::sample_producers(const View& view) {
     const Duration open = is_in_send ? view.now() - driver->blocked_since : Duration{};
     const std::int64_t total = (ended.mean() * ended.count() + open).count();
     std::int64_t& blocked = clients_[sender.client].intervals.back().counts[FlowInterval::blocked_ns];
-    blocked = std::max(blocked, std::min(total - std::exchange(sender.blocked_ns, total),
-                                         (view.now() + 1ns - edges_.back()).count()));
+    blocked = std::max(
+        blocked, std::min(total - std::exchange(sender.blocked_ns, total), (view.now() + 1ns - edges_.back()).count()));
   }
 }
 

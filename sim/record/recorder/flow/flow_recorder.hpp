@@ -73,8 +73,8 @@ class FlowRecorder : public EventObserver {
 
   FileChoice range_;
   bool complete_;
-  std::int64_t resolution_;  // the number of intervals in `range_`
-  Duration planned_;         // the duration of the scenario, or 0
+  std::int64_t resolution_;             // the number of intervals in `range_`
+  Duration planned_;                    // the duration of the scenario, or 0
   std::vector<Instant> edges_{kStart};  // the starts of the intervals
   Instant next_{}, last_send_ = kEarliest;
   std::vector<FlowCounts> clients_;  // the groups in the order of the scenario, and then the producers

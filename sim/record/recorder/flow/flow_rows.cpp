@@ -110,7 +110,8 @@ std::vector<WaitingRow> waiting_rows(const FlowGrid& grid, const FlowCounts& cli
     std::int64_t in_producer = std::max<std::int64_t>(0, total[sent] - total[left_producer]);
     if (client.flow.is_group) in_producer = std::min(in_producer, waiting);
     // `waiting` still has the records that the group has passed, and the backlog has those that it will process again.
-    const std::int64_t stored = std::max<std::int64_t>(0, waiting - in_producer), in_log = std::min(stored, now[backlog]);
+    const std::int64_t stored = std::max<std::int64_t>(0, waiting - in_producer),
+                       in_log = std::min(stored, now[backlog]);
     const std::int64_t skipped = std::min(stored - in_log, client.passed) + total[became_dropped];
     rows.push_back({grid.edges[i + 1], {in_producer, in_log, skipped, total[became_failed], total[became_lost]}});
   }

@@ -104,11 +104,13 @@ TEST_CASE("lost records count from their acknowledgement, and stay in the pictur
       record("acks: 1", "{ at: 8s, cut: broker 1, from: [broker 2, broker 3] }, { at: 10s, crash: broker 1 }").at(0);
   CHECK(period_of(run, "lost").begin == Approx(8).margin(0.1));
   CHECK(period_of(run, "lost").end == Approx(10).margin(0.1));
-  for (const double time : {11, 29}) CHECK(waiting_at(run, lost, time) == number_of(run.result["records"]["p"]["lost"]));
+  for (const double time : {11, 29})
+    CHECK(waiting_at(run, lost, time) == number_of(run.result["records"]["p"]["lost"]));
 }
 
 TEST_CASE("the time in a blocked send() is marked, and so are the records that fail there", "[flow]") {
-  const RunData run = record("buffer.memory: 65536, max.block.ms: 1000", "{ at: 10s, freeze: broker 3, for: 5s }").at(0);
+  const RunData run =
+      record("buffer.memory: 65536, max.block.ms: 1000", "{ at: 10s, freeze: broker 3, for: 5s }").at(0);
   CHECK(period_of(run, "blocked").begin > 10);
   CHECK(period_of(run, "blocked").end == Approx(15).margin(0.1));
   CHECK(period_of(run, "failed").begin == Approx(period_of(run, "blocked").begin).margin(0.1));

@@ -77,8 +77,7 @@ double final_value(const Csv& series, const std::string& column) {
 bool has_entry(const Chart& chart, const std::string& text) {
   std::vector<LegendEntry> entries = chart.legend;
   for (const Panel& panel : chart.panels) entries.insert(entries.end(), panel.legend.begin(), panel.legend.end());
-  return std::any_of(entries.begin(), entries.end(),
-                     [&](const LegendEntry& entry) { return entry.text == text; });
+  return std::any_of(entries.begin(), entries.end(), [&](const LegendEntry& entry) { return entry.text == text; });
 }
 
 std::vector<LaneEvent> lane_events(const RunData& run, const std::string& name) {

@@ -66,7 +66,8 @@ TEST_CASE("the default picture has the lost records, the lag and the latency, un
           "[plot]") {
   std::vector<RunData> runs = crash().runs;
   const auto rows = [](const Chart& chart) {
-    return std::count_if(chart.panels.begin(), chart.panels.end(), [](const Panel& row) { return !row.caption.empty(); });
+    return std::count_if(chart.panels.begin(), chart.panels.end(),
+                         [](const Panel& row) { return !row.caption.empty(); });
   };
   const Chart chart = slide_chart(runs, {});
   REQUIRE(rows(chart) == 2);
