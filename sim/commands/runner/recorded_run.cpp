@@ -101,6 +101,10 @@ std::string plots_json(const Scenario& scenario, const Named<StartUpFigures>& st
   JsonWriter json;
   json.begin_object();
   json.fields({{"format", 1}, {"plots", scenario.plots}});
+  std::string settings;
+  for (const Trait& trait : scenario.traits)
+    if (!scenario.variant.empty() && trait.of == scenario.variant) settings = trait.text;
+  json.field("variant_settings", settings);
   json.key("labels").begin_object();
   for (const Trait& label : scenario.labels) json.field(label.of, label.text);
   json.end_object();

@@ -117,11 +117,15 @@ std::vector<std::string> wrapped(const std::vector<std::string>& items, double w
   };
   for (std::size_t i = 0; i < items.size(); ++i) {
     std::string item = items[i] + (i + 1 < items.size() ? ";" : "");
-    for (const std::string_view space : {" (", ", ", " after"})
-      if (const std::size_t at = item.find(space); at != std::string::npos && text_width(item) > width) {
-        add(item.substr(0, at + space.find(' ')));
-        item.erase(0, at + space.find(' ') + 1);
-      }
+    while (text_width(item) > width) {
+      std::size_t blank = 0;  // the last one that ends a phrase within the width
+      for (const std::string_view space : {" (", ", ", "; ", " after"})
+        if (const std::size_t at = item.rfind(space, elide_end(item, width).size() - 2); at != std::string::npos)
+          blank = std::max(blank, at + space.find(' '));
+      if (blank == 0) break;
+      add(item.substr(0, blank));
+      item.erase(0, blank + 1);
+    }
     add(item);
   }
   return lines;

@@ -92,7 +92,7 @@ std::vector<Tick> thinned(const Axis& axis, double length, bool horizontal) {
   const auto fits = [&](std::size_t stride) {
     for (std::size_t i = stride; i < ticks.size(); i += stride) {
       const double min_distance =
-          horizontal ? (text_width(ticks[i].label) + text_width(ticks[i - stride].label)) / 2 + 0.8 : 1.15;
+          horizontal ? (text_width(ticks[i].label) + text_width(ticks[i - stride].label)) / 2 + 1.1 : 1.15;
       if (std::abs(position(ticks[i].at) - position(ticks[i - stride].at)) < min_distance) return false;
     }
     return true;

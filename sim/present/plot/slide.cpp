@@ -34,6 +34,20 @@ void check_clients(const std::vector<RunData>& runs, const SlideOptions& options
   }
 }
 
+// Says in one line what the names of the variants stand for. It is empty if that is obvious or too long.
+std::string variant_settings(const std::vector<RunData>& runs) {
+  constexpr double kMaxWidth = 64;  // ems
+  std::string text;
+  for (const RunData& run : runs) {
+    const std::string settings = run.presentation["variant_settings"].string();
+    std::string as_name = settings;
+    std::replace(as_name.begin(), as_name.end(), '=', '-');
+    if (!settings.empty() && !as_name.starts_with(run.variant) && name_of(runs, run) == run.variant)
+      text += (text.empty() ? "" : "; ") + run.variant + ": " + settings;
+  }
+  return text_width(text) <= kMaxWidth ? text : "";
+}
+
 std::string heading_of(const std::vector<RunData>& runs) {
   const RunData& first = runs.front();
   if (runs.size() == 1) return first.scenario + (first.variant.empty() ? "" : " [" + first.variant + "]");
@@ -163,6 +177,7 @@ Chart empty_slide(const std::vector<RunData>& runs, const SlideOptions& options)
     if (const std::string own = run.result["caveat"].string(); !own.empty())
       caveat = caveat.empty() || caveat == own ? own : own.substr(0, own.find(':'));  // without the runs' own times
   if (!caveat.empty()) chart.heading.insert(0, "(" + caveat + ") ");
+  chart.subheading = variant_settings(runs);
   chart.slide = true;
   chart.shape = options.height / options.width * 16 / 9;
   chart.scale = options.width / 1920;

@@ -92,6 +92,7 @@ std::vector<FlowData> read_flows(const JsonValue& document) {
     const JsonValue slow = client["slow_partitions"];
     FlowData flow{
         .name = client["name"].string(),
+        .note = client["note"].string(),
         .is_group = client["kind"].string() == "group",
         .consumed = client["consumed"].text() == "true",
         .start_up_end = std::fmax(0, number_of(client["start_up_end_s"])),

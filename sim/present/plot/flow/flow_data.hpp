@@ -22,7 +22,7 @@ struct FlowData {
     bool never_arrives() const { return kind == "lost" || kind == "failed" || kind == "missing"; }
   };
 
-  std::string name;
+  std::string name, note;
   bool is_group = false, consumed = false;
   double start_up_end = 0, p50 = 0, max = 0, max_lag = 0, max_backlog = 0;
   std::vector<std::vector<double>> latency{};  // a record that never arrives has the latency HUGE_VAL

@@ -83,15 +83,16 @@ PlotRow flow_row(std::string_view plot, const std::vector<RunData>& runs, const 
       if (flow.latency.empty() && !(is_waiting && flow.max_backlog > 0)) continue;
       (flow.is_group ? has_group : has_producer) = true;
       has_loss = has_loss || (!flow.outcomes.empty() && flow.outcomes.front().kind == "lost");
-      row.lines.push_back({.run = r,
-                           .client = flow.name,
-                           .quantity = is_waiting ? "waiting records" : "slowest record",
-                           .points = is_waiting ? flow.waiting_line(FlowData::kWaitingColumns - 1, first, last)
-                                                : flow.latency_line(FlowData::maximum, first, last),
-                           .colour = is_waiting ? 0 : Hue::latency,
-                           .flow = &flow,
-                           .figure = is_waiting ? waiting_figure(flow, runs[r], runs.size() > 1, options)
-                                                : latency_figure(flow, options)});
+      row.lines.push_back(
+          {.run = r,
+           .client = flow.name,
+           .quantity = is_waiting ? "waiting records" : "slowest record",
+           .points = is_waiting ? flow.waiting_line(FlowData::kWaitingColumns - 1, first, last)
+                                : flow.latency_line(FlowData::maximum, first, last),
+           .colour = is_waiting ? 0 : Hue::latency,
+           .flow = &flow,
+           .figure = is_waiting ? waiting_figure(flow, runs[r], runs.size() > 1, options)
+                                : latency_figure(flow, options) + (flow.note.empty() ? "" : "; " + flow.note)});
     }
   if (is_waiting)
     row.title = has_group  ? (has_producer ? "Sent, but not processed (group) or not acknowledged (producer)"

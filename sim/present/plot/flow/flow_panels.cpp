@@ -14,7 +14,7 @@ constexpr std::size_t kMaxOutcomeLanes = 3;
 
 void add_once(const LegendEntry& entry, std::vector<LegendEntry>& legend) {
   for (const LegendEntry& known : legend)
-    if (known.text == entry.text) return;
+    if (known.kind == entry.kind && known.colour == entry.colour) return;
   legend.push_back(entry);
 }
 
@@ -138,7 +138,7 @@ void draw_lag_line(const FlowData& flow, const RunData& run, int colour, Panel& 
   if (std::isnan(flow.max_lag) || lag.empty()) return;
   panel.curves.push_back({Stroke::hairline, colour, drawn});
   add_once({Stroke::hairline, Palette::dark_grey,
-            drawn.size() < lag.size() ? "peaks of the consumer lag" : "consumer lag (falls at each commit)"},
+            drawn.size() < lag.size() ? "consumer lag (its peaks)" : "consumer lag (falls at each commit)"},
            legend);
 }
 

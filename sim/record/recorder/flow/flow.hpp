@@ -46,6 +46,7 @@ struct Flow {
   Duration slowest{};       // of the records that arrive, after the start-up
   std::vector<LatencyRow> latency{};
   std::vector<FlowMark> marks{};
+  Message note{};              // on something that the lines cannot show
   FlowMark slow_partitions{};  // it has a period only if the slowest records belong to one episode
   std::vector<WaitingRow> waiting{};
   std::vector<LagGap> lag_gaps{};

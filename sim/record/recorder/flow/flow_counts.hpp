@@ -33,6 +33,7 @@ struct FlowInterval {
     // The levels at its end.
     held,  // not yet processed, and delivered or preloaded
     backlog,
+    behind_send,  // due, and waiting for a blocked send()
     kCounts
   };
   std::array<std::int64_t, kCounts> counts{};

@@ -84,11 +84,12 @@ void add_flow_marks(const View& view, const Verdict& verdict, const FlowGrid& gr
     for (FlowInterval& interval : client.intervals) interval.counts[missing] = 0;
   }
   std::int64_t& harmed = client.flow.harmed;
-  harmed += add("lost", lost, "flow.lost", client.total(lost));
+  harmed += add("lost", lost, group != nullptr ? "flow.lost" : "flow.acknowledged-and-lost", client.total(lost));
   harmed += add("failed", failed, "flow.failed", client.total(failed));
   harmed += add("missing", missing, missing_label(client, reasons, client.total(missing)), client.total(missing));
   add("duplicated", duplicated, "flow.duplicated", client.copies);
-  add("omitted", before_start, "flow.before-start", client.total(before_start));
+  if (client.total(before_start) * 8 > client.total(sent))  // the shaded start-up stands for a smaller share
+    add("omitted", before_start, "flow.before-start", client.total(before_start));
   add("omitted", filtered,
       !reasons.compacted ? "flow.aborted"
       : reasons.aborted  ? "flow.filtered"
@@ -96,6 +97,7 @@ void add_flow_marks(const View& view, const Verdict& verdict, const FlowGrid& gr
       client.total(filtered));
   if (group != nullptr) {
     add("redelivered", redelivered, "flow.redelivered", group->redelivered);
+    if (group->aborted_reads() > 0) client.flow.note = {"flow.aborted-reads", {{"records", group->aborted_reads()}}};
     client.passed = reasons.skipped + group->abandoned();
     for (const auto& [act, incident] : group->work)
       client.passed += act.first == WorkAct::dead_lettered ? incident.distinct : 0;

@@ -156,17 +156,22 @@ void FlowRecorder::add_outcomes(const World& world, HostIndex host, const Verdic
       add_fate(world, host, tp, run, -1, {FlowInterval::became_dropped, kNever});
     });
   FlowCounts& own = clients_[senders_.at(host).client];
+  const ProducerDriver* driver = View{world}.producer_driver(host);
+  const bool forwards = driver != nullptr && driver->member;
   own.copies += judged.all.duplicated.total();
   std::vector<std::size_t> partitions(world.scenario().consumers.size());  // that each group has in common with it
   for (const auto& [tp, records] : judged.by_partition) {
     own.flow.consumed = own.flow.consumed && !readers_of(world, tp).empty();
     for (const Reader& reader : readers_of(world, tp)) {
       clients_[reader.group].copies += records.duplicated.total();
-      if (partitions[reader.group]++ > 0 || senders_.at(host).blocked_ns == 0) continue;
-      for (std::size_t i = 0; i < edges_.size(); ++i) {
-        std::int64_t& blocked = clients_[reader.group].intervals[i].counts[FlowInterval::blocked_ns];
-        blocked = std::max(blocked, own.intervals[i].counts[FlowInterval::blocked_ns]);
-      }
+      if (forwards) clients_[reader.group].flow.note = {"flow.from-forwarding"};
+      if (++partitions[reader.group] < judged.by_partition.size() || senders_.at(host).blocked_ns == 0) continue;
+      // A group that reads all of these records also waits for the blocked send().
+      for (std::size_t i = 0; i < edges_.size(); ++i)
+        for (const auto count : {FlowInterval::blocked_ns, FlowInterval::behind_send}) {
+          std::int64_t& of_group = clients_[reader.group].intervals[i].counts[count];
+          of_group = std::max(of_group, own.intervals[i].counts[count]);
+        }
     }
   }
 }
@@ -205,6 +210,8 @@ Flows FlowRecorder::finish(const World& world, const Verdict& verdict, const Lag
   std::vector<Instant> cuts = faults != nullptr ? cuts_before_faults(view, *faults) : std::vector<Instant>{};
   if (range_.from < range_.to) cuts.insert(cuts.end(), {range_.from, range_.to});
   Flows flows{{}, {grid.edges.begin() + 1, grid.edges.end()}, last_send_ < kStart ? kNever : last_send_};
+  if (planned_ > Duration{} && last_send_ > kStart + planned_)
+    flows.traffic_end = kStart + planned_;  // pipelines go on
   for (std::size_t i = 0; i < (complete_ ? clients_.size() : world.scenario().consumers.size()); ++i) {
     Flow& flow = clients_[i].flow;
     add_flow_marks(view, verdict, grid, clients_[i]);

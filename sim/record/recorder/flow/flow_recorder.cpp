@@ -153,7 +153,11 @@ void FlowRecorder::sample_producers(const View& view) {
     const bool is_in_send = driver->blocked && !driver->calling && driver->transaction.stands_until == kNever;
     const Duration open = is_in_send ? view.now() - driver->blocked_since : Duration{};
     const std::int64_t total = (ended.mean() * ended.count() + open).count();
-    std::int64_t& blocked = clients_[sender.client].intervals.back().counts[FlowInterval::blocked_ns];
+    auto& counts = clients_[sender.client].intervals.back().counts;
+    if (is_in_send)
+      counts[FlowInterval::behind_send] +=
+          held_up(view.host(index), view.scenario().producers[driver->spec], *driver, view.now());
+    std::int64_t& blocked = counts[FlowInterval::blocked_ns];
     blocked = std::max(
         blocked, std::min(total - std::exchange(sender.blocked_ns, total), (view.now() + 1ns - edges_.back()).count()));
   }

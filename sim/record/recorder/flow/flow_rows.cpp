@@ -113,7 +113,8 @@ std::vector<WaitingRow> waiting_rows(const FlowGrid& grid, const FlowCounts& cli
     const std::int64_t stored = std::max<std::int64_t>(0, waiting - in_producer),
                        in_log = std::min(stored, now[backlog]);
     const std::int64_t skipped = std::min(stored - in_log, client.passed) + total[became_dropped];
-    rows.push_back({grid.edges[i + 1], {in_producer, in_log, skipped, total[became_failed], total[became_lost]}});
+    rows.push_back({grid.edges[i + 1],
+                    {in_producer + now[behind_send], in_log, skipped, total[became_failed], total[became_lost]}});
   }
   return extreme_rows(rows, grid.shown / 250);
 }

@@ -38,8 +38,8 @@ double latency_at(const RunData& run, double sent) {
 }
 
 double waiting_at(const RunData& run, Place place, double time) {
-  return group_of(run).waiting_line(place, time, HUGE_VAL).at(0).y -
-         group_of(run).waiting_line(place - 1U, time, HUGE_VAL).at(0).y;
+  return std::round(group_of(run).waiting_line(place, time, HUGE_VAL).at(0).y -
+                    group_of(run).waiting_line(place - 1U, time, HUGE_VAL).at(0).y);
 }
 
 // The first send time and the last one.
@@ -112,7 +112,10 @@ TEST_CASE("the time in a blocked send() is marked, and so are the records that f
   const RunData run =
       record("buffer.memory: 65536, max.block.ms: 1000", "{ at: 10s, freeze: broker 3, for: 5s }").at(0);
   CHECK(period_of(run, "blocked").begin > 10);
-  CHECK(period_of(run, "blocked").end == Approx(15).margin(0.1));
+  // The records that were due meanwhile fill the buffer again after the freeze.
+  CHECK(period_of(run, "blocked").end > 15);
+  CHECK(waiting_at(run, in_producer, 14) + waiting_at(run, failed, 14) == Approx(400).margin(3));
+  CHECK(waiting_at(run, in_producer, period_of(run, "blocked").end + 0.2) <= 3);
   CHECK(period_of(run, "failed").begin == Approx(period_of(run, "blocked").begin).margin(0.1));
   CHECK(waiting_at(run, failed, 29) == number_of(run.result["records"]["p"]["failed"]));
 }

@@ -40,9 +40,11 @@ TEST_CASE("availability shows a write outage although all replicas are in the IS
       INFO(other << fault);
       const Chart chart =
           chart_of(kPartition + kProducer + other + "timeline: [{ at: 5s, for: 5s, " + fault + " }]", "availability");
+      // A leader that no client reaches is unavailable.
+      const int outage = *other == 0 && std::string{fault}.starts_with("cut: p") ? Hue::unavailable : Hue::write_outage;
       CHECK(colour_at(chart, 4) == Hue::in_sync);
-      CHECK(colour_at(chart, 5.5) == Hue::write_outage);
-      CHECK(colour_at(chart, 9.5) == Hue::write_outage);
+      CHECK(colour_at(chart, 5.5) == outage);
+      CHECK(colour_at(chart, 9.5) == outage);
       CHECK(colour_at(chart, chart.x.high * 0.99) == Hue::in_sync);
     }
 }
