@@ -316,12 +316,19 @@ struct SharedMark {
   std::vector<std::string> runs{};  // the names of those that have it
 };
 
+bool affects_only_other_clients(const RunData& run, const Mark& mark) {
+  const SlideOptions others{.clients = run.other_clients};
+  for (const std::string& host : mark.hosts)
+    if (!others.includes(host)) return false;
+  return !mark.hosts.empty() && !run.other_clients.empty();
+}
+
 std::vector<SharedMark> shared_marks(std::span<const RunData> runs, const Axis& x) {
   const double tolerance = (x.high - x.low) / 200;
   std::vector<SharedMark> marks;
   for (const RunData& run : runs)
     for (Mark mark : run.marks) {
-      if (mark.begin > x.high) continue;
+      if (mark.begin > x.high || affects_only_other_clients(run, mark)) continue;
       mark.end = mark.end < run.last ? std::min(mark.end, x.high) : mark.fault ? x.high : mark.begin;
       auto same = std::find_if(marks.begin(), marks.end(), [&](const SharedMark& other) {
         return other.mark.label == mark.label && std::abs(other.mark.begin - mark.begin) <= tolerance &&
@@ -360,8 +367,11 @@ LaneEvent entry_event(std::span<const RunData> runs, const Mark& mark, const std
   constexpr std::size_t kMaxMarksWithRoles = 12;
   const std::string brief = (mark.short_label.empty() ? mark.label : mark.short_label) + suffix;
   LaneEvent event{mark.begin, mark.end, mark.label + suffix, {mark.label + suffix, brief}, mark.label + suffix};
-  if (mark.hosts.size() != 1 || !mark.label.starts_with(mark.hosts.front() + " ")) return event;
-  const std::string &host = mark.hosts.front(), effect = event.label.substr(host.size());
+  if (mark.hosts.size() != 1) return event;
+  const std::string& host = mark.hosts.front();
+  const std::size_t name = mark.label.find(host + " ");  // the kind of a client comes before its name
+  if (name != 0 && name != mark.label.find(' ') + 1) return event;
+  const std::string effect = event.label.substr(name + host.size());
   const std::vector<Mark>& marks = runs.front().marks;
   if (std::any_of(marks.begin(), marks.end(),
                   [&](const Mark& other) { return other.verb == mark.verb && other.hosts != mark.hosts; }))
@@ -370,7 +380,7 @@ LaneEvent entry_event(std::span<const RunData> runs, const Mark& mark, const std
                                                           : host) +
                    effect;
   const std::string role = marks.size() > kMaxMarksWithRoles ? "" : role_at_fault(runs.front(), mark);
-  if (role.empty() || !brief.starts_with(host) ||
+  if (role.empty() || name != 0 || !brief.starts_with(host) ||
       std::any_of(runs.begin() + 1, runs.end(), [&](const RunData& run) { return role_at_fault(run, mark) != role; }))
     return event;
   const std::string word = role.substr(0, role.find(' ')), brief_effect = brief.substr(host.size());
@@ -427,6 +437,7 @@ std::vector<EventLane> lanes_of(const RunData& run) {
   EventLane faults{"faults", Palette::black, Palette::pale_grey, 3},
       actions{"actions", Palette::grey, Palette::pale_grey, 2};
   for (Mark mark : run.marks) {
+    if (affects_only_other_clients(run, mark)) continue;
     if (!mark.fault && mark.end >= run.last) mark.end = mark.begin;
     (mark.fault ? faults : actions).events.push_back(entry_event({&run, 1}, mark, ""));
   }
@@ -507,7 +518,16 @@ std::vector<Panel> timeline_strips(RunColumns columns, const Axis& x, double wid
     for (std::vector<EventLane>& of_column : lanes)
       std::erase_if(of_column.back().events, [&](const LaneEvent& event) { return is_crowded && event.rank == rank; });
   }
-  return strips_of(lanes, {0, 1}, x, width, HUGE_VAL);
+  for (std::size_t i = 0; i < columns.size(); ++i) {
+    EventLane alerts{"", Palette::black, Palette::yellow, 4};
+    for (const RunData& run : columns[i])
+      for (const LaneEvent& alert : alert_events(run)) {
+        const std::string label = alert.label + (columns[i].size() > 1 ? " (in " + name_of(columns[i], run) + ")" : "");
+        alerts.events.push_back({alert.begin, alert.end, "alert " + label, {label}, label});
+      }
+    lanes[i].push_back(std::move(alerts));
+  }
+  return strips_of(lanes, {0, 1, 2}, x, width, HUGE_VAL);
 }
 
 std::vector<Panel> event_strips(RunColumns columns, const Axis& x, double width, double max_height) {

@@ -80,7 +80,7 @@ class ReactionFinder {
  private:
   // Reactions of one kind count as one if they have the same cause and almost the same time.
   void add(const Reaction& reaction) {
-    if (!(reaction.at <= run_.last)) return;
+    if (!(reaction.at <= run_.last) || lists_name(run_.other_clients, reaction.client)) return;
     for (Reaction& known : found_)
       if (known.kind == reaction.kind && known.client == reaction.client &&
           (known.cause == reaction.cause || (std::isnan(known.cause) && std::isnan(reaction.cause))) &&

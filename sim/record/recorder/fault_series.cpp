@@ -9,6 +9,7 @@
 #include "sim/run/world/view.hpp"
 #include "sim/run/world/world.hpp"
 #include "sim/scenario/model/control_verbs.hpp"
+#include "sim/scenario/model/network_verbs.hpp"
 #include "sim/scenario/model/process_verbs.hpp"
 
 namespace kafkasim::sim {
@@ -47,12 +48,49 @@ std::string fault_row(const View& view, std::size_t index, const FaultSeries::Ap
          "," + csv_field(label.brief);
 }
 
+bool has_message_count(const Entry& entry) {
+  return entry.when.kind != When::Kind::every && entry.is<verbs::Hold, verbs::Drop>() &&
+         entry.get<verbs::MessageFault>().count;
+}
+
+// Returns a row for each step of a producer's own rate. The steps count from the producer's start, so the rows end
+// where the timeline first acts on the producer.
+std::string rate_step_rows(const View& view, const ProducerSpec& producer) {
+  if (producer.rate.steps.empty() || producer.manual_start || producer.count ||
+      producer.start.low != producer.start.high)
+    return "";
+  Instant at = kStart + producer.start.low, end = view.now();
+  for (const std::optional<Duration>& limit : {producer.stop, view.scenario().duration})
+    if (limit) end = std::min(end, kStart + *limit);
+  for (const EntryState& state : view.timeline().entries)
+    for (const HostIndex host : state.hosts)
+      if (view.host(host).name == producer.name) end = std::min(end, state.applied_at);
+  // The instances have the same label, so the plots show it once.
+  const std::size_t slash = producer.name.find('/');
+  const std::string who =
+      (slash == std::string::npos ? "producer " : "each instance of ") + producer.name.substr(0, slash);
+  std::string rows;
+  std::int64_t before = producer.rate.steps.front().from_milli;
+  for (const RateStep& step : producer.rate.steps) {
+    const bool is_ramp = step.from_milli != step.to_milli;
+    const std::string change = (is_ramp ? "ramp to " : "rate ") + rate_text(Rate{step.to_milli});
+    if (at < end && (is_ramp || step.to_milli != before))
+      rows += ",rate," + csv_field(producer.name) + "," + fault_time(at) + ",,0," + csv_field(who + ": " + change) +
+              "," + csv_field(change) + ",\n";
+    before = step.to_milli;
+    at += step.length;
+  }
+  return rows;
+}
+
 }  // namespace
 
 FaultSeries::FaultSeries(const World& world) {
   const std::vector<Entry>& entries = world.scenario().timeline;
   for (std::size_t i = 0; i < entries.size(); ++i)
-    if (entries[i].when.kind == When::Kind::every || verbs::is_rolling_restart(entries[i])) repeated_[i];
+    if (entries[i].when.kind == When::Kind::every || verbs::is_rolling_restart(entries[i]) ||
+        has_message_count(entries[i]))
+      repeated_[i];
 }
 
 void FaultSeries::observe(const World& world, Instant next_event) {
@@ -60,6 +98,10 @@ void FaultSeries::observe(const World& world, Instant next_event) {
     const EntryState& state = world.timeline.entries[index];
     if (state.applied_at == kNever) continue;
     auto& [next, applied, first_open] = repetitions;
+    if (has_message_count(world.scenario().timeline[index])) {
+      if (applied.empty() && !state.catching) applied.push_back({state.applied_at, last_event_, state.hosts});
+      continue;
+    }
     if (world.scenario().timeline[index].when.kind != When::Kind::every) {
       follow_restart(world, state, last_event_, applied);
       continue;
@@ -83,6 +125,11 @@ std::vector<FaultSeries::Application> FaultSeries::applications(const View& view
   const EntryState& state = view.timeline().entries[entry];
   if (state.applied_at == kNever) return {};
   if (view.scenario().timeline[entry].when.kind == When::Kind::every) return repeated_.at(entry).applications;
+  // Such a fault ends with its last message, unless the timeline releases the held messages later.
+  if (const Entry& fault = view.scenario().timeline[entry]; has_message_count(fault) &&
+                                                            !repeated_.at(entry).applications.empty() &&
+                                                            (fault.is<verbs::Drop>() || state.ended == kNever))
+    return repeated_.at(entry).applications;
   return {{state.applied_at, state.ended, state.hosts}};
 }
 
@@ -92,12 +139,13 @@ std::string FaultSeries::csv(const View& view) const {
   for (std::size_t i = 0; i < entries.size(); ++i) {
     if (entries[i].is<verbs::Wait, verbs::Expect>()) continue;
     std::string steps;
-    if (repeated_.contains(i) && entries[i].when.kind != When::Kind::every)
+    if (verbs::is_rolling_restart(entries[i]) && entries[i].when.kind != When::Kind::every)
       for (const Application& step : repeated_.at(i).applications)
         steps += (steps.empty() ? "" : " + ") + fault_time(step.start) + ".." + fault_time(step.end);
     for (const Application& application : applications(view, i))
       text += fault_row(view, i, application) + "," + steps + "\n";
   }
+  for (const ProducerSpec& producer : view.scenario().producers) text += rate_step_rows(view, producer);
   return text;
 }
 

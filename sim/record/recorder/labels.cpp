@@ -136,6 +136,33 @@ std::string quota_label(const verbs::Quota& quota) {
   return joined(parts);
 }
 
+// Returns what all the hosts are, such as "consumer".
+std::string common_host_kind(const View& view, const std::vector<HostIndex>& hosts) {
+  std::string common;
+  bool only_clients = true;
+  for (const HostIndex host : hosts) {
+    const Role role = view.host(host).role;
+    const std::string kind = role == Role::consumer || role == Role::worker   ? "consumer"
+                             : role == Role::producer || role == Role::sender ? "producer"
+                             : role == Role::broker                           ? "broker"
+                             : role == Role::controller                       ? "controller"
+                                                                              : "machine";
+    only_clients = only_clients && (kind == "consumer" || kind == "producer");
+    common = common.empty() || common == kind ? kind : only_clients ? "client" : "machine";
+  }
+  return common;
+}
+
+// Puts the kind before the names of clients: "consumers billing/1 and billing/2".
+std::string hosts_with_kind(const View& view, const std::vector<HostIndex>& hosts) {
+  std::string kind = common_host_kind(view, hosts), names = hosts_text(view, hosts);
+  if ((kind != "consumer" && kind != "producer") || names.starts_with(kind)) return names;
+  for (const HostIndex host : hosts)
+    if (const ConsumerDriver* driver = view.consumer_driver(host); driver != nullptr && driver->member.pipeline.on())
+      return hosts.size() == 1 ? "pipeline " + names : names;
+  return kind + (hosts.size() > 1 ? "s " : " ") + names;
+}
+
 }  // namespace
 
 std::string verb_name(const Entry& entry) { return std::string{entry.verb().name}; }
@@ -168,17 +195,12 @@ std::string rate_text(const RateSpec& rate) {
 
 EntryLabel plot_label(const View& view, const Entry& entry, const std::vector<HostIndex>& hosts) {
   const bool several = hosts.size() != 1;
-  const auto are_all = [&](Role role) {
-    return std::all_of(hosts.begin(), hosts.end(), [&](HostIndex host) { return view.host(host).role == role; });
-  };
-  const std::string count = std::to_string(hosts.size()) + (are_all(Role::consumer)   ? " consumers"
-                                                            : are_all(Role::producer) ? " producers"
-                                                            : are_all(Role::broker)   ? " brokers"
-                                                                                      : " machines");
-  const std::string who = hosts.size() > 3 ? count : hosts_text(view, hosts), few = hosts.size() > 1 ? count : who;
+  const std::string count = std::to_string(hosts.size()) + " " + common_host_kind(view, hosts) + "s";
+  const std::string names = hosts.size() > 3 ? count : hosts_text(view, hosts), few = hosts.size() > 1 ? count : names;
+  const std::string who = hosts.size() > 3 ? count : hosts_with_kind(view, hosts);
   const std::string does = " " + verb_word(entry, several);
   if (const auto* note = entry.get_if<verbs::Note>()) return {note->text, ""};
-  if (entry.get_if<verbs::NetworkFault>() != nullptr) return network_label(entry, who, who + does);
+  if (entry.get_if<verbs::NetworkFault>() != nullptr) return network_label(entry, names, who + does);
   if (entry.verb().admin_request) return admin_label(entry, who);
   if (const auto* slow = entry.get_if<verbs::Slow>()) {
     const std::string time = distribution_label(slow->process);
