@@ -61,7 +61,8 @@ class Runner {
     std::vector<std::vector<ScenarioPtr>> files = load_run(options_, first_seed(), terminal_, failed, texts);
     if (failed) return exit_code::usage;
     for (std::vector<ScenarioPtr>& variants : files) keep_variants(variants, options_.variants);
-    for (std::vector<ScenarioPtr>& variants : files) add_curves(variants, options_.curves);
+    for (std::vector<ScenarioPtr>& variants : files)
+      if (!options_.out.empty()) add_curves(variants, options_.curves);
     if (options_.after_load) options_.after_load();
     if (options_.all) options_.story = options_.figures = "all";
     if (options_.seeds && (options_.story == "all" || options_.figures == "all")) tell(say("run.single-run-options"));

@@ -78,19 +78,22 @@ LoadedFiles read_files(const std::vector<std::string>& files, const LoadOptions&
 }
 
 void add_curves(std::vector<ScenarioPtr>& variants, const std::vector<std::string>& metrics) {
-  if (metrics.empty()) return;
   for (ScenarioPtr& variant : variants) {
+    if (metrics.empty() && variant->curves.empty()) continue;
     auto scenario = std::make_shared<Scenario>(*variant);
+    if (!metrics.empty()) scenario->curves.clear();
     for (const std::string& metric : metrics) {
       const std::size_t colon = metric.find(": ");
-      ShowLine line{metric.substr(0, colon), colon == std::string::npos ? metric : metric.substr(colon + 2), {}};
-      std::vector<Diagnostic> problems;
-      const Condition compiled = compile_curve(line, *scenario, problems);
-      const std::string option = "--metric '" + metric + "': ";
-      if (!compiled.line()) throw OutputError{option + (problems.empty() ? "write a metric" : problems.back().message)};
-      if (const Dimension dimension = compiled.dimension();
-          dimension == Dimension::word || dimension == Dimension::list || is_per_partition(dimension))
-        throw OutputError{option + "this is not a single number; name one partition, or use count() or sum()"};
+      const ShowLine line{metric.substr(0, colon), colon == std::string::npos ? metric : metric.substr(colon + 2), {}};
+      if (std::vector<Diagnostic> problems; !compile_curve(line, *scenario, problems).line())
+        throw OutputError{"--metric '" + metric +
+                          "': " + (problems.empty() ? "write a metric" : problems.back().message)};
+      scenario->curves.push_back(line);
+    }
+    for (ShowLine& line : scenario->curves) {
+      line.place = {};  // see sampled_curves()
+      std::vector<Diagnostic> unused;
+      const Condition compiled = compile_curve(line, *scenario, unused);
       bool is_cumulative = false;
       each_name(compiled.line()->test, false, [&](const Term& term, bool over_time) {
         is_cumulative = is_cumulative || over_time || term.name.name->measure == Measure::statistic;
@@ -99,7 +102,6 @@ void add_curves(std::vector<ScenarioPtr>& variants, const std::vector<std::strin
         line.label += compiled.is_final() || compiled.line()->scope.kind == TimeScope::Kind::plain
                           ? " since the start of the run"
                           : ", cumulative";
-      scenario->curves.push_back(line);
     }
     variant = std::move(scenario);
   }

@@ -27,7 +27,8 @@ std::vector<std::vector<ScenarioPtr>> load_files(const std::vector<std::string>&
 /// Escapes the characters that a terminal would obey.
 void make_printable(std::vector<Diagnostic>& findings);
 
-/// Gives each variant the metrics that its run samples over time. Throws OutputError for an invalid one.
+/// Makes each variant sample the metrics over time, or those of its key `plots` if there are none. Throws OutputError
+/// for an invalid one.
 void add_curves(std::vector<ScenarioPtr>& variants, const std::vector<std::string>& metrics);
 
 /// Removes the variants that are not wanted; an empty list wants all. Throws OutputError for an unknown name.

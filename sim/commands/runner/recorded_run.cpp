@@ -105,6 +105,12 @@ std::string plots_json(const Scenario& scenario, const Named<StartUpFigures>& st
   for (const Trait& trait : scenario.traits)
     if (!scenario.variant.empty() && trait.of == scenario.variant) settings = trait.text;
   json.field("variant_settings", settings);
+  std::vector<std::string> metric_labels, metrics;
+  for (const ShowLine& curve : scenario.curves) {
+    metric_labels.push_back(curve.label);
+    metrics.push_back(curve.text);
+  }
+  if (!metrics.empty()) json.fields({{"metric_labels", metric_labels}, {"metrics", metrics}});
   json.key("labels").begin_object();
   for (const Trait& label : scenario.labels) json.field(label.of, label.text);
   json.end_object();
@@ -158,6 +164,7 @@ std::vector<std::string> recorded_files(const Scenario& scenario) {
   for (const char* series : {"lag", "throughput", "latency", "availability", "faults", "backlog", "records", "offsets",
                              "changes", "end_to_end", "extremes"})
     files.push_back("series/" + std::string{series} + ".csv");
+  if (!scenario.curves.empty()) files.emplace_back("series/curves.csv");
   if (!scenario.topics.empty()) files.emplace_back(kMetricsFile);
   for (const ProducerSpec& producer : scenario.producers)
     files.push_back(latency_file(scenario, "produce", producer.name));

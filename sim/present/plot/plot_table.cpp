@@ -255,15 +255,41 @@ PlotRow percentiles_row(const std::vector<RunData>& runs, const SlideOptions& op
   return row;
 }
 
-// A column of RunData::curves is named "LABEL [UNIT]".
-PlotRow metric_row(const std::string& column, const std::vector<RunData>& runs, const SlideOptions& options) {
-  const std::size_t bracket = column.rfind(" [");
-  const std::string label = column.substr(0, bracket), unit = column.substr(bracket + 2, column.size() - bracket - 3);
-  PlotRow row{label + (unit.empty() || unit == "s" ? "" : " (" + unit + ")"), Shape::metric};
-  row.in_seconds = unit == "s";
-  for (std::size_t r = 0; r < runs.size(); ++r)
-    row.lines.push_back({r, "", label, in_range(runs[r].points(&RunData::curves, column), options)});
-  return row;
+// Returns the functions that an expression starts with: "count(isr())" for "count(isr(t-0))".
+std::string outer_functions(const std::string& expression) {
+  std::string names = expression.substr(0, expression.find_first_not_of("abcdefghijklmnopqrstuvwxyz_("));
+  names.erase(names.rfind('(') + 1);
+  if (names.empty()) return expression;
+  return names.append(static_cast<std::size_t>(std::count(names.begin(), names.end(), '(')), ')');
+}
+
+// A column of RunData::curves is named "LABEL [UNIT]". Metrics share a panel if they have the same unit and heading.
+// The heading is the start of a label "HEADING, LINE", or else the function.
+std::vector<PlotRow> metric_rows(const std::vector<RunData>& runs, const SlideOptions& options) {
+  const std::vector<std::string> labels = runs.front().presentation["metric_labels"].strings(),
+                                 expressions = runs.front().presentation["metrics"].strings();
+  std::vector<PlotRow> rows;
+  std::vector<std::string> keys;  // of the rows
+  for (std::size_t i = 0; i < std::min(labels.size(), expressions.size()); ++i)
+    for (const std::string& column : runs.front().curves.names) {
+      const std::string& label = labels[i];
+      if (!column.starts_with(label) || column.rfind(" [") != label.size()) continue;
+      const std::string unit = column.substr(label.size() + 2, column.size() - label.size() - 3);
+      const std::size_t comma = label.starts_with(expressions[i]) ? std::string::npos : label.find(", ");
+      const bool has_heading = comma != std::string::npos && label.substr(comma) != ", cumulative";
+      const std::string heading = has_heading ? label.substr(0, comma) : outer_functions(expressions[i]);
+      const auto index = static_cast<std::size_t>(std::find(keys.begin(), keys.end(), heading + unit) - keys.begin());
+      if (index == keys.size()) {
+        keys.push_back(heading + unit);
+        rows.push_back({.title = "", .shape = Shape::metric, .in_seconds = unit == "s"});
+      }
+      PlotRow& row = rows[index];
+      row.title = (row.lines.empty() ? label : heading) + (unit.empty() || unit == "s" ? "" : " (" + unit + ")");
+      for (std::size_t r = 0; r < runs.size(); ++r)
+        row.lines.push_back({r, "", has_heading ? label.substr(comma + 2) : label,
+                             in_range(runs[r].points(&RunData::curves, column), options)});
+    }
+  return rows;
 }
 
 }  // namespace
@@ -278,9 +304,7 @@ std::vector<PlotRow> rows_of(std::string_view plot, const std::vector<RunData>& 
     if (definition.plot == plot && !draws_flows) rows.push_back(row_of(definition, runs, options));
   if (plot == "offsets") rows.push_back(offsets_row(runs, options));
   if (plot == "latency-cdf") rows.push_back(percentiles_row(runs, options));
-  const std::vector<std::string>& metrics = runs.front().curves.names;
-  for (std::size_t i = 1; plot == kMetricPlots && i < metrics.size(); ++i)
-    rows.push_back(metric_row(metrics[i], runs, options));
+  if (plot == kMetricPlots) rows = metric_rows(runs, options);
   for (PlotRow& row : rows) {
     std::erase_if(row.lines, [](const DataLine& line) { return !has_value(line.points); });
     stable_order(row.lines, [](const DataLine& a, const DataLine& b) {

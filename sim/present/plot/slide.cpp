@@ -140,6 +140,7 @@ Chart slide_chart(const std::vector<RunData>& runs, SlideOptions options) {
   // The scenario's plots apply unless the options ask for something that they cannot show.
   if (const std::vector<std::string>& own = runs.front().plots;
       options.plots.empty() && std::all_of(own.begin(), own.end(), [&](const std::string& name) {
+        if (name == kMetricPlots) return options.clients.empty();
         const PlotName* plot = find_plot(name);
         return plot != nullptr && (plot->over_time || !(options.from || options.to)) &&
                (name != "values" || options.clients.empty());
@@ -192,6 +193,8 @@ Chart time_slide(const std::vector<RunData>& runs, const SlideOptions& options, 
   for (const RunData& run : runs) {
     end = std::max(end, run.last);
     for (const Mark& mark : run.marks) last_change = std::max(last_change, mark.begin);
+    for (const JsonValue& alert : run.result["alerts"].elements())
+      if (const double firing = number_of(alert["firing_s"]); firing > last_change) last_change = firing;
   }
   const double from = options.from.value_or(0);
   if (from >= end) throw OutputError{"--from must be before the end of the run at " + short_seconds(end)};

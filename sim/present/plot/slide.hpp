@@ -9,11 +9,9 @@
 
 #include "sim/present/plot/layout.hpp"
 #include "sim/present/plot/run_data.hpp"
+#include "sim/scenario/model/plot_names.hpp"
 
 namespace kafkasim::sim {
-
-/// The name in SlideOptions::plots that stands for all columns of RunData::curves.
-inline constexpr std::string_view kMetricPlots = "metrics";
 
 struct SlideOptions {
   std::vector<std::string> plots{};    // empty: those of the scenario, or the default ones

@@ -7,6 +7,7 @@
 #include "sim/record/recorder/series.hpp"
 #include "sim/run/check/verdict.hpp"
 #include "sim/run/expect/condition.hpp"
+#include "sim/run/expect/metric_uses.hpp"
 #include "sim/run/metrics/metric_table.hpp"
 #include "sim/run/world/world.hpp"
 #include "sim/scenario/model/admin_verbs.hpp"
@@ -127,7 +128,7 @@ SeriesTable::Count millionths(const Value& value) {
 
 // A column is named "LABEL [UNIT]". Times are in seconds. The columns of final metrics are added with the verdict.
 void add_curve_columns(const View& view, const Verdict* verdict, SeriesTable& curves, const Follow& follow) {
-  for (const ShowLine& line : view.scenario().curves) {
+  for (const ShowLine& line : sampled_curves(view.scenario())) {
     std::vector<Diagnostic> unused;
     const Condition metric = compile_curve(line, view.scenario(), unused);
     INVARIANT(metric.line() != nullptr, "the command has checked its metrics");

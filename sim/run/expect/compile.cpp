@@ -275,6 +275,19 @@ Condition compiled(const std::string& text, const Place& place, const Scenario& 
   return {};
 }
 
+Condition compiled_curve(const ShowLine& line, const Scenario& scenario, std::vector<Diagnostic>& diagnostics,
+                         const InvalidDefinitions& faulty) {
+  Condition curve = compiled(line.text, line.place, scenario, diagnostics, true, true, faulty);
+  if (!curve.line()) return curve;
+  const Dimension dimension = curve.dimension();
+  if (dimension != Dimension::word && dimension != Dimension::list && !is_per_partition(dimension)) return curve;
+  Diagnostic& problem = diagnostics.emplace_back();
+  problem.severity = Diagnostic::Severity::error;
+  problem.place = line.place;
+  problem.message = "this is not a single number; name one partition, or use count() or sum()";
+  return {};
+}
+
 }  // namespace
 
 Condition compile_condition(const std::string& text, const Place& place, const Scenario& scenario,
@@ -287,7 +300,7 @@ Condition compile_shown(const ShowLine& shown, const Scenario& scenario, std::ve
 }
 
 Condition compile_curve(const ShowLine& line, const Scenario& scenario, std::vector<Diagnostic>& diagnostics) {
-  return compiled(line.text, line.place, scenario, diagnostics, true, true);
+  return compiled_curve(line, scenario, diagnostics, {});
 }
 
 void check_conditions(const Scenario& scenario, std::vector<Diagnostic>& diagnostics,
@@ -315,6 +328,7 @@ void check_conditions(const Scenario& scenario, std::vector<Diagnostic>& diagnos
     for (const AnswerSpec& answer : ask.answers) lines(answer.lines, false);
   for (const ShowLine& line : scenario.show)
     compiled(line.text, line.place, scenario, diagnostics, false, true, faulty);
+  for (const ShowLine& line : scenario.curves) compiled_curve(line, scenario, diagnostics, faulty);
 }
 
 void check_conditions(const Scenario& scenario, std::vector<Diagnostic>& diagnostics) {

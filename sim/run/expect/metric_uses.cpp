@@ -35,6 +35,11 @@ struct MetricUseCollector {
 
 }  // namespace
 
+std::vector<ShowLine> sampled_curves(const Scenario& scenario) {
+  if (scenario.curves.empty() || scenario.curves.front().place != Place{}) return {};
+  return scenario.curves;
+}
+
 std::vector<MetricUse> metric_uses(const Scenario& scenario) {
   MetricUseCollector collector{scenario, {}};
   for (const Entry& entry : scenario.timeline) {
@@ -51,7 +56,7 @@ std::vector<MetricUse> metric_uses(const Scenario& scenario) {
     for (const AnswerSpec& answer : ask.answers) collector.add_lines(answer.lines);
   std::vector<Diagnostic> unused;
   for (const ShowLine& shown : scenario.show) collector.add(compile_shown(shown, scenario, unused), shown.place, false);
-  for (const ShowLine& curve : scenario.curves)
+  for (const ShowLine& curve : sampled_curves(scenario))
     collector.add(compile_curve(curve, scenario, unused), curve.place, true);
   return std::move(collector.found);
 }
@@ -69,7 +74,7 @@ std::vector<Condition> final_expressions(const Scenario& scenario) {
   for (const AskSpec& ask : scenario.ask)
     for (const AnswerSpec& answer : ask.answers) add(answer.lines, add);
   for (const ShowLine& line : scenario.show) lines.push_back(compile_shown(line, scenario, unused));
-  for (const ShowLine& line : scenario.curves) lines.push_back(compile_curve(line, scenario, unused));
+  for (const ShowLine& line : sampled_curves(scenario)) lines.push_back(compile_curve(line, scenario, unused));
   return lines;
 }
 

@@ -19,6 +19,10 @@ struct MetricUse {
   Place place;                 // the position in the scenario file
 };
 
+/// The curves that the run samples. Those of the key `plots` have a place in the file, and the run ignores them until
+/// add_curves() replaces them.
+std::vector<ShowLine> sampled_curves(const Scenario& scenario);
+
 /// The uses in the timeline, `expect`, `ask` and `show`, in this order. Lines with errors are skipped.
 std::vector<MetricUse> metric_uses(const Scenario& scenario);
 

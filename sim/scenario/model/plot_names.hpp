@@ -9,6 +9,9 @@
 
 namespace kafkasim::sim {
 
+/// In a list of plots, this name stands for all metrics of Scenario::curves.
+inline constexpr std::string_view kMetricPlots = "metrics";
+
 struct PlotName {
   std::string_view name;
   bool alone = false;  // it fills the picture, so no other plot can stand beside it

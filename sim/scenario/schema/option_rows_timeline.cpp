@@ -57,9 +57,9 @@ constexpr Option kRowsAfterVerbs[] = {
     {"show", K::lines, "",
      "Additional metrics for the run summary. An item is a metric, or `LABEL: METRIC`.",
      "[lag(billing), { elections: elections() }]"},
-    {"plots", K::names, "",
+    {"plots", K::lines, "",
      "Up to four plots that `kafkasim plot -o` and the overview show, with the names of `--plot`. `values` draws "
-     "those of `show`.",
+     "those of `show`. An item can also be a metric, or `LABEL: METRIC`, which is drawn over time.",
      "[lag, end-to-end]"},
     {"labels", K::free_form, "", "Says in a few words what a client is. The summary and the plots show these words.",
      "{ p: producer with acks=1 }", "a map from the name of a client to a text"},

@@ -7,16 +7,30 @@
 namespace kafkasim::sim {
 namespace {
 
+void read_plot_metrics(Context& context, const Node& item, Scenario& scenario) {
+  for (ShowLine line : read_show(context, item)) {
+    if (line.label.empty()) line.label = line.text;
+    for (const ShowLine& other : scenario.curves)
+      if (other.label == line.label) context.error(item.place, "another metric in 'plots' has this label; change it");
+    if (scenario.curves.empty()) scenario.plots.emplace_back(kMetricPlots);
+    scenario.curves.push_back(line);
+  }
+}
+
 void read_plots(Context& context, const Node& node, Scenario& scenario) {
   const std::vector<const Node*> items = node.is_list() ? sound_items(context, node) : std::vector{&node};
   for (const Node* item : items) {
     const PlotName* plot = item->is_text() ? find_plot(item->text) : nullptr;
-    if (plot == nullptr)
-      context.error(item->place, "an item of 'plots' must be one of: " + plot_names(false) + ", " + plot_names(true));
-    else if (plot->alone && items.size() > 1)
+    const bool is_metric = item->is_map() || (item->is_text() && item->text.find('(') != std::string::npos);
+    if (plot == nullptr && !is_metric)
+      context.error(item->place, "an item of 'plots' must be one of: " + plot_names(false) + ", " + plot_names(true) +
+                                     ", or a metric such as lag(GROUP)");
+    else if (plot != nullptr && plot->alone && items.size() > 1)
       context.error(item->place, "'" + item->text + "' fills the whole picture; remove the other plots");
-    else if (scenario.plots.size() == 4)
+    else if (scenario.plots.size() == 4 && (!is_metric || scenario.curves.empty()))
       context.error(item->place, "a picture shows at most four plots; remove this one");
+    else if (is_metric)
+      read_plot_metrics(context, *item, scenario);
     else
       scenario.plots.push_back(item->text);
   }

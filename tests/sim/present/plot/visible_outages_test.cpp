@@ -3,6 +3,7 @@
 
 #include "sim/common/util/files.hpp"
 #include "sim/present/plot/key_metrics.hpp"
+#include "sim/present/plot/plot_table.hpp"
 #include "sim/present/plot/slide.hpp"
 #include "tests/support/catch.hpp"
 #include "tests/support/run_cli.hpp"
@@ -85,6 +86,21 @@ TEST_CASE("a statistic under --metric is marked as cumulative", "[plot][soak]") 
     CHECK((read_file(picture).find("since the start") != std::string::npos) == is_statistic);
     CHECK((result.err.find("--plot latency") != std::string::npos) == is_statistic);
   }
+}
+
+TEST_CASE("the key plots accepts metrics", "[plot]") {
+  const testing::Scratch folder;
+  const std::string scenario = kPartition + kProducer, result = folder.path("result");
+  const std::string file = folder.write(scenario + "plots: ['first: leads(broker 1)', leads(broker 2), lost(p)]\n");
+  testing::run_cli({"run", file, "--out", result});
+  const std::vector<PlotRow> rows = rows_of(kMetricPlots, {read_run(result, "")}, {});
+  REQUIRE(rows.size() == 2);
+  REQUIRE(rows[0].lines.size() == 2);
+  CHECK(rows[0].lines[0].quantity == "first");
+
+  const std::string line = ":" + std::to_string(std::count(scenario.begin(), scenario.end(), '\n') + 1) + ":";
+  for (const char* plots : {"plots: [isr(t-0)]\n", "plots: [lag(nobody)]\n", "plots: [lost(p), lost(p)]\n"})
+    CHECK(testing::run_cli({"check", folder.write(scenario + plots)}).err.find(line) != std::string::npos);
 }
 
 }  // namespace kafkasim::sim::visible_outages_test
