@@ -31,7 +31,9 @@ expect:
 show:
   - time until a new controller is active: elapsed(kill, controller_changes() == 1)
   - time until the new topic exists: elapsed(kill, leader(payments-0) == 2)
-plots: [latency]
+plots:
+  - latency
+  - A controller is ready (1 = yes): controller_ready()
 ask:
   - question: The active controller of a quorum of three crashes. What happens to a producer of an existing topic?
     until: kill

@@ -25,7 +25,9 @@ show:
   - records read to find the last order, with its offset: delivered(jump)
   - records read to find it by its key: delivered(search)
   - time at which the scan ends: time(delivered(search) == 1000000)
-plots: [values]
+plots:
+  - Records read, by key: delivered(search)
+  - Records read, by offset: delivered(jump)
 ask:
   - question: >-
       A partition holds a million orders. You know the ID of one order, but not its offset. How many records must you

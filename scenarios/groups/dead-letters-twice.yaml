@@ -46,4 +46,5 @@ ask:
       record is neither processed nor in the dead letter topic. The rest of the committed batch is skipped too.
 show:
   - copies in the dead letter topic: dead_lettered(billing)
-plots: [values]
+plots:
+  - Copies in the dead letter topic: dead_lettered(billing)

@@ -47,4 +47,5 @@ ask:
       result and skips IDs that it already has. This covers both producer duplicates and redeliveries.
 show:
   - records processed twice: processed_again(billing)
-plots: [values]
+plots:
+  - Records processed twice: processed_again(billing)

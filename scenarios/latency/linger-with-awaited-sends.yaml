@@ -57,4 +57,6 @@ show:
   - time for 1,000 asynchronous sends, linger.ms=500: elapsed(burst, acked(flood) == 1000)
   - records per batch, synchronous sends: batch_records(half, max)
   - records per batch, asynchronous sends: batch_records(flood, max)
-plots: [values]
+plots:
+  - Synchronous sends completed, linger.ms=5000: acked(five)
+  - Synchronous sends completed, linger.ms=500: acked(half)

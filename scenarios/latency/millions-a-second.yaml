@@ -33,7 +33,8 @@ show:
   - records/s to broker 2: throughput(pb)
   - records/s to broker 3: throughput(pc)
   - median records per batch: batch_records(pa, p50)
-plots: [values]
+plots:
+  - Records acknowledged by three brokers: acked()
 labels: { pa: producer to topic a, pb: producer to topic b, pc: producer to topic c }
 ask:
   - question: >-

@@ -39,4 +39,6 @@ show:
   - records per batch: batch_records(app, mean)
   - compressed size: compression_ratio(app)
   - bytes sent: produced_bytes(app)
-plots: [values]
+plots:
+  - Sent to the broker: produced_bytes(app)
+  - latency-cdf

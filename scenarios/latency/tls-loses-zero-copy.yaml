@@ -48,4 +48,6 @@ ask:
     next.answer: >-
       Yes, if the load comes from several connections, as with these three consumers. Each connection is handled by
       exactly one network thread. More threads (num.network.threads) therefore do not make a single connection faster.
-plots: [values]
+plots:
+  - MB/s sent to consumers: fetch_mb_per_s()
+  - Network thread busy: network_threads_busy(broker 1)

@@ -51,4 +51,6 @@ show:
   - compressed size: compression_ratio(app)
   - CPU time of the producer: cpu(app)
   - CPU time of the consumer: cpu(analytics)
-plots: [values]
+plots:
+  - Sent to the broker: produced_bytes(app)
+  - CPU time of the producer: cpu(app)

@@ -46,4 +46,6 @@ ask:
     next.answer: >-
       A change is committed only when a majority of the controllers has it in the metadata log. A majority has moved to
       the newer epoch and no longer replicates from the old controller. Brokers apply only committed changes.
-plots: [values]
+plots:
+  - Leader of orders-0 (broker ID), in ZooKeeper: leader(orders-0)
+  - Leader of orders-0 (broker ID), known to broker 3: believes(broker 3, leader(orders-0))

@@ -24,6 +24,10 @@ expect:
 show:
   - partitions that broker 3 leads after the restarts: leads(broker 3) at done
   - partitions that broker 3 leads after 400 s: leads(broker 3)
+plots:
+  - Partitions led, broker 1: leads(broker 1)
+  - Partitions led, broker 2: leads(broker 2)
+  - Partitions led, broker 3: leads(broker 3)
 ask:
   - question: Three brokers lead two partitions each. You restart them in turn. What does the last one lead when it is in sync again?
     until: roll

@@ -26,7 +26,11 @@ show:
   - leader elections of orders-1: elections(orders-1)
   - time until dead broker 2 leads orders-0: elapsed(outage, leader(orders-0) == 2)
   - time until dead broker 1 leads orders-1: elapsed(outage, leader(orders-1) == 1)
-plots: [values]
+plots:
+  - Leader (broker ID), orders-0: leader(orders-0)
+  - Leader (broker ID), orders-1: leader(orders-1)
+  - Leader elections, orders-0: elections(orders-0)
+  - Leader elections, orders-1: elections(orders-1)
 ask:
   - question: >-
       One partition has the replicas 1, 2, 3, and another has 2, 1, 3. Brokers 1 and 2 crash at the same time. How many

@@ -29,7 +29,9 @@ expect:
   - idempotent: values(orders-0) == [first, second]
 show:
   - records in the log: values(orders-0)
-plots: [values]
+plots:
+  - Offsets, log end: log_end(orders-0)
+  - Offsets, high watermark: high_watermark(orders-0)
 ask:
   - question: >-
       A producer without idempotence gets NOT_ENOUGH_REPLICAS_AFTER_APPEND, and retries until it succeeds. How often is

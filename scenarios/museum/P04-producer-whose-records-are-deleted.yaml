@@ -29,7 +29,9 @@ show:
   - records deleted by retention before the last send: log_start(orders-0) at gone
   - UNKNOWN_PRODUCER_ID errors: errors(checkout, UNKNOWN_PRODUCER_ID)
   - producer epoch at the end: producer_epoch(checkout)
-plots: [values]
+plots:
+  - Offsets, log end: log_end(orders-0)
+  - Offsets, log start: log_start(orders-0)
 ask:
   - question: >-
       An idempotent producer is idle until retention has deleted all its records. It then sends another record. What

@@ -45,4 +45,6 @@ show:
   - ... and stored in the log anyway: failed_in_log(checkout)
   - producer epoch before the timeouts: producer_epoch(checkout) at deaf
   - producer epoch at the end: producer_epoch(checkout)
-plots: [values]
+plots:
+  - Failed records that are in the log: failed_in_log(checkout)
+  - Producer epoch: producer_epoch(checkout)

@@ -46,4 +46,6 @@ ask:
 show:
   - backlog when the partitions are added: backlog(billing) at growth
   - records delivered out of key order: out_of_order(billing, key)
-plots: [values]
+plots:
+  - backlog
+  - Records delivered out of key order: out_of_order(billing, key)

@@ -51,4 +51,6 @@ show:
   - latest offset on the old leader: high_watermark(orders-0) at kill
   - high watermark on the new leader: high_watermark(orders-0) at 12s
   - old records read with auto.offset.reset=latest: read(audit)
-plots: [values]
+plots:
+  - High watermark on the leader: high_watermark(orders-0)
+  - Old records read with auto.offset.reset=latest: delivered(audit)

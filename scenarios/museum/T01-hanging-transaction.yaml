@@ -60,4 +60,6 @@ show:
   - log (x arrives after its abort): values(t-0)
   - read with read_committed: read(careful)
   - open transactions after 100 s: open_transactions(t-0)
-plots: [values]
+plots:
+  - Offsets, high watermark: high_watermark(t-0)
+  - Offsets, last stable offset: last_stable_offset(t-0)

@@ -21,7 +21,8 @@ expect:
 show:
   - records written for ten keys: acked(shop)
   - records that a new consumer reads for ten keys: delivered(table)
-plots: [values]
+plots:
+  - Records in the log for ten keys: count(offsets(prices-0))
 ask:
   - question: >-
       A producer writes 5,000 prices for ten products to a compacted topic. How many records does a new consumer read?

@@ -14,7 +14,7 @@ topics: { orders: { assignment: [[1, 2, 3]] } }
 producers: { shop: { topic: orders, rate: 100/s } }
 timeline:
   - { id: away, at: 10s, crash: controller, for: 60s }
-  - { id: quiet, at: 30s, note: twenty seconds without a controller }
+  - { id: quiet, at: 30s, note: writes have worked so far }
   - { id: kill, at: 30s, crash: leader of orders-0, for: 80s }
 variants:
   no-controller: {}

@@ -42,4 +42,5 @@ ask:
     next.answer: >-
       The same record can have different offsets in the two clusters, here because the mirror wrote duplicates. An old
       offset then points to another record. The group must use translated offsets from the checkpoints of MirrorMaker 2.
-plots: [values]
+plots:
+  - Duplicates in the second cluster: mirror_duplicates(orders)

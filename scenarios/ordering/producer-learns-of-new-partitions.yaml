@@ -50,4 +50,6 @@ ask:
       producer hashes them over six. Such a key is written to two partitions at the same time.
 show:
   - time until the running producer uses a new partition: elapsed(growth, sent(old, t-3) > 0)
-plots: [values]
+plots:
+  - Records sent to the new partition t-3, old producer: sent(old, t-3)
+  - Records sent to the new partition t-3, new producer: sent(new, t-3)

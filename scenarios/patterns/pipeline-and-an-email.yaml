@@ -40,7 +40,9 @@ show:
   - emails sent inside the transaction: processed(biller-group)
   - emails sent from committed invoices: processed(mailer)
   - committed invoices: effects(biller, once)
-plots: [values]
+plots:
+  - Emails sent twice, inside the transaction: processed_again(biller-group)
+  - Emails sent twice, from committed invoices: processed_again(mailer)
 ask:
   - question: >-
       A service reads orders, sends an email and writes an invoice for each, in Kafka transactions of ten orders. It

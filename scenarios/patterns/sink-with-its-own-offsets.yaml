@@ -32,7 +32,8 @@ show:
   - rows for 60 records: processed(warehouse)
   - rows written twice: processed_again(warehouse)
   - records without a row: never_processed(warehouse)
-plots: [values]
+plots:
+  - Rows for 60 records: processed(warehouse)
 ask:
   - question: >-
       A consumer writes rows and the next offset in one database transaction and commits nothing to Kafka. It crashes

@@ -54,4 +54,5 @@ ask:
     next.answer: >-
       The original sender must choose the ID before the first send, and every resend must keep it. Here the pricing
       service should derive it from the order. A new random ID for each attempt would not identify duplicates.
-plots: [values]
+plots:
+  - Bills for 60 orders: processed(billing)

@@ -64,4 +64,7 @@ ask:
     next.answer: >-
       A quorum queue counts the deliveries of each message. With a delivery limit of 20, it removes the order after 21
       deliveries and dead-letters it, if a dead letter exchange is configured. The other 999 orders are processed.
-plots: [values]
+plots:
+  - Orders processed, Kafka: processed(kafka)
+  - Orders processed, classic queue with one worker: processed(alone-work)
+  - Orders processed, classic queue with two workers: processed(classic-work)

@@ -46,7 +46,9 @@ show:
   - duplicates from the first service: effects(pricing, twice)
   - duplicates from the second service (exactly-once): effects(billing, twice)
   - bills at the end of the chain: delivered(books)
-plots: [values]
+plots:
+  - Records, orders in the input: log_end(orders-0)
+  - Records, bills at the end of the chain: delivered(books)
 ask:
   - question: >-
       Two services form a chain, and only the second is exactly-once. The first crashes after it writes its output and
