@@ -351,6 +351,9 @@ class PlotGrid {
     if (row.shape == Shape::level && (line.secondary || variety.quantities))
       return line.quantity.substr(0, line.quantity.find(" (")) + " " + maximum_of(row, line, "", panel);
     if (line.secondary) return "";
+    if (const double last = line.points.back().y;
+        row.shape == Shape::metric && !variety.quantities && !std::isnan(last))
+      return value_text(last, row.in_seconds ? "s" : "") + " at the end";
     if (row.shape == Shape::total)
       return value_text(line.points.back().y, "") +
              (variety.quantities || !row.title.empty() || cells_.size() > 1 ? " " + line.quantity : "");

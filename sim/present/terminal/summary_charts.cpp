@@ -103,8 +103,10 @@ class TextCharts {
     for (std::size_t i = 0; i < flow->lag.size(); ++i) {
       const Instant at = result.flows->sample_times[i];
       while (gap != flow->lag_gaps.end() && gap->to < at) ++gap;
-      if (gap == flow->lag_gaps.end() || at <= gap->from)
-        values[cell_of(at)] = std::max(values[cell_of(at)], flow->lag[i]);
+      if (gap != flow->lag_gaps.end() && at > gap->from) continue;
+      const std::size_t last = cell_of(at), next = i == 0 ? 0 : cell_of(result.flows->sample_times[i - 1]) + 1;
+      for (std::size_t cell = std::min(next, last); cell <= last; ++cell)
+        values[cell] = std::max(values[cell], flow->lag[i]);
     }
     return values;
   }
