@@ -98,6 +98,11 @@ double summary_value(const SummaryMetric& metric, const JsonValue& result, bool 
 
 constexpr std::pair<const char*, int> kMetricColours[] = {{"lost(", Hue::lost},
                                                           {"skipped(", Hue::lost},
+                                                          {"given_up(", Hue::lost},
+                                                          {"lost_unacked(", Hue::lost},
+                                                          {"overcounted(", Hue::repeated},
+                                                          {"out_of_order(", Hue::reordered},
+                                                          {"processed_out_of_order(", Hue::reordered},
                                                           {"failed(", Hue::failed},
                                                           {"duplicated(", Hue::repeated},
                                                           {"redelivered(", Hue::repeated},

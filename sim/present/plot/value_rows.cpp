@@ -2,6 +2,7 @@
 
 #include <algorithm>
 #include <cmath>
+#include <cstdlib>
 #include <map>
 #include <optional>
 
@@ -11,7 +12,22 @@
 namespace kafkasim::sim {
 namespace {
 
-constexpr double kRowLabelLine = 1.2;  // height of a label above its row
+constexpr double kItemPadding = 0.4, kItemGap = 0.25, kMaxItemWidth = 14;  // ems
+
+// Breaks a text at blanks, or after a dot or "=" in a word that is too long. The last line takes the rest.
+std::vector<std::string> cell_lines(std::string text, double width, double max_lines) {
+  std::vector<std::string> lines;
+  while (text_width(text) > width && static_cast<double>(lines.size()) + 2 <= max_lines) {
+    const std::size_t fitting = elide_end(text, width).size() - 3;
+    std::size_t end = text.rfind(' ', fitting);
+    if (end == std::string::npos) end = text.find_last_of(".=-", fitting);
+    if (end == std::string::npos) break;
+    lines.push_back(text.substr(0, end + 1));
+    text.erase(0, end + 1);
+  }
+  if (!text.empty()) lines.push_back(elide_middle(text, width));
+  return lines;
+}
 
 // Returns the items of the line "LABEL: [a, b]", or nothing if there is no such line with a flat list.
 std::optional<std::vector<std::string>> items_in_lines(const std::vector<std::string>& lines,
@@ -29,6 +45,20 @@ std::optional<std::vector<std::string>> items_in_lines(const std::vector<std::st
   return items;
 }
 
+// Adds an item for each missing offset, or a single item for a long gap.
+std::vector<std::string> with_offset_gaps(const std::vector<std::string>& offsets) {
+  constexpr long long kMaxGapItems = 3;
+  std::vector<std::string> items;
+  for (const std::string& offset : offsets) {
+    const long long gap =
+        items.empty() ? 0
+                      : std::strtoll(offset.c_str(), nullptr, 10) - std::strtoll(items.back().c_str(), nullptr, 10) - 1;
+    if (gap > 0) items.insert(items.end(), static_cast<std::size_t>(gap > kMaxGapItems ? 1 : gap), "gap");
+    items.push_back(offset);
+  }
+  return items;
+}
+
 std::vector<ValueRow> list_rows(const std::vector<RunData>& runs) {
   const std::vector<std::vector<std::string>> lines = measured_lines(runs);
   std::vector<ValueRow> rows;
@@ -37,8 +67,10 @@ std::vector<ValueRow> list_rows(const std::vector<RunData>& runs) {
     const bool records =
         row.label.starts_with("values(") || row.label.starts_with("read(") || row.label.starts_with("offsets(");
     const std::string expression = runs.front().result["shown_values"][row.label]["expression"].string();
-    row.records = records || expression.starts_with("values(") || expression.starts_with("read(");
-    if (!records && !runs.front().result["shown"][row.label]) continue;
+    const bool offsets = row.label.starts_with("offsets(") || expression.starts_with("offsets(");
+    row.records = (records && !offsets) || expression.starts_with("values(") || expression.starts_with("read(");
+    const JsonValue shown = runs.front().result["shown"];
+    if (!shown[row.label] && !(records && shown.keys().empty())) continue;
     for (std::size_t r = 0; r < runs.size(); ++r) {
       std::optional<std::vector<std::string>> items = items_in_lines(lines[r], row.label);
       if (!items) break;
@@ -47,7 +79,7 @@ std::vector<ValueRow> list_rows(const std::vector<RunData>& runs) {
         items->clear();
         for (const JsonValue& item : list.elements()) items->push_back(item.text());
       }
-      row.lists.push_back(std::move(*items));
+      row.lists.push_back(offsets ? with_offset_gaps(*items) : std::move(*items));
     }
     if (row.lists.size() == runs.size()) rows.push_back(std::move(row));
   }
@@ -92,7 +124,7 @@ bool varies(const ValueRow& row) {
 
 // Numbers of one unit share a scale. Between runs, a row gets its own scale if its bars would be too short to compare.
 void assign_scales(std::vector<ValueRow>& rows) {
-  constexpr double kMinLength = 0.05;  // of the longest bar
+  constexpr double kMinLength = 0.01;  // of the longest bar
   std::map<std::string, double> longest;
   for (const ValueRow& row : rows) longest[row.unit] = std::max(longest[row.unit], highest_number(row.numbers));
   for (ValueRow& row : rows)
@@ -119,27 +151,46 @@ std::vector<ValueRow> number_rows(const std::vector<RunData>& runs) {
   return rows;
 }
 
-// Draws the items from left to right in `area`, and counts those that do not fit. Returns whether a value repeats.
-bool draw_items(const std::vector<std::string>& items, bool records, double min_width, const Box& area, Panel& panel) {
-  constexpr double kPadding = 0.6, kGap = 0.3, kMaxItemWidth = 14, kRestWidth = 5.5;  // ems
-  const double y = (area.top + area.bottom) / 2;
-  if (items.empty()) panel.labels.push_back({area.left, y, "(empty)"});
-  bool repeats = false;
+int colour_of_item(const ValueRow& row, std::size_t run, std::size_t index) {
+  const std::vector<std::string>& items = row.lists[run];
+  if (!row.records && (items[index] == "none" || items[index] == "gap")) return Palette::pale_grey;
+  if (row.records && &*std::find(items.begin(), items.end(), items[index]) != &items[index]) return Hue::repeated;
+  for (const std::vector<std::string>& other : row.lists)
+    if (std::find(other.begin(), other.end(), items[index]) == other.end()) return Palette::purple;
+  return Palette::pale_blue;
+}
+
+// Draws the items from left to right in `area`, and counts those that do not fit.
+void draw_items(const ValueRow& row, std::size_t run, double min_width, const Box& area, Chart& chart) {
+  constexpr double kRestWidth = 4.5;  // ems
+  Panel& panel = chart.panels.back();
+  const std::vector<std::string>& items = row.lists[run];
+  const auto width_of = [&](const std::string& item) {
+    return std::max(std::min(text_width(item), kMaxItemWidth) + 2 * kItemPadding, min_width);
+  };
+  const auto fits = [&] {
+    double right = area.left - kItemGap;
+    for (const std::string& item : items) right += width_of(item) + kItemGap;
+    return right <= area.right;
+  };
+  if (!fits()) min_width = 0;
+  const double limit = area.right - (fits() ? 0 : kRestWidth), y = (area.top + area.bottom) / 2;
+  if (items.empty()) panel.labels.push_back({area.left, y, row.records ? "no records" : "(empty)"});
   double x = area.left;
-  for (auto item = items.begin(); item != items.end(); ++item) {
-    const std::string text = elide_middle(*item, kMaxItemWidth);
-    const double right = x + std::max(text_width(text) + 2 * kPadding, min_width);
-    if (right > area.right - (item + 1 == items.end() ? 0 : kRestWidth)) {
-      panel.labels.push_back({x, y, std::to_string(items.end() - item) + " more"});
-      break;
-    }
-    const bool repeated = records && std::find(items.begin(), item, *item) != item;
-    repeats = repeats || repeated;
-    panel.boxes.push_back({x, right, area.bottom, area.top, repeated ? Hue::repeated : Palette::pale_blue});
-    panel.labels.push_back({(x + right - text_width(text)) / 2, y, text, text_colour_on(panel.boxes.back().colour)});
-    x = right + kGap;
+  for (std::size_t i = 0; i < items.size(); ++i) {
+    const std::string text = elide_middle(items[i], kMaxItemWidth);
+    const double right = x + width_of(items[i]);
+    if (right > limit) return panel.labels.push_back({x, y, std::to_string(items.size() - i) + " more"});
+    const int colour = colour_of_item(row, run, i);
+    panel.boxes.push_back({x, right, area.bottom, area.top, colour});
+    panel.labels.push_back({(x + right - text_width(text)) / 2, y, text, text_colour_on(colour)});
+    const auto explains = [&](const LegendEntry& entry) { return entry.colour == colour; };
+    if ((colour == Hue::repeated || colour == Palette::purple) &&
+        std::none_of(chart.legend.begin(), chart.legend.end(), explains))
+      chart.legend.push_back({Stroke::square, colour,
+                              colour == Hue::repeated ? "repeated value" : "value that another variant does not have"});
+    x = right + kItemGap;
   }
-  return repeats;
 }
 
 int colour_of_bar(const ValueRow& row, const std::vector<ValueRow>& rows) {
@@ -160,6 +211,8 @@ void draw_number(const ValueRow& row, std::size_t run, const std::vector<ValueRo
       if (other.scale == row.scale) high = std::fmax(high, number);
       text = std::max(text, text_width(value_text(number, other.unit)) + 1);
     }
+  constexpr double kMinCountScale = 4;  // a single record does not fill the column
+  if (row.unit.empty() || row.unit == "records") high = std::max(high, high >= 1 ? kMinCountScale : 0);
   const double number = row.numbers[run];
   area.right = area.left + (number > 0 ? (area.right - area.left - text) * number / high : 0);
   if (number > 0) panel.boxes.push_back(area);
@@ -184,43 +237,56 @@ std::vector<ValueRow> value_rows(const std::vector<RunData>& runs) {
   return rows;
 }
 
-// A single run has each label to the left of its row. Several runs share one label above the row.
-void add_value_rows(const std::vector<ValueRow>& rows, Chart& chart, double pitch) {
-  constexpr double kMaxThickness = 6;  // lines of text
+void add_value_rows(const std::vector<ValueRow>& rows, Chart& chart, double pitch,
+                    const std::vector<std::pair<std::string, std::string>>& headers) {
+  constexpr double kMaxThickness = 5, kLine = 0.95;  // lines of text
+  constexpr double kGutter = 1.2;                    // ems
   if (rows.empty()) return;
-  const bool single = chart.columns == 1;
-  const double width = label_width(chart), above = single ? 0 : kRowLabelLine;
-  const double max_label = single ? width * 0.55 : width * static_cast<double>(chart.columns);
-  double left = 0;
-  for (const ValueRow& row : rows) left = single ? std::max(left, std::min(text_width(row.words), max_label) + 2.5) : 0;
-  double most_items = 3;
-  for (const ValueRow& row : rows)
+  Panel& panel = chart.panels.emplace_back();
+  panel.framed = false;
+  panel.rows.push_back({0, ""});
+  const std::size_t columns = std::max<std::size_t>(1, headers.size());
+  const double width = label_width(chart), max_label = width * (columns == 1 ? 0.42 : columns == 2 ? 0.32 : 0.24);
+  panel.x = Axis{0, width, false, {}};
+  double left = 0, most_items = 3, top = 0;
+  for (const ValueRow& row : rows) {
+    left = std::max(left, std::min(text_width(row.words), max_label) + kGutter);
     for (const std::vector<std::string>& list : row.lists)
       most_items = std::max(most_items, static_cast<double>(list.size()));
-  const double item_width = (width - left) / (most_items + 2) - 0.3;
-  bool repeats = false;
-  for (std::size_t run = 0; run < chart.columns; ++run) {
-    Panel& panel = chart.panels.emplace_back();
-    panel.framed = false;
-    panel.x = Axis{0, width, false, {}};
-    panel.height = pitch * static_cast<double>(rows.size());
-    panel.rows.push_back({0, ""});
-    for (std::size_t i = 0; i < rows.size(); ++i) {
-      const ValueRow& row = rows[i];
-      const double height = std::min(pitch, above + kMaxThickness);
-      const double top = pitch * static_cast<double>(i) + (pitch - height) / 2;
-      Box area{left, width, top + height - 0.2, top + above + 0.1};
-      if (run == 0)
-        panel.labels.push_back({0, top + (single ? height : above) / 2, elide_middle(row.words, max_label)});
-      if (row.lists.empty()) {
-        area.colour = colour_of_bar(row, rows);
-        draw_number(row, run, rows, area, panel);
-      } else {
-        repeats = draw_items(row.lists[run], row.records, item_width, area, panel) || repeats;
-      }
-    }
   }
-  if (repeats) chart.legend = {{Stroke::square, Hue::repeated, "repeated value"}};
+  const double column = (width - left) / static_cast<double>(columns), cell = column - kGutter;
+  const auto write = [&](const std::vector<std::string>& lines, double x, double y, TextLabel::Style style) {
+    for (const std::string& line : lines) {
+      panel.labels.push_back({x, y + kLine / 2, line, Palette::black, style});
+      y += kLine;
+    }
+    return y;
+  };
+  for (std::size_t run = 0; run < headers.size(); ++run) {
+    const double x = left + column * static_cast<double>(run);
+    const double y = write(cell_lines(headers[run].first, cell / 1.1, 3), x, 0.3, TextLabel::Style::bold);
+    top = std::max(top, write(cell_lines(headers[run].second, cell, 4), x, y, TextLabel::Style::plain) + 0.2);
+  }
+  for (const ValueRow& row : rows) {
+    const double y = top + pitch / 2, half = std::min(0.7 * pitch, kMaxThickness) / 2;
+    if (top > 0) panel.guides.push_back({Stroke::hairline, Palette::grey, {{0, top}, {width, top}}});
+    const std::vector<std::string> lines = cell_lines(row.words, max_label, pitch / kLine);
+    write(lines, 0, y - kLine * static_cast<double>(lines.size()) / 2, TextLabel::Style::plain);
+    for (std::size_t run = 0; run < columns; ++run) {
+      const double x = left + column * static_cast<double>(run);
+      const Box area{x, x + cell, y + half, y - half, colour_of_bar(row, rows)};
+      if (row.lists.empty())
+        draw_number(row, run, rows, area, panel);
+      else
+        draw_items(row, run, cell / most_items - kItemGap, area, chart);
+    }
+    top += pitch;
+  }
+  panel.height = top;
+  for (std::size_t run = 1; run < columns; ++run) {
+    const double x = left + column * static_cast<double>(run) - kGutter / 2;
+    panel.guides.push_back({Stroke::hairline, Palette::grey, {{x, 0}, {x, top}}});
+  }
 }
 
 }  // namespace kafkasim::sim

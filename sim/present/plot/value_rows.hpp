@@ -2,6 +2,7 @@
 #pragma once
 
 #include <string>
+#include <utility>
 #include <vector>
 
 #include "sim/present/plot/layout.hpp"
@@ -21,10 +22,12 @@ struct ValueRow {
   int colour = Hue::neutral;  // neutral bars get a colour for each scale
 };
 
-/// Returns the lines of `show`, and the lists of records in `expect`.
+/// Returns the lines of `show`, or else the lists of records in `expect`.
 std::vector<ValueRow> value_rows(const std::vector<RunData>& runs);
 
-/// Adds a panel with these rows to each column of the chart. `pitch` is the distance between rows in lines.
-void add_value_rows(const std::vector<ValueRow>& rows, Chart& chart, double pitch);
+/// Adds a panel with a table that has a column for each run. `pitch` is the distance between rows in lines. Each header
+/// is a name and its details.
+void add_value_rows(const std::vector<ValueRow>& rows, Chart& chart, double pitch,
+                    const std::vector<std::pair<std::string, std::string>>& headers = {});
 
 }  // namespace kafkasim::sim

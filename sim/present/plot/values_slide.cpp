@@ -28,7 +28,7 @@ void add_bars(const ComparedMetric& metric, const std::vector<ComparedMetric>& m
     if (pitch >= kMinLabelPitch) panel.labels.push_back({length, y, " " + value_text(value, metric.unit)});
   }
   panel.x = metric.unit == "s" ? duration_axis(high * 1.25) : count_axis(high * 1.35);
-  if (metric.unit == "B") panel.x->ticks.clear();  // the bars have their sizes in larger units
+  if (metric.unit == "B") panel.x->ticks = {{0, "0"}};  // the bars have their sizes in larger units
 }
 
 // With very many runs, only some rows have labels.
@@ -37,8 +37,8 @@ Chart bars(const std::vector<RunData>& runs, const std::vector<ComparedMetric>& 
   double title = 0;
   for (const ComparedMetric& metric : metrics) title = std::max(title, text_width(metric.label));
   // The titles need about this many ems at zoom 1.
-  chart.zoom *=
-      std::clamp(50 / (title * 1.15 * static_cast<double>(metrics.size()) + 1), 0.8, runs.size() > 6 ? 1 : 1.25);
+  chart.zoom *= std::clamp(50 / (title * 1.15 * static_cast<double>(metrics.size()) + 1), 0.8,
+                           runs.size() > 6 || text_width(chart.subheading) > 45 ? 1 : 1.25);
   for (const ComparedMetric& metric : metrics) {
     Panel& panel = chart.panels.emplace_back();
     panel.title = metric.label;
@@ -53,6 +53,11 @@ Chart bars(const std::vector<RunData>& runs, const std::vector<ComparedMetric>& 
     add_bars(metrics[i], metrics, chart.panels[i]);
   }
   return chart;
+}
+
+bool is_same_in_all_runs(const ValueRow& row) {
+  return row.lists.empty() ? std::equal(row.numbers.begin() + 1, row.numbers.end(), row.numbers.begin())
+                           : std::equal(row.lists.begin() + 1, row.lists.end(), row.lists.begin());
 }
 
 }  // namespace
@@ -87,18 +92,29 @@ std::optional<Chart> values_slide(const std::vector<RunData>& runs, const SlideO
   leave_out(rows.size(), lines.size(), "", "values", nullptr, chart);
   double label = 0;
   for (const ValueRow& row : rows) label = std::max(label, text_width(row.words));
-  if (runs.size() > 1 && rows.size() <= 2 && label * static_cast<double>(rows.size()) < 50 &&
-      rows.front().lists.empty() && rows.back().lists.empty())
+  if (runs.size() > 1 && rows.size() == 1 && label < 50 && rows.front().lists.empty())
     return bars(runs, metrics, std::move(chart));
-  chart.columns = runs.size();
-  if (rows.size() <= 4 && runs.size() <= 3 && label < 28) chart.zoom *= 1.3;
+  std::vector<std::pair<std::string, std::string>> headers;
+  for (const RunData& run : runs) {
+    const std::string settings = run.presentation["variant_settings"].string();
+    if (runs.size() == 1) break;
+    const bool is_release = settings.starts_with("kafka=") && settings.find(',') == std::string::npos &&
+                            name_of(runs, run) == run.variant && run.variant.starts_with("kafka-");
+    headers.emplace_back(is_release ? "Kafka " + settings.substr(6) : name_of(runs, run), is_release ? "" : settings);
+  }
+  if (runs.size() > 1 && std::all_of(rows.begin(), rows.end(), is_same_in_all_runs)) {
+    std::string names;
+    for (const auto& header : headers) names += (names.empty() ? "" : ", ") + header.first;
+    headers = {{"same in all variants: " + names, ""}};
+  }
+  chart.subheading.clear();
+  if (rows.size() <= 5 && headers.size() <= 3) chart.zoom *= rows.size() <= 4 && headers.size() <= 2 ? 1.3 : 1.15;
   const auto drawn = [&](double pitch) {
     Chart filled = chart;
-    add_value_rows(rows, filled, pitch);
-    for (std::size_t r = 0; r < runs.size(); ++r) filled.panels[r].title = name_of(runs, runs[r]);
+    add_value_rows(rows, filled, pitch, headers);
     return filled;
   };
-  return drawn(std::clamp(1.999 + spare_lines(drawn(2)) / static_cast<double>(rows.size()), 2.0, 11.0));
+  return drawn(std::clamp(1.999 + spare_lines(drawn(2)) / static_cast<double>(rows.size()), 2.0, 24.0));
 }
 
 }  // namespace kafkasim::sim
