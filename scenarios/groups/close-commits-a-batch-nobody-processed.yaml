@@ -51,8 +51,10 @@ ask:
       No. A crash commits nothing, so the same 100 records are redelivered after each restart. The group makes no
       progress, but it skips no record.
 show:
-  - committed offset, close() with auto-commit: committed(closed, t-0)
-  - ... a crash: committed(killed, t-0)
-  - ... close() without auto-commit: committed(careful, t-0)
-  - records processed by the first group: processed(closed)
+  - records processed before close(): processed(closed)
+  - committed offset after close() with auto-commit: committed(closed, t-0)
+  - committed offset after a crash: committed(killed, t-0)
+  - committed offset after close() without auto-commit: committed(careful, t-0)
+  - records redelivered after the crashes: redelivered(killed)
+  - records redelivered without auto-commit: redelivered(careful)
 plots: [values]

@@ -29,8 +29,8 @@ expect:
   - skipped(database) == 0
   - redelivered(kafka) between 100 and 500
 show:
-  - records redelivered, offset in the database: redelivered(database)
-  - records redelivered, offset committed to Kafka: redelivered(kafka)
+  - records redelivered after a crash, offset in the database: redelivered(database)
+  - records redelivered after a crash, offset committed to Kafka: redelivered(kafka)
 plots: [values]
 ask:
   - question: >-

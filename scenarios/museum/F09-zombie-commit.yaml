@@ -42,6 +42,6 @@ ask:
       The late commit is accepted, and the committed offset goes back to 150. Consumers that use assign() are not group
       members and have no generation, so the coordinator cannot fence them.
 show:
-  - offset after commits of 200, then 150, with subscribe(): committed(billing, orders-0)
-  - ... with assign(): committed(loose, orders-0)
+  - committed offset with subscribe(), after a commit of 200 and a late commit of 150: committed(billing, orders-0)
+  - committed offset with assign(), after the same commits: committed(loose, orders-0)
 plots: [values]

@@ -47,6 +47,8 @@ ask:
       poll() throws OffsetOutOfRangeException instead of skipping. With earliest, the consumer only logs that its
       position was out of range.
 show:
-  - position of the consumer at the end: position(billing/1, orders-0)
+  - committed offset (the log starts at 5,000): committed(billing, orders-0)
+  - position after one poll(): position(billing/1, orders-0)
+  - records skipped: skipped(billing)
   - exceptions from poll(): exceptions(billing)
 plots: [values]

@@ -36,4 +36,7 @@ ask:
     next.answer: >-
       The record is in the log only once. The retry has the same producer ID and sequence number as the original. The
       broker detects the duplicate and returns the original offset without appending the record again.
+show:
+  - retries after the lost acknowledgement: retries(checkout)
+  - log after one send() of r0: values(orders-0)
 plots: [values]

@@ -37,5 +37,6 @@ ask:
       resent record. If the first transaction had already committed, a resend is still a duplicate. To prevent that,
       commit the progress through the source in the same transaction.
 show:
-  - log after r0 is sent before and after the restart: values(orders-0)
+  - log when the producer crashes, before the acknowledgement: values(orders-0) at kill
+  - log after the restarted application sends r0 again: values(orders-0)
 plots: [values]

@@ -33,6 +33,7 @@ expect:
 show:
   - committed records before the crashes: values(orders-0) at first
   - log after two leader changes: values(orders-0)
+  - acknowledged records lost: lost(checkout)
 plots: [values]
 ask:
   - question: >-

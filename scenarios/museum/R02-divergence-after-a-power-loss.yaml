@@ -47,3 +47,4 @@ ask:
 plots: [values]
 show:
   - offsets at which the replicas differ: diverged(orders-0)
+  - acknowledged records lost: lost(checkout)

@@ -56,3 +56,4 @@ plots: [values]
 show:
   - log of the leader: values(orders-0)
   - log of the follower, broker 3: values(orders-0 on broker 3)
+  - offsets at which the replicas differ: diverged(orders-0)

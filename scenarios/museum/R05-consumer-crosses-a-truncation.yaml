@@ -50,5 +50,7 @@ ask:
       The consumer stores the leader epoch of the last record that it consumed (KIP-320). After a leader change, it asks
       the new leader where that epoch ends. Here it detects the truncation and moves back to offset 40.
 show:
-  - records skipped by the consumer: skipped(billing)
+  - records lost in the unclean election: lost(checkout)
+  - new records skipped by the consumer: skipped(billing)
+  - records delivered: delivered(billing)
 plots: [values]

@@ -41,6 +41,7 @@ show:
   - ISR while broker 2 is empty: isr(orders-0) at kill
   - records acknowledged: acked(checkout)
   - records in the log after the leader crashes: log_end(orders-0)
+  - acknowledged records lost: lost(checkout)
 plots: [values]
 ask:
   - question: >-

@@ -49,6 +49,6 @@ ask:
       The consumer must discard its table and rebuild it from the beginning of the topic. A replay into the old table is
       not enough, because the tombstone is gone. The rebuild must finish within delete.retention.ms.
 show:
-  - value of the deleted key for the paused consumer: table(slow, anna)
+  - stale value of the deleted key, kept by the consumer that missed the tombstone: table(slow, anna)
   - value of the deleted key for a new consumer: table(fresh, anna)
 plots: [values]

@@ -43,6 +43,7 @@ expect:
   - log_end(orders-0) == 24
   - lost(shop) == 1
 show:
+  - acknowledged records lost in the torn batch: lost(shop)
   - records in the log: log_end(orders-0)
   - records that the consumer gets: delivered(billing)
 ask:

@@ -41,7 +41,8 @@ expect:
   - table(cache, bert) == old
   - leader(users-0) == 1
 show:
-  - value of key anna after compaction and a failover: table(cache, anna)
+  - value of key anna, whose update was truncated after compaction: table(cache, anna)
+  - value of key bert, which had no update: table(cache, bert)
 ask:
   - question: >-
       In Kafka 3.0, a leader compacts a key whose newest value is not replicated yet. It later truncates that value.

@@ -54,5 +54,7 @@ ask:
       Each commit or abort increments the producer epoch, so each transaction has its own epoch. The delayed request
       carries the old epoch and cannot end the next transaction. Consumers receive only the first transaction.
 show:
-  - committed (the producer aborted x): read(careful)
+  - log of partition 0 (the application commits a and aborts x): values(t-0)
+  - read with read_committed: read(careful)
+  - records read although the application aborted them: count(read(careful)) - 1
 plots: [values]

@@ -46,5 +46,6 @@ ask:
 show:
   - records in the log (x is aborted): values(t-0)
   - records that a read_committed consumer reads: read(careful)
-  - offsets (markers at 2, 4, 6 and 8): offsets(t-0)
+  - transaction markers: log_end(t-0) - count(values(t-0))
+  - offsets used: log_end(t-0)
 plots: [values]

@@ -53,7 +53,7 @@ ask:
       The application should seek() each assigned partition back to its committed offset, or to its starting offset if
       there is no commit. The next poll() then returns the input of the aborted transaction again.
 show:
-  - records polled (the transaction for a aborts): read(biller)
-  - committed offset after the abort: committed(biller, in-0) at then
+  - committed offset after the transaction for a aborts: committed(biller, in-0) at then
   - position after the abort: position(biller/1, in-0) at then
+  - records polled (the output for a is lost unless a is polled again): read(biller)
 plots: [values]

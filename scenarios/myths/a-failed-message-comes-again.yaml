@@ -31,8 +31,8 @@ expect:
   - committed(naive, orders-0) == 3
   - read(careful) == [a, bad, bad]
 show:
-  - records read without seek(): read(naive)
-  - records read with seek(): read(careful)
+  - records read without seek() (bad fails and is skipped): read(naive)
+  - records read with seek() (bad fails and is retried): read(careful)
 ask:
   - question: >-
       Record bad fails, so consumer naive does not commit it. The consumer polls again, commits the result and restarts.

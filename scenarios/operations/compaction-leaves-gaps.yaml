@@ -29,10 +29,10 @@ expect:
   - read(table) == [d1, b2, c2, e1]
   - exceptions(table) == 0
 show:
+  - values written (the letter is the key): values(prices-0) at roll
   - offsets before compaction: offsets(prices-0) at roll
-  - offsets after compaction: offsets(prices-0)
-  - values after compaction: values(prices-0)
-  - values read from offset 1: read(table)
+  - offsets after one more record and compaction: offsets(prices-0)
+  - records read after a seek() to offset 1: count(read(table))
 ask:
   - question: >-
       A log has offsets 0 to 6. Compaction removes the records at offsets 1 and 2. A consumer then seeks to offset 1.

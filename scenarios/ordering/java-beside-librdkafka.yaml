@@ -36,4 +36,4 @@ ask:
       can then be consumed before its older ones. Stop the producer and let the consumers catch up before the change.
 plots: [values]
 show:
-  - keys that are in two partitions: split_keys(support)
+  - keys that are in two partitions, of 100: split_keys(support)

@@ -53,5 +53,8 @@ ask:
     next.answer: >-
       The log contains only a, b. The broker finds the sequence number of the late request among the producer's last
       five batches and does not append the record again.
+show:
+  - log after the retry of a and the send() of b: values(t-0) at arrives
+  - log after the delayed request with a arrives: values(t-0)
 plots: [values]
 labels: { p: producer }

@@ -22,6 +22,7 @@ expect:
   - keyed: out_of_order(mail, key) == 0
   - in-turn: out_of_order(mail, key) > 0
 show:
+  - events in each partition: log_end(orders)
   - events delivered after a later event of the same order: out_of_order(mail, key)
 ask:
   - question: >-

@@ -27,6 +27,8 @@ expect:
   - dead-letter-topic: [dead_lettered(sink) == 1, lag(sink) == 0, log_end(orders-dlq-0) == 1]
 show:
   - running tasks at the end: members(sink)
+  - records still waiting, of 5: lag(sink)
+  - bad records dropped: given_up(sink)
   - records in the dead letter topic: log_end(orders-dlq-0)
 plots: [values]
 ask:

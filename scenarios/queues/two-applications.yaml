@@ -50,7 +50,7 @@ show:
   - ... to billing, own RabbitMQ queue: delivered(own-billing)
   - ... to billing, shared queue: delivered(half-billing)
   - ... to audit, shared queue: delivered(half-audit)
-  - failed direct calls to a service that is down: failed(caller-of-nobody)
+  - without a broker, failed calls to a service that is down: failed(caller-of-nobody)
 ask:
   - question: >-
       Two applications each need every order, and both consume the same RabbitMQ queue. 1,000 orders arrive. How many

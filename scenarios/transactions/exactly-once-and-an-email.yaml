@@ -39,7 +39,8 @@ expect:
   - read(books) == [invoice]
   - committed(biller, orders-0) == 1
 show:
-  - emails sent: delivered(biller)
+  - orders placed: acked(customer)
+  - emails sent, before and after a crash: delivered(biller)
   - invoices committed: delivered(books)
 ask:
   - question: >-

@@ -38,7 +38,7 @@ show:
   - duplicates in the log: duplicated()
   - debits in the log (debit-2 is in a transaction): values(debits-0)
   - credits in the log (both producers crashed): values(credits-0)
-  - visible to read_committed consumers: read(books)
+  - read with read_committed (half a transfer, from the idempotent producer): read(books)
 ask:
   - question: >-
       Two producers each write a debit and crash before the credit. One is idempotent, and the other uses a transaction.

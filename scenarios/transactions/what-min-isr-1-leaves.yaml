@@ -42,6 +42,8 @@ expect:
 show:
   - records read of the transaction (debit, credit): read(auditor)
   - transaction state at the coordinator: transaction_state(bank)
+  - acknowledged records lost: lost(bank)
+  - failed records, reported to the producer: failed(bank)
 plots: [values]
 ask:
   - question: >-

@@ -229,11 +229,11 @@ TEST_CASE("the producers of queues have series, and the bars of one unit are pro
 
 TEST_CASE("a list of records becomes boxes, and a repeated value has another colour", "[plot]") {
   const std::vector<ValueRow> rows = value_rows(runs_from("P06-the-application-sends-again"));
-  REQUIRE(rows.size() == 1);
-  CHECK(rows.front().lists.front() == std::vector<std::string>{"r0", "r0"});
+  REQUIRE(rows.size() == 2);
+  CHECK(rows.back().lists.front() == std::vector<std::string>{"r0", "r0"});
   Chart chart;
   add_value_rows(rows, chart, 2);
-  CHECK(chart.panels.front().boxes.at(0).colour != chart.panels.front().boxes.at(1).colour);
+  CHECK(chart.panels.front().boxes.at(1).colour != chart.panels.front().boxes.at(2).colour);
 }
 
 TEST_CASE("waiting for linger.ms is no write outage", "[plot]") {
