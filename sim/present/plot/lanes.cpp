@@ -19,6 +19,7 @@ constexpr double kArrowHead = 0.8;    // ems
 constexpr double kOverhang = 2;       // ems that a label may extend into the gap right of its column
 constexpr std::size_t kStripRows = 5, kLabelForms = 4, kMinSeries = 3;
 constexpr const char* kLongestLaneName = "write outages";
+constexpr int kAlertColour = Palette::pale_blue;
 constexpr const char* kFirstJoin = "first join";
 
 std::string partitions_text(const std::set<std::string>& partitions) {
@@ -75,6 +76,62 @@ std::vector<LaneEvent> alert_events(const RunData& run) {
     if (const double begin = number_of(alert["firing_s"]); begin <= run.last)
       events.push_back({begin, std::fmin(number_of(alert["end_s"]), run.last), alert["name"].string() + " fires"});
   return events;
+}
+
+// Returns the times in which the ISR of some partition with a leader is below min.insync.replicas.
+std::vector<LaneEvent> below_min_isr_events(const RunData& run) {
+  constexpr double kBelowMinIsr = 1;  // a state in series/availability.csv
+  std::vector<LaneEvent> spans, events;
+  const std::vector<std::string> partitions = clients_with_column(run.availability, " state");
+  for (const std::string& partition : partitions) {
+    const Points states = run.points(&RunData::availability, partition + " state");
+    for (std::size_t i = 1; i < states.size(); ++i)
+      if (states[i - 1].y == kBelowMinIsr) spans.push_back({states[i - 1].x, states[i].x, partition});
+  }
+  stable_order(spans, [](const LaneEvent& a, const LaneEvent& b) { return a.begin < b.begin; });
+  std::set<std::string> affected;
+  for (const LaneEvent& span : spans) {
+    if (events.empty() || span.begin > events.back().end) {
+      events.push_back(span);
+      affected.clear();
+    }
+    affected.insert(span.label);
+    LaneEvent& event = events.back();
+    event.end = std::max(event.end, span.end);
+    const std::string which = affected.size() < partitions.size() ? partitions_text(affected) + " " : "";
+    event.label = event.series = which + "below min.insync.replicas";
+    event.shorter = {which + "below min ISR"};
+  }
+  std::erase_if(events, [&](const LaneEvent& event) { return event.end - event.begin < kSameTime * run.last; });
+  return events;
+}
+
+// Runs that are below min.insync.replicas at the same time share a bar.
+EventLane below_min_isr_lane(std::span<const RunData> runs) {
+  EventLane lane{"", Hue::below_min_isr, Hue::below_min_isr, 3};
+  std::vector<std::vector<std::string>> names;  // of the runs that have each event
+  for (const RunData& run : runs)
+    for (const LaneEvent& event : below_min_isr_events(run)) {
+      const auto differs = [&](const LaneEvent& other) {
+        return other.label != event.label ||
+               std::max(std::abs(other.begin - event.begin), std::abs(other.end - event.end)) > kSameTime * run.last;
+      };
+      std::size_t i = 0;
+      while (i < names.size() && differs(lane.events[i])) ++i;
+      if (i == names.size()) {
+        lane.events.push_back(event);
+        names.emplace_back();
+      }
+      names[i].push_back(name_of(runs, run));
+    }
+  for (std::size_t i = 0; i < names.size(); ++i) {
+    if (names[i].size() >= runs.size()) continue;
+    std::string only;
+    for (const std::string& name : names[i]) only += (only.empty() ? " (in " : ", ") + name;
+    LaneEvent& event = lane.events[i];
+    for (std::string* text : {&event.label, &event.series, &event.shorter.front()}) *text += only + ")";
+  }
+  return lane;
 }
 
 std::vector<LaneEvent> rebalance_events(const RunData& run) {
@@ -175,7 +232,7 @@ std::vector<LaneEvent> outage_events(const RunData& run, bool writes) {
 // Returns the positions on the lane at which the event's label can start, the best first.
 std::vector<double> label_starts(const LaneEvent& event, double length, double last, double em) {
   std::vector<double> starts{(event.is_arrow ? event.end : event.begin) + kLabelGap * em};
-  if (event.is_arrow && event.end - event.begin > length + 3 * em)
+  if (event.is_arrow && event.end - event.begin > length + 2 * em)
     starts.push_back((event.begin + event.end - length) / 2);
   starts.push_back(event.begin - length);
   std::erase_if(starts, [&](double start) { return start < 0 || start + length > last + kOverhang * em; });
@@ -190,11 +247,12 @@ std::vector<PlacedEvent> place_in_rows(const std::vector<LaneEvent>& events, std
   const auto length_of = [&](const std::string& label) { return (text_width(label) + kLabelGap) * em; };
   std::vector<std::vector<std::pair<double, double>>> occupied(rows);
   std::vector<PlacedEvent> placed;
-  for (const LaneEvent& event : events) {
+  for (LaneEvent event : events) {
     std::string label = event.label;
     const auto fits = [&] { return !label_starts(event, length_of(label), last, em).empty(); };
     for (std::size_t form = 0; form < event.shorter.size() && (form < skipped || !fits()); ++form)
       label = event.shorter[form];
+    if (!fits() && event.is_arrow) event.begin = event.end;  // a tick leaves more space for the label
     if (!fits())
       label = elide_end(label,
                         std::max(event.begin, last + em - (event.is_arrow ? event.end : event.begin)) / em - kLabelGap);
@@ -283,13 +341,28 @@ std::vector<PlacedEvent> place_on_axis(EventLane lane, const Axis& x, double wid
   return placed;
 }
 
+// In a lane that needs labels, the events without one stay only if they continue the series in the row above them.
+std::vector<PlacedEvent> visible_events(const EventLane& lane, const Axis& x, double width) {
+  std::vector<PlacedEvent> placed = place_on_axis(lane, x, width);
+  if (!lane.needs_labels) return placed;
+  const std::size_t rows = rows_used(placed);
+  std::set<std::string> above;
+  for (const PlacedEvent& mark : placed)
+    if (mark.row + 2 == rows) above.insert(mark.event.series);
+  std::erase_if(placed, [&](const PlacedEvent& mark) {
+    return mark.event.label.empty() &&
+           (rows > lane.max_rows || above.size() != 1 || !above.contains(mark.event.series));
+  });
+  return placed;
+}
+
 // Each column has the same lanes. `priority` lists their indices. The first of them is drawn even if it is too high.
 std::vector<Panel> strips_of(const std::vector<std::vector<EventLane>>& lanes, const std::vector<std::size_t>& priority,
                              const Axis& x, double width, double max_height) {
   std::vector<std::size_t> rows(priority.size());
   for (const std::size_t lane : priority) {
     for (const std::vector<EventLane>& of_column : lanes)
-      rows[lane] = std::max(rows[lane], rows_used(place_on_axis(of_column[lane], x, width)));
+      rows[lane] = std::max(rows[lane], rows_used(visible_events(of_column[lane], x, width)));
     if (lane != priority.front() && kLaneHeight * static_cast<double>(rows[lane]) > max_height) rows[lane] = 0;
     max_height -= kLaneHeight * static_cast<double>(rows[lane]);
   }
@@ -299,7 +372,7 @@ std::vector<Panel> strips_of(const std::vector<std::vector<EventLane>>& lanes, c
     strip.framed = false;
     for (std::size_t lane = 0; lane < rows.size(); ++lane) {
       if (rows[lane] == 0) continue;
-      draw_lane(of_column[lane], place_on_axis(of_column[lane], x, width), (x.high - x.low) / width, strip);
+      draw_lane(of_column[lane], visible_events(of_column[lane], x, width), (x.high - x.low) / width, strip);
       strip.rows.push_back({strip.height + kLaneHeight / 2, of_column[lane].name});
       strip.height += kLaneHeight * static_cast<double>(rows[lane]);
     }
@@ -383,10 +456,11 @@ LaneEvent entry_event(std::span<const RunData> runs, const Mark& mark, const std
   if (role.empty() || name != 0 || !brief.starts_with(host) ||
       std::any_of(runs.begin() + 1, runs.end(), [&](const RunData& run) { return role_at_fault(run, mark) != role; }))
     return event;
-  const std::string word = role.substr(0, role.find(' ')), brief_effect = brief.substr(host.size());
+  const std::string brief_effect = brief.substr(host.size());
   event.label = host + " (" + role + ")" + effect;
-  event.shorter = {host + " (" + word + ")" + effect, host + " (" + word + ")" + brief_effect,
-                   marks.size() == 1 ? word + brief_effect : brief};
+  const bool has_one_role = role.find(' ') == std::string::npos;
+  event.shorter = {host + " (" + role + ")" + brief_effect,
+                   has_one_role && marks.size() == 1 ? role + brief_effect : brief};
   return event;
 }
 
@@ -424,9 +498,17 @@ std::vector<LaneEvent> reaction_events(std::span<const RunData> runs, const Axis
     const std::string least = short_seconds(*std::min_element(delays.begin(), delays.end())),
                       most = short_seconds(*std::max_element(delays.begin(), delays.end())),
                       delay = least == most ? most : least + " to " + most;
-    const std::string full = name + " after " + delay;
-    events.push_back({reaction.cause, reaction.at, full, {full, full, name}, series, true, rank});
-    if (reaction.kind == producer_switch) events.back().shorter = {name, name, name, "switches"};
+    const std::string repair = repair_name(runs.front(), reaction),
+                      when = repair.empty() ? " after " + delay : " " + delay + " after " + repair,
+                      brief =
+                          reaction_name(runs.front(), {reaction.kind, reaction.cause, reaction.at, "", reaction.count});
+    events.push_back({reaction.cause,
+                      reaction.at,
+                      name + when,
+                      {name + when, brief + when, brief + " after " + delay},
+                      series,
+                      true,
+                      rank});
   }
   return events;
 }
@@ -449,13 +531,14 @@ std::vector<EventLane> lanes_of(const RunData& run) {
           {"rebalances", Hue::recovery, Hue::recovery, 2, rebalance_events(run)},
           {kLongestLaneName, Hue::in_producer, Hue::in_producer, 3, outage_events(run, true)},
           {"read outages", Hue::in_log, Hue::in_log, 3, outage_events(run, false)},
-          {"alerts", Palette::black, Palette::yellow, 2, alert_events(run)}};
+          {"alerts", Palette::black, kAlertColour, 2, alert_events(run)}};
 }
 
 std::vector<PlacedEvent> place_events(const EventLane& lane, double last, double width) {
   std::vector<LaneEvent> events = lane.events;
   stable_order(events, [](const LaneEvent& a, const LaneEvent& b) { return a.begin < b.begin; });
   constexpr std::size_t kMaxSeparateLabels = 8;
+  const std::size_t spare_rows = lane.needs_labels ? 0 : 1;  // for the events without a label
   for (const bool as_series : {events.size() > kMaxSeparateLabels, true}) {
     std::vector<LaneEvent> labelled = events;
     if (as_series) label_series(labelled);
@@ -463,7 +546,7 @@ std::vector<PlacedEvent> place_events(const EventLane& lane, double last, double
         std::count_if(labelled.begin(), labelled.end(), [](const LaneEvent& event) { return !event.label.empty(); });
     for (std::size_t skipped = 0; skipped < kLabelForms; ++skipped) {
       std::vector<PlacedEvent> placed =
-          place_in_rows(labelled, lane.max_rows - (labels < std::ssize(events) ? 1 : 0), skipped, last, width);
+          place_in_rows(labelled, lane.max_rows - (labels < std::ssize(events) ? spare_rows : 0), skipped, last, width);
       if (labels == std::count_if(placed.begin(), placed.end(),
                                   [](const PlacedEvent& mark) { return !mark.event.label.empty(); }))
         return placed;
@@ -471,7 +554,7 @@ std::vector<PlacedEvent> place_events(const EventLane& lane, double last, double
   }
   label_series(events);
   stable_order(events, [](const LaneEvent& a, const LaneEvent& b) { return a.end - a.begin > b.end - b.begin; });
-  return place_in_rows(events, lane.max_rows - 1, 2, last, width);
+  return place_in_rows(events, lane.max_rows - spare_rows, 2, last, width);
 }
 
 Panel empty_strip() {
@@ -502,7 +585,7 @@ std::vector<Panel> timeline_strips(RunColumns columns, const Axis& x, double wid
       for (const std::string& name : names) only += (!only.empty() ? ", " : is_unique ? " (only in " : " (in ") + name;
       lane.events.push_back(entry_event(runs, mark, names.size() < runs.size() ? only + ")" : ""));
     }
-    const EventLane reactions{"", Hue::recovery, Hue::recovery, 0, reaction_events(runs, x), Hue::recovery};
+    const EventLane reactions{"", Hue::recovery, Hue::recovery, 0, reaction_events(runs, x), Hue::recovery, true};
     if (reactions.events.size() > 1) lane.max_rows = 3;
     entry_rows = std::max(entry_rows, rows_used(place_on_axis(lane, x, width)));
     lanes.push_back({lane, reactions});
@@ -519,15 +602,16 @@ std::vector<Panel> timeline_strips(RunColumns columns, const Axis& x, double wid
       std::erase_if(of_column.back().events, [&](const LaneEvent& event) { return is_crowded && event.rank == rank; });
   }
   for (std::size_t i = 0; i < columns.size(); ++i) {
-    EventLane alerts{"", Palette::black, Palette::yellow, 4};
+    EventLane alerts{"", Palette::black, kAlertColour, 4};
     for (const RunData& run : columns[i])
       for (const LaneEvent& alert : alert_events(run)) {
         const std::string label = alert.label + (columns[i].size() > 1 ? " (in " + name_of(columns[i], run) + ")" : "");
         alerts.events.push_back({alert.begin, alert.end, "alert " + label, {label}, label});
       }
+    lanes[i].push_back(below_min_isr_lane(columns[i]));
     lanes[i].push_back(std::move(alerts));
   }
-  return strips_of(lanes, {0, 1, 2}, x, width, HUGE_VAL);
+  return strips_of(lanes, {0, 1, 2, 3}, x, width, HUGE_VAL);
 }
 
 std::vector<Panel> event_strips(RunColumns columns, const Axis& x, double width, double max_height) {

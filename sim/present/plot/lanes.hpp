@@ -26,6 +26,7 @@ struct EventLane {
   std::size_t max_rows = 2;
   std::vector<LaneEvent> events{};
   int text_colour = Palette::black;
+  bool needs_labels = false;  // the strip leaves out events that no label explains
 };
 
 /// Returns all lanes of a run, including the empty ones, in a fixed order.

@@ -375,12 +375,28 @@ std::string reaction_name(const RunData& run, const Reaction& reaction) {
   std::string name = kNames[static_cast<std::size_t>(reaction.kind)];
   if (reaction.kind <= preferred_election && reaction.count > 1) name += "s";
   if (reaction.kind == isr_shrink && std::isnan(reaction.cause)) return "ISR shrinks";
-  // `records` also has the member `total`.
+  const auto shares_column = [&](const char* clients) {
+    for (const std::string& other : run.result[clients].keys())
+      if (other != reaction.client && other != "total" && !lists_name(run.other_clients, other))
+        return !reaction.client.empty();
+    return false;
+  };
   if (reaction.kind == producer_switch)
-    return run.result["records"].keys().size() > 2 ? run.label_of(reaction.client) + " switches" : name;
-  return !reaction.client.empty() && run.result["groups"].keys().size() > 1
-             ? run.label_of(reaction.client) + ": " + name
-             : name;
+    return shares_column("records") ? run.label_of(reaction.client) + " switches" : name;
+  return shares_column("groups") ? run.label_of(reaction.client) + ": " + name : name;
+}
+
+std::string repair_name(const RunData& run, const Reaction& reaction) {
+  std::string name;
+  for (const Mark& mark : run.marks) {
+    if (is_same_instant(mark.begin, reaction.cause)) return "";
+    if (!mark.fault || !is_same_instant(mark.end, reaction.cause)) continue;
+    const char* repair = lists_name({"crash", "power_loss", "shutdown", "restart"}, mark.verb) ? "the restart"
+                         : lists_name({"freeze", "sleep"}, mark.verb)                          ? "the pause ends"
+                                                                                               : "the repair";
+    name = name.empty() || name == repair ? repair : "the repair";
+  }
+  return name;
 }
 
 std::vector<double> reaction_times(const RunData& run) {

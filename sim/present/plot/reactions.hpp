@@ -38,6 +38,8 @@ struct Reaction {
 std::vector<Reaction> reactions_of(const RunData& run);
 /// Returns the reaction without its delay, such as "new leaders".
 std::string reaction_name(const RunData& run, const Reaction& reaction);
+/// Returns a name such as "the restart" if the end of a fault caused the reaction, and otherwise "".
+std::string repair_name(const RunData& run, const Reaction& reaction);
 /// Returns the times of the elections and rebalances that have a cause, or none if there are more than six.
 std::vector<double> reaction_times(const RunData& run);
 

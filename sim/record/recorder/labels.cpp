@@ -163,6 +163,17 @@ std::string hosts_with_kind(const View& view, const std::vector<HostIndex>& host
   return kind + (hosts.size() > 1 ? "s " : " ") + names;
 }
 
+// Returns "billing" for several hosts that are all named like "billing/1", and otherwise "".
+std::string common_client_name(const View& view, const std::vector<HostIndex>& hosts) {
+  std::string common;
+  for (const HostIndex host : hosts) {
+    const std::string& name = view.host(host).name;
+    if (common.empty()) common = name.substr(0, name.find('/'));
+    if (!name.starts_with(common + "/")) return "";
+  }
+  return hosts.size() > 1 ? common : "";
+}
+
 }  // namespace
 
 std::string verb_name(const Entry& entry) { return std::string{entry.verb().name}; }
@@ -195,9 +206,18 @@ std::string rate_text(const RateSpec& rate) {
 
 EntryLabel plot_label(const View& view, const Entry& entry, const std::vector<HostIndex>& hosts) {
   const bool several = hosts.size() != 1;
-  const std::string count = std::to_string(hosts.size()) + " " + common_host_kind(view, hosts) + "s";
-  const std::string names = hosts.size() > 3 ? count : hosts_text(view, hosts), few = hosts.size() > 1 ? count : names;
-  const std::string who = hosts.size() > 3 ? count : hosts_with_kind(view, hosts);
+  const std::string client = common_client_name(view, hosts), of_client = client.empty() ? "" : " of " + client;
+  // A whole group gets no number, because its hosts include the members that join later.
+  const bool is_whole =
+      !client.empty() &&
+      std::ssize(hosts) == std::count_if(view.hosts().begin(), view.hosts().end(),
+                                         [&](const Host& host) { return host.name.starts_with(client + "/"); });
+  const bool is_counted = is_whole || hosts.size() > 3;
+  const std::string number = is_whole ? "all" : std::to_string(hosts.size());
+  const std::string count = number + " " + common_host_kind(view, hosts) + "s" + of_client;
+  const std::string names = is_counted ? count : hosts_text(view, hosts);
+  const std::string few = !client.empty() ? number + of_client : hosts.size() > 1 ? count : names;
+  const std::string who = is_counted ? count : hosts_with_kind(view, hosts);
   const std::string does = " " + verb_word(entry, several);
   if (const auto* note = entry.get_if<verbs::Note>()) return {note->text, ""};
   if (entry.get_if<verbs::NetworkFault>() != nullptr) return network_label(entry, names, who + does);
