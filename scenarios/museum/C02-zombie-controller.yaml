@@ -49,3 +49,4 @@ ask:
 plots:
   - Leader of orders-0 (broker ID), in ZooKeeper: leader(orders-0)
   - Leader of orders-0 (broker ID), known to broker 3: believes(broker 3, leader(orders-0))
+  - latency

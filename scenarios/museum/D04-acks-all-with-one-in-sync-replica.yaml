@@ -29,7 +29,7 @@ expect:
   - kafka-0-10: [lost(checkout) > 200, diverged(orders) > 0]
   - kafka-0-11: [lost(checkout) == 0, unavailable(orders-0) > 15s]
   - min-isr-2: [lost(checkout) == 0, "errors(checkout, NOT_ENOUGH_REPLICAS) > 0"]
-plots: [offsets, lost]
+plots: [latency, lost]
 ask:
   - question: >-
       Kafka 0.10 runs with its default settings, and the producer uses acks=all. The leader cannot reach its followers

@@ -32,6 +32,7 @@ show:
 plots:
   - Offsets, log end: log_end(orders-0)
   - Offsets, high watermark: high_watermark(orders-0)
+  - duplicated
 ask:
   - question: >-
       A producer without idempotence gets NOT_ENOUGH_REPLICAS_AFTER_APPEND, and retries until it succeeds. How often is

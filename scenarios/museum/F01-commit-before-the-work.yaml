@@ -25,7 +25,10 @@ show:
   - records committed before processing: committed(billing, orders-0)
   - records processed before the crash: processed(billing)
   - records never processed: never_processed(billing)
-plots: [waiting]
+plots:
+  - Records, committed: committed(billing, orders-0)
+  - Records, processed: processed(billing)
+  - Records never processed: never_processed(billing)
 ask:
   - question: A consumer polls and commits ten records. It crashes after processing four. Who processes the other six?
     until: kill

@@ -48,4 +48,6 @@ ask:
 show:
   - rebalances for 4 consumers: rebalances(billing)
   - longest pause of a partition: rebalance_pause(billing)
-plots: [ownership]
+plots:
+  - Rebalances: rebalances(billing)
+  - backlog

@@ -32,7 +32,10 @@ expect:
   - close: ["committed(billing, orders-0) == 37", failures(billing) == 3, members(billing) == 0]
   - skip: [given_up(billing) == 1, failures(billing) == 4, position_lag(billing) < 25]
   - dead-letter: [dead_lettered(billing) == 1, failures(billing) == 1, position_lag(billing) < 25]
-plots: [waiting]
+plots:
+  - waiting
+  - Poison pills, skipped: given_up(billing)
+  - Poison pills, dead-lettered: dead_lettered(billing)
 ask:
   - question: >-
       The record at offset 37 always fails, and the consumer retries it forever. Which offset is committed after one

@@ -30,8 +30,9 @@ show:
   - UNKNOWN_PRODUCER_ID errors: errors(checkout, UNKNOWN_PRODUCER_ID)
   - producer epoch at the end: producer_epoch(checkout)
 plots:
-  - Offsets, log end: log_end(orders-0)
-  - Offsets, log start: log_start(orders-0)
+  - Records in the log: log_end(orders-0) - log_start(orders-0)
+  - Producer, records acknowledged: acked(checkout)
+  - Producer, UNKNOWN_PRODUCER_ID errors: errors(checkout, UNKNOWN_PRODUCER_ID)
 ask:
   - question: >-
       An idempotent producer is idle until retention has deleted all its records. It then sends another record. What

@@ -38,7 +38,7 @@ show:
   - ISR when broker 1 loses power: isr(orders-0) at power
   - next leader: leader(orders)
   - acknowledged records lost: lost(checkout)
-plots: [offsets]
+plots: [offsets, lost]
 ask:
   - question: >-
       Kafka 3.9 has acknowledged 20 records on three replicas, with min.insync.replicas=2. Both followers leave the ISR,

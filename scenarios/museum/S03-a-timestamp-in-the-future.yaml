@@ -28,7 +28,9 @@ expect:
 show:
   - log start offset: log_start(events-0)
   - log end offset: log_end(events-0)
-plots: [offsets]
+plots:
+  - Records in the log: log_end(events-0) - log_start(events-0)
+  - Records rejected for a future timestamp: failed(device)
 ask:
   - question: >-
       A topic has retention.ms=30000. After 100 records it gets one record whose timestamp is 30 days ahead, and then

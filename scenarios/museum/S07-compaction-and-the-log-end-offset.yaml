@@ -46,4 +46,6 @@ ask:
     next.answer: >-
       The new replica fetches that batch, which has offset 10, so its log end offset jumps to 11. It has then caught up
       and joins the ISR, and the reassignment completes.
-plots: [offsets]
+plots:
+  - Log end offset, leader: log_end(events-0 on broker 1)
+  - Log end offset, new replica: log_end(events-0 on broker 2)

@@ -23,7 +23,8 @@ show:
   - records written in 20 min: log_end(visits-0)
   - log start offset: log_start(visits-0)
   - records still stored, with retention.ms of 1 min: log_end(visits-0) - log_start(visits-0)
-plots: [offsets]
+plots:
+  - Records stored with a retention of 1 min: log_end(visits-0) - log_start(visits-0)
 expect:
   - retention-alone: log_start(visits-0) == 0
   - short-segments: log_start(visits-0) between 8000 and 11400

@@ -25,7 +25,9 @@ variants:
 show:
   - backlog at 10 s, before partitions are added: unread(billing) at 10s
   - backlog 20 s later: unread(billing) at later
-plots: [processed]
+plots:
+  - Backlog: unread(billing)
+  - Records delivered out of key order: out_of_order(billing, key)
 expect:
   - six: count(assignment(billing/6)) == 1 at later
   - unread(billing) > 1000 at later
