@@ -78,15 +78,20 @@ std::vector<LaneEvent> alert_events(const RunData& run) {
   return events;
 }
 
-// Returns the times in which the ISR of some partition with a leader is below min.insync.replicas.
+// Returns the times in which the ISR of some partition is below min.insync.replicas.
 std::vector<LaneEvent> below_min_isr_events(const RunData& run) {
   constexpr double kBelowMinIsr = 1;  // a state in series/availability.csv
   std::vector<LaneEvent> spans, events;
   const std::vector<std::string> partitions = clients_with_column(run.availability, " state");
   for (const std::string& partition : partitions) {
     const Points states = run.points(&RunData::availability, partition + " state");
-    for (std::size_t i = 1; i < states.size(); ++i)
-      if (states[i - 1].y == kBelowMinIsr) spans.push_back({states[i - 1].x, states[i].x, partition});
+    double since = HUGE_VAL;  // a time without a leader does not interrupt a span
+    for (std::size_t i = 1; i < states.size(); ++i) {
+      if (!(states[i - 1].y <= kBelowMinIsr)) since = HUGE_VAL;
+      if (states[i - 1].y != kBelowMinIsr) continue;
+      spans.push_back({std::min(since, states[i - 1].x), states[i].x, partition});
+      since = states[i].x;
+    }
   }
   stable_order(spans, [](const LaneEvent& a, const LaneEvent& b) { return a.begin < b.begin; });
   std::set<std::string> affected;
@@ -288,12 +293,15 @@ void label_series(std::vector<LaneEvent>& events) {
     for (LaneEvent& event : events)
       if (event.series == first.series && event.is_arrow == first.is_arrow)
         event = {event.begin, event.end, "", {}, event.series, event.is_arrow};
-    const std::string times = " (" + std::to_string(lengths.size()) + " times)",
+    // One arrow covers both rounds of a cooperative rebalance, so a count could contradict the summary.
+    const std::string times = first.series.ends_with("rebalance") ? " (repeated)"
+                                                                  : " (" + std::to_string(lengths.size()) + " times)",
                       least = short_seconds(*std::min_element(lengths.begin(), lengths.end())),
                       most = short_seconds(*std::max_element(lengths.begin(), lengths.end()));
     first.label =
         first.series + (!first.is_arrow ? "" : " after " + least + (least == most ? "" : " to " + most)) + times;
-    first.shorter = {first.label, first.label, first.series + times, first.series};
+    const std::string brief = first.series + (first.is_arrow ? " within " + most : "");
+    first.shorter = {first.label, first.label, brief + times, brief};
   }
 }
 
@@ -339,6 +347,17 @@ std::vector<PlacedEvent> place_on_axis(EventLane lane, const Axis& x, double wid
   for (PlacedEvent& shifted : placed)
     for (double* time : {&shifted.event.begin, &shifted.event.end, &shifted.label_at}) *time += x.low;
   return placed;
+}
+
+// Whether an event has no label, and shares none with its series.
+bool lacks_a_label(const EventLane& lane, const Axis& x, double width) {
+  std::set<std::string> unlabelled;
+  const std::vector<PlacedEvent> placed = place_on_axis(lane, x, width);
+  for (const PlacedEvent& mark : placed)
+    if (mark.event.label.empty()) unlabelled.insert(mark.event.series);
+  for (const PlacedEvent& mark : placed)
+    if (!mark.event.label.empty()) unlabelled.erase(mark.event.series);
+  return !unlabelled.empty();
 }
 
 // In a lane that needs labels, the events without one stay only if they continue the series in the row above them.
@@ -402,6 +421,11 @@ std::vector<SharedMark> shared_marks(std::span<const RunData> runs, const Axis& 
   for (const RunData& run : runs)
     for (Mark mark : run.marks) {
       if (mark.begin > x.high || affects_only_other_clients(run, mark)) continue;
+      // The end of the fault's bar already shows these entries.
+      if ((mark.verb == "heal" || mark.verb == "release") &&
+          std::any_of(run.marks.begin(), run.marks.end(),
+                      [&](const Mark& other) { return other.fault && other.end == mark.begin; }))
+        continue;
       mark.end = mark.end < run.last ? std::min(mark.end, x.high) : mark.fault ? x.high : mark.begin;
       auto same = std::find_if(marks.begin(), marks.end(), [&](const SharedMark& other) {
         return other.mark.label == mark.label && std::abs(other.mark.begin - mark.begin) <= tolerance &&
@@ -488,9 +512,10 @@ std::vector<LaneEvent> reaction_events(std::span<const RunData> runs, const Axis
     const std::string series =
         reaction_name(runs.front(), {reaction.kind, reaction.cause, reaction.at, reaction.client});
     using enum Reaction::Kind;
-    const int rank = reaction.kind == in_sync || reaction.kind == coordinator ? 2
-                     : reaction.kind == producer_switch                       ? 1
-                                                                              : 0;
+    const int rank = reaction.kind == in_sync || reaction.kind == coordinator     ? 3
+                     : reaction.kind == producer_switch                           ? 2
+                     : reaction.kind == isr_shrink || reaction.kind == controller ? 1
+                                                                                  : 0;
     if (std::isnan(reaction.cause)) {
       events.push_back({reaction.at, reaction.at, name, {}, series, false, rank});
       continue;
@@ -584,20 +609,27 @@ std::vector<Panel> timeline_strips(RunColumns columns, const Axis& x, double wid
       std::string only;
       for (const std::string& name : names) only += (!only.empty() ? ", " : is_unique ? " (only in " : " (in ") + name;
       lane.events.push_back(entry_event(runs, mark, names.size() < runs.size() ? only + ")" : ""));
+      if (mark.verb == "note") lane.events.back().rank = 1;
     }
     const EventLane reactions{"", Hue::recovery, Hue::recovery, 0, reaction_events(runs, x), Hue::recovery, true};
     if (reactions.events.size() > 1) lane.max_rows = 3;
+    if (lacks_a_label(lane, x, width))
+      std::erase_if(lane.events, [](const LaneEvent& event) { return event.rank > 0; });
+    if (lacks_a_label(lane, x, width)) ++lane.max_rows;
     entry_rows = std::max(entry_rows, rows_used(place_on_axis(lane, x, width)));
     lanes.push_back({lane, reactions});
   }
   for (std::vector<EventLane>& of_column : lanes)
-    of_column.back().max_rows = std::max<std::size_t>(kStripRows - entry_rows, 3);
+    of_column.back().max_rows = std::max<std::size_t>(kStripRows + 1 - entry_rows, 3);
   // All columns leave out the same kinds, so that a missing reaction does not look like a difference between the runs.
-  for (const int rank : {2, 1}) {
+  for (const int rank : {3, 2, 1}) {
     bool is_crowded = false;
     for (const std::vector<EventLane>& of_column : lanes)
-      for (const PlacedEvent& placed : place_on_axis(of_column.back(), x, width))
-        is_crowded = is_crowded || placed.event.label.empty() || (rank == 2 && placed.row + entry_rows >= kStripRows);
+      if (rank == 1)
+        is_crowded = is_crowded || lacks_a_label(of_column.back(), x, width);
+      else
+        for (const PlacedEvent& placed : place_on_axis(of_column.back(), x, width))
+          is_crowded = is_crowded || placed.event.label.empty() || (rank == 3 && placed.row + entry_rows >= kStripRows);
     for (std::vector<EventLane>& of_column : lanes)
       std::erase_if(of_column.back().events, [&](const LaneEvent& event) { return is_crowded && event.rank == rank; });
   }

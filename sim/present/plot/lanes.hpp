@@ -17,7 +17,7 @@ struct LaneEvent {
   std::vector<std::string> shorter{};  // other forms of the label, from the longest to the shortest
   std::string series{};  // in a crowded lane, the events that have the same text here share it as one label
   bool is_arrow = false;
-  int rank = 0;  // a crowded lane of reactions leaves out rank 2, and then rank 1
+  int rank = 0;  // a crowded lane leaves out the highest ranks first, but never rank 0
 };
 
 struct EventLane {

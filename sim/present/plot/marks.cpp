@@ -60,6 +60,13 @@ std::vector<Mark> read_marks(const Csv& faults, double last) {
                          {mark.hosts[i]}});
   }
   stable_order(marks, [](const Mark& a, const Mark& b) { return a.begin < b.begin; });
+  // A freeze ends with the process.
+  for (Mark& freeze : marks)
+    if (freeze.verb == "freeze")
+      for (const Mark& stop : marks)
+        if ((stop.verb == "crash" || stop.verb == "power_loss") && stop.hosts == freeze.hosts &&
+            stop.begin > freeze.begin)
+          freeze.end = std::min(freeze.end, stop.begin);
   return marks;
 }
 

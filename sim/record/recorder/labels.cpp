@@ -244,7 +244,9 @@ EntryLabel plot_label(const View& view, const Entry& entry, const std::vector<Ho
     return {(acl->denied != 0 ? "deny ACL on " : "allow ACL on ") + acl->resource_text(), "new ACL"};
   if (const auto* expire = entry.get_if<verbs::Expire>())
     return {who + (expire->certificate ? ": certificate expires" : ": credential is revoked"), ""};
-  if (entry.is<verbs::Shutdown>()) return {who + does, few + (several ? " shut down" : " shuts down")};
+  // The label omits "gracefully", because controlled.shutdown.enable can be false.
+  if (const char* stops = several ? " shut down" : " shuts down"; entry.is<verbs::Shutdown>())
+    return {who + stops, few + stops};
   if (verbs::is_rolling_restart(entry) && several) return {"rolling restart of " + who, "rolling restart"};
   return {who + does, does == " " ? "" : few + does};
 }
