@@ -389,7 +389,7 @@ std::string reaction_name(const RunData& run, const Reaction& reaction) {
 std::string repair_name(const RunData& run, const Reaction& reaction) {
   std::string name;
   for (const Mark& mark : run.marks) {
-    if (is_same_instant(mark.begin, reaction.cause)) return "";
+    if (is_same_instant(mark.begin, reaction.cause) && !lists_name({"heal", "start"}, mark.verb)) return "";
     if (!mark.fault || !is_same_instant(mark.end, reaction.cause)) continue;
     const char* repair = lists_name({"crash", "power_loss", "shutdown", "restart"}, mark.verb) ? "the restart"
                          : lists_name({"freeze", "sleep"}, mark.verb)                          ? "the pause ends"
