@@ -53,4 +53,8 @@ ask:
     next.answer: >-
       Nearly all sales would fail during those two minutes, because each sale depends on a response from the email
       service. To avoid that, the shop would have to store the requests and retry them itself.
-plots: [backlog]
+plots:
+  - "Consumer lag, email service: lag(email)"
+  - "Consumer lag, stock service: lag(stock)"
+  - "Failed sales, with Kafka: failed(shop)"
+  - "Failed sales, with direct calls: failed(till)"

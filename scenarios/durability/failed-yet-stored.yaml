@@ -25,7 +25,7 @@ expect:
   - longer-delivery-timeout: [duplicated(p) == 0, failed(p) == 0]
   - lost(p) == 0
   - resend: duplicated(p) <= 10  # only the requests in flight
-plots: [duplicated]
+plots: [failed, duplicated]
 ask:
   - question: >-
       The broker's responses are dropped for 25 s. The application resends every record that is reported as failed.

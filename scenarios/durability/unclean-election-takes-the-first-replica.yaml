@@ -47,7 +47,7 @@ show:
   - log end of broker 2, the first live replica: log_end(m1-0 on broker 2) at crash
   - log end of broker 3, the longest live log: log_end(m1-0 on broker 3) at crash
   - ID of the broker that is elected: leader(m1-0) at back
-plots: [offsets]
+plots: [offsets, lost]
 ask:
   - question: >-
       Partition m1-0 allows unclean leader election, and only its leader, broker 1, is in sync. Broker 2 has the first

@@ -38,7 +38,9 @@ expect:
   - kip-848: paused_partition_seconds(billing) < 5.2s after busy  # only the partition that moves
 show:
   - pause after the join, summed over all partitions: paused_partition_seconds(billing) after busy
-plots: ownership
+plots:
+  - "Rebalance pauses summed over all partitions: paused_partition_seconds(billing)"
+  - redelivered
 ask:
   - question: >-
       A group uses eager rebalancing. One of its three consumers is busy with a record for 30 s, and a fourth consumer

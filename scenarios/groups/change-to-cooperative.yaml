@@ -32,7 +32,9 @@ expect:
   - one-restart: exceptions(billing/1, InconsistentGroupProtocolException) == 1
   - members(billing) == 3
   - unread(billing) == 0
-plots: [ownership]
+plots:
+  - "Members of the group: members(billing)"
+  - "Joins rejected with InconsistentGroupProtocolException: exceptions(billing, InconsistentGroupProtocolException)"
 ask:
   - question: >-
       Three consumers use the range assignor. You restart them one at a time with only cooperative-sticky. What happens

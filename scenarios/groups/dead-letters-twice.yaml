@@ -47,4 +47,5 @@ ask:
 show:
   - copies in the dead letter topic: dead_lettered(billing)
 plots:
-  - Copies in the dead letter topic: dead_lettered(billing)
+  - "Copies in the dead letter topic: log_end(orders-dlt-0)"
+  - "Records never processed: never_processed(billing)"

@@ -54,4 +54,5 @@ ask:
 show:
   - rebalances: rebalances(billing) after deploy
   - pause, summed over all partitions: paused_partition_seconds(billing) after deploy
-plots: [ownership]
+plots:
+  - "Rebalances: rebalances(billing)"

@@ -56,4 +56,7 @@ show:
   - valid records skipped: given_up(billing)
   - valid records in the dead letter topic: dead_lettered(billing)
   - records processed out of order: processed_out_of_order(billing)
-plots: [delivery]
+plots:
+  - "Valid records skipped: given_up(billing)"
+  - "Valid records in the dead letter topic: dead_lettered(billing)"
+  - "Records processed out of order: processed_out_of_order(billing)"

@@ -45,4 +45,6 @@ ask:
 show:
   - max records in the consumer's memory: max(in_hand(billing))
   - max consumer lag: max(lag(billing))
-plots: [backlog, lag]
+plots:
+  - "Records in the consumer's memory: in_hand(billing)"
+  - lag

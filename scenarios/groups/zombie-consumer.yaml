@@ -31,7 +31,10 @@ show:
   - records redelivered to the new owner: redelivered(g)
   - records processed by both consumers: processed_again(g)
   - commits rejected with CommitFailedException: exceptions(g, CommitFailedException)
-plots: [partition-lag, redelivered]
+plots:
+  - partition-lag
+  - "Records processed twice: processed_again(g)"
+  - "Rejected commits: exceptions(g, CommitFailedException)"
 ask:
   - question: >-
       A consumer freezes for a minute in the middle of a batch, then resumes and finishes the batch. What happens to

@@ -32,7 +32,9 @@ show:
   - Burrow status, group bulk: burrow(bulk)
   - max consumer lag, group stuck (growing): max(lag(stuck))
   - Burrow status, group stuck: burrow(stuck)
-plots: [lag]
+plots:
+  - "Stable consumer lag, group bulk: lag(bulk)"
+  - "Growing consumer lag, group stuck: lag(stuck)"
 ask:
   - question: >-
       A consumer has been stuck for four minutes. Its topic receives one order per second, and the alert fires at a lag

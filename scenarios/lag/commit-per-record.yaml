@@ -32,7 +32,9 @@ expect:
   - auto: ["processed(g) > 90000", "redelivered(g) between 500 and 13000"]
   - per-record: [processed(g) < 22500, processed_again(g) <= 1]
   - per-poll: processed_again(g) <= 500
-plots: [processed]
+plots:
+  - processed
+  - "Records processed twice: processed_again(g)"
 ask:
   - question: >-
       A consumer needs 0.4 ms per record. With one commit per poll it processes more than 90,000 records in this

@@ -35,7 +35,9 @@ show:
   - partitions of the busiest consumer: count(assignment(g/1))
   - backlog of the first partition (busiest consumer): position_lag(g, t-0)
   - backlog of the last partition (least busy consumer): position_lag(g, t-11)
-plots: [backlog]
+plots:
+  - "Backlog of a partition, busiest consumer: position_lag(g, t-0)"
+  - "Backlog of a partition, least busy consumer: position_lag(g, t-11)"
 ask:
   - question: >-
       A topic with 12 partitions receives 720 records/s. Eight consumers can each process 100 records/s. What is the lag

@@ -29,7 +29,9 @@ show:
   - backlog after 30 s, records: position_lag(stats)
   - share of partition 1: partition_share(web, clicks-1)
   - records out of order for their key: out_of_order(stats, key)
-plots: [partition-lag]
+plots:
+  - partition-lag
+  - "Records out of order for their key: out_of_order(stats, key)"
 ask:
   - question: >-
       One key has 80% of the records, and its consumer falls behind. A custom partitioner now sends that key to four

@@ -59,4 +59,6 @@ show:
   - bytes that the consumer fetches across racks: bytes_between_racks(reader)
   - median end-to-end latency, busy topic: end_to_end(reader, p50)
   - median end-to-end latency, quiet topic: end_to_end(watcher, p50)
-plots: [end-to-end]
+plots:
+  - end-to-end
+  - "Cross-rack traffic of the consumer of 50 records/s: bytes_between_racks(reader)"

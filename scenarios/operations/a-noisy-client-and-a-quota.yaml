@@ -44,4 +44,6 @@ ask:
     next.answer: >-
       The producer can send up to 3 MB/s in total, if its records are spread evenly over the three leaders. Each broker
       measures and enforces the 1 MB/s independently.
-plots: [latency-cdf]
+plots:
+  - "Data from the noisy producer: size(archive-0)"
+  - "Median produce latency of the other producer: latency(checkout, p50)"

@@ -35,7 +35,9 @@ expect:
 show:
   - bytes of orders-3 on the new broker 4: size(orders-3 on broker 4)
   - partitions that broker 4 leads: leads(broker 4)
-plots: [availability]
+plots:
+  - "Data of orders-3 on the new broker: size(orders-3 on broker 4)"
+  - "Partitions that the new broker leads: leads(broker 4)"
 ask:
   - question: Three brokers lead four partitions. You start a fourth broker and do nothing else. What does it lead?
     until: added

@@ -46,7 +46,9 @@ ask:
     next.answer: >-
       Kafka sets no limit, so wait until you are sure that you will not roll back. A common choice is several days that
       include peak load. Features that need the new metadata.version are unavailable until you finalize.
-plots: [availability]
+plots:
+  - "Under-replicated partitions: under_replicated()"
+  - "UNSUPPORTED_VERSION errors of broker 3 after its rollback: errors(broker 3, UNSUPPORTED_VERSION)"
 show:
   - under-replicated partitions after the rollback: under_replicated() at 79s
   - UNSUPPORTED_VERSION errors of broker 3: errors(broker 3, UNSUPPORTED_VERSION)

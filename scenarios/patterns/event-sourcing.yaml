@@ -28,7 +28,7 @@ expect:
 show:
   - events in the rebuilt view: delivered(balances) after dies
   - events in the topic: log_end(events-0)
-plots: [processed]
+plots: [values]
 ask:
   - question: >-
       A service builds in-memory balances from a topic of 6,000 events and commits its offsets as usual. It crashes

@@ -61,4 +61,7 @@ ask:
     next.answer: >-
       The consumer uses the event ID, which the shop stores in the outbox row and the relay keeps on every resend. It
       saves each ID in the same database transaction as the result and skips IDs that it already has.
-plots: [effects, processed]
+plots:
+  - "Events, sent twice: effects(relay, twice)"
+  - "Events, lost: effects(relay, missing)"
+  - "Bills for 300 orders: processed(billing)"
