@@ -90,9 +90,12 @@ void add_strip(std::vector<ValueSpan> states, const Axis& x, double top, double 
 void add_leaders(const RunData& run, const std::string& partition, const Axis& x, double width, double y,
                  Panel& panel) {
   const double em = (x.high - x.low) / width;
+  const std::vector<ValueSpan> states = value_spans(run, partition + " state");
   for (const ValueSpan& span : value_spans(run, partition + " leader")) {
-    const std::string text =
-        span.value == kDeleted ? "no leader" : "leader " + std::to_string(std::llround(span.value));
+    std::string text = span.value == kDeleted ? "no leader" : "leader " + std::to_string(std::llround(span.value));
+    for (const ValueSpan& state : states)
+      if (span.value == kDeleted && state.value == kDeleted && std::abs(state.begin - span.begin) < em)
+        text = "does not exist";
     const double left = std::max(span.begin, x.low);
     if ((text_width(text) + 1) * em <= std::min(span.end, x.high) - left)
       panel.labels.push_back({left + em / 2, y, text});

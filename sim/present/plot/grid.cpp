@@ -8,6 +8,7 @@
 #include <utility>
 
 #include "core/base/stable_order.hpp"
+#include "sim/present/plot/figures.hpp"
 #include "sim/present/plot/flow/flow_panels.hpp"
 #include "sim/present/plot/key_metrics.hpp"
 #include "sim/present/plot/lanes.hpp"
@@ -18,7 +19,7 @@
 namespace kafkasim::sim {
 namespace {
 
-constexpr std::size_t kMaxOverlaidRuns = 5, kMaxColumns = 4, kMaxClients = 6, kMaxCrossings = 4, kMaxNoteLines = 6;
+constexpr std::size_t kMaxOverlaidRuns = 5, kMaxColumns = 4, kMaxClients = 6, kMaxCrossings = 4;
 
 // Compares the highest values of two lines in 200 parts of the time.
 std::size_t crossings(const Points& a, const Points& b) {
@@ -46,20 +47,6 @@ bool has_long_gap(const DataLine& line) {
   const auto is_missing = [](const Curve::Point& point) { return std::isnan(point.y); };
   return 5 * std::count_if(line.points.begin(), line.points.end(), is_missing) > std::ssize(line.points);
 }
-
-// What distinguishes the lines of a row within a run.
-struct LineVariety {
-  bool clients = false, quantities = false;
-
-  explicit LineVariety(const PlotRow& row) {
-    for (const DataLine& a : row.lines)
-      for (const DataLine& b : row.lines) {
-        quantities = quantities || (a.quantity != b.quantity && !a.secondary && !b.secondary);
-        clients = clients ||
-                  (a.run == b.run && (a.quantity == b.quantity || row.shape == Shape::total) && a.client != b.client);
-      }
-  }
-};
 
 // The worst client has the fewest acknowledged or processed records.
 bool is_progress(const PlotRow& row) { return !row.lines.empty() && row.lines.front().colour == Hue::recovery; }
@@ -104,31 +91,6 @@ Axis percentile_axis(const PlotRow& row) {
   for (const auto& [at, label] : ticks)
     if (at <= axis.high) axis.ticks.push_back({at, label});
   return axis;
-}
-
-// Joins the items with semicolons, in lines of at most `width` ems. An item that is too long breaks between its words.
-std::vector<std::string> wrapped(const std::vector<std::string>& items, double width) {
-  std::vector<std::string> lines;
-  const auto add = [&](const std::string& text) {
-    if (!lines.empty() && (text_width(lines.back() + " " + text) <= width || lines.size() == kMaxNoteLines))
-      lines.back() += " " + text;
-    else
-      lines.push_back(text);
-  };
-  for (std::size_t i = 0; i < items.size(); ++i) {
-    std::string item = items[i] + (i + 1 < items.size() ? ";" : "");
-    while (text_width(item) > width) {
-      std::size_t blank = 0;  // the last one that ends a phrase within the width
-      for (const std::string_view space : {" (", ", ", "; ", " after"})
-        if (const std::size_t at = item.rfind(space, elide_end(item, width).size() - 2); at != std::string::npos)
-          blank = std::max(blank, at + space.find(' '));
-      if (blank == 0) break;
-      add(item.substr(0, blank));
-      item.erase(0, blank + 1);
-    }
-    add(item);
-  }
-  return lines;
 }
 
 bool is_flow_row(const PlotRow& row) { return row.shape == Shape::send_time || row.shape == Shape::waiting; }
@@ -193,6 +155,7 @@ class PlotGrid {
     for (std::size_t first = 0; first < cells_.size(); first += chart_.columns)
       add_block(std::span{cells_}.subspan(first, std::min(chart_.columns, cells_.size() - first)),
                 label_width(measured));
+    for (Panel& panel : chart_.panels) legend_.apply_dashes(panel);
     chart_.legend = legend_.entries();
     if (has_start_up_) chart_.legend.push_back({Stroke::square, Hue::start_up, "start-up of the group"});
     return std::move(chart_);
@@ -317,23 +280,22 @@ class PlotGrid {
         draw_waiting_areas(*line.flow, runs_[line.run], scale(), panel, row_legend);
       if (line.flow != nullptr && !owner.empty() && row.shape == Shape::waiting)
         draw_lag_line(*line.flow, runs_[line.run], panel.curves.back().colour, panel, row_legend);
-      if (const std::string figure = figure_of(row, line, variety, panel); !figure.empty())
+      if (!line.secondary) shade_start_up(omitted_start_up(row, line, runs_[line.run]), panel);
+      if (const std::string figure = figure_of(row, line, runs_[line.run], cells_.size() > 1); !figure.empty())
         figures.push_back((owner.empty() ? "" : owner + ": ") + figure);
     }
     add_traffic_end(row, cell, panel);
+    if (row.threshold > 0 && row.threshold < y.high) {
+      const int colour =
+          legend_.colour_of("threshold of " + value_text(row.threshold, ""), Stroke::thin_dashes, Palette::black);
+      panel.guides.push_back(
+          {Stroke::thin_dashes, colour, {{chart_.x.low, row.threshold}, {chart_.x.high, row.threshold}}});
+    }
     if (lines.empty()) figures.emplace_back(row.shape == Shape::total ? "0" : "no data");
     for (const Curve& curve : panel.curves)
       if (row.shape == Shape::rate && figures.empty() && highest(curve.points) > y.high)
         figures.emplace_back("bursts go beyond the axis");
-    // Several groups share the name of their figure.
-    constexpr std::string_view kLag = ": max consumer lag ";
-    if (figures.size() > 1 && std::all_of(figures.begin(), figures.end(), [kLag](const std::string& figure) {
-          return figure.find(kLag) != std::string::npos;
-        })) {
-      for (std::string& figure : figures) figure.replace(figure.rfind(kLag), kLag.size(), " ");
-      figures.front().insert(0, "max consumer lag of ");
-    }
-    panel.notes = wrapped(figures, width_ + 1);
+    panel.notes = figure_notes(std::move(figures), width_ + 1);
     return panel;
   }
 
@@ -341,24 +303,11 @@ class PlotGrid {
     const LineVariety variety{row};
     if (row.shape == Shape::send_time && (overlay_ || variety.clients)) return row.title + " (slowest record)";
     if (!row.title.empty()) return row.title;
+    // This line rises before the fault that loses the records.
+    for (const DataLine& line : row.lines)
+      if (!variety.quantities && line.quantity == "lost" && highest(line.points) > 0)
+        return "Records lost, by acknowledgement time";
     return variety.quantities ? "Records" : "Records " + row.lines.front().quantity;
-  }
-
-  // Returns the number that a reader would look for on the line.
-  std::string figure_of(const PlotRow& row, const DataLine& line, const LineVariety& variety, Panel& panel) {
-    if (line.flow != nullptr) shade_start_up(line.flow->start_up_end, panel);
-    if (line.flow != nullptr || !line.high.empty() || row.by_partition) return line.figure;
-    if (row.shape == Shape::level && (line.secondary || variety.quantities))
-      return line.quantity.substr(0, line.quantity.find(" (")) + " " + maximum_of(row, line, "", panel);
-    if (line.secondary) return "";
-    if (const double last = line.points.back().y;
-        row.shape == Shape::metric && !variety.quantities && !std::isnan(last))
-      return value_text(last, row.in_seconds ? "s" : "") + " at the end";
-    if (row.shape == Shape::total)
-      return value_text(line.points.back().y, "") +
-             (variety.quantities || !row.title.empty() || cells_.size() > 1 ? " " + line.quantity : "");
-    if (row.shape == Shape::level) return maximum_of(row, line, "", panel);
-    return row.shape == Shape::latency ? maximum_of(row, line, "s", panel) : "";
   }
 
   void shade_start_up(double end, Panel& panel) {
@@ -366,17 +315,6 @@ class PlotGrid {
     const Axis y = panel.y.value_or(Axis{});
     panel.boxes.push_back({chart_.x.low, std::min(end, chart_.x.high), y.low, y.high, Hue::start_up});
     has_start_up_ = true;
-  }
-
-  // It also shades the start-up that it leaves out.
-  std::string maximum_of(const PlotRow& row, const DataLine& line, const char* unit, Panel& panel) {
-    const double peak = highest(line.points);
-    const double start_up = row.has_start_up ? start_up_end(runs_[line.run], line.client) : 0;
-    Points later = line.points;
-    std::erase_if(later, [&](const Curve::Point& point) { return point.x <= start_up || std::isnan(point.y); });
-    if (!line.secondary) shade_start_up(start_up, panel);
-    if (start_up == 0 || later.empty() || highest(later) == peak) return "max " + value_text(peak, unit);
-    return "max " + value_text(highest(later), unit) + " after start-up";
   }
 
   std::vector<PlotRow> rows_;

@@ -28,6 +28,19 @@ Points smoothed(const Points& rates) {
   return averages;
 }
 
+// A value that was constant stays so until the sample that shows a change. A slope would start before its cause.
+Points with_steps(const Points& points) {
+  Points line;
+  for (std::size_t i = 0; i < points.size(); ++i) {
+    if (i >= 2 && points[i - 1].y == points[i - 2].y && std::abs(points[i].y - points[i - 1].y) > 0)
+      line.push_back({points[i].x, points[i - 1].y});
+    line.push_back(points[i]);
+  }
+  return line;
+}
+
+bool has_dashes(int kind) { return kind == Stroke::dashed || kind == Stroke::dotted; }
+
 // A burst after an outage would flatten the other rates. So the axis ends at 2.5 times the upper quartile of a line.
 Axis rate_axis(const PlotRow& row) {
   double typical = 0, high = 0;
@@ -61,9 +74,9 @@ Curve dots(const Points& points, int kind, int colour) {
   return curve;
 }
 
-// Counts the changes of direction that are large enough to see.
-std::size_t turns(const Points& points) {
-  const double visible = highest(points) / 100;
+// Counts the changes of direction that are large enough to see on an axis that ends at `top`.
+std::size_t turns(const Points& points, double top) {
+  const double visible = top / 100;
   std::size_t count = 0;
   double direction = 0;
   for (std::size_t i = 1; i < points.size(); ++i)
@@ -73,7 +86,7 @@ std::size_t turns(const Points& points) {
 }
 
 // The lines of a panel have the same weight. Only lines with the same peak differ, so that none hides another.
-int stroke_of(const std::vector<const DataLine*>& lines, std::size_t index, Shape shape) {
+int stroke_of(const std::vector<const DataLine*>& lines, std::size_t index, Shape shape, double top) {
   constexpr std::array kLayers{Stroke::wide, Stroke::thick, Stroke::thin, Stroke::dashed, Stroke::dotted};
   constexpr std::size_t kMaxTurnsOfThickLine = 60;
   const double peak = highest(lines[index]->points);
@@ -85,11 +98,13 @@ int stroke_of(const std::vector<const DataLine*>& lines, std::size_t index, Shap
     const bool is_equal = shape == Shape::offset || std::min(other, peak) >= 0.97 * std::max(other, peak);
     equal += is_equal ? 1 : 0;
     below += is_equal && i < index ? 1 : 0;
-    is_dense = is_dense ||
-               (shape != Shape::send_time && shape != Shape::waiting && turns(lines[i]->points) > kMaxTurnsOfThickLine);
+    is_dense = is_dense || (shape != Shape::send_time && shape != Shape::waiting &&
+                            turns(shape == Shape::level ? without_dense_turns(lines[i]->points) : lines[i]->points,
+                                  top) > kMaxTurnsOfThickLine);
   }
   if (equal <= 1 || (is_dense && equal > 3)) return is_dense ? Stroke::thin : Stroke::medium;
   if (equal == 2) return below == 0 ? Stroke::thick : is_dense ? Stroke::thin : Stroke::dashed;
+  if (shape == Shape::offset && lines[index]->quantity == "log start") return Stroke::medium;
   return kLayers[std::min(below, kLayers.size() - 1)];
 }
 
@@ -117,8 +132,11 @@ void draw_latency(const DataLine& line, Points points, std::size_t index, int co
 }  // namespace
 
 int Legend::colour_of(const std::string& label, int kind, int preferred) {
-  for (const LegendEntry& entry : entries_)
-    if (entry.text == label) return entry.colour;
+  for (LegendEntry& entry : entries_)
+    if (entry.text == label) {
+      if (has_dashes(kind)) entry.kind = kind;
+      return entry.colour;
+    }
   const auto is_free = [&](int colour) {
     return std::none_of(entries_.begin(), entries_.end(), [&](const auto& entry) { return entry.colour == colour; });
   };
@@ -129,6 +147,14 @@ int Legend::colour_of(const std::string& label, int kind, int preferred) {
     other = *free;
   entries_.push_back({kind, preferred != 0 && is_free(preferred) ? preferred : other, label});
   return entries_.back().colour;
+}
+
+void Legend::apply_dashes(Panel& panel) const {
+  for (const LegendEntry& entry : entries_)
+    for (Curve& curve : panel.curves)
+      if (has_dashes(entry.kind) && curve.colour == entry.colour &&
+          (has_dashes(curve.kind) || curve.kind == Stroke::thin || curve.kind == Stroke::medium))
+        curve.kind = entry.kind;
 }
 
 Axis value_axis(const PlotRow& row, std::span<const RunData> runs) {
@@ -171,7 +197,7 @@ Axis value_axis(const PlotRow& row, std::span<const RunData> runs) {
 
 Points without_dense_turns(const Points& points) {
   constexpr std::size_t kMaxTurns = 150, kPointsPerPeak = 8;
-  if (turns(points) <= kMaxTurns) return points;
+  if (turns(points, highest(points)) <= kMaxTurns) return points;
   Points peaks;
   std::size_t merged = 0;  // the points that the last peak stands for; 0 if it must stay
   for (std::size_t i = 0; i < points.size(); ++i) {
@@ -221,14 +247,16 @@ void draw_line(const std::vector<const DataLine*>& lines, std::size_t index, Sha
   const auto drawn = [&](const Points& points) {
     return within_axis(shape == Shape::rate    ? smoothed(points)
                        : shape == Shape::level ? without_dense_turns(points)
-                                               : points,
+                       : shape == Shape::total || shape == Shape::metric || shape == Shape::offset ? with_steps(points)
+                                                                                                   : points,
                        y);
   };
   const int kind = shape == Shape::latency ? Stroke::large_dots
                    : line.secondary        ? Stroke::thin
-                                           : stroke_of(lines, index, shape);
+                                           : stroke_of(lines, index, shape, y.high);
   const int colour = legend.colour_of(
-      label, line.secondary || shape == Shape::latency || shape == Shape::offset ? kind : Stroke::medium,
+      label,
+      has_dashes(kind) || line.secondary || shape == Shape::latency || shape == Shape::offset ? kind : Stroke::medium,
       label == line.quantity ? line.colour : 0);
   add_band(drawn(line.low), drawn(line.high), {colour, {}, true}, panel);
   if (shape == Shape::latency) return draw_latency(line, drawn(line.points), index, colour, panel);

@@ -15,6 +15,8 @@ class Legend {
  public:
   /// Returns the colour of the label, and adds the label if it is new. `preferred` is 0 for any colour.
   int colour_of(const std::string& label, int kind, int preferred);
+  /// A label that needs dashes in one panel gets them in the others too, unless its line lies below another one.
+  void apply_dashes(Panel& panel) const;
   const std::vector<LegendEntry>& entries() const { return entries_; }
 
  private:

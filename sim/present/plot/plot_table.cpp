@@ -2,6 +2,7 @@
 
 #include <algorithm>
 #include <cmath>
+#include <cstdlib>
 #include <set>
 #include <utility>
 
@@ -155,6 +156,19 @@ void drop_zero_lines(std::vector<DataLine>& lines) {
     std::erase_if(lines, [&](const DataLine& line) { return !nonzero.contains({line.client, line.quantity}); });
 }
 
+// Returns N of the first line of `show` that has the form "total(lag(GROUP) > N)", or else 0.
+double lag_threshold(const RunData& run) {
+  const JsonValue shown = run.result["shown_values"];
+  for (const std::string& label : shown.keys()) {
+    const std::string text = shown[label]["expression"].string();
+    const std::size_t sign = text.find(") > ");
+    if (!text.starts_with("total(lag(") || sign == std::string::npos || sign != text.find(')')) continue;
+    char* end = nullptr;
+    if (const double value = std::strtod(text.c_str() + sign + 4, &end); std::string_view{end} == ")") return value;
+  }
+  return 0;
+}
+
 PlotRow row_of(const PlotDefinition& definition, const std::vector<RunData>& runs, const SlideOptions& options) {
   PlotRow row{definition.title, definition.shape};
   row.has_start_up = definition.plot == "end-to-end" || definition.shape == Shape::level;
@@ -168,7 +182,10 @@ PlotRow row_of(const PlotDefinition& definition, const std::vector<RunData>& run
     }
   }
   std::erase_if(row.lines, [](const DataLine& line) { return !has_value(line.points); });
-  if (definition.plot == "lag") replace_missing_lag(row);
+  if (definition.plot == "lag") {
+    replace_missing_lag(row);
+    row.threshold = lag_threshold(runs.front());
+  }
   if (row.shape == Shape::total) drop_zero_lines(row.lines);
   return row;
 }

@@ -51,6 +51,7 @@ struct PlotRow {
   bool has_start_up = false;  // the start-up of the groups dominates its values
   bool in_seconds = false;    // of a metric
   bool by_partition = false;  // DataLine::client names a partition, whose samples can miss its peak
+  double threshold = 0;       // a horizontal line; 0 for none
 };
 
 /// Defined in flow_lines.cpp: the row of `end-to-end`, `latency`, `waiting` or kMainLatencyPlot.

@@ -1,0 +1,105 @@
+#include "sim/present/plot/figures.hpp"
+
+#include <algorithm>
+#include <cmath>
+
+#include "sim/present/plot/key_metrics.hpp"
+
+namespace kafkasim::sim {
+namespace {
+
+constexpr std::size_t kMaxNoteLines = 6, kMaxMetricFigures = 4;
+constexpr std::string_view kAtTheEnd = " at the end";
+
+// Joins the items with semicolons, in lines of at most `width` ems. An item that is too long breaks between its words.
+std::vector<std::string> wrapped(const std::vector<std::string>& items, double width) {
+  std::vector<std::string> lines;
+  const auto add = [&](const std::string& text) {
+    if (!lines.empty() && (text_width(lines.back() + " " + text) <= width || lines.size() == kMaxNoteLines))
+      lines.back() += " " + text;
+    else
+      lines.push_back(text);
+  };
+  for (std::size_t i = 0; i < items.size(); ++i) {
+    std::string item = items[i] + (i + 1 < items.size() ? ";" : "");
+    while (text_width(item) > width) {
+      std::size_t blank = 0;  // the last one that ends a phrase within the width
+      for (const std::string_view space : {" (", ", ", "; ", " after"})
+        if (const std::size_t at = item.rfind(space, elide_end(item, width).size() - 2); at != std::string::npos)
+          blank = std::max(blank, at + space.find(' '));
+      if (blank == 0) break;
+      add(item.substr(0, blank));
+      item.erase(0, blank + 1);
+    }
+    add(item);
+  }
+  return lines;
+}
+
+std::string maximum_figure(const Points& points, double start_up, const char* unit) {
+  const double peak = highest(points);
+  Points later = points;
+  std::erase_if(later, [&](const Curve::Point& point) { return point.x <= start_up || std::isnan(point.y); });
+  if (start_up == 0 || later.empty() || highest(later) == peak) return "max " + value_text(peak, unit);
+  return "max " + value_text(highest(later), unit) + " after start-up";
+}
+
+// Gives the last value, and a clear peak or dip. A line that returns to its first value needs only the latter.
+std::string metric_figure(const Points& points, const char* unit) {
+  double first = std::nan(""), low = HUGE_VAL, high = -HUGE_VAL;
+  for (const Curve::Point& point : points) {
+    if (std::isnan(first)) first = point.y;
+    low = std::fmin(low, point.y);
+    high = std::fmax(high, point.y);
+  }
+  const double last = points.back().y;
+  if (std::isnan(last)) return "max " + value_text(high, unit);
+  const double visible = (high - low) / 5;
+  std::string extremes = low < std::min(first, last) - visible ? "min " + value_text(low, unit) : "";
+  if (high > std::max(first, last) + visible)
+    extremes += (extremes.empty() ? "max " : ", max ") + value_text(high, unit);
+  if (!extremes.empty() && last == first) return extremes;
+  return value_text(last, unit) + std::string{kAtTheEnd} + (extremes.empty() ? "" : " (" + extremes + ")");
+}
+
+}  // namespace
+
+double omitted_start_up(const PlotRow& row, const DataLine& line, const RunData& run) {
+  if (line.flow != nullptr) return line.flow->start_up_end;
+  return row.has_start_up && line.high.empty() ? start_up_end(run, line.client) : 0;
+}
+
+std::string figure_of(const PlotRow& row, const DataLine& line, const RunData& run, bool has_columns) {
+  if (line.flow != nullptr || !line.high.empty() || row.by_partition) return line.figure;
+  const bool has_quantities = LineVariety{row}.quantities;
+  const double start_up = omitted_start_up(row, line, run);
+  if (row.shape == Shape::level)
+    return (line.secondary || has_quantities ? line.quantity.substr(0, line.quantity.find(" (")) + " " : "") +
+           maximum_figure(line.points, start_up, "");
+  if (line.secondary) return "";
+  if (row.shape == Shape::metric && (!has_quantities || row.lines.size() <= kMaxMetricFigures))
+    return (has_quantities ? line.quantity + ": " : "") + metric_figure(line.points, row.in_seconds ? "s" : "");
+  if (row.shape == Shape::total)
+    return value_text(line.points.back().y, "") +
+           (has_quantities || !row.title.empty() || has_columns ? " " + line.quantity : "");
+  return row.shape == Shape::latency ? maximum_figure(line.points, start_up, "s") : "";
+}
+
+std::vector<std::string> figure_notes(std::vector<std::string> figures, double width) {
+  // Several groups share the name of their figure.
+  constexpr std::string_view kMaxLagWords = ": max consumer lag ";
+  if (figures.size() > 1 && std::all_of(figures.begin(), figures.end(), [kMaxLagWords](const std::string& figure) {
+        return figure.find(kMaxLagWords) != std::string::npos;
+      })) {
+    for (std::string& figure : figures) figure.replace(figure.rfind(kMaxLagWords), kMaxLagWords.size(), " ");
+    figures.front().insert(0, "max consumer lag of ");
+  }
+  if (figures.size() > 1 && std::all_of(figures.begin(), figures.end(),
+                                        [](const std::string& figure) { return figure.ends_with(kAtTheEnd); })) {
+    for (std::string& figure : figures) figure.resize(figure.size() - kAtTheEnd.size());
+    figures.back() += " (at the end)";
+  }
+  return wrapped(figures, width);
+}
+
+}  // namespace kafkasim::sim
