@@ -104,7 +104,14 @@ std::string plots_json(const Scenario& scenario, const Named<StartUpFigures>& st
   std::string settings;
   for (const Trait& trait : scenario.traits)
     if (!scenario.variant.empty() && trait.of == scenario.variant) settings = trait.text;
-  json.field("variant_settings", settings);
+  // A change of the timeline means nothing without the file, and a picture shows the timeline itself.
+  const auto mentions = [&settings](const std::string& text) {
+    return (" " + settings).find(" " + text) != std::string::npos;
+  };
+  bool needs_file = mentions("not set");
+  for (const Entry& entry : scenario.timeline)
+    needs_file = needs_file || (!entry.id.empty() && mentions(entry.id + "."));
+  json.field("variant_settings", needs_file ? "" : settings);
   std::vector<std::string> metric_labels, metrics;
   for (const ShowLine& curve : scenario.curves) {
     metric_labels.push_back(curve.label);

@@ -161,6 +161,7 @@ Axis value_axis(const PlotRow& row, std::span<const RunData> runs) {
   double low = 0, lowest_positive = HUGE_VAL, high = 0;
   bool has_zero = false, has_never = false;
   for (const DataLine& line : row.lines) {
+    has_never = has_never || (row.shape == Shape::send_time && line.flow != nullptr && line.flow->has_harm());
     const double first = line.points.front().x, last = line.points.back().x;
     Points details;
     if (line.flow != nullptr)

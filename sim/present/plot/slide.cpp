@@ -42,6 +42,7 @@ std::string variant_settings(const std::vector<RunData>& runs) {
     const std::string settings = run.presentation["variant_settings"].string();
     std::string as_name = settings;
     std::replace(as_name.begin(), as_name.end(), '=', '-');
+    std::replace(as_name.begin(), as_name.end(), '.', '-');
     if (!settings.empty() && !as_name.starts_with(run.variant) && name_of(runs, run) == run.variant)
       text += (text.empty() ? "" : "; ") + run.variant + ": " + settings;
   }
