@@ -1,7 +1,7 @@
 # Prepares the data and the layout of the plots, and calls gnuplot with the scripts of plots/.
 kafkasim_module(plot
   DEPENDS files
-  SOURCES flow/flow_data.cpp flow/flow_lines.cpp flow/flow_panels.cpp seed_bands.cpp
+  SOURCES flow/flow_data.cpp flow/flow_lines.cpp flow/flow_panels.cpp flow/other_harm.cpp seed_bands.cpp
     availability.cpp axis.cpp breakdowns.cpp columns.cpp glyphs.cpp gnuplot.cpp grid.cpp integrity_warnings.cpp
     key_metrics.cpp lanes.cpp layout.cpp line_styles.cpp marks.cpp ordering.cpp ownership.cpp plot_table.cpp plots.cpp
     figures.cpp reactions.cpp

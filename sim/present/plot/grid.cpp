@@ -244,7 +244,7 @@ class PlotGrid {
     bool is_steady = false;
     for (const RunData& run : cell) {
       if (!(std::abs(run.traffic_end - end) < em_)) return;
-      for (const FlowData& flow : run.flows) is_steady = is_steady || flow.latency.size() >= kSteadyRows / 2;
+      for (const FlowData& flow : run.flows) is_steady = is_steady || flow.latency.size() >= kSteadyRows;
     }
     if (is_steady && row.shape != Shape::percentile) mark_traffic_end(end, &row == &rows_.front(), scale(), panel);
   }
@@ -295,6 +295,7 @@ class PlotGrid {
     for (const Curve& curve : panel.curves)
       if (row.shape == Shape::rate && figures.empty() && highest(curve.points) > y.high)
         figures.emplace_back("bursts go beyond the axis");
+    if (!panel.notes.empty()) figures.push_back(panel.notes.front());  // a label that had no room
     panel.notes = figure_notes(std::move(figures), width_ + 1);
     return panel;
   }
@@ -311,7 +312,7 @@ class PlotGrid {
   }
 
   void shade_start_up(double end, Panel& panel) {
-    if (end <= chart_.x.low) return;
+    if (end <= chart_.x.low + em_ / 4) return;
     const Axis y = panel.y.value_or(Axis{});
     panel.boxes.push_back({chart_.x.low, std::min(end, chart_.x.high), y.low, y.high, Hue::start_up});
     has_start_up_ = true;

@@ -5,6 +5,7 @@
 #include <utility>
 
 #include "sim/common/util/output_error.hpp"
+#include "sim/present/plot/flow/other_harm.hpp"
 #include "sim/present/plot/grid.hpp"
 #include "sim/present/plot/seed_bands.hpp"
 #include "sim/scenario/model/plot_names.hpp"
@@ -78,7 +79,7 @@ Chart default_chart(const std::vector<RunData>& runs, const SlideOptions& option
   if (rows.empty()) add("acknowledged");
   const bool has_choice = options.from || options.to || !options.clients.empty();
   std::optional<Chart> chart;
-  if (runs.size() > 4 && !has_several_seeds(runs) && !has_choice && !can_overlay(rows, runs.size()))
+  if (runs.size() > 4 && !has_several_seeds(runs) && !has_choice && (options.events || !can_overlay(rows, runs.size())))
     chart = bars_slide(runs, options);
   if (!chart && !rows.empty()) chart = grid_chart(std::move(rows), runs, options);
   if (!chart && has_choice) throw OutputError{"no chosen client sent or consumed a record in this time"};
@@ -148,7 +149,9 @@ Chart slide_chart(const std::vector<RunData>& runs, SlideOptions options) {
       }))
     options.plots = own;
   std::optional<Chart> chart = named_chart(runs, options);
-  return chart ? std::move(*chart) : default_chart(runs, options);
+  if (!chart) chart = default_chart(runs, options);
+  name_other_harm(runs, options, *chart);
+  return std::move(*chart);
 }
 
 std::string name_of(std::span<const RunData> runs, const RunData& run) {

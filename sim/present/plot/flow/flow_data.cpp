@@ -40,6 +40,14 @@ int sudden_change(const std::vector<double>& before, const std::vector<double>& 
   return 0;
 }
 
+// Whether no record was sent between two rows for a time that is long for the axis, or for the rate of these rows.
+bool is_pause(const std::vector<double>& before, const std::vector<double>& after, double axis) {
+  const double pause = after[FlowData::from] - before[FlowData::to];
+  const double fewer = std::min(before[FlowData::records], after[FlowData::records]);
+  const double more = std::max(before[FlowData::records], after[FlowData::records]);
+  return pause > axis / (more > 10 * fewer ? 100 : 15);
+}
+
 }  // namespace
 
 bool FlowData::has_harm() const {
@@ -58,7 +66,8 @@ Points FlowData::latency_line(LatencyColumn column, double first, double last) c
     const double begin = std::max(first, row[from]), value = row[column];
     if (previous == nullptr) {
       line.push_back({begin, value});
-    } else if (const double before = line.back().y; begin - end > (std::min(last, latency.back()[to]) - first) / 15) {
+    } else if (const double before = line.back().y;
+               is_pause(*previous, row, std::min(last, latency.back()[to]) - first)) {
       line.insert(line.end(), {{end, before}, {end, std::nan("")}, {begin, value}});
     } else if (const int change = sudden_change(*previous, row); change != 0) {
       line.insert(line.end(), {{change > 0 ? begin : end, before}, {change > 0 ? begin : end, value}});

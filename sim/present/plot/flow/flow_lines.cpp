@@ -1,7 +1,9 @@
 // Selects the flows that a plot draws, and words their figures.
 #include <algorithm>
 #include <cmath>
+#include <map>
 
+#include "core/base/stable_order.hpp"
 #include "sim/present/plot/key_metrics.hpp"
 #include "sim/present/plot/plot_table.hpp"
 
@@ -94,6 +96,9 @@ PlotRow flow_row(std::string_view plot, const std::vector<RunData>& runs, const 
            .figure = is_waiting ? waiting_figure(flow, runs[r], runs.size() > 1, options)
                                 : latency_figure(flow, options) + (flow.note.empty() ? "" : "; " + flow.note)});
     }
+  std::map<std::string, std::size_t> places;  // the clients have the same order in all runs
+  for (const DataLine& line : row.lines) places.try_emplace(line.client, places.size());
+  stable_order(row.lines, [&](const DataLine& a, const DataLine& b) { return places[a.client] < places[b.client]; });
   if (is_waiting)
     row.title = has_group  ? (has_producer ? "Sent, but not processed (group) or not acknowledged (producer)"
                                            : "Sent, but not processed")

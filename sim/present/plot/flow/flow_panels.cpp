@@ -119,23 +119,27 @@ void draw_latency_band(const FlowData& flow, PanelScale scale, Panel& panel, std
   };
   const LegendEntry median{Stroke::medium, Hue::latency, "median"}, p99{Stroke::thick, Palette::light_indigo, "p99"},
       maximum{Stroke::hairline, Palette::black, "max"};
-  const bool is_continuous = flow.latency.size() >= kSteadyRows;  // otherwise single records need dots
   add_band(line(FlowData::median), line(FlowData::maximum), {Palette::pale_indigo, {}}, panel);
   for (const auto& [column, style] :
-       {std::pair{FlowData::p99, &p99}, {FlowData::maximum, &maximum}, {FlowData::median, &median}})
-    add_curve({style->kind, style->colour, style == &maximum ? line(column) : without_frequent_steps(line(column))},
-              style == &maximum || is_continuous ? -1 : scale.em / 2, panel);
+       {std::pair{FlowData::p99, &p99}, {FlowData::maximum, &maximum}, {FlowData::median, &median}}) {
+    const std::size_t curve = panel.curves.size();
+    add_curve({style->kind, style->colour, line(column)}, style == &maximum ? -1 : scale.em / 2, panel);
+    if (style != &maximum) panel.curves[curve].points = without_frequent_steps(panel.curves[curve].points);
+  }
   for (const LegendEntry* entry : {&median, &p99, &maximum}) add_once(*entry, legend);
-  if (const Mark& slow = flow.slow_partitions;
-      !slow.label.empty() && slow.begin >= scale.x.low && slow.end <= scale.x.high)
-    if (!label_period(slow, slow.label, Hue::latency, {0.5, 0.35, 0.65}, scale, panel))
-      label_period({slow.end, HUGE_VAL, false, ""}, slow.label, Hue::latency, {0.88}, scale, panel);
+  const Mark& slow = flow.slow_partitions;
+  if (slow.label.empty() || !(slow.begin >= scale.x.low && slow.end <= scale.x.high)) return;
+  if (!label_period(slow, slow.label, Hue::latency, {0.5, 0.35, 0.65}, scale, panel) &&
+      !label_period({slow.end, HUGE_VAL, false, ""}, slow.label, Hue::latency, {0.88}, scale, panel))
+    panel.notes.push_back(slow.label);
 }
 
 void draw_lag_line(const FlowData& flow, const RunData& run, int colour, Panel& panel,
                    std::vector<LegendEntry>& legend) {
   const Points lag = run.points(&RunData::lag, flow.name), drawn = without_dense_turns(lag);
   if (std::isnan(flow.max_lag) || lag.empty()) return;
+  for (const Area& area : panel.areas)
+    if (area.colour == Hue::failed) panel.curves.push_back({Stroke::medium, Palette::white, drawn});
   panel.curves.push_back({Stroke::hairline, colour, drawn});
   add_once({Stroke::hairline, Palette::dark_grey,
             drawn.size() < lag.size() ? "consumer lag (its peaks)" : "consumer lag (falls at each commit)"},
@@ -189,7 +193,7 @@ std::vector<Panel> outcome_strips(const std::vector<std::vector<FlowData::Outcom
     for (std::size_t i = 0; i < columns.size(); ++i) {
       Panel& strip = strips[i];
       double top = strip.height += kOutcomeLane * static_cast<double>(count);
-      if (never && count > 0) strip.rows.assign(1, {top - kOutcomeLane * 0.6, "never"});
+      if (never && has_never) strip.rows.assign(1, {top - kOutcomeLane * 0.6, "never"});
       for (const Panel& lane : lanes[i]) {
         top -= kOutcomeLane;
         for (const Box& bar : lane.boxes)

@@ -9,7 +9,7 @@
 namespace kafkasim::sim {
 
 /// A flow with fewer latency rows has single sends, and no steady traffic.
-inline constexpr std::size_t kSteadyRows = 25;
+inline constexpr std::size_t kSteadyRows = 12;
 
 /// The time axis of a panel, and the seconds that one em of its labels covers.
 struct PanelScale {

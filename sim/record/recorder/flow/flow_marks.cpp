@@ -84,7 +84,11 @@ void add_flow_marks(const View& view, const Verdict& verdict, const FlowGrid& gr
     for (FlowInterval& interval : client.intervals) interval.counts[missing] = 0;
   }
   std::int64_t& harmed = client.flow.harmed;
-  harmed += add("lost", lost, group != nullptr ? "flow.lost" : "flow.acknowledged-and-lost", client.total(lost));
+  harmed += add("lost", lost,
+                group == nullptr                ? "flow.acknowledged-and-lost"
+                : client.total(became_lost) > 0 ? "flow.lost"
+                                                : "flow.lost-after-delivery",
+                client.total(lost));
   harmed += add("failed", failed, "flow.failed", client.total(failed));
   harmed += add("missing", missing, missing_label(client, reasons, client.total(missing)), client.total(missing));
   add("duplicated", duplicated, "flow.duplicated", client.copies);

@@ -176,7 +176,7 @@ void FlowRecorder::add_outcomes(const World& world, HostIndex host, const Verdic
   }
 }
 
-// The counts cover the whole run, so they describe an episode only if it is the only one.
+// The counts cover the whole run, so they describe an episode only if it is the only one. Otherwise they are a note.
 void FlowRecorder::add_slow_partitions(std::size_t group, Flow& flow) const {
   Duration limit{};
   for (const Duration round : {1s, 2s, 5s, 10s, 20s, 60s, 120s, 300s})
@@ -194,9 +194,12 @@ void FlowRecorder::add_slow_partitions(std::size_t group, Flow& flow) const {
       partitions += reader.group == group ? 1 : 0;
       slow += reader.group == group && reader.slowest > limit ? 1 : 0;
     }
-  if (limit > Duration{} && edges.size() == 2 && flow.harmed == 0 && partitions > 1)
-    flow.slow_partitions = {
-        "", Message{"flow.slow-partitions", {{"slow", slow}, {"partitions", partitions}, {"limit", limit}}}, edges};
+  if (limit == Duration{} || flow.harmed > 0 || partitions < 2) return;
+  const Message label{"flow.slow-partitions", {{"slow", slow}, {"partitions", partitions}, {"limit", limit}}};
+  if (edges.size() == 2)
+    flow.slow_partitions = {"", label, edges};
+  else if (slow < partitions && !flow.note)
+    flow.note = label;
 }
 
 Flows FlowRecorder::finish(const World& world, const Verdict& verdict, const LagMeter& lag, const FaultSeries* faults) {

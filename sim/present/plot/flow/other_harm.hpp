@@ -1,0 +1,13 @@
+// A picture of one quantity can make a harmed run look healthy, so its last line names the harm that it leaves out.
+#pragma once
+
+#include <vector>
+
+#include "sim/present/plot/slide.hpp"
+
+namespace kafkasim::sim {
+
+/// Sets the footnote to the counts of harmed records that no text of the chart states.
+void name_other_harm(const std::vector<RunData>& runs, const SlideOptions& options, Chart& chart);
+
+}  // namespace kafkasim::sim
