@@ -14,10 +14,11 @@ namespace {
 
 constexpr double kLaneHeight = 1.25;  // lines of text
 constexpr double kLabelGap = 0.35;    // ems between a tick and its label
+constexpr double kEventGap = 1.2;     // ems between a label and the next event of its row
 constexpr double kSameTime = 0.005;   // changes closer than this fraction of the run count as one event
 constexpr double kArrowHead = 0.8;    // ems
 constexpr double kOverhang = 2;       // ems that a label may extend into the gap right of its column
-constexpr std::size_t kStripRows = 5, kLabelForms = 4, kMinSeries = 3;
+constexpr std::size_t kStripRows = 5, kLabelForms = 4, kMinSeries = 3, kMaxSeparateLabels = 8;
 constexpr const char* kLongestLaneName = "write outages";
 constexpr int kAlertColour = Palette::pale_blue;
 constexpr const char* kFirstJoin = "first join";
@@ -85,14 +86,16 @@ std::vector<LaneEvent> below_min_isr_events(const RunData& run) {
   const std::vector<std::string> partitions = clients_with_column(run.availability, " state");
   for (const std::string& partition : partitions) {
     const Points states = run.points(&RunData::availability, partition + " state");
-    double since = HUGE_VAL;  // a time without a leader does not interrupt a span
+    bool continues = false;  // a time without a leader does not interrupt a span
     for (std::size_t i = 1; i < states.size(); ++i) {
-      if (!(states[i - 1].y <= kBelowMinIsr)) since = HUGE_VAL;
+      if (!(states[i - 1].y <= kBelowMinIsr)) continues = false;
       if (states[i - 1].y != kBelowMinIsr) continue;
-      spans.push_back({std::min(since, states[i - 1].x), states[i].x, partition});
-      since = states[i].x;
+      if (!continues) spans.push_back({states[i - 1].x, 0, partition});
+      spans.back().end = states[i].x;
+      continues = true;
     }
   }
+  std::erase_if(spans, [&](const LaneEvent& span) { return span.end - span.begin < kSameTime * run.last; });
   stable_order(spans, [](const LaneEvent& a, const LaneEvent& b) { return a.begin < b.begin; });
   std::set<std::string> affected;
   for (const LaneEvent& span : spans) {
@@ -107,7 +110,6 @@ std::vector<LaneEvent> below_min_isr_events(const RunData& run) {
     event.label = event.series = which + "below min.insync.replicas";
     event.shorter = {which + "below min ISR"};
   }
-  std::erase_if(events, [&](const LaneEvent& event) { return event.end - event.begin < kSameTime * run.last; });
   return events;
 }
 
@@ -239,7 +241,7 @@ std::vector<double> label_starts(const LaneEvent& event, double length, double l
   std::vector<double> starts{(event.is_arrow ? event.end : event.begin) + kLabelGap * em};
   if (event.is_arrow && event.end - event.begin > length + 2 * em)
     starts.push_back((event.begin + event.end - length) / 2);
-  starts.push_back(event.begin - length);
+  starts.push_back(event.begin - length * 1.04);  // the font can be wider than the estimate
   std::erase_if(starts, [&](double start) { return start < 0 || start + length > last + kOverhang * em; });
   return starts;
 }
@@ -266,8 +268,8 @@ std::vector<PlacedEvent> place_in_rows(const std::vector<LaneEvent>& events, std
     best.event.label.clear();
     for (const double start : label_starts(event, length, last, em))
       for (std::size_t row = 0; row < rows && best.row == rows && !label.empty(); ++row) {
-        const double from = std::min(start, event.begin),
-                     to = std::max({start + length, event.end, event.begin + em / 2});
+        const double from = start < event.begin ? start - kEventGap * em : event.begin,
+                     to = std::max({start + length + kEventGap * em, event.end, event.begin + em / 2});
         if (std::any_of(occupied[row].begin(), occupied[row].end(),
                         [&](const auto& other) { return from < other.second && other.first < to; }))
           continue;
@@ -294,8 +296,9 @@ void label_series(std::vector<LaneEvent>& events) {
       if (event.series == first.series && event.is_arrow == first.is_arrow)
         event = {event.begin, event.end, "", {}, event.series, event.is_arrow};
     // One arrow covers both rounds of a cooperative rebalance, so a count could contradict the summary.
-    const std::string times = first.series.ends_with("rebalance") ? " (repeated)"
-                                                                  : " (" + std::to_string(lengths.size()) + " times)",
+    const std::string times = first.series.find("rebalance") != std::string::npos
+                                  ? " (repeated)"
+                                  : " (" + std::to_string(lengths.size()) + " times)",
                       least = short_seconds(*std::min_element(lengths.begin(), lengths.end())),
                       most = short_seconds(*std::max_element(lengths.begin(), lengths.end()));
     first.label =
@@ -360,18 +363,9 @@ bool lacks_a_label(const EventLane& lane, const Axis& x, double width) {
   return !unlabelled.empty();
 }
 
-// In a lane that needs labels, the events without one stay only if they continue the series in the row above them.
 std::vector<PlacedEvent> visible_events(const EventLane& lane, const Axis& x, double width) {
   std::vector<PlacedEvent> placed = place_on_axis(lane, x, width);
-  if (!lane.needs_labels) return placed;
-  const std::size_t rows = rows_used(placed);
-  std::set<std::string> above;
-  for (const PlacedEvent& mark : placed)
-    if (mark.row + 2 == rows) above.insert(mark.event.series);
-  std::erase_if(placed, [&](const PlacedEvent& mark) {
-    return mark.event.label.empty() &&
-           (rows > lane.max_rows || above.size() != 1 || !above.contains(mark.event.series));
-  });
+  if (lane.needs_labels) std::erase_if(placed, [](const PlacedEvent& mark) { return mark.event.label.empty(); });
   return placed;
 }
 
@@ -439,7 +433,7 @@ std::vector<SharedMark> shared_marks(std::span<const RunData> runs, const Axis& 
 }
 
 // Returns "leader", "leader of 2 partitions" or "follower" for a fault of one broker, and otherwise "".
-std::string role_at_fault(const RunData& run, const Mark& mark) {
+std::string replica_role_at_fault(const RunData& run, const Mark& mark) {
   constexpr std::string_view kBroker = "broker ";
   if (!mark.fault || mark.hosts.size() != 1 || !mark.hosts.front().starts_with(kBroker)) return "";
   const JsonValue partitions = run.result["partitions"];
@@ -457,6 +451,12 @@ std::string role_at_fault(const RunData& run, const Mark& mark) {
   const bool moved =
       std::any_of(run.marks.begin(), run.marks.end(), [](const Mark& other) { return other.verb == "reassign"; });
   return follows && !moved ? "follower" : "";
+}
+
+std::string role_at_fault(const RunData& run, const Mark& mark) {
+  const std::string role = replica_role_at_fault(run, mark);
+  if (!mark.fault || !mark.hosts.front().starts_with("broker ") || !moves_coordinator(run, mark)) return role;
+  return role + (role.empty() ? "" : ", ") + "group coordinator";
 }
 
 // The label names the role of a broker if that is the same in all runs. Each form ends with `suffix`.
@@ -482,13 +482,15 @@ LaneEvent entry_event(std::span<const RunData> runs, const Mark& mark, const std
     return event;
   const std::string brief_effect = brief.substr(host.size());
   event.label = host + " (" + role + ")" + effect;
-  const bool has_one_role = role.find(' ') == std::string::npos;
-  event.shorter = {host + " (" + role + ")" + brief_effect,
-                   has_one_role && marks.size() == 1 ? role + brief_effect : brief};
+  const std::string first_role = role.substr(0, role.find(','));
+  const bool has_one_role = first_role.find(' ') == std::string::npos;
+  event.shorter = {host + " (" + first_role + ")" + brief_effect,
+                   has_one_role && marks.size() == 1 ? first_role + brief_effect : brief};
   return event;
 }
 
-// Returns the reactions that all runs have within about two pixels.
+// Reactions of one kind to the same cause share an arrow, with the range of their delays. A label names the runs
+// unless all of them have the reaction.
 std::vector<LaneEvent> reaction_events(std::span<const RunData> runs, const Axis& x) {
   const auto is_near = [&](double a, double b) {
     return std::isnan(a) ? std::isnan(b) : std::abs(a - b) <= (x.high - x.low) / 500;
@@ -496,45 +498,52 @@ std::vector<LaneEvent> reaction_events(std::span<const RunData> runs, const Axis
   std::vector<std::vector<Reaction>> of_runs;
   for (const RunData& run : runs) of_runs.push_back(reactions_of(run));
   std::vector<LaneEvent> events;
-  for (const Reaction& reaction : of_runs.front()) {
-    std::vector<double> delays{reaction.at - reaction.cause};
-    for (const std::vector<Reaction>& others : std::span{of_runs}.subspan(1))
-      if (const auto same = std::find_if(others.begin(), others.end(),
-                                         [&](const Reaction& other) {
-                                           return other.kind == reaction.kind && other.client == reaction.client &&
-                                                  is_near(other.at, reaction.at) &&
-                                                  is_near(other.cause, reaction.cause);
-                                         });
-          same != others.end())
+  for (std::size_t first = 0; first < runs.size(); ++first)
+    for (Reaction reaction : of_runs[first]) {
+      const RunData& run = runs[first];
+      std::vector<double> delays{reaction.at - reaction.cause};
+      std::string names = name_of(runs, run);
+      for (std::size_t i = first + 1; i < runs.size(); ++i) {
+        const auto same = std::find_if(of_runs[i].begin(), of_runs[i].end(), [&](const Reaction& other) {
+          return other.kind == reaction.kind && other.client == reaction.client &&
+                 is_near(other.cause, reaction.cause) && (!std::isnan(other.cause) || is_near(other.at, reaction.at));
+        });
+        if (same == of_runs[i].end()) continue;
         delays.push_back(same->at - same->cause);
-    if (delays.size() < runs.size()) continue;
-    const std::string name = reaction_name(runs.front(), reaction);
-    const std::string series =
-        reaction_name(runs.front(), {reaction.kind, reaction.cause, reaction.at, reaction.client});
-    using enum Reaction::Kind;
-    const int rank = reaction.kind == in_sync || reaction.kind == coordinator     ? 3
-                     : reaction.kind == producer_switch                           ? 2
-                     : reaction.kind == isr_shrink || reaction.kind == controller ? 1
-                                                                                  : 0;
-    if (std::isnan(reaction.cause)) {
-      events.push_back({reaction.at, reaction.at, name, {}, series, false, rank});
-      continue;
+        reaction.at = std::max(reaction.at, same->at);
+        names += ", " + name_of(runs, runs[i]);
+        of_runs[i].erase(same);
+      }
+      const std::string only = delays.size() < runs.size() ? " (in " + names + ")" : "";
+      const std::string name = reaction_name(run, reaction);
+      const std::string series =
+          reaction_name(run, {reaction.kind, reaction.cause, reaction.at, reaction.client}) + only;
+      using enum Reaction::Kind;
+      const int rank = reaction.kind == in_sync || reaction.kind == coordinator                      ? 3
+                       : reaction.kind >= writes_resume                                              ? 2
+                       : reaction.kind == isr_shrink || reaction.kind == controller || !only.empty() ? 1
+                                                                                                     : 0;
+      if (rank == 3 && !only.empty()) continue;
+      if (std::isnan(reaction.cause)) {
+        events.push_back({reaction.at, reaction.at, name + only, {}, series, false, rank});
+        continue;
+      }
+      const std::string least = short_seconds(*std::min_element(delays.begin(), delays.end())),
+                        most = short_seconds(*std::max_element(delays.begin(), delays.end())),
+                        delay = least == most ? most : least + " to " + most;
+      const std::string repair = repair_name(run, reaction),
+                        when = (repair.empty() ? " after " + delay : " " + delay + " after " + repair) + only,
+                        brief = reaction_name(run, {reaction.kind, reaction.cause, reaction.at, "", reaction.count});
+      events.push_back({reaction.cause,
+                        reaction.at,
+                        name + when,
+                        {name + when, brief + when, brief + " after " + delay + only},
+                        is_near(reaction.cause + *std::min_element(delays.begin(), delays.end()), reaction.at)
+                            ? series
+                            : "",  // the label of a series has only the lengths of its arrows
+                        true,
+                        rank});
     }
-    const std::string least = short_seconds(*std::min_element(delays.begin(), delays.end())),
-                      most = short_seconds(*std::max_element(delays.begin(), delays.end())),
-                      delay = least == most ? most : least + " to " + most;
-    const std::string repair = repair_name(runs.front(), reaction),
-                      when = repair.empty() ? " after " + delay : " " + delay + " after " + repair,
-                      brief =
-                          reaction_name(runs.front(), {reaction.kind, reaction.cause, reaction.at, "", reaction.count});
-    events.push_back({reaction.cause,
-                      reaction.at,
-                      name + when,
-                      {name + when, brief + when, brief + " after " + delay},
-                      series,
-                      true,
-                      rank});
-  }
   return events;
 }
 
@@ -562,7 +571,6 @@ std::vector<EventLane> lanes_of(const RunData& run) {
 std::vector<PlacedEvent> place_events(const EventLane& lane, double last, double width) {
   std::vector<LaneEvent> events = lane.events;
   stable_order(events, [](const LaneEvent& a, const LaneEvent& b) { return a.begin < b.begin; });
-  constexpr std::size_t kMaxSeparateLabels = 8;
   const std::size_t spare_rows = lane.needs_labels ? 0 : 1;  // for the events without a label
   for (const bool as_series : {events.size() > kMaxSeparateLabels, true}) {
     std::vector<LaneEvent> labelled = events;
@@ -615,7 +623,12 @@ std::vector<Panel> timeline_strips(RunColumns columns, const Axis& x, double wid
     if (reactions.events.size() > 1) lane.max_rows = 3;
     if (lacks_a_label(lane, x, width))
       std::erase_if(lane.events, [](const LaneEvent& event) { return event.rank > 0; });
-    if (lacks_a_label(lane, x, width)) ++lane.max_rows;
+    // A few entries get another row before they share a label.
+    bool needs_row = lacks_a_label(lane, x, width);
+    if (lane.events.size() <= kMaxSeparateLabels)
+      for (const PlacedEvent& placed : place_on_axis(lane, x, width))
+        needs_row = needs_row || placed.event.label.empty();
+    if (needs_row) ++lane.max_rows;
     entry_rows = std::max(entry_rows, rows_used(place_on_axis(lane, x, width)));
     lanes.push_back({lane, reactions});
   }
@@ -637,8 +650,9 @@ std::vector<Panel> timeline_strips(RunColumns columns, const Axis& x, double wid
     EventLane alerts{"", Palette::black, kAlertColour, 4};
     for (const RunData& run : columns[i])
       for (const LaneEvent& alert : alert_events(run)) {
-        const std::string label = alert.label + (columns[i].size() > 1 ? " (in " + name_of(columns[i], run) + ")" : "");
-        alerts.events.push_back({alert.begin, alert.end, "alert " + label, {label}, label});
+        const std::string variant = columns[i].size() > 1 ? "in " + name_of(columns[i], run) + ": " : "",
+                          label = variant + alert.label;
+        alerts.events.push_back({alert.begin, alert.end, variant + "alert " + alert.label, {label}, label});
       }
     lanes[i].push_back(below_min_isr_lane(columns[i]));
     lanes[i].push_back(std::move(alerts));

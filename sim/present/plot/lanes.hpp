@@ -51,7 +51,7 @@ using RunColumns = std::span<const std::span<const RunData>>;
 
 /// Returns the timeline entries of the runs that begin on the axis or before it, each once, in the order of time.
 std::vector<Mark> marks_of(std::span<const RunData> runs, const Axis& x);
-/// Returns a strip for each column, with the timeline entries and the reactions that all its runs share. The strips
+/// Returns a strip for each column, with the timeline entries and the reactions of its runs. The strips
 /// have the same height, which is above 0, and are `width` ems wide.
 std::vector<Panel> timeline_strips(RunColumns columns, const Axis& x, double width);
 /// Returns such strips with all lanes of the first run of each column. To keep the strips within `max_height` lines, it

@@ -72,19 +72,38 @@ class ReactionFinder {
     add_isr_changes();
     add_other_moves();
     for (const std::string& group : run_.result["groups"].keys()) add_rebalances(group);
-    for (const JsonValue& finding : run_.result["findings"].elements()) add_late_switches(finding);
+    for (const JsonValue& finding : run_.result["findings"].elements()) {
+      add_late_switches(finding);
+      if (finding["message"]["args"]["fatal"]["id"].string() == "finding.fatal")
+        add({client_stops, kNoCause, number_of(finding["to"]), finding["of"].string()});
+    }
     stable_order(found_, [](const Reaction& a, const Reaction& b) { return a.at < b.at; });
     return std::move(found_);
   }
 
+  bool has_coordinator_move(double cause) const {
+    for (const StoryClause& clause : story_)
+      if (clause.id == "story.coordinator" && cause_of_coordinator_move(clause.at) == cause) return true;
+    return false;
+  }
+
  private:
+  // The story does not name the former coordinator, so only a decision about a single broker shows the cause.
+  double cause_of_coordinator_move(double at) const {
+    const Clauses clauses = clauses_between(at, at);
+    std::set<std::string> brokers;
+    for (const StoryClause& reason : clauses)
+      for (const std::string& broker : names_in_argument(reason.args["subject"])) brokers.insert(broker);
+    return brokers.size() == 1 ? fault_of(*brokers.begin(), clauses) : kNoCause;
+  }
+
   // Reactions of one kind count as one if they have the same cause and almost the same time.
   void add(const Reaction& reaction) {
     if (!(reaction.at <= run_.last) || lists_name(run_.other_clients, reaction.client)) return;
     for (Reaction& known : found_)
       if (known.kind == reaction.kind && known.client == reaction.client &&
           (known.cause == reaction.cause || (std::isnan(known.cause) && std::isnan(reaction.cause))) &&
-          (std::abs(known.at - reaction.at) <= run_.last / 100 || known.kind == producer_switch)) {
+          (std::abs(known.at - reaction.at) <= run_.last / 100 || known.kind >= writes_resume)) {
         known.at = std::max(known.at, reaction.at);
         ++known.count;
         return;
@@ -161,6 +180,11 @@ class ReactionFinder {
     return run_.changes.text(row, run_.changes.column(column));
   }
 
+  bool is_down(const std::string& host, double time) const {
+    const Mark* stop = last_entry(host, time, {"crash", "power_loss", "start"});
+    return stop != nullptr && stop->verb != "start" && time < stop->end;
+  }
+
   void add_elections() {
     std::map<std::string, std::string> leaders, last_leaders;
     std::map<std::string, double> offline_since;
@@ -188,7 +212,8 @@ class ReactionFinder {
       } else if (std::isnan(reaction.cause) && has(clauses, "story.reassigned")) {
         reaction.cause = request_for(partition, "story.admin.reassign", at);
       }
-      add(reaction);
+      // The controller can elect a broker that is down but not yet fenced.
+      if (reaction.kind != election || !is_down(leader, at)) add(reaction);
       reaction.client = former + " " + partition;
       failovers_.push_back(reaction);
     }
@@ -228,7 +253,7 @@ class ReactionFinder {
     }
   }
 
-  // Adds new controllers, new coordinators and completed reassignments.
+  // Adds new controllers, new coordinators, completed reassignments and the coordinator's aborts.
   void add_other_moves() {
     std::string former;
     for (const JsonValue& term : run_.result["controllers"].elements()) {
@@ -238,24 +263,24 @@ class ReactionFinder {
       former = term["host"].string();
     }
     for (const StoryClause& clause : story_) {
+      if (clause.is("story.coordinator-aborts")) add({transaction_abort, kNoCause, clause.at});
       if (clause.is("story.reassigned"))
         for (const std::string& partition : names_in_argument(clause.args["partitions"]))
           add({reassigned, request_for(partition, "story.admin.reassign", clause.at), clause.at});
       if (clause.id != "story.coordinator" || has_failover(kNoCause, clause.at)) continue;
-      // The story does not name the former coordinator, so only a decision about a single broker shows the cause.
-      const Clauses clauses = clauses_between(clause.at, clause.at);
-      std::set<std::string> brokers;
-      for (const StoryClause& reason : clauses)
-        for (const std::string& broker : names_in_argument(reason.args["subject"])) brokers.insert(broker);
-      add({coordinator, brokers.size() == 1 ? fault_of(*brokers.begin(), clauses) : kNoCause, clause.at});
+      add({coordinator, cause_of_coordinator_move(clause.at), clause.at});
     }
   }
 
   // `since` is the start of the previous rebalance that the member triggered.
   double cause_of_trigger(const StoryClause& trigger, const std::string& member, const Clauses& clauses,
                           double since) const {
-    if (trigger.is("decision.member_joined")) return return_of(member, since, trigger.at);
     const double fault = fault_of(member, clauses);
+    // After a restart, the group can still wait for the session of the member's former process to expire.
+    for (const StoryClause& clause : clauses)
+      if (clause.is("decision.member_session_expired") && clause.names("subject", member) && !std::isnan(fault))
+        return fault;
+    if (trigger.is("decision.member_joined")) return return_of(member, since, trigger.at);
     if (!std::isnan(fault) || has(clauses, "decision.poll_interval_exceeded")) return fault;
     const Mark* call = trigger.is("decision.member_left") ? last_entry(member, trigger.at, {"leave", "unsubscribe"})
                        : trigger.id.find("subscription") != std::string::npos
@@ -318,7 +343,7 @@ class ReactionFinder {
     return false;
   }
 
-  // A write outage or a loss can show until when a producer used the former leader.
+  // A loss shows until when a producer used the former leader. An outage shows only when its writes resumed.
   void add_late_switches(const JsonValue& finding) {
     const std::string producer = finding["of"].string(), harm = finding["harm"].string();
     const double end = number_of(finding["to"]);
@@ -338,7 +363,7 @@ class ReactionFinder {
         });
         if (failover != failovers_.rend() && !std::isnan(failover->cause) && end - failover->at >= kLateSwitch &&
             leader_before(run_, partition, end) != former)
-          add({producer_switch, failover->cause, end, producer});
+          add({harm == "lost" ? producer_switch : writes_resume, failover->cause, end, producer});
       }
     }
   }
@@ -365,12 +390,17 @@ std::string leader_before(const RunData& run, const std::string& partition, doub
 
 std::vector<Reaction> reactions_of(const RunData& run) { return ReactionFinder{run}.find(); }
 
+bool moves_coordinator(const RunData& run, const Mark& fault) {
+  return ReactionFinder{run}.has_coordinator_move(fault.begin);
+}
+
 std::string reaction_name(const RunData& run, const Reaction& reaction) {
   using enum Reaction::Kind;
-  constexpr const char* kNames[] = {"new leader",     "unclean election", "preferred leader", "no leader",
-                                    "leader returns", "new controller",   "rebalance",        "rebalance unfinished",
-                                    "group empty",    "new coordinator",  "reassigned",       "out of the ISR",
-                                    "back in sync",   "producer switches"};
+  constexpr const char* kNames[] = {
+      "new leader",     "unclean election", "preferred leader",     "no leader",           "leader returns",
+      "new controller", "rebalance",        "rebalance unfinished", "group empty",         "new coordinator",
+      "reassigned",     "out of the ISR",   "back in sync",         "transaction aborted", "application stops",
+      "writes resume",  "producer switches"};
   static_assert(std::size(kNames) == static_cast<std::size_t>(producer_switch) + 1);
   std::string name = kNames[static_cast<std::size_t>(reaction.kind)];
   if (reaction.kind <= preferred_election && reaction.count > 1) name += "s";
@@ -383,7 +413,10 @@ std::string reaction_name(const RunData& run, const Reaction& reaction) {
   };
   if (reaction.kind == producer_switch)
     return shares_column("records") ? run.label_of(reaction.client) + " switches" : name;
-  return shares_column("groups") ? run.label_of(reaction.client) + ": " + name : name;
+  if (reaction.kind == client_stops) return run.label_of(reaction.client) + ": " + name;
+  return shares_column(reaction.kind == writes_resume ? "records" : "groups")
+             ? run.label_of(reaction.client) + ": " + name
+             : name;
 }
 
 std::string repair_name(const RunData& run, const Reaction& reaction) {

@@ -66,7 +66,8 @@ EntryLabel network_label(const Entry& entry, const std::string& who, const std::
   }
   if (const auto* partition = entry.get_if<verbs::Partition>()) {
     std::string sides;
-    for (const std::vector<Target>& side : partition->sides) sides += targets_label(sides.empty() ? "" : " | ", side);
+    for (const std::vector<Target>& side : partition->sides)
+      sides += targets_label(sides.empty() ? "" : " separated from ", side);
     return {"network partition: " + sides, "network partition"};
   }
   if (const auto* link = entry.get_if<verbs::Degrade>())

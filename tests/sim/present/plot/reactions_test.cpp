@@ -45,7 +45,7 @@ TEST_CASE("each of several overlapping faults gets its own reaction", "[plot][re
       "{ at: 15s, crash: broker 1 }, { at: 17s, slow_disk: broker 2, by: 2x }");
   CHECK(causes_of_kind(run, Reaction::Kind::isr_shrink) == std::vector{10.0});
   CHECK(causes_of_kind(run, Reaction::Kind::election) == std::vector{15.0});
-  CHECK(causes_of_kind(run, Reaction::Kind::producer_switch).empty());
+  CHECK(causes_of_kind(run, Reaction::Kind::writes_resume).empty());
   run.result = {};  // without the story, nothing shows the cause
   CHECK(std::isnan(causes_of_kind(run, Reaction::Kind::election).at(0)));
   CHECK(reaction_times(run).empty());
@@ -61,7 +61,8 @@ TEST_CASE("the crash and the return of a member each lead to one rebalance", "[p
 TEST_CASE("a producer that keeps using an isolated leader switches late", "[plot][reactions]") {
   for (const char* acks : {"1", "all"}) {
     const RunData run = run_with_entries("{ at: 10s, isolate: broker 1, except: clients, for: 18s }", acks);
-    CHECK(causes_of_kind(run, Reaction::Kind::producer_switch) == std::vector{10.0});
+    const auto kind = acks == std::string{"1"} ? Reaction::Kind::producer_switch : Reaction::Kind::writes_resume;
+    CHECK(causes_of_kind(run, kind) == std::vector{10.0});
     CHECK(causes_of_kind(run, Reaction::Kind::in_sync).size() == 1);
   }
 }
