@@ -56,4 +56,4 @@ ask:
 show:
   - records redelivered after a commit with the leader epoch: redelivered(whole)
   - ... without the leader epoch: redelivered(bare)
-plots: [values]
+plots: [lost, redelivered]

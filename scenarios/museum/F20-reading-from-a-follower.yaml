@@ -20,7 +20,7 @@ producers:
 consumers:
   billing: { topics: [orders], rack: b, config: { client.rack: b } }
 timeline:
-  - { id: reads, at: 15s, note: the consumer fetches from the nearest replica }
+  - { id: reads, at: 15s, note: all brokers are still running }
   - { id: gone, at: 20s, crash: broker 2, for: 15s }
 variants:
   near: {}
