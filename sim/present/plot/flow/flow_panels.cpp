@@ -65,6 +65,20 @@ Points without_frequent_steps(const Points& line) {
   return broken.size() > line.size() + kMaxSteps ? broken : line;
 }
 
+// The band below an alternating median starts at its lower level, so that it has no stripes.
+Points lower_edge(const Points& median, const Axis& x) {
+  Points edge = median;
+  if (without_frequent_steps(median).size() == median.size()) return edge;
+  for (Curve::Point& point : edge) {
+    double before = point.y, after = point.y;
+    for (const Curve::Point& other : median)
+      if (double& side = other.x < point.x ? before : after; std::abs(other.x - point.x) < (x.high - x.low) / 12)
+        side = std::min(side, other.y);
+    point.y = std::max(before, after);
+  }
+  return edge;
+}
+
 int outcome_colour(const std::string& kind) {
   if (kind == "lost") return Hue::lost;
   if (kind == "failed") return Hue::failed;
@@ -119,7 +133,7 @@ void draw_latency_band(const FlowData& flow, PanelScale scale, Panel& panel, std
   };
   const LegendEntry median{Stroke::medium, Hue::latency, "median"}, p99{Stroke::thick, Palette::light_indigo, "p99"},
       maximum{Stroke::hairline, Palette::black, "max"};
-  add_band(line(FlowData::median), line(FlowData::maximum), {Palette::pale_indigo, {}}, panel);
+  add_band(lower_edge(line(FlowData::median), scale.x), line(FlowData::maximum), {Palette::pale_indigo, {}}, panel);
   for (const auto& [column, style] :
        {std::pair{FlowData::p99, &p99}, {FlowData::maximum, &maximum}, {FlowData::median, &median}}) {
     const std::size_t curve = panel.curves.size();

@@ -17,9 +17,11 @@ struct FlowInterval {
     sent,
     lost,
     failed,
+    resent,  // failed, and sent again by the application; a group waits for the new record instead
     duplicated,
     redelivered,
     explained,     // lost or failed, and not delivered
+    replaced,      // resent, and not delivered
     before_start,  // below the group's first position
     filtered,      // aborted or compacted
     missing,       // not delivered for any other reason
@@ -33,7 +35,7 @@ struct FlowInterval {
     // The levels at its end.
     held,  // not yet processed, and delivered or preloaded
     backlog,
-    behind_send,  // due, and waiting for a blocked send()
+    behind_send,  // due, and waiting for a blocked call
     kCounts
   };
   std::array<std::int64_t, kCounts> counts{};

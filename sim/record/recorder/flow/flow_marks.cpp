@@ -67,7 +67,8 @@ void add_flow_marks(const View& view, const Verdict& verdict, const FlowGrid& gr
   std::int64_t early = reasons.before_start;
   for (FlowInterval& interval : client.intervals) {
     auto& counts = interval.counts;
-    const std::int64_t rest = std::max<std::int64_t>(0, counts[sent] - interval.latencies.count() - counts[explained]);
+    const std::int64_t rest =
+        std::max<std::int64_t>(0, counts[sent] - interval.latencies.count() - counts[explained] - counts[replaced]);
     counts[before_start] = std::min(rest, early);
     early -= counts[before_start];
     counts[is_filtered ? filtered : missing] = rest - counts[before_start];
@@ -91,6 +92,7 @@ void add_flow_marks(const View& view, const Verdict& verdict, const FlowGrid& gr
                 client.total(lost));
   harmed += add("failed", failed, "flow.failed", client.total(failed));
   harmed += add("missing", missing, missing_label(client, reasons, client.total(missing)), client.total(missing));
+  add("omitted", resent, "flow.resent", client.total(resent));
   add("duplicated", duplicated, "flow.duplicated", client.copies);
   if (client.total(before_start) * 8 > client.total(sent))  // the shaded start-up stands for a smaller share
     add("omitted", before_start, "flow.before-start", client.total(before_start));

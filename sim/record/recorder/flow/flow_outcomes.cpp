@@ -97,17 +97,22 @@ void FlowRecorder::add_fate(const World& world, HostIndex host, TopicPartition t
                             std::int64_t position, Fate fate) {
   using enum FlowInterval::Count;
   static const IntervalSet kNoRecords;
+  const ProducerDriver* driver = View{world}.producer_driver(host);
+  const bool is_resent = fate.change == became_failed && driver != nullptr &&
+                         world.scenario().producers[driver->spec].on_failure == OnSendFailure::resend;
   const auto count = [&](FlowCounts& client, const IntervalSet& delivered) {
     auto& then = client.intervals[interval_at(fate.at)].counts;
     if (fate.change != became_lost) add(client, run, sent);
     if (fate.change != became_lost && fate.at != kNever) then[left_producer] += run.count;
-    if (fate.change != became_dropped) add(client, run, fate.change == became_lost ? lost : failed);
+    const bool is_replaced = is_resent && client.flow.is_group;
+    if (fate.change != became_dropped)
+      add(client, run, fate.change == became_lost ? lost : is_replaced ? resent : failed);
     each_gap(delivered, position, position + run.count, [&](std::int64_t from, std::int64_t to) {
-      if (fate.at != kNever) then[fate.change] += to - from;
+      if (fate.at != kNever) then[is_replaced ? arrived : fate.change] += to - from;
       if (fate.change == became_dropped)
         (fate.at == kNever ? client.pending : client.dropped) += to - from;
       else if (client.flow.is_group || fate.change == became_failed)  // a lost record has a produce latency
-        add(client, part_of_run(run, from - position, to - position), explained);
+        add(client, part_of_run(run, from - position, to - position), is_replaced ? replaced : explained);
     });
   };
   count(clients_[senders_.at(host).client], kNoRecords);
@@ -228,7 +233,7 @@ Flows FlowRecorder::finish(const World& world, const Verdict& verdict, const Lag
         flow.slowest = std::max(flow.slowest, row.slowest_arrived);
     if (complete_) flow.waiting = waiting_rows(grid, clients_[i]);
     if (flow.is_group) flow.lag_gaps = lag.gaps(i);
-    if (flow.is_group && complete_) add_slow_partitions(i, flow);
+    if (flow.is_group && complete_ && clients_[i].total(FlowInterval::behind_send) == 0) add_slow_partitions(i, flow);
     flows.clients.push_back(std::move(flow));
   }
   stable_order(flows.clients, [](const Flow& a, const Flow& b) {

@@ -154,7 +154,7 @@ void FlowRecorder::sample_producers(const View& view) {
     const Duration open = is_in_send ? view.now() - driver->blocked_since : Duration{};
     const std::int64_t total = (ended.mean() * ended.count() + open).count();
     auto& counts = clients_[sender.client].intervals.back().counts;
-    if (is_in_send)
+    if (driver->blocked)
       counts[FlowInterval::behind_send] +=
           held_up(view.host(index), view.scenario().producers[driver->spec], *driver, view.now());
     std::int64_t& blocked = counts[FlowInterval::blocked_ns];
