@@ -229,7 +229,7 @@ Flows FlowRecorder::finish(const World& world, const Verdict& verdict, const Lag
     own_cuts.push_back(started);
     flow.latency = latency_rows(grid, clients_[i], std::move(own_cuts));
     for (const LatencyRow& row : flow.latency)
-      if (row.slowest_arrived != kNeverArrives && (started == kNever || row.to > started))
+      if (row.slowest_arrived != kNeverArrives && (started >= flow.latency.back().to || row.to > started))
         flow.slowest = std::max(flow.slowest, row.slowest_arrived);
     if (complete_) flow.waiting = waiting_rows(grid, clients_[i]);
     if (flow.is_group) flow.lag_gaps = lag.gaps(i);
