@@ -44,8 +44,9 @@ std::string maximum_figure(const Points& points, double start_up, const char* un
   return "max " + value_text(highest(later), unit) + " after start-up";
 }
 
-// Gives the last value, and a clear peak or dip. A line that returns to its first value needs only the latter.
-std::string metric_figure(const Points& points, const char* unit) {
+// Gives the last value, and a clear peak or dip. Lines that all return to their first value need only the latter.
+std::string metric_figure(const PlotRow& row, const Points& points) {
+  const char* unit = row.in_seconds ? "s" : "";
   double first = std::nan(""), low = HUGE_VAL, high = -HUGE_VAL;
   for (const Curve::Point& point : points) {
     if (std::isnan(first)) first = point.y;
@@ -58,7 +59,10 @@ std::string metric_figure(const Points& points, const char* unit) {
   std::string extremes = low < std::min(first, last) - visible ? "min " + value_text(low, unit) : "";
   if (high > std::max(first, last) + visible)
     extremes += (extremes.empty() ? "max " : ", max ") + value_text(high, unit);
-  if (!extremes.empty() && last == first) return extremes;
+  bool returns = last == first;
+  for (const DataLine& other : row.lines)
+    if (std::abs(other.points.back().y - other.points.front().y) > 0) returns = false;
+  if (!extremes.empty() && returns) return extremes;
   return value_text(last, unit) + std::string{kAtTheEnd} + (extremes.empty() ? "" : " (" + extremes + ")");
 }
 
@@ -78,7 +82,7 @@ std::string figure_of(const PlotRow& row, const DataLine& line, const RunData& r
            maximum_figure(line.points, start_up, "");
   if (line.secondary) return "";
   if (row.shape == Shape::metric && (!has_quantities || row.lines.size() <= kMaxMetricFigures))
-    return (has_quantities ? line.quantity + ": " : "") + metric_figure(line.points, row.in_seconds ? "s" : "");
+    return (has_quantities ? line.quantity + ": " : "") + metric_figure(row, line.points);
   if (row.shape == Shape::total)
     return value_text(line.points.back().y, "") +
            (has_quantities || !row.title.empty() || has_columns ? " " + line.quantity : "");

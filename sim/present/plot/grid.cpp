@@ -117,6 +117,13 @@ std::vector<RunData> split_by_client(std::vector<PlotRow>& rows, const RunData& 
   return columns;
 }
 
+const char* peaks_remark(const PlotRow& row) {
+  std::size_t reduced = 0;
+  for (const DataLine& line : row.lines)
+    if (row.shape == Shape::level && without_dense_turns(line.points).size() < line.points.size()) ++reduced;
+  return reduced == 0 ? "" : reduced == row.lines.size() ? ", peaks only" : ", only the peaks of dense lines";
+}
+
 Panel blank_panel() { return {.rows = {{0, ""}}, .height = 0.1, .framed = false}; }
 
 class PlotGrid {
@@ -191,7 +198,7 @@ class PlotGrid {
       for (Panel& panel : panels) chart_.panels.push_back(std::move(panel));
       fill_row();
       Panel& top = chart_.panels[first];
-      top.caption = title_of(row);
+      top.caption = title_of(row) + peaks_remark(row);
       top.legend = std::move(legend);
       if (cells_.size() == 1 && top.notes.size() == 1 && 1.2 * text_width(top.caption + top.notes[0]) < width_)
         top.caption += ": " + std::exchange(top.notes, {}).front();

@@ -83,11 +83,19 @@ class ReactionFinder {
 
   bool has_coordinator_move(double cause) const {
     for (const StoryClause& clause : story_)
-      if (clause.id == "story.coordinator" && cause_of_coordinator_move(clause.at) == cause) return true;
+      if (moves_drawn_group(clause) && cause_of_coordinator_move(clause.at) == cause) return true;
     return false;
   }
 
  private:
+  // Whether the clause names the new coordinator of a group in this column.
+  bool moves_drawn_group(const StoryClause& clause) const {
+    if (clause.id == "story.coordinator")
+      for (const std::string& group : names_in_argument(clause.args["groups"]))
+        if (!lists_name(run_.other_clients, group)) return true;
+    return false;
+  }
+
   // The story does not name the former coordinator, so only a decision about a single broker shows the cause.
   double cause_of_coordinator_move(double at) const {
     const Clauses clauses = clauses_between(at, at);
@@ -197,9 +205,9 @@ class ReactionFinder {
       if (!id.empty() && leader == former) continue;  // only the leader epoch has changed
       const Clauses clauses = clauses_between(at - kControllerBatch, at);
       const bool unclean = change(row, "change") == "unclean_election";
-      Reaction reaction{id.empty() ? no_leader : unclean ? unclean_election : election, fault_of(former, clauses), at};
+      Reaction reaction{unclean ? unclean_election : election, fault_of(former, clauses), at};
       // Kafka counts the election of the last known leader as unclean, even if unclean elections are disabled.
-      if (former.empty() && !id.empty() && leader == last_leaders[partition]) reaction.kind = leader_returns;
+      const bool has_new_leader = !id.empty() && !(former.empty() && leader == last_leaders[partition]);
       if (id.empty()) {
         last_leaders[partition] = former;
         offline_since[partition] = at;
@@ -213,7 +221,7 @@ class ReactionFinder {
         reaction.cause = request_for(partition, "story.admin.reassign", at);
       }
       // The controller can elect a broker that is down but not yet fenced.
-      if (reaction.kind != election || !is_down(leader, at)) add(reaction);
+      if (has_new_leader && (reaction.kind != election || !is_down(leader, at))) add(reaction);
       reaction.client = former + " " + partition;
       failovers_.push_back(reaction);
     }
@@ -244,7 +252,7 @@ class ReactionFinder {
       if (is_planned) full_sizes[partition] = size;
       if (size >= full_sizes[partition] && shrunk.erase(partition) > 0 && shrunk.empty()) add({in_sync, kNoCause, at});
       if (is_planned || change(row, "change") != "isr_shrink") continue;
-      shrunk.insert(partition);
+      if (full_sizes[partition] != 1) shrunk.insert(partition);
       double cause = kNoCause;
       for (const std::string& id : run_.result["partitions"][partition]["replicas"].keys())
         if ((" " + isr + " ").find(" " + id + " ") == std::string::npos)
@@ -256,9 +264,11 @@ class ReactionFinder {
   // Adds new controllers, new coordinators, completed reassignments and the coordinator's aborts.
   void add_other_moves() {
     std::string former;
+    double former_end = kNoCause;
     for (const JsonValue& term : run_.result["controllers"].elements()) {
       const double at = number_of(term["start_s"]);
-      if (!former.empty() && former != term["host"].string())
+      const bool has_bar = at - std::exchange(former_end, number_of(term["end_s"])) >= kSameTime * run_.last;
+      if (!has_bar && !former.empty() && former != term["host"].string())
         add({controller, fault_of(former, clauses_between(at, at)), at});
       former = term["host"].string();
     }
@@ -267,7 +277,7 @@ class ReactionFinder {
       if (clause.is("story.reassigned"))
         for (const std::string& partition : names_in_argument(clause.args["partitions"]))
           add({reassigned, request_for(partition, "story.admin.reassign", clause.at), clause.at});
-      if (clause.id != "story.coordinator" || has_failover(kNoCause, clause.at)) continue;
+      if (!moves_drawn_group(clause) || has_failover(kNoCause, clause.at)) continue;
       add({coordinator, cause_of_coordinator_move(clause.at), clause.at});
     }
   }
@@ -293,7 +303,7 @@ class ReactionFinder {
     const std::vector<JsonValue> rebalances = run_.result["groups"][group]["rebalances"].elements();
     std::map<std::string, double> last_trigger;  // by member
     std::vector<Reaction> reactions;
-    std::size_t previous = 0;  // the first of the reactions that the previous rebalance added
+    std::size_t previous = 0;  // the index of the reaction that the previous rebalance added
     for (std::size_t i = 1; i < rebalances.size(); ++i) {
       const double begin = number_of(rebalances[i]["start_s"]), stable = number_of(rebalances[i]["end_s"]);
       double end = std::fmin(stable, run_.last);
@@ -308,11 +318,12 @@ class ReactionFinder {
       // The second round of a cooperative rebalance completes the first.
       const bool continues = has(clauses, "decision.rejoin_after_revoking");
       if (!continues) previous = reactions.size();
-      for (std::size_t r = previous; r < reactions.size(); ++r) reactions[r] = {kind, reactions[r].cause, end, group};
+      if (previous < reactions.size()) reactions.back() = {kind, reactions.back().cause, end, group};
       std::set<std::string> seen;
       const auto add_cause = [&](const std::string& member, double cause) {
         last_trigger[member] = begin;
-        if (!std::isnan(cause)) reactions.push_back({kind, cause, end, group});
+        // A rebalance has one arrow, which starts at its first cause.
+        if (!std::isnan(cause) && reactions.size() == previous) reactions.push_back({kind, cause, end, group});
       };
       for (const StoryClause& trigger : clauses)
         for (const std::string& member : trigger.subjects())
@@ -397,10 +408,9 @@ bool moves_coordinator(const RunData& run, const Mark& fault) {
 std::string reaction_name(const RunData& run, const Reaction& reaction) {
   using enum Reaction::Kind;
   constexpr const char* kNames[] = {
-      "new leader",     "unclean election", "preferred leader",     "no leader",           "leader returns",
-      "new controller", "rebalance",        "rebalance unfinished", "group empty",         "new coordinator",
-      "reassigned",     "out of the ISR",   "back in sync",         "transaction aborted", "application stops",
-      "writes resume",  "producer switches"};
+      "new leader",           "unclean election",    "preferred leader",  "new controller", "rebalance",
+      "rebalance unfinished", "group empty",         "new coordinator",   "reassigned",     "out of the ISR",
+      "back in sync",         "transaction aborted", "application stops", "writes resume",  "producer switches"};
   static_assert(std::size(kNames) == static_cast<std::size_t>(producer_switch) + 1);
   std::string name = kNames[static_cast<std::size_t>(reaction.kind)];
   if (reaction.kind <= preferred_election && reaction.count > 1) name += "s";
@@ -437,8 +447,7 @@ std::vector<double> reaction_times(const RunData& run) {
   std::vector<double> times;
   for (const Reaction& reaction : reactions_of(run))
     if (!std::isnan(reaction.cause) && (times.empty() || times.back() < reaction.at) &&
-        (reaction.kind == election || reaction.kind == unclean_election || reaction.kind == leader_returns ||
-         reaction.kind == rebalance))
+        (reaction.kind == election || reaction.kind == unclean_election || reaction.kind == rebalance))
       times.push_back(reaction.at);
   if (times.size() > kMaxReactionTimes) times.clear();
   return times;

@@ -9,13 +9,13 @@
 
 namespace kafkasim::sim {
 
+inline constexpr double kSameTime = 0.005;  // changes closer than this fraction of the run count as one event
+
 struct Reaction {
   enum class Kind : std::uint8_t {
     election,
     unclean_election,
     preferred_election,
-    no_leader,
-    leader_returns,
     controller,
     rebalance,
     unfinished_rebalance,

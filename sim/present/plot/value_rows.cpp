@@ -155,8 +155,10 @@ int colour_of_item(const ValueRow& row, std::size_t run, std::size_t index) {
   const std::vector<std::string>& items = row.lists[run];
   if (!row.records && (items[index] == "none" || items[index] == "gap")) return Palette::pale_grey;
   if (row.records && &*std::find(items.begin(), items.end(), items[index]) != &items[index]) return Hue::repeated;
-  for (const std::vector<std::string>& other : row.lists)
+  for (const std::vector<std::string>& other : row.lists) {
+    if (!row.records && other.size() == 1 && other[0] == "none") continue;  // its grey box shows the difference
     if (std::find(other.begin(), other.end(), items[index]) == other.end()) return Palette::purple;
+  }
   return Palette::pale_blue;
 }
 

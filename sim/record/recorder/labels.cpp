@@ -47,14 +47,15 @@ std::string ratio_label(Ratio ratio, double scale) {
 
 std::string degradation_label(const verbs::Degrade& link) {
   std::vector<std::string> parts;
+  if (link.loss.numerator > 0) parts.push_back(ratio_label(link.loss, 100) + " % packet loss");
   if (!link.latency.is_zero()) parts.push_back(distribution_label(link.latency) + " delay");
   if (!link.jitter.is_zero()) parts.push_back(distribution_label(link.jitter) + " jitter");
-  if (link.loss.numerator > 0) parts.push_back(ratio_label(link.loss, 100) + " % packet loss");
   if (link.bandwidth_bits > 0) parts.push_back(size_text(link.bandwidth_bits / 8) + "/s");
   return joined(parts);
 }
 
-EntryLabel network_label(const Entry& entry, const std::string& who, const std::string& plain) {
+EntryLabel network_label(const Entry& entry, const std::string& who, const std::string& brief,
+                         const std::string& plain) {
   if (const auto* isolate = entry.get_if<verbs::Isolate>())
     return {plain + (isolate->except_clients ? ", but not from clients" : ""),
             who + (isolate->except_clients ? " isolated from brokers" : " isolated")};
@@ -72,7 +73,7 @@ EntryLabel network_label(const Entry& entry, const std::string& who, const std::
   }
   if (const auto* link = entry.get_if<verbs::Degrade>())
     return {plain + targets_label(" to ", link->to) + ": " + degradation_label(*link),
-            who + ": " + degradation_label(*link)};
+            brief + ": " + degradation_label(*link)};
   const auto* fault = entry.get_if<verbs::MessageFault>();
   if (fault == nullptr || !entry.is<verbs::Hold, verbs::Drop>()) return {plain, ""};
   const std::string messages =
@@ -221,7 +222,8 @@ EntryLabel plot_label(const View& view, const Entry& entry, const std::vector<Ho
   const std::string who = is_counted ? count : hosts_with_kind(view, hosts);
   const std::string does = " " + verb_word(entry, several);
   if (const auto* note = entry.get_if<verbs::Note>()) return {note->text, ""};
-  if (entry.get_if<verbs::NetworkFault>() != nullptr) return network_label(entry, names, who + does);
+  if (entry.get_if<verbs::NetworkFault>() != nullptr)
+    return network_label(entry, names, is_whole ? client : names, who + does);
   if (entry.verb().admin_request) return admin_label(entry, who);
   if (const auto* slow = entry.get_if<verbs::Slow>()) {
     const std::string time = distribution_label(slow->process);
