@@ -28,8 +28,8 @@ show:
   - records written to the slow topic: log_end(slow-0)
   - records deleted from the slow topic: log_start(slow-0)
 plots:
-  - Records in the log, idle topic: log_end(idle-0) - log_start(idle-0)
-  - Records in the log, slow topic: log_end(slow-0) - log_start(slow-0)
+  - Records in the log (retention of 1 min is checked every 5 min), idle topic: log_end(idle-0) - log_start(idle-0)
+  - Records in the log (retention of 1 min is checked every 5 min), slow topic: log_end(slow-0) - log_start(slow-0)
 ask:
   - question: >-
       A topic with retention.ms=60000 got 14 records at the start and none since. All are in the active segment. How

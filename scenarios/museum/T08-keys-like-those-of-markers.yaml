@@ -47,5 +47,5 @@ ask:
       one that never ended.
 show:
   - records read (like-* have the keys of markers): read(careful)
-  - offsets kept (markers at 1, 3, 6 and 8; the gap was an aborted record): offsets(t-0)
+  - transaction markers kept (4 were written): count(offsets(t-0)) - count(values(t-0))
 plots: [values]
