@@ -163,6 +163,7 @@ void FlowRecorder::add_outcomes(const World& world, HostIndex host, const Verdic
   FlowCounts& own = clients_[senders_.at(host).client];
   const ProducerDriver* driver = View{world}.producer_driver(host);
   const bool forwards = driver != nullptr && driver->member;
+  const bool blocks = senders_.at(host).blocked_ns > 0 || own.total(FlowInterval::behind_send) > 0;
   own.copies += judged.all.duplicated.total();
   std::vector<std::size_t> partitions(world.scenario().consumers.size());  // that each group has in common with it
   for (const auto& [tp, records] : judged.by_partition) {
@@ -170,8 +171,8 @@ void FlowRecorder::add_outcomes(const World& world, HostIndex host, const Verdic
     for (const Reader& reader : readers_of(world, tp)) {
       clients_[reader.group].copies += records.duplicated.total();
       if (forwards) clients_[reader.group].flow.note = {"flow.from-forwarding"};
-      if (++partitions[reader.group] < judged.by_partition.size() || senders_.at(host).blocked_ns == 0) continue;
-      // A group that reads all of these records also waits for the blocked send().
+      if (++partitions[reader.group] < judged.by_partition.size() || !blocks) continue;
+      // A group that reads all of these records also waits for a blocked call.
       for (std::size_t i = 0; i < edges_.size(); ++i)
         for (const auto count : {FlowInterval::blocked_ns, FlowInterval::behind_send}) {
           std::int64_t& of_group = clients_[reader.group].intervals[i].counts[count];
@@ -233,7 +234,8 @@ Flows FlowRecorder::finish(const World& world, const Verdict& verdict, const Lag
         flow.slowest = std::max(flow.slowest, row.slowest_arrived);
     if (complete_) flow.waiting = waiting_rows(grid, clients_[i]);
     if (flow.is_group) flow.lag_gaps = lag.gaps(i);
-    if (flow.is_group && complete_ && clients_[i].total(FlowInterval::behind_send) == 0) add_slow_partitions(i, flow);
+    if (flow.is_group && complete_ && Duration{clients_[i].total(FlowInterval::blocked_ns)} < 1s)
+      add_slow_partitions(i, flow);
     flows.clients.push_back(std::move(flow));
   }
   stable_order(flows.clients, [](const Flow& a, const Flow& b) {

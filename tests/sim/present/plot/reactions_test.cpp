@@ -58,6 +58,11 @@ TEST_CASE("the crash and the return of a member each lead to one rebalance", "[p
   CHECK(reaction_times(run).at(1) == number_of(second_round["pauses"].elements().at(0)["end_s"]));
 }
 
+TEST_CASE("a rebalance that waits for two crashed members has one cause", "[plot][reactions]") {
+  const RunData run = run_with_entries("{ at: 10s, crash: g/2 }, { at: 20s, crash: g/1 }");
+  CHECK(causes_of_kind(run, Reaction::Kind::empty_group) == std::vector{10.0});
+}
+
 TEST_CASE("a producer that keeps using an isolated leader switches late", "[plot][reactions]") {
   for (const char* acks : {"1", "all"}) {
     const RunData run = run_with_entries("{ at: 10s, isolate: broker 1, except: clients, for: 18s }", acks);
