@@ -212,7 +212,8 @@ class ReactionFinder {
         last_leaders[partition] = former;
         offline_since[partition] = at;
       } else if (has(clauses, "decision.requested_election")) {
-        reaction.cause = request_for(partition, unclean ? "story.admin.unclean" : "story.admin.preferred", at);
+        reaction.cause =
+            request_for(partition, unclean ? "story.admin.unclean-election" : "story.admin.preferred-election", at);
       } else if (has(clauses, "decision.preferred_election")) {
         reaction.kind = preferred_election;
       } else if (former.empty() && offline_since.contains(partition) && has(clauses, "story.unfenced")) {
@@ -327,7 +328,8 @@ class ReactionFinder {
       };
       for (const StoryClause& trigger : clauses)
         for (const std::string& member : trigger.subjects())
-          if (trigger.is("decision.") && !trigger.is("decision.rejoin_after") && seen.insert(member).second)
+          if (trigger.is("decision.") && !trigger.is("decision.rejoin_after_revoking") &&
+              !trigger.is("decision.rejoin_after_removal") && seen.insert(member).second)
             add_cause(member, cause_of_trigger(trigger, member, clauses, last_trigger[member]));
       // The story gives no trigger if the group was empty.
       for (const JsonValue& pause : rebalances[i]["anatomy"].elements())
@@ -364,7 +366,7 @@ class ReactionFinder {
       for (const JsonValue& seen : finding["observations"].elements())
         add_story_clauses(seen["state"], number_of(seen["to_s"]), "", states);
     for (const StoryClause& state : states) {
-      if (!state.is("loss.former-leader") && !state.is("wait.stale_leader") && !state.is("wait.former-leader"))
+      if (!state.is("loss.former-leader") && !state.is("wait.stale_leader") && !state.is("wait.former-leader-request"))
         continue;
       if (end - state.at > kLateSwitch || end >= run_.last || !writes_after(producer, end)) continue;
       const std::string former = state.args[harm == "lost" ? "broker" : "peer"].string();
