@@ -16,7 +16,7 @@ kafkasim_stage(scenario model literals schema yaml sections verbs reader express
 kafkasim_stage(run kernel net disk history world host queues workload progress check metrics expect timeline
   monitoring instants simulation)
 kafkasim_stage(record facts control recorder result trace openmetrics replay)
-kafkasim_stage(analysis claims causes story)
+kafkasim_stage(analysis claims causes problems story)
 kafkasim_stage(present terminal files page page_data NATIVE plot)
 kafkasim_stage(serve NATIVE wire gateway security server)
 kafkasim_stage(commands runner whatif why search NATIVE state explore shrink sweep sweepplot apptest cli)

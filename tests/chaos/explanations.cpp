@@ -104,6 +104,7 @@ std::string metrics_of(Result result) {
   result.timeline.clear();
   result.story.clear();
   result.findings.clear();
+  result.problems.clear();
   return sim::result_document({result});
 }
 

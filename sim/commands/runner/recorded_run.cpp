@@ -6,6 +6,7 @@
 #include "core/base/invariant.hpp"
 #include "sim/analysis/causes/analysis.hpp"
 #include "sim/analysis/claims/checker.hpp"
+#include "sim/analysis/problems/problems.hpp"
 #include "sim/analysis/story/story.hpp"
 #include "sim/common/text/csv.hpp"
 #include "sim/common/text/number_format.hpp"
@@ -237,6 +238,7 @@ std::optional<Result> run_recorded(std::shared_ptr<const Scenario> scenario, con
     std::vector<StoryLine> lines = analyze(index, result);
     if (watch.edit_findings) watch.edit_findings(result);
     check_claims(view, facts, result);
+    result.problems = list_problems(result);
     for (StoryLine& line : finding_lines(index, result.findings)) lines.push_back(std::move(line));
     result.story = narrate(index, result, std::move(lines));
   }

@@ -50,6 +50,7 @@ std::span<const Template> load_templates();
 std::span<const Template> story_templates();
 std::span<const Template> schema_templates();
 std::span<const Template> why_templates();
+std::span<const Template> problem_templates();
 std::span<const Template> summary_templates();
 std::span<const Template> command_templates();
 std::span<const Template> mirror_templates();

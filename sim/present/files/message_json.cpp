@@ -3,6 +3,7 @@
 #include "sim/common/text/number_format.hpp"
 #include "sim/common/util/json_writer.hpp"
 #include "sim/record/result/finding.hpp"
+#include "sim/record/result/problem.hpp"
 #include "sim/record/result/reasons.hpp"
 
 namespace kafkasim::sim {
@@ -73,6 +74,30 @@ void write_message(JsonWriter& json, std::string_view key, const Message& messag
     write_message_value(json, message);
   else
     json.null();
+}
+
+void write_problem(JsonWriter& json, const Result& result, const Problem& problem) {
+  const auto amount = [&](std::int64_t value) {
+    return JsonText{is_time(problem.kind) ? seconds_text(Duration{value}) : std::to_string(value)};
+  };
+  const auto time = [](Instant at) { return JsonText{at == kNever ? "null" : seconds_text(at - kStart)}; };
+  json.begin_object();
+  json.fields({{"metric", JsonScalar::or_null(problem.metric)},
+               {"kind", name(problem.kind)},
+               {"client", JsonScalar::or_null(problem.client)},
+               {"text", problem.statement.sentence()},
+               {"total", amount(problem.total)},
+               {"is_sum", problem.is_sum},
+               {"unexplained", amount(problem.unexplained)}});
+  json.key("parts").list(problem.parts, [&](const ProblemPart& part) {
+    json.record(
+        {{"amount", amount(part.amount)},
+         {"from", time(part.span.begin)},
+         {"to", time(part.span.end)},
+         {"cause", JsonScalar::or_null(id_of(findings_of(result, problem)[part.findings.front()].explanation.cause))},
+         {"text", reason_sentences(part.reasons)}});
+  });
+  json.end_object();
 }
 
 void write_finding(JsonWriter& json, const Finding& finding) {

@@ -8,6 +8,8 @@ namespace kafkasim::sim {
 class JsonWriter;
 class Message;
 struct Finding;
+struct Problem;
+struct Result;
 
 /// Writes {"id": ..., "args": {...}}, or null for an empty message. Times and durations are in seconds, sizes in bytes,
 /// and rates in records per second.
@@ -18,5 +20,7 @@ Message without_intervals(const Message& reason);
 
 /// Writes a finding as a JSON object.
 void write_finding(JsonWriter& json, const Finding& finding);
+/// Writes a problem of the result as a JSON object.
+void write_problem(JsonWriter& json, const Result& result, const Problem& problem);
 
 }  // namespace kafkasim::sim

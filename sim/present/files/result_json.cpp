@@ -178,6 +178,7 @@ void write_key_events(JsonWriter& json, const Result& result) {
   json.key("findings").list(result.findings, [&](const Finding& finding) {
     if (finding.weight > 0) write_finding(json, finding);
   });
+  json.key("problems").list(result.problems, [&](const Problem& problem) { write_problem(json, result, problem); });
 }
 
 void write_outside(JsonWriter& json, const OutsideFigures& figures) {

@@ -1,7 +1,7 @@
 # Formats output for the terminal: the summary of a run, suggested commands, drill questions and the progress line.
 kafkasim_module(terminal
   DEPENDS replay result
-  SOURCES coverage_text.cpp
+  SOURCES coverage_text.cpp summary_result.cpp
     command_text.cpp drill_setup.cpp drill_text.cpp metric_rows.cpp outside_rows.cpp progress.cpp row_builder.cpp
     schema_rows.cpp shell_text.cpp shown_rows.cpp summary_alerts.cpp summary_assignment.cpp summary_charts.cpp
     anki_cards.cpp record_boxes.cpp summary_story.cpp

@@ -396,20 +396,13 @@ Result shown_safely(Result result) {
 
 std::string after_empty_line(std::string text) { return text.empty() ? text : "\n" + std::move(text); }
 
-std::string lesson_text(const std::vector<Result>& variants, const TextOptions& options) {
-  const auto asks_for_assignment = [](const ExpectationResult& check) {
+// A lesson shows the assignment only if that is its subject.
+bool shows_assignment(const Result& result, const TextOptions& options) {
+  const auto is_about_it = [](const ExpectationResult& check) {
     return check.text.find("assignment(") != std::string::npos;
   };
-  const std::vector<ExpectationResult>& checks = variants.front().expectations;
-  const bool assignment = options.all_figures || (variants.front().shown.empty() &&
-                                                  std::any_of(checks.begin(), checks.end(), asks_for_assignment));
-  return heading(variants, options) + after_empty_line(traits_text(variants, options)) +
-         after_empty_line(story_text(variants, options)) + after_empty_line(charts_text(variants, options)) +
-         after_empty_line(alerts_text(variants, options)) +
-         after_empty_line(table_text(variants, options) + load_text(variants, options)) +
-         (assignment ? after_empty_line(assignment_table_text(variants, options)) : "") + pending(variants, options) +
-         warm_start_text(variants, options) + closing(variants, options) +
-         after_empty_line(paragraph(say("summary.answer", {{"text", variants.front().about}}), options));
+  return !options.lesson || options.all_figures ||
+         (result.shown.empty() && std::any_of(result.expectations.begin(), result.expectations.end(), is_about_it));
 }
 
 }  // namespace
@@ -446,13 +439,17 @@ std::string finding_paragraph(const Finding& finding, std::size_t indent, std::s
 std::string summary_text(const std::vector<Result>& results, const TextOptions& options) {
   std::vector<Result> variants;
   for (const Result& result : results) variants.push_back(shown_safely(result));
-  if (options.lesson) return lesson_text(variants, options);
-  return heading(variants, options) + after_empty_line(traits_text(variants, options)) +
-         after_empty_line(story_text(variants, options)) + after_empty_line(charts_text(variants, options)) +
-         after_empty_line(alerts_text(variants, options)) + after_empty_line(table_text(variants, options)) +
-         after_empty_line(load_text(variants, options)) + after_empty_line(assignment_table_text(variants, options)) +
-         after_empty_line(expectations_text(variants, options)) + after_empty_line(coverage_text(variants, options)) +
-         pending(variants, options) + warm_start_text(variants, options) + closing(variants, options);
+  std::string text = heading(variants, options);
+  for (const std::string& part :
+       {traits_text(variants, options), story_text(variants, options), alerts_text(variants, options),
+        table_text(variants, options), charts_text(variants, options), load_text(variants, options),
+        shows_assignment(variants.front(), options) ? assignment_table_text(variants, options) : "",
+        result_text(variants, options), options.lesson ? "" : expectations_text(variants, options),
+        coverage_text(variants, options),
+        pending(variants, options) + warm_start_text(variants, options) + closing(variants, options),
+        options.lesson ? paragraph(say("summary.answer", {{"text", variants.front().about}}), options) : ""})
+    text += after_empty_line(part);
+  return text;
 }
 
 std::string quiet_text(const Result& raw, const TextOptions& options) {

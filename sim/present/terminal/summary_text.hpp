@@ -45,6 +45,8 @@ std::string charts_text(const std::vector<Result>& variants, const TextOptions& 
 std::string alerts_text(const std::vector<Result>& variants, const TextOptions& options);
 /// summary_assignment.cpp: who reads what at the end, where groups are the subject.
 std::string assignment_table_text(const std::vector<Result>& variants, const TextOptions& options);
+/// summary_result.cpp
+std::string result_text(const std::vector<Result>& variants, const TextOptions& options);
 /// summary_table.cpp
 std::string table_text(const std::vector<Result>& variants, const TextOptions& options);
 

@@ -16,6 +16,7 @@
 #include "sim/record/recorder/lag_meter.hpp"
 #include "sim/record/result/figure_table.hpp"
 #include "sim/record/result/finding.hpp"
+#include "sim/record/result/problem.hpp"
 #include "sim/record/result/story_line.hpp"
 #include "sim/run/check/verdict.hpp"
 #include "sim/run/expect/evaluate.hpp"
@@ -303,6 +304,7 @@ struct Result {
   Duration skipped{};  // the part of `simulated` that was idle and skipped
   std::vector<StoryLine> story;
   std::vector<Finding> findings;  // known with the story
+  std::vector<Problem> problems;  // the same; the worst one first
   // The statements that the checker has removed from the findings, with its reasons; not in the document.
   std::vector<std::string> failed_claims;
   // These two are empty for one dedicated KRaft controller.

@@ -1,0 +1,41 @@
+// The kinds of problem that a figure measures.
+#pragma once
+
+#include <cstdint>
+#include <span>
+#include <string>
+#include <string_view>
+#include <vector>
+
+#include "sim/record/result/symptom_kind.hpp"
+
+namespace kafkasim::sim {
+
+/// Ranks are milliseconds of an outage that is about as bad. Missing records are worse than any wait.
+struct ProblemRank {
+  static constexpr std::int64_t kSecond = 1000, kMissing = 1'000'000'000'000, kLost = 2 * kMissing;
+  static constexpr std::int64_t kAllRecords = 100 * kSecond;  // a count adds its share of this to the rank of its kind
+};
+
+struct ProblemKind {
+  std::string_view metric;  // its statement is the message "problem.METRIC"
+  SymptomKind kind;
+  /// The ids of its findings, without "finding." and each between blanks. Empty for all other findings of `kind`.
+  std::string_view findings;
+  std::int64_t rank;  // of one record; for a time, the rank of each second
+};
+
+/// The value of a kind for one client.
+struct ProblemFigure {
+  const ProblemKind* kind;
+  std::string client;
+  Message subject;           // such as "producer checkout"
+  std::int64_t total = 0;    // it may be 0
+  std::int64_t records = 0;  // the client's records, of which `total` counts some
+  Message qualifier{};       // such as "after start-up"
+};
+
+/// The figures of all clients. Those of one client follow each other, in the order in which they claim findings.
+std::vector<ProblemFigure> problem_figures(const Result& result);
+
+}  // namespace kafkasim::sim

@@ -1,0 +1,194 @@
+#include "sim/analysis/problems/problems.hpp"
+
+#include <algorithm>
+#include <map>
+#include <set>
+#include <utility>
+
+#include "core/base/stable_order.hpp"
+#include "sim/analysis/problems/problem_kinds.hpp"
+#include "sim/record/result/result.hpp"
+#include "sim/record/result/start_up.hpp"
+
+namespace kafkasim::sim {
+namespace {
+
+constexpr std::int64_t kNotableWait = Duration{1s}.count();  // a shorter wait is only a measurement
+
+std::string client_without_instance(const std::string& name) { return name.substr(0, name.find('/')); }
+
+bool claims_finding(const ProblemKind& kind, const Finding& finding) {
+  if (finding.kind != kind.kind) return false;
+  if (kind.metric == "unread" && finding.scope != Finding::Scope::end_of_run &&
+      finding.scope != Finding::Scope::incident)
+    return false;
+  const std::string id{finding.symptom.id().substr(std::string_view{"finding."}.size())};
+  return kind.findings.empty() || kind.findings.find(" " + id + " ") != std::string_view::npos;
+}
+
+// Findings with the same history share a part. No part takes more than the figure has left.
+void add_record_parts(const std::vector<Finding>& findings, const std::vector<std::size_t>& own, Problem& problem) {
+  problem.unexplained = problem.total;
+  std::map<std::string, std::size_t> by_history;
+  for (const std::size_t index : own) {
+    const Finding& finding = findings[index];
+    const std::int64_t amount = std::min(finding.amount, problem.unexplained);
+    std::vector<Message> history = record_history(finding);
+    if (amount == 0 || history.empty()) continue;
+    const auto [place, is_new] = by_history.try_emplace(clauses(history).text(), problem.parts.size());
+    if (is_new) problem.parts.push_back({0, {}, std::move(history), {finding.from, finding.to}});
+    ProblemPart& part = problem.parts[place->second];
+    part.amount += amount;
+    part.findings.push_back(index);
+    part.span = envelope({part.span, {finding.from, finding.to}});
+    problem.unexplained -= amount;
+  }
+  stable_order(problem.parts, [](const ProblemPart& a, const ProblemPart& b) { return a.amount > b.amount; });
+}
+
+// Findings that overlap are one episode, which has the states of the longest one.
+void add_episodes(const std::vector<Finding>& findings, const std::vector<std::size_t>& own, Problem& problem) {
+  problem.is_sum = false;
+  for (const std::size_t index : own) {
+    const Finding& finding = findings[index];
+    const auto same = std::find_if(problem.parts.begin(), problem.parts.end(), [&](const ProblemPart& part) {
+      return finding.from <= part.span.end && part.span.begin <= finding.to;
+    });
+    const bool waits = severity_of(finding.kind) == SymptomSeverity::delay && finding.kind != SymptomKind::errors;
+    if (same != problem.parts.end())
+      same->findings.push_back(index);
+    else if (problem.parts.empty() || finding.weight > 0)
+      problem.parts.push_back({finding.amount,
+                               {index},
+                               waits ? wait_states(finding) : record_history(finding),
+                               {finding.from, finding.to}});
+  }
+}
+
+class ProblemList {
+ public:
+  explicit ProblemList(const Result& result) : result_{result} {
+    std::vector<std::size_t> order;
+    for (std::size_t i = 0; i < result.findings.size(); ++i) order.push_back(i);
+    stable_order(order,
+                 [&](std::size_t a, std::size_t b) { return result.findings[a].amount > result.findings[b].amount; });
+    for (const std::size_t index : order)
+      unclaimed_[client_without_instance(result.findings[index].client)].push_back(index);
+    for (const auto& [partition, figures] : result.partitions)
+      ++topic_sizes_[partition.substr(0, partition.rfind('-'))];
+  }
+
+  std::vector<Problem> make() {
+    for (const ProblemFigure& figure : problem_figures(result_)) add_measured(figure);
+    for (const auto& [client, own] : unclaimed_) add_unmeasured(result_.findings, client, own);
+    std::vector<std::size_t> outages;
+    for (std::size_t i = 0; i < result_.controller_outages.size() && !result_.controllers.empty(); ++i)
+      if (Duration{result_.controller_outages[i].amount} == result_.longest_controller_outage) outages.push_back(i);
+    if (result_.longest_controller_outage.count() > kNotableWait)
+      add_unmeasured(result_.controller_outages, "", outages);
+    stable_order(problems_, [](const Problem& a, const Problem& b) { return a.rank > b.rank; });
+    return std::move(problems_);
+  }
+
+ private:
+  void add_measured(const ProblemFigure& figure) {
+    const ProblemKind& kind = *figure.kind;
+    if (figure.total == 0) return;
+    std::vector<std::size_t> own;
+    std::erase_if(unclaimed_[figure.client], [&](std::size_t index) {
+      if (!claims_finding(kind, result_.findings[index])) return false;
+      // The figure of a wait leaves out the start-up.
+      if (!is_time(kind.kind) || result_.findings[index].amount <= figure.total + figure.total / 100)
+        own.push_back(index);
+      return true;
+    });
+    Problem problem{kind.metric, kind.kind, figure.client, figure.total};
+    if (!is_notable(problem, own)) return;
+    (is_time(kind.kind) || kind.kind == SymptomKind::lag ? add_episodes : add_record_parts)(result_.findings, own,
+                                                                                            problem);
+    problem.of_start_up = !own.empty() && std::all_of(own.begin(), own.end(), [&](std::size_t index) {
+      return is_start_up_effect(result_, result_.findings[index]);
+    });
+    problem.statement = {"problem." + std::string{kind.metric},
+                         {{"client", figure.subject},
+                          {"count", figure.total},
+                          {"time", Duration{figure.total}},
+                          {"qualifier", figure.qualifier},
+                          {"partitions", partitions_of(problem)}}};
+    problem.rank = is_time(kind.kind)
+                       ? figure.total / 1'000'000 * kind.rank / 1000
+                       : kind.rank + ProblemRank::kAllRecords * figure.total / std::max(figure.total, figure.records);
+    if (problem.of_start_up) problem.rank = 0;
+    if (is_time(kind.kind)) longest_wait_[figure.client] = std::max(longest_wait_[figure.client], figure.total);
+    problems_.push_back(std::move(problem));
+  }
+
+  // Several figures measure one wait. A later one is a problem of its own only if it is clearly longer.
+  bool is_notable(const Problem& problem, const std::vector<std::size_t>& own) {
+    if (result_.cut_off && (problem.metric == "unread" || problem.metric == "indeterminate"))  // records are in flight
+      return problem.total * (result_.simulated / 1s) > result_.total["sent"];
+    if (!is_time(problem.kind)) return true;
+    const bool is_unusual = !own.empty() && result_.findings[own.front()].weight > 0;
+    const bool is_longer = problem.total > longest_wait_[problem.client] * 3 / 2;
+    if (problem.kind == SymptomKind::latency || problem.metric == "delivery_gap") return is_unusual && is_longer;
+    return problem.total >= kNotableWait && is_longer;
+  }
+
+  // Each kind of finding that no figure measures is a problem too.
+  void add_unmeasured(const std::vector<Finding>& findings, const std::string& client,
+                      const std::vector<std::size_t>& own) {
+    std::map<std::string, std::vector<std::size_t>> by_statement;
+    for (const std::size_t index : own) {
+      const Finding& finding = findings[index];
+      const bool repeats_wait =
+          longest_wait_[client] > 0 && (finding.kind == SymptomKind::lag || finding.kind == SymptomKind::latency);
+      if ((finding.weight > 0 || client.empty()) && !repeats_wait)
+        by_statement
+            [Message{finding.symptom}.set({"partitions", "-"}).set({"client", "-"}).set({"until", kNever}).key()]
+                .push_back(index);
+    }
+    for (const auto& [key, similar] : by_statement) {
+      const Finding& largest = findings[similar.front()];
+      Problem problem{
+          .metric = "", .kind = largest.kind, .client = client, .total = largest.amount, .statement = largest.symptom};
+      add_episodes(findings, similar, problem);
+      problem.rank = unmeasured_rank(largest);
+      problems_.push_back(std::move(problem));
+    }
+  }
+
+  static std::int64_t unmeasured_rank(const Finding& finding) {
+    if (finding.kind == SymptomKind::diverged) return ProblemRank::kLost + 2 * ProblemRank::kAllRecords;
+    if (finding.symptom.find("fatal") != nullptr || finding.kind == SymptomKind::skipped) return ProblemRank::kMissing;
+    if (finding.kind == SymptomKind::reordered) return 30 * ProblemRank::kSecond;
+    return is_time(finding.kind) ? finding.amount / 2'000'000 : finding.kind == SymptomKind::removed ? 1 : 2;
+  }
+
+  // "in orders-0" or "in 2 of 6 partitions". It is empty unless the findings cover the problem.
+  Message partitions_of(const Problem& problem) {
+    std::set<std::string> partitions, topics;
+    for (const ProblemPart& part : problem.parts) {
+      for (const std::size_t index : part.findings)
+        for (const std::string& partition : result_.findings[index].partition_names) partitions.insert(partition);
+      if (!problem.is_sum) break;
+    }
+    std::int64_t of = 0;
+    for (const std::string& partition : partitions)
+      if (const std::string topic = partition.substr(0, partition.rfind('-')); topics.insert(topic).second)
+        of += topic_sizes_[topic];
+    if (partitions.empty() || problem.unexplained > 0 || of < std::ssize(partitions)) return {};
+    if (of == 1) return {"problem.in-partition", {{"partition", *partitions.begin()}}};
+    return {"problem.in-partitions", {{"count", partitions.size()}, {"of", of}}};
+  }
+
+  const Result& result_;
+  std::map<std::string, std::vector<std::size_t>> unclaimed_;  // findings by client, the largest first
+  std::map<std::string, std::int64_t> topic_sizes_, longest_wait_;
+  std::vector<Problem> problems_;
+};
+
+}  // namespace
+
+std::vector<Problem> list_problems(const Result& result) { return ProblemList{result}.make(); }
+
+}  // namespace kafkasim::sim

@@ -1,0 +1,18 @@
+// Lists the problems of a run. A figure gives each total, and the findings only label its parts.
+#pragma once
+
+#include <vector>
+
+#include "sim/record/result/problem.hpp"
+
+namespace kafkasim::sim {
+
+/// The result must have its checked findings. The worst problem comes first.
+std::vector<Problem> list_problems(const Result& result);
+
+/// Defined in record_history.cpp: the sentences below lost, failed, skipped, repeated or reordered records.
+std::vector<Message> record_history(const Finding& finding);
+/// Defined in wait_states.cpp: the states that were observed during a wait, in the order of time.
+std::vector<Message> wait_states(const Finding& finding);
+
+}  // namespace kafkasim::sim

@@ -1,0 +1,46 @@
+// A problem: one kind of harm to one client. The summary, `why` and the report all use the ranked list of them.
+#pragma once
+
+#include <cstddef>
+#include <cstdint>
+#include <string>
+#include <string_view>
+#include <vector>
+
+#include "sim/common/text/message.hpp"
+#include "sim/record/result/finding.hpp"
+
+namespace kafkasim::sim {
+
+/// Records with the same history, or one episode of a wait.
+struct ProblemPart {
+  std::int64_t amount = 0;
+  std::vector<std::size_t> findings;  // in Result::findings, the largest first; see findings_of()
+  std::vector<Message> reasons{};     // the history of the records, or the states of the wait in the order of time
+  Span span{};
+};
+
+struct Problem {
+  /// The figure that gives `total`, such as "lost" or "max_end_to_end". It is empty for a problem that no figure
+  /// measures, such as an exception.
+  std::string_view metric;
+  SymptomKind kind = SymptomKind::lost;
+  std::string client;      // with all its instances
+  std::int64_t total = 0;  // records, or nanoseconds if is_time(kind)
+  /// Whether the parts and `unexplained` add up to `total`. Otherwise `total` is a maximum, and so is the first part.
+  bool is_sum = true;
+  std::vector<ProblemPart> parts{};  // the largest first
+  std::int64_t unexplained = 0;
+  Message statement{};
+  bool of_start_up = false;  // only the start-up of a group has caused it
+  /// Larger is worse, also between runs. It weighs the size as well as the kind.
+  std::int64_t rank = 0;
+};
+
+/// The findings to which the parts of the problem refer.
+const std::vector<Finding>& findings_of(const Result& result, const Problem& problem);
+
+/// The lines below the problem's statement, each of one or more sentences.
+std::vector<std::string> problem_details(const Problem& problem);
+
+}  // namespace kafkasim::sim
