@@ -119,17 +119,48 @@ class ProblemList {
                        ? figure.total / 1'000'000 * kind.rank / 1000
                        : kind.rank + ProblemRank::kAllRecords * figure.total / std::max(figure.total, figure.records);
     if (problem.of_start_up) problem.rank = 0;
-    if (is_time(kind.kind)) longest_wait_[figure.client] = std::max(longest_wait_[figure.client], figure.total);
+    if (problem.metric == "max_end_to_end") refer_to_write_outage(problem);
+    if (is_time(kind.kind)) waits_[figure.client].push_back(problems_.size());
+    if (problem.metric == "outage") outages_.push_back(problems_.size());
     problems_.push_back(std::move(problem));
   }
 
   // Several figures measure one wait. A later one is a problem of its own only if it is clearly longer.
+  bool repeats_a_wait(const std::string& client, const Finding& finding) {
+    const std::int64_t length = is_time(finding.kind) ? finding.amount : 0;
+    for (const std::size_t listed : waits_[client])
+      for (const ProblemPart& part : problems_[listed].parts)
+        if (2 * length <= 3 * part.amount &&
+            (finding.kind == SymptomKind::latency || (finding.from <= part.span.end && part.span.begin <= finding.to)))
+          return true;
+    return false;
+  }
+
+  // The entry of the write outage has the states already.
+  void refer_to_write_outage(Problem& delay) const {
+    if (delay.parts.empty()) return;
+    ProblemPart& part = delay.parts.front();
+    const std::vector<TopicPartition>& partitions = result_.findings[part.findings.front()].partitions;
+    for (const std::size_t listed : outages_)
+      for (const ProblemPart& episode : problems_[listed].parts)
+        for (const std::size_t index : episode.findings) {
+          const Finding& outage = result_.findings[index];
+          const Duration overlap = std::min(outage.to, part.span.end) - std::max(outage.from, part.span.begin);
+          if (5 * overlap.count() < 4 * delay.total || outage.partitions.empty() ||
+              std::count(partitions.begin(), partitions.end(), outage.partitions.front()) == 0)
+            continue;
+          part.reasons = {Message{"problem.during-outage", {{"client", problems_[listed].client}}}};
+          return;
+        }
+  }
+
   bool is_notable(const Problem& problem, const std::vector<std::size_t>& own) {
     if (result_.cut_off && (problem.metric == "unread" || problem.metric == "indeterminate"))  // records are in flight
       return problem.total * (result_.simulated / 1s) > result_.total["sent"];
     if (!is_time(problem.kind)) return true;
     const bool is_unusual = !own.empty() && result_.findings[own.front()].weight > 0;
-    const bool is_longer = problem.total > longest_wait_[problem.client] * 3 / 2;
+    const bool is_longer =
+        own.empty() ? waits_[problem.client].empty() : !repeats_a_wait(problem.client, result_.findings[own.front()]);
     if (problem.kind == SymptomKind::latency || problem.metric == "delivery_gap") return is_unusual && is_longer;
     return problem.total >= kNotableWait && is_longer;
   }
@@ -140,8 +171,10 @@ class ProblemList {
     std::map<std::string, std::vector<std::size_t>> by_statement;
     for (const std::size_t index : own) {
       const Finding& finding = findings[index];
+      const bool is_delay = finding.kind == SymptomKind::lag || is_time(finding.kind);
+      // An error that the producer retries is only a step of its wait.
       const bool repeats_wait =
-          longest_wait_[client] > 0 && (finding.kind == SymptomKind::lag || finding.kind == SymptomKind::latency);
+          is_delay ? repeats_a_wait(client, finding) : finding.symptom.id() == "finding.rejected" && !problems_.empty();
       if ((finding.weight > 0 || client.empty()) && !repeats_wait)
         by_statement
             [Message{finding.symptom}.set({"partitions", "-"}).set({"client", "-"}).set({"until", kNever}).key()]
@@ -183,7 +216,9 @@ class ProblemList {
 
   const Result& result_;
   std::map<std::string, std::vector<std::size_t>> unclaimed_;  // findings by client, the largest first
-  std::map<std::string, std::int64_t> topic_sizes_, longest_wait_;
+  std::map<std::string, std::int64_t> topic_sizes_;
+  std::map<std::string, std::vector<std::size_t>> waits_;  // in `problems_`, by client
+  std::vector<std::size_t> outages_;                       // the write outages among them
   std::vector<Problem> problems_;
 };
 

@@ -1,5 +1,6 @@
 // The section Result of the summary: an entry for each problem, the worst one first.
 #include <algorithm>
+#include <cstdlib>
 #include <map>
 
 #include "core/base/stable_order.hpp"
@@ -20,7 +21,7 @@ struct ResultEntry {
   std::vector<std::string> other_clients{};
 };
 
-// Variants share the entry of a wait that has the same states, even if their times differ.
+// Variants share the entry of a wait that has the same states, if their times differ by at most a fifth.
 std::string sharing_key(const Problem& problem, const std::vector<std::string>& details) {
   if (problem.metric.empty() || !is_time(problem.kind)) return problem.statement.text() + joined(details);
   std::string key = Message{problem.statement}.set({"time", "-"}).text();
@@ -42,7 +43,11 @@ std::vector<ResultEntry> result_entries(const std::vector<Result>& variants, con
         continue;
       }
       const std::vector<std::string> details = problem_details(problem);
-      const auto [place, is_new] = by_key.try_emplace(sharing_key(problem, details), entries.size());
+      auto [place, is_new] = by_key.try_emplace(sharing_key(problem, details), entries.size());
+      if (!is_new && 5 * std::abs(entries[place->second].problem->total - problem.total) > problem.total) {
+        is_new = true;
+        place->second = entries.size();
+      }
       if (is_new) entries.push_back({&problem, details});
       ResultEntry& entry = entries[similar.emplace_back(place->second)];
       entry.variants.push_back(result.variant);
@@ -68,14 +73,22 @@ std::string result_text(const std::vector<Result>& variants, const TextOptions& 
   const auto prefix = [&](const std::vector<std::string>& names) {
     return names.size() == variants.size() ? "" : say("problem.variants", {{"variants", names}}) + " ";
   };
-  for (const ResultEntry& entry : result_entries(variants, options)) {
+  const std::vector<ResultEntry> entries = result_entries(variants, options);
+  for (const ResultEntry& entry : entries) {
     Message statement = entry.problem->statement;
     if (entry.times_differ) statement.set({"time", entry.times});
     if (entry.problem->of_start_up && entry.problem->kind != SymptomKind::passed)
       statement = {"summary.during-start-up", {{"what", statement}}};
     add((entry.times_differ ? "" : prefix(entry.variants)) + statement.sentence(), 2, Colour::red);
+    if (&entry != entries.data() && entry.details.size() > 1 && entry.details == std::prev(&entry)->details) {
+      add(say("problem.same-details"), 4, Colour::plain);
+    } else {
+      for (const std::string& line : entry.details) {
+        const std::size_t nesting = line.starts_with("  ") ? 2 : 0;
+        add(line.substr(nesting), 4 + nesting, Colour::plain);
+      }
+    }
     if (entry.details_differ) add(say("problem.details-of", {{"variant", entry.variants.front()}}), 4, Colour::dim);
-    for (const std::string& line : entry.details) add(line, 4, Colour::plain);
     if (!entry.other_clients.empty())
       add(say("problem.more-clients", {{"count", entry.other_clients.size()}, {"clients", entry.other_clients}}), 2,
           Colour::red);

@@ -1,6 +1,7 @@
 #include "sim/record/result/problem.hpp"
 
 #include <algorithm>
+#include <set>
 
 #include "sim/record/result/reasons.hpp"
 #include "sim/record/result/result.hpp"
@@ -10,30 +11,37 @@ namespace {
 
 constexpr std::size_t kMaxShownParts = 3;
 
-bool has_sentence(const std::vector<Message>& reasons, const Message& sentence) {
-  return std::find(reasons.begin(), reasons.end(), sentence) != reasons.end();
+// The number of sentences that all parts have at their start, or at their end.
+std::size_t shared_sentences(const Problem& problem, bool at_end, std::size_t taken) {
+  const auto sentence = [at_end](const ProblemPart& part, std::size_t i) {
+    return part.reasons[at_end ? part.reasons.size() - 1 - i : i].text();
+  };
+  if (problem.unexplained > 0) return 0;
+  for (std::size_t i = 0;; ++i)
+    for (const ProblemPart& part : problem.parts)  // each part keeps a sentence of its own
+      if (i + taken + 1 >= part.reasons.size() || sentence(part, i) != sentence(problem.parts[0], i)) return i;
 }
 
-// The sentences that all parts have stand once, before the parts.
 std::vector<std::string> record_details(const Problem& problem) {
-  std::vector<std::string> lines;
   const std::vector<ProblemPart>& parts = problem.parts;
-  std::vector<Message> common = parts.empty() || problem.unexplained > 0 ? std::vector<Message>{} : parts[0].reasons;
-  for (const ProblemPart& part : parts)
-    std::erase_if(common, [&](const Message& sentence) { return !has_sentence(part.reasons, sentence); });
-  if (!common.empty()) lines.push_back(reason_sentences(common));
+  if (parts.empty()) return {say("problem.no-cause")};
+  if (parts[0].amount == problem.total) return {reason_sentences(parts[0].reasons)};
+  const auto sentences = [](const ProblemPart& part, std::size_t from, std::size_t before_end) {
+    return reason_sentences({part.reasons.begin() + static_cast<std::ptrdiff_t>(from),
+                             part.reasons.end() - static_cast<std::ptrdiff_t>(before_end)});
+  };
+  const std::size_t head = shared_sentences(problem, false, 0), tail = shared_sentences(problem, true, head);
+  std::vector<std::string> lines;
+  if (head > 0) lines.push_back(sentences(parts[0], 0, parts[0].reasons.size() - head));
   std::int64_t rest = problem.total - problem.unexplained;
   const std::size_t shown = parts.size() > kMaxShownParts + 1 ? kMaxShownParts : parts.size();
   for (std::size_t i = 0; i < shown; ++i) {
-    std::vector<Message> own = parts[i].reasons;
-    std::erase_if(own, [&](const Message& sentence) { return has_sentence(common, sentence); });
-    if (!own.empty())
-      lines.push_back(say("problem.part", {{"count", parts[i].amount}, {"text", reason_sentences(own)}}));
+    lines.push_back(say("problem.part", {{"count", parts[i].amount}, {"text", sentences(parts[i], head, tail)}}));
     rest -= parts[i].amount;
   }
   if (rest > 0) lines.push_back(say("problem.more-parts", {{"count", rest}, {"parts", parts.size() - shown}}));
-  if (problem.unexplained > 0)
-    lines.push_back(say(parts.empty() ? "problem.no-cause" : "problem.unexplained", {{"count", problem.unexplained}}));
+  if (tail > 0) lines.push_back(sentences(parts[0], parts[0].reasons.size() - tail, 0));
+  if (problem.unexplained > 0) lines.push_back(say("problem.unexplained", {{"count", problem.unexplained}}));
   return lines;
 }
 
@@ -47,19 +55,23 @@ std::vector<std::string> problem_details(const Problem& problem) {
   if (problem.is_sum) return record_details(problem);
   std::vector<std::string> lines;
   if (problem.parts.empty() || problem.parts[0].reasons.empty()) lines.push_back(say("problem.no-cause"));
-  for (std::size_t i = 0; i < problem.parts.size(); ++i) {
-    const ProblemPart& part = problem.parts[i];
-    if (i == kMaxShownParts) {
-      lines.push_back(say("problem.more-episodes", {{"count", problem.parts.size() - i}}));
-      break;
+  std::set<std::string> told;  // an episode with the same kinds of states as an earlier one is only counted
+  std::int64_t more = 0, longest = 0;
+  for (const ProblemPart& part : problem.parts) {
+    const bool is_first = &part == problem.parts.data();
+    const std::string states{part.reasons.empty() ? "" : part.reasons.front().key()};
+    if (told.size() == kMaxShownParts || !told.insert(states).second || (!is_first && !is_time(problem.kind))) {
+      ++more;
+      longest = std::max(longest, part.amount);
+      continue;
     }
-    if (i == 0)
-      for (const Message& reason : part.reasons) lines.push_back(reason_sentences({reason}));
-    else
-      lines.push_back(say("problem.episode", {{"amount", amount_message(problem.kind, part.amount)},
-                                              {"from", part.span.begin},
-                                              {"text", reason_sentences(part.reasons)}}));
+    if (!is_first)
+      lines.push_back(say("problem.episode", {{"time", Duration{part.amount}}, {"from", part.span.begin}}));
+    for (const Message& reason : part.reasons) lines.push_back((is_first ? "" : "  ") + reason_sentences({reason}));
   }
+  if (more > 0)
+    lines.push_back(say(is_time(problem.kind) ? "problem.more-episodes" : "problem.more-cases",
+                        {{"count", more}, {"time", Duration{longest}}}));
   return lines;
 }
 
