@@ -43,7 +43,7 @@ def four_groups(browser: Browser, summary: str) -> Facts:
         yield "four colours", len(set(styles(browser, curves))) == 4
         yield "equal weights", len(set(styles(browser, curves, "strokeWidth"))) == 1
     for selector, count in ((f"{LATENCY} .legend", 4), (f"{WAITING} figcaption", 1)):
-        peaks = re.findall(r"up to ([\d,.]+(?: m?s)?)", browser.text(selector))
+        peaks = re.findall(r"(?:max|within|consumer lag) ([\d,.]+(?: m?s)?)", browser.text(selector))
         yield f"the summary has {peaks}", len(peaks) == count and all(peak in summary for peak in peaks)
     time = browser.text(CLOCK)
     press(browser, ".tracks .chip:nth-child(2)")
@@ -68,7 +68,8 @@ def slow_consumer(browser: Browser, _: str) -> Facts:
 
 
 def dead_consumer(browser: Browser, _: str) -> Facts:
-    yield "the heading counts the unread records", "2,600" in browser.text(f"{LATENCY} figcaption")
+    yield "the heading says that records are missing", "not all arrive" in browser.text(f"{LATENCY} figcaption")
+    yield "the chart counts them", "2,600" in browser.text(LATENCY)
     yield "they have a bar", bool(styles(browser, f"{LATENCY} .is-missing"))
     yield "they are in the log", 2550 < max(count for t, count in lines(browser, WAITING, ".in-log")[0]) < 2650
     yield "nothing is delivered", all(
@@ -88,6 +89,7 @@ def start_up(browser: Browser, _: str) -> Facts:
 
 
 def earlier_release(browser: Browser, _: str) -> Facts:
+    yield "the headline needs no list of problems", "acknowledged record" in browser.text(".outcome")
     yield "the heading names the delivery time", "delivery time" in browser.text(LATENCY)
     yield "both charts are drawn", bool(lines(browser, LATENCY, ".median") and lines(browser, WAITING, ".in-log"))
 

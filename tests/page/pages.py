@@ -26,6 +26,7 @@ from interactions import check_interactions
 MAX_BYTES = 3_000_000
 MAX_CAUSES = 16
 MAX_FINDINGS = 400
+MAX_PROBLEMS = 40
 SKIPPED = 77
 FLAGSHIP = "acks-and-a-leader-crash"
 # By lesson: a selector, and a pattern that the element's text must match when the report opens.
@@ -95,6 +96,8 @@ def compare(data: dict[str, Any], result: dict[str, Any]) -> list[str]:
     found = {(finding["harm"], finding["cause"], finding["of"]) for finding in result["findings"]}
     if found - shown and len(result["findings"]) <= MAX_FINDINGS:
         errors.append(f"the page lacks the findings {found - shown}")
+    if data["problems"] != [[p["metric"], p["kind"], p["client"]] for p in result["problems"][:MAX_PROBLEMS]]:
+        errors.append(f"the page has other problems than the result: {data['problems']}")
     if not data["linked"]:
         errors.append("an event refers to a finding that the page lacks")
     if data["lost"] != result["records"]["total"]["lost"]:
@@ -117,6 +120,7 @@ return JSON.parse(document.getElementById("data").textContent).runs.map(({run}) 
     [n, {acked: last(p.acknowledged), lost: last(p.lost), sent: last(p.handed)}])),
   causes: run.causes.map(c => [c.harm, c.of]),
   findings: run.findings,
+  problems: run.problems.map(p => [p.metric || null, p.harm, p.of || null]),
   linked: run.story.every(line => (line.findings || []).every(index => index < run.findings.length)),
   lost: run.lost.reduce((sum, l) => sum + l.records, 0),
   ends: Object.fromEntries(Object.entries(run.partitions).map(([n, p]) =>

@@ -39,7 +39,7 @@ constexpr ProblemKind kProblemKinds[] = {
     {"delivery_gap", SymptomKind::outage, " consumer-stall ", 600},
     {"twice", SymptomKind::duplicated, " output-twice ", 120 * kRankSecond},
     {"unfounded", SymptomKind::duplicated, " from-aborted ", 120 * kRankSecond},
-    {"missing", SymptomKind::skipped, " output-missing ", kRankMissing + ProblemRank::kAllRecords},
+    {"missing", SymptomKind::skipped, " output-missing ", kRankMissing},
     {"overcounted", SymptomKind::duplicated, " overcounted ", 110 * kRankSecond},
     {"undercounted", SymptomKind::skipped, " undercounted ", 110 * kRankSecond},
 };

@@ -15,6 +15,10 @@ namespace kafkasim::sim {
 struct ProblemRank {
   static constexpr std::int64_t kSecond = 1000, kMissing = 1'000'000'000'000, kLost = 2 * kMissing;
   static constexpr std::int64_t kAllRecords = 100 * kSecond;  // a count adds its share of this to the rank of its kind
+  static constexpr std::int64_t kDiverged = 3 * kMissing;
+  static constexpr std::int64_t kRepaired =
+      kSecond / 4;                           // records without lasting harm, such as a failure before a resend
+  static constexpr std::int64_t kMinor = 3;  // only log cleanup and the effects of a start-up rank lower
 };
 
 struct ProblemKind {

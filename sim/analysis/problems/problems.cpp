@@ -7,6 +7,7 @@
 
 #include "core/base/stable_order.hpp"
 #include "sim/analysis/problems/problem_kinds.hpp"
+#include "sim/analysis/problems/problem_ranks.hpp"
 #include "sim/record/result/result.hpp"
 #include "sim/record/result/start_up.hpp"
 
@@ -115,10 +116,7 @@ class ProblemList {
                           {"time", Duration{figure.total}},
                           {"qualifier", figure.qualifier},
                           {"partitions", partitions_of(problem)}}};
-    problem.rank = is_time(kind.kind)
-                       ? figure.total / 1'000'000 * kind.rank / 1000
-                       : kind.rank + ProblemRank::kAllRecords * figure.total / std::max(figure.total, figure.records);
-    if (problem.of_start_up) problem.rank = 0;
+    problem.rank = ranks_.measured(figure, problem);
     if (problem.metric == "max_end_to_end") refer_to_write_outage(problem);
     if (is_time(kind.kind)) waits_[figure.client].push_back(problems_.size());
     if (problem.metric == "outage") outages_.push_back(problems_.size());
@@ -185,16 +183,10 @@ class ProblemList {
       Problem problem{
           .metric = "", .kind = largest.kind, .client = client, .total = largest.amount, .statement = largest.symptom};
       add_episodes(findings, similar, problem);
-      problem.rank = unmeasured_rank(largest);
+      problem.of_start_up = is_start_up_effect(result_, largest);
+      problem.rank = ranks_.unmeasured(problem);
       problems_.push_back(std::move(problem));
     }
-  }
-
-  static std::int64_t unmeasured_rank(const Finding& finding) {
-    if (finding.kind == SymptomKind::diverged) return ProblemRank::kLost + 2 * ProblemRank::kAllRecords;
-    if (finding.symptom.find("fatal") != nullptr || finding.kind == SymptomKind::skipped) return ProblemRank::kMissing;
-    if (finding.kind == SymptomKind::reordered) return 30 * ProblemRank::kSecond;
-    return is_time(finding.kind) ? finding.amount / 2'000'000 : finding.kind == SymptomKind::removed ? 1 : 2;
   }
 
   // "in orders-0" or "in 2 of 6 partitions". It is empty unless the findings cover the problem.
@@ -215,6 +207,7 @@ class ProblemList {
   }
 
   const Result& result_;
+  ProblemRanks ranks_{result_};
   std::map<std::string, std::vector<std::size_t>> unclaimed_;  // findings by client, the largest first
   std::map<std::string, std::int64_t> topic_sizes_;
   std::map<std::string, std::vector<std::size_t>> waits_;  // in `problems_`, by client

@@ -173,11 +173,11 @@ class Runner {
         if (!result.coverage && !result.expectations[i].holds && !expectation_symptom(result, i).unrelated)
           return " " + std::to_string(i + 1) +
                  (result.variant.empty() ? "" : " --variant " + shell_word(result.variant));
-    const bool harmed = std::any_of(results.begin(), results.end(), [](const Result& result) {
-      const std::optional<Symptom> found = worst_symptom(result, "");
-      return found && found->kind != SymptomKind::passed && !is_start_up_effect(result, *found);
-    });
-    return harmed ? std::optional{std::string{}} : std::nullopt;
+    for (const Result& result : results)
+      for (const Problem& problem : result.problems)
+        if (!problem.of_start_up && problem.kind != SymptomKind::passed && problem.kind != SymptomKind::removed)
+          return "";
+    return std::nullopt;
   }
 
   RunWatch watch(std::ostream& log, const std::string& folder) const {

@@ -159,20 +159,20 @@ class WhyCommand {
       return found;
     }
     if (asked.kind && asked.wrong_count) return wrong_count_symptom(result, *asked.kind, client_);
-    return asked.kind ? named_symptom(result, *asked.kind, asked.number, client_) : worst_symptom(result, client_);
+    return asked.kind ? named_symptom(result, *asked.kind, asked.number, client_) : default_symptom(result, client_);
   }
 
   // The index of the most affected variant, or results_.size() if no variant is affected.
   std::size_t choose_variant(const WhySubject& asked) {
     std::size_t chosen = results_.size();
-    std::tuple<bool, bool, bool, int, std::int64_t> best_rank{};
+    std::tuple<bool, std::int64_t, bool, int, std::int64_t> best_rank{};
     for (std::size_t i = 0; i < results_.size(); ++i) {
       const std::optional<Symptom> found = symptom_in(asked, results_[i]);
       if (!found) continue;
-      // As in worst_symptom(), diverged replicas come before all other kinds.
-      const int seriousness = found->kind == SymptomKind::diverged ? 1 : -static_cast<int>(found->kind);
-      const std::tuple rank{found->expectation.has_value(), !is_start_up_effect(results_[i], *found),
-                            asked.kind || !is_routine_delay(results_[i], *found), seriousness,
+      // An expectation or a named subject need not be in the list of problems, so its amount decides.
+      const Problem* problem = asked.kind ? nullptr : problem_of(results_[i], *found);
+      const std::tuple rank{found->expectation.has_value(), problem == nullptr ? 0 : problem->rank,
+                            !is_start_up_effect(results_[i], *found), -static_cast<int>(found->kind),
                             amount(results_[i], *found)};
       if (chosen == results_.size() || rank > best_rank) {
         chosen = i;
@@ -190,7 +190,7 @@ class WhyCommand {
       throw OutputError{say("why.no-such-wait",
                             {{"harm", sim::name(symptom.kind)}, {"number", symptom.number}, {"of", symptom.client}})};
     if (options_.subject.empty() && (!symptom.expectation || !finding.symptom))
-      answer.other_symptoms = other_symptoms(before, symptom);
+      answer.other_problems = other_problems(before, symptom);
     if (record_)
       trace_record(*record_, answer);
     else if (finding.example >= 0)

@@ -69,11 +69,8 @@ Failure failure_of(const Result& result, std::size_t index) {
 
 std::optional<std::size_t> select_expectation(const Result& result, const std::string& wanted) {
   if (wanted.empty()) {
-    if (const std::optional<Symptom> worst = worst_symptom(result, ""); worst && worst->expectation)
-      return worst->expectation;
-    for (std::size_t i = 0; i < result.expectations.size(); ++i)
-      if (!result.expectations[i].holds) return i;
-    return std::nullopt;
+    const std::optional<Symptom> symptom = default_symptom(result, "");
+    return symptom ? symptom->expectation : std::nullopt;
   }
   const std::vector<std::size_t> matches = named_expectations(result, wanted);
   const auto differs = [&](std::size_t i) {

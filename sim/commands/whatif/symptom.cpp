@@ -130,89 +130,57 @@ std::optional<Symptom> rejected_request_check(const Result& result) {
   return std::nullopt;
 }
 
-// The largest finding that has at least this weight in the story, for the first of `kinds` that has one.
-std::optional<Symptom> notable(const Result& result, const std::string& client,
-                               std::initializer_list<SymptomKind> kinds, int weight) {
-  for (const SymptomKind kind : kinds) {
-    const Finding* largest = nullptr;
-    for (const Finding& finding : result.findings)
-      if (finding.kind == kind && finding.weight >= weight && matches_client(finding.client, client) &&
-          (largest == nullptr || finding.amount > largest->amount) && !is_start_up_effect(result, finding))
-        largest = &finding;
-    if (largest == nullptr) continue;
-    const std::string affected = largest->client.substr(0, largest->client.find('/'));
-    if (kind == SymptomKind::lag) return named_symptom(result, kind, 0, affected);
-    return Symptom{.kind = kind,
-                   .client = affected,
-                   .scope = kind == SymptomKind::latency ? std::optional{largest->scope} : std::nullopt};
-  }
-  return std::nullopt;
+// The main finding of the problem's largest part, and the records that have its cause.
+Selection largest_part(const Result& result, const Problem& problem) {
+  if (problem.parts.empty()) return {};
+  const std::vector<Finding>& findings = findings_of(result, problem);
+  Selection selection{&findings[problem.parts[0].findings[0]]};
+  if (!problem.is_sum) return selection;
+  selection.total_affected = problem.total;
+  for (const ProblemPart& part : problem.parts)
+    if (findings[part.findings[0]].explanation.cause == selection.finding->explanation.cause)
+      selection.share += part.amount;
+  return selection;
 }
 
-// The first of `kinds` that the metrics show. A wait must be longer than 1 s.
-std::optional<Symptom> measured(const Result& result, const std::string& client,
-                                std::initializer_list<SymptomKind> kinds) {
-  for (const SymptomKind kind : kinds) {
-    const std::string affected = client.empty() ? most_affected_client(result, kind) : client;
-    if (!affected.empty() && amount(result, kind, affected) > (is_time(kind) ? Duration{1s}.count() : 0) &&
-        !is_start_up_effect(result, Symptom{kind, affected}))
-      return Symptom{kind, affected};
-  }
-  return std::nullopt;
+bool is_about_counts(const Problem& problem) {
+  return problem.metric == "overcounted" || problem.metric == "undercounted";
 }
 
-// A group that has not caught up when the run ends, although it had the settle phase to do so.
-std::optional<Symptom> lagging_group(const Result& result, const std::string& client) {
-  constexpr std::int64_t kNegligible = 20;  // a lag of up to 1/20 of the sent records is ignored
-  for (const auto& [group, delivery] : result.delivery)
-    if (matches_client(group, client) && delivery["unread"] > result.total["sent"] / kNegligible)
-      return named_symptom(result, SymptomKind::lag, 0, group);
-  return std::nullopt;
+// The worst problem that the name of this kind stands for, or null.
+const Problem* first_problem(const Result& result, SymptomKind kind, const std::string& client) {
+  for (const Problem& problem : result.problems)
+    if (problem.kind == kind && matches_client(problem.client, client) && !is_about_counts(problem)) return &problem;
+  return nullptr;
 }
 
-// The first of these kinds of delay that the story shows as long, unless a later one lasts much longer.
-std::optional<Symptom> long_delay(const Result& result, const std::string& client, int weight) {
-  using enum SymptomKind;
-  std::optional<Symptom> worst;
-  Duration longest{};
-  for (const SymptomKind kind : {outage, pause, errors, lag, blocked}) {
-    const std::optional<Symptom> symptom = notable(result, client, {kind}, weight);
-    const Finding* finding = symptom ? select(result, *symptom).finding : nullptr;
-    const Duration length = finding == nullptr ? Duration{} : finding->to - finding->from;
-    if (!symptom || (worst && (kind == errors || length <= 3 * longest))) continue;
-    worst = symptom;
-    longest = length;
-  }
-  return worst;
-}
-
-// The symptom of a run whose metrics show only a start-up. A later delay comes first, even if it is much shorter.
-std::optional<Symptom> start_up_or_later_delay(const Result& result, const std::string& client) {
-  const Finding *start_up = nullptr, *delay = nullptr;
-  for (const Finding& finding : result.findings) {
-    if (!matches_client(finding.client, client)) continue;
-    if (is_start_up_effect(result, finding)) {
-      const bool counts = finding.weight > 0 || finding.kind == SymptomKind::passed;
-      if (counts && (start_up == nullptr || finding.weight > start_up->weight)) start_up = &finding;
-    } else if ((finding.kind == SymptomKind::outage || finding.kind == SymptomKind::pause) &&
-               is_later_problem(result, finding) && (delay == nullptr || finding.amount > delay->amount)) {
-      delay = &finding;
-    }
-  }
-  const Finding* chosen = start_up;
-  if (delay != nullptr && (start_up != nullptr || Duration{delay->amount} > 1s)) chosen = delay;
-  if (chosen == nullptr) return std::nullopt;
-  Symptom symptom{chosen->kind, chosen->client.substr(0, chosen->client.find('/'))};
-  if (chosen->kind == SymptomKind::lag || chosen->kind == SymptomKind::latency) symptom.scope = chosen->scope;
+// A symptom stands for a problem if both have the same main finding.
+Symptom with_listed_problem(const Result& result, Symptom symptom) {
+  const Finding* finding = symptom.number == 0 ? select(result, symptom).finding : nullptr;
+  for (const Problem& problem : result.problems)
+    if (finding != nullptr && problem.client == symptom.client && largest_part(result, problem).finding == finding)
+      symptom.problem = problem.statement.key();
   return symptom;
 }
 
-// Whether the symptom concerns less than 1 % of the records.
-bool is_minor(const Result& result, const Symptom& symptom) {
-  return amount(result, symptom.kind, symptom.client) * 100 < result.total["sent"];
+}  // namespace
+
+Symptom problem_symptom(const Result& result, const Problem& problem) {
+  Symptom symptom{.kind = problem.kind, .client = problem.client, .problem = problem.statement.key()};
+  const Finding* finding = largest_part(result, problem).finding;
+  if (finding != nullptr && (problem.kind == SymptomKind::lag || problem.kind == SymptomKind::latency))
+    symptom.scope = finding->scope;
+  if (is_about_counts(problem)) symptom.scope = Scope::end_of_run;
+  return symptom;
 }
 
-}  // namespace
+const Problem* problem_of(const Result& result, const Symptom& symptom) {
+  if (symptom.problem.empty()) return nullptr;
+  for (const Problem& problem : result.problems)
+    if (problem.kind == symptom.kind && problem.client == symptom.client && problem.statement.key() == symptom.problem)
+      return &problem;
+  return nullptr;
+}
 
 bool is_wrong_count(const Symptom& symptom) { return symptom.scope && is_wrong_count(symptom.kind, *symptom.scope); }
 
@@ -220,8 +188,14 @@ std::string_view subject_name(const Symptom& symptom) {
   return is_wrong_count(symptom) ? wrong_count_metric(symptom.kind) : name(symptom.kind);
 }
 
+std::string_view subject_to_ask(const Problem& problem) {
+  if (is_about_counts(problem)) return problem.metric;
+  return name(problem.kind == SymptomKind::passed ? SymptomKind::skipped : problem.kind);
+}
+
 Selection select(const Result& result, const Symptom& symptom) {
   if (symptom.unrelated) return {};
+  if (const Problem* problem = problem_of(result, symptom)) return largest_part(result, *problem);
   // The analysis reports the maximum of a latency as an outage.
   const SymptomKind kind =
       symptom.kind == SymptomKind::latency && symptom.scope == Scope::maximum ? SymptomKind::outage : symptom.kind;
@@ -245,6 +219,7 @@ Selection select(const Result& result, const Symptom& symptom) {
 
 std::int64_t amount(const Result& result, const Symptom& symptom) {
   if (symptom.unrelated) return 0;
+  if (const Problem* problem = problem_of(result, symptom)) return problem->total;
   const Selection selection = select(result, symptom);
   const std::int64_t figure = amount(result, symptom.kind, symptom.client);
   if (selection.finding == nullptr) return figure;
@@ -252,11 +227,6 @@ std::int64_t amount(const Result& result, const Symptom& symptom) {
   // No figure counts some kinds of problem.
   return is_wrong_count(symptom) || figure == 0 ? std::max(selection.total_affected, selection.finding->amount)
                                                 : figure;
-}
-
-bool is_routine_delay(const Result& result, const Symptom& symptom) {
-  const Finding* finding = select(result, symptom).finding;
-  return is_time(symptom.kind) && (finding == nullptr || (finding->weight == 0 && finding->entries.empty()));
 }
 
 bool keeps_up(const Result& result, std::string_view group, std::int64_t lag) {
@@ -352,14 +322,11 @@ std::optional<Symptom> named_symptom(const Result& result, SymptomKind asked_kin
   if (asked_kind == SymptomKind::pause && number == 0) candidates = {SymptomKind::pause, SymptomKind::outage};
   if (asked_kind == SymptomKind::outage) candidates = {SymptomKind::outage, SymptomKind::blocked};
   for (const SymptomKind kind : candidates) {
-    // The metric omits failed records that the application sent again. They still come before other errors.
-    if (asked_kind == SymptomKind::failed && kind == SymptomKind::errors && notable(result, client, {asked_kind}, 1))
-      break;
-    Symptom symptom{kind, client.empty() ? most_affected_client(result, kind) : client, number};
-    // A client with a delay in the key events comes before one that only waited for its start.
-    if (client.empty() && number == 0 && (kind == SymptomKind::outage || kind == SymptomKind::latency) &&
-        !notable(result, symptom.client, {kind}, 1))
-      if (const std::optional<Symptom> shown = notable(result, client, {kind}, 1)) symptom.client = shown->client;
+    const Problem* listed = first_problem(result, kind, client);
+    if (listed != nullptr && listed->is_sum && !listed->parts.empty()) return problem_symptom(result, *listed);
+    Symptom symptom{kind, client, number};
+    if (client.empty())
+      symptom.client = listed != nullptr && !listed->of_start_up ? listed->client : most_affected_client(result, kind);
     const Finding* finding = select(result, symptom).finding;
     const bool has_figure = kind == SymptomKind::lost || kind == SymptomKind::failed || kind == SymptomKind::removed ||
                             kind == SymptomKind::skipped || kind == SymptomKind::uncertain ||
@@ -374,56 +341,34 @@ std::optional<Symptom> named_symptom(const Result& result, SymptomKind asked_kin
       symptom.client = finding->client.substr(0, finding->client.find('/'));
     if (finding != nullptr && (kind == SymptomKind::lag || kind == SymptomKind::latency))
       symptom.scope = finding->scope;
-    if (!symptom.client.empty()) return symptom;
+    if (!symptom.client.empty()) return with_listed_problem(result, std::move(symptom));
   }
   // The story also shows problems that the metric does not count, such as a long rebalance in which nothing pauses.
   if (const Finding* finding = select(result, {asked_kind, client, number}).finding;
       finding != nullptr && finding->weight > 0)
     return Symptom{asked_kind, client.empty() ? finding->client.substr(0, finding->client.find('/')) : client, number};
-  return std::nullopt;
+  const Problem* listed = number == 0 ? first_problem(result, asked_kind, client) : nullptr;
+  return listed == nullptr ? std::nullopt : std::optional{problem_symptom(result, *listed)};
 }
 
 std::optional<Symptom> wrong_count_symptom(const Result& result, SymptomKind kind, const std::string& client) {
   const Finding* finding = select(result, {.kind = kind, .client = client, .scope = Scope::end_of_run}).finding;
   if (finding == nullptr) return std::nullopt;
-  return Symptom{.kind = kind, .client = finding->client, .scope = Scope::end_of_run};
+  return with_listed_problem(result, {.kind = kind, .client = finding->client, .scope = Scope::end_of_run});
 }
 
-// The order is: failed expectations, diverged replicas, missing records, reordering, duplicates, delays, and then the
-// effects of a start-up.
-std::optional<Symptom> worst_symptom(const Result& result, const std::string& client) {
-  constexpr int kFatal = 95, kLong = 86;  // the weights of findings on a client that stops, and on a long wait
-  std::optional<Symptom> found = failed_expectation(result, client, true);
-  if (!found && client.empty()) found = rejected_request_check(result);
-  if (!found) found = notable(result, client, {SymptomKind::diverged}, kFatal);
-  if (!found) found = measured(result, client, {SymptomKind::lost, SymptomKind::failed, SymptomKind::skipped});
-  const std::optional<Symptom> disorder = measured(result, client, {SymptomKind::reordered, SymptomKind::duplicated});
-  if (!found && disorder && is_minor(result, *disorder)) {
-    // A client that stops, or waits for minutes, matters more than a few records.
-    found = notable(result, client, {SymptomKind::errors}, kFatal);
-    if (!found && !result.cut_off) found = lagging_group(result, client);
-    const std::optional<Symptom> delay = long_delay(result, client, kLong);
-    if (!found && delay && is_time(delay->kind) && Duration{amount(result, *delay)} > 1min) found = delay;
+std::optional<Symptom> default_symptom(const Result& result, const std::string& client) {
+  std::optional<Symptom> failed = failed_expectation(result, client, true);
+  if (!failed && client.empty()) failed = rejected_request_check(result);
+  if (!failed) failed = failed_expectation(result, client, false);
+  if (failed) return failed;
+  for (const Problem& problem : result.problems) {
+    if (matches_client(problem.client, client)) return problem_symptom(result, problem);
+    // A problem covers all instances of a client, and the user can ask about one of them.
+    if (!problem.client.empty() && matches_client(client, problem.client))
+      if (std::optional<Symptom> own = named_symptom(result, problem.kind, 0, client)) return own;
   }
-  if (!found) found = disorder;
-  for (const SymptomKind kind : kWrongCountKinds)
-    if (!found) found = wrong_count_symptom(result, kind, client);
-  if (!found) found = notable(result, client, {SymptomKind::errors, SymptomKind::aborted}, kFatal);
-  if (!found && !result.cut_off) found = lagging_group(result, client);
-  if (!found) found = long_delay(result, client, kLong);
-  if (!found) found = failed_expectation(result, client, false);
-  if (!found)
-    found = notable(result, client,
-                    {SymptomKind::reordered, SymptomKind::uncertain, SymptomKind::passed, SymptomKind::split}, 75);
-  if (!found) found = notable(result, client, {SymptomKind::reassignment}, 1);
-  if (!found)
-    found =
-        measured(result, client, {SymptomKind::outage, SymptomKind::pause, SymptomKind::latency, SymptomKind::passed});
-  if (!found) found = lagging_group(result, client);
-  if (!found && !result.controllers.empty() && result.longest_controller_outage > 1s)
-    found = named_symptom(result, SymptomKind::controller, 0, client);
-  if (!found) found = notable(result, client, {SymptomKind::errors, SymptomKind::latency, SymptomKind::retained}, 1);
-  return found ? found : start_up_or_later_delay(result, client);
+  return std::nullopt;
 }
 
 }  // namespace kafkasim::sim

@@ -39,12 +39,15 @@ struct Symptom {
   std::optional<Finding> finding{};       // the one that select() returns in the original run
   std::string metric{};                   // the expression that judges every rerun; with_metric() chooses it
   std::int64_t baseline = 0;              // its value in the original run
+  std::string problem{};  // the key of its statement in Result::problems; empty if it is not in that list
 };
 
 /// Whether the symptom is that the counts in a state store are too high (`duplicated`) or too low (`skipped`).
 bool is_wrong_count(const Symptom& symptom);
 /// The subject of `why` for the symptom, such as "lost" or "overcounted".
 std::string_view subject_name(const Symptom& symptom);
+/// The subject that a user types to ask about the problem.
+std::string_view subject_to_ask(const Problem& problem);
 
 /// The finding that explains most of a symptom.
 struct Selection {
@@ -71,9 +74,6 @@ std::int64_t amount(const Result& result, const Symptom& symptom);
 /// Whether the finding that explains the symptom belongs to the start-up of a group.
 bool is_start_up_effect(const Result& result, const Symptom& symptom);
 
-/// Whether the symptom is a delay that normal operation causes, such as linger.ms. The story does not show such delays.
-bool is_routine_delay(const Result& result, const Symptom& symptom);
-
 /// Whether a lag is only what the group consumes between two commits.
 bool keeps_up(const Result& result, std::string_view group, std::int64_t lag);
 
@@ -88,8 +88,13 @@ std::optional<Symptom> named_symptom(const Result& result, SymptomKind asked_kin
 /// The wrong counts of the most affected pipeline that matches `client`. Returns nothing if there are none.
 std::optional<Symptom> wrong_count_symptom(const Result& result, SymptomKind kind, const std::string& client);
 
-/// A failed expectation, or else the most serious symptom. Returns nothing if the run has neither.
-std::optional<Symptom> worst_symptom(const Result& result, const std::string& client);
+/// The symptom that stands for an entry of Result::problems. select() returns the finding of its largest part.
+Symptom problem_symptom(const Result& result, const Problem& problem);
+/// The entry of Result::problems that the symptom stands for, or null.
+const Problem* problem_of(const Result& result, const Symptom& symptom);
+
+/// The subject of `why` if the user names none: a failed expectation, or else the first of Result::problems.
+std::optional<Symptom> default_symptom(const Result& result, const std::string& client);
 
 /// The client that is most affected by this kind of symptom. Empty if no client is affected.
 std::string most_affected_client(const Result& result, SymptomKind kind);

@@ -27,15 +27,23 @@ std::string client_name(const Result& result, const std::string& client) {
 
 // The finding's own text is the headline only if the finding covers the whole amount of the symptom.
 Message headline_of(const Result& result, const Symptom& symptom, const Finding* finding, std::int64_t amount) {
+  if (const Problem* problem = problem_of(result, symptom);
+      problem != nullptr && (finding == nullptr || finding->amount != amount))
+    return problem->statement;
   if (finding != nullptr && (is_time(finding->kind) || finding->kind == SymptomKind::lag || finding->amount == amount))
     return finding->symptom;
   return {"total." + std::string{symptom.kind == SymptomKind::passed ? "passed" : name(symptom.kind)},
           {{"of", client_name(result, symptom.client)}, {"amount", amount_message(symptom.kind, amount)}}};
 }
 
-// Keeps the most important of `lines`, in the order of the story.
-std::vector<std::size_t> heaviest(const std::vector<StoryLine>& story, std::vector<std::size_t> lines) {
-  stable_order(lines, [&](std::size_t a, std::size_t b) { return story[a].weight > story[b].weight; });
+// Limits `lines`, and keeps the order of the story. It prefers faults and findings, and then the events of the
+// timeline.
+std::vector<std::size_t> limited_events(const std::vector<StoryLine>& story, std::vector<std::size_t> lines) {
+  const auto priority = [&](std::size_t i) {
+    const StoryLine& line = story[i];
+    return (line.kind == StoryKind::fault && !line.repeated) || !line.findings.empty() ? 2 : line.minor ? 0 : 1;
+  };
+  stable_order(lines, [&](std::size_t a, std::size_t b) { return priority(a) > priority(b); });
   lines.resize(std::min(lines.size(), kMostLines));
   std::sort(lines.begin(), lines.end());
   return lines;
@@ -45,14 +53,7 @@ std::vector<std::size_t> main_events(const std::vector<StoryLine>& story) {
   std::vector<std::size_t> lines;
   for (std::size_t i = 0; i < story.size(); ++i)
     if (!story[i].repeated) lines.push_back(i);
-  return heaviest(story, std::move(lines));
-}
-
-// The first exception that stopped an application, or null.
-const Finding* fatal_error(const Result& result) {
-  for (const Finding& finding : result.findings)
-    if (finding.kind == SymptomKind::errors && finding.symptom.find("fatal") != nullptr) return &finding;
-  return nullptr;
+  return limited_events(story, std::move(lines));
 }
 
 }  // namespace
@@ -85,7 +86,7 @@ std::vector<std::size_t> evidence_lines(const Result& result, const Finding& fin
     if (proves || std::find(line.findings.begin(), line.findings.end(), finding_index) != line.findings.end())
       lines.push_back(i);
   }
-  return heaviest(result.story, std::move(lines));
+  return limited_events(result.story, std::move(lines));
 }
 
 Answer explain(const Result& result, Symptom symptom) {
@@ -123,30 +124,15 @@ Answer explain(const Result& result, Symptom symptom) {
   return answer;
 }
 
-std::vector<std::pair<SymptomKind, Message>> other_symptoms(const Result& result, const Symptom& symptom) {
+std::vector<Problem> other_problems(const Result& result, const Symptom& symptom) {
   constexpr std::size_t kMost = 3;
-  constexpr Duration kLong = 5s;
-  std::vector<std::pair<SymptomKind, Message>> others;
-  const Finding* selected = select(result, symptom).finding;
-  if (const Finding* fatal = fatal_error(result); fatal != nullptr && symptom.kind != SymptomKind::errors)
-    others.emplace_back(SymptomKind::errors, fatal->symptom);
-  for (const SymptomKind kind : {SymptomKind::lost, SymptomKind::failed, SymptomKind::skipped, SymptomKind::reordered,
-                                 SymptomKind::duplicated, SymptomKind::outage, SymptomKind::pause}) {
-    const Symptom other{kind, most_affected_client(result, kind)};
-    if (kind == symptom.kind || other.client.empty() || others.size() == kMost) continue;
-    const Finding* finding = select(result, other).finding;
-    if (finding != nullptr && is_start_up_effect(result, *finding)) continue;
-    // A wait with the cause of the selected wait is the same problem.
-    if (is_time(kind) &&
-        (finding == nullptr || finding->weight == 0 ||
-         (selected != nullptr && is_time(selected->kind) && selected->explanation.cause == finding->explanation.cause)))
-      continue;
-    if (const std::int64_t total = amount(result, other); total > (is_time(kind) ? kLong.count() : 0))
-      others.emplace_back(kind, headline_of(result, other, finding, total));
+  std::vector<Problem> others;
+  for (const Problem& problem : result.problems) {
+    const auto has_same_kind = [&](const Problem& other) { return other.kind == problem.kind; };
+    if (others.size() < kMost && !problem.of_start_up && (symptom.unrelated || problem.kind != symptom.kind) &&
+        std::none_of(others.begin(), others.end(), has_same_kind))
+      others.push_back(problem);
   }
-  if (symptom.kind != SymptomKind::controller && !result.controllers.empty() &&
-      result.longest_controller_outage > kLong)
-    others.emplace_back(SymptomKind::controller, select(result, {SymptomKind::controller}).finding->symptom);
   return others;
 }
 

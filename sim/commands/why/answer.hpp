@@ -31,7 +31,7 @@ struct Answer {
   std::string caveat;            // of a focused result
   Duration left_out{};           // the healthy time without load in the reruns
   std::size_t shortened_to = 0;  // the extra seeds of a shortened search; 0 if the search was complete
-  std::vector<std::pair<SymptomKind, Message>> other_symptoms;  // set only if the user named no subject
+  std::vector<Problem> other_problems;                          // set only if the user named no subject
   std::vector<std::string> unaffected_variants;                 // variants that do not have the symptom
   std::vector<Message> milder_variants;                         // variants that have much less of it
   Message start_up;        // says that the problem belongs to the start-up of a group
@@ -44,8 +44,8 @@ struct Answer {
 /// The part of an answer that needs no further run.
 Answer explain(const Result& result, Symptom symptom);
 
-/// The other symptoms of a run with their headlines, the most serious first.
-std::vector<std::pair<SymptomKind, Message>> other_symptoms(const Result& result, const Symptom& symptom);
+/// The first of the run's problems that have other kinds than the symptom, one for each kind.
+std::vector<Problem> other_problems(const Result& result, const Symptom& symptom);
 
 /// The indices of the story lines that show a finding and its evidence.
 std::vector<std::size_t> evidence_lines(const Result& result, const Finding& finding);

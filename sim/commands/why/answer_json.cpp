@@ -114,7 +114,8 @@ std::string answer_json(const Answer& answer) {
   for (const std::string& variant : answer.unaffected_variants) json.string(variant);
   json.end_array();
   json.key("besides").begin_array();
-  for (const auto& [kind, text] : answer.other_symptoms) json.record({{"harm", name(kind)}, {"says", text.text()}});
+  for (const Problem& problem : answer.other_problems)
+    json.record({{"harm", subject_to_ask(problem)}, {"says", problem.statement.text()}});
   json.end_array();
   json.end_object();
   return json.take();

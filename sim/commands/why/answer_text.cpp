@@ -191,8 +191,8 @@ std::string answer_text(const Answer& answer, std::size_t columns, bool all_chan
   if (answer.fault_window) notes.push_back(fault_window_message(*answer.fault_window));
   if (answer.left_out > Duration{}) notes.push_back({"why.focused", {{"time", answer.left_out}}});
   if (answer.shortened_to > 0) notes.push_back({"why.shortened", {{"seeds", answer.shortened_to + 1}}});
-  for (const auto& [kind, headline] : answer.other_symptoms)
-    notes.push_back({"why.besides", {{"headline", headline}, {"harm", name(kind)}}});
+  for (const Problem& problem : answer.other_problems)
+    notes.push_back({"why.besides", {{"headline", problem.statement}, {"harm", subject_to_ask(problem)}}});
   if (!answer.unaffected_variants.empty())
     notes.push_back({"why.other-variants", {{"variants", answer.unaffected_variants}}});
   notes.insert(notes.end(), answer.milder_variants.begin(), answer.milder_variants.end());

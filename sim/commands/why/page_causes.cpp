@@ -28,7 +28,7 @@ std::vector<std::size_t> lines_like(const Result& result, const Finding& finding
 
 void write_cause(JsonWriter& json, const Scenario& scenario, const Result& result, const Symptom& symptom) {
   constexpr std::size_t kMostTries = 4;
-  const std::vector<std::size_t> shown = page::shown_story_lines(result.story);
+  const std::vector<std::size_t> shown = page::shown_story_lines(result);
   const auto places = [&](const char* key, const std::vector<std::size_t>& lines) {
     json.key(key).begin_array();
     for (const std::size_t line : lines)
@@ -42,7 +42,9 @@ void write_cause(JsonWriter& json, const Scenario& scenario, const Result& resul
   json.field("harm", name(symptom.kind));
   json.field("of", symptom.client);
   json.field("cause", id_of(finding.explanation.cause));
-  const std::string subject{name(symptom.kind == SymptomKind::passed ? SymptomKind::skipped : symptom.kind)};
+  const std::string subject{symptom.kind == SymptomKind::passed ? "skipped" : subject_name(symptom)};
+  if (const Problem* problem = problem_of(result, symptom))
+    json.key("problem").integer(problem - result.problems.data());
   json.field("subject", symptom.number > 0 ? subject + ":" + std::to_string(symptom.number) : subject);
   json.field("headline", answer.start_up && symptom.kind != SymptomKind::passed
                              ? say("summary.during-start-up", {{"what", answer.headline}})
@@ -74,14 +76,17 @@ std::vector<Symptom> reported_symptoms(const Result& result) {
   constexpr std::size_t kMost = 16;
   std::vector<Symptom> symptoms;
   const auto add = [&](const Symptom& symptom) {
+    if (symptoms.size() == kMost) return;
     const Finding* finding = select(result, symptom).finding;
+    const bool is_specific = symptom.number > 0 || !symptom.problem.empty();
     const auto same = [&](const Symptom& known) {
       return known.kind == symptom.kind && known.client == symptom.client &&
-             select(result, known).finding->explanation.cause == finding->explanation.cause;
+             (!is_specific || select(result, known).finding->explanation.cause == finding->explanation.cause);
     };
-    if (finding != nullptr && symptoms.size() < kMost && std::none_of(symptoms.begin(), symptoms.end(), same))
-      symptoms.push_back(symptom);
+    if (finding != nullptr && std::none_of(symptoms.begin(), symptoms.end(), same)) symptoms.push_back(symptom);
   };
+  for (const Problem& problem : result.problems) add(problem_symptom(result, problem));
+  // The charts and tables also link to figures that are no problem of their own.
   for (std::size_t i = 0; i < kSymptomKinds; ++i) {
     const auto kind = static_cast<SymptomKind>(i);
     for (const std::string& client : clients_of(result)) {
@@ -98,10 +103,9 @@ std::vector<Symptom> reported_symptoms(const Result& result) {
     }
   }
   // Outages and pauses with another cause than the longest one.
-  for (const StoryLine& line : result.story)
-    if (!line.findings.empty() && !line.minor)
-      if (const Finding& finding = result.findings[line.findings.front()]; finding.number > 0)
-        add({finding.kind, finding.client.substr(0, finding.client.find('/')), finding.number});
+  for (const std::size_t index : page::key_findings(result))
+    if (const Finding& finding = result.findings[index]; finding.number > 0)
+      add({finding.kind, finding.client.substr(0, finding.client.find('/')), finding.number});
   return symptoms;
 }
 

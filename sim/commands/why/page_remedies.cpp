@@ -25,7 +25,7 @@ std::string page_remedies(const std::shared_ptr<const Scenario>& scenario, const
     const std::vector<std::string>& needed = found.blame.needed;
     json.begin_object();
     json.field("harm",
-               name(kind == SymptomKind::passed ? SymptomKind::skipped : kind));  // the same name as in page_causes()
+               kind == SymptomKind::passed ? "skipped" : subject_name(symptom));  // the same name as in page_causes()
     json.field("of", symptom.client);
     json.field("metric", symptom.metric);
     json.key("changes").begin_array();

@@ -25,7 +25,7 @@ std::span<const Template> why_templates() {
       {"total.split", "{of} writes {amount} to other partitions than another producer"},
       {"total.diverged", "the replicas differ at {amount} that {of} wrote to"},
       {"total.retained", "cleanup has not removed {amount} from {of}"},
-      {"why.largest", "This is the largest of several incidents with this cause. Their sum is {share}."},
+      {"why.largest", "This is one of several incidents with this cause. Their sum is {share}."},
       {"why.check-failed", "the expectation '{check}' failed: the value is {value}"},
       {"why.unknown", "the cause is unknown"},
       {"why.unknown-beyond", "the cause beyond these facts is unknown"},

@@ -30,6 +30,7 @@ constexpr std::size_t kMaxBytes = 400'000;  // for one run, so that a report wit
 constexpr std::size_t kMaxProducers = 8;    // in the time series
 constexpr std::size_t kMaxStoryLines = 400;
 constexpr std::size_t kMaxFindings = 400;
+constexpr std::size_t kMaxProblems = 40;
 constexpr std::size_t kMaxActivations = 50;    // for each timeline entry
 constexpr std::size_t kMaxCauseDiagrams = 40;  // diagrams of the messages that led to a key event
 
@@ -81,13 +82,48 @@ void write_effects(JsonWriter& json, const Result& result) {
   });
 }
 
-void write_line_findings(JsonWriter& json, const StoryLine& line, const std::vector<std::size_t>& shown) {
-  if (line.findings.empty()) return;
+void write_finding_links(JsonWriter& json, const std::vector<std::size_t>& findings,
+                         const std::vector<std::size_t>& shown) {
+  if (findings.empty()) return;
   json.key("findings").begin_array();
-  for (const std::size_t index : line.findings)
+  for (const std::size_t index : findings)
     if (const auto it = std::lower_bound(shown.begin(), shown.end(), index); it != shown.end() && *it == index)
       json.integer(it - shown.begin());
   json.end_array();
+}
+
+void write_problems(JsonWriter& json, const Result& result) {
+  const std::vector<std::size_t> shown = shown_findings(result);
+  json.key("problems").begin_array();
+  for (std::size_t i = 0; i < std::min(result.problems.size(), kMaxProblems); ++i) {
+    const Problem& problem = result.problems[i];
+    const bool has_label = problem.of_start_up && problem.kind != SymptomKind::passed;
+    const Message statement =
+        has_label ? Message{"summary.during-start-up", {{"what", problem.statement}}} : problem.statement;
+    json.begin_object();
+    json.fields({{"metric", problem.metric},
+                 {"harm", name(problem.kind)},
+                 {"of", problem.client},
+                 {"text", statement.sentence()},
+                 {"total", JsonText{is_time(problem.kind) ? seconds(problem.total) : std::to_string(problem.total)}},
+                 {"timed", is_time(problem.kind)},
+                 {"rank", problem.rank}});
+    json.key("details").begin_array();
+    for (const std::string& line : problem_details(problem)) json.string(line);
+    json.end_array();
+    std::vector<std::size_t> findings;
+    for (const ProblemPart& part : problem.parts)
+      findings.insert(findings.end(), part.findings.begin(), part.findings.end());
+    if (problem.kind != SymptomKind::controller) write_finding_links(json, findings, shown);
+    json.end_object();
+  }
+  json.end_array();
+}
+
+bool is_key_event(const StoryLine& line, const std::vector<std::size_t>& key) {
+  for (const std::size_t index : line.findings)
+    if (std::binary_search(key.begin(), key.end(), index)) return true;
+  return !line.minor;
 }
 
 void write_run(JsonWriter& json, const Result& result) {
@@ -144,10 +180,11 @@ void write_run(JsonWriter& json, const Result& result) {
 
 void write_story(JsonWriter& json, const Result& result, const PageRecorder& replay, const World& world) {
   json.key("story").begin_array();
-  const std::vector<std::size_t> findings = shown_findings(result);
+  const std::vector<std::size_t> findings = shown_findings(result), key = key_findings(result);
   std::size_t diagram_count = 0;
-  for (const std::size_t index : shown_story_lines(result.story)) {
+  for (const std::size_t index : shown_story_lines(result)) {
     const StoryLine& line = result.story[index];
+    const bool is_key = is_key_event(line, key);
     StoryLine labelled = line;
     labelled.message = with_start_up_label(result, line);
     json.begin_object();
@@ -158,10 +195,10 @@ void write_story(JsonWriter& json, const Result& result, const PageRecorder& rep
                  {"id", line.entry},
                  {"event", static_cast<std::int64_t>(line.event)},
                  {"cause", static_cast<std::int64_t>(line.cause)},
-                 {"lesser", line.minor}});
+                 {"lesser", !is_key}});
     if (!line.repeated) json.field("key", line.message.key());
-    write_line_findings(json, line, findings);
-    if (!line.minor && line.kind != StoryKind::fault && line.event != 0 && diagram_count++ < kMaxCauseDiagrams)
+    write_finding_links(json, line.findings, findings);
+    if (is_key && line.kind != StoryKind::fault && line.event != 0 && diagram_count++ < kMaxCauseDiagrams)
       replay.write_cause_diagram(json, world, line.event);
     json.end_object();
   }
@@ -259,17 +296,33 @@ void write_series(JsonWriter& json, const Scenario& scenario, const SeriesRecord
 
 }  // namespace
 
+std::vector<std::size_t> key_findings(const Result& result) {
+  constexpr std::size_t kKeyProblems = 8, kKeyParts = 3;
+  std::vector<std::size_t> key;
+  for (std::size_t i = 0; i < std::min(result.problems.size(), kKeyProblems); ++i)
+    if (const Problem& problem = result.problems[i]; problem.kind != SymptomKind::controller)
+      for (std::size_t part = 0; part < std::min(problem.parts.size(), kKeyParts); ++part)
+        key.push_back(problem.parts[part].findings[0]);
+  std::sort(key.begin(), key.end());
+  return key;
+}
+
 std::vector<std::size_t> shown_findings(const Result& result) {
-  std::vector<std::size_t> shown;
+  const std::vector<std::size_t> key = key_findings(result);
+  std::vector<std::size_t> shown = key;
   for (std::size_t i = 0; i < result.findings.size() && shown.size() < kMaxFindings; ++i)
-    if (result.findings.size() <= kMaxFindings || result.findings[i].weight > 0) shown.push_back(i);
+    if ((result.findings.size() <= kMaxFindings || result.findings[i].weight > 0) &&
+        !std::binary_search(key.begin(), key.end(), i))
+      shown.push_back(i);
+  std::sort(shown.begin(), shown.end());
   return shown;
 }
 
-std::vector<std::size_t> shown_story_lines(const std::vector<StoryLine>& story) {
+std::vector<std::size_t> shown_story_lines(const Result& result) {
+  const std::vector<std::size_t> key = key_findings(result);
   std::vector<std::size_t> shown;
-  for (std::size_t i = 0; i < story.size() && shown.size() < kMaxStoryLines; ++i)
-    if (story.size() <= kMaxStoryLines || !story[i].minor) shown.push_back(i);
+  for (std::size_t i = 0; i < result.story.size() && shown.size() < kMaxStoryLines; ++i)
+    if (result.story.size() <= kMaxStoryLines || is_key_event(result.story[i], key)) shown.push_back(i);
   return shown;
 }
 
@@ -297,6 +350,7 @@ std::string page_data(const World& world, const Facts& facts, const Verdict& ver
     json.begin_object();
     page::write_run(json, result);
     page::write_story(json, result, replay, world);
+    page::write_problems(json, result);
     json.key("causes").raw(explanations.first);
     json.key("findings").raw(explanations.second);
     page::write_faults(json, view, series.faults());

@@ -14,7 +14,6 @@ class SeriesRecorder;
 struct RecordPicture;
 struct Facts;
 struct Result;
-struct StoryLine;
 struct Verdict;
 struct World;
 
@@ -28,8 +27,10 @@ std::string page_data(const World& world, const Facts& facts, const Verdict& ver
 
 namespace page {
 
+/// The sorted indices of the main findings of the worst problems. The report lists them among its key events.
+std::vector<std::size_t> key_findings(const Result& result);
 /// The indices of the key events that the report has. A long list loses its minor events and is cut at a limit.
-std::vector<std::size_t> shown_story_lines(const std::vector<StoryLine>& story);
+std::vector<std::size_t> shown_story_lines(const Result& result);
 /// The indices of the findings that the report has.
 std::vector<std::size_t> shown_findings(const Result& result);
 

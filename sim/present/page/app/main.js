@@ -11,7 +11,7 @@ import { RecordBoxes, pictureAt } from "./snapshot/record_boxes.js";
 import { drawCloseup, replicasAtAck } from "./charts/closeup.js";
 import { Player, shortcutsEnabled } from "./panels/player.js";
 import { Legend, addTooltips } from "./panels/legend.js";
-import { showHeadline, showLostRecords, worstRunIndex } from "./panels/headline.js";
+import { showHeadline, showLostRecords, firstRunIndex } from "./panels/headline.js";
 import { causeLinkAt } from "./common/cause_links.js";
 import { Quiz } from "./panels/quiz.js";
 import { WhyPanel } from "./panels/why_panel.js";
@@ -55,7 +55,7 @@ const eventList = new EventList(byId("story"), t => player.seek(t), event => { s
 const quiz = new Quiz(byId("bet"), {
   preview: (run, t) => goTo(runs.indexOf(run), t),
   reveal: run => {
-    chosen = run ? runs.indexOf(run) : worstRunIndex(runs);
+    chosen = run ? runs.indexOf(run) : firstRunIndex(runs);
     sideBySide = false;
     isOpening = true;
     build();
@@ -343,7 +343,7 @@ function showReport() {
  */
 function open(newRuns) {
   runs.splice(0, runs.length, ...newRuns);
-  chosen = worstRunIndex(runs);
+  chosen = firstRunIndex(runs);
   sideBySide = fragment.run === "all" && several();
   if (Number(fragment.run) > 0) chosen = Math.min(runs.length, Number(fragment.run)) - 1;
   pair = pickedPartitions = null;

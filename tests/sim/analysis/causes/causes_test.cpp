@@ -20,7 +20,7 @@ namespace kafkasim::sim::causes_test {
 Result analyzed(const std::string& scenario) { return *run_recorded(testing::load_text(scenario).at(0), {}); }
 
 std::optional<Symptom> symptom_about(const Result& result, const std::string& subject, const std::string& client) {
-  if (subject == "worst") return worst_symptom(result, "");
+  if (subject == "worst") return default_symptom(result, "");
   const ParsedSubject read = read_subject(subject);
   REQUIRE(read.problem == "");
   if (read.asked.expectation > 0) return expectation_symptom(result, read.asked.expectation - 1);
@@ -44,6 +44,7 @@ void check_case(const test::Case& row, const Result& result) {
     json = answer_json(answer);
     text = answer_text(answer, 120);
     INFO(text);
+    if (subject == "worst" && !symptom->expectation) CHECK(answer.amount == result.problems.at(0).total);
     CHECK(id_of(answer.finding.explanation.cause) == (cause == "unknown" ? "" : cause));
   }
   INFO(text);
@@ -130,7 +131,7 @@ TEST_CASE("a failed expectation that wants a larger problem than occurred is rec
     CHECK(symptom.expects_more == rows[i].expects_more);
     CHECK(explain(result, symptom).headline.id() == "why.check-failed");
   }
-  const std::optional<Symptom> worst = worst_symptom(result, "");
+  const std::optional<Symptom> worst = default_symptom(result, "");
   REQUIRE(worst);
   CHECK_FALSE(worst->expects_more);
 }

@@ -84,7 +84,8 @@ function drawMarkRow(chart, { label, marks }, y) {
     left = Math.min(left, start);
     right = Math.max(right, end);
   }
-  if (isNever(marks[0])) svg(chart.root, "text", { x: LEFT - 6, y: y + 12, class: "lane" }, "never"); else chart.describe(label);
+  if (isNever(marks[0])) svg(chart.root, "text", { x: LEFT - 6, y: y + 12, class: "lane" }, "never");
+  chart.describe(label);
   if (!right) return;
   const after = right + length < width, end = left - length > LEFT ? left : Math.min(width - RIGHT, Math.max(LEFT + length, (left + right + length) / 2));
   svg(chart.root, "text", { x: after ? right + 6 : end - 6, y: y + 12, class: after ? "halo" : "halo last" }, label);

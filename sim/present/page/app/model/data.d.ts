@@ -32,11 +32,19 @@ interface Partition {
   recreated?: [number, number][];
   offline: Record<string, [number, boolean][]>;
 }
+/** An entry of the summary's result. `total` is in seconds if `timed` is true. A larger `rank` is worse, also between runs. */
+interface Problem {
+  metric: string; harm: string; of: string; text: string; details: string[]; total: number; timed: boolean; rank: number;
+  /** Indices into `findings`, from the largest part on. Absent if it has none. */
+  findings?: number[];
+}
 /** A problem of one client, and its main cause. `lines` report it and `way` led to it; both are indices into `story`. */
 interface Cause {
   harm: string; of: string; headline: string; says: string[];
   /** The argument for `kafkasim why`. */
   subject: string;
+  /** An index into `problems`. Absent if the cause explains none of them. */
+  problem?: number;
   /** The cause id. Absent in data of earlier releases. */
   cause?: string;
   /** Records, or seconds if `timed` is true. */
@@ -125,7 +133,9 @@ interface FlowClient {
   name: string; kind: "group" | "producer";
   /** A group reads all records of this producer. */
   consumed?: boolean;
-  start_up_end_s?: number; max_s: number | null; max_lag?: number | null; max_backlog?: number;
+  /** A problem of the client that the chart does not draw. */
+  note?: string;
+  start_up_end_s?: number; p50_s?: number | null; max_s: number | null; max_lag?: number | null; max_backlog?: number;
   /** By send time: [from, to, records, median, p99, maximum, maximum of the records that arrived]. -1 means never. */
   latency: number[][];
   marks: FlowMark[];
@@ -150,6 +160,8 @@ interface Run {
   /** By pipeline; absent in data of earlier releases. */
   effects?: Record<string, Effects>;
   story: StoryEvent[];
+  /** The worst is first. Absent in data of earlier releases. */
+  problems?: Problem[];
   /** Absent in data of earlier releases. */
   causes?: Cause[];
   /** Absent in data of earlier releases. */

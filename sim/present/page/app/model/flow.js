@@ -105,17 +105,24 @@ export function lagLines(run, client) {
 const afterStartUp = client => client.start_up_end_s ? " after start-up" : "";
 
 /**
- * The records that never arrive, and the maximum latency of the others.
- * @param {Run} run @param {FlowClient} client
+ * The median and the maximum latency, in the words of the plots (sim/present/plot/flow/flow_lines.cpp).
+ * @param {FlowClient} client
  */
+function latencyFigures(client) {
+  const { latency, max_s: max, p50_s: median } = client, isGroup = client.kind === "group", first = slowestArrival(client);
+  if (max === null || latency.every(interval => interval[6] === NEVER)) return isGroup ? "no record arrives" : "no acknowledgement";
+  const repeats = client.marks.flatMap(({ kind }) => !isGroup ? [] : kind === "redelivered" ? ["redeliveries"] : kind === "duplicated" ? ["duplicates"] : []);
+  const peak = repeats.length && first && first < max && formatLatency(first) !== formatLatency(max)
+    ? `${formatLatency(first)} (${formatLatency(max)} with ${repeats.join(" and ")})` : formatLatency(max);
+  const lead = latency.some(interval => interval[5] === NEVER) ? `not all ${isGroup ? "arrive" : "succeed"}, the others within`
+    : typeof median === "number" ? `median ${formatLatency(median)}, max` : "max";
+  return `${lead} ${peak}${latency.some(interval => interval[6] > max) ? afterStartUp(client) : ""}`;
+}
+
+/** @param {Run} run @param {FlowClient} client */
 export function describeLatency(run, client) {
-  const never = client.marks.filter(isNever).map(mark => mark.label).join(", "), first = slowestArrival(client);
-  if (!run.flow) return `${client.max_s === null ? "p99 " : ""}up to ${formatLatency(client.max_s ?? first)}${afterStartUp(client)}`;
-  if (client.max_s === null || client.latency.every(interval => interval[6] === NEVER)) return never || "no records";
-  const repeated = ["redelivered", "duplicated"].find(kind => client.kind === "group" && client.marks.some(mark => mark.kind === kind)), max = formatLatency(client.max_s);
-  const peak = repeated && first && first < client.max_s && formatLatency(first) !== max
-    ? `${formatLatency(first)} (${max} with ${repeated === "redelivered" ? "redeliveries" : "duplicates"})` : max;
-  return `${never ? never + "; otherwise " : ""}up to ${peak}${afterStartUp(client)}`;
+  if (!run.flow) return `max ${client.max_s === null ? "p99 " : ""}${formatLatency(client.max_s ?? slowestArrival(client))}${afterStartUp(client)}`;
+  return latencyFigures(client) + (client.note ? "; " + client.note : "");
 }
 
 /**
@@ -123,8 +130,8 @@ export function describeLatency(run, client) {
  * @param {Run} run @param {FlowClient} client
  */
 export function describeWaiting(run, client) {
-  if (client.kind === "producer") return `up to ${formatCount(mostWaiting(client))}`;
+  if (client.kind === "producer") return `max ${formatCount(mostWaiting(client))}`;
   if (client.max_lag === undefined) return "";
   const endsUnknown = client.lag_gaps?.some(([, to]) => to >= run.end);
-  return (client.max_lag === null ? `consumer lag unknown, backlog up to ${formatCount(client.max_backlog ?? 0)}` : `consumer lag up to ${formatCount(client.max_lag)}${endsUnknown ? " or more" : ""}`) + afterStartUp(client);
+  return (client.max_lag === null ? `consumer lag unknown, max backlog ${formatCount(client.max_backlog ?? 0)}` : `max consumer lag ${formatCount(client.max_lag)}${endsUnknown ? " or more" : ""}`) + afterStartUp(client);
 }

@@ -370,6 +370,15 @@ export function causeOf(run, harm, names) {
 }
 
 /**
+ * The cause of a problem's largest part. Problems of one kind and client can share it.
+ * @param {Run} run @param {Problem} problem
+ */
+export function causeOfProblem(run, problem) {
+  const index = run.problems?.indexOf(problem), finding = run.findings?.[problem.findings?.[0] ?? -1];
+  return run.causes?.find(c => c.problem === index) ?? run.causes?.find(c => c.harm === problem.harm && c.of === problem.of && c.cause === finding?.cause);
+}
+
+/**
  * The cause of the problem that an event reports.
  * @param {Run} run @param {StoryEvent} event
  */

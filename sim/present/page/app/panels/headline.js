@@ -1,20 +1,19 @@
 // The headline of the report, the runs that did better, and the table of lost records.
 import { linkToCause } from "../common/cause_links.js";
 import { make } from "../common/dom.js";
-import { isInstanceOf, causeOf, totalCount, longestLsoStall, maxLatency, maxOf, timeToShow, sum } from "../model/state.js";
+import { causeOf, causeOfProblem, totalCount, longestLsoStall, maxLatency, maxOf, timeToShow, sum } from "../model/state.js";
 import { formatCount, pluralize, formatDuration, sentence, formatTime, keepUnitsAttached } from "../model/text.js";
 
 const MAX_PROBLEMS = 3;  // problems in the headline
 
 /**
- * The index of the run to show first. That is the run with the most lost records, or the last of several that are
- * nearly equal. Without losses, it is the run with the highest latency if that is over twice the first run's.
+ * The index of the run to show first, which has the problem with the highest rank. Data of earlier releases has no
+ * ranks, so the number of lost records decides.
  * @param {Run[]} runs
  */
-export function worstRunIndex(runs) {
-  const lost = maxOf(runs.map(r => totalCount(r, "lost"))), longest = maxOf(runs.map(maxLatency));
-  if (lost) return maxOf(runs.map((r, i) => (totalCount(r, "lost") >= 0.9 * lost ? i : 0)));
-  return maxLatency(runs[0]) < longest / 2 ? runs.findIndex(r => maxLatency(r) === longest) : 0;
+export function firstRunIndex(runs) {
+  const ranks = runs.map(run => run.problems ? run.problems[0]?.rank ?? 0 : totalCount(run, "lost"));
+  return ranks.indexOf(maxOf(ranks));
 }
 
 /**
@@ -64,30 +63,27 @@ export function improvement(run, other) {
  * The records that are unread at the end, over all groups.
  * @param {Run} run
  */
-export const unreadRecords = run => sum(Object.values(run.delivery).map(d => d.unread));
+const unreadRecords = run => sum(Object.values(run.delivery).map(d => d.unread));
 
-const LONG_STALL = 5, SHORT_WAIT = 1;  // seconds: a notable stall of the last stable offset, and a wait that is too short to mention
+const LONG_STALL = 5;  // seconds: a notable stall of the last stable offset
 
 /**
- * The problems for the headline, the most serious first. Its first sentence already covers the producers' losses and
- * waits. Pause, lag and latency often describe the same incident, so a client gets only one of them.
- * @param {Run} run
+ * The problems for the headline, the worst first. Data of earlier releases has no list of problems. Its headline has
+ * the lost records, or else its first cause.
+ * @param {Run} run @returns {{text: string, cause?: Cause}[]}
  */
 export function headlineProblems(run) {
-  const isDelay = (/** @type {Cause} */ c) => c.timed || c.harm === "lag";
-  const covered = (/** @type {Cause} */ c) => (c.timed || c.harm === "lost") && Object.keys(run.producers).some(producer => isInstanceOf(producer, c.of));
-  const minor = (/** @type {Cause} */ c) => c.timed && c.amount <= SHORT_WAIT || isDelay(c) && (totalCount(run, "lost") > 0 || c.lines.every(index => run.story[index].lesser));
-  const hasLaterCause = (run.causes || []).some(c => !c.start_up);
-  const causes = (run.causes || []).filter(c => !covered(c) && !minor(c) && !(c.start_up && hasLaterCause));
-  return causes.filter(c => !isDelay(c) || c === causes.find(other => other.of === c.of && isDelay(other))).slice(0, MAX_PROBLEMS);
+  if (run.problems) return run.problems.slice(0, MAX_PROBLEMS).map(problem => ({ text: problem.text, cause: causeOfProblem(run, problem) }));
+  const lost = totalCount(run, "lost");
+  if (lost) return [{ text: `${formatCount(lost)} of ${formatCount(totalCount(run, "acked"))} acknowledged records ${lost > 1 ? "are" : "is"} lost.`, cause: causeOf(run, "lost") }];
+  return (run.causes || []).filter(cause => !cause.start_up).slice(0, 1).map(cause => ({ text: sentence(cause.headline, cause.of), cause }));
 }
 
 /** @param {HTMLElement} root @param {Run[]} runs @param {Run} run @param {(index: number) => void} choose */
 export function showHeadline(root, runs, run, choose) {
   root.textContent = "";
-  const lost = totalCount(run, "lost"), acked = totalCount(run, "acked"), line = make(root, "p", "outcome"), producers = Object.keys(run.producers);
+  const line = make(root, "p", "outcome"), problems = headlineProblems(run);
   if (run.warm_start_hint) make(root, 'p', 'small', run.warm_start_hint);
-  const describeAcks = (/** @type {string} */ producer) => `producer ${producer} with acks=${(run.settings.values[producer] || {}).acks}`;
   const addWhyButton = (/** @type {Cause | undefined} */ cause) => {
     if (!cause) return;
     const last = line.lastChild instanceof Element ? line.lastChild : line, text = /** @type {Text} */ (last.lastChild), word = (text.data.match(/(\d\S*\s)?\S+$/) || [""])[0];
@@ -96,23 +92,13 @@ export function showHeadline(root, runs, run, choose) {
     linkToCause(make(end, "button", "why", "why?"), run, cause, timeToShow(run, cause)).title = cause.says[0];
   };
   if (run.label) make(line, "b", "", run.label + ": ");
-  if (lost) {
-    make(line, "b", "bad", `${formatCount(lost)} of ${formatCount(acked)} acknowledged records ${lost > 1 ? "are" : "is"} lost`);
-    const withLoss = producers.filter(w => run.producers[w].counts.lost), withoutLoss = producers.filter(w => !run.producers[w].counts.lost);
-    line.append(producers.length > 1 && withLoss.length < 4 ? ` (${withLoss.map(describeAcks).join("; ")}).` : ".");
-    if (withoutLoss.length && withoutLoss.length < 4)
-      line.append(` ${withoutLoss.map(w => sentence(`${describeAcks(w)} lost none (max latency ${formatDuration(run.producers[w].longest)})`)).join(" ")}`);
-    addWhyButton(causeOf(run, "lost", producers));
-  } else if (acked) {
-    line.append(`${run.label ? "n" : "N"}o acknowledged record is lost. The maximum produce latency is ${formatDuration(maxLatency(run))}.`);
-    addWhyButton(causeOf(run, "outage", producers) || causeOf(run, "latency", producers));
-  }
-  for (const cause of headlineProblems(run)) {
-    make(line, "b", "bad", " " + keepUnitsAttached(sentence(cause.headline, cause.of)));
+  problems.forEach(({ text, cause }, i) => {
+    make(line, i ? "span" : "b", "bad", keepUnitsAttached(text));
     addWhyButton(cause);
-  }
-  const splitKeys = totalCount(run, "split_keys");
-  if (splitKeys) make(line, "b", "bad", ` ${pluralize(splitKeys, "key")} ${splitKeys > 1 ? "have" : "has"} records in more than one partition.`);
+    line.append(" ");
+  });
+  if (totalCount(run, "acked") && !totalCount(run, "lost") && !run.problems?.some(problem => problem.harm === "lost"))
+    line.append("No acknowledged record is lost." + (problems.length ? "" : ` The max produce latency is ${formatDuration(maxLatency(run))}.`));
   const runsBetter = betterRuns(runs, run);
   if (!runsBetter.length) return;
   const row = make(root, "p", "saved", "Runs that did better: ");

@@ -1,12 +1,15 @@
 // Exports a picture for a slide: the log of one partition in each run, with its key events. The SVG is self-contained.
 import { make, svg } from "../common/dom.js";
-import { unreadRecords } from "./headline.js";
+import { firstRunIndex } from "./headline.js";
 import { rebalances } from "../charts/lanes.js";
-import { DELETED_EPOCH, valueAt, totalCount, longestLsoStall, longestPause, maxLatency, maxOf, consumes, sum, mostEventfulPartitions, leadership, unprocessed, highWatermark } from "../model/state.js";
+import { DELETED_EPOCH, valueAt, totalCount, maxLatency, maxOf, consumes, mostEventfulPartitions, leadership, highWatermark } from "../model/state.js";
 import { formatCount, joinWithAnd, formatDuration } from "../model/text.js";
 
 const BROKER_COLOURS = ["#1d4e9e", "#2a9d8f", "#a583c9", "#583357", "#8cb063", "#1a3218"], TEXT_COLOUR = "#1c2126", MUTED_COLOUR = "#5b6570", LOST_COLOUR = "#c8321f", GOOD_COLOUR = "#20745f";
 const COLUMN_WIDTH = 430, SINGLE_COLUMN_WIDTH = 900, CHART_HEIGHT = 350, TOP = 128, GAP = 26, MAX_LABELS = 5;
+/** @type {Record<string, string>} By metric or kind of problem. The others keep their names. */
+const SHORT_NAMES = { not_taken: "not sent", twice: "duplicated", unfounded: "from aborted input", before_start: "never read", deleted_before_start: "never read",
+  max_latency: "latency", max_end_to_end: "end-to-end", median_end_to_end: "median end-to-end", processed_out_of_order: "out of order", controller: "without controller" };
 /** @param {number} b */
 const colourOf = b => BROKER_COLOURS[(b + BROKER_COLOURS.length - 1) % BROKER_COLOURS.length];
 
@@ -47,23 +50,19 @@ function timeRange(runs, name) {
 }
 
 /**
- * The most serious problem of a run, in two or three words.
- * @param {Run} run
+ * The worst problem of a run, in two or three words. If one of the runs loses records, all of them state their losses.
+ * @param {Run[]} runs @param {Run} run
  */
-function headline(run) {
-  const lost = totalCount(run, "lost"), unread = unreadRecords(run), redelivered = sum(Object.values(run.delivery).map(d => d.redelivered)), groups = Object.keys(run.groups);
-  const stall = longestLsoStall(run), pause = maxOf(groups.map(g => longestPause(run, g))), notProcessed = sum(groups.map(g => unprocessed(run, g)));
-  if (lost) return { bad: true, text: `${formatCount(lost)} lost` };
-  if (unread > 1000) return { bad: true, text: `${formatCount(unread)} unread` };
-  if (stall > 5) return { bad: true, text: `${formatDuration(stall)} LSO stall` };
-  if (pause > 10) return { bad: true, text: `${formatDuration(pause)} pause` };
-  if (notProcessed) return { bad: true, text: `${formatCount(notProcessed)} not processed` };
-  return redelivered ? { bad: true, text: `${formatCount(redelivered)} redelivered` } : { bad: false, text: "none lost" };
+function shortOutcome(runs, run) {
+  const lost = totalCount(run, "lost"), worst = run.problems?.[0];
+  if (!worst?.rank || runs.some(r => totalCount(r, "lost"))) return { bad: lost > 0, text: `${lost ? formatCount(lost) : "none"} lost` };
+  const name = SHORT_NAMES[worst.metric || worst.harm] ?? (worst.metric || worst.harm).replace(/_/g, " ");
+  return { bad: true, text: `${(worst.timed ? formatDuration : formatCount)(worst.total)} ${name}` };
 }
 
 /** @param {Run[]} runs @returns {SVGElement} */
 export function drawPoster(runs) {
-  const shown = runs.slice(0, 4), worstRun = shown.slice().sort((a, b) => totalCount(b, "lost") - totalCount(a, "lost") || maxLatency(b) - maxLatency(a))[0];
+  const shown = runs.slice(0, 4), worstRun = shown[firstRunIndex(shown)];
   const name = mostEventfulPartitions(worstRun, 1)[0], columnWidth = shown.length > 1 ? COLUMN_WIDTH : SINGLE_COLUMN_WIDTH, width = shown.length * (columnWidth + GAP) + GAP, height = TOP + CHART_HEIGHT + MAX_LABELS * 22 + 90;
   const image = svg(document.createElement("div"), "svg", { xmlns: "http://www.w3.org/2000/svg", viewBox: `0 0 ${width} ${height}`, width, height, "font-family": "system-ui, 'Noto Sans', 'DejaVu Sans', sans-serif", "font-size": 15 });
   svg(image, "rect", { width, height, fill: "#fbfbf9" });
@@ -76,16 +75,16 @@ export function drawPoster(runs) {
     { fill: MUTED_COLOUR });
   const range = timeRange(shown, name), ends = (/** @type {number} */ t) => shown.flatMap(r => r.partitions[name] ? brokers.map(b => valueAt(r.partitions[name].end[b], t)) : []);
   const low = Math.min(...ends(range[0])), high = Math.max(low + 1, ...ends(range[1]), ...ends((range[0] + range[1]) / 2));
-  shown.forEach((run, i) => drawColumn(image, run, name, { left: GAP + i * (columnWidth + GAP), columnWidth, range, values: [low, high], showConsumers, write }));
+  shown.forEach((run, i) => drawColumn(image, run, name, { left: GAP + i * (columnWidth + GAP), columnWidth, range, values: [low, high], showConsumers, write, outcome: shortOutcome(shown, run) }));
   return image;
 }
 
 /**
  * @param {Element} image @param {Run} run @param {string} name
- * @param {{left: number, columnWidth: number, range: number[], values: number[], showConsumers: boolean, write: (x: number, y: number, text: string, more?: object) => SVGElement}} layout
+ * @param {{left: number, columnWidth: number, range: number[], values: number[], showConsumers: boolean, outcome: {bad: boolean, text: string}, write: (x: number, y: number, text: string, more?: object) => SVGElement}} layout
  */
-function drawColumn(image, run, name, { left, columnWidth, range, values, showConsumers, write }) {
-  const outcome = headline(run), partition = run.partitions[name], head = write(left, TOP - 18, run.label ? run.label + "  " : "", { "font-size": 19, "font-weight": 700 });
+function drawColumn(image, run, name, { left, columnWidth, range, values, showConsumers, write, outcome }) {
+  const partition = run.partitions[name], head = write(left, TOP - 18, run.label ? run.label + "  " : "", { "font-size": 19, "font-weight": 700 });
   svg(head, "tspan", { fill: outcome.bad ? LOST_COLOUR : GOOD_COLOUR, "font-size": 25 }, outcome.text);
   svg(head, "tspan", { "font-weight": 400, fill: MUTED_COLOUR, "font-size": 14 }, `  max latency ${formatDuration(maxLatency(run))}`);
   if (!partition) return;

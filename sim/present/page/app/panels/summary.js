@@ -1,8 +1,8 @@
 // A short summary for a chat: the problem, its cause, a setting that avoids it, and the command that reproduces it.
 import { copyButton, make } from "../common/dom.js";
 import { betterRuns, settingDifferences, improvement, formatOffsets, headlineProblems } from "./headline.js";
-import { causeOf, totalCount, maxLatency, timeToShow } from "../model/state.js";
-import { formatCount, joinWithAnd, pluralize, formatDuration, sentence } from "../model/text.js";
+import { totalCount, maxLatency, timeToShow } from "../model/state.js";
+import { formatCount, joinWithAnd, pluralize, formatDuration } from "../model/text.js";
 
 /**
  * The content of the summary.
@@ -10,9 +10,8 @@ import { formatCount, joinWithAnd, pluralize, formatDuration, sentence } from ".
  */
 export function summaryOf(data, runs, run) {
   const lost = totalCount(run, "lost"), other = betterRuns(runs, run)[0], changes = other ? settingDifferences(run, other) : [];
-  const cause = lost ? causeOf(run, "lost") : headlineProblems(run)[0], benefit = other && improvement(run, other);
-  const head = lost ? `${formatCount(lost)} of ${formatCount(totalCount(run, "acked"))} acknowledged records are lost` : cause ? sentence(cause.headline, cause.of).slice(0, -1)
-    : `No acknowledged record is lost. The maximum produce latency is ${formatDuration(maxLatency(run))}`;
+  const [worst] = headlineProblems(run), cause = worst?.cause, benefit = other && improvement(run, other);
+  const head = worst ? worst.text.slice(0, -1) : `No acknowledged record is lost. The max produce latency is ${formatDuration(maxLatency(run))}`;
   /** @type {[string, string][]} */
   const rows = [];
   const faults = run.story.filter(l => l.kind === "fault" && !l.lesser).slice(0, 3).map(l => `${l.text}${l.why ? ` (${l.why})` : ""} at ${formatDuration(l.t)}`);
@@ -23,14 +22,13 @@ export function summaryOf(data, runs, run) {
       + (run.lost.length > 1 ? `; ${pluralize(run.lost.length - 1, "more range")}` : "")]);
     rows.push(["lost at", formatDuration(loss.gone)]);
   }
-  const explained = cause || (lost ? undefined : causeOf(run, "outage"));
-  if (explained) rows.push(["cause", explained.says.join(" ")]);
+  if (cause) rows.push(["cause", cause.says.join(" ")]);
   for (const [group, delivery] of Object.entries(run.delivery))
     if (delivery.redelivered || delivery.skipped) rows.push(["group " + group, [delivery.redelivered ? `${formatCount(delivery.redelivered)} redelivered` : "", delivery.skipped ? `${formatCount(delivery.skipped)} skipped` : ""].filter(Boolean).join(", ")]);
   if (benefit && benefit.consumers) rows.push(["with the change", benefit.text]);
   else if (other) rows.push(["with the change", `max latency ${formatDuration(maxLatency(other))} instead of ${formatDuration(maxLatency(run))}${lost ? ", no records lost" : ""}`]);
   rows.push(["reproduce", `${data.command || "kafkasim"}, fingerprint ${run.fingerprint}`]);
-  return { head, bad: lost > 0 || !!cause, changes, rows, at: (cause && timeToShow(run, cause)) ?? (run.faults.length ? run.faults[0].start : run.end / 2) };
+  return { head, bad: !!worst, changes, rows, at: (cause && timeToShow(run, cause)) ?? (run.faults.length ? run.faults[0].start : run.end / 2) };
 }
 
 /** @param {HTMLDialogElement} dialog @param {PageData} data @param {Run[]} runs @param {Run} run @param {(t: number) => void} goTo */

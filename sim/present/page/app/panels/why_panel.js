@@ -49,7 +49,7 @@ export function whyCommand(runCommand, sources, run, cause) {
   let command = runCommand || "kafkasim run FILE";
   if (sources.length > 1 && source) for (const { file } of sources) if (file !== source.file) command = command.replace(" " + shellQuote(file), "");
   command = command.replace(/^kafkasim run/, "kafkasim why").replace(/--seed \d+/, `--seed ${run.seed}`);
-  return `${command} ${cause.subject} --of ${shellQuote(cause.of)}${run.variant ? ` --variant ${shellQuote(run.variant)}` : ""}`;
+  return `${command} ${cause.subject}${cause.of ? ` --of ${shellQuote(cause.of)}` : ""}${run.variant ? ` --variant ${shellQuote(run.variant)}` : ""}`;
 }
 
 export class WhyPanel {
