@@ -37,7 +37,7 @@ def steps(browser: Browser) -> list[tuple[str, Callable[[], object], str, str]]:
         return action
 
     return [
-        ("opens the last of the runs with about the most lost records", lambda: None, SELECTED_RUN, "acks-1"),
+        ("opens the run with the worst problem", lambda: None, SELECTED_RUN, "acks-0"),
         ("opens between the fault and the failover", lambda: None, ".caption",
          "Broker 1 has crashed but is still the leader"),
         ("the second run", lambda: browser.keys("2"), SELECTED_RUN, "acks-1"),
@@ -54,6 +54,7 @@ def steps(browser: Browser) -> list[tuple[str, Callable[[], object], str, str]]:
         ("the link selects its run", lambda: None, ".caption",
          r"3,99\d acknowledged records from producer checkout are lost"),
         ("the snapshot shows the finding", lambda: None, ".finding", "3,993 acknowledged records.*acks=1"),
+        ("the list of problems has the details", lambda: None, ".problem-list li", "3,993 acknowledged.*acks=1"),
         ("the table lists the finding", lambda: None, "#findings [data-cause=acked-by-leader-alone]", r"^19\.6 s"),
         ("the panel shows the cause", lambda: None, "#why", CAUSE),
         ("the panel shows the unaffected run and the why command", lambda: None, "#why",
@@ -84,7 +85,7 @@ def steps(browser: Browser) -> list[tuple[str, Callable[[], object], str, str]]:
          "html.present .outcome", "lost"),
         ("leave presentation mode", lambda: browser.keys("p"), "html:not(.present) .outcome", "lost"),
         ("the summary", click("#to-card"), "#card",
-         r"3,993 of 60,000.*acks=1 → acks=all.*reproduce.*kafkasim run acks-and-a-leader-crash\.yaml"),
+         r"3,993 acknowledged.*acks=1 → acks=all.*reproduce.*kafkasim run acks-and-a-leader-crash\.yaml"),
         ("close the summary", lambda: browser.keys(Keys.ESCAPE), "body:not(:has(dialog[open])) #name", "acks"),
         ("the poster", click("#to-poster"), "#poster svg", "none lost.*leader 2"),
         ("close the poster", lambda: browser.keys(Keys.ESCAPE), "body:not(:has(dialog[open])) #name", "acks"),

@@ -31,12 +31,12 @@ SKIPPED = 77
 FLAGSHIP = "acks-and-a-leader-crash"
 # By lesson: a selector, and a pattern that the element's text must match when the report opens.
 EXPECTED_TEXTS = {
-    FLAGSHIP: (".outcome", r"acks-1: 3,993 of 60,000 acknowledged records are lost"),
+    FLAGSHIP: (".outcome", r"acks-0: 4,048 acknowledged records .*are lost"),
     "T04-dead-producer-blocks-readers": (".caption",
                                          r"\d+ records in t.0 are beyond the last stable offset.*dead has an open"),
     "frozen-producer-and-its-readers": (".saved", r"transaction.timeout.ms 60000 → 10000"),
     "close-commits-a-batch-nobody-processed": (".outcome", r"closed .*never processes .*12,000 records"),
-    "a-member-crashes": (".outcome", r"473 records are redelivered.*billing .* 45\.\d\ss"),
+    "a-member-crashes": (".outcome", r"pause .*billing .*45\ss.*640 redeliveries"),
     "where-a-group-resumes-after-a-failover": ("#name", r"second cluster"),
     "exactly-once-and-an-email": (".caption", r"biller/1, the last owner of .*has restarted"),
 }
