@@ -87,6 +87,11 @@ class ProblemList {
       if (Duration{result_.controller_outages[i].amount} == result_.longest_controller_outage) outages.push_back(i);
     if (result_.longest_controller_outage.count() > kNotableWait)
       add_unmeasured(result_.controller_outages, "", outages);
+    // A median of some milliseconds is worth an entry only in a run that has no other problem.
+    const auto is_slight = [](const Problem& problem) {
+      return problem.kind == SymptomKind::latency && problem.total < kNotableWait;
+    };
+    if (!std::all_of(problems_.begin(), problems_.end(), is_slight)) std::erase_if(problems_, is_slight);
     stable_order(problems_, [](const Problem& a, const Problem& b) { return a.rank > b.rank; });
     return std::move(problems_);
   }
@@ -153,7 +158,8 @@ class ProblemList {
   }
 
   bool is_notable(const Problem& problem, const std::vector<std::size_t>& own) {
-    if (result_.cut_off && (problem.metric == "unread" || problem.metric == "indeterminate"))  // records are in flight
+    if (result_.cut_off && problem.metric == "indeterminate" && own.empty()) return false;
+    if (result_.cut_off && problem.metric == "unread")  // records are in flight
       return problem.total * (result_.simulated / 1s) > result_.total["sent"];
     if (!is_time(problem.kind)) return true;
     const bool is_unusual = !own.empty() && result_.findings[own.front()].weight > 0;

@@ -23,7 +23,7 @@ std::span<const Template> problem_templates() {
        "{count:record} from {client} {count?gets|get} neither an acknowledgement nor an error[ ({partitions})]"},
       {"problem.failed", "{count:record} from {client} {count?fails|fail}[ ({partitions})]"},
       {"problem.failed_in_log",
-       "{count} failed {count?record|records} from {client} {count?is|are} in the log nevertheless[ ({partitions})]"},
+       "the log has the {count?record|records} of {count} failed {count?send|sends} from {client}[ ({partitions})]"},
       {"problem.duplicated", "the log has {count:duplicate} from {client}[ ({partitions})]"},
       {"problem.reordered", "{count:record} from {client} {count?is|are} written out of order[ ({partitions})]"},
       {"problem.split_keys", "{count:key} of {client} {count?has|have} records in several partitions"},
