@@ -63,7 +63,8 @@ void add_unnoticed(const View& view, const GroupHistory& group, Pauses& pauses) 
       if (frozen != group.frozen_since.end()) pauses.push_back({tp, frozen->second, now});
       const auto gap = group.gap_by_partition.find(tp);
       if (cut == kNever || gap == group.gap_by_partition.end()) continue;
-      if (const auto waiting = gap->second.open(now); waiting && waiting->begin + GapMeter::kWindow <= now)
+      if (const auto waiting = gap->second.open(now);
+          waiting && waiting->end == now && waiting->begin + GapMeter::kWindow <= now)
         pauses.push_back({tp, std::max(cut, waiting->begin), now});
     }
   }

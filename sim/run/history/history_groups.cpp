@@ -12,19 +12,25 @@ namespace {
 
 using GroupState = GroupStateChanged::State;
 
-void renew(GapMeter& gap, std::int64_t change, Instant now) {
-  if (change > 0) gap.due(change, now);
-  if (change < 0) gap.withdrawn(-change, now);
+// A new leader can lack all the records for which a group waited. The gap continues if the next record follows at once.
+void renew(GapMeter& gap, std::int64_t change, Instant now, bool of_log = false) {
+  if (change > 0) hand_over(gap, change, now);
+  if (change >= 0) return;
+  if (of_log && gap.outstanding() == -change && !gap.ended())
+    gap.failed(-change, now);
+  else
+    gap.withdrawn(-change, now);
 }
 
 // Records are due while the leader's log holds some that were not handed out, readable yet or not: the partition's
 // position or log end has moved. By how many more there are now; the group's own gap is that of all its partitions.
-std::int64_t renew_partition(GroupHistory& group, TopicPartition tp, std::int64_t log_end, Instant now) {
+std::int64_t renew_partition(GroupHistory& group, TopicPartition tp, std::int64_t log_end, Instant now,
+                             bool of_log = false) {
   const auto standing = group.standing.find(tp);
   if (standing == group.standing.end() || group.failed_over) return 0;
   GapMeter& gap = group.gap_by_partition[tp];
   const std::int64_t change = std::max<std::int64_t>(0, log_end - standing->second.next) - gap.outstanding();
-  renew(gap, change, now);
+  renew(gap, change, now, of_log);
   return change;
 }
 
@@ -119,7 +125,7 @@ Instant read_until(const GroupHistory& group, HostIndex owner, TopicPartition tp
   if (const auto frozen = group.frozen_since.find(owner); frozen != group.frozen_since.end()) return frozen->second;
   const auto known = group.gap_by_partition.find(tp);
   const auto waiting = known == group.gap_by_partition.end() ? std::nullopt : known->second.open(now);
-  return waiting && waiting->begin + kSilence <= now ? waiting->begin : now;
+  return waiting && waiting->end == now && waiting->begin + kSilence <= now ? waiting->begin : now;
 }
 
 void record_resumed(GroupHistory& group, HostIndex member, Instant since, Instant now) {
@@ -234,7 +240,7 @@ void History::log_ends_at(TopicPartition tp, std::int64_t end, Instant now) {
   partition.log_end = end;
   for (const std::size_t place : readers_[tp]) {
     GroupHistory& group = groups_.nth(place)->second;
-    renew(group.gap, renew_partition(group, tp, end, now), now);
+    renew(group.gap, renew_partition(group, tp, end, now, true), now, true);
   }
 }
 
@@ -333,7 +339,7 @@ void History::reachable_again(HostIndex member, Instant since, Instant now) {
   if (group == nullptr || !group->owned.contains(member) || group->rebalances.empty()) return;
   for (const TopicPartition tp : group->owned.at(member)) {
     const auto waiting = group->gap_by_partition[tp].open(now);
-    const Instant begin = waiting ? std::max(since, waiting->begin) : now;
+    const Instant begin = waiting && waiting->end == now ? std::max(since, waiting->begin) : now;
     if (group->last_owner.at(tp) == member && begin + GapMeter::kWindow <= now)
       group->rebalances.back().pauses.push_back({tp, begin, now});
   }
