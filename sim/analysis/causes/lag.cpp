@@ -89,8 +89,12 @@ BacklogTotals::const_iterator sample_near(const WaitFacts& waits, const BacklogT
   return next != totals.end() && next->second.first > std::prev(next)->second.first ? next : std::prev(next);
 }
 
-// Whether the maximum consumer lag includes the peak of the backlog. It misses a peak before the first commit.
-bool lag_covers(const LagFigures& lag) { return lag.max * 2 >= lag.max_backlog && lag.max > 0; }
+// Whether the maximum consumer lag belongs to the peak of the backlog, whose oldest record has this age. The lag misses
+// a peak before the first commit, and it can have its maximum in another incident.
+bool lag_covers(const LagFigures& lag, Duration age) {
+  return lag.max * 2 >= lag.max_backlog && lag.max > 0 &&
+         std::chrono::abs(lag.max_at - lag.max_backlog_at) <= std::max<Duration>(age, 10s);
+}
 
 const std::vector<OffsetsFact>& final_offsets(const GroupFacts& group, Finding::Scope scope) {
   return scope == Finding::Scope::end_of_run || group.at_end_of_traffic.empty() ? group.at_end
@@ -131,7 +135,7 @@ void find_peak_lag(Analyzer& analyzer, std::int32_t group, const LagFigures& lag
   }
   finding.scope = Finding::Scope::maximum;
   finding.stamp = {lag.max_backlog_at, 0};
-  const bool measured = lag_covers(lag);
+  const bool measured = lag_covers(lag, age);
   finding.amount = finding.part = records;
   finding.symptom = {"finding.max-backlog", {{"group", name}}};
   if (measured) finding.symptom = {"finding.max-lag", {{"group", name}, {"count", lag.max}}};

@@ -17,15 +17,17 @@ namespace {
 // The records that a statistic of the latency stands for, and the waits in which the samples saw them.
 class DelayedRecords {
  public:
-  // `until` ends the time in which the roots show the waits of the client.
+  // `during` is the time in which the roots show the waits of the client.
   DelayedRecords(const Analyzer& analyzer, const LatencyHistogram& histogram, Finding::Scope scope, Duration latency,
-                 Instant until)
+                 Span during)
       : analyzer_{analyzer},
         shortest_{latency / 10 * (scope == Finding::Scope::median ? 7 : 8)},
-        longest_{scope == Finding::Scope::median ? latency / 10 * 14 : histogram.max()},
-        slowest_{histogram.max()},
+        longest_{scope == Finding::Scope::median    ? latency / 10 * 14
+                 : scope == Finding::Scope::maximum ? latency
+                                                    : histogram.max()},
+        slowest_{scope == Finding::Scope::maximum ? latency : histogram.max()},
         latency_{latency},
-        until_{until} {
+        during_{during} {
     // A sample cannot tell how long its record will wait. It shows a slow record only if that is older than most are.
     const Duration median = histogram.percentile(50, 100);
     if (latency > median + median / 2) youngest_ = median + median / 8;
@@ -36,10 +38,10 @@ class DelayedRecords {
     const std::vector<Stamp>& samples = analyzer_.facts.waits.samples;
     const auto sent_at = [&](const Backlog& entry) { return samples[entry.sample].at - entry.age; };
     const auto share = static_cast<double>(records);
-    for (std::size_t i = 0; i < root.backlog.size() && samples[root.backlog[i].sample].at <= until_; ++i) {
+    for (std::size_t i = 0; i < root.backlog.size() && samples[root.backlog[i].sample].at <= during_.end; ++i) {
       const Backlog& entry = root.backlog[i];
       // A record that is older than the slowest one never arrived.
-      if (!entry.has_record || entry.age > slowest_) continue;
+      if (!entry.has_record || entry.age > slowest_ || samples[entry.sample].at < during_.begin) continue;
       const Instant at = samples[entry.sample].at;
       // The first sample after an idle time does not stand for that time.
       Duration distance = at - (entry.sample == 0 ? kStart : samples[entry.sample - 1].at);
@@ -70,17 +72,17 @@ class DelayedRecords {
   void explain(Finding& finding) const {
     double weight = 0;
     for (const WeightedWait& wait : waits_) weight += wait.weight;
+    const bool is_maximum = finding.scope == Finding::Scope::maximum;
     // The short waits of other records say nothing about the slowest one.
-    if (weight <= unsampled_ && finding.scope == Finding::Scope::maximum) return;
-    if (weight <= unsampled_) return explain_together(finding);
-    auto [wait, explanation] = explain_typical_wait(analyzer_, waits_);
+    if (weight <= unsampled_) return is_maximum ? void() : explain_together(finding);
+    auto [wait, explanation] = explain_typical_wait(analyzer_, is_maximum ? std::vector{slowest_wait()} : waits_);
     const WaitWindow& window = wait.window;
     finding.from = window.from;
     finding.to = window.to;
     finding.explanation = std::move(explanation);
     const TopicPartition tp = analyzer_.wait(window.root->wait).partition;
     if (finding.explanation.reasons.empty()) return explain_redelivery(finding, tp);
-    if (explain_by_earlier_outage(finding, window) || window.from != wait.sent_by) return;
+    if (explain_by_earlier_outage(finding, window) || window.from > wait.sent_by) return;
     finding.explanation.reasons.insert(
         finding.explanation.reasons.begin(),
         Message{"reason.delayed-record",
@@ -89,6 +91,22 @@ class DelayedRecords {
 
  private:
   static constexpr std::uint32_t kFewestSamples = 3;  // before the last one of a wait
+
+  // The last of the longest waits. Records that are lost or expire after as long a wait do so before the others arrive.
+  WeightedWait slowest_wait() const {
+    const auto length = [](const WeightedWait& wait) { return wait.window.to - wait.window.from; };
+    const WeightedWait* longest = &waits_.front();
+    for (const WeightedWait& wait : waits_)
+      if (length(wait) > length(*longest)) longest = &wait;
+    WeightedWait last = *longest;
+    for (const WeightedWait& wait : waits_)
+      if (wait.window.to > last.window.to && wait.window.to < analyzer_.facts.end.at &&
+          length(wait) >= length(*longest) - std::min<Duration>(latency_ / 100, 100ms))
+        last = wait;
+    // While only a former leader has the record, the samples show the next one.
+    last.sent_by += latency_ / 5;
+    return last;
+  }
 
   // A record does not wait between its first delivery and the time at which the group goes back to it.
   void explain_redelivery(Finding& finding, TopicPartition tp) const {
@@ -151,7 +169,7 @@ class DelayedRecords {
   Duration shortest_, longest_;  // the latencies that count as that of the statistic
   Duration slowest_, latency_;
   Duration youngest_{}, oldest_{};  // the ages in brief_
-  Instant until_;
+  Span during_;
   std::vector<WeightedWait> waits_;  // those with enough samples
   double unsampled_ = 0;             // the weight of the others
   std::vector<std::pair<WaitSlice, double>> brief_;
@@ -166,6 +184,19 @@ std::int64_t records_of(const Analyzer& analyzer, const std::string& client, con
   }
   const auto& partitions = history.producer(root.host)->by_partition;
   return partitions.contains(root.partition) ? partitions.at(root.partition).acked : 0;
+}
+
+// The partitions in which a record waited at least half as long as the slowest one, and at the same time.
+void list_delayed_partitions(const Analyzer& analyzer, const std::vector<const WaitRoot*>& roots, Finding& finding) {
+  for (const WaitRoot* root : roots)
+    for (const Backlog& entry : root->backlog) {
+      const Instant at = analyzer.facts.waits.samples[entry.sample].at;
+      if (!entry.has_record || at <= finding.from || at > finding.to || 2 * entry.age.count() < finding.amount)
+        continue;
+      if (const TopicPartition tp = analyzer.wait(root->wait).partition; tp.partition >= 0)
+        finding.partitions.push_back(tp);
+      break;
+    }
 }
 
 // The clause on the limit that kept ready batches in a producer, if the samples or its settings show one.
@@ -215,6 +246,14 @@ void explain_by_parts(const Analyzer& analyzer, HostIndex producer, Duration lat
   Explanation measured{
       .cause = verifies ? Cause::unknown : kCauses[static_cast<std::size_t>(part)],
       .reasons = {{verifies ? "split.verification" : "split." + std::string{name(part)}, {{"time", longest->mean}}}}};
+  // A broker serves the requests of a connection one at a time, so each one also waits for the replication of the
+  // others.
+  if (const Duration replication = (*parts)[static_cast<std::size_t>(LatencyPart::replication)].mean;
+      part == LatencyPart::broker_queue && spec.transactional_id.empty() &&
+      replication >= longest->mean / std::clamp(spec.config.max_in_flight, 1, 5)) {
+    measured.cause = Cause::isr_waits_for_the_slowest;
+    Analyzer::cite(measured, {"split.replication", {{"time", replication}}});
+  }
   if (part == LatencyPart::client_queue) {
     const bool lingers = size(*longest) <= spec.config.linger + spec.config.linger / 4 + 1ms;
     const Message limit = lingers
@@ -286,21 +325,23 @@ void add_latency(Analyzer& analyzer, const std::string& client, const std::strin
                  const LatencyHistogram& latency, WaitKind wait_kind, std::int32_t owner) {
   using enum Finding::Scope;
   const bool produce = wait_kind == WaitKind::produce;
-  const auto find = [&](SymptomKind kind, Finding::Scope scope, Duration value, std::string_view id, Duration notable) {
+  const auto find = [&](SymptomKind kind, Finding::Scope scope, Duration value, std::string_view id, Duration notable,
+                        Instant since = kStart) {
     // After its failover, a group does not wait for the records of the first cluster.
     const MovedClient* moved = produce ? nullptr : moved_client(analyzer.index.view, client);
-    DelayedRecords records{analyzer, latency, scope, value, moved == nullptr ? kNever : moved->at};
+    DelayedRecords records{analyzer, latency, scope, value, {since, moved == nullptr ? kNever : moved->at}};
     for (const WaitRoot* root : analyzer.roots(wait_kind, owner))
       if (const std::int64_t count = records_of(analyzer, client, analyzer.wait(root->wait)); count > 0)
         records.add(*root, count);
     Finding finding{.kind = kind,
                     .client = client,
-                    .symptom = {id, {{"client", label}}},
+                    .symptom = {id, {{"client", label}, {"since", since == kStart ? kNever : since}}},
                     .amount = value.count(),
-                    .from = kStart,
-                    .to = kStart,
+                    .from = since,
+                    .to = since,
                     .scope = scope};
     records.explain(finding);
+    if (scope == maximum) list_delayed_partitions(analyzer, analyzer.roots(wait_kind, owner), finding);
     finding.stamp = {std::min(analyzer.facts.traffic_end.at, analyzer.facts.end.at), 0};
     if (produce) explain_by_parts(analyzer, static_cast<HostIndex>(owner), value, scope == median, finding.explanation);
     if (!produce && kind == SymptomKind::latency) explain_by_producer(analyzer, owner, finding);
@@ -320,6 +361,11 @@ void add_latency(Analyzer& analyzer, const std::string& client, const std::strin
        produce ? "finding.produce-p99" : "finding.end-to-end-p99", produce ? 100ms : Duration::max());
   find(SymptomKind::outage, maximum, latency.max(), produce ? "finding.produce-max" : "finding.end-to-end-max",
        Duration::max());
+  const StartUpFigures* start_up = produce ? nullptr : find_figures(analyzer.result.start_ups, client);
+  if (start_up != nullptr && start_up->latency.max < latency.max() &&
+      start_up->latency.max >= StartUpFigures::kNoticeable)
+    find(SymptomKind::outage, maximum, start_up->latency.max, "finding.end-to-end-max", Duration::max(),
+         start_up->end + 1ns);
 }
 
 }  // namespace

@@ -188,25 +188,27 @@ bool is_contained(const PausesByPartition& pauses, std::size_t rebalance, const 
   });
 }
 
-// Counts the partitions with a similar pause, and names those apart whose pause begins noticeably later.
-void count_paused_partitions(const std::vector<Rebalance::Pause>& pauses, const OutageWindow& longest,
-                             Finding& finding) {
+// Lists the partitions of the episode. The symptom counts those apart whose pause begins noticeably later.
+Finding pause_finding(const Analyzer& analyzer, std::int32_t group, const std::vector<Rebalance::Pause>& pauses,
+                      const OutageWindow& longest) {
+  const std::string& name = analyzer.index.group_spec(group).name;
+  Finding finding = stall_finding(analyzer, SymptomKind::pause, name, WaitKind::consume, group, longest);
+  finding.symptom = {"finding.pause", {{"group", name}}};
   const Duration tolerance = std::min<Duration>(longest.length() / 4, 1s);
-  std::set<TopicPartition> paused, later;
+  std::set<TopicPartition> paused{longest.partition};
   Instant from = kNever;
+  finding.part = 1;
   for (const Rebalance::Pause& pause : pauses) {
-    if ((pause.end - pause.begin) * 2 < longest.length()) continue;
-    if (std::chrono::abs(pause.begin - longest.begin) <= tolerance) {
-      paused.insert(pause.partition);
-    } else if (pause.begin > longest.begin && pause.begin < longest.end) {
-      later.insert(pause.partition);
+    const Duration shared = std::min(pause.end, longest.end) - std::max(pause.begin, longest.begin);
+    if (shared < std::min(longest.length() / 2, kLongStall) || !paused.insert(pause.partition).second) continue;
+    finding.partitions.push_back(pause.partition);
+    if (pause.begin <= longest.begin + tolerance)
+      ++finding.part;
+    else
       from = std::min(from, pause.begin);
-    }
   }
-  finding.part = std::ssize(paused);
-  if (later.empty()) return;
-  finding.symptom.set({"later", later.size()});
-  finding.symptom.set({"from", from});
+  if (from != kNever) finding.symptom.set({"later", std::ssize(paused) - finding.part}).set({"from", from});
+  return finding;
 }
 
 // Adds one finding for each rebalance: its longest pause.
@@ -215,6 +217,8 @@ void find_pauses(Analyzer& analyzer, std::int32_t group) {
   const GroupHistory& history = *analyzer.index.view.history().group(name);
   std::vector<std::vector<Rebalance::Pause>> by_rebalance;
   PausesByPartition by_partition;
+  const std::vector<Rebalance::Pause> of_run = pauses_of(analyzer.index.view, history);
+  Duration reported = kShortestBlock;
   for (const Rebalance& rebalance : history.rebalances) {
     for (const Rebalance::Pause& pause :
          by_rebalance.emplace_back(pauses_of(history, rebalance, analyzer.facts.end.at)))
@@ -231,10 +235,9 @@ void find_pauses(Analyzer& analyzer, std::int32_t group) {
     const bool long_rebalance = end - rebalance.begin >= (reconciles ? kLongReconciliation : kLongStall) &&
                                 end - rebalance.begin > longest.length() + 1s;
     if (longest.length() > Duration{}) {
-      Finding finding = stall_finding(analyzer, SymptomKind::pause, name, WaitKind::consume, group, longest);
-      finding.symptom = {"finding.pause", {{"group", name}}};
+      Finding finding = pause_finding(analyzer, group, longest.length() >= 1s ? of_run : pauses, longest);
       finding.number = i + 1;
-      count_paused_partitions(pauses, longest, finding);
+      reported = std::max(reported, longest.length());
       finding.weight = longest.length() >= kLongStall ? 91 : longest.length() >= 1s ? 73 : 0;
       // A pause can last through several rebalances. The key events show it once.
       const auto is_repeated = [&](const Rebalance::Pause& pause) { return is_contained(by_partition, i, pause); };
@@ -248,6 +251,14 @@ void find_pauses(Analyzer& analyzer, std::int32_t group) {
     finding.scope = Finding::Scope::maximum;
     analyzer.add(std::move(finding));
   }
+  // The longest pause can also span several rebalances, or end without one.
+  OutageWindow longest;
+  for (const Rebalance::Pause& pause : of_run)
+    if (pause.end - pause.begin > longest.length()) longest = {0, pause.partition, pause.begin, pause.end};
+  if (longest.length() <= reported) return;
+  Finding finding = pause_finding(analyzer, group, of_run, longest);
+  finding.weight = 0;
+  analyzer.add(std::move(finding));
 }
 
 void find_blocked_calls(Analyzer& analyzer, const WaitRoot& root) {

@@ -144,7 +144,9 @@ Span growth_of_backlog(const WaitFacts& waits, std::int32_t group, std::optional
 
 void explain_throughput(const Analyzer& analyzer, Explanation& explanation, Instant from, Instant to) {
   constexpr Duration kMinSpan = 3s;
-  if (explanation.cause != Cause::reader_too_slow && explanation.cause != Cause::few_records_per_poll) return;
+  const bool is_slowed = explanation.cause == Cause::member_slowed;
+  if (!is_slowed && explanation.cause != Cause::reader_too_slow && explanation.cause != Cause::few_records_per_poll)
+    return;
   const HostIndex member = *explanation.host;
   const std::int32_t group = analyzer.index.host_fact(member).spec;
   if (analyzer.index.group_spec(group).share()) return explain_share_throughput(analyzer, group, explanation, from, to);
@@ -159,15 +161,16 @@ void explain_throughput(const Analyzer& analyzer, Explanation& explanation, Inst
     add_partition(whole, progress, member, std::max(steady, std::min(from, to - 5s)), to);
   }
   // A member that spends its time once for each poll advances by a whole poll at a time.
-  const bool by_record = explanation.cause == Cause::reader_too_slow &&
+  const bool by_record = explanation.cause != Cause::few_records_per_poll &&
                          analyzer.index.view.consumer_driver(member)->member.process_poll.is_zero();
   // A backlog also grows while a member gets no records.
   const Duration work = mean_time(analyzer.index.view.consumer_driver(member)->member.process) * load.consumed;
-  const bool grows = load.span >= kMinSpan && (!by_record || work == Duration{} || 2 * work >= load.span) &&
+  const bool grows = load.span >= kMinSpan &&
+                     (!by_record || is_slowed || work == Duration{} || 2 * work >= load.span) &&
                      ((load.consumed > 0 && load.written - load.consumed > per_poll) ||
                       (by_record && falls_behind(load.written, load.consumed)));
   if (!grows) {
-    if (whole.backlog > per_poll) return;
+    if (is_slowed || whole.backlog > per_poll) return;
     explanation.cause = explanation.cause == Cause::reader_too_slow ? Cause::worked_through_first : Cause::not_polling;
     return;
   }

@@ -47,6 +47,9 @@ class ClaimChecker {
                                : holds_throughout(holds, times);
       if (!is_true) return std::string{condition.predicate->name} + " does not hold";
     }
+    if (is_recorded_state(single) && state != nullptr && state->continuous && is_time(finding_.kind) &&
+        times.front().begin < finding_.to && finding_.from < end)
+      return "";
     return times.empty() || concerns_a_record(times) ? "" : "no record of the finding waits then";
   }
 
@@ -80,10 +83,13 @@ class ClaimChecker {
     return std::any_of(waits.roots.begin(), waits.roots.end(), [&](const WaitRoot& root) {
       const Wait& wait = waits.waits[root.wait];
       if (wait.kind != WaitKind::produce && (wait.kind != WaitKind::consume || wait.group != group)) return false;
-      const auto entry = std::partition_point(root.backlog.begin(), root.backlog.end(), [&](const Backlog& item) {
+      auto entry = std::partition_point(root.backlog.begin(), root.backlog.end(), [&](const Backlog& item) {
         return waits.samples[item.sample].at < whole.begin;
       });
-      return entry != root.backlog.end() && entry->has_record && waits.samples[entry->sample].at <= whole.begin;
+      // A sample at the time of an event shows the state before that event.
+      if (entry != root.backlog.end() && !entry->has_record && waits.samples[entry->sample].at == whole.begin) ++entry;
+      return entry != root.backlog.end() && entry->has_record &&
+             waits.samples[entry->sample].at - entry->age <= whole.begin;
     });
   }
 
@@ -127,6 +133,8 @@ void check_finding(const RunStates& run, Finding& finding, std::vector<std::stri
 std::optional<std::int64_t> figure_of(const Finding& finding, const Result& result) {
   using enum Finding::Scope;
   const std::string_view id = finding.symptom.id();
+  if (id == "finding.end-to-end-max" && finding.symptom.find("since") != nullptr)
+    return find_figures(result.start_ups, finding.client)->latency.max.count();
   if (const bool produce = id.starts_with("finding.produce-");
       is_time(finding.kind) && (produce || id.starts_with("finding.end-to-end-"))) {
     const LatencyFigures& latency =

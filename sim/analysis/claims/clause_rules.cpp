@@ -43,7 +43,10 @@ constexpr std::pair<std::string_view, std::string_view> kClauseRules[] = {
     {"no_leader", "wait.no_leader reason.no-coordinator"},
     {"does_not_lead:peer alive:host", "wait.stale_leader wait.former-leader-request"},
     {"isr_size:observed", "wait.min_isr"},
-    {"in_isr:peer", "wait.follower"},
+    {"in_isr:peer in_condition:peer", "wait.follower"},
+    {"outside_isr:peer", "wait.removed-follower"},
+    {"in_condition:peer", "wait.unreachable"},
+    {"fault:partitioned", "wait.unreachable-leader"},
     {"in_isr:broker", "reason.coordinator-follower"},
     {"replica:peer", "wait.joining-follower wait.follower_high_watermark"},
     {"outside_isr:broker", "reason.recently-caught-up"},
@@ -71,6 +74,8 @@ constexpr std::pair<std::string_view, std::string_view> kClauseRules[] = {
      "wait.controller wait.starting wait.previous_session wait.loading_logs wait.applying_metadata wait.fetch_backoff "
      "wait.reconnect_backoff wait.network wait.bandwidth wait.disk wait.cold_read wait.encrypting wait.copying "
      "wait.paused wait.positioning wait.reconciliation wait.member_heartbeat reason.request reason.not-joined"},
+    {"alive:host in_condition:host", "wait.stopped-client wait.own-revocation"},
+    {"fault:shut_down", "wait.closing-client"},
     {"running:host",
      "wait.processing wait.retrying_record wait.between_polls wait.no-poll wait.committing wait.listener "
      "wait.consume-timeout wait.share_commit wait.producer-call"},

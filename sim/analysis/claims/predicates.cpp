@@ -44,8 +44,16 @@ bool has(const std::vector<BrokerId>& brokers, BrokerId id) {
 bool is_alive(In in) { return host_in(in) && in.run.is_alive(*host_in(in), in.at); }
 bool is_running(In in) { return is_alive(in) && !in.run.has_fault(*host_in(in), ImpairmentKind::frozen, in.at); }
 
-// The host is down or frozen, if the clause says so.
+// The host is down, frozen or on one side of a network partition, if the clause says so.
 bool is_in_condition(In in) {
+  if (in.clause.find("cut") != nullptr) {
+    const std::optional<HostIndex> host = host_in(in);
+    for (const Impairment& item : in.run.facts.impairments)
+      if (item.kind == ImpairmentKind::partitioned && item.begin.at <= in.at && in.at <= item.end.at)
+        for (const auto& [from, to] : item.links)
+          if (from == host || to == host) return true;
+    return false;
+  }
   const std::string stated = name_in(in, "condition");
   return stated.empty() || any(in.run.faults_of(*host_in(in)), [&](const Impairment* item) {
            return condition_of(item->kind) == stated && item->begin.at <= in.at && in.at <= item->end.at;

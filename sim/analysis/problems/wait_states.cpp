@@ -1,13 +1,100 @@
+// Selects the sentences below a wait: its states in the order of time, and then the facts that belong to them.
+#include <algorithm>
+#include <utility>
+
+#include "core/base/stable_order.hpp"
 #include "sim/analysis/problems/problems.hpp"
 #include "sim/record/result/reasons.hpp"
 
 namespace kafkasim::sim {
+namespace {
 
-// A fault among these sentences would be read as the cause. The timeline has the faults.
+// These states add nothing to another state of the same time.
+constexpr std::string_view kMinorStates[] = {"wait.reconnect_backoff", "wait.retry_backoff",  "wait.replica_fetch_wait",
+                                             "wait.request_queue",     "wait.reconciliation", "reason.not-rejoined"};
+
+// The parts of `spans` that are outside `others`.
+std::vector<Span> spans_outside(std::vector<Span> spans, const std::vector<Span>& others) {
+  for (const Span& other : others)
+    for (const Span& span : std::exchange(spans, {})) {
+      if (span.begin < other.begin) spans.push_back({span.begin, std::min(span.end, other.begin)});
+      if (other.end < span.end) spans.push_back({std::max(span.begin, other.end), span.end});
+    }
+  return spans;
+}
+
+Duration length_of_spans(const std::vector<Span>& spans) {
+  Duration length{};
+  for (const Span& span : spans) length += span.end - span.begin;
+  return length;
+}
+
+// Whether a state says something beside the longer ones that are shown already.
+bool adds_to_states(const Observation& state, const std::vector<Observation>& shown, const Finding& finding) {
+  const std::string_view id = state.clause.id();
+  const Duration length = length_of_spans(state.times);
+  if (id == "wait.network" && id != finding.explanation.lead && finding.kind != SymptomKind::latency &&
+      Duration{state.clause.find("time")->number} < 2ms)
+    return false;  // the usual latency of a local network
+  const auto is_covered = [&](const std::vector<Span>& rest) { return length_of_spans(rest) < length / 4; };
+  for (const Observation& other : finding.explanation.observations)
+    if (id == "wait.rejoin" && other.clause.id() == "wait.heartbeat" &&
+        is_covered(spans_outside(state.times, other.times)))
+      return false;
+  std::vector<Span> alone = state.times;
+  for (const Observation& other : shown) {
+    if (other.clause.id() == id && is_covered(spans_outside(state.times, other.times))) return false;
+    if (other.continuous) alone = spans_outside(alone, other.times);
+  }
+  if (!is_covered(alone) || id == finding.explanation.lead || is_recorded_state(state.clause)) return true;
+  return state.continuous && length >= (finding.to - finding.from) / 4 &&
+         std::count(std::begin(kMinorStates), std::end(kMinorStates), id) == 0;
+}
+
+// The parts of one wait that are longer than a fifth of it and have no state.
+std::vector<Span> unobserved_spans(const Finding& finding) {
+  const Explanation& explanation = finding.explanation;
+  if (!is_time(finding.kind) || finding.kind == SymptomKind::latency || explanation.observations.empty()) return {};
+  for (const Message& clause : explanation.reasons)  // these facts describe a part of the wait, but have no interval
+    if (clause.id().starts_with("slow.") || clause.id() == "reason.records-failed" ||
+        clause.id() == "reason.behind-backlog")
+      return {};
+  std::vector<Span> spans{{finding.from, finding.to}};
+  for (const Observation& state : explanation.observations) spans = spans_outside(spans, state.times);
+  std::erase_if(spans, [&](const Span& span) { return span.end - span.begin <= (finding.to - finding.from) / 5; });
+  return spans;
+}
+
+}  // namespace
+
 std::vector<Message> wait_states(const Finding& finding) {
-  std::vector<Message> reasons = timed_reasons(finding.explanation);
-  std::erase_if(reasons, names_fault);
-  return reasons;
+  std::vector<Observation> states = finding.explanation.observations, kept;
+  stable_order(states, [](const Observation& a, const Observation& b) {
+    return std::pair{a.continuous, length_of_spans(a.times)} > std::pair{b.continuous, length_of_spans(b.times)};
+  });
+  for (const Observation& state : states)
+    if (adds_to_states(state, kept, finding)) kept.push_back(state);
+  if (std::vector<Span> spans = unobserved_spans(finding); !spans.empty())
+    kept.push_back({{"observed.nothing"}, spans.size() > 2 ? std::vector{envelope(spans)} : spans, spans.size() <= 2});
+  stable_order(kept, [](const Observation& a, const Observation& b) { return a.times[0].begin < b.times[0].begin; });
+  Explanation shown{.observations = kept};
+  for (const Observation& state : kept) shown.reasons.push_back(state.clause);
+  for (const Message& clause : finding.explanation.reasons) {
+    // A fault among these sentences would be read as the cause. The timeline has the faults and the rebalances.
+    if (finding.explanation.observation_of(clause) != nullptr || names_fault(clause) ||
+        clause.id() == "reason.healed" || clause.id() == "reason.rebalance-trigger")
+      continue;
+    if (clause.id() != "reason.delayed-record") {
+      shown.reasons.push_back(clause);
+      continue;
+    }
+    const bool is_slowest =
+        finding.scope == Finding::Scope::maximum && clause.find("time")->number >= finding.amount / 20 * 19;
+    shown.reasons.insert(
+        shown.reasons.begin(),
+        is_slowest ? Message{"observed.slowest", {*clause.find("partition"), *clause.find("at")}} : clause);
+  }
+  return timed_reasons(shown);
 }
 
 }  // namespace kafkasim::sim

@@ -35,8 +35,9 @@ std::span<const Template> control_templates() {
        "{host} could not register until the session of its previous process expired (broker.session.timeout.ms = "
        "{time})"},
       {"wait.failover.zookeeper",
-       "{host} was [{condition} and ]still the leader of {partition}{time?|}"},  // only the JSON has the timeout
-      {"wait.isr-expansion", "only the controller can add {peer} to the ISR"},
+       "{host} was [{condition} and ]still the leader of {partition}[, but {cut} could not reach it][, but {idle}]"
+       "{time?|}"},  // only the JSON has the timeout
+      {"wait.isr-expansion", "the leader waited for the controller to add {peer} to the ISR"},
       {"wait.isr-write", "the ISR change for {peer} had not been written to ZooKeeper yet"},
       {"decision.broker_session_expired.zookeeper",
        "the ZooKeeper {subject?session|sessions} of {subject} expired[ (zookeeper.session.timeout.ms = "

@@ -201,28 +201,30 @@ std::span<const Template> fact_templates() {
        "the coordinator waited for {host}, whose session had not expired (session.timeout.ms "
        "= {time})"},
       {"wait.static_session",
-       "{host} {host?is a static member and|are static members and} kept {host?its|their} partitions "
+       "{host} {host?was|were} inactive but kept {host?its|their} partitions as {host?a static member|static members} "
        "(session.timeout.ms = {time})"},
       {"wait.session.consumer-protocol",
        "the coordinator waited for {host}, whose session had not expired "
        "(consumer.session.timeout.ms = {time})"},
       {"wait.static_session.consumer-protocol",
-       "{host} {host?is a static member and|are static members and} kept {host?its|their} partitions "
+       "{host} {host?was|were} inactive but kept {host?its|their} partitions as {host?a static member|static members} "
        "(consumer.session.timeout.ms = {time})"},
       {"wait.partition_unknown.consumer-protocol",
        "the target assignment of group {group} did not contain {partition} yet"},
       {"wait.rejoin.consumer-protocol", "{host} had to join the group"},
       {"wait.target_assignment",
-       "the coordinator computes the new target assignment at the next ConsumerGroupHeartbeat of any member "
+       "the coordinator waited for the next heartbeat of any member to compute the new target assignment "
        "(consumer.heartbeat.interval.ms = {time})"},
       {"wait.member_heartbeat",
-       "{host} {host?learns of its|learn of their} new assignment with the next heartbeat "
+       "the new assignment waited for the next heartbeat of {host} "
        "(consumer.heartbeat.interval.ms = {time})"},
       {"wait.revocation", "the coordinator waited for {host} to revoke partitions"},
       {"wait.reconciliation",
        "{host} {host?was|were} not yet consuming the partitions that the coordinator assigns to {host?it|them}"},
       {"wait.rejoin", "the group waited for {host} to rejoin"},
-      {"wait.heartbeat", "a member learns of a rebalance with its next heartbeat (heartbeat.interval.ms = {time})"},
+      {"wait.heartbeat",
+       "the group waited for members to learn of the rebalance from their next heartbeat (heartbeat.interval.ms = "
+       "{time})"},
       {"wait.initial_delay", "the coordinator waited for more members (group.initial.rebalance.delay.ms = {time})"},
       {"wait.listener", "{host} {host?was in its|were in their} rebalance listener"},
       {"wait.processing", "{host} {host?was|were} processing records[ ({nonzero_time} each)]"},
@@ -270,14 +272,25 @@ std::span<const Template> fact_templates() {
       {"wait.stale_leader", "{host} had outdated metadata and still used {peer}, the former leader of {partition}"},
       {"wait.former-leader-request", "{host} still waited for responses from {peer}, the former leader of {partition}"},
       {"wait.failover",
-       "{host} was [{condition} and ]still the leader of {partition}{time?|}"},  // only the JSON has the timeout
+       "{host} was [{condition} and ]still the leader of {partition}[, but {cut} could not reach it][, but {idle}]"
+       "{time?|}"},  // only the JSON has the timeout
       {"wait.no_leader", "partition {partition} had no leader"},
       {"wait.controller", "{host} waited to hear from the controller"},
       {"wait.min_isr", "the ISR of {partition} had {observed:replica} ({minimum})"},
-      {"wait.follower", "the high watermark of {partition} waited for {peer}, which {peer?was|were} in the ISR"},
+      {"wait.follower",
+       "the high watermark of {partition} waited for {peer}, which {peer?was|were} [{condition} but still ][isolated "
+       "from {cut} but still ]in the ISR"},
+      {"wait.removed-follower",
+       "the high watermark of {partition} waited for {peer}, whose removal from the ISR the leader had not applied "
+       "yet"},
+      {"wait.unreachable", "{cut} could not reach {peer}"},
+      {"wait.unreachable-leader", "the client could not reach the leader of {partition}"},
+      {"wait.stopped-client", "{host} {host?was|were} {condition}"},
+      {"wait.closing-client", "{host} {host?was|were} closing"},
+      {"wait.own-revocation", "{host} had not finished revoking partitions"},
       {"wait.joining-follower",
        "the high watermark of {partition} waited for {peer}, which {peer?was|were} about to join the ISR"},
-      {"wait.isr_change", "only the controller can remove {peer} from the ISR"},
+      {"wait.isr_change", "the leader waited for the controller to remove {peer} from the ISR"},
       {"wait.fetch_backoff", "{host} paused fetching after an error (replica.fetch.backoff.ms = {time})"},
       {"wait.starting", "{host} had started and did not serve requests yet"},
       {"wait.loading_logs", "loading {observed:log} added {time} to the start of {host}"},
@@ -285,7 +298,7 @@ std::span<const Template> fact_templates() {
       {"wait.damaged_log", "the next batch of {partition} on {host} was unreadable"},
       {"wait.reconnect_backoff", "{host} waited to reconnect to {peer}"},
       {"wait.dead_connection", "{host} got no response on its open connection to {peer}"},
-      {"wait.retransmission", "TCP waited to retransmit"},
+      {"wait.retransmission", "TCP waited for its retransmission timeout to resend lost packets"},
       {"wait.network", "the one-way latency from {host} to {peer} was {time}"},
       {"wait.bandwidth", "a link on the way between {host} and {peer} was saturated ({bandwidth}/s)"},
       {"wait.request_queue", "requests queued for the threads of {peer}"},

@@ -82,6 +82,11 @@ bool is_state(const Message& clause) {
   return clause.id().starts_with("wait.") || std::count(std::begin(kOthers), std::end(kOthers), clause.id()) > 0;
 }
 
+bool is_recorded_state(const Message& clause) {
+  return clause.id() == "wait.no_leader" || clause.id() == "wait.min_isr" || clause.id() == "wait.unreachable" ||
+         (clause.id().starts_with("wait.failover") && clause.find("idle") == nullptr);
+}
+
 std::string_view condition_of(ImpairmentKind kind) {
   using enum ImpairmentKind;
   return kind == frozen ? "frozen" : kind == crashed || kind == power_lost || kind == halted ? "down" : "";

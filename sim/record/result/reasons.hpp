@@ -18,6 +18,9 @@ bool names_fault(const Message& clause);
 /// Whether the clause states something that lasts, and not an event or a constant fact.
 bool is_state(const Message& clause);
 
+/// Whether recorded events give the exact interval of the state. That interval can reach beyond the wait.
+bool is_recorded_state(const Message& clause);
+
 /// The word for a process with this fault: "down" or "frozen". It is empty for any other fault.
 std::string_view condition_of(ImpairmentKind kind);
 

@@ -150,6 +150,7 @@ void ask_producer(World& world, ProducerDriver& driver, ProducerMethod call, std
 void call_producer(World& world, ProducerDriver& driver, const ProducerCall& call) {
   if (call.call == ProducerMethod::begin_transaction) return begin_transaction(world, driver, call.entry);
   driver.blocked = true;
+  driver.blocked_since = world.now();
   driver.calling = call;
   if (world.observer != nullptr) world.observer->call_began(world, driver.host);
   const std::int32_t number = call.entry ? static_cast<std::int32_t>(*call.entry) : kOwnCall;
@@ -168,6 +169,7 @@ void call_producer(World& world, ProducerDriver& driver, const ProducerCall& cal
 void send_offsets_of(World& world, ProducerDriver& driver, const std::vector<OffsetCommitRequest::Partition>& offsets,
                      const Host& member) {
   driver.blocked = true;
+  driver.blocked_since = world.now();
   driver.calling = ProducerCall{ProducerMethod::send_offsets, std::nullopt};
   if (world.observer != nullptr) world.observer->call_began(world, driver.host);
   const core::GroupMembership group = membership_of(View{world}, member);

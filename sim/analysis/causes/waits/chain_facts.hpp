@@ -69,5 +69,8 @@ Explanation details_of_state(const ChainFacts& facts);
 Explanation wall_clock_of(const ChainFacts& facts);
 /// wait_clauses.cpp: the states of the chain, followed by its facts. The cause is unknown.
 Explanation clauses_of(const ChainFacts& facts);
+/// wait_clauses.cpp: the interval around `at` in which a clause of the chain was true. is_recorded_state() must hold
+/// for the clause. The result is empty if the recorded events do not show that state at `at`.
+std::optional<Span> recorded_span(const Analyzer& analyzer, const WaitChain& chain, const Message& clause, Instant at);
 
 }  // namespace kafkasim::sim

@@ -2,6 +2,7 @@
 #include <algorithm>
 #include <utility>
 
+#include "core/protocol/metadata_records.hpp"
 #include "sim/analysis/causes/waits/chain_facts.hpp"
 #include "sim/analysis/causes/waits/wait_rules.hpp"
 #include "sim/record/result/reasons.hpp"
@@ -19,30 +20,81 @@ bool has_unreported_disk_fault(const ChainFacts& facts) {
          !index.outage_of(fault->host, facts.at, facts.at);
 }
 
-// A leader that does not serve. The clause says whether it was down or frozen.
-Message failed_leader(const ChainFacts& facts, const Wait& wait) {
+bool is_link_cut(const FactIndex& index, HostIndex a, HostIndex b, Instant at) {
+  for (const Impairment& fault : index.facts.impairments)
+    if (fault.kind == ImpairmentKind::partitioned && fault.begin.at <= at && at < fault.end.at)
+      for (const std::pair<HostIndex, HostIndex>& link : {std::pair{a, b}, std::pair{b, a}})
+        if (std::binary_search(fault.links.begin(), fault.links.end(), link)) return true;
+  return false;
+}
+
+std::string_view condition_at(const FactIndex& index, HostIndex host, Instant at) {
+  const ImpairmentId outage = index.outage_of(host, at, at);
+  return outage ? condition_of(index.facts.impairments[*outage].kind) : "";
+}
+
+// A leader that does not serve. The clause says whether it was down or frozen, or which hosts could not reach it.
+Message failed_leader(const Analyzer& analyzer, const Wait& wait, Instant at) {
+  const FactIndex& index = analyzer.index;
+  Message clause = analyzer.clause_of(wait);
+  if (const std::string_view condition = condition_at(index, wait.host, at); !condition.empty())
+    return clause.set({"condition", condition});
+  std::vector<Message> cut;
+  const auto add = [&](const std::vector<HostIndex>& hosts, std::string_view every, std::string_view some) {
+    std::size_t count = 0;
+    for (const HostIndex host : hosts) count += is_link_cut(index, wait.host, host, at) ? 1U : 0U;
+    if (count > 0) cut.push_back({count == hosts.size() ? every : some, {{"count", count}}});
+  };
+  std::vector<HostIndex> followers, clients;
+  if (const PartitionRegistration* partition = index.registration(wait.partition, at))
+    for (const BrokerId id : partition->replicas)
+      if (index.host_of(id) != wait.host) followers.push_back(index.host_of(id));
+  for (const HostFact& host : index.facts.hosts)
+    if (host.kind == HostFact::Kind::producer || host.kind == HostFact::Kind::consumer) clients.push_back(host.process);
+  add(followers, "observed.followers", "observed.some-followers");
+  add(clients, "observed.clients", "observed.some-clients");
+  return cut.empty() ? clause.set({"idle", Message{"observed.not-serving"}}) : clause.set({"cut", cut});
+}
+
+// A follower in the leader's ISR. The controller may have removed it already.
+Message awaited_follower(const ChainFacts& facts, const Wait& wait) {
   const FactIndex& index = facts.analyzer.index;
-  if (has_unreported_disk_fault(facts))
-    return {"reason.offline-not-reported",
-            {{"partition", index.name(wait.partition)}, {"broker", index.name(wait.host)}}};
-  Message clause = index.describe(wait);
-  if (const ImpairmentId outage = index.outage_of(wait.host, facts.at, facts.at))
-    clause.set({"condition", condition_of(index.facts.impairments[*outage].kind)});
-  return clause;
+  const PartitionRegistration* partition = index.registration(wait.partition, facts.at);
+  if (partition != nullptr && !index.partition_facts(wait.partition).changes.empty() &&
+      std::count(partition->isr.begin(), partition->isr.end(), index.host_fact(wait.peer).broker) == 0)
+    return {"wait.removed-follower", {{"partition", index.name(wait.partition)}, {"peer", index.name(wait.peer)}}};
+  Message clause = facts.analyzer.clause_of(wait);
+  const std::string_view condition = condition_at(index, wait.peer, facts.at);
+  if (condition.empty() && is_link_cut(index, wait.host, wait.peer, facts.at))
+    return clause.set({"cut", Message{"observed.leader"}});
+  return clause.set({"condition", condition});
+}
+
+bool is_rebalancing_at(const GroupFacts& group, Instant at) {
+  for (const RebalanceFact& rebalance : group.rebalances)
+    if (rebalance.begin.at <= at && at < rebalance.end.at) return true;
+  return false;
 }
 
 // Some states have other words in some chains.
 Message state_clause(const ChainFacts& facts, Wait wait) {
   const FactIndex& index = facts.analyzer.index;
   const auto has = [&](WaitKind kind) { return facts.find(kind) != nullptr; };
-  if (wait.kind == WaitKind::failover) return failed_leader(facts, wait);
+  if (wait.kind == WaitKind::failover && has_unreported_disk_fault(facts))
+    return {"reason.offline-not-reported",
+            {{"partition", index.name(wait.partition)}, {"broker", index.name(wait.host)}}};
+  if (wait.kind == WaitKind::failover) return failed_leader(facts.analyzer, wait, facts.at);
   if (wait.kind == WaitKind::controller && has(WaitKind::failover)) return {"reason.controller-unavailable"};
   if (wait.kind == WaitKind::follower && has(WaitKind::min_isr))
     return {"reason.not-rejoined", {{"broker", index.name(wait.peer)}}};
   if (wait.kind == WaitKind::follower && !facts.throttle.reasons.empty())
     return {"reason.recently-caught-up",
             {{"partition", index.name(wait.partition)}, {"broker", index.name(wait.peer)}}};
+  if (wait.kind == WaitKind::follower && wait.observed == 0) return awaited_follower(facts, wait);
   // Without a rebalance, the coordinator does not wait for the member.
+  if (wait.kind == WaitKind::revocation &&
+      !is_rebalancing_at(index.facts.groups[static_cast<std::size_t>(wait.group)], facts.at))
+    return {"wait.own-revocation", {{"host", index.name(wait.host)}}};
   if (wait.kind == WaitKind::rejoin && !wait.consumer_protocol && !has(WaitKind::rebalance))
     return {"reason.not-joined", {{"host", index.name(wait.host)}}};
   // The coordinator ends a transaction without its producer.
@@ -63,16 +115,24 @@ bool is_worth_citing(const ChainFacts& facts, const Wait& wait) {
   return wait.kind != WaitKind::network || Duration{wait.limit} >= kLocal || !has(WaitKind::follower);
 }
 
-// A chain that shows only a stopped server gets the request that waits for it.
-void add_unanswered_request(const ChainFacts& facts, Explanation& explanation) {
-  const Wait* request = facts.find(WaitKind::request);
-  if (request == nullptr || facts.fault == nullptr || facts.has_client_fault() ||
-      !is_process_outage(facts.fault_kind()) || explanation.reasons.size() != 1)
-    return;
+// The state that stands for the fault at the end of the chain. `is_alone` says that the chain has no other clause.
+Message state_of_fault(const ChainFacts& facts, bool is_alone) {
   const FactIndex& index = facts.analyzer.index;
-  explanation.reasons.insert(
-      explanation.reasons.begin(),
-      Message{"reason.request", {{"host", index.name(request->host)}, {"peer", index.name(request->peer)}}});
+  const Wait& last = facts.analyzer.wait(facts.chain[facts.chain.size() - 2]);
+  const bool is_cut = facts.fault->kind == ImpairmentKind::partitioned;
+  if (last.kind == WaitKind::request && is_cut && !index.host_fact(last.host).is_server() &&
+      !facts.is_state(WaitKind::stale_leader))
+    return {"wait.unreachable", {{"cut", index.name(last.host)}, {"peer", index.name(last.peer)}}};
+  if (!is_alone) return {};
+  const std::string host = index.name(facts.fault->host);
+  if (facts.has_client_fault() && facts.fault->kind == ImpairmentKind::frozen)
+    return {"wait.stopped-client", {{"host", host}, {"condition", condition_of(facts.fault->kind)}}};
+  if (facts.has_client_fault() && facts.fault->kind == ImpairmentKind::shut_down)
+    return {"wait.closing-client", {{"host", host}}};
+  if (const Wait* request = facts.find(WaitKind::request); request != nullptr && blocks_messages(facts.fault_kind()))
+    return {"reason.request", {{"host", index.name(request->host)}, {"peer", index.name(request->peer)}}};
+  if (!is_cut || !last.partition.topic.known()) return {};
+  return {"wait.unreachable-leader", {{"partition", index.name(last.partition)}}};
 }
 
 // The host and the partition of the state, and its clause as the lead.
@@ -93,11 +153,42 @@ void locate(const ChainFacts& facts, Explanation& explanation) {
 
 }  // namespace
 
+std::optional<Span> recorded_span(const Analyzer& analyzer, const WaitChain& chain, const Message& clause, Instant at) {
+  const Wait* wait = clause.id() == "wait.unreachable" ? &analyzer.wait(chain[chain.size() - 2]) : nullptr;
+  for (const WaitId id : chain)
+    if (analyzer.facts.partitions.contains(analyzer.wait(id).partition) &&
+        analyzer.clause_of(analyzer.wait(id)).id() == clause.id())
+      wait = &analyzer.wait(id);
+  if (wait == nullptr) return std::nullopt;
+  const auto holds = [&](Instant time) {
+    if (wait->kind == WaitKind::request) return is_link_cut(analyzer.index, wait->host, wait->peer, time);
+    const PartitionRegistration* state = analyzer.index.registration(wait->partition, time);
+    if (state == nullptr) return false;
+    if (!state->leader.known()) return wait->kind == WaitKind::no_leader;
+    if (wait->kind == WaitKind::min_isr) return std::ssize(state->isr) == wait->observed;
+    return wait->kind == WaitKind::failover && analyzer.index.host_of(state->leader) == wait->host &&
+           failed_leader(analyzer, *wait, time) == clause;
+  };
+  if (!holds(at)) return std::nullopt;
+  std::vector<Instant> changes{kStart, kNever};
+  for (const PartitionFact& fact : analyzer.index.partition_facts(wait->partition).changes)
+    changes.push_back(fact.stamp.at);
+  for (const Impairment& fault : analyzer.facts.impairments)
+    changes.insert(changes.end(), {fault.begin.at, fault.end.at});
+  std::sort(changes.begin(), changes.end());
+  auto end = std::upper_bound(changes.begin(), changes.end(), at), begin = end;
+  while (begin != changes.begin() && holds(*std::prev(begin))) --begin;
+  while (*end != kNever && holds(*end)) ++end;
+  return Span{std::max(kStart, std::min(*begin, at)), std::min(*end, analyzer.facts.end.at)};
+}
+
 Explanation clauses_of(const ChainFacts& facts) {
   const Analyzer& analyzer = facts.analyzer;
   Explanation explanation;
   for (const WaitId id : facts.chain) {
     const Wait& wait = analyzer.wait(id);
+    if (wait.kind == WaitKind::impaired)
+      Analyzer::cite(explanation, state_of_fault(facts, explanation.reasons.empty()));
     if (wait.kind == WaitKind::impaired)
       analyzer.cite(explanation, static_cast<std::size_t>(wait.impairment));
     else if (const SlowWork slow = facts.slow_record_of(wait); slow.attempts > 0)
@@ -106,7 +197,6 @@ Explanation clauses_of(const ChainFacts& facts) {
       Analyzer::cite(explanation, state_clause(facts, wait));
   }
   analyzer.cite(explanation, facts.leader_fault);
-  add_unanswered_request(facts, explanation);
   if (facts.abandoned) Analyzer::cite(explanation, {"reason.never-ended"});
   if (facts.state != nullptr) locate(facts, explanation);
   if (facts.has_fault(ImpairmentKind::exited)) explanation.host = facts.fault->host;

@@ -7,6 +7,7 @@
 
 #include "core/base/id_map.hpp"
 #include "core/base/stable_order.hpp"
+#include "sim/analysis/causes/waits/chain_facts.hpp"
 #include "sim/record/result/reasons.hpp"
 
 namespace kafkasim::sim {
@@ -42,7 +43,9 @@ class WaitDescription {
     bool follows = false;
     for (std::size_t i = 0; i < slices.size(); ++i) {
       follows = follows && slices[i - 1].sample + 1 == slices[i].sample;
-      if (slices_.empty() || slices_.back().time + slices[i].time > shortest)
+      // The samples on both sides of a recorded event are read, so that a state can have the time of that event.
+      if (slices_.empty() || slices_.back().time + slices[i].time > shortest ||
+          slices[i].held.begin < slices[i].held.end)
         read(slices[i], std::exchange(follows, true));
       slices_.back().time += slices[i].time;
     }
@@ -88,6 +91,7 @@ class WaitDescription {
   struct Slice {
     std::uint32_t sample = 0;
     bool follows = false;  // a record waited at each sample since the previous slice
+    Span held{};
     Duration time{};
     std::vector<std::size_t> chains{};  // in chains_; choose_chains() puts the deciding one first
   };
@@ -96,6 +100,7 @@ class WaitDescription {
     Message message;
     std::vector<std::size_t> slices{};
     bool described = false;
+    const WaitChain* chain = nullptr;  // in known_: one that has the clause
   };
   // The slices whose deciding chains have the same origin and cause.
   struct Step {
@@ -117,15 +122,17 @@ class WaitDescription {
 
   void read(const WaitSlice& from, bool follows) {
     const std::size_t index = slices_.size();
-    std::vector<std::size_t>& present = slices_.emplace_back(Slice{from.sample, follows}).chains;
+    std::vector<std::size_t>& present = slices_.emplace_back(Slice{from.sample, follows, from.held}).chains;
     const Instant at = time_of(index) - 1ns;
     for (WaitChain& chain : analyzer_.graph.chains(from.root->wait, from.sample)) {
       const auto [known, added] = known_.try_emplace({std::move(chain), analyzer_.phase_at(at)});
       if (added) known->second = add_chain(explain_chain(analyzer_, known->first.first, at, end_));
       if (std::count(present.begin(), present.end(), known->second) == 0) present.push_back(known->second);
-      for (const std::size_t clause : chains_[known->second].clauses)
+      for (const std::size_t clause : chains_[known->second].clauses) {
+        clauses_[clause].chain = &known->first.first;
         if (std::vector<std::size_t>& slices = clauses_[clause].slices; slices.empty() || slices.back() != index)
           slices.push_back(index);
+      }
     }
   }
 
@@ -270,7 +277,8 @@ class WaitDescription {
       if (!leads && !reaches(time, one_wait_ ? kShownPercent : kCausePercent, total_) &&
           !reaches(time, kParallelPercent, step.time))
         continue;
-      if (is_state(clause))
+      // Each batch has its own retries. The times that matter are those of the ISR.
+      if (is_state(clause) && (clause.id() != "wait.rejected" || source.lead != "wait.min_isr"))
         add_state(id, similar, explanation);
       else
         add_fact(id, source, explanation);
@@ -284,7 +292,9 @@ class WaitDescription {
     clauses_[id].described = true;
     explanation.evidence.insert(source.evidence.begin(), source.evidence.end());
     if (names_fault(clause)) explanation.impairments.insert(source.impairments.begin(), source.impairments.end());
-    const auto takes_it = [&](Message& earlier) { return earlier.absorb(clause); };
+    const auto takes_it = [&](Message& earlier) {
+      return explanation.observation_of(earlier) == nullptr && earlier.absorb(clause);
+    };
     if (std::none_of(explanation.reasons.begin(), explanation.reasons.end(), takes_it))
       explanation.reasons.push_back(clause);
   }
@@ -305,8 +315,49 @@ class WaitDescription {
       if (&other == &clauses_[id] || (!reaches(time_in(other.slices), kShownPercent, total_) &&
                                       Message{clauses_[id].message}.absorb(other.message)))
         other.described = true;
+    for (Observation& earlier : explanation.observations) {  // of another step
+      const std::optional<std::vector<Span>> common = common_times(earlier.times, state.times);
+      const auto reason = std::find(explanation.reasons.begin(), explanation.reasons.end(), earlier.clause);
+      if (!earlier.continuous || !state.continuous || !common || !is_recorded_state(state.clause) ||
+          !reason->absorb(state.clause))
+        continue;
+      earlier = {*reason, *common};
+      return;
+    }
     explanation.reasons.push_back(state.clause);
     explanation.observations.push_back(std::move(state));
+  }
+
+  // The intervals of a state according to the recorded events. There are none if the samples disagree with these
+  // events, because a broker had outdated metadata.
+  std::vector<Span> recorded_times(const Clause& clause) const {
+    std::vector<Span> times;
+    Duration disputed{};
+    const Duration whole = time_in(clause.slices);
+    for (const std::size_t slice : clause.slices) {
+      if (!times.empty() && time_of(slice) <= times.back().end) continue;
+      if (const auto span = recorded_span(analyzer_, *clause.chain, clause.message, time_of(slice) - 1ns))
+        times.push_back(*span);
+      else if (reaches(disputed += slices_[slice].time, kNamedPercent, whole))
+        return {};
+    }
+    return times;
+  }
+
+  // A client's metadata is outdated from the election on. The samples show that only after the new leader has taken
+  // over.
+  Instant begin_of(const Clause& clause, std::size_t slice) const {
+    const Instant begin = slices_[slice].held.begin;
+    for (const WaitId id : *clause.chain) {
+      const Wait& wait = analyzer_.wait(id);
+      if (wait.kind != WaitKind::stale_leader || analyzer_.clause_of(wait) != clause.message) continue;
+      const BrokerId former = analyzer_.index.host_fact(wait.peer).broker;
+      for (const PartitionFact& fact : analyzer_.index.partition_facts(wait.partition).changes)
+        if (fact.change.before.leader == former && fact.change.after.leader != former && fact.stamp.at < begin &&
+            fact.stamp.at > std::max(begin - 1s, time_of(0)))
+          return fact.stamp.at;
+    }
+    return begin;
   }
 
   // The two longest intervals of a state, or else the time from its first sample to its last one.
@@ -315,6 +366,9 @@ class WaitDescription {
     // or lasts for at most kShortStep.
     constexpr Duration kShortStep = 250ms;
     constexpr std::size_t kSteadySamples = 10, kMostIntervals = 2;
+    if (one_wait_ && is_recorded_state(clauses_[id].message))
+      if (std::vector<Span> times = recorded_times(clauses_[id]); !times.empty() && times.size() <= kMostIntervals)
+        return {clauses_[id].message, std::move(times)};
     const std::vector<std::size_t>& slices = clauses_[id].slices;
     std::vector<std::vector<std::size_t>> runs;
     for (const std::size_t slice : slices) {
@@ -336,7 +390,7 @@ class WaitDescription {
     if (state.continuous && !runs.empty()) {
       std::sort(runs.begin(), runs.end());
       for (const std::vector<std::size_t>& run : runs)
-        state.times.push_back({time_of(run.front()), time_of(run.back())});
+        state.times.push_back({begin_of(clauses_[id], run.front()), slices_[run.back()].held.end});
       return state;
     }
     for (const std::size_t slice : slices) state.times.push_back({time_of(slice), time_of(slice)});

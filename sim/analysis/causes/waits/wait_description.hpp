@@ -12,6 +12,7 @@ struct WaitSlice {
   const WaitRoot* root = nullptr;
   std::uint32_t sample = 0;
   Duration time{};
+  Span held{};  // of one wait: the time of the sample, extended to the recorded events next to it
 };
 
 /// The slices follow one wait in the order of time, or they come from the short waits of many records.

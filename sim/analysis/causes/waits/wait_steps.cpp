@@ -29,7 +29,11 @@ std::vector<WaitSlice> slices_of(const Analyzer& analyzer, const std::vector<Wai
       const bool first = sample == 0 || samples[sample - 1].at <= window.from;
       const bool last = sample + 1 == samples.size() || samples[sample + 1].at > window.to;
       const Instant from = std::max(first ? window.from : change_after(sample - 1), samples[sample].at - entry->age);
-      found.push_back({{window.root, sample, (last ? window.to : change_after(sample)) - from}, entry->age});
+      const Instant at = samples[sample].at, to = last ? window.to : change_after(sample);
+      Span held{first ? from : at, analyzer.next_phase(at) <= to ? analyzer.next_phase(at) : at};
+      for (Instant phase = analyzer.next_phase(from); phase < at; phase = analyzer.next_phase(phase + 1ns))
+        held.begin = phase;
+      found.push_back({{window.root, sample, to - from, held}, entry->age});
     }
   }
   if (windows.size() > 1)

@@ -232,10 +232,12 @@ void WaitReader::expand_consume(const Wait& wait) {
   if (const auto lookup = schema_lookup_of(*world_, owner.host)) return add(lookup->first);
   if (add(restore_of(owner.host, wait.partition))) return;
   const BrokerId source = state.reads_from();
+  // No fetch could return records that are stuck in their producer.
+  const bool is_unsent = consumption.pending != nullptr && now_ - consumption.pending->unwritten > 1s;
   // The state of the new leader does not matter while the consumer fetches from a broker that believes that it leads.
   const Host* leader = leader_of(wait.partition);
   if (consumption.on_former_leader ||
-      (consumption.working && source.known() && leader != nullptr && leader->node != source &&
+      (consumption.working && !is_unsent && source.known() && leader != nullptr && leader->node != source &&
        leading(broker_of(source), wait.partition) != nullptr &&
        !network_partition_between(owner.host, leader->index))) {
     const core::NetworkClient& network = host_at(owner.host).consumer()->network(core::consumer::Link::data);

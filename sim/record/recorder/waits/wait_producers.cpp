@@ -25,10 +25,7 @@ void WaitReader::read_producers() {
   for (const ProducerDriver& driver : world_->producers) {
     const core::Producer* producer = host_at(driver.host).producer();
     if (producer != nullptr) read_batches(driver.host, *producer);
-    if (producer != nullptr && driver.blocked)
-      read_call(driver, *producer);
-    else
-      clients_[driver.host].idle_at = now_;
+    if (producer != nullptr && driver.blocked) read_call(driver, *producer);
   }
   work_ += std::ssize(pending_);
   // The parts of a split batch have the same number. Those in flight come first.
@@ -86,9 +83,7 @@ void WaitReader::read_batches(HostIndex host, const core::Producer& producer) {
 void WaitReader::read_call(const ProducerDriver& driver, const core::Producer& producer) {
   const std::optional<Wait> call = call_of(driver);
   if (!call) return;
-  // Only send() and a pause inside a transaction keep the time at which they began.
-  const Instant since =
-      driver.calling ? std::max(driver.able_from, clients_[driver.host].idle_at) : driver.blocked_since;
+  const Instant since = driver.calling ? std::max(driver.able_from, driver.blocked_since) : driver.blocked_since;
   roots_.push_back({*call, since});
   if (!producer.waits_for_metadata()) return;
   const auto& send = *producer.blocked_send();

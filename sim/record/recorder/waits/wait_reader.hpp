@@ -79,7 +79,6 @@ class WaitReader {
   };
   struct Client {
     std::size_t driver = 0;             // in World::producers or World::consumers
-    Instant idle_at{};                  // the latest sample at which a producer was in no call
     ErrorCode error = ErrorCode::NONE;  // the latest from a coordinator, unless a success followed
     Instant error_at{};
     IdMap<TopicPartition, std::pair<std::uint32_t, ErrorCode>> retried;     // the serial of the first queued batch
