@@ -133,6 +133,8 @@ class ProblemFigures {
 
 }  // namespace
 
+std::span<const ProblemKind> problem_kinds() { return kProblemKinds; }
+
 std::vector<ProblemFigure> problem_figures(const Result& result) { return ProblemFigures{result}.collect(); }
 
 }  // namespace kafkasim::sim

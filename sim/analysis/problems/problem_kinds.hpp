@@ -29,6 +29,8 @@ struct ProblemKind {
   std::int64_t rank;  // of one record; for a time, the rank of each second
 };
 
+std::span<const ProblemKind> problem_kinds();
+
 /// The value of a kind for one client.
 struct ProblemFigure {
   const ProblemKind* kind;

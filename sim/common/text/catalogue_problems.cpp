@@ -41,7 +41,7 @@ std::span<const Template> problem_templates() {
       {"problem.aborted_reads", "{client} receives {count:record} of aborted transactions[ ({partitions})]"},
       {"problem.unread", "{client} has {count} unread {count?record|records} at the end"},
       {"problem.pause", "the longest partition pause of {client} is {time}[ ({partitions})]"},
-      {"problem.max_end_to_end", "the max end-to-end latency of {client} is {time}[{qualifier}]"},
+      {"problem.max_end_to_end", "the max end-to-end latency of {client} is {time}[{qualifier}][ ({partitions})]"},
       {"problem.median_end_to_end", "the median end-to-end latency of {client} is {time}"},
       {"problem.delivery_gap", "the longest delivery gap of {client} is {time}[ ({partitions})]"},
       {"problem.twice", "{client} writes duplicate output for {count} input {count?record|records}[ ({partitions})]"},

@@ -1,4 +1,5 @@
 // The message catalogue against the sources: no id lacks a template, and no template is unused.
+#include "sim/analysis/problems/problem_kinds.hpp"
 #include "sim/common/text/catalogue.hpp"
 
 #include <algorithm>
@@ -82,6 +83,7 @@ Ids composed_ids() {
     ids.insert("total." + std::string{kind == SymptomKind::passed ? "passed" : name(kind)});
   }
   for (std::size_t i = 0; i < kLatencyParts; ++i) ids.insert("split." + std::string{name(static_cast<LatencyPart>(i))});
+  for (const ProblemKind& kind : problem_kinds()) ids.insert("problem." + std::string{kind.metric});
   for (const std::string change : {"add-required", "remove-required", "make-required", "change-type"})
     ids.insert("reason.schema." + change);
   for (const std::string& kind : apptest::schedule_kinds()) ids.insert("test.schedule." + kind);

@@ -268,7 +268,8 @@ TEST_CASE("a lesson ends with its answer, unless it was changed", "[cli]") {
     return testing::run_cli(options).out;
   };
   const std::string text = summary({});
-  CHECK(std::count(text.begin(), text.end(), '\n') <= 35);
+  CHECK(text.find("\nTimeline") < text.find("\nMeasurements"));
+  CHECK(text.find("\nMeasurements") < text.find("\nResult"));
   CHECK(text.rfind("\n\n") == text.find("\n\n  Answer: "));
   CHECK(text.find(" == ") == std::string::npos);
   CHECK(summary({"--all"}).find(" == ") != std::string::npos);
