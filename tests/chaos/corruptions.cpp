@@ -35,6 +35,12 @@ void add_story_problem(sim::Result& result) {
   result.findings.back().kind = sim::SymptomKind::controller;
 }
 
+void enlarge_worst_problem(sim::Result& result) {
+  sim::Problem& problem = result.problems.at(0);
+  ++problem.unexplained;
+  problem.statement.set({"count", ++problem.total});
+}
+
 void remove_causes(sim::Result& result) {
   for (sim::Finding& finding : result.findings) finding.explanation.cause = sim::Cause::unknown;
 }
@@ -52,6 +58,9 @@ constexpr Corruption kCorruptions[] = {
     {.name = "event-after-the-end",
      .result = [](sim::Result& result) { first_loss(result).explanation.evidence.insert(result.events + 1); }},
     {.name = "extra-loss", .result = [](sim::Result& result) { ++first_loss(result).amount; }},
+    {.name = "larger-problem", .result = enlarge_worst_problem},
+    {.name = "extra-remainder", .result = [](sim::Result& result) { ++result.problems.at(0).unexplained; }},
+    {.name = "harm-without-entry", .result = [](sim::Result& result) { result.problems.at(0).metric = ""; }},
     {.name = "three-clauses", .result = lengthen_reasons},
     {.name = "problem-only-in-story", .result = add_story_problem},
     {.name = "empty-story", .result = [](sim::Result& result) { result.story.clear(); }},

@@ -16,6 +16,7 @@
 #include "sim/run/world/observer.hpp"
 #include "sim/scenario/reader/reader.hpp"
 #include "tests/chaos/corruptions.hpp"
+#include "tests/chaos/printed_table.hpp"
 #include "tests/chaos/properties.hpp"
 
 namespace kafkasim::chaos {
@@ -245,6 +246,7 @@ ExplanationCheck check_explanations(const std::string& file, Reruns reruns) {
       if (corruption().result != nullptr) corruption().result(*result);
       Properties properties{check};
       properties.evidence_is_in_the_trace(*result, trace);
+      check_printed_table(*result, check);
       properties.claims_hold(*result);
       properties.why_finds_story_problems(*result);
       properties.story_shows_why_problems(*result);

@@ -23,6 +23,7 @@ inline constexpr const char* kProperties[] = {
     "evidence",        // each event that a finding cites is in the trace
     "claims",          // the checker rejects no clause
     "numbers",         // the amounts of the findings equal the metrics
+    "table",           // the printed summary has its fixed rows, and its Result agrees with them
     "brief",           // a reason in the story has at most two clauses
     "story",           // `why` finds each problem that the story shows
     "why",             // the story shows each problem that `why` explains

@@ -17,6 +17,7 @@ import sys
 import tempfile
 
 import yaml
+from printed_table import measurements
 
 ROOT = pathlib.Path(__file__).resolve().parents[2]
 SECONDS = {"ns": 1e-9, "us": 1e-6, "ms": 1e-3, "s": 1, "min": 60, "h": 3600, "d": 86400}
@@ -58,22 +59,9 @@ def printed(text):
     return total, unit
 
 
-def summary_rows(text):
-    """{(client, label): [printed values]} of the table in a summary."""
-    rows, client = {}, None
-    for line in text.splitlines():
-        if heading := re.fullmatch(r"  (?:producer|group|share group) (\S+)", line):
-            client = heading[1]
-        elif not line.startswith("    "):
-            client = None
-        elif client and (row := re.fullmatch(r"    (\S.*?)  +([\d-].*?)(?:  +\(.*)?", line)):
-            rows[client, row[1]] = row[2].split(" / ")
-    return rows
-
-
 class Run:
     def __init__(self, folder, summary):
-        self.folder, self.summary = folder, summary_rows(summary)
+        self.folder, self.summary = folder, measurements(summary)
         self.result = json.loads((folder / "result.json").read_text())
         self.page = json.loads((folder / "page.json").read_text())
         self.shown = {label: one["value"] for label, one in self.result.get("shown_values", {}).items()}
@@ -94,10 +82,11 @@ class Run:
         highest = peak(samples)
         self.check(figure, place, highest <= (exact or 0) + within, exact, highest)
 
-    def in_summary(self, figure, client, label, *references):
-        for text, reference in zip(self.summary.get((client, label), []), references, strict=False):
-            if text != "-":
-                self.same(figure, f"summary, {label} of {client}", reference, *printed(text))
+    def in_summary(self, figure, client, label, reference):
+        """The reference covers the whole run, so a row with the start-up takes precedence."""
+        text = self.summary.get((client, f"{label} with start-up"), self.summary.get((client, label), "-"))
+        if text != "-":
+            self.same(figure, f"summary, {label} of {client}", reference, *printed(text))
 
     def scraped_lag(self):
         """{group: {time: [lag of each partition]}}"""
@@ -114,7 +103,7 @@ def compare_lag(run):
     if "mirror" in run.result:
         scraped.clear()  # a group may have left the first cluster, which is the one that is scraped
     for group, lag in run.result["lag"].items():
-        run.in_summary("lag", group, "consumer lag, max / at end of load", lag["max"])
+        run.in_summary("lag", group, "max consumer lag", lag["max"])
         run.same("lag", f"max(lag({group}))", lag["max"], run.shown.get(f"max(lag({group}))"))
         run.same("lag", f"lag({group})", lag["at_end"], run.shown.get(f"lag({group})"))
         run.same("lag", f"report, {group}", lag["max"], run.page["lag"][group]["max"])
@@ -182,8 +171,12 @@ def compare_outages(run):
         windows = [window["end_s"] - window["start_s"] for window in partition["windows"] if window["end_s"]]
         run.not_above("outage", f"windows of {name}", partition["unavailable_s"], windows, 1e-8)
     for producer in run.page["producers"]:
-        if (gap := run.shown.get(f"gap({producer})")) is not None:
-            run.in_summary("outage", producer, "longest write outage (gap)", gap)
+        gap = run.shown.get(f"gap({producer})")
+        if gap is not None and (text := run.summary.get((producer, "longest write outage"))):
+            outage, unit = printed(text)  # of the producer, or of its worst partition
+            run.not_above("outage", f"summary, {producer}", outage, [gap], unit)
+            if len(run.result["partitions"]) == 1:
+                run.in_summary("outage", producer, "longest write outage", gap)
     for cause in run.page["causes"]:
         amounts = [one["amount"] for one in run.result["findings"] if one["text"] == cause["headline"]]
         if cause["harm"] == "outage" and amounts:
@@ -200,11 +193,13 @@ def compare_pauses(run):
         longest = peak(pause["end_s"] - pause["start_s"] for rebalance in of["rebalances"]
                        for pause in rebalance["pauses"] if pause["end_s"] is not None)
         metric = run.shown.get(f"rebalance_pause({group})")
-        run.in_summary("pause", group, "longest partition pause (rebalance_pause)", metric)
+        run.in_summary("pause", group, "longest partition pause", metric)
         run.same("pause", f"report, {group}", metric, run.page["delivery"][group].get("pause"), PAGE_TIME)
         if metric is not None:
             run.not_above("pause", f"rebalances of {group}", metric, [longest], 1e-8)
-        whole = peak(float(row["end_s"]) - float(row["start_s"]) for row in rows if row["group"] == group)
+        since = (run.result.get("after_start_up", {}).get(group) or {}).get("from_s", 0)
+        whole = peak(float(row["end_s"]) - float(row["start_s"]) for row in rows
+                     if row["group"] == group and float(row["start_s"]) >= since)
         run.in_summary("pause", group, "longest pause including catch-up", whole)
 
 
@@ -214,8 +209,10 @@ def compare_latency(run):
             path = run.folder / "latency" / f"{kind}.{client}.hgrm"
             if of["count"] == 0 or not path.exists():
                 continue
-            run.in_summary("latency", client, f"{label} latency p50 / p99 / max",
-                           *(of[key] / 1000 for key in ("p50_ms", "p99_ms", "max_ms")))
+            is_separate = kind == "end_to_end" and (client, "latency with start-up max") in run.summary
+            row = "latency with start-up" if is_separate else f"{label} latency"
+            for statistic in ("p50", "p99", "max"):
+                run.in_summary("latency", client, f"{row} {statistic}", of[f"{statistic}_ms"] / 1000)
             longest, count = re.search(r"Max += +(\S+), Total count += +(\d+)", path.read_text()).groups()
             run.same("latency", f"maximum in {path.name}", of["max_ms"], float(longest), 0.001)
             run.same("latency", f"count in {path.name}", of["count"], int(count))

@@ -1,4 +1,4 @@
-// The rows of the summary's table: every metric of a run, with a weight that says how much it matters.
+// The rows of the section Measurements, with a table for each client.
 #pragma once
 
 #include <cstdint>
@@ -10,24 +10,36 @@
 
 namespace kafkasim::sim {
 
-struct MetricRow {
-  Message subject;  // the heading above the row, such as "group billing"; empty for the rows of `show`
-  Message label;
-  std::vector<std::string> cells{};  // one for each variant; "-" if it has no value
-  int weight = 0;
-  Message note{};        // printed after the values
-  bool problem = false;  // a value other than 0 is a problem
-  bool part = false;     // the row is a part of the total above it
-  bool required = false;  // the full summary shows it, whatever its weight is
+/// The counts and problems of several clients add up. For the other kinds, the highest value stands for all.
+enum class RowKind : std::uint8_t {
+  count,
+  problem,  // a count that should be 0
+  peak,
+  time,
+  part,    // of the time above it
+  shown,   // the scenario asks for it
+  remark,  // the label qualifies the rows above it, in the columns with the value 1
 };
 
-/// A row with at least this weight is never omitted. It reports a problem, or the scenario asks for it.
-inline constexpr int kAlwaysShown = 90;
+struct MetricRow {
+  Message label;
+  RowKind kind = RowKind::count;
+  bool visible = true;          // a hidden row keeps its values, because another column of its table may need the row
+  Message paired_label{};       // its label if it can share the line of the row above
+  Message note{};               // explains the label
+  std::vector<Value> values{};  // by column
+  std::vector<std::string> cells{};  // their texts; "-" if a value was not measured
+};
 
-/// A group has no consumer lag until it commits an offset. kafka-consumer-groups shows "-" then.
-bool has_lag(const LagFigures& lag);
+struct SummaryTable {
+  Message subject{};  // such as "group billing"; empty for the values of `show`
+  std::string client{};
+  std::vector<MetricRow> rows{};
+  std::vector<std::string> columns{};  // their headings; a single column needs none
+};
 
-/// Returns the rows for all variants. The instances of one client share a row, which shows their sum and range.
-std::vector<MetricRow> metric_rows(const std::vector<Result>& variants);
+/// Each run is a column. The instances of a client share a table. `details` adds the parts of latencies and pauses,
+/// and the figures that include the start-up.
+std::vector<SummaryTable> summary_tables(const std::vector<Result>& runs, bool details);
 
 }  // namespace kafkasim::sim

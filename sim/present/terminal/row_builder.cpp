@@ -1,103 +1,98 @@
 #include "sim/present/terminal/row_builder.hpp"
 
-#include <numeric>
-
 #include "sim/common/text/number_format.hpp"
-#include "sim/present/terminal/shown_rows.hpp"
 
 namespace kafkasim::sim {
-namespace {
 
-// Variants differ if the spread of a count is more than 1/10 of its maximum, or the spread of a time more than 1/2.
-constexpr std::int64_t kCountsDiffer = 10;
-constexpr std::int64_t kTimesDiffer = 2;
-
-std::string duration_cell(const std::vector<std::int64_t>& values) {
-  const auto [minimum, maximum] = std::minmax_element(values.begin(), values.end());
-  const std::string low = short_duration(Duration{*minimum}), high = short_duration(Duration{*maximum});
-  return low == high ? high : say("summary.cell.range", {{"low", low}, {"high", high}});
+void RowBuilder::begin(std::string_view subject, const std::string& client) {
+  const auto [place, is_new] = by_subject_.try_emplace(std::string{subject} + " " + client, tables_.size());
+  if (is_new) tables_.push_back({{subject, {{"name", client}}}, client});
+  table_ = place->second;
+  next_row_ = 0;
 }
 
-std::string count_cell(const std::vector<std::int64_t>& values) {
-  std::int64_t sum = 0;
-  for (const std::int64_t value : values) sum += value;
-  if (values.size() < 2 || sum == 0) return grouped(sum);
-  const auto [minimum, maximum] = std::minmax_element(values.begin(), values.end());
-  return say("summary.cell.total", {{"total", sum}, {"low", *minimum}, {"high", *maximum}});
+MetricRow& RowBuilder::add_value(const MetricRow& row, const Value& value) {
+  std::vector<MetricRow>& rows = tables_[table_].rows;
+  std::size_t tried = 0;
+  while (tried < rows.size() && rows[(next_row_ + tried) % rows.size()].label != row.label) ++tried;
+  if (tried < rows.size())
+    next_row_ = (next_row_ + tried) % rows.size();
+  else
+    rows.insert(rows.begin() + static_cast<std::ptrdiff_t>(next_row_), row)->values.assign(columns_, {});
+  MetricRow& shared = rows[next_row_++];
+  shared.visible = shared.visible || row.visible;
+  if (row.note) shared.note = row.note;
+  Value& cell = shared.values[column_];
+  bool comparable = false;
+  if (!cell.is_none() && (row.kind == RowKind::count || row.kind == RowKind::problem))
+    cell.number += value.number;
+  else if (cell.is_none() || less(cell, value, comparable))
+    cell = value;
+  return shared;
 }
 
-std::vector<std::string_view> metrics_of(const FigureRow& figure) {
-  std::vector<std::string_view> names{figure.metric.name, figure.display.related[0], figure.display.related[1]};
-  std::erase(names, std::string_view{});
-  return names;
+MetricRow& RowBuilder::add(const Message& label, RowKind kind, std::optional<std::int64_t> number, bool visible) {
+  Value value;
+  if (number)
+    value =
+        kind == RowKind::time || kind == RowKind::part ? Value::duration(Duration{*number}) : Value::integer(*number);
+  return add_value({label, kind, visible}, value);
 }
 
-}  // namespace
-
-bool RowBuilder::differ(const std::vector<std::int64_t>& values, bool durations) {
-  const auto [minimum, maximum] = std::minmax_element(values.begin(), values.end());
-  return (*maximum - *minimum) * (durations ? kTimesDiffer : kCountsDiffer) > *maximum;
+MetricRow& RowBuilder::add_time(const Message& label, Duration time, bool visible) {
+  return add(label, RowKind::time, time.count(), visible);
 }
 
-bool RowBuilder::has_expectation(const FigureRow& figure, const std::string& client) const {
-  for (const Result& result : variants_)
-    for (const ExpectationResult& expectation : result.expectations)
-      for (const std::string_view name : metrics_of(figure)) {
-        const std::size_t position = expectation.text.find(std::string{name} + "(" + client);
-        const bool starts_word =
-            position == 0 || (position != std::string::npos && expectation.text[position - 1] != '_');
-        if (position != std::string::npos && starts_word) return true;
-      }
-  return false;
+void RowBuilder::add_remark(std::string_view id, bool applies) { add({id}, RowKind::remark, applies ? 1 : 0, applies); }
+
+void RowBuilder::add_latency(std::string_view id, const LatencyFigures& latency, bool visible) {
+  const auto add_statistic = [&](const char* name, Duration time, bool paired) {
+    add_value({{id, {{"statistic", name}}},
+               RowKind::time,
+               visible,
+               paired ? Message{"summary.row.shown", {{"label", name}}} : Message{}},
+              latency.count > 0 ? Value::duration(time) : Value{});
+  };
+  add_statistic("p50", latency.p50, false);
+  add_statistic("p99", latency.p99, true);
+  add_statistic("max", latency.max, true);
 }
 
-void RowBuilder::add_values(const std::string& client, std::span<const FigureRow> rows,
-                            const std::vector<std::vector<FigureValues>>& values) {
-  for (std::size_t row = 0; row < rows.size(); ++row) {
-    if (rows[row].display.label == nullptr) continue;
-    std::vector<Cell> cells;
-    for (const std::vector<FigureValues>& instances : values) {
-      std::vector<std::int64_t>& cell = cells.emplace_back(1).front();
-      for (const FigureValues& instance : instances)
-        if (instance[row] || (rows[row].json != InJson::or_null && !rows[row].display.shows_unknown))
-          cell.push_back(instance[row].value_or(0));
+void RowBuilder::add_figures(std::span<const FigureRow> figures, std::span<const std::optional<std::int64_t>> values,
+                             std::string_view hidden) {
+  enum class Block : std::uint8_t { fixed, others, times };
+  for (const Block block : {Block::fixed, Block::others, Block::times})
+    for (std::size_t i = 0; i < figures.size(); ++i) {
+      const FigureRow& figure = figures[i];
+      const FigureDisplay& display = figure.display;
+      const bool is_fixed = display.presence != InSummary::if_not_zero, is_time = figure.unit == FigureUnit::duration;
+      if (display.label == nullptr || block != (is_time ? Block::times : is_fixed ? Block::fixed : Block::others))
+        continue;
+      const RowKind kind = is_time                              ? RowKind::time
+                           : figure.unit == FigureUnit::problem ? RowKind::problem
+                           : display.is_peak                    ? RowKind::peak
+                                                                : RowKind::count;
+      const std::int64_t number = values[i].value_or(0);
+      const bool is_hidden = hidden.find(" " + std::string{figure.key} + " ") != std::string_view::npos;
+      MetricRow& row =
+          add({display.label}, kind, figure.json == InJson::or_null || display.is_peak ? values[i] : number,
+              (is_fixed || number != 0) && !is_hidden);
+      if (display.presence == InSummary::paired) row.paired_label = row.label;
+      if (display.note != nullptr && number != 0) row.note = {display.note};
     }
-    add_cells({rows[row].display.label}, client, cells, rows[row]);
-  }
 }
 
-void RowBuilder::add_cells(const Message& label, const std::string& client, const std::vector<Cell>& cells,
-                           const FigureRow& figure) {
-  const FigureDisplay& display = figure.display;
-  const bool is_time = figure.unit == FigureUnit::duration;
-  MetricRow row{subject_, label};
-  std::vector<std::vector<std::int64_t>> sums(cells.front().size());  // by metric and variant
-  bool any = false;
-  for (const Cell& cell : cells) {
-    std::string text;
-    for (std::size_t f = 0; f < cell.size(); ++f) {
-      sums[f].push_back(std::accumulate(cell[f].begin(), cell[f].end(), std::int64_t{0}));
-      any = any || sums[f].back() != 0;
-      if (cell[f].empty()) continue;
-      text += (f > 0 ? " / " : "") + (is_time ? duration_cell(cell[f]) : count_cell(cell[f]));
+std::vector<SummaryTable> RowBuilder::take() {
+  for (SummaryTable& table : tables_)
+    for (MetricRow& row : table.rows) {
+      row.cells.clear();
+      for (const Value& value : row.values)
+        row.cells.push_back(value.is_none()                       ? "-"
+                            : value.kind == Value::Kind::duration ? short_duration(Duration{value.number})
+                            : value.kind == Value::Kind::integer  ? grouped(value.number)
+                                                                  : to_text(value));
     }
-    row.cells.push_back(text.empty() ? "-" : text);
-  }
-  if (!any && display.weight_if_zero == 0) return;
-  row.weight = any ? display.weight : display.weight_if_zero;
-  row.required = any && figure.closes_sum;
-  row.problem = figure.unit == FigureUnit::problem;
-  if (display.note != nullptr && (any || !row.problem)) row.note = {display.note};
-  const bool differs = std::any_of(sums.begin(), sums.end(),
-                                   [&](const std::vector<std::int64_t>& values) { return differ(values, is_time); });
-  if (const auto shown = shown_as(variants_, metrics_of(figure), client, sums.front()); shown && sums.size() == 1) {
-    rows_[*shown].note = row.note;
-    rows_[*shown].problem = row.problem;
-    return;
-  }
-  row.weight += differs ? 20 : 0;
-  row.weight += has_expectation(figure, client) ? 25 : 0;
-  rows_.push_back(std::move(row));
+  return std::move(tables_);
 }
 
 }  // namespace kafkasim::sim

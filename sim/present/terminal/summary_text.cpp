@@ -7,7 +7,6 @@
 #include "core/base/stable_order.hpp"
 #include "sim/common/text/number_format.hpp"
 #include "sim/present/terminal/coverage_text.hpp"
-#include "sim/present/terminal/metric_rows.hpp"
 #include "sim/present/terminal/outside_rows.hpp"
 #include "sim/present/terminal/style.hpp"
 #include "sim/record/result/coverage.hpp"
@@ -236,120 +235,6 @@ std::string closing(const std::vector<Result>& variants, const TextOptions& opti
   return text + commands_text({"summary.next"}, options.next, options);
 }
 
-// Least, median and most; of words and lists the one that comes most often.
-std::vector<std::string> over_seeds(std::vector<Value> values, Dimension dimension) {
-  const auto text = [dimension](const Value& value) {
-    const std::string shown = to_text(value);
-    return printable_line(is_count(shown) ? grouped(std::stoll(shown)) : shown) +
-           (value.is_number() ? unit_suffix(dimension) : "");
-  };
-  if (std::all_of(values.begin(), values.end(), [](const Value& value) { return value.is_number(); })) {
-    bool comparable = false;
-    std::sort(values.begin(), values.end(),
-              [&comparable](const Value& a, const Value& b) { return less(a, b, comparable); });
-    return {text(values.front()), text(values[(values.size() - 1) / 2]), text(values.back())};
-  }
-  std::map<std::string, std::size_t> often;
-  for (const Value& value : values) ++often[text(value)];
-  const auto most =
-      std::max_element(often.begin(), often.end(), [](const auto& a, const auto& b) { return a.second < b.second; });
-  if (often.size() == 1) return {most->first};
-  return {say("summary.seeds.most-common", {{"value", most->first}, {"count", most->second}, {"runs", values.size()}})};
-}
-
-// Least, median and most of the figures that matter, over all seeds; those that are always 0 are left out. Then what
-// the scenario asks for.
-std::string spread(const std::vector<Result>& results, const TextOptions& options) {
-  struct Figure {
-    const char* label;
-    std::int64_t (*of)(const Result&);
-    std::string (*shown)(std::int64_t);
-  };
-  static constexpr auto time = [](std::int64_t ns) { return short_duration(Duration{ns}); };
-  // While one partition was silent others were not.
-  const bool in_part = std::any_of(results.begin(), results.end(),
-                                   [](const Result& at) { return at.total["outage"] > at.total["gap"]; });
-  bool lag_is_separate = false;
-  for (const Result& result : results)
-    for (const auto& [name, after] : result.start_ups)
-      lag_is_separate = lag_is_separate || after.max_lag.value_or(0) < find_figures(result.lag, name)->max;
-  const Figure figures[] = {
-      {"summary.row.failed", [](const Result& at) { return at.total["failed"]; }, grouped},
-      {"summary.row.lost", [](const Result& at) { return at.total["lost"]; }, grouped},
-      {"summary.row.at-risk",
-       [](const Result& at) {
-         std::int64_t most = 0;
-         for (const auto& [name, records] : at.records) most = std::max(most, records["at_risk"]);
-         return at.has_broker_fault ? most : 0;
-       },
-       grouped},
-      {"summary.row.duplicated", [](const Result& at) { return at.total["duplicated"]; }, grouped},
-      {"summary.row.reordered", [](const Result& at) { return at.total["reordered"]; }, grouped},
-      {in_part ? "summary.row.partition-gap" : "summary.row.gap", [](const Result& at) { return at.total["outage"]; },
-       time},
-      {lag_is_separate ? "summary.row.later-max-lag" : "summary.row.max-lag",
-       [](const Result& at) {
-         std::int64_t most = -1;  // no group has a committed offset
-         for (const auto& [name, lag] : at.lag)
-           if (const auto* after = find_figures(at.start_ups, name); has_lag(lag))
-             most = std::max(most, after == nullptr ? lag.max : after->max_lag.value_or(-1));
-         return most;
-       },
-       [](std::int64_t lag) { return lag < 0 ? "-" : grouped(lag); }},
-  };
-  struct Row {
-    std::string label;
-    std::vector<std::string> cells;  // least, median, most; of what has no order one alone
-  };
-  std::vector<Row> rows;
-  for (const Figure& figure : figures) {
-    std::vector<std::int64_t> values;
-    for (const Result& result : results) values.push_back(figure.of(result));
-    std::sort(values.begin(), values.end());
-    if (values.back() <= 0) continue;
-    rows.push_back({say(figure.label), {}});
-    for (const std::int64_t value : {values.front(), values[(values.size() - 1) / 2], values.back()})
-      rows.back().cells.push_back(figure.shown(value));
-  }
-  for (std::size_t i = 0; i < results.front().shown.size(); ++i) {
-    std::vector<Value> values;
-    for (const Result& result : results) values.push_back(result.shown[i].measured);
-    const ShownValue& shown = results.front().shown[i];
-    rows.push_back({printable_line(shown.label), over_seeds(std::move(values), shown.dimension)});
-  }
-  // How near the expectations come to their limits.
-  for (const ExpectationResult& line : results.front().expectations) {
-    std::vector<Value> values;
-    for (const Result& result : results)
-      if (const auto found =
-              std::find_if(result.expectations.begin(), result.expectations.end(),
-                           [&](const auto& one) { return one.line == line.line && one.text == line.text; });
-          found != result.expectations.end() && found->measured.is_number())
-        values.push_back(found->measured);
-    const auto is_zero = [](const Value& value) { return value.number == 0; };
-    if (values.size() == results.size() && !std::all_of(values.begin(), values.end(), is_zero))
-      rows.push_back({printable_line(line.text), over_seeds(std::move(values), line.dimension)});
-  }
-  constexpr std::size_t kCell = 12;
-  const std::size_t room = options.columns - 2 - 3 * kCell;
-  std::size_t left = std::min<std::size_t>(36, room);
-  for (const Row& row : rows) left = std::max(left, std::min(width(row.label), room));
-  std::string text = "  " + pad_right("", left);
-  for (const char* column : {"summary.seeds.min", "summary.seeds.median", "summary.seeds.max"})
-    text += pad_left(say(column), kCell);
-  text += '\n';
-  for (const Row& row : rows) {
-    // The values follow the last row of the label.
-    const std::vector<std::string> lines = wrap(row.label, left);
-    for (std::size_t i = 0; i + 1 < lines.size(); ++i) text += "  " + lines[i] + "\n";
-    text += "  " + pad_right(lines.empty() ? "" : lines.back(), left);
-    for (const std::string& cell : row.cells)
-      text += " " + pad_left(cell, (row.cells.size() > 1 ? kCell : 3 * kCell) - 1);
-    text += '\n';
-  }
-  return text;
-}
-
 void join_lines(std::string& text) {
   std::replace(text.begin(), text.end(), '\n', ' ');
   text = printable(text);
@@ -470,65 +355,8 @@ std::string quiet_text(const Result& raw, const TextOptions& options) {
   return text + coverage_text({result}, options);
 }
 
-namespace {
-
-// Each expectation that fails for some seed, as it does for the first such seed, and for how many more.
-std::string failures_text(const std::vector<Result>& results, const TextOptions& options) {
-  std::map<std::pair<int, std::string>, std::size_t> failing;  // in how many runs
-  for (const Result& result : results)
-    for (const ExpectationResult& one : result.expectations) failing[{one.line, one.text}] += one.holds ? 0 : 1;
-  std::string text;
-  for (const Result& all : results) {
-    if (all.holds()) continue;
-    Result result = all;
-    std::erase_if(result.expectations, [&failing](ExpectationResult& one) {
-      const std::size_t runs = one.holds ? 0 : std::exchange(failing[{one.line, one.text}], 0);
-      if (runs > 1) one.place = say("summary.seeds.also-failed", {{"place", one.place}, {"count", runs - 1}});
-      return runs == 0;
-    });
-    if (result.expectations.empty()) continue;
-    const Message seed{text.empty() ? "summary.seeds.first-failure" : "summary.seed",
-                       {{"seed", std::to_string(result.seed)}}};
-    text += "  " + seed.text() + "\n" + expectations_text({shown_safely(std::move(result))}, options);
-  }
-  return text;
-}
-
-}  // namespace
-
-std::string seeds_text(const std::vector<Result>& results, const TextOptions& options) {
-  const Style style{options.coloured};
-  std::size_t failed = 0;
-  for (const Result& result : results) failed += result.holds() ? 0 : 1;
-  std::string text = style(Colour::bold, printable(results.front().scenario)) +
-                     (results.front().variant.empty() ? "" : " [" + results.front().variant + "]") + "\n";
-  text += spread(results, options);
-  const std::string seeds = std::to_string(results.front().seed) + ".." + std::to_string(results.back().seed);
-  // One run stands for all in what `--focus` has left out.
-  const Result* example = &results.front();
-  for (const Result& result : results)
-    if (result.coverage && !example->has_unjudged() && (result.has_unjudged() || example->coverage->pauses.empty()))
-      example = &result;
-  if (example->coverage)
-    text += "  " + say("summary.seed", {{"seed", std::to_string(example->seed)}}) + "\n" +
-            coverage_text({*example}, options);
-  if (failed == 0 && example->has_unjudged())
-    return text + "  " + style(Colour::yellow, say("summary.seeds.not-judged", {{"seeds", seeds}})) + "\n";
-  if (failed == 0) {
-    const bool any = !results.front().expectations.empty();
-    return text + "  " +
-           style(any ? Colour::green : Colour::plain,
-                 say(any ? "summary.seeds.passed" : "summary.seeds.no-checks", {{"seeds", seeds}})) +
-           "\n";
-  }
-  std::string list;
-  std::size_t listed = 0;
-  for (const Result& result : results)
-    if (!result.holds() && width(list) < 48) list += (listed++ == 0 ? "" : ", ") + std::to_string(result.seed);
-  Message which{"summary.seeds.failed", {{"seeds", seeds}, {"count", failed}, {"list", list}}};
-  if (listed < failed) which.set({"more", failed - listed});
-  for (const std::string& row : wrap(which.text(), options.columns - 2)) text += "  " + style(Colour::red, row) + "\n";
-  return text + failures_text(results, options);
+std::string run_expectations_text(Result result, const TextOptions& options) {
+  return expectations_text({shown_safely(std::move(result))}, options);
 }
 
 }  // namespace kafkasim::sim

@@ -14,7 +14,7 @@ struct TextOptions {
   std::size_t columns = 110;
   std::vector<SuggestedCommand> next{};
   bool whole_story = false;  // lesser events too
-  bool all_figures = false;  // not only those that differ or matter
+  bool all_figures = false;  // also the details, and each of many clients
   bool lesson = false;       // the short form, which ends with the answer; only for a lesson whose checks all hold
   bool unicode = false;      // the charts may use block characters
 };
@@ -25,7 +25,7 @@ std::string summary_text(const std::vector<Result>& variants, const TextOptions&
 /// One line, then the expectations that fail, with the place where they stand.
 std::string quiet_text(const Result& result, const TextOptions& options);
 
-/// One line per seed, then the first one that fails, with what failed.
+/// The measurements over all seeds, and the expectations that fail. seeds_text.cpp defines it.
 std::string seeds_text(const std::vector<Result>& results, const TextOptions& options);
 
 /// Commands to try, below each other; what has no room beside `label` goes on in the next row, to be pasted as it is.
@@ -50,6 +50,8 @@ std::string result_text(const std::vector<Result>& variants, const TextOptions& 
 /// summary_table.cpp
 std::string table_text(const std::vector<Result>& variants, const TextOptions& options);
 
+/// The expectations of one run, with their values.
+std::string run_expectations_text(Result result, const TextOptions& options);
 /// The line that mentions `start: warm`, if one of the runs needs it.
 std::string warm_start_text(const std::vector<Result>& results, const TextOptions& options);
 

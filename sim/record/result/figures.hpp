@@ -31,14 +31,18 @@ struct FigureMetric {
   std::string_view word{};  // its argument after the subject
 };
 
-/// How the summary shows a figure. It prefers the rows with the highest weight, and omits those with the weight 0.
+enum class InSummary : std::uint8_t {
+  if_not_zero,
+  fixed,   // also if it is 0
+  paired,  // fixed, and on the line of the fixed figure before it if there is room
+};
+
+/// How the summary shows a figure.
 struct FigureDisplay {
   const char* label = nullptr;  // a message id; without one, the summary has no row
-  int weight_if_zero = 0, weight = 0;
+  InSummary presence = InSummary::if_not_zero;
   const char* note = nullptr;  // a message id
-  /// An expectation on the figure's own metric or on one of these adds weight.
-  std::array<std::string_view, 2> related{};
-  bool shows_unknown = false;  // an unknown value is "-" instead of 0, as with InJson::or_null
+  bool is_peak = false;        // the values of several clients do not add up, and an unknown value is "-" instead of 0
 };
 
 struct FigureRow {
@@ -47,7 +51,6 @@ struct FigureRow {
   FigureUnit unit = FigureUnit::count;
   InJson json = InJson::always;
   FigureDisplay display{};
-  bool closes_sum = false;  // it is a class of the records, so the summary shows it unless it is 0
 };
 
 /// The row of `Table` with a key. A key that the table lacks does not compile.

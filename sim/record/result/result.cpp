@@ -166,7 +166,6 @@ class Filler {
       subject.group = spec.name;
       DeliveryFigures delivery;
       (spec.share() ? share_groups : groups).read(view_, verdict_, subject, delivery.values);
-      delivery.set("committed_unprocessed", delivery["never_processed"]);
       delivery.abandoned = history->abandoned();
       for (const auto& [tp, meter] : history->gap_by_partition)
         delivery.waited = std::max(delivery.waited, meter.longest(view_.now()));

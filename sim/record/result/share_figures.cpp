@@ -26,16 +26,13 @@ ShareGroupFigures share_figures(const View& view, const GroupSpec& group, Delive
   const auto has_key = [](const auto& latest) { return !latest.first.second.empty(); };
   if (std::none_of(history.latest_done.begin(), history.latest_done.end(), has_key))
     delivery.set("processed_out_of_order", 0);
-  std::int64_t archived = 0;
   for (const auto& [tp, partition] : view.share_history(group.name)->partitions) {
     const std::int64_t acquired =
         share_partition_of(view, group.name, tp).value_or(core::SharePartitionView{}).acquired;
     figures.partitions.emplace_back(view.names().name(tp),
                                     SharePartitionFigures{partition.start_offset(), acquired, partition.archived.size(),
                                                           GroupProgress{view, group.name}.lag(LagKind::committed, tp)});
-    archived += archived_unprocessed(history, tp, partition, partition.archived);
   }
-  delivery.set("committed_unprocessed", delivery["never_processed"] - archived);
   return figures;
 }
 

@@ -1,0 +1,226 @@
+#include "tests/chaos/printed_table.hpp"
+
+#include <algorithm>
+#include <map>
+
+#include "sim/common/text/number_format.hpp"
+#include "sim/present/terminal/summary_text.hpp"
+#include "tests/chaos/properties.hpp"
+
+namespace kafkasim::chaos {
+namespace {
+
+constexpr std::size_t kPrintedColumns = 80;
+
+struct PrintedFigure {
+  std::string_view metric;  // of its problem
+  const char* label;        // the message "summary.row.LABEL"
+  bool needs_entry = true;  // unless it is 0, or a time below 1 s
+  const char* statistic = "";
+};
+
+constexpr PrintedFigure kPrintedFigures[] = {
+    {"lost", "lost"},
+    {"failed", "failed"},
+    {"not_taken", "not-taken"},
+    {"failed_in_log", "failed-in-log"},
+    {"indeterminate", "indeterminate", false},
+    {"duplicated", "duplicated"},
+    {"reordered", "reordered"},
+    {"split_keys", "split-keys"},
+    {"outage", "gap"},
+    {"max_latency", "produce-latency", false, "max"},
+    {"median_latency", "produce-latency", false, "p50"},
+    {"never_processed", "never-processed"},
+    {"given_up", "given-up"},
+    {"skipped", "skipped"},
+    {"before_start", "before-start", false},
+    {"deleted_before_start", "deleted-before-start", false},
+    {"redelivered", "redelivered"},
+    {"processed_again", "processed-again", false},
+    {"processed_out_of_order", "processed-out-of-order", false},
+    {"aborted_reads", "aborted-reads"},
+    {"unread", "unread", false},
+    {"pause", "pause"},
+    {"max_end_to_end", "end-to-end", false, "max"},
+    {"median_end_to_end", "end-to-end", false, "p50"},
+    {"delivery_gap", "delivery-gap", false},
+    {"twice", "effect-twice"},
+    {"unfounded", "effect-aborted"},
+    {"missing", "effect-missing"},
+    {"overcounted", "overcounted"},
+    {"undercounted", "undercounted"},
+};
+
+std::string printed_label(const std::string& id, const char* statistic = "") {
+  return sim::say("summary.row." + id, {{"statistic", statistic}});
+}
+
+// The parts that are not blank, without their leading blanks.
+std::vector<std::string> printed_parts(const std::string& text, const std::string& separator) {
+  std::vector<std::string> parts;
+  for (std::size_t at = 0; (at = text.find_first_not_of(' ', at)) != std::string::npos;) {
+    parts.push_back(text.substr(at, text.find(separator, at) - at));
+    at += parts.back().size() + separator.size();
+  }
+  return parts;
+}
+
+std::string without_blanks(std::string text) {
+  std::erase(text, ' ');
+  return text;
+}
+
+// Parses the text of a summary.
+struct PrintedSummary {
+  explicit PrintedSummary(const std::string& text) {
+    std::string section;
+    for (std::size_t at = 0, end = 0; (end = text.find('\n', at)) != std::string::npos; at = end + 1) {
+      const std::string line = text.substr(at, end - at);
+      if (line.empty() ? section == "Result" : line[0] != ' ') section = line;
+      if (line.empty() || (section != "Timeline" && section != "Measurements" && section != "Result")) continue;
+      if (sim::width(line) > kPrintedColumns) wide_lines.push_back(line);
+      if (section == "Result") entries += without_blanks(line);
+      if (section == "Measurements") read_table_line(line);
+    }
+  }
+
+  std::map<std::string, std::map<std::string, std::string>> cells;  // by client and label
+  std::string entries;                                              // the section Result, without blanks
+  std::vector<std::string> wide_lines;
+  bool is_folded = false;
+
+ private:
+  void read_table_line(const std::string& line) {
+    const std::size_t indent = line.find_first_not_of(' ');
+    const std::vector<std::string> fields = printed_parts(line, "  ");
+    is_folded = is_folded || line.find(sim::say("summary.note.unfold")) != std::string::npos;
+    if (indent == 2 || indent > 7) return read_heading(line, fields, indent == 2);
+    if (indent != 4 && indent != 5) return;  // a note, or a part of a time
+    label_ = (indent == 4 ? "" : label_ + " ") + fields[0];
+    std::vector<std::string> labels = printed_parts(label_, " / ");
+    if (labels[0].ends_with("p50"))
+      for (std::size_t i = 1; i < labels.size(); ++i) labels[i].insert(0, labels[0], 0, labels[0].size() - 3);
+    for (std::size_t column = 0; column < clients_.size() && column + 1 < fields.size(); ++column) {
+      const std::vector<std::string> values = printed_parts(fields[column + 1], " / ");
+      for (std::size_t i = 0; i < std::min(labels.size(), values.size()); ++i)
+        cells[clients_[column]][labels[i]] = values[i];
+    }
+  }
+
+  // The first part of a long name is in the line above, and ends in the same column.
+  void read_heading(const std::string& line, const std::vector<std::string>& fields, bool has_subject) {
+    clients_.clear();
+    for (std::size_t i = 0, end = 0; i < fields.size(); ++i) {
+      end = line.find(fields[i], end) + fields[i].size();
+      const std::string upper = end <= above_.size() ? above_.substr(0, end) : "";
+      if (i > 0 || !has_subject) clients_.push_back(upper.substr(upper.rfind(' ') + 1) + fields[i]);
+    }
+    if (clients_.empty()) clients_ = {line.substr(line.rfind(' ') + 1)};
+    above_ = has_subject ? "" : line;
+  }
+
+  std::vector<std::string> clients_;
+  std::string label_, above_;
+};
+
+class PrintedTableCheck {
+ public:
+  PrintedTableCheck(const sim::Result& result, ExplanationCheck& check) : result_{result}, check_{check} {}
+
+  void run(bool all_figures) {
+    PrintedSummary summary{sim::summary_text({result_}, {.columns = kPrintedColumns, .all_figures = all_figures})};
+    require(summary.wide_lines.empty(), "too wide: " + sim::joined(summary.wide_lines));
+    if (summary.is_folded && !all_figures) return run(true);
+    fixed_rows_are_there(summary);
+    for (const sim::Problem& problem : result_.problems) total_is_in_the_table(summary, problem);
+    for (auto& [client, row] : summary.cells)
+      for (const PrintedFigure& figure : kPrintedFigures)
+        if (const std::string& cell = row[printed_label(figure.label, figure.statistic)];
+            figure.needs_entry && is_harm(cell))
+          require(has_entry(summary, client, figure.metric, cell),
+                  "Result has no entry for " + std::string{figure.metric} + " of " + client + ", " + cell);
+  }
+
+ private:
+  // A time that is printed as 1 s can be slightly shorter.
+  static bool is_harm(const std::string& cell) {
+    return cell.find_first_not_of("0- s") != std::string::npos && cell != "1 s" && !cell.ends_with("ms") &&
+           !cell.ends_with("us");
+  }
+
+  void require(bool holds, const std::string& problem) {
+    check_.compared.emplace_back("table");
+    if (!holds) check_.problems.push_back(violation("table", problem));
+  }
+
+  void fixed_rows_are_there(PrintedSummary& summary) {
+    const auto has_rows = [&](const std::string& name, std::initializer_list<const char*> ids) {
+      const std::string client = name.substr(0, name.find('/'));
+      for (const char* id : ids) {
+        bool found = true;
+        for (const char* statistic : {"p50", "p99", "max"})
+          found = found && summary.cells[client].contains(printed_label(id, statistic));
+        require(found, client + " lacks the row " + id);
+      }
+    };
+    for (const auto& [name, figures] : result_.records)
+      if (figures["sent"] > 0)
+        has_rows(name, {"acked", "failed", "lost", "duplicated", "reordered", "gap", "produce-latency"});
+    for (const auto& [name, figures] : result_.delivery) {
+      has_rows(name, {"delivered", "redelivered", "max-lag", "final-lag", "end-to-end"});
+      if (!figures.share) has_rows(name, {"rebalances", "pause"});
+    }
+    for (const auto& [name, figures] : result_.effects)
+      has_rows(name, {"effect-once", "effect-twice", "effect-missing"});
+    for (const auto& [name, figures] : result_.senders) has_rows(name, {"acked", "failed", "lost"});
+    for (const auto& [name, figures] : result_.receivers) has_rows(name, {"delivered", "redelivered", "processed"});
+  }
+
+  void total_is_in_the_table(PrintedSummary& summary, const sim::Problem& problem) {
+    const std::string statement = problem.statement.text();
+    std::int64_t sum = problem.unexplained;
+    for (const sim::ProblemPart& part : problem.parts) sum += part.amount;
+    if (problem.is_sum)
+      require(sum == problem.total && problem.unexplained >= 0,
+              "the parts are " + sim::grouped(sum) + ": " + statement);
+    if (problem.metric.empty()) return;
+    std::string cell;
+    for (const PrintedFigure& figure : kPrintedFigures)
+      if (figure.metric == problem.metric)
+        cell = summary.cells[problem.client][printed_label(figure.label, figure.statistic)];
+    const std::string total =
+        is_time(problem.kind) ? sim::short_duration(Duration{problem.total}) : sim::grouped(problem.total);
+    require(cell == total, "the table has '" + cell + "': " + statement);
+  }
+
+  // Result names only the worst clients of a problem, so the others must have their entry with --metrics all.
+  bool has_entry(const PrintedSummary& summary, const std::string& client, std::string_view metric,
+                 const std::string& cell) const {
+    bool has_worse_client = false;
+    for (const sim::Problem& problem : result_.problems) {
+      if (problem.metric != metric) continue;
+      has_worse_client = has_worse_client || problem.client != client;
+      const std::string statement = problem.statement.text();
+      if (problem.client != client || statement.find(cell) == std::string::npos) continue;
+      const auto is_in = [&](const PrintedSummary& printed) {
+        return printed.entries.find(without_blanks(statement)) != std::string::npos ||
+               printed.entries.find(without_blanks(problem.statement.sentence())) != std::string::npos;
+      };
+      return is_in(summary) ||
+             (has_worse_client && is_in(PrintedSummary{sim::result_text({result_}, {.all_figures = true})}));
+    }
+    return false;
+  }
+
+  const sim::Result& result_;
+  ExplanationCheck& check_;
+};
+
+}  // namespace
+
+void check_printed_table(const sim::Result& result, ExplanationCheck& check) {
+  PrintedTableCheck{result, check}.run(false);
+}
+
+}  // namespace kafkasim::chaos
