@@ -62,7 +62,8 @@ class ProblemFigures {
     }
     for (const auto& [name, figures] : result_.receivers) {
       begin(name, "problem.of-receivers", figures["delivered"] + figures["unread"]);
-      add("processed_again", figures["processed_again"]);
+      add("processed_again", figures["processed_again"] == figures["redelivered"] ? 0 : figures["processed_again"]);
+      add("redelivered", figures["redelivered"]);
       add("processed_out_of_order", figures.keyed ? figures["processed_out_of_order"] : 0);
       add("unread", figures["unread"]);
     }
@@ -120,7 +121,8 @@ class ProblemFigures {
     add("pause", later.pause.count());
     Message& qualifier = add("max_end_to_end", later.latency.max.count()).qualifier;
     if (figures["redelivered"] > 0) qualifier = {"problem.with-redeliveries"};
-    if (whole != nullptr && whole->max > later.latency.max) qualifier = {"problem.after-start-up"};
+    if (whole != nullptr && whole->max > later.latency.max)
+      qualifier = {"problem.after-start-up", {{"rest", qualifier}}};
     add("median_end_to_end", later.latency.p50.count());
     add("delivery_gap", figures.waited.count());
   }

@@ -162,6 +162,8 @@ class ProblemList {
     if (result_.cut_off && problem.metric == "unread")  // records are in flight
       return problem.total * (result_.simulated / 1s) > result_.total["sent"];
     if (!is_time(problem.kind)) return true;
+    if (problem.metric == "delivery_gap" && is_start_up_wait(result_, problem.client, Duration{problem.total}))
+      return false;
     const bool is_unusual = !own.empty() && result_.findings[own.front()].weight > 0;
     const bool is_longer =
         own.empty() ? waits_[problem.client].empty() : !repeats_a_wait(problem.client, result_.findings[own.front()]);

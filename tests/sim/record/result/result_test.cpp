@@ -40,6 +40,7 @@ TEST_CASE("the result document, whole", "[report]") {
     {"at_s": 18.655000000, "kind": "good", "text": "writes resume after 8.6 s", "why": null, "id": null, "event": null, "cause": null, "lesser": false, "variants": [], "message": {"id": "story.note", "args": {"text": "writes resume after 8.6 s"}}, "reason": null}
   ],
   "findings": [],
+  "problems": [],
   "records": {
     "checkout": {
       "sent": 60000,
