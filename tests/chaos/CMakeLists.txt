@@ -1,7 +1,7 @@
 # Drawn scenarios, swarm style. These tests take the first seeds, and tests/soak draws fresh ones.
 kafkasim_test_program(kafkasim_chaos
   applications.cpp clients.cpp control_plane.cpp corruptions.cpp draft.cpp explanations.cpp failovers.cpp faults.cpp
-  features.cpp main.cpp printed_table.cpp properties.cpp scenario.cpp)
+  features.cpp main.cpp printed_table.cpp properties.cpp scenario.cpp timeline_property.cpp)
 
 set(here ${CMAKE_CURRENT_SOURCE_DIR})
 kafkasim_test(chaos kafkasim_chaos --seeds 1..16)

@@ -41,6 +41,10 @@ void enlarge_worst_problem(sim::Result& result) {
   problem.statement.set({"count", ++problem.total});
 }
 
+void hide_story_lines(sim::Result& result, sim::StoryKind kind) {
+  for (sim::StoryLine& line : result.story) line.minor = line.minor || line.kind == kind;
+}
+
 void remove_causes(sim::Result& result) {
   for (sim::Finding& finding : result.findings) finding.explanation.cause = sim::Cause::unknown;
 }
@@ -63,7 +67,15 @@ constexpr Corruption kCorruptions[] = {
     {.name = "harm-without-entry", .result = [](sim::Result& result) { result.problems.at(0).metric = ""; }},
     {.name = "three-clauses", .result = lengthen_reasons},
     {.name = "problem-only-in-story", .result = add_story_problem},
-    {.name = "empty-story", .result = [](sim::Result& result) { result.story.clear(); }},
+    {.name = "story-without-findings",
+     .result =
+         [](sim::Result& result) {
+           for (sim::StoryLine& line : result.story) line.findings.clear();
+         }},
+    {.name = "hidden-elections",
+     .result = [](sim::Result& result) { hide_story_lines(result, sim::StoryKind::election); }},
+    {.name = "hidden-rebalances",
+     .result = [](sim::Result& result) { hide_story_lines(result, sim::StoryKind::group); }},
     {.name = "no-causes", .result = remove_causes},
     {.name = "blames-last-entry", .result = blame_last_entry},
     {.name = "blames-harmless-fault", .disturbed = blame_last_entry},

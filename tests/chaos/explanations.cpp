@@ -18,6 +18,7 @@
 #include "tests/chaos/corruptions.hpp"
 #include "tests/chaos/printed_table.hpp"
 #include "tests/chaos/properties.hpp"
+#include "tests/chaos/timeline_property.hpp"
 
 namespace kafkasim::chaos {
 namespace {
@@ -32,10 +33,13 @@ struct TracedEvents final : sim::EventObserver {
   void executing(const sim::World& /*world*/, std::uint64_t number, const sim::Event& /*event*/) override {
     numbers.push_back(number);
   }
-  void noted(const sim::World& /*world*/, sim::HostIndex /*who*/, const Note& /*note*/) override {}
+  void noted(const sim::World& world, sim::HostIndex /*who*/, const Note& note) override {
+    timeline.noted(world, note);
+  }
   bool has(std::uint64_t number) const { return std::binary_search(numbers.begin(), numbers.end(), number); }
 
   std::vector<std::uint64_t> numbers;
+  TimelineProperty timeline;
 };
 
 struct InvalidScenario : std::runtime_error {
@@ -176,6 +180,12 @@ class Properties {
       }
   }
 
+  void timeline_is_complete(const Result& result, const TracedEvents& trace) {
+    check_.compared.emplace_back("timeline");
+    for (const std::string& event : trace.timeline.omissions(result))
+      require("timeline", false, "the timeline lacks " + event);
+  }
+
   // Each fault that the history of lost, duplicated or reordered records names changes the finding's metric.
   void blamed_entries_matter(const sim::Scenario& scenario, const Result& result) {
     std::map<std::size_t, std::optional<Result>> runs;
@@ -250,6 +260,7 @@ ExplanationCheck check_explanations(const std::string& file, Reruns reruns) {
       properties.claims_hold(*result);
       properties.why_finds_story_problems(*result);
       properties.story_shows_why_problems(*result);
+      properties.timeline_is_complete(*result, trace);
       if (reruns == Reruns::none) continue;
       properties.blamed_entries_matter(*scenario, *result);
       if (reruns == Reruns::all) properties.harmless_faults_change_nothing(sim::read_file(file));

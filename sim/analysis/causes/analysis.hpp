@@ -9,16 +9,9 @@
 
 namespace kafkasim::sim {
 
-struct Verb;
-
 /// Fills `result.findings`, in the order of time. It also sets `affected` in `result.effects` and adds to `compacted`
 /// in `result.delivery`, so call it once. The metrics in `result` must be complete.
-///
-/// Returns the lines about delays that began after a fault and are no finding.
-std::vector<StoryLine> analyze(const FactIndex& index, Result& result);
-
-/// Whether the summary shows the effects of an entry with this verb under it.
-bool starts_effects(const Verb& verb);
+void analyze(const FactIndex& index, Result& result);
 
 /// Returns the story lines of the findings whose Finding::weight (their priority in the story) is above 0, the highest
 /// weight first. Findings about the same wait share a line.

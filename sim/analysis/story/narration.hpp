@@ -22,8 +22,8 @@ struct Narration {
   const Result& result;  // its metrics
   std::vector<StoryLine> lines;
 
-  /// Appends a line. See StoryLine for `weight`. The reference is valid until the next call.
-  StoryLine& add(Stamp stamp, StoryKind kind, int weight, Message message, Message reason = {});
+  /// Appends a line. The reference is valid until the next call.
+  StoryLine& add(Stamp stamp, StoryKind kind, Message message, Message reason = {});
   /// The event in which the impairment began, or 0.
   std::uint64_t event_of(ImpairmentId impairment) const;
   /// Whether the topic is one of Kafka's own, such as __consumer_offsets.
@@ -31,9 +31,6 @@ struct Narration {
 };
 
 /// Each of these functions adds the lines about one part of the run.
-/// Sets the roles of the ordered lines, and requires each fault with its main effects or with a line that it had none.
-void group_under_faults(std::vector<StoryLine>& lines, const std::vector<Finding>& findings);
-
 void narrate_timeline(Narration& story);
 void narrate_brokers(Narration& story);
 void narrate_controllers(Narration& story);
@@ -79,6 +76,8 @@ Message registration_failure(const FactIndex& index, const Impairment& halt);
 MessageArgument present_if(bool condition, MessageArgument argument);
 /// The argument "until". It is absent if `last` is less than a second after `first`.
 MessageArgument until_argument(Instant first, Instant last);
+/// The argument "by". It is absent if the timeline would print about the same time for `first` and `last`.
+MessageArgument by_argument(Instant first, Instant last);
 /// The first clause of a message. For a decision, this omits its impairment or activity.
 Message first_clause(const Message& message);
 /// The clauses of all messages, each once. Clauses that differ only in one name become one.
@@ -104,19 +103,5 @@ std::vector<std::vector<Item>> bursts_of(const std::vector<Item>& items, Duratio
   }
   return bursts;
 }
-
-/// A line, of one story or of several, that competes for the limited number of rows.
-struct Candidate {
-  int weight = 0;
-  std::size_t rows = 1;
-  std::vector<std::size_t> causes{};   // candidates that are shown if this one is
-  std::vector<std::size_t> similar{};  // also shown with it: its line in other variants, with other numbers
-  bool excluded = false;               // never shown
-};
-/// Returns for each candidate whether it is shown. It takes the highest weights first until `rows` are used. The result
-/// can exceed `rows`, because related candidates and those with kAlwaysShownWeight are shown too.
-std::vector<bool> select_lines(const std::vector<Candidate>& candidates, std::size_t rows);
-/// The rows that the line takes on a terminal of the usual width.
-std::size_t rows_of(const StoryLine& line);
 
 }  // namespace kafkasim::sim

@@ -1,23 +1,23 @@
-// Orders the lines, folds repeats and selects the lines that are shown by default.
+// Collects and orders the lines of a run, and compares those of variants.
 #include "sim/analysis/story/story.hpp"
 
 #include <algorithm>
 #include <limits>
-#include <map>
 #include <tuple>
 #include <utility>
 
 #include "core/base/stable_order.hpp"
 #include "sim/analysis/causes/share_groups.hpp"
 #include "sim/analysis/story/narration.hpp"
-#include "sim/common/text/number_format.hpp"
-#include "sim/record/result/reasons.hpp"
 #include "sim/scenario/model/control_verbs.hpp"
 
 namespace kafkasim::sim {
 namespace {
 
-constexpr int kImportant = 80;  // a weight
+// These kinds of line are details. So are the steps of a group's start-up, and the log tails of internal topics.
+constexpr std::string_view kMinorLines[] = {"story.condition-met",  "story.disconnect",
+                                            "story.caught-up",      "story.caught-up-after-pause",
+                                            "story.share.assigned", "story.share.unassigned"};
 
 // A line without an event comes after the events of its time.
 auto line_position(const StoryLine& line) {
@@ -37,33 +37,6 @@ void sort_names(Message& message) {
   }
 }
 
-// Of lines that differ only in their numbers, the first one counts the others.
-void fold_repeats(std::vector<StoryLine>& lines, const std::vector<Finding>& findings) {
-  // Waits with one cause are similar, although their states have other intervals.
-  const auto is_wait = [&](const StoryLine& line) {
-    return !line.findings.empty() && is_time(findings[line.findings.front()].kind);
-  };
-  std::map<std::tuple<StoryKind, bool, Cause, std::string>, std::vector<StoryLine*>> by_key;
-  for (StoryLine& line : lines)
-    if (line.entry.empty())
-      by_key[{line.kind, line.weight >= kImportant,
-              line.findings.empty() ? Cause::unknown : findings[line.findings.front()].explanation.cause,
-              line.message.key() + (is_wait(line) ? "" : line.reason.key())}]
-          .push_back(&line);
-  for (const auto& [key, series] : by_key) {
-    StoryLine& first = *series.front();
-    const std::size_t least = first.kind == StoryKind::election || first.kind == StoryKind::cut ? 3 : 4;
-    if (series.size() < least) continue;
-    first.repeats = std::ssize(series) - 1;
-    first.last_repeat = series.back()->at;
-    for (std::size_t i = 1; i < series.size(); ++i) {
-      series[i]->repeated = true;
-      for (const std::size_t finding : series[i]->findings)
-        if (!has_element(first.findings, finding)) first.findings.push_back(finding);
-    }
-  }
-}
-
 // The line of the event that met the condition of a `wait` gets its id. Without such a line, the `wait` gets its own.
 void name_waits(Narration& story) {
   for (const ActionFact& action : story.index.facts.actions) {
@@ -74,39 +47,20 @@ void name_waits(Narration& story) {
     });
     if (met == story.lines.end()) {
       story
-          .add(action.stamp, StoryKind::action, 30,
+          .add(action.stamp, StoryKind::action,
                {"story.condition-met", {{"condition", entry.get<verbs::Wait>().condition.text}}})
           .entry = entry.id;
       continue;
     }
     met->entry = entry.id;
-    met->weight = std::min(100, met->weight + 5);
-  }
-}
-
-// If all consequences of a decisive line are left out, its heaviest one stays too. This holds for the first few only.
-void keep_consequences(const std::vector<Candidate>& candidates, std::vector<bool>& kept) {
-  constexpr int kMostAdded = 2;
-  int added = 0;
-  for (std::size_t i = 0; i < candidates.size() && added < kMostAdded; ++i) {
-    if (!kept[i] || candidates[i].weight < kAlwaysShownWeight) continue;
-    std::size_t heaviest = i;
-    bool shown = false;
-    for (std::size_t j = 0; j < candidates.size(); ++j) {
-      if (candidates[j].excluded || !has_element(candidates[j].causes, i)) continue;
-      shown = shown || kept[j];
-      if (heaviest == i || candidates[j].weight > candidates[heaviest].weight) heaviest = j;
-    }
-    if (shown || heaviest == i || candidates[heaviest].weight < kImportant) continue;
-    kept[heaviest] = true;
-    ++added;
   }
 }
 
 }  // namespace
 
-StoryLine& Narration::add(Stamp stamp, StoryKind kind, int weight, Message message, Message reason) {
-  StoryLine& line = lines.emplace_back(StoryLine{stamp.at, kind, std::move(message), std::move(reason), weight});
+StoryLine& Narration::add(Stamp stamp, StoryKind kind, Message message, Message reason) {
+  StoryLine& line = lines.emplace_back(StoryLine{stamp.at, kind, std::move(message), std::move(reason)});
+  line.minor = std::count(std::begin(kMinorLines), std::end(kMinorLines), line.message.id()) > 0;
   line.event = line.last_event = stamp.event;
   return line;
 }
@@ -123,6 +77,8 @@ MessageArgument present_if(bool condition, MessageArgument argument) {
 }
 
 MessageArgument until_argument(Instant first, Instant last) { return {"until", last < first + 1s ? kNever : last}; }
+
+MessageArgument by_argument(Instant first, Instant last) { return {"by", last < first + 100ms ? kNever : last}; }
 
 Message first_clause(const Message& message) {
   return message.id() == "clauses" ? message.find("parts")->messages.front() : message;
@@ -168,9 +124,6 @@ std::vector<StoryLine> narrate(const FactIndex& index, const Result& result, std
   fold_repeats(lines, result.findings);
   if (const std::string& variant = index.view.scenario().variant; !variant.empty())
     for (StoryLine& line : lines) line.variants = {variant};
-  else if (index.view.outside() == nullptr)
-    group_under_faults(lines, result.findings);
-  mark_minor(lines, kDefaultStoryRows);
   return lines;
 }
 
@@ -178,55 +131,25 @@ bool covers_event(const StoryLine& line, std::uint64_t event) {
   return event != 0 && (line.event == event || (line.event < event && event <= line.last_event));
 }
 
-std::size_t rows_of(const StoryLine& line) {
-  constexpr std::size_t kColumns = 96;
-  std::size_t columns = width(line.text());
-  if (line.reason) columns += 4 + width(reason_text(line.reason));
-  if (!line.entry.empty()) columns += 5 + width(line.entry);
-  return 1 + columns / (kColumns + 1);
-}
-
-std::vector<bool> select_lines(const std::vector<Candidate>& candidates, std::size_t rows) {
-  std::vector<std::size_t> order;
-  std::size_t wanted = 0, used = 0;
-  for (std::size_t i = 0; i < candidates.size(); ++i) {
-    if (candidates[i].excluded) continue;
-    order.push_back(i);
-    wanted += candidates[i].rows;
-  }
-  // Among lines of equal weight the earlier ones stay, because they explain the later ones.
-  stable_order(order, [&](std::size_t a, std::size_t b) { return candidates[a].weight > candidates[b].weight; });
-  std::vector<bool> kept(candidates.size(), false);
-  for (const std::size_t i : order) {
-    if (wanted > rows && used >= rows && candidates[i].weight < kAlwaysShownWeight) break;
-    std::vector<std::size_t> open{i};
-    while (!open.empty()) {
-      const std::size_t next = open.back();
-      open.pop_back();
-      if (kept[next] || candidates[next].excluded) continue;
-      kept[next] = true;
-      used += candidates[next].rows;
-      open.insert(open.end(), candidates[next].causes.begin(), candidates[next].causes.end());
-      open.insert(open.end(), candidates[next].similar.begin(), candidates[next].similar.end());
+void merge_variant_stories(std::vector<std::vector<StoryLine>*> stories) {
+  constexpr Duration kTolerance = 100ms;  // different settings shift later events slightly
+  for (std::size_t first = 0; first + 1 < stories.size(); ++first)
+    for (StoryLine& line : *stories[first]) {
+      if (line.variants.size() != 1) continue;
+      std::vector<StoryLine*> equal;
+      for (std::size_t next = first + 1; next < stories.size(); ++next)
+        for (StoryLine& other : *stories[next]) {
+          if (other.at > line.at + kTolerance) break;
+          if (other.at + kTolerance < line.at || other.variants.size() != 1 || other.entry != line.entry ||
+              other.repeats != line.repeats || other.message.text() != line.message.text() ||
+              other.reason.text() != line.reason.text())
+            continue;
+          line.variants.push_back(other.variants.front());
+          equal.push_back(&other);
+          break;
+        }
+      for (StoryLine* other : equal) other->variants = line.variants;
     }
-  }
-  keep_consequences(candidates, kept);
-  return kept;
-}
-
-void mark_minor(std::vector<StoryLine>& lines, std::size_t rows) {
-  std::vector<Candidate> candidates;
-  for (const StoryLine& line : lines) {
-    Candidate candidate{line.weight, rows_of(line), {}, {}, line.repeated};
-    for (std::size_t i = 0; i < candidates.size() && line.cause != 0; ++i) {
-      if (!covers_event(lines[i], line.cause)) continue;
-      candidate.causes.push_back(i);
-      if (lines[i].kind == StoryKind::fault) break;  // the other lines of its event are its effects
-    }
-    candidates.push_back(std::move(candidate));
-  }
-  const std::vector<bool> kept = select_lines(candidates, rows);
-  for (std::size_t i = 0; i < lines.size(); ++i) lines[i].minor = !kept[i] && !lines[i].required;
 }
 
 }  // namespace kafkasim::sim

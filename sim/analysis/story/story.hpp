@@ -1,4 +1,4 @@
-// The story is the event log of a run. It shows recorded facts and findings as lines, and it orders and selects them.
+// The story is the event log of a run. It shows recorded facts and findings as lines, in the order of time.
 // It infers nothing: a line states only what a fact says.
 #pragma once
 
@@ -12,12 +12,8 @@
 namespace kafkasim::sim {
 
 class FactIndex;
+struct Finding;
 struct Result;
-
-/// A line of this weight is never left out.
-inline constexpr int kAlwaysShownWeight = 96;
-/// The terminal rows that a story takes by default.
-inline constexpr std::size_t kDefaultStoryRows = 15;
 
 /// The lines of the recorded facts together with `finding_lines`, in the order of time.
 std::vector<StoryLine> narrate(const FactIndex& index, const Result& result, std::vector<StoryLine> finding_lines);
@@ -25,12 +21,10 @@ std::vector<StoryLine> narrate(const FactIndex& index, const Result& result, std
 /// Whether the line covers that event.
 bool covers_event(const StoryLine& line, std::uint64_t event);
 
-/// Marks the lines that are left out by default. The decisive lines stay, then the heaviest ones until `rows` are full.
-/// A line that stays keeps the line of its cause.
-void mark_minor(std::vector<StoryLine>& lines, std::size_t rows);
+/// Makes the first line of each series count the others. The lines must be in the order of time.
+void fold_repeats(std::vector<StoryLine>& lines, const std::vector<Finding>& findings);
 
-/// Sets in each line the variants that have the same messages at nearly the same time. It then selects lines so that
-/// all stories together are as long as one.
+/// Sets in each line the variants that have the same text at nearly the same time.
 void merge_variant_stories(std::vector<std::vector<StoryLine>*> stories);
 
 }  // namespace kafkasim::sim

@@ -51,7 +51,7 @@ void narrate_work(Narration& story, const GroupHistory& group, WorkAct act, cons
       "story.record",
       {{"offset", total.offset.value()}, {"partition", index.name(total.partition)}, {"key", total.key.value_or("")}}};
   const Message first_failure{"story.first-failure", {{"single", total.distinct == 1}, {"record", record}}};
-  const auto add = [&](int weight, std::string_view id, std::int64_t records, const Message& reason) {
+  const auto add = [&](std::string_view id, std::int64_t records, const Message& reason) {
     const Message message{id,
                           {{"group", group.name},
                            {"member", index.name(total.member)},
@@ -60,19 +60,19 @@ void narrate_work(Narration& story, const GroupHistory& group, WorkAct act, cons
                            {"topic", total.to.known() ? index.view.names().topic(total.to) : ""},
                            present_if(total.records > 1, {"times", total.records}),
                            until_argument(total.first, total.last)}};
-    story.add({total.first, total.event}, StoryKind::bad, weight, message, reason);
+    story.add({total.first, total.event}, StoryKind::bad, message, reason);
   };
   const Message restart = failure.restart ? Message{"story.restarted-after", {{"delay", *failure.restart}}} : Message{};
   const Message blocks = member.workers.threads == 0 && !member.share ? Message{"story.later-records-wait"} : Message{};
   if (act == WorkAct::failed && failure.then == OnRecordFailure::retry)
-    add(94, "story.retries-in-place", total.distinct, clauses({first_failure, blocks}));
-  if (act == WorkAct::crashed) add(94, "story.crashes-on-record", total.distinct, restart);
-  if (act == WorkAct::closed) add(94, "story.closes-on-record", total.distinct, restart);
-  if (act == WorkAct::sent_on) add(90, "story.to-retry-topic", records_in_retry_topics(group), first_failure);
-  if (act == WorkAct::dead_lettered) add(90, "story.to-dead-letter-topic", total.distinct, first_failure);
-  if (act == WorkAct::dead_lettered_again) add(85, "story.dead-lettered-again", total.distinct, {});
+    add("story.retries-in-place", total.distinct, clauses({first_failure, blocks}));
+  if (act == WorkAct::crashed) add("story.crashes-on-record", total.distinct, restart);
+  if (act == WorkAct::closed) add("story.closes-on-record", total.distinct, restart);
+  if (act == WorkAct::sent_on) add("story.to-retry-topic", records_in_retry_topics(group), first_failure);
+  if (act == WorkAct::dead_lettered) add("story.to-dead-letter-topic", total.distinct, first_failure);
+  if (act == WorkAct::dead_lettered_again) add("story.dead-lettered-again", total.distinct, {});
   if (act == WorkAct::known)
-    add(84, "story.ignores-duplicates", total.distinct,
+    add("story.ignores-duplicates", total.distinct,
         {member.deduplicate == Deduplicate::id ? "story.stores-ids" : "story.stores-offsets"});
 }
 
@@ -83,7 +83,7 @@ void narrate_slow_records(Narration& story, const std::string& group) {
   const bool is_message = !work.first->record.partition.topic.known();
   const std::string_view singular = is_message ? "story.slow-message" : "story.slow-record";
   const std::string_view plural = is_message ? "story.slow-messages" : "story.slow-records";
-  story.add({work.first->begin, work.first->event}, StoryKind::bad, 89,
+  story.add({work.first->begin, work.first->event}, StoryKind::bad,
             {work.records == 1 ? singular : plural,
              {{"group", group},
               {"member", index.name(work.consumer)},
@@ -106,14 +106,16 @@ void narrate_schemas(Narration& story, const RegistryState& registry) {
     const bool first = told.emplace(event.kind, client, event.partition.topic, event.version, event.other).second;
     const bool routine = event.version == 1 && event.other <= 1;
     if (routine && story.index.view.scenario().starts_warm) continue;  // version 1 is in use before time 0
-    story.add({event.first, event.event}, StoryKind::action, first && !routine ? 88 : 40,
-              schema_message(story.index, kIds[static_cast<std::size_t>(event.kind)], event));
+    story
+        .add({event.first, event.event}, StoryKind::action,
+             schema_message(story.index, kIds[static_cast<std::size_t>(event.kind)], event))
+        .minor = routine || !first;
   }
 }
 
 void narrate_unacknowledged(Narration& story, const QueueSpec& queue, const QueueEvent& event) {
   const auto add = [&](std::string_view id, const Message& reason) {
-    story.add({event.at, event.event}, StoryKind::bad, 92,
+    story.add({event.at, event.event}, StoryKind::bad,
               {id, {{"messages", event.count}, {"consumer", story.index.name(event.host)}, {"queue", queue.name}}},
               reason);
   };
@@ -154,7 +156,7 @@ void narrate_queue_total(Narration& story, std::size_t server, QueueEvent::Kind 
   }
   if (messages == 0) return;
   const bool late = kind == QueueEvent::Kind::late_delete;
-  story.add(first, StoryKind::bad, late ? 93 : 90,
+  story.add(first, StoryKind::bad,
             {late ? "story.queue.finished-late" : "story.queue.dead-letters",
              {{"queue", queue.name}, {"messages", messages}, until_argument(first.at, last)}},
             late ? Message{"story.queue.visible-again", {{"timeout", queue.sqs.visibility_timeout}}}
@@ -172,7 +174,7 @@ void narrate_queue(Narration& story, std::size_t server) {
   for (const Impairment& impairment : story.index.facts.impairments)
     if (queue.kind == QueueKind::quorum && impairment.host == queues.servers[server].host &&
         (impairment.kind == ImpairmentKind::crashed || impairment.kind == ImpairmentKind::power_lost))
-      story.add(impairment.begin, StoryKind::good, 60, {"story.queue.survives", {{"queue", queue.name}}},
+      story.add(impairment.begin, StoryKind::good, {"story.queue.survives", {{"queue", queue.name}}},
                 {"story.queue.replicated"});
 }
 

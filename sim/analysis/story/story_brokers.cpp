@@ -3,7 +3,6 @@
 
 #include "core/base/stable_order.hpp"
 #include "sim/analysis/story/narration.hpp"
-#include "sim/run/check/verdict.hpp"
 #include "sim/scenario/model/process_verbs.hpp"
 
 namespace kafkasim::sim {
@@ -20,9 +19,8 @@ Message storage_failure(const FactIndex& index, std::size_t cause) {
 void narrate_halt(Narration& story, const Impairment& halt) {
   const FactIndex& index = story.index;
   const bool unregistered = !halt.cause || is_process_outage(index.facts.impairments[*halt.cause].kind);
-  StoryLine& line =
-      story.add(halt.begin, StoryKind::bad, 94, {"story.broker-halts", {{"broker", index.name(halt.host)}}},
-                unregistered ? registration_failure(index, halt) : storage_failure(index, *halt.cause));
+  StoryLine& line = story.add(halt.begin, StoryKind::bad, {"story.broker-halts", {{"broker", index.name(halt.host)}}},
+                              unregistered ? registration_failure(index, halt) : storage_failure(index, *halt.cause));
   const bool restarted = halt.begin > index.facts.traffic_end && has_element(index.facts.repaired, halt.host);
   line.cause = restarted ? index.facts.traffic_end.event : story.event_of(halt.cause);
 }
@@ -36,7 +34,7 @@ void narrate_log_directories(Narration& story) {
     if (impairment.kind == ImpairmentKind::halted) narrate_halt(story, impairment);
     if (!full && impairment.kind != ImpairmentKind::disk_failed) continue;
     const bool at_capacity = !impairment.entry && disk.capacity_bytes;
-    story.add(impairment.begin, StoryKind::bad, 92,
+    story.add(impairment.begin, StoryKind::bad,
               {"story.log-dir-offline", {broker, present_if(disk.dirs > 1, {"number", impairment.log_dir + 1})}},
               {full ? "story.disk-full" : "story.disk-failed",
                {present_if(at_capacity, {"capacity", Bytes{disk.capacity_bytes.value_or(0)}})}});
@@ -57,7 +55,7 @@ void narrate_partition_work(Narration& story) {
   }
   for (auto& [work, brokers] : lines) {
     std::sort(brokers.begin(), brokers.end());
-    story.add(work.stamp, StoryKind::election, work.time < 5s ? 70 : 82,
+    story.add(work.stamp, StoryKind::election,
               {work.loading ? "story.loading-logs" : "story.applying-metadata",
                {{"broker", story.index.names(brokers)}, {"count", work.partitions}, {"span", work.time}}});
   }
@@ -71,6 +69,15 @@ bool ends_a_restart(const FactIndex& index, const StartFact& start) {
   });
 }
 
+// Whether the start ends the `for` of a client's crash or shutdown.
+bool ends_client_outage(const FactIndex& index, const StartFact& start) {
+  for (const ActionFact& action : index.facts.actions)
+    if (action.stamp.at == start.stamp.at && action.ended && !end_message(index, action.entry) &&
+        has_element(index.view.timeline().entries[action.entry].hosts, start.host))
+      return true;
+  return false;
+}
+
 void narrate_starts(Narration& story) {
   const FactIndex& index = story.index;
   std::set<int> added = index.view.scenario().cluster.added_brokers;
@@ -78,19 +85,20 @@ void narrate_starts(Narration& story) {
     const HostFact::Kind kind = index.host_fact(start.host).kind;
     const bool is_new = kind == HostFact::Kind::broker && added.erase(index.host_fact(start.host).broker.value()) > 0;
     const Message running{is_new ? "story.new-broker-running" : "story.running", {{"host", index.name(start.host)}}};
-    if (kind == HostFact::Kind::controller || kind == HostFact::Kind::zookeeper || kind == HostFact::Kind::registry)
-      story.add(start.stamp, StoryKind::good, 75, running);
-    if (kind != HostFact::Kind::broker) continue;
+    if (!index.host_fact(start.host).is_server() && kind != HostFact::Kind::registry &&
+        !ends_client_outage(index, start))
+      continue;
     const bool recovered = start.log_recovery >= 1s;
-    if (!recovered && ends_a_restart(index, start)) continue;
-    story.add(start.stamp, StoryKind::good,
-              !recovered                ? 25
-              : start.log_recovery < 5s ? 60
-                                        : 82,
-              running, recovered ? Message{"story.log-recovery", {{"span", start.log_recovery}}} : Message{});
+    if (kind == HostFact::Kind::broker && !recovered && ends_a_restart(index, start)) continue;
+    if (StoryLine* last = story.lines.empty() ? nullptr : &story.lines.back();
+        !recovered && !is_new && last != nullptr && last->at == start.stamp.at && !last->reason &&
+        last->message.absorb(running))
+      continue;
+    story.add(start.stamp, StoryKind::good, running,
+              recovered ? Message{"story.log-recovery", {{"span", start.log_recovery}}} : Message{});
   }
   for (const RegistrationFact& rejected : index.facts.registrations)
-    story.add(rejected.stamp, StoryKind::election, 83,
+    story.add(rejected.stamp, StoryKind::election,
               {"story.registration-rejected", {{"broker", index.name(rejected.broker)}}},
               {"story.previous-session", {{"timeout", rejected.session_timeout}}});
 }
@@ -99,26 +107,16 @@ struct PartitionLoss : LogLoss {
   TopicPartition partition;
 };
 
-bool lost_acknowledged_records(const Verdict& verdict, const PartitionLoss& loss) {
-  return std::any_of(verdict.producers.begin(), verdict.producers.end(), [&](const auto& producer) {
-    const auto found = producer.second.by_partition.find(loss.partition);
-    return found != producer.second.by_partition.end() && found->second.lost.total() > 0 &&
-           found->second.lost.dates().begin()->first <= loss.stamp.at;
-  });
-}
-
 void narrate_log_loss(Narration& story, const std::vector<PartitionLoss>& losses) {
   const FactIndex& index = story.index;
   const PartitionLoss& first = losses.front();
   std::int64_t records = 0;
   std::vector<TopicPartition> partitions;
   std::set<HostIndex> leaders;
-  bool acknowledged = false;
   for (const PartitionLoss& loss : losses) {
     records += loss.to.value() - loss.from.value();
     partitions.push_back(loss.partition);
     if (loss.leader.known()) leaders.insert(index.host_of(loss.leader));
-    acknowledged = acknowledged || lost_acknowledged_records(index.verdict, loss);
   }
   const bool truncated = first.kind == LogLoss::Kind::truncated;
   const Message message{truncated                              ? "story.truncation"
@@ -135,10 +133,12 @@ void narrate_log_loss(Narration& story, const std::vector<PartitionLoss>& losses
   else if (truncated && !leaders.empty() && std::none_of(losses.begin(), losses.end(), to_high_watermark))
     reason = {"story.leader-lacks",
               {{"leaders", index.names(std::vector<HostIndex>{leaders.begin(), leaders.end()})}, {"records", records}}};
-  const int weight = story.is_internal(first.partition.topic) ? 10 : acknowledged || !truncated ? 56 : 20;
+  const bool internal = story.is_internal(first.partition.topic);
   for (StoryLine& line : story.lines)  // brokers that lose power together share a line
-    if (!truncated && line.event == first.stamp.event && line.weight == weight && line.message.absorb(message)) return;
-  story.add(first.stamp, StoryKind::cut, weight, message, reason).cause = story.event_of(first.impairment);
+    if (!truncated && line.event == first.stamp.event && line.minor == internal && line.message.absorb(message)) return;
+  StoryLine& line = story.add(first.stamp, StoryKind::cut, message, reason);
+  line.minor = internal;
+  line.cause = story.event_of(first.impairment);
 }
 
 }  // namespace

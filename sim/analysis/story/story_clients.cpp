@@ -32,12 +32,61 @@ void narrate_disconnects(Narration& story) {
     const bool timed_out = first.request_timeout > Duration{};
     const Message message{timed_out ? "story.request-timeout" : "story.disconnect",
                           {{"clients", index.names(std::vector<HostIndex>{clients.begin(), clients.end()})},
-                           {"broker", index.name(first.broker)}}};
+                           {"broker", index.name(first.broker)},
+                           by_argument(first.stamp.at, burst.back().stamp.at)}};
     const Message timeout = timed_out ? describe_timeout(index, first) : Message{};
     story
-        .add(first.stamp, timed_out ? StoryKind::bad : StoryKind::action, timed_out ? 72 : 40, message,
+        .add(first.stamp, timed_out ? StoryKind::bad : StoryKind::action, message,
              clauses({timeout, index.describe(first.impairment)}))
         .cause = story.event_of(first.impairment);
+  }
+}
+
+// Whether the client ran at the election of the broker, and learned of it much later.
+bool is_late_switch(const FactIndex& index, const LeaderSwitchFact& learned) {
+  constexpr Duration kLate = 2s;
+  Instant elected = kNever;
+  BrokerId leader;
+  for (const PartitionFact& fact : index.partition_facts(learned.partition).changes) {
+    if (learned.stamp < fact.stamp) break;
+    if (fact.change.before.leader.known()) leader = fact.change.before.leader;
+    if (!fact.change.after.leader.known()) continue;
+    if (leader.known() && leader != fact.change.after.leader) elected = fact.stamp.at;
+    leader = fact.change.after.leader;
+  }
+  if (elected == kNever || learned.stamp.at - elected < kLate || index.host_of(leader) != learned.broker) return false;
+  for (const StartFact& start : index.facts.starts)
+    if (start.host == learned.client && elected < start.stamp.at && start.stamp <= learned.stamp) return false;
+  if (index.host_fact(learned.client).kind != HostFact::Kind::producer) return true;
+  // A producer also learns the leaders of partitions that it does not write to.
+  for (const auto& [tp, spans] : index.producer_facts(learned.client).acks)
+    if (tp == learned.partition) return !spans.empty() && spans.back().last >= learned.stamp.at;
+  return false;
+}
+
+void narrate_late_switches(Narration& story) {
+  const FactIndex& index = story.index;
+  const std::vector<LeaderSwitchFact>& switches = index.facts.leader_switches;
+  for (auto next = switches.begin(); next != switches.end();) {
+    Stamp first, last;
+    std::vector<HostIndex> clients, brokers;
+    std::vector<TopicPartition> partitions;
+    for (; next != switches.end() && (clients.empty() || next->stamp.at - first.at < 1s); ++next) {
+      if (!is_late_switch(index, *next)) continue;
+      if (clients.empty()) first = next->stamp;
+      last = next->stamp;
+      if (!has_element(clients, next->client)) clients.push_back(next->client);
+      if (!has_element(brokers, next->broker)) brokers.push_back(next->broker);
+      partitions.push_back(next->partition);
+    }
+    std::sort(clients.begin(), clients.end());
+    if (!clients.empty())
+      story.add(first, StoryKind::good,
+                {brokers.size() == 1 ? "story.switch" : "story.switches",
+                 {{"clients", index.names(clients)},
+                  {"broker", index.names(brokers)},
+                  {"partitions", index.names(partitions)},
+                  by_argument(first.at, last.at)}});
   }
 }
 
@@ -56,7 +105,7 @@ void narrate_rate_steps(Narration& story, HostIndex producer) {
     at += spec.rate.steps[i - 1].length;
     const std::int64_t from = spec.rate.steps[i - 1].to_milli, to = spec.rate.steps[i].from_milli;
     if (from == to || at >= end) continue;
-    story.add({at, 0}, StoryKind::action, std::max(from, to) >= 2 * std::min(from, to) ? 84 : 50,
+    story.add({at, 0}, StoryKind::action,
               {to > from ? "story.rate-rises" : "story.rate-falls",
                {{"producer", index.name(producer)}, {"from", Rate{from}}, {"to", Rate{to}}}});
   }
@@ -69,7 +118,7 @@ void narrate_growth(Narration& story, HostIndex producer, const PartitionGrowthF
   const Stamp created = newest->second.changes.front().stamp;
   const Duration delay = growth.stamp.at - created.at;
   const Duration max_age = index.producer_spec(producer).config.client.metadata_max_age;
-  story.add(growth.stamp, StoryKind::action, 85,
+  story.add(growth.stamp, StoryKind::action,
             {"story.growth-learned",
              {{"producer", index.name(producer)},
               {"topic", index.view.names().topic(growth.topic)},
@@ -105,15 +154,14 @@ void narrate_abort(Narration& story, HostIndex producer, const AbortFact& abort)
   }
   const Message records =
       abort.records > 0 ? Message{"story.aborted-records", {{"records", abort.records}}} : Message{};
-  story.add(abort.stamp, marker ? StoryKind::bad : StoryKind::action, marker ? 90 : 84, message,
-            clauses({reason, records}));
+  story.add(abort.stamp, marker ? StoryKind::bad : StoryKind::action, message, clauses({reason, records}));
 }
 
 void narrate_producer(Narration& story, HostIndex producer, const ProducerFacts& facts) {
   for (const PartitionGrowthFact& growth : facts.growths) narrate_growth(story, producer, growth);
   for (const AbortFact& abort : facts.aborts) narrate_abort(story, producer, abort);
   if (const auto& retried = facts.deduplicated)
-    story.add(retried->stamp, StoryKind::good, 68,
+    story.add(retried->stamp, StoryKind::good,
               {"story.deduplicated",
                {{"producer", story.index.name(producer)},
                 {"records", retried->records},
@@ -148,7 +196,7 @@ void narrate_compaction(Narration& story, TopicId topic, const CompactionFact& s
     if (records > 0)
       unread.push_back(
           {"story.compacted.unread", {{"group", story.index.group_spec(group).name}, {"records", records}}});
-  story.add(sum.stamp, StoryKind::action, unread.empty() ? 55 : 80,
+  story.add(sum.stamp, StoryKind::action,
             {"story.compaction",
              {{"records", sum.superseded + sum.aborted + sum.tombstones + sum.keyless},
               {"topic", story.index.view.names().topic(topic)},
@@ -162,13 +210,14 @@ void narrate_compaction(Narration& story, TopicId topic, const CompactionFact& s
 void narrate_clients(Narration& story) {
   const FactIndex& index = story.index;
   narrate_disconnects(story);
+  narrate_late_switches(story);
   for (std::size_t host = 0; host < index.facts.hosts.size(); ++host)
     if (index.facts.hosts[host].kind == HostFact::Kind::producer)
       narrate_rate_steps(story, static_cast<HostIndex>(host));
   for (const auto& [producer, facts] : index.facts.producers) narrate_producer(story, producer, facts);
   for (const DecisionFact& fact : index.facts.decisions)
     if (fact.decided.decision == Decision::transactional_id_expired)
-      story.add(fact.stamp, StoryKind::action, 84,
+      story.add(fact.stamp, StoryKind::action,
                 {"story.transactional-id-expires",
                  {{"id", index.view.names().transactional_id(fact.decided.transactional_id)}}},
                 {"story.transactional-id-unused", {{"limit", Duration{fact.decided.limit}}}});

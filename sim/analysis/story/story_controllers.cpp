@@ -71,13 +71,13 @@ void narrate_takeover(Narration& story, const ControllerFact& previous, const Co
       reasons.push_back(index.describe(disk));
   if (next.split_votes > 0) reasons.push_back({"reason.split-votes", {{"count", next.split_votes}}});
   story
-      .add(next.stamp, StoryKind::election, 89,
+      .add(next.stamp, StoryKind::election,
            {index.mode_id("story.controller.active"), {{"host", index.name(next.host)}, {"epoch", next.epoch}}},
            clauses(merged_clauses(reasons)))
       .cause = story.event_of(fault);
   if (!previous.stale_until.known() || previous.stale_until.at - next.stamp.at < 100ms) return;
   const Instant until = previous.stale_until.event == 0 ? kNever : previous.stale_until.at;
-  story.add(next.stamp, StoryKind::election, 72, {"story.controller.zombie", {former, {"until", until}}},
+  story.add(next.stamp, StoryKind::election, {"story.controller.zombie", {former, {"until", until}}},
             {index.mode_id("story.controller.stale-epoch"), {{"epoch", previous.epoch}}});
 }
 
@@ -88,7 +88,7 @@ void narrate_resignation(Narration& story, const ControllerFact& controller) {
   if (controller.lost_majority)
     reason = {"story.controller.no-fetches",
               {{"time", index.view.scenario().cluster.config.quorum_fetch_timeout * 3 / 2}}};
-  story.add(controller.resigned, StoryKind::election, controller.lost_majority ? 80 : 45,
+  story.add(controller.resigned, StoryKind::election,
             {"story.controller.resigns", {{"host", index.name(controller.host)}}}, reason);
 }
 
@@ -105,7 +105,7 @@ void narrate_lost_majorities(Narration& story, const ControlOutage& outage) {
       line = {"story.zookeeper.unavailable", {{"until", until}}};
       reason = {"story.zookeeper.no-changes"};
     }
-    story.add(first->begin, StoryKind::bad, 90, std::move(line), std::move(reason)).is_reaction = true;
+    story.add(first->begin, StoryKind::bad, std::move(line), std::move(reason)).is_reaction = true;
     first = next;
   }
 }
@@ -121,25 +121,25 @@ bool only_server_resumed(const FactIndex& index, Instant at) {
 
 void narrate_zookeeper_event(Narration& story, const ZooKeeperFact& fact) {
   using enum ZooKeeperEvent::Kind;
-  const auto add = [&](int weight, std::string_view id, Message reason = {}) {
+  const auto add = [&](std::string_view id, Message reason = {}) {
     story.add(
-        fact.stamp, StoryKind::election, weight,
+        fact.stamp, StoryKind::election,
         {id, {{"broker", story.index.name(fact.broker)}, {"count", fact.event.count}, {"time", fact.event.duration}}},
         std::move(reason));
   };
   switch (fact.event.kind) {
     case expiry_noticed:
-      return add(58, "story.zookeeper.expiry-noticed");
+      return add("story.zookeeper.expiry-noticed");
     case controller_loaded:
-      return add(fact.event.duration >= 1s ? 84 : 20, "story.zookeeper.loaded");
+      return add("story.zookeeper.loaded");
     case zombie_write:
-      return add(90, "story.zookeeper.zombie-write");
+      return add("story.zookeeper.zombie-write");
     case stale_controller_epoch:
-      return add(70, "story.zookeeper.stale-controller", {"story.result", {{"result", "STALE_CONTROLLER_EPOCH"}}});
+      return add("story.zookeeper.stale-controller", {"story.result", {{"result", "STALE_CONTROLLER_EPOCH"}}});
     case stale_broker_epoch:
-      return add(58, "story.zookeeper.stale-broker", {"story.result", {{"result", "STALE_BROKER_EPOCH"}}});
+      return add("story.zookeeper.stale-broker", {"story.result", {{"result", "STALE_BROKER_EPOCH"}}});
     case controlled_shutdown_failed:
-      return add(84, "story.zookeeper.shutdown-failed");
+      return add("story.zookeeper.shutdown-failed");
     default:
       return;
   }

@@ -1,6 +1,5 @@
 // Lines about consumer groups: rebalances, members, committed offsets, positions and catching up.
 #include <map>
-#include <set>
 #include <utility>
 
 #include "sim/analysis/story/narration.hpp"
@@ -47,14 +46,22 @@ class GroupNarrator {
         history_{index_.view.history().group(name_)} {}
 
   void narrate() {
+    narrate_coordinator_decisions();  // in one event, a removal comes before its rebalance
+    const std::size_t first_line = story_.lines.size(), start_up = start_up_rebalances();
     for (std::size_t i = 0; i < facts_.rebalances.size(); ++i) {
-      narrate_rebalance_begin(facts_.rebalances[i]);
-      if (facts_.rebalances[i].end.known()) narrate_rebalance_end(i);
+      const RebalanceFact& rebalance = facts_.rebalances[i];
+      narrate_rebalance_begin(rebalance);
+      if (!rebalance.end.known()) continue;
+      narrate_rebalance_end(i);
+      if (i == 0 || i + 1 != start_up || rebalance.members == 0) continue;
+      for (std::size_t line = first_line; line < story_.lines.size(); ++line) story_.lines[line].minor = true;
+      add(rebalance.end, StoryKind::group,
+          {"story.group-forms", {{"members", rebalance.members}, {"rebalances", start_up}}});
     }
-    narrate_coordinator_decisions();
+    if (history_ != nullptr) narrate_outdated_rebalances();
     narrate_positions();
     for (const UnpausedFact& unpaused : facts_.unpaused)
-      add(unpaused.stamp, StoryKind::bad, 86,
+      add(unpaused.stamp, StoryKind::bad,
           {"story.unpaused",
            {{"member", index_.name(unpaused.member)}, {"partitions", index_.names(unpaused.partitions)}}},
           {"story.pause-not-kept"});
@@ -63,13 +70,20 @@ class GroupNarrator {
   }
 
  private:
-  StoryLine& add(Stamp stamp, StoryKind kind, int weight, Message message, Message reason = {}) {
+  StoryLine& add(Stamp stamp, StoryKind kind, Message message, Message reason = {}) {
     message.set({"group", name_});
-    return story_.add(stamp, kind, weight, std::move(message), std::move(reason));
+    return story_.add(stamp, kind, std::move(message), std::move(reason));
   }
 
   bool has_formed_before_the_run() const {
     return !facts_.states.empty() && facts_.states.front().at == kStart && index_.view.scenario().starts_warm;
+  }
+
+  // The number of rebalances that the measurements count as the group's start-up.
+  std::size_t start_up_rebalances() const {
+    const StartUpFigures* start_up = find_figures(story_.result.start_ups, name_);
+    if (start_up == nullptr || history_ == nullptr || has_formed_before_the_run()) return 0;
+    return history_->rebalances.size() - static_cast<std::size_t>(start_up->rebalances);
   }
 
   Decision decision_of(std::size_t decision) const { return index_.facts.decisions[decision].decided.decision; }
@@ -107,8 +121,6 @@ class GroupNarrator {
     for (const std::size_t decision : decisions) {
       const DecisionFact& fact = index_.facts.decisions[decision];
       const Decision kind = fact.decided.decision;
-      explained_.insert(decision);
-      if (evicts_member(kind)) line.weight = std::max(line.weight, 85);
       if (!late_poller || fact.subject != late_poller) {
         reasons.push_back(reason_of(decision));
       } else if (kind == Decision::member_joined || kind == Decision::member_rejoined) {
@@ -148,10 +160,9 @@ class GroupNarrator {
 
   void narrate_rebalance_begin(const RebalanceFact& rebalance) {
     if (!rebalance.end.known())
-      explain(add(rebalance.begin, StoryKind::bad, 88, {"story.rebalance-unfinished"}), triggers_of(rebalance));
+      explain(add(rebalance.begin, StoryKind::bad, {"story.rebalance-unfinished"}), triggers_of(rebalance));
     else if (is_long(rebalance) || is_awaited(rebalance))
-      explain(add(rebalance.begin, StoryKind::group, is_long(rebalance) ? 82 : 60, {"story.rebalance-begins"}),
-              triggers_of(rebalance));
+      explain(add(rebalance.begin, StoryKind::group, {"story.rebalance-begins"}), triggers_of(rebalance));
   }
 
   void narrate_rebalance_end(std::size_t number) {
@@ -164,8 +175,7 @@ class GroupNarrator {
     decisions.insert(decisions.end(), rebalance.removed.begin(), rebalance.removed.end());
     decisions.insert(decisions.end(), rebalance.later_triggers.begin(), rebalance.later_triggers.end());
     std::sort(decisions.begin() + later, decisions.end());
-    if (rebalance.members == 0)
-      return explain(add(rebalance.end, StoryKind::group, 55, {"story.group-empty"}), decisions);
+    if (rebalance.members == 0) return explain(add(rebalance.end, StoryKind::group, {"story.group-empty"}), decisions);
     const Duration span = rebalance.end.at - rebalance.begin.at;
     Message message{rebalance.consumer_protocol ? "story.reconciled" : "story.rebalanced",
                     {{"cooperative", rebalance.cooperative},
@@ -174,9 +184,19 @@ class GroupNarrator {
                      present_if(span >= 1s, {"span", span})}};
     for (std::size_t i = 0; history_ != nullptr && i < history_->rebalances.size(); ++i)
       if (history_->rebalances[i].begin == rebalance.begin.at) message.set({"moved", history_->rebalances[i].moved});
-    StoryLine& line = add(rebalance.end, StoryKind::group, is_long(rebalance) ? 85 : 72, std::move(message));
+    StoryLine& line = add(rebalance.end, StoryKind::group, std::move(message));
     explain(line, decisions);
     if (is_long(rebalance)) line.cause = rebalance.begin.event;
+  }
+
+  // The facts have only the states of the current coordinator. The metrics also count a former one's rebalances.
+  void narrate_outdated_rebalances() {
+    auto state = facts_.states.begin();
+    for (const Rebalance& rebalance : history_->rebalances) {
+      while (state != facts_.states.end() && state->at < rebalance.begin) ++state;
+      if (rebalance.begin > kStart && (state == facts_.states.end() || state->at != rebalance.begin))
+        add({rebalance.begin, 0}, StoryKind::group, {"story.outdated-rebalance"});
+    }
   }
 
   void narrate_formation(std::size_t number) {
@@ -187,13 +207,11 @@ class GroupNarrator {
     const Message reason = delayed ? Message{"story.initial-delay", {{"delay", delay}}} : Message{};
     const bool is_first = number == 0 && !has_formed_before_the_run();
     Message message{is_first ? "story.group-forms" : "story.group-resumes", {{"members", rebalance.members}}};
-    int weight = is_first ? 20 : 72;
     if (number > 0 && facts_.rebalances[number - 1].members == 0 && facts_.rebalances[number - 1].end.known()) {
       const Instant since = facts_.rebalances[number - 1].end.at;
       message.set({"since", since});
-      if (rebalance.end.at - since >= kLongPause) weight = 85;
     }
-    add(rebalance.end, StoryKind::group, weight, std::move(message), reason);
+    add(rebalance.end, StoryKind::group, std::move(message), reason);
   }
 
   void narrate_coordinator_decisions() {
@@ -206,22 +224,19 @@ class GroupNarrator {
       if (decision == Decision::offsets_expired || decision == Decision::committed_offset_lowered)
         offset_changes.push_back(fact);
       else if (decision == Decision::offsets_deleted)
-        add(fact.stamp, StoryKind::group, 60, {"story.offsets-deleted"});
+        add(fact.stamp, StoryKind::group, {"story.offsets-deleted"});
       else if (decision == Decision::group_upgraded && fact.subject && fact.decided.observed > 0)
-        add(fact.stamp, StoryKind::group, 84, {"story.group-upgraded", {{"classic", fact.decided.observed}}},
+        add(fact.stamp, StoryKind::group, {"story.group-upgraded", {{"classic", fact.decided.observed}}},
             {"story.first-consumer-protocol-member", {{"member", index_.name(*fact.subject)}}});
       else if (decision == Decision::group_downgraded)
-        add(fact.stamp, StoryKind::group, 84, {"story.group-downgraded"}, {"story.only-classic-members"});
+        add(fact.stamp, StoryKind::group, {"story.group-downgraded"}, {"story.only-classic-members"});
       else if (decision == Decision::static_member_left && fact.subject)
-        add(fact.stamp, StoryKind::group, 65, {"story.static-member-leaves", {{"member", index_.name(*fact.subject)}}},
+        add(fact.stamp, StoryKind::group, {"story.static-member-leaves", {{"member", index_.name(*fact.subject)}}},
             {"story.static-partitions-kept"});
       else if (decision == Decision::member_replaced && fact.subject && fact.other)
         narrate_replacement(fact);
-      else if (evicts_member(decision) && decision != Decision::poll_interval_exceeded && fact.subject &&
-               !explained_.contains(i))
-        explain(
-            add(fact.stamp, StoryKind::group, 80, {"story.member-removed", {{"member", index_.name(*fact.subject)}}}),
-            {i});
+      else if (evicts_member(decision) && decision != Decision::poll_interval_exceeded && fact.subject)
+        narrate_removal(i);
     }
     const auto similar = [](const DecisionFact& a, const DecisionFact& b) {
       return a.decided.decision == b.decided.decision && a.subject == b.subject && a.stamp == b.stamp;
@@ -229,9 +244,26 @@ class GroupNarrator {
     for (const std::vector<DecisionFact>& burst : bursts_of(offset_changes, 1ms, similar)) narrate_offset_change(burst);
   }
 
+  // Members that are removed together for the same reason share a line.
+  void narrate_removal(std::size_t decision) {
+    const DecisionFact& fact = index_.facts.decisions[decision];
+    const PartitionRegistration* offsets = index_.registration(facts_.offsets_partition, fact.stamp.at);
+    const bool former = offsets != nullptr && offsets->leader != index_.host_fact(fact.host).broker;
+    const Message message{
+        "story.member-removed",
+        {present_if(former, {"former", "former"}), {"member", index_.name(*fact.subject)}, {"group", name_}}};
+    const Message reason = reason_of(decision);
+    StoryLine* last = story_.lines.empty() ? nullptr : &story_.lines.back();
+    if (last != nullptr && last->at <= fact.stamp.at && fact.stamp.at - last->at < 50ms &&
+        first_clause(last->reason).id() == first_clause(reason).id() && last->message.absorb(message))
+      last->reason = clauses(merged_clauses({last->reason, reason}));
+    else
+      explain(add(fact.stamp, StoryKind::group, message), {decision});
+  }
+
   void narrate_replacement(const DecisionFact& fact) {
     const bool restarted = fact.subject == fact.other;
-    add(fact.stamp, StoryKind::group, restarted ? 72 : 88,
+    add(fact.stamp, StoryKind::group,
         {restarted ? "story.static-member-returns" : "story.static-member-replaced",
          {{"member", index_.name(*fact.other)}, {"replaced", index_.name(*fact.subject)}}},
         restarted ? Message{} : Message{"story.same-instance-id"});
@@ -243,10 +275,10 @@ class GroupNarrator {
     for (const DecisionFact& fact : burst) affected.push_back(fact.decided.partition);
     const MessageArgument partitions{"partitions", index_.names(affected)};
     if (first.decided.decision == Decision::offsets_expired)
-      add(first.stamp, StoryKind::bad, 86, {"story.offsets-expire", {partitions}},
+      add(first.stamp, StoryKind::bad, {"story.offsets-expire", {partitions}},
           {"story.offsets-retention", {{"retention", Duration{first.decided.limit}}}});
     else if (first.subject)  // the timeline's line shows a reset by an admin client
-      add(first.stamp, StoryKind::bad, 80,
+      add(first.stamp, StoryKind::bad,
           {"story.offset-lowered",
            {{"member", index_.name(*first.subject)},
             partitions,
@@ -254,23 +286,21 @@ class GroupNarrator {
             {"to", first.decided.observed}}});
   }
 
-  // Positions that skip or repeat records are findings, so this function omits them.
+  // The records that a position skips or repeats are findings, so these lines do not count them.
   void narrate_positions() {
     std::vector<PositionFact> resets;
     for (const PositionFact& position : facts_.positions) {
-      // The finding on a new topic with an old name does not say that the member was moved back.
-      const bool moved_back = position.topic_deletion && (position.source == PositionFact::Source::truncation ||
-                                                          position.source == PositionFact::Source::out_of_range);
-      if (position.redelivered + position.deleted + position.skipped > 0 && !moved_back) continue;
-      if (position.topic_deletion && position.source == PositionFact::Source::committed && position.to > Offset{0})
-        add(position.stamp, StoryKind::bad, 84,
+      const bool has_finding = position.redelivered + position.deleted + position.skipped > 0;
+      if (!has_finding && position.topic_deletion && position.source == PositionFact::Source::committed &&
+          position.to > Offset{0})
+        add(position.stamp, StoryKind::bad,
             {"story.position-of-deleted-topic",
              {{"member", index_.name(position.member)},
               {"partition", index_.name(position.partition)},
               {"offset", position.to.value()}}},
             clauses({index_.describe_decision(position.topic_deletion), {"story.commit-to-new-topic"}}));
       else if (position.source == PositionFact::Source::truncation)
-        add(position.stamp, StoryKind::bad, 81,
+        add(position.stamp, StoryKind::bad,
             {"story.position-truncated",
              {{"member", index_.name(position.member)},
               {"partition", index_.name(position.partition)},
@@ -278,27 +308,37 @@ class GroupNarrator {
             position.topic_deletion
                 ? clauses({index_.describe_decision(position.topic_deletion), {"position.new-topic"}})
                 : Message{"story.log-truncated-below"});
-      else if (position.reset == PositionFact::Reset::earliest && (position.backlog > 0 || moved_back))
+      else if (position.reset != PositionFact::Reset::none &&
+               (position.backlog > 0 || has_finding || position.source == PositionFact::Source::out_of_range))
         resets.push_back(position);
     }
-    const auto similar = [](const PositionFact& a, const PositionFact& b) { return a.source == b.source; };
-    for (const std::vector<PositionFact>& burst : bursts_of(resets, 1s, similar)) narrate_reset_to_earliest(burst);
+    const auto similar = [](const PositionFact& a, const PositionFact& b) {
+      return a.source == b.source && a.reset == b.reset && a.first == b.first;
+    };
+    for (const std::vector<PositionFact>& burst : bursts_of(resets, 1s, similar)) narrate_reset(burst);
   }
 
-  void narrate_reset_to_earliest(const std::vector<PositionFact>& burst) {
+  void narrate_reset(const std::vector<PositionFact>& burst) {
     std::vector<TopicPartition> partitions;
     std::int64_t backlog = 0;
     for (const PositionFact& position : burst) {
       partitions.push_back(position.partition);
       backlog += position.backlog;
     }
-    // A backlog is expected when a group starts with the run.
-    const bool late =
-        has_formed_before_the_run() || (!facts_.rebalances.empty() && burst.front().stamp.at > kStart + 10s);
-    const bool out_of_range = burst.front().source == PositionFact::Source::out_of_range;
-    add(burst.front().stamp, StoryKind::group, late ? 55 : 12,
-        {"story.starts-at-earliest", {{"partitions", index_.names(partitions)}, {"backlog", backlog}}},
-        {out_of_range ? "story.reset-out-of-range" : "story.reset-no-offset"});
+    const PositionFact& first = burst.front();
+    const bool earliest = first.reset == PositionFact::Reset::earliest;
+    const MessageArgument policy{"policy", earliest                                     ? "earliest"
+                                           : first.reset == PositionFact::Reset::latest ? "latest"
+                                                                                        : "by_duration"};
+    const bool out_of_range = first.source == PositionFact::Source::out_of_range;
+    const StartUpFigures* start_up = find_figures(story_.result.start_ups, name_);
+    const bool of_start_up = first.source == PositionFact::Source::never_committed && start_up != nullptr &&
+                             first.stamp.at <= later(start_up->end, 1s);
+    add(first.stamp, StoryKind::group,
+        {earliest ? "story.starts-at-earliest" : "story.offset-reset",
+         {{"partitions", index_.names(partitions)}, {"backlog", backlog}}},
+        {out_of_range ? "story.reset-out-of-range" : "story.reset-no-offset", {policy}})
+        .minor = of_start_up;
   }
 
   void narrate_catch_up_after_pauses() {
@@ -315,7 +355,7 @@ class GroupNarrator {
       if (split.end - split.begin > known.end - known.begin) known = split;
     }
     for (const auto& [generation, split] : longest)
-      add({split.end, 0}, StoryKind::good, 35,
+      add({split.end, 0}, StoryKind::good,
           {"story.caught-up-after-pause",
            {{"member", index_.name(*split.member)},
             {"partition", index_.name(split.partition)},
@@ -376,7 +416,7 @@ class GroupNarrator {
           position.stamp.at <= done->first)
         return;
     const Duration idle = traffic_end < done->first ? done->first - traffic_end : Duration{};
-    add({done->first, 0}, StoryKind::good, 83, {"story.caught-up", {present_if(idle > Duration{}, {"span", idle})}},
+    add({done->first, 0}, StoryKind::good, {"story.caught-up", {present_if(idle > Duration{}, {"span", idle})}},
         {"story.backlog-peak", {{"records", lag.max_backlog}, {"at", lag.max_backlog_at}}});
   }
 
@@ -386,7 +426,6 @@ class GroupNarrator {
   const GroupFacts& facts_;
   const std::string& name_;
   const GroupHistory* history_;
-  std::set<std::size_t> explained_;  // decisions that a line gives as its reason
 };
 
 }  // namespace

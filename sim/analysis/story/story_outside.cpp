@@ -10,35 +10,34 @@ namespace {
 void narrate_reading(Narration& story, GroupId id, const OutsideLog& read, const OutsideReading& reading) {
   const View& view = story.index.view;
   const OutsideGroupVerdict verdict = judge_outside_group(view, id, read);
-  const auto add = [&](const char* message, std::optional<std::int64_t> count, Instant at, int weight) {
+  const auto add = [&](const char* message, std::optional<std::int64_t> count, Instant at) {
     if (count.value_or(0) > 0)
-      story.add({std::min(at, view.now()), 0}, StoryKind::bad, weight,
+      story.add({std::min(at, view.now()), 0}, StoryKind::bad,
                 {message,
                  {{"group", printable_line(view.names().group(id))},
                   {"count", *count},
                   {"partition", view.names().name(read.first)}}});
   };
-  add("story.real-group.skipped", verdict.skipped, reading.committed_at, 96);
-  add("story.real-group.unprocessed", verdict.unprocessed, reading.committed_at, 96);
-  add("story.real-group.fetched-and-lost", verdict.fetched_and_lost, kNever, 90);
-  add("story.real-group.refetched", verdict.refetched, reading.first_refetch, 70);
+  add("story.real-group.skipped", verdict.skipped, reading.committed_at);
+  add("story.real-group.unprocessed", verdict.unprocessed, reading.committed_at);
+  add("story.real-group.fetched-and-lost", verdict.fetched_and_lost, kNever);
+  add("story.real-group.refetched", verdict.refetched, reading.first_refetch);
 }
 
 void narrate_application(Narration& story, HostIndex host, const OutsideApplication& application) {
   const View& view = story.index.view;
   const MessageArgument client{"client", story.index.name(host)};
   for (const OutsidePollTimeout& timeout : application.poll_timeouts)
-    story.add({timeout.at, 0}, StoryKind::bad, 92,
+    story.add({timeout.at, 0}, StoryKind::bad,
               {"story.real-group.poll-timeout",
                {client, {"group", printable_line(view.names().group(timeout.group))}, {"interval", timeout.interval}}},
               {timeout.stated ? "story.real-group.poll-timeout-stated" : "story.real-group.poll-timeout-inferred"});
   const OutsideApplicationVerdict verdict = judge_outside_application(view, host);
   if (verdict.resent > 0)
-    story.add({verdict.first_resend, 0}, StoryKind::bad, 90, {"story.real.resent", {client, {"count", verdict.resent}}},
+    story.add({verdict.first_resend, 0}, StoryKind::bad, {"story.real.resent", {client, {"count", verdict.resent}}},
               {"story.real.resent-why"});
   if (verdict.aborted_reads > 0)
-    story.add({view.now(), 0}, StoryKind::bad, 94,
-              {"story.real.aborted-reads", {client, {"count", verdict.aborted_reads}}},
+    story.add({view.now(), 0}, StoryKind::bad, {"story.real.aborted-reads", {client, {"count", verdict.aborted_reads}}},
               {"story.real.aborted-reads-why"});
 }
 
@@ -59,14 +58,13 @@ void narrate_outside(Narration& story) {
   if (view.outside() == nullptr) return;
   for (const auto& [host, application] : view.outside()->applications) narrate_application(story, host, application);
   for (const OutsideTimeout& timeout : view.outside()->timeouts)
-    story.add({timeout.at, timeout.event}, StoryKind::bad, 85,
+    story.add({timeout.at, timeout.event}, StoryKind::bad,
               {"story.real-transaction.timed-out",
                {{"id", printable_line(view.names().transactional_ids.at(timeout.id.value()))}}});
   for (const auto& [id, group] : view.outside()->groups) {
     for (const OutsideRebalance& rebalance : group.rebalances)
       story.add(
           {rebalance.begin, rebalance.event}, StoryKind::action,
-          rebalance.reason == GroupStateChanged::Reason::expired ? 80 : 45,
           {"story.real-group.rebalance",
            {{"group", printable_line(view.names().group(id))}, {"members", rebalance.members}, {"end", rebalance.end}}},
           rebalance.reason == GroupStateChanged::Reason::expired ? Message{"story.real-group.expired"} : Message{});

@@ -18,15 +18,11 @@ struct MetadataChange {
 // The parts of one line.
 struct LineDraft {
   std::vector<Message> events{}, reasons{};
-  int weight = 0;
   std::uint64_t cause = 0;
 
-  void add(Message event, int event_weight) {
-    events.push_back(std::move(event));
-    weight = std::max(weight, event_weight);
-  }
+  void add(Message event) { events.push_back(std::move(event)); }
   void append(const LineDraft& other) {
-    for (const Message& event : other.events) add(event, other.weight);
+    for (const Message& event : other.events) add(event);
     reasons.insert(reasons.end(), other.reasons.begin(), other.reasons.end());
     if (cause == 0) cause = other.cause;
   }
@@ -50,23 +46,37 @@ bool isr_shrinks(const PartitionChanged& change) {
                      [&](BrokerId broker) { return !has_element(change.after.isr, broker); });
 }
 
-// Three or more clauses with the id become one that only names their partitions.
-void summarize_clauses(std::vector<Message>& events, std::string_view id, std::string_view summary) {
-  const auto has_id = [&](const Message& event) { return event.id() == id; };
-  if (std::count_if(events.begin(), events.end(), has_id) < 3) return;
-  std::vector<std::string> partitions;
-  for (const Message& event : events)
-    if (has_id(event))
-      for (const std::string& partition : event.find("partitions")->names) partitions.push_back(partition);
-  *std::find_if(events.begin(), events.end(), has_id) = {summary, {{"partitions", partitions}}};
-  std::erase_if(events, has_id);
+// At least `least` clauses with the id and the same `brokers` become one that names their partitions without the ISRs.
+void summarize_clauses(std::vector<Message>& events, std::string_view id, std::string_view summary, int least) {
+  for (auto first = events.begin(); first != events.end(); ++first) {
+    if (first->id() != id) continue;
+    const MessageArgument* brokers = first->find("brokers");
+    const auto is_similar = [&](const Message& event) {
+      return event.id() == id && (brokers == nullptr || *brokers == *event.find("brokers"));
+    };
+    if (std::count_if(first, events.end(), is_similar) < least) continue;
+    std::vector<std::string> partitions;
+    for (const Message& event : events)
+      if (is_similar(event))
+        for (const std::string& partition : event.find("partitions")->names) partitions.push_back(partition);
+    std::sort(partitions.begin(), partitions.end());
+    events.erase(std::remove_if(first + 1, events.end(), is_similar), events.end());
+    Message sum{summary, {{"partitions", partitions}}};
+    *first = brokers == nullptr ? sum : sum.set(*brokers);
+  }
+}
+
+// A line has the fencings and the leaders first, then the ISRs, and then the coordinators.
+int clause_position(const Message& event) {
+  if (event.id().ends_with("coordinator")) return 3;
+  return event.id().starts_with("story.isr") ? 2 : event.id() == "story.no-leader" ? 1 : 0;
 }
 
 // The changes that the controller committed together.
 class ControllerBatch {
  public:
   ControllerBatch(Narration& story, const std::vector<MetadataChange>& changes)
-      : story_{story}, index_{story.index}, first_{changes.front().stamp}, last_event_{changes.back().stamp.event} {
+      : story_{story}, index_{story.index}, first_{changes.front().stamp}, last_{changes.back().stamp} {
     for (const MetadataChange& change : changes) {
       if (change.fencing != nullptr) {
         add_fencing(*change.fencing);
@@ -75,6 +85,10 @@ class ControllerBatch {
       const auto [known, inserted] = partitions_.try_emplace(change.partition->change.partition, *change.partition);
       if (inserted) continue;
       PartitionFact& sum = known->second;
+      // A leader that is replaced and returns at once was still elected.
+      if (sum.change.before.leader == change.partition->change.after.leader)
+        sum.change.before.leader = sum.change.after.leader;
+      sum.min_isr = change.partition->min_isr;
       sum.change.after = change.partition->change.after;
       sum.change.unclean = sum.change.unclean || change.partition->change.unclean;
       sum.decisions.insert(sum.decisions.end(), change.partition->decisions.begin(), change.partition->decisions.end());
@@ -85,6 +99,10 @@ class ControllerBatch {
   void narrate() {
     std::vector<LineDraft> by_reason;
     LineDraft coordinators;
+    for (const auto& [tp, fact] : partitions_)
+      if (!story_.is_internal(tp.topic) && fact.change.before.leader == fact.change.after.leader &&
+          isr_shrinks(fact.change))
+        lists_shrinks_ = true;
     for (const auto& [tp, fact] : partitions_) {
       const LineDraft draft = story_.is_internal(tp.topic) ? internal_partition(fact) : client_partition(fact);
       if (draft.events.empty()) continue;
@@ -95,41 +113,43 @@ class ControllerBatch {
       else if (matching == by_reason.end())
         by_reason.push_back(draft);
       else
-        matching->append({draft.events, {}, draft.weight, draft.cause});
+        matching->append({draft.events, {}, draft.cause});
     }
     const auto is_shared = [&](const LineDraft& draft) { return draft.reasons.empty() || by_reason.size() == 1; };
     for (const LineDraft& draft : by_reason)
-      if (is_shared(draft))
-        main_.append(draft);
-      else if (fences_)
-        main_.weight = std::max(main_.weight, draft.weight);
+      if (is_shared(draft)) main_.append(draft);
     main_.append(coordinators);
     add_line(main_, unfences_ && !fences_ ? StoryKind::good : StoryKind::election);
     for (const LineDraft& draft : by_reason)
       if (!is_shared(draft)) add_line(draft, StoryKind::election);
+    add_line(below_min_isr(), StoryKind::election);
   }
 
  private:
+  LineDraft below_min_isr() const {
+    LineDraft draft;
+    for (const auto& [tp, fact] : partitions_)
+      if (!story_.is_internal(tp.topic) && std::ssize(fact.change.after.isr) < fact.min_isr &&
+          (std::ssize(fact.change.before.isr) >= fact.min_isr || !fact.change.before.leader.known()))
+        draft.add({"story.below-min-isr",
+                   {{"partitions", index_.name(tp)}, {"minimum", index_.describe_min_isr(tp, fact.min_isr)}}});
+    return draft;
+  }
+
   void add_line(const LineDraft& draft, StoryKind kind) {
     if (draft.events.empty()) return;
     std::vector<Message> events = merged_clauses(draft.events);
-    summarize_clauses(events, "story.leader", "story.new-leaders");
-    summarize_clauses(events, "story.isr-shrinks", "story.isrs-shrink");
-    summarize_clauses(events, "story.isr-expands", "story.isrs-expand");
-    const auto add = [&](int weight, const std::vector<Message>& parts, Message reason) {
-      StoryLine& line = story_.add(first_, kind, weight, clauses(parts), std::move(reason));
-      line.last_event = last_event_;
-      line.cause = draft.cause != 0 ? draft.cause : main_.cause;
-    };
-    // A long line keeps the fencings and the leaders. The ISRs and the coordinators get a lighter line.
-    const auto is_main = [&](const Message& event) {
-      return events.size() <= 3 || !(event.id().starts_with("story.isr-") || event.id().starts_with("story.isrs-") ||
-                                     event.id() == "story.coordinator");
-    };
-    auto rest = std::stable_partition(events.begin(), events.end(), is_main);
-    if (rest == events.begin()) rest = events.end();
-    add(draft.weight, {events.begin(), rest}, clauses(merged_clauses(draft.reasons)));
-    if (rest != events.end()) add(draft.weight - 10, {rest, events.end()}, {});
+    summarize_clauses(events, "story.leader", "story.new-leaders", 3);
+    summarize_clauses(events, "story.isr-shrinks", "story.isrs-shrink", 2);
+    summarize_clauses(events, "story.isr-expands", "story.isrs-expand", 2);
+    stable_order(events, [](const Message& a, const Message& b) { return clause_position(a) < clause_position(b); });
+    // Only a series of ISR expansions lasts. Its line has the time at which it is complete.
+    const bool lasts = last_.at - first_.at >= 100ms;
+    if (lasts && events.size() == 1) events.front().set({"first", first_.at});
+    StoryLine& line = story_.add(first_, kind, clauses(events), clauses(merged_clauses(draft.reasons)));
+    if (lasts) line.at = last_.at;
+    line.last_event = last_.event;
+    line.cause = draft.cause != 0 ? draft.cause : main_.cause;
   }
 
   // Omits decisions that only repeat the event, and decisions that the fencing has shown.
@@ -141,8 +161,6 @@ class ControllerBatch {
     if (kind == Decision::broker_registered && index_.control().zookeeper) return;
     const Message reason = index_.describe_decision(decision);
     draft.reasons.push_back(kind == Decision::broker_shutting_down ? first_clause(reason) : reason);
-    if (kind == Decision::follower_lagged)
-      draft.weight = std::max(draft.weight, 82);  // it ends a wait for the follower
     if (draft.cause == 0) draft.cause = index_.causing_event(decision);
   }
 
@@ -153,7 +171,6 @@ class ControllerBatch {
 
   void add_fencing(const FencingFact& fencing) {
     (fencing.fenced ? fences_ : unfences_) = true;
-    int weight = fencing.fenced ? 75 : 60;
     if (closes_session(fencing)) {
       main_.reasons.push_back({"story.controller.session-closed", {{"host", index_.name(fencing.broker)}}});
       if (main_.cause == 0) main_.cause = index_.causing_event(fencing.decision);
@@ -166,17 +183,21 @@ class ControllerBatch {
     for (const RegistrationFact& rejected : index_.facts.registrations)
       if (!fencing.fenced && rejected.broker == fencing.broker && rejected.stamp < fencing.stamp &&
           fencing.stamp.at - rejected.stamp.at < rejected.session_timeout) {
-        weight = 82;
         main_.cause = rejected.stamp.event;
       }
     main_.add({index_.mode_id(fencing.fenced ? "story.fenced" : "story.unfenced"),
-               {{"brokers", index_.name(fencing.broker)}}},
-              weight);
+               {{"brokers", index_.name(fencing.broker)}}});
   }
 
   Message isr_change(const PartitionChanged& change, std::string_view id) const {
+    const bool shrinks = isr_shrinks(change);
+    std::vector<HostIndex> brokers;
+    for (const BrokerId broker : (shrinks ? change.before : change.after).isr)
+      if (!has_element((shrinks ? change.after : change.before).isr, broker)) brokers.push_back(index_.host_of(broker));
+    std::sort(brokers.begin(), brokers.end());
     return {id,
-            {{"partitions", index_.name(change.partition)},
+            {{"brokers", index_.names(brokers)},
+             {"partitions", index_.name(change.partition)},
              {"before", isr_list(change.before)},
              {"after", isr_list(change.after)}}};
   }
@@ -189,34 +210,26 @@ class ControllerBatch {
       if (kind != Decision::reassignment_started) add_reason(draft, decision);
       if (kind == Decision::reassignment_completed)
         draft.add({"story.reassigned",
-                   {{"partitions", index_.name(change.partition)}, {"replicas", id_list(change.after.replicas)}}},
-                  80);
+                   {{"partitions", index_.name(change.partition)}, {"replicas", id_list(change.after.replicas)}}});
     }
-    if (change.after.leader != change.before.leader)
-      add_election(draft, change, fences_ || follows_expiry(fact));
-    else if (isr_shrinks(change))
-      draft.add(isr_change(change, "story.isr-shrinks"), change.after.isr.size() == 1 ? 70 : 55);
-    else if (change.after.isr.size() > change.before.isr.size())
-      draft.add(isr_change(change, "story.isr-expands"), 35);
+    const bool elects = change.after.leader != change.before.leader;
+    if (elects) add_election(draft, change);
+    if (isr_shrinks(change) && lists_shrinks_)
+      draft.add(isr_change(change, "story.isr-shrinks"));
+    else if (!elects && change.after.isr.size() > change.before.isr.size())
+      draft.add(isr_change(change, "story.isr-expands"));
     if (fact.joined.known() && runs_unregistered(index_, index_.host_of(fact.joined), fact.stamp))
       draft.reasons.push_back(
           {"story.controller.fetches-unregistered", {{"brokers", index_.name(index_.host_of(fact.joined))}}});
     return draft;
   }
 
-  // In ZooKeeper mode, the election can come some time after the broker has lost its registration.
-  bool follows_expiry(const PartitionFact& fact) const {
-    return index_.control().zookeeper && std::any_of(fact.decisions.begin(), fact.decisions.end(), [&](std::size_t id) {
-             return index_.facts.decisions[id].decided.decision == Decision::broker_session_expired;
-           });
-  }
-
-  void add_election(LineDraft& draft, const PartitionChanged& change, bool failover) const {
+  void add_election(LineDraft& draft, const PartitionChanged& change) const {
     const MessageArgument partitions{"partitions", index_.name(change.partition)};
     const BrokerId leader = change.after.leader;
     const bool replicated = change.after.replicas.size() > 1;
     if (!leader.known()) {
-      draft.add({"story.no-leader", {partitions}}, 86);
+      draft.add({"story.no-leader", {partitions}});
       draft.reasons.emplace_back(replicated ? "story.no-isr-available" : "story.only-replica");
       return;
     }
@@ -228,9 +241,7 @@ class ControllerBatch {
       draft.reasons.push_back({last_leader ? "story.last-known-leader" : "story.unclean-election", {broker}});
     else if (had_leader && !in_sync && has_element(change.before.elr, leader))
       draft.reasons.push_back({"story.eligible-leader", {broker}});
-    const bool surprising = (unclean && !last_leader) || (had_leader && !in_sync);
-    const int weight = surprising ? 90 : had_leader && !failover ? 62 : 82;
-    draft.add({"story.leader", {broker, partitions, {"isr", isr_list(change.after)}}}, weight);
+    draft.add({"story.leader", {broker, partitions, {"isr", isr_list(change.after)}}});
   }
 
   bool is_rebalancing(const GroupFacts& group) const {
@@ -249,26 +260,25 @@ class ControllerBatch {
       if (index_.facts.groups[i].offsets_partition != change.partition) continue;
       const MessageArgument groups{"groups", index_.group_spec(static_cast<std::int32_t>(i)).name};
       if (moves)
-        draft.add({has_leader ? "story.coordinator" : "story.no-coordinator", {broker, groups}}, has_leader ? 58 : 84);
+        draft.add({has_leader ? "story.coordinator" : "story.no-coordinator", {broker, groups}});
       else if (isr_shrinks(change) && is_rebalancing(index_.facts.groups[i]))
-        draft.add(isr_change(change, "story.offsets-isr-shrinks").set(groups), 84);
+        draft.add(isr_change(change, "story.offsets-isr-shrinks").set(groups));
     }
     for (const auto& [producer, partition] : index_.facts.transaction_partitions)
       if (moves && partition == change.partition)
         draft.add({has_leader ? "story.transaction-coordinator" : "story.no-transaction-coordinator",
-                   {broker, {"producers", index_.name(producer)}}},
-                  has_leader ? 58 : 84);
+                   {broker, {"producers", index_.name(producer)}}});
     for (const std::size_t decision : fact.decisions) add_reason(draft, decision);
     return draft;
   }
 
   Narration& story_;
   const FactIndex& index_;
-  Stamp first_;
-  std::uint64_t last_event_;
+  Stamp first_, last_;
   IdMap<TopicPartition, PartitionFact> partitions_;  // from the first state to the last
   std::vector<std::size_t> fencing_decisions_;
   bool fences_ = false, unfences_ = false;
+  bool lists_shrinks_ = false;  // a clause on shrinking ISRs must also count the partitions with a new leader
   LineDraft main_;
 };
 
@@ -279,6 +289,16 @@ bool is_unrelated_registration(const Facts& facts, const MetadataChange& first, 
     const Decided& decided = facts.decisions[id].decided;
     return decided.decision == Decision::broker_shutting_down || decided.decision == Decision::broker_session_expired;
   });
+}
+
+bool only_expands_isrs(const std::vector<MetadataChange>& batch) {
+  for (const MetadataChange& step : batch) {
+    if (step.partition == nullptr) return false;
+    const PartitionChanged& change = step.partition->change;
+    if (isr_shrinks(change) || change.before.leader != change.after.leader || !change.before.adding.empty())
+      return false;
+  }
+  return true;
 }
 
 }  // namespace
@@ -292,14 +312,25 @@ void narrate_partitions(Narration& story) {
     for (const PartitionFact& fact : partition.changes)
       if (!fact.change.before.replicas.empty()) changes.push_back({fact.stamp, nullptr, &fact});
   stable_order(changes, [](const MetadataChange& a, const MetadataChange& b) { return a.stamp < b.stamp; });
-  const auto no_action_between = [&](const MetadataChange& first, const MetadataChange& next) {
+  const auto belong_together = [&](const MetadataChange& first, const MetadataChange& next) {
+    // The next step of a rolling restart follows an expansion at once, and would hide it.
+    if (only_expands_isrs({first}) && !only_expands_isrs({next})) return false;
     if (story.index.control().zookeeper && is_unrelated_registration(facts, first, next)) return false;
     return std::none_of(facts.actions.begin(), facts.actions.end(), [&](const ActionFact& action) {
       return first.stamp <= action.stamp && action.stamp < next.stamp;
     });
   };
-  for (const std::vector<MetadataChange>& batch : bursts_of(changes, kOneBatch, no_action_between))
+  const std::vector<std::vector<MetadataChange>> batches = bursts_of(changes, kOneBatch, belong_together);
+  for (auto next = batches.begin(); next != batches.end();) {
+    std::vector<MetadataChange> batch = *next++;
+    // A follower joins the ISRs of its partitions one after the other.
+    for (const bool expands = only_expands_isrs(batch);
+         expands && next != batches.end() && next->front().stamp.at - batch.front().stamp.at < 2s &&
+         only_expands_isrs(*next) && belong_together(batch.front(), next->front());
+         ++next)
+      for (const MetadataChange& change : *next) batch.push_back(change);
     ControllerBatch{story, batch}.narrate();
+  }
 }
 
 }  // namespace kafkasim::sim

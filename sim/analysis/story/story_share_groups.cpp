@@ -48,11 +48,13 @@ void narrate_share_membership(Narration& story, const GroupSpec& group, const Sh
                                 : expired                  ? "story.share.expired"
                                 : reason == Reason::left   ? "story.share.left"
                                                            : "story.share.joined";
-    story
-        .add(burst.front().stamp, StoryKind::group, expired ? 80 : 45,
-             {id, {{"group", group.name}, {"members", members}}},
-             expired ? Message{"story.share.session-expired", {{"time", session}}} : Message{})
-        .last_event = burst.back().stamp.event;
+    StoryLine& line =
+        story.add(burst.front().stamp, StoryKind::group, {id, {{"group", group.name}, {"members", members}}},
+                  expired ? Message{"story.share.session-expired", {{"time", session}}} : Message{});
+    line.last_event = burst.back().stamp.event;
+    line.minor = reason == Reason::joined && !history.partitions.empty();  // the line of the start-up follows
+    for (const auto& [tp, partition] : history.partitions)
+      if (partition.started.at < burst.back().stamp.at) line.minor = false;
   }
 }
 
@@ -64,10 +66,10 @@ void narrate_share_assignments(Narration& story, const ShareGroupHistory& histor
     const bool changed = std::exchange(previous[source.host], change.partitions) != change.partitions;
     if (is_initial_state(source)) continue;
     if (change.reason == ShareAssignmentChanged::Reason::poll_interval_exceeded)
-      story.add(stamp, StoryKind::group, 85, {"story.share.poll-interval", {member, {"group", history.name}}},
+      story.add(stamp, StoryKind::group, {"story.share.poll-interval", {member, {"group", history.name}}},
                 {"story.share.poll-interval-reason"});
     else if (changed && change.reason == ShareAssignmentChanged::Reason::assigned)
-      story.add(stamp, StoryKind::group, 35,
+      story.add(stamp, StoryKind::group,
                 {change.partitions.empty() ? "story.share.unassigned" : "story.share.assigned",
                  {member, {"partitions", story.index.names(change.partitions)}}});
   }
@@ -87,7 +89,7 @@ void narrate_share_start(Narration& story, const ShareGroupHistory& history) {
     return dated.note.reason == ShareGroupChanged::Reason::joined;
   });
   story.add(
-      first, StoryKind::group, 78,
+      first, StoryKind::group,
       {"story.share.started", {{"group", history.name}, {"partitions", story.index.names(partitions)}}},
       joined == history.changes.end() ? Message{} : Message{"story.share.initialized", {{"at", joined->source.at}}});
 }
@@ -100,7 +102,7 @@ void narrate_share_incidents(Narration& story, const GroupSpec& group, const Sha
           incident.archived ? !incident.cause || archived_unprocessed(deliveries, tp, partition, incident.offsets) > 0
                             : incident.redelivered > 0;
       if (has_finding) continue;
-      story.add({incident.first.at, incident.first.event}, StoryKind::group, 70,
+      story.add({incident.first.at, incident.first.event}, StoryKind::group,
                 {incident.archived ? "story.share.archived" : "story.share.available",
                  {{"group", group.name},
                   {"partition", story.index.name(tp)},

@@ -3,7 +3,6 @@
 #include <utility>
 
 #include "core/base/id_map.hpp"
-#include "sim/analysis/causes/analysis.hpp"
 #include "sim/analysis/story/narration.hpp"
 #include "sim/run/history/history.hpp"
 #include "sim/run/world/timeline.hpp"
@@ -118,9 +117,10 @@ void narrate_end(Narration& story, const ActionFact& action, std::uint64_t begin
            has_element(state.hosts, disk.host) && disk.begin < action.stamp && action.stamp < disk.end;
   });
   StoryLine& line =
-      story.add(action.stamp, verb.fault ? StoryKind::fault : StoryKind::action, verb.weight - 25, std::move(message),
+      story.add(action.stamp, verb.fault ? StoryKind::fault : StoryKind::action, std::move(message),
                 clauses({{"story.after", {{"span", action.stamp.at - state.applied_at}}},
                          offline && verb.affects == Affects::disks ? Message{"story.stays-offline"} : Message{}}));
+  line.is_entry = true;
   line.cause = begin_event;
   line.is_reaction = action.is_reaction;
 }
@@ -129,13 +129,12 @@ void narrate_action(Narration& story, const ActionFact& action) {
   const Entry& entry = story.index.view.scenario().timeline[action.entry];
   const Verb& verb = entry.verb();
   const bool periodic = entry.when.kind == When::Kind::every;
-  StoryLine& line =
-      story.add(action.stamp, verb.fault ? StoryKind::fault : StoryKind::action, verb.weight,
-                action_message(story.index, action.entry),
-                clauses({result_of(story, entry, first_state(story.index, action.entry)),
-                         control_remark(story.index, action.entry), reassignment_remark(story.index, action.entry),
-                         periodic ? Message{"story.every", {{"period", entry.when.period}}} : Message{}}));
-  if (starts_effects(verb)) line.role = StoryRole::fault;
+  StoryLine& line = story.add(
+      action.stamp, verb.fault ? StoryKind::fault : StoryKind::action, action_message(story.index, action.entry),
+      clauses({result_of(story, entry, first_state(story.index, action.entry)),
+               control_remark(story.index, action.entry), reassignment_remark(story.index, action.entry),
+               periodic ? Message{"story.every", {{"period", entry.when.period}}} : Message{}}));
+  line.is_entry = true;
   line.entry = entry.id;
   line.is_reaction = action.is_reaction || entry.is<verbs::Note>();
 }
@@ -157,10 +156,10 @@ void narrate_failed_entries(Narration& story) {
       continue;
     const Message message = entry.verb().admin_request ? action_message(index, i)
                                                        : Message{"story.entry-fails", {{"entry", entry_label(entry)}}};
-    story
-        .add({state.applied_at, 0}, StoryKind::action, 90, message,
-             clauses({result_of(story, entry, state), control_remark(index, i)}))
-        .entry = entry.id;
+    StoryLine& line = story.add({state.applied_at, 0}, StoryKind::action, message,
+                                clauses({result_of(story, entry, state), control_remark(index, i)}));
+    line.entry = entry.id;
+    line.is_entry = true;
   }
 }
 
@@ -203,7 +202,7 @@ void narrate_omissions(Narration& story) {
     reasons.push_back(why_not_due(view, i));
   }
   if (!omitted.empty())
-    story.add({view.now(), 0}, StoryKind::bad, kAlwaysShownWeight, {"story.never-happened", {{"entries", omitted}}},
+    story.add({view.now(), 0}, StoryKind::bad, {"story.never-happened", {{"entries", omitted}}},
               clauses(merged_clauses(reasons)));
 }
 
@@ -225,7 +224,7 @@ void narrate_timeline(Narration& story) {
   narrate_failed_entries(story);
   narrate_omissions(story);
   if (!facts.repaired.empty())
-    story.add(facts.traffic_end, StoryKind::action, 83,
+    story.add(facts.traffic_end, StoryKind::action,
               {"story.traffic-ends", {{"hosts", story.index.names(facts.repaired)}}});
 }
 

@@ -68,7 +68,7 @@ std::span<const Template> share_templates() {
       {"story.share.unassigned", "{member} has no partitions"},
       {"story.share.poll-interval", "{member} leaves share group {group} until its next poll()"},
       {"story.share.poll-interval-reason", "it did not call poll() within max.poll.interval.ms"},
-      {"story.share.started", "share group {group} starts consuming {partitions#partition}"},
+      {"story.share.started", "start-up: share group {group} starts consuming {partitions#partition}"},
       {"story.share.initialized",
        "the first member joined at {at}, and partitions are assigned only after their state is initialized"},
       {"story.share.available",

@@ -154,6 +154,7 @@ struct PartitionFact {
   std::vector<std::size_t> decisions{};
   BrokerId joined{};        // a follower that the change adds to the ISR
   Offset joined_log_end{};  // of that follower then
+  std::int32_t min_isr = 0;  // the effective min.insync.replicas; 0 without a running leader
 };
 
 /// A broker began to act as leader. The leaders at time 0 have a term too.
@@ -384,6 +385,13 @@ struct DisconnectFact {
   ImpairmentId impairment{};
 };
 
+/// A producer, or the consumer that has a partition, learned of another leader.
+struct LeaderSwitchFact {
+  Stamp stamp{};
+  HostIndex client = 0, broker = 0;
+  TopicPartition partition{};
+};
+
 // --- Consumer groups -------------------------------------------------------------------------------------------------
 
 /// A rebalance, from PreparingRebalance or a new group epoch until the group is stable or empty.
@@ -517,6 +525,7 @@ struct Facts {
   IdMap<HostIndex, TopicPartition> transaction_partitions;  // of __transaction_state, by producer
   std::vector<FailureFact> failures;
   std::vector<DisconnectFact> disconnects;
+  std::vector<LeaderSwitchFact> leader_switches;
   std::vector<GroupFacts> groups;  // as in Scenario::consumers
   std::vector<MissedMarkerFact> missed_markers;
   Stamp traffic_end{};

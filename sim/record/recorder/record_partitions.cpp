@@ -52,6 +52,9 @@ void Recording::on(HostIndex /*origin*/, const PartitionChanged& note) {
   if (state == nullptr) return;
   PartitionFact& fact = state->facts->changes.emplace_back(PartitionFact{now_, note});
   if (note.before.replicas.empty()) return;
+  if (note.after.leader.known())
+    if (const core::Partition* leader = view().replica(note.partition, note.after.leader))
+      fact.min_isr = leader->effective_min_isr();
   for (const BrokerId member : note.after.isr) {
     const core::Log* log = view().log(note.partition, member);
     if (log == nullptr || member == note.after.leader ||

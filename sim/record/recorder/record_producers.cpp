@@ -207,6 +207,15 @@ void Recording::on(HostIndex origin, const BatchKnown& note) {
 
 void Recording::on(HostIndex origin, const LeaderLearned& note) {
   const core::Producer* producer = host(origin).producer();
+  if (note.leader.known()) {
+    const BrokerId former = std::exchange(hosts_[origin].process.leaders[note.partition], note.leader);
+    // A consumer does not report the first leaders that it learns.
+    const core::Consumer* consumer = host(origin).consumer();
+    const bool uses_it = consumer != nullptr ? consumer->subscriptions().find(note.partition) != nullptr
+                                             : producer != nullptr && former.known();
+    if (uses_it && former != note.leader && moved_client(view(), host(origin).name) == nullptr)
+      facts_.leader_switches.push_back({now_, origin, host_of(note.leader), note.partition});
+  }
   if (producer == nullptr) return;
   const TopicId topic = note.partition.topic;
   const std::int32_t partitions = producer->partitions_for(topic);

@@ -80,6 +80,7 @@ class Recording {
     DecisionId coordinator_decision{};  // lasts until the next epoch
     IdMap<TopicPartition, SendError> send_errors{};
     IdMap<TopicId, std::int32_t> partition_counts{};
+    IdMap<TopicPartition, BrokerId> leaders{};  // the last ones that the client has learned
   };
   struct HostState {
     bool up = false;

@@ -29,15 +29,18 @@ std::vector<Result> run_story_case(const std::string& yaml) {
   return results;
 }
 
-// The lines that the story shows by default, as a JSON list.
+// The lines of the story without their repeats, as a JSON list.
 std::string shown_lines(const std::vector<Result>& results) {
   JsonWriter json;
   json.begin_array();
   for (const Result& result : results)
     for (const StoryLine& line : result.story) {
-      if (line.minor || (!line.variants.empty() && line.variants.front() != result.variant)) continue;
+      if (line.repeated || (!line.variants.empty() && line.variants.front() != result.variant)) continue;
       json.begin_object(true);
-      json.fields({{"entry", line.entry}, {"repeats", line.repeats}});
+      json.fields({{"at_s", (line.at - kStart) / 1s},
+                   {"timeline", line.is_in_timeline()},
+                   {"entry", line.entry},
+                   {"repeats", line.repeats}});
       if (line.variants.size() < results.size()) json.field("variants", joined(line.variants));
       write_message(json, "message", line.message);
       // The line of a finding shows only two clauses, and `why` the others.
@@ -51,8 +54,8 @@ std::string shown_lines(const std::vector<Result>& results) {
   return json.text();
 }
 
-StoryLine note_line(Duration at, const std::string& text, int weight) {
-  return {kStart + at, StoryKind::election, {"story.note", {{"text", text}}}, {}, weight};
+StoryLine note_line(Duration at, const std::string& text) {
+  return {kStart + at, StoryKind::election, {"story.note", {{"text", text}}}};
 }
 
 }  // namespace
@@ -90,24 +93,20 @@ TEST_CASE("a note has its own time, also when no event happens then", "[story]")
   CHECK(story.front().at == kStart + 20'500ms);
 }
 
-TEST_CASE("a decisive line stays, and so does the line of its cause", "[story]") {
-  std::vector<StoryLine> lines;
-  for (int i = 1; i <= 8; ++i)
-    lines.emplace_back(note_line(i * 1s, std::to_string(i), 10)).event = static_cast<std::uint64_t>(i);
-  lines[2].weight = 20;
-  lines[6].weight = kAlwaysShownWeight;
-  lines[6].cause = 4;
-  mark_minor(lines, 3);
-  std::string kept;
-  for (const StoryLine& line : lines) kept += line.minor ? "" : line.text();
-  CHECK(kept == "347");
-  mark_minor(lines, 8);
-  CHECK(std::none_of(lines.begin(), lines.end(), [](const StoryLine& line) { return line.minor; }));
+TEST_CASE("a folded line says that it happens again only if its repeats have the same names", "[story]") {
+  for (const bool same : {true, false}) {
+    std::vector<StoryLine> lines;
+    for (int i = 1; i <= 100; ++i) lines.push_back(note_line(i * 1s, std::to_string(same ? 0 : i)));
+    fold_repeats(lines, {});
+    CHECK(std::count_if(lines.begin(), lines.end(), [](const StoryLine& line) { return line.is_in_timeline(); }) == 1);
+    CHECK(lines.front().repeats == 99);
+    CHECK((lines.front().repetition.id() == "story.repeats.same") == same);
+  }
 }
 
 TEST_CASE("variants share a line that has the same messages at nearly the same time", "[story]") {
-  std::vector<StoryLine> a{note_line(10s, "x", 50), note_line(20s, "y", 50), note_line(30s, "x", 50)};
-  std::vector<StoryLine> b{note_line(10'050ms, "x", 50), note_line(22s, "y", 50), note_line(30s, "x", 50)};
+  std::vector<StoryLine> a{note_line(10s, "x"), note_line(20s, "y"), note_line(30s, "x")};
+  std::vector<StoryLine> b{note_line(10'050ms, "x"), note_line(22s, "y"), note_line(30s, "x")};
   for (StoryLine& line : a) line.variants = {"a"};
   for (StoryLine& line : b) line.variants = {"b"};
   a[0].reason = {"story.after", {{"span", Duration{9'001ms}}}};  // both are printed as 9 s
@@ -115,11 +114,9 @@ TEST_CASE("variants share a line that has the same messages at nearly the same t
   merge_variant_stories({&a, &b});
   using Names = std::vector<std::string>;
   CHECK(a[0].variants == Names{"a", "b"});
-  CHECK(a[0].spread == 50ms);
   CHECK(a[1].variants == Names{"a"});
   CHECK(b[1].variants == Names{"b"});
   CHECK(a[2].variants == Names{"a", "b"});
-  CHECK(a[2].spread == 0s);
 }
 
 }  // namespace kafkasim::sim

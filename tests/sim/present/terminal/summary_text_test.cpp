@@ -28,8 +28,8 @@ TEST_CASE("variants stand side by side, their story is told once", "[report]") {
   fast.expectations = {{"lost(checkout) > 0", true, "4004", std::nullopt, "crash.yaml:20", 20},
                        safe.expectations.front()};
   fast.expectations.back().value = "59999";
-  fast.story.push_back({kStart + 27'900ms, StoryKind::cut, sample_text("broker 1 truncates orders-0"),
-                        sample_text("4,004 records"), 82});
+  fast.story.push_back(
+      {kStart + 27'900ms, StoryKind::cut, sample_text("broker 1 truncates orders-0"), sample_text("4,004 records")});
   for (Result* result : {&safe, &fast}) {
     result->pending.clear();
     for (StoryLine& line : result->story) line.variants = {result->variant};
@@ -167,7 +167,7 @@ TEST_CASE("names are explained before the story uses them", "[report]") {
   CHECK(summary_text({result}, {}).find("\n\n  careful   acks=all\n  hasty     acks=1\n\n") != std::string::npos);
 }
 
-TEST_CASE("what each variant brought about in its own way stands behind all of that", "[report]") {
+TEST_CASE("an event that only some variants have names them", "[report]") {
   Result a = sample_result(), b = sample_result();
   a.variant = "a";
   b.variant = "b";
@@ -202,18 +202,6 @@ TEST_CASE("a text chart rises with the lag, and marks the fault at its time", "[
   const std::string text = charts_text({result}, {});
   CHECK(text.find(std::string(30, '_') + std::string(30, '#')) != std::string::npos);
   CHECK(text.find(" " + std::string(30, '-') + "^" + std::string(29, '-')) != std::string::npos);
-}
-
-TEST_CASE("a story too long keeps what weighs most, in order of time", "[report]") {
-  std::vector<StoryLine> lines;
-  for (int i = 0; i < 6; ++i)
-    lines.push_back(
-        {kStart + i * 1s, StoryKind::fault, sample_text(std::to_string(i).c_str()), {}, i % 2 == 0 ? 90 : 10});
-  mark_minor(lines, 4);
-  std::string kept;
-  for (const StoryLine& line : lines)
-    if (!line.minor) kept += line.text();
-  CHECK(kept == "0124");
 }
 
 }  // namespace kafkasim::sim

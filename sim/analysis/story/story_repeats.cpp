@@ -1,0 +1,74 @@
+// Folds series of lines. The first line keeps its own names and numbers, and counts the later ones.
+#include <map>
+
+#include "sim/analysis/story/narration.hpp"
+#include "sim/record/result/reasons.hpp"
+
+namespace kafkasim::sim {
+namespace {
+
+// Equal for lines with the same kinds of event and of trigger, and with the same group. With `named`, the hosts and the
+// partitions are the same too. The numbers of a timeline entry count as names.
+std::string series_key(const StoryLine& line, bool named) {
+  std::vector<std::string> parts;
+  for (const Message& clause : story_clauses(clauses({line.message, line.reason}))) {
+    if (names_fault(clause) || clause.id().starts_with("story.role")) continue;
+    std::string part = !named ? std::string{clause.id()} : line.is_entry ? clause.text() : clause.key();
+    for (const MessageArgument& argument : clause.arguments())
+      if (argument.name == "group" || argument.name == "does" || argument.name == "result")
+        for (const std::string& name : argument.names) part += name;
+    if (!has_element(parts, part)) parts.push_back(std::move(part));
+  }
+  std::sort(parts.begin(), parts.end());
+  std::string key = line.minor ? "minor" : "";
+  for (const std::string& part : parts) key += " " + part;
+  return key;
+}
+
+void fold_series(const std::vector<StoryLine*>& series) {
+  constexpr std::int64_t kListedTimes = 5;
+  StoryLine& first = *series.front();
+  first.repeats = std::ssize(series) - 1;
+  bool is_same = true;
+  std::int64_t records = 0;
+  std::vector<std::string> times;
+  for (std::size_t i = 1; i < series.size(); ++i) {
+    StoryLine& line = *series[i];
+    line.repeated = line.minor = true;
+    is_same = is_same && line.message.text() == first.message.text() && line.reason.key() == first.reason.key();
+    if (const MessageArgument* count = line.message.find("records")) records += count->number;
+    if (times.empty() || times.back() != instant_text(line.at)) times.push_back(instant_text(line.at));
+    for (const std::size_t finding : line.findings)
+      if (!has_element(first.findings, finding)) first.findings.push_back(finding);
+  }
+  const bool rebalances = first.message.id() == "story.rebalanced" || first.message.id() == "story.reconciled";
+  const Message when{std::ssize(times) <= kListedTimes ? "story.repeats.at" : "story.repeats.between",
+                     {{"times", times}, {"from", series[1]->at}, {"to", series.back()->at}}};
+  first.repetition = {
+      is_same      ? "story.repeats.same"
+      : rebalances ? "story.repeats.rebalances"
+                   : "story.repeats.similar",
+      {{"count", first.repeats}, {"when", when}, present_if(first.kind == StoryKind::cut, {"records", records})}};
+}
+
+}  // namespace
+
+void fold_repeats(std::vector<StoryLine>& lines, const std::vector<Finding>& findings) {
+  // The shortest series. A count hides more if the names differ, or if the scenario lists each entry.
+  constexpr std::size_t kSameNames = 4, kOtherNames = 7, kOtherEntries = 13;
+  for (const bool named : {false, true}) {
+    std::map<std::string, std::vector<StoryLine*>> by_key;
+    for (StoryLine& line : lines) {
+      if (!line.entry.empty() || line.repeated || line.repeats > 0) continue;
+      if (line.findings.empty())
+        by_key[series_key(line, named)].push_back(&line);
+      else if (named)
+        by_key[id_of(findings[line.findings.front()].explanation.cause) + line.message.key()].push_back(&line);
+    }
+    for (const auto& [key, series] : by_key)
+      if (series.size() >= (named ? kSameNames : series.front()->is_entry ? kOtherEntries : kOtherNames))
+        fold_series(series);
+  }
+}
+
+}  // namespace kafkasim::sim
