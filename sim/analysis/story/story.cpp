@@ -43,6 +43,7 @@ void name_waits(Narration& story) {
     const Entry& entry = story.index.view.scenario().timeline[action.entry];
     if (!verbs::waits_for_condition(entry) || entry.id.empty() || action.ended) continue;
     const auto met = std::find_if(story.lines.begin(), story.lines.end(), [&](const StoryLine& line) {
+      if (line.message.id() == "story.member-removed") return false;  // the rebalance in its event gets the id
       return line.entry.empty() && !line.is_reaction && covers_event(line, action.stamp.event);
     });
     if (met == story.lines.end()) {

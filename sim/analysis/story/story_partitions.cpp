@@ -301,6 +301,26 @@ bool only_expands_isrs(const std::vector<MetadataChange>& batch) {
   return true;
 }
 
+// A line has only the last leader of a partition, so the event that replaces a new leader begins another line.
+void narrate_batch(Narration& story, const std::vector<MetadataChange>& batch) {
+  IdMap<TopicPartition, BrokerId> elected;
+  auto first = batch.begin(), event = first;
+  for (auto step = first; step != batch.end(); ++step) {
+    if (step->stamp != event->stamp) event = step;
+    if (step->partition == nullptr) continue;
+    const PartitionChanged& change = step->partition->change;
+    if (change.before.leader == change.after.leader) continue;
+    if (elected[change.partition].known()) {
+      if (event == first) event = step;
+      ControllerBatch{story, {first, event}}.narrate();
+      first = event;
+      elected.clear();
+    }
+    elected[change.partition] = change.after.leader;
+  }
+  ControllerBatch{story, {first, batch.end()}}.narrate();
+}
+
 }  // namespace
 
 void narrate_partitions(Narration& story) {
@@ -329,7 +349,7 @@ void narrate_partitions(Narration& story) {
          only_expands_isrs(*next) && belong_together(batch.front(), next->front());
          ++next)
       for (const MetadataChange& change : *next) batch.push_back(change);
-    ControllerBatch{story, batch}.narrate();
+    narrate_batch(story, batch);
   }
 }
 
