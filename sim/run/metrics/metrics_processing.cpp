@@ -26,6 +26,31 @@ Value processing_count(const Asked& asked) {
   return Value::integer(total);
 }
 
+// Like `processed`, this includes the finished records of each member's current poll(), which the history lacks.
+Value reprocessed(const Asked& asked) {
+  const GroupHistory& group = worker_group(asked);
+  Value total = processing_count<WorkAct::again>(asked);
+  if (group.redelivered == 0) return total;
+  IdMap<TopicPartition, IntervalSet> current;
+  for (const auto& [member, history] : group.members) {
+    const ConsumerDriver* driver = asked.view.consumer_driver(member);
+    if (driver == nullptr) continue;
+    std::int64_t done = done_before(asked.view.host(member), *driver, asked.view.now(), std::nullopt);
+    std::int64_t skip = driver->done_of_front;
+    for (auto range = driver->to_process.begin(); done > 0; ++range) {
+      const std::int64_t first = range->first.value() + skip;
+      const std::int64_t end = first + std::min(done, range->count - std::exchange(skip, 0));
+      done -= end - first;
+      if (!is_about(asked, range->partition) || !group.partitions.contains(range->partition)) continue;
+      const IntervalSet& worked = group.partitions.at(range->partition).worked;
+      total.number += worked.count(first, end);
+      each_gap(worked, first, end,
+               [&](std::int64_t from, std::int64_t to) { total.number += current[range->partition].insert(from, to); });
+    }
+  }
+  return total;
+}
+
 Value never_processed(const Asked& asked) {
   std::int64_t total = 0;
   for (const Unworked& dropped : worker_group(asked).unworked())
@@ -73,7 +98,7 @@ constexpr Name kProcessingMetrics[] = {
     {"processed_again", "G, tp?", Measure::counter, Dimension::count, kWork,
      "The number of times that the group processed a record that it had already processed. With `on.failure`, "
      "`workers` or `deduplicate`, and in pipelines, processing a duplicate in the log counts too.",
-     processing_count<WorkAct::again>},
+     reprocessed},
     {"processed_out_of_order", "G, tp?", Measure::counter, Dimension::count, kWork,
      "The number of records that were first processed after a higher offset with the same key and partition; "
      "records without a key count as one key. It is measured only with `on.failure`, `workers` or `deduplicate`, "
