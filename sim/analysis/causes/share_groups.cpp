@@ -147,6 +147,11 @@ class ShareAnalysis {
     if (finding.amount == 0) return finding;
     finding.part = incident.processed;
     finding.to = incident.archived ? incident.last : incident.redelivered_at;
+    // A record is available from the incident on. Its redelivery can come much later.
+    if (finding.to - incident.last >= 1s) {
+      finding.from = finding.amount == 1 ? finding.to : stamp.at;
+      finding.stamp = {finding.to, 0};
+    }
     finding.explanation = explain_incident(index_, group_, tp, incident);
     return finding;
   }

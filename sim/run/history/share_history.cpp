@@ -40,6 +40,16 @@ void add_incident(SharePartitionHistory& partition, const ShareIncident& inciden
   for (std::int64_t offset = begin; offset < end && !incident.archived; ++offset) partition.returned[offset] = index;
 }
 
+// A member's poll() also returns a record whose lock has expired, and that another member has received or completed
+// since.
+ShareIncident* incident_of_redelivery(SharePartitionHistory& partition, std::int64_t offset) {
+  if (const auto awaited = partition.returned.find(offset); awaited != partition.returned.end())
+    return &partition.incidents[awaited->second];
+  for (auto incident = partition.incidents.rbegin(); incident != partition.incidents.rend(); ++incident)
+    if (!incident->archived && incident->offsets.contains(offset)) return &*incident;
+  return nullptr;
+}
+
 void add_completed(SharePartitionHistory& partition, const ShareState& state) {
   if (state.start_offset.value() > 0) partition.completed.insert(0, state.start_offset.value());
   for (const ShareStateBatch& batch : state.batches)
@@ -167,20 +177,17 @@ void ShareHistory::polled(HostIndex member, const PollReturned& returned, Instan
     const DeliveredPartition& before = deliveries_in(*history.group(share_group.name), range.partition);
     SharePartitionHistory& partition = share_group.partitions.at(range.partition);
     const std::int64_t replaced = replaced_below(before, range.batch->leader_epoch);
-    auto entry = partition.returned.lower_bound(range.first.value());
-    while (entry != partition.returned.end() && entry->first < range.first.value() + range.count) {
+    const std::int64_t end =
+        std::min(range.first.value() + range.count, std::max(replaced, before.handed_out.end_value()));
+    for (std::int64_t offset = range.first.value(); offset < end; ++offset) {
       // A lock can expire before poll() returns the record for the first time. The redelivery then comes later.
-      if (entry->first >= replaced && !before.handed_out.contains(entry->first)) {
-        ++entry;
-        continue;
+      if (offset >= replaced && !before.handed_out.contains(offset)) continue;
+      if (ShareIncident* incident = offset >= replaced ? incident_of_redelivery(partition, offset) : nullptr) {
+        ++incident->redelivered;
+        incident->processed += before.worked.contains(offset) ? 1 : 0;
+        incident->redelivered_at = now;
       }
-      if (entry->first >= replaced) {
-        ShareIncident& incident = partition.incidents[entry->second];
-        ++incident.redelivered;
-        incident.processed += before.worked.contains(entry->first) ? 1 : 0;
-        incident.redelivered_at = now;
-      }
-      entry = partition.returned.erase(entry);
+      partition.returned.erase(offset);
     }
   }
   history.polled(member, returned, now);
