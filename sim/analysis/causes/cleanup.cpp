@@ -54,7 +54,8 @@ void find_deletions(Analyzer& analyzer) {
   for (auto& [key, finding] : deleted) analyzer.add(std::move(finding));
 }
 
-// Each replica compacts by itself, so a new leader can lack more records than the leaders have removed.
+// The part of the figure `removed` that no deletion explains. Each replica compacts by itself, so it can differ from
+// the number of records that the leaders have removed.
 std::int64_t compacted_in_final_log(const Analyzer& analyzer, HostIndex producer, TopicPartition tp) {
   const auto verdict = analyzer.index.verdict.producers.find(producer);
   if (verdict == analyzer.index.verdict.producers.end() || !verdict->second.by_partition.contains(tp)) return 0;
@@ -70,7 +71,7 @@ void find_compaction(Analyzer& analyzer, TopicPartition tp, const CompactionFact
     Finding finding{.kind = SymptomKind::removed,
                     .client = analyzer.index.host_fact(producer).name,
                     .symptom = {"finding.compacted", {{"client", analyzer.index.name(producer)}}},
-                    .amount = std::max(records, compacted_in_final_log(analyzer, producer, tp)),
+                    .amount = compacted_in_final_log(analyzer, producer, tp),
                     .stamp = compaction.stamp,
                     .to = compaction.last,
                     .partitions = {tp},
