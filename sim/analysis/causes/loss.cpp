@@ -130,6 +130,7 @@ class LossAnalysis {
       explain_loss_by_next_leader(**destroyed);
     else if (ack_.acks != -1 && !batch_.copies.empty())
       explain_removed_copies();
+    cite_copies();
     return explanation_;
   }
 
@@ -147,6 +148,42 @@ class LossAnalysis {
         {id,
          {{"broker", broker()}, {"isr", ack_.isr}, {"minimum", analyzer_.index.describe_min_isr(tp_, ack_.min_isr)}}},
         ack_.first);
+  }
+
+  // Cites the append that acks=0 does not imply, and the truncations after the election.
+  void cite_copies() {
+    if (batch_.successor == nullptr) return;
+    if (ack_.acks == 0) Analyzer::cite(explanation_, {"loss.appended", {{"broker", broker()}}});
+    for (const LogLoss* copy : batch_.copies) {
+      if (copy->kind != LogLoss::Kind::truncated || copy->stamp < batch_.successor->stamp) continue;
+      const Message clause{"loss.truncated-as-follower",
+                           {{"broker", analyzer_.index.name(copy->broker)}, {"at", copy->stamp.at}}};
+      Analyzer::cite(explanation_, explanation_.reasons.back().absorb(clause) ? Message{} : clause, copy->stamp);
+    }
+  }
+
+  // Whether the acknowledging broker began to act as the leader between two times.
+  bool began_term(Instant from, Instant to) const {
+    for (const LeaderTerm& term : analyzer_.index.partition_facts(tp_).terms)
+      if (term.broker == ack_.broker && from < term.stamp.at && term.stamp.at < to) return true;
+    return false;
+  }
+
+  // The outage that ended the broker's leadership. A fault changes nothing if the broker has not led since its last
+  // process ended.
+  ImpairmentId leader_outage(Instant elected) const {
+    const Instant from = std::min(acked_, elected);
+    ImpairmentId outage = analyzer_.index.outage_of(ack_.broker, from, elected);
+    while (outage) {
+      const Instant begin = analyzer_.facts.impairments[*outage].begin.at;
+      const ImpairmentId earlier = analyzer_.index.outage_of(ack_.broker, from, begin - 1ns);
+      if (!earlier) break;
+      const Impairment& fault = analyzer_.facts.impairments[*earlier];
+      if (!ends_process(fault.kind) || fault.kind == ImpairmentKind::shut_down || began_term(fault.begin.at, begin))
+        break;
+      outage = earlier;
+    }
+    return outage;
   }
 
   Explanation explain_reused_sequence() {
@@ -179,6 +216,8 @@ class LossAnalysis {
     explanation_.cause = Cause::acked_by_the_socket;
     Analyzer::cite(explanation_,
                    {ack_.stale ? "loss.sent-to-former-leader" : "loss.never-appended", {{"broker", broker()}}});
+    if (!ack_.stale && ack_.isr == 0 && !batch_.undelivered->impairment && began_term(acked_, acked_ + 1s))
+      Analyzer::cite(explanation_, {"loss.not-leader-yet", {{"broker", broker()}}});
     analyzer_.cite_decision(explanation_, analyzer_.index.topic_deletion(tp_, acked_));
     analyzer_.cite(explanation_, batch_.undelivered->impairment);
     analyzer_.cite_decision(explanation_, batch_.undelivered->rejection);
@@ -239,7 +278,7 @@ class LossAnalysis {
                                      {"at", elected <= acked_ ? elected : kNever}}});
       return analyzer_.cite(explanation_, analyzer_.index.outage_of(ack_.broker, elected - 1ns, acked_));
     }
-    analyzer_.cite(explanation_, analyzer_.index.outage_of(ack_.broker, std::min(acked_, elected), elected));
+    analyzer_.cite(explanation_, leader_outage(elected));
     if (election != nullptr && election->change.unclean) {
       const bool requested = std::any_of(election->decisions.begin(), election->decisions.end(), [&](std::size_t id) {
         return analyzer_.facts.decisions[id].decided.decision == Decision::requested_election;
@@ -262,16 +301,16 @@ class LossAnalysis {
   // A hold of the follower's fetches that lasted from before the acknowledgement until the leader failed.
   ImpairmentId held_fetches(HostIndex follower, Instant elected) const {
     const std::vector<Impairment>& faults = analyzer_.facts.impairments;
-    const ImpairmentId failure = analyzer_.index.outage_of(ack_.broker, std::min(acked_, elected), elected);
-    const auto joins_them = [&](const std::pair<HostIndex, HostIndex>& link) {
-      return link == std::pair{follower, ack_.broker} || link == std::pair{ack_.broker, follower};
+    const ImpairmentId failure = leader_outage(elected);
+    const auto holds_them = [&](const Impairment& fault) {
+      const std::string& type = analyzer_.index.view.scenario().timeline[*fault.entry].get_if<verbs::Hold>()->type;
+      const auto link = type.ends_with("request") ? std::pair{follower, ack_.broker} : std::pair{ack_.broker, follower};
+      return type.starts_with("Fetch") && std::count(fault.links.begin(), fault.links.end(), link) > 0;
     };
     for (std::size_t id = 0; id < faults.size() && faults[id].begin.at <= acked_; ++id)
-      if (const Impairment& fault = faults[id];
-          fault.kind == ImpairmentKind::messages_held &&
-          fault.end.at >= (failure ? faults[*failure].begin.at : elected) &&
-          std::any_of(fault.links.begin(), fault.links.end(), joins_them) &&
-          analyzer_.index.view.scenario().timeline[*fault.entry].get_if<verbs::Hold>()->type.starts_with("Fetch"))
+      if (const Impairment& fault = faults[id]; fault.kind == ImpairmentKind::messages_held &&
+                                                fault.end.at >= (failure ? faults[*failure].begin.at : elected) &&
+                                                holds_them(fault))
         return id;
     return std::nullopt;
   }

@@ -234,8 +234,8 @@ class PositionAnalysis {
       finding.explanation.cause = finding.kind == SymptomKind::passed ? Cause::retention_before_the_reader
                                                                       : Cause::retention_faster_than_reader;
     if (finding.kind == SymptomKind::skipped) explain_source(finding.explanation, Cause::told_to_go_forward);
-    if (finding.amount > position_.deleted)
-      Analyzer::cite(finding.explanation, {"position.rest-in-log", {{"count", position_.skipped}}});
+    finding.part = finding.amount - position_.deleted;
+    if (finding.part > 0) Analyzer::cite(finding.explanation, {"position.rest-in-log", {{"count", finding.part}}});
   }
 
   Analyzer& analyzer_;
@@ -265,6 +265,12 @@ void find_positions(Analyzer& analyzer) {
       analyzer.add(std::move(finding));
     }
   }
+  // A merged finding has the counts of all its partitions.
+  for (Finding& finding : analyzer.findings)
+    for (Message& clause : finding.explanation.reasons) {
+      if (clause.id() == "position.partly-deleted") clause.set({"count", finding.amount - finding.part});
+      if (clause.id() == "position.rest-in-log") clause.set({"count", finding.part});
+    }
 }
 
 }  // namespace kafkasim::sim

@@ -118,7 +118,7 @@ constexpr std::pair<std::string_view, std::string_view> kClauseRules[] = {
     {"acks:1 led:broker", "loss.acks-1"},
     {"acks:all led:broker", "loss.only-in-sync"},
     {"acks:all", "loss.acks-all"},
-    {"led:broker", "loss.former-leader copy.appended-before copy.not-acknowledged"},
+    {"led:broker", "loss.appended loss.not-leader-yet loss.former-leader copy.appended-before copy.not-acknowledged"},
     {"lost_log:broker", "loss.truncated-*"},
     {"lost_log", "loss.not-flushed position.truncated position.offsets-lost reason.share.offsets-reused"},
     {"uses:old_replication", "loss.epoch-unknown loss.below-epoch-start loss.diverged-leader divergence.*"},

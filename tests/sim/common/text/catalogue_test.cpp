@@ -102,6 +102,8 @@ TEST_CASE("every template is used", "[text]") {
   used.merge(composed_ids());
   for (int i = 0; i <= static_cast<int>(WaitKind::previous_session); ++i)  // a kind of wait may lack a template
     used.insert("wait." + std::string{name(static_cast<WaitKind>(i))});
+  for (const std::string& id : Ids{used})  // the wording of a step in record_history()
+    for (const char* policy : {"", ".earliest", ".latest"}) used.insert("history." + id + policy);
   for (const std::string_view variant : kClusterVariants)
     for (const std::string& id : Ids{used}) used.insert(variant_id(id, variant));
   for (const std::string_view variant : {kLibrdkafkaVariant, kConsumerProtocolVariant, kShareVariant})
