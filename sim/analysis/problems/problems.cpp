@@ -112,6 +112,7 @@ class ProblemList {
     if (!is_notable(problem, own)) return;
     (is_time(kind.kind) || kind.kind == SymptomKind::lag ? add_episodes : add_record_parts)(result_.findings, own,
                                                                                             problem);
+    if (problem.is_sum) complete_record_parts(result_, problem);
     problem.of_start_up = !own.empty() && std::all_of(own.begin(), own.end(), [&](std::size_t index) {
       return is_start_up_effect(result_, result_.findings[index]);
     });
@@ -203,6 +204,7 @@ class ProblemList {
     for (const ProblemPart& part : problem.parts) {
       for (const std::size_t index : part.findings)
         for (const std::string& partition : result_.findings[index].partition_names) partitions.insert(partition);
+      if (part.findings.empty()) return {};
       if (!problem.is_sum) break;
     }
     std::int64_t of = 0;

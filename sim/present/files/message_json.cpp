@@ -94,7 +94,9 @@ void write_problem(JsonWriter& json, const Result& result, const Problem& proble
         {{"amount", amount(part.amount)},
          {"from", time(part.span.begin)},
          {"to", time(part.span.end)},
-         {"cause", JsonScalar::or_null(id_of(findings_of(result, problem)[part.findings.front()].explanation.cause))},
+         {"cause", JsonScalar::or_null(id_of(
+                       part.findings.empty() ? Cause::unknown
+                                             : findings_of(result, problem)[part.findings.front()].explanation.cause))},
          {"text", reason_sentences(part.reasons)}});
   });
   json.end_object();
