@@ -29,7 +29,9 @@ std::int64_t ProblemRanks::harmful_records(const Problem& problem) {
   const auto outcome = outcomes_.find(outcome_key(problem.kind, problem.client));
   if (outcome == outcomes_.end() || problem.metric == "overcounted" || problem.metric == "undercounted")
     return problem.total;
-  const std::int64_t in_flight = problem.metric == "indeterminate" ? problem.unexplained : 0;
+  std::int64_t in_flight = problem.unexplained;
+  for (const ProblemPart& part : problem.parts) in_flight += part.findings.empty() ? part.amount : 0;
+  if (problem.metric != "indeterminate") in_flight = 0;
   const std::int64_t count = std::min(problem.total - in_flight, outcome->second);
   if (problem.metric == "not_taken") outcome->second -= count;
   return count;

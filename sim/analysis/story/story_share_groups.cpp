@@ -98,9 +98,8 @@ void narrate_share_incidents(Narration& story, const GroupSpec& group, const Sha
   const GroupHistory& deliveries = *story.index.view.history().group(group.name);
   for (const auto& [tp, partition] : history.partitions)
     for (const ShareIncident& incident : partition.incidents) {
-      const bool has_finding =
-          incident.archived ? !incident.cause || archived_unprocessed(deliveries, tp, partition, incident.offsets) > 0
-                            : incident.redelivered > 0;
+      const bool has_finding = incident.archived && (!incident.cause || archived_unprocessed(deliveries, tp, partition,
+                                                                                             incident.offsets) > 0);
       if (has_finding) continue;
       story.add({incident.first.at, incident.first.event}, StoryKind::group,
                 {incident.archived ? "story.share.archived" : "story.share.available",

@@ -132,13 +132,13 @@ std::optional<Symptom> rejected_request_check(const Result& result) {
 
 // The main finding of the problem's largest part, and the records that have its cause.
 Selection largest_part(const Result& result, const Problem& problem) {
-  if (problem.parts.empty()) return {};
+  if (problem.parts.empty() || problem.parts[0].findings.empty()) return {};
   const std::vector<Finding>& findings = findings_of(result, problem);
   Selection selection{&findings[problem.parts[0].findings[0]]};
   if (!problem.is_sum) return selection;
   selection.total_affected = problem.total;
   for (const ProblemPart& part : problem.parts)
-    if (findings[part.findings[0]].explanation.cause == selection.finding->explanation.cause)
+    if (!part.findings.empty() && findings[part.findings[0]].explanation.cause == selection.finding->explanation.cause)
       selection.share += part.amount;
   return selection;
 }

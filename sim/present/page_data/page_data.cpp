@@ -302,7 +302,7 @@ std::vector<std::size_t> key_findings(const Result& result) {
   for (std::size_t i = 0; i < std::min(result.problems.size(), kKeyProblems); ++i)
     if (const Problem& problem = result.problems[i]; problem.kind != SymptomKind::controller)
       for (std::size_t part = 0; part < std::min(problem.parts.size(), kKeyParts); ++part)
-        key.push_back(problem.parts[part].findings[0]);
+        if (!problem.parts[part].findings.empty()) key.push_back(problem.parts[part].findings[0]);
   std::sort(key.begin(), key.end());
   return key;
 }

@@ -1,8 +1,10 @@
 #include "sim/record/result/problem.hpp"
 
 #include <algorithm>
+#include <numeric>
 #include <set>
 
+#include "core/base/stable_order.hpp"
 #include "sim/record/result/reasons.hpp"
 #include "sim/record/result/result.hpp"
 
@@ -35,7 +37,10 @@ std::vector<std::string> record_details(const Problem& problem) {
   if (head > 0) lines.push_back(sentences(parts[0], 0, parts[0].reasons.size() - head));
   std::int64_t rest = problem.total - problem.unexplained;
   const std::size_t shown = parts.size() > kMaxShownParts + 1 ? kMaxShownParts : parts.size();
-  for (std::size_t i = 0; i < shown; ++i) {
+  std::vector<std::size_t> order(shown);
+  std::iota(order.begin(), order.end(), 0);
+  stable_order(order, [&](std::size_t a, std::size_t b) { return parts[a].span.end < parts[b].span.end; });
+  for (const std::size_t i : order) {
     lines.push_back(say("problem.part", {{"count", parts[i].amount}, {"text", sentences(parts[i], head, tail)}}));
     rest -= parts[i].amount;
   }

@@ -54,7 +54,8 @@ void judge_delivery(const View& view, Verdict& verdict) {
   for (const GroupSpec& spec : view.scenario().consumers) {
     const GroupHistory& group = *view.history().group(spec.name);
     GroupVerdict& result = verdict.groups[spec.name];
-    for (const auto& [tp, handed] : group.partitions) result.by_partition[tp].out_of_order = handed.out_of_order;
+    for (const auto& [tp, handed] : group.partitions)
+      result.by_partition[tp] = {handed.skipped_earlier, handed.out_of_order};
     if (spec.share()) judge_share_delivery(view, spec, result);
     for (const TopicPartition tp :
          spec.share() ? std::vector<TopicPartition>{} : GroupProgress{view, spec.name}.partitions()) {

@@ -56,8 +56,9 @@ struct DeliveredPartition {
   DatedCount out_of_order;                  // handed out below the greatest offset so far
   std::map<std::int64_t, Dropped> dropped;  // by first offset
   DatedCount aborted;                       // distinct records, dated by the later of delivery and abort
+  DatedCount skipped_earlier;               // in deleted topics with this name
   friend bool operator==(const DeliveredPartition&, const DeliveredPartition&) = default;
-  FIELDS(handed_out, worked, reached, delivered, processed, out_of_order, dropped, aborted)
+  FIELDS(handed_out, worked, reached, delivered, processed, out_of_order, dropped, aborted, skipped_earlier)
 
   /// Somebody has these now.
   void take_up(std::int64_t begin, std::int64_t end);
@@ -292,7 +293,7 @@ struct PartitionHistory {
   // The batches whose records compaction has all removed from the leader's log, until forget_compacted() takes them.
   std::vector<EmptiedBatch> emptied;
   bool was_deleted = false;  // an earlier topic had this name
-  IntervalSet markers;       // the offsets of transaction markers; kept only for a mirror
+  IntervalSet markers;       // the offsets of transaction markers; kept only for a mirror and at a deletion
   bool has_aborted(LeaderEpoch epoch, Offset offset) const;
   friend bool operator==(const PartitionHistory&, const PartitionHistory&) = default;
   FIELDS(emptied, deleted_batches, preloaded_deleted, elections_clean, elections_unclean, isr_shrinks, isr_expands,

@@ -1,5 +1,6 @@
 // The part of History that follows the deletion of a topic. A new topic with the same name begins at offset 0 again, so
 // everything that is kept by offset is reset. The counts go on.
+#include <algorithm>
 #include <utility>
 
 #include "core/base/id_map.hpp"
@@ -11,7 +12,7 @@ namespace {
 void forget_offsets(PartitionHistory& partition) {
   partition.preloaded_deleted += std::exchange(partition.preloaded, 0);
   partition.preloaded_removed = 0;
-  partition.preloaded_compacted = partition.compacted = {};
+  partition.preloaded_compacted = partition.compacted = partition.markers = {};
   partition.appended = {};
   partition.was_deleted = true;
   partition.undecided.clear();
@@ -29,6 +30,18 @@ void end_periods(PartitionHistory& partition, Instant now) {
   partition.created = kNever;
   partition.believed = {};
   partition.leading.clear();
+}
+
+// The checker finds skipped records in the final log, which this log will not be.
+void keep_skipped(GroupHistory& group, TopicPartition tp, const PartitionHistory& partition) {
+  if (!group.jumps.contains(tp)) return;
+  DeliveredPartition& delivered = group.partitions[tp];
+  IntervalSet counted = delivered.handed_out;
+  for (const IntervalSet* no_records : {&partition.compacted, &partition.markers})
+    for (const auto& [first, end] : no_records->intervals()) counted.insert(first, end);
+  for (const PositionJump& jump : group.jumps.at(tp))
+    if (const std::int64_t end = std::min({jump.to, group.standing.at(tp).next, partition.log_end}); jump.from < end)
+      delivered.skipped_earlier.add(jump.at, end - jump.from - counted.insert(jump.from, end));
 }
 
 // All records of a new topic with this name are meant for a group that read the old one.
@@ -52,6 +65,7 @@ void forget_offsets(GroupHistory& group, TopicPartition tp, std::int64_t log_end
 
 void History::on(HostIndex /*who*/, const TopicDeleted& note, Instant now) {
   for (TopicPartition tp{note.topic, 0}; tp.partition < note.partitions; ++tp.partition) {
+    for (auto& [name, group] : groups_) keep_skipped(group, tp, partitions_[tp]);
     forget_offsets(partitions_[tp]);
     end_periods(partitions_[tp], now);
     for (auto& [name, group] : groups_) forget_offsets(group, tp, partitions_[tp].log_end);
@@ -60,7 +74,10 @@ void History::on(HostIndex /*who*/, const TopicDeleted& note, Instant now) {
 }
 
 void History::batch_deleted(TopicPartition tp, const Batch& batch) {
-  if (batch.kind != Batch::Kind::data) return;
+  if (batch.kind != Batch::Kind::data) {
+    partitions_[tp].markers.insert(batch.base_offset.value(), batch.next_offset().value());
+    return;
+  }
   const auto host = producer_of(batch.payload);
   // Only a simulated consumer or a late acknowledgement asks for it, and a real client can delete topics without end.
   const bool is_done = host && producers_.at(*host).outside && groups_.empty() &&
