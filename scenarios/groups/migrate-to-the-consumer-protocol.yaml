@@ -51,9 +51,7 @@ show:
   - protocol after one member has restarted: protocol(billing) at 28s
   - members at the end, out of 3: members(billing)
   - protocol at the end: protocol(billing)
-plots:
-  - "Members of the group: members(billing)"
-  - "Members that fail with GroupIdNotFoundException: exceptions(billing, GroupIdNotFoundException)"
+plots: ["Members of the group: members(billing)", "Members that fail: exceptions(billing, GroupIdNotFoundException)"]
 ask:
   - question: >-
       A group has three classic consumers. You restart them with group.protocol=consumer, one every 14 s. When does the

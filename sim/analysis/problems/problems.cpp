@@ -47,13 +47,14 @@ void add_record_parts(const std::vector<Finding>& findings, const std::vector<st
   stable_order(problem.parts, [](const ProblemPart& a, const ProblemPart& b) { return a.amount > b.amount; });
 }
 
-// Findings that overlap are one episode, which has the states of the longest one.
+// A wait that lies mostly within a longer one belongs to its episode, which has the states of the longest wait.
 void add_episodes(const std::vector<Finding>& findings, const std::vector<std::size_t>& own, Problem& problem) {
   problem.is_sum = false;
   for (const std::size_t index : own) {
     const Finding& finding = findings[index];
     const auto same = std::find_if(problem.parts.begin(), problem.parts.end(), [&](const ProblemPart& part) {
-      return finding.from <= part.span.end && part.span.begin <= finding.to;
+      const Duration shared = std::min(finding.to, part.span.end) - std::max(finding.from, part.span.begin);
+      return is_time(finding.kind) && 2 * shared >= finding.to - finding.from;
     });
     const bool waits = severity_of(finding.kind) == SymptomSeverity::delay && finding.kind != SymptomKind::errors;
     if (same != problem.parts.end())
@@ -203,7 +204,8 @@ class ProblemList {
     std::set<std::string> partitions, topics;
     for (const ProblemPart& part : problem.parts) {
       for (const std::size_t index : part.findings)
-        for (const std::string& partition : result_.findings[index].partition_names) partitions.insert(partition);
+        if (const Finding& finding = result_.findings[index]; problem.is_sum || 4 * finding.amount >= part.amount)
+          partitions.insert(finding.partition_names.begin(), finding.partition_names.end());
       if (part.findings.empty()) return {};
       if (!problem.is_sum) break;
     }
@@ -213,7 +215,9 @@ class ProblemList {
         of += topic_sizes_[topic];
     if (partitions.empty() || problem.unexplained > 0 || of < std::ssize(partitions)) return {};
     if (of == 1) return {"problem.in-partition", {{"partition", *partitions.begin()}}};
-    return {"problem.in-partitions", {{"count", partitions.size()}, {"of", of}}};
+    // The findings of a wait leave out the partitions that waited much less.
+    return {problem.is_sum || of == std::ssize(partitions) ? "problem.in-partitions" : "problem.in-partitions-or-more",
+            {{"count", partitions.size()}, {"of", of}}};
   }
 
   const Result& result_;

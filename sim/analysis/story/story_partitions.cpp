@@ -69,7 +69,9 @@ void summarize_clauses(std::vector<Message>& events, std::string_view id, std::s
 // A line has the fencings and the leaders first, then the ISRs, and then the coordinators.
 int clause_position(const Message& event) {
   if (event.id().ends_with("coordinator")) return 3;
-  return event.id().starts_with("story.isr") ? 2 : event.id() == "story.no-leader" ? 1 : 0;
+  return event.id().starts_with("story.isr-") || event.id().starts_with("story.isrs-") ? 2
+         : event.id() == "story.no-leader"                                             ? 1
+                                                                                       : 0;
 }
 
 // The changes that the controller committed together.

@@ -363,6 +363,10 @@ std::optional<Symptom> default_symptom(const Result& result, const std::string& 
   if (!failed) failed = failed_expectation(result, client, false);
   if (failed) return failed;
   for (const Problem& problem : result.problems) {
+    // A later pause says more than the start-up, even if it is too short to be a problem.
+    if (const auto pause = problem.of_start_up ? named_symptom(result, SymptomKind::pause, 0, client) : std::nullopt;
+        pause && pause->kind == SymptomKind::pause && !is_start_up_effect(result, *pause))
+      return pause;
     if (matches_client(problem.client, client)) return problem_symptom(result, problem);
     // A problem covers all instances of a client, and the user can ask about one of them.
     if (!problem.client.empty() && matches_client(client, problem.client))

@@ -110,6 +110,7 @@ class SummaryRows : public RowBuilder {
     add_remark("summary.note.partition-gap", Duration{figures["outage"] - figures["gap"]} >= 1s);
     if (const LatencyFigures* latency = find_figures(result.produce_latency, name)) {
       add_latency("summary.row.produce-latency", *latency);
+      add_remark("summary.note.behind-send", Duration{figures["blocked"]} >= 5 * kMinNotableWait);
       // The highest parts of several instances would not add up.
       if (details_ && latency->count > 0 && name == client_of(name))
         latency_parts(latency->mean, *find_figures(result.latency_split, name));

@@ -124,7 +124,7 @@ class TextCharts {
   }
 
   std::string row(const std::string& label, const std::string& content) const {
-    return "    " + pad_right(cut_short(label, left_), left_) + "  " + content + "\n";
+    return "    " + pad_right(cut_start(label, left_), left_) + "  " + content + "\n";
   }
 
   const std::vector<Result>& variants_;

@@ -63,7 +63,7 @@ std::string traits_text(const std::vector<Result>& variants, const TextOptions& 
     const std::vector<std::string> lines = wrap(trait.text, options.columns - left - 5);
     for (std::size_t i = 0; i < lines.size(); ++i)
       text += "  " +
-              Style{options.coloured}(Colour::cyan, pad_right(i == 0 ? cut_short(trait.of, kWidestName) : "", left)) +
+              Style{options.coloured}(Colour::cyan, pad_right(i == 0 ? cut_start(trait.of, kWidestName) : "", left)) +
               "   " + lines[i] + "\n";
   }
   return text;
@@ -291,6 +291,14 @@ bool shows_assignment(const Result& result, const TextOptions& options) {
 }
 
 }  // namespace
+
+std::string cut_start(const std::string& name, std::size_t columns) {
+  if (width(name) <= columns) return name;
+  std::size_t begin = name.size();
+  for (std::size_t kept = 3; kept < columns;)
+    kept += (static_cast<unsigned char>(name[--begin]) & 0xC0) != 0x80 ? 1 : 0;
+  return "..." + name.substr(begin);
+}
 
 std::string warm_start_text(const std::vector<Result>& results, const TextOptions& options) {
   for (const Result& result : results)

@@ -52,6 +52,9 @@ std::string table_text(const std::vector<Result>& variants, const TextOptions& o
 
 /// The expectations of one run, with their values.
 std::string run_expectations_text(Result result, const TextOptions& options);
+/// Shortens a name at its start, because the names of variants often differ only at their end.
+std::string cut_start(const std::string& name, std::size_t columns);
+
 /// The line that mentions `start: warm`, if one of the runs needs it.
 std::string warm_start_text(const std::vector<Result>& results, const TextOptions& options);
 

@@ -1,3 +1,4 @@
+# why: outage
 # fix: consumers.ship.config.session.timeout.ms=10000 | sometimes | at most 30
 # fix: consumers.ship.static=true | sometimes | at most 30
 name: A librdkafka consumer crashes during a traffic peak
