@@ -115,7 +115,7 @@ bool is_same_wait(const Finding& shown, const Finding& other, const std::vector<
 
 }  // namespace
 
-void analyze(const FactIndex& index, Result& result) {
+std::vector<StoryLine> analyze(const FactIndex& index, Result& result) {
   Analyzer analyzer{index, result};
   // A rule may use the findings of the rules before it.
   for (const auto rule : {find_stalls, find_losses, find_failures, find_real_failures, find_duplicates, find_cleanup,
@@ -126,6 +126,7 @@ void analyze(const FactIndex& index, Result& result) {
   find_failover_problems(analyzer);
   find_pipeline_problems(analyzer, result);
   find_wrong_counts(analyzer);
+  std::vector<StoryLine> delays = delays_after_faults(analyzer);
   for (Finding& finding : analyzer.findings) {
     finding.explanation.evidence.erase(0);
     for (const std::size_t stop : repeated_stops(index, finding.explanation))
@@ -146,6 +147,7 @@ void analyze(const FactIndex& index, Result& result) {
         for (const auto& [reader, records] : partition.compaction->unread)
           if (index.group_spec(reader).name == result.delivery[group].first)
             result.delivery[group].second.set("compacted", result.delivery[group].second["compacted"] + records);
+  return delays;
 }
 
 std::vector<StoryLine> finding_lines(const FactIndex& index, const std::vector<Finding>& findings) {
@@ -155,11 +157,7 @@ std::vector<StoryLine> finding_lines(const FactIndex& index, const std::vector<F
   stable_order(order, [&](std::size_t a, std::size_t b) {
     return std::pair{findings[a].weight, findings[a].amount} > std::pair{findings[b].weight, findings[b].amount};
   });
-  std::vector<Instant> faults;
-  for (const ActionFact& action : index.facts.actions)
-    if (const Verb& verb = index.view.scenario().timeline[action.entry].verb();
-        !action.ended && (verb.fault || (verb.weight >= 85 && !verb.harmless && !verb.only_observes)))
-      faults.push_back(action.stamp.at);
+  const std::vector<Instant> faults = fault_times(index);
   std::vector<StoryLine> lines;
   std::map<std::string_view, std::vector<std::size_t>> waits;  // lines by client
   for (const std::size_t i : order) {

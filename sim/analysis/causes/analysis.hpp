@@ -11,7 +11,9 @@ namespace kafkasim::sim {
 
 /// Fills `result.findings`, in the order of time. It also sets `affected` in `result.effects` and adds to `compacted`
 /// in `result.delivery`, so call it once. The metrics in `result` must be complete.
-void analyze(const FactIndex& index, Result& result);
+///
+/// Returns the minor lines about delays that began after a fault and are no finding.
+std::vector<StoryLine> analyze(const FactIndex& index, Result& result);
 
 /// Returns the story lines of the findings whose Finding::weight (their priority in the story) is above 0, the highest
 /// weight first. Findings about the same wait share a line.

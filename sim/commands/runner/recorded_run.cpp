@@ -235,11 +235,12 @@ std::optional<Result> run_recorded(std::shared_ptr<const Scenario> scenario, con
   const Facts facts = recorder ? recorder->finish(simulation.world()) : Facts{};
   if (watch.story) {
     const FactIndex index{view, facts, verdict};
-    analyze(index, result);
+    std::vector<StoryLine> lines = analyze(index, result);
     if (watch.edit_findings) watch.edit_findings(result);
     check_claims(view, facts, result);
     result.problems = list_problems(result);
-    result.story = narrate(index, result, finding_lines(index, result.findings));
+    for (StoryLine& line : finding_lines(index, result.findings)) lines.push_back(std::move(line));
+    result.story = narrate(index, result, std::move(lines));
   }
   add_labels(*scenario, result);
   if (series) series->finish(simulation.world(), verdict);
