@@ -219,6 +219,11 @@ class DuplicateAnalysis {
     if (attempt == nullptr) return;
     if (!id.empty()) Analyzer::cite(explanation, {id, {{"error", name(attempt->error)}}}, attempt->sent);
     analyzer_.cite_decision(explanation, attempt->rejection);
+    // Any failed attempt can reorder records, so a fault is no proven cause if the broker already had an outage.
+    if (id == "copy.overtaken" && attempt->impairment) {
+      const Instant before = analyzer_.facts.impairments[*attempt->impairment].begin.at - 1ns;
+      if (analyzer_.index.outage_of(attempt->broker, before, before)) return;
+    }
     analyzer_.cite(explanation, attempt->impairment);
     if (attempt->impairment || !is_call_timeout(attempt->error)) return;
     const Instant next = attempt == &batch.trail->attempts.back() ? batch.trail->done.at : std::next(attempt)->sent.at;

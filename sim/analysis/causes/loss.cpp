@@ -290,28 +290,29 @@ class LossAnalysis {
       explanation_.cause = ack_.acks == 0 ? Cause::acked_by_the_socket : Cause::acked_by_leader_alone;
     if (ack_.acks == -1 && ack_.isr == 1) explanation_.cause = Cause::isr_shrunk_to_one;
     cite_successor("loss.not-replicated");
-    // The successor may have been kept from fetching when the records were written, unless the leader was cut off.
-    if (analyzer_.index.outage_of(ack_.broker, acked_, acked_)) return;
-    if (const ImpairmentId fault = analyzer_.index.outage_of(successor.broker, acked_, acked_))
-      analyzer_.cite(explanation_, fault);
-    else
-      analyzer_.cite(explanation_, held_fetches(successor.broker, elected));
+    // The successor may have been kept from fetching when the records were written, unless the leader had failed.
+    const ImpairmentId of_leader = analyzer_.index.outage_of(ack_.broker, acked_, acked_);
+    if (of_leader && of_leader == leader_outage(elected)) return;
+    const ImpairmentId fault = analyzer_.index.outage_of(successor.broker, acked_, acked_);
+    analyzer_.cite(explanation_, fault && !of_leader ? fault : blocked_fetches(successor.broker, elected));
   }
 
-  // A hold of the follower's fetches that lasted from before the acknowledgement until the leader failed.
-  ImpairmentId held_fetches(HostIndex follower, Instant elected) const {
+  // A fault that blocked the follower's fetches from before the acknowledgement until the leader failed.
+  ImpairmentId blocked_fetches(HostIndex follower, Instant elected) const {
     const std::vector<Impairment>& faults = analyzer_.facts.impairments;
     const ImpairmentId failure = leader_outage(elected);
-    const auto holds_them = [&](const Impairment& fault) {
+    const auto blocks_them = [&](const Impairment& fault) {
+      const auto blocks = [&](HostIndex from, HostIndex to) {
+        return std::count(fault.links.begin(), fault.links.end(), std::pair{from, to}) > 0;
+      };
+      const bool requests = blocks(follower, ack_.broker), responses = blocks(ack_.broker, follower);
+      if (fault.kind != ImpairmentKind::messages_held)
+        return fault.kind == ImpairmentKind::partitioned && (requests || responses);
       const std::string& type = analyzer_.index.view.scenario().timeline[*fault.entry].get_if<verbs::Hold>()->type;
-      const auto link = type.ends_with("request") ? std::pair{follower, ack_.broker} : std::pair{ack_.broker, follower};
-      return type.starts_with("Fetch") && std::count(fault.links.begin(), fault.links.end(), link) > 0;
+      return type.starts_with("Fetch") && (type.ends_with("request") ? requests : responses);
     };
     for (std::size_t id = 0; id < faults.size() && faults[id].begin.at <= acked_; ++id)
-      if (const Impairment& fault = faults[id]; fault.kind == ImpairmentKind::messages_held &&
-                                                fault.end.at >= (failure ? faults[*failure].begin.at : elected) &&
-                                                holds_them(fault))
-        return id;
+      if (faults[id].end.at >= (failure ? faults[*failure].begin.at : elected) && blocks_them(faults[id])) return id;
     return std::nullopt;
   }
 

@@ -195,6 +195,18 @@ class PositionAnalysis {
     return std::nullopt;
   }
 
+  // The Java consumer keeps consuming in a cooperative rebalance, but sends no commit after its JoinGroup request. The
+  // facts have that request only for the member that began the rebalance.
+  bool closed_after_rejoining(const Handover& previous, Stamp shutdown) const {
+    if (group_.prototype.commit == CommitMode::none || analyzer_.index.uses_librdkafka(previous.member)) return false;
+    const auto group = static_cast<std::size_t>(analyzer_.index.host_fact(previous.member).spec);
+    for (const RebalanceFact& rebalance : analyzer_.facts.groups[group].rebalances)
+      if (rebalance.begin < shutdown && previous.stamp < rebalance.end)
+        return rebalance.cooperative && !rebalance.consumer_protocol && rebalance.member_reason &&
+               analyzer_.facts.decisions[*rebalance.member_reason].host == previous.member;
+    return false;
+  }
+
   void explain_handover(Explanation& explanation, const Handover& previous) const {
     explanation.evidence.insert(previous.stamp.event);
     explanation.host = previous.member;
@@ -212,6 +224,8 @@ class PositionAnalysis {
       explanation.cause = by_record ? Cause::ended_by_a_record : Cause::killed_before_the_next_commit;
       analyzer_.cite(explanation, previous.impairment);
       if (by_record) Analyzer::cite(explanation, failing_record(analyzer_, previous.member));
+      if (end.kind == ImpairmentKind::shut_down && closed_after_rejoining(previous, end.begin))
+        Analyzer::cite(explanation, {"position.closed-in-rebalance"});
     } else {
       explanation.cause = Cause::rebalance_before_the_next_commit;
       Analyzer::cite(explanation, {"position.revoked", {{"member", analyzer_.index.name(previous.member)}}});

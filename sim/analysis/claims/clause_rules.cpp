@@ -94,7 +94,7 @@ constexpr std::pair<std::string_view, std::string_view> kClauseRules[] = {
     {"assigning", "wait.target_assignment"},
     {"rebalanced",
      "wait.rejoin.consumer-protocol wait.heartbeat wait.revocation reason.rebalance-trigger "
-     "reason.rebalance-in-progress position.revoked"},
+     "reason.rebalance-in-progress position.revoked position.closed-in-rebalance"},
     {"had_fault:host", "wait.share_session"},
     {"group",
      "wait.session wait.static_session wait.no_members wait.partition_unknown wait.fetch_size reason.assigned-twice "

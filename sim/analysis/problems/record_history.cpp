@@ -74,10 +74,10 @@ constexpr FaultStep kFaultSteps[] = {
      FaultStep::Place::after, false, "history.before-processing"},
     {"reason.offsets-first reason.deduplicated", kEndingFaults, FaultStep::Place::after, false,
      "history.before-output"},
-    {"position.committed position.never-committed", kEndingFaults, FaultStep::Place::before, false,
-     "history.before-commit"},
+    {"position.closed-in-rebalance position.committed position.never-committed", kEndingFaults,
+     FaultStep::Place::before, false, "history.before-commit"},
     {"finding.never-sent", kEndingFaults, FaultStep::Place::before, false},
-    {"reason.coordinator queue.", kSilencingFaults, FaultStep::Place::after, true},
+    {"queue.", kSilencingFaults, FaultStep::Place::after, true},
 };
 
 bool step_names_host(const Message& step, const Message& fault) {
@@ -112,6 +112,7 @@ class RecordHistory {
       else if (clause.id() != "position.rest-in-log")  // see complete_record_parts()
         steps_.push_back(clause);
     }
+    if (finding.kind == SymptomKind::errors) faults_.clear();  // no step proves which fault caused an error
     stable_order(steps_, [](const Message& a, const Message& b) { return place_in_history(a) < place_in_history(b); });
   }
 
@@ -201,17 +202,34 @@ std::string_view history_of_remainder(const Result& result, const Problem& probl
   return problem.metric == "processed_again" && (*group)["redelivered"] == 0 ? "history.several-offsets" : "";
 }
 
+// How many indeterminate records are in the log. Empty if the figures do not determine that.
+Message indeterminate_in_log(const Result& result, const Problem& problem) {
+  std::int64_t count = 0, total = 0;
+  for (const auto& [name, figures] : result.records) {
+    if (!matches_client(name, problem.client)) continue;
+    if (figures.outside || figures["removed"] > 0) return {};
+    count += figures["sent"] - figures["acked"] - figures["lost_unacked"] - figures["failed_in_log"];
+    total += figures["indeterminate"];
+  }
+  if (total != problem.total || count < 0 || count > total) return {};
+  return {"history.indeterminate-in-log", {{"count", count}, {"total", total}}};
+}
+
 }  // namespace
 
 std::vector<Message> record_history(const Finding& finding) { return RecordHistory{finding}.sentences(); }
 
 void complete_record_parts(const Result& result, Problem& problem) {
-  if (problem.unexplained > 0) {
+  const bool has_remainder = problem.unexplained > 0;
+  if (has_remainder) {
     if (const std::string_view id = history_of_remainder(result, problem); !id.empty())
       problem.parts.push_back(
           {std::exchange(problem.unexplained, 0), {}, {Message{id}}, {kStart, kStart + result.simulated}});
-    return;
   }
+  if (problem.metric == "indeterminate")
+    if (const Message stored = indeterminate_in_log(result, problem))
+      for (ProblemPart& part : problem.parts) part.reasons.push_back(stored);
+  if (has_remainder) return;
   std::int64_t records = 0, count = 0;
   for (const ProblemPart& part : problem.parts)
     for (const std::size_t index : part.findings) {

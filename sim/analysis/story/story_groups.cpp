@@ -415,8 +415,7 @@ class GroupNarrator {
       if (position.skipped + position.deleted > 0 && lag.max_backlog_at <= position.stamp.at &&
           position.stamp.at <= done->first)
         return;
-    const Duration idle = traffic_end < done->first ? done->first - traffic_end : Duration{};
-    add({done->first, 0}, StoryKind::good, {"story.caught-up", {present_if(idle > Duration{}, {"span", idle})}},
+    add({done->first, 0}, StoryKind::good, {"story.caught-up"},
         {"story.backlog-peak", {{"records", lag.max_backlog}, {"at", lag.max_backlog_at}}});
   }
 

@@ -70,7 +70,7 @@ void summarize_clauses(std::vector<Message>& events, std::string_view id, std::s
 int clause_position(const Message& event) {
   if (event.id().ends_with("coordinator")) return 3;
   return event.id().starts_with("story.isr-") || event.id().starts_with("story.isrs-") ? 2
-         : event.id() == "story.no-leader"                                             ? 1
+         : event.id() == "story.no-leader" || event.find("down") != nullptr            ? 1
                                                                                        : 0;
 }
 
@@ -84,6 +84,8 @@ class ControllerBatch {
         add_fencing(*change.fencing);
         continue;
       }
+      if (!story.is_internal(change.partition->change.partition.topic))
+        listed_ = {std::min(listed_.begin, change.stamp.at), change.stamp.at};
       const auto [known, inserted] = partitions_.try_emplace(change.partition->change.partition, *change.partition);
       if (inserted) continue;
       PartitionFact& sum = known->second;
@@ -146,10 +148,11 @@ class ControllerBatch {
     summarize_clauses(events, "story.isr-expands", "story.isrs-expand", 2);
     stable_order(events, [](const Message& a, const Message& b) { return clause_position(a) < clause_position(b); });
     // Only a series of ISR expansions lasts. Its line has the time at which it is complete.
-    const bool lasts = last_.at - first_.at >= 100ms;
-    if (lasts && events.size() == 1) events.front().set({"first", first_.at});
+    const bool lasts = last_.at - first_.at >= 100ms && listed_.begin != kNever;
+    if (lasts && events.size() == 1 && listed_.end - listed_.begin >= 100ms)
+      events.front().set({"first", listed_.begin});
     StoryLine& line = story_.add(first_, kind, clauses(events), clauses(merged_clauses(draft.reasons)));
-    if (lasts) line.at = last_.at;
+    if (lasts) line.at = listed_.end;
     line.last_event = last_.event;
     line.cause = draft.cause != 0 ? draft.cause : main_.cause;
   }
@@ -244,6 +247,10 @@ class ControllerBatch {
     else if (had_leader && !in_sync && has_element(change.before.elr, leader))
       draft.reasons.push_back({"story.eligible-leader", {broker}});
     draft.add({"story.leader", {broker, partitions, {"isr", isr_list(change.after)}}});
+    for (const Impairment& fault : index_.facts.impairments)
+      if (ends_process(fault.kind) && fault.kind != ImpairmentKind::shut_down && fault.host == index_.host_of(leader) &&
+          fault.begin < first_ && last_.at < fault.end.at)
+        draft.add({index_.mode_id("story.elected-while-down"), {{"down", index_.name(fault.host)}}});
   }
 
   bool is_rebalancing(const GroupFacts& group) const {
@@ -277,6 +284,7 @@ class ControllerBatch {
   Narration& story_;
   const FactIndex& index_;
   Stamp first_, last_;
+  Span listed_{kNever, kNever};                      // of the changes outside internal topics
   IdMap<TopicPartition, PartitionFact> partitions_;  // from the first state to the last
   std::vector<std::size_t> fencing_decisions_;
   bool fences_ = false, unfences_ = false;
@@ -317,8 +325,10 @@ void narrate_batch(Narration& story, const std::vector<MetadataChange>& batch) {
       ControllerBatch{story, {first, event}}.narrate();
       first = event;
       elected.clear();
+      step = std::prev(first);  // the same event can replace a leader again
+    } else {
+      elected[change.partition] = change.after.leader;
     }
-    elected[change.partition] = change.after.leader;
   }
   ControllerBatch{story, {first, batch.end()}}.narrate();
 }

@@ -213,6 +213,8 @@ std::span<const Template> finding_templates() {
        "the last commit ({at}) named offset {offset}, although the group had already processed the record at that "
        "offset"},
       {"position.committed-ahead", "the committed offset was ahead of the records that the group had received"},
+      {"position.closed-in-rebalance",
+       "the member had rejoined the group, and could not commit until the rebalance was complete"},
       {"position.revoked", "a rebalance revoked the partitions from {member} before it had committed"},
       {"position.partly-deleted", "{count} of them {count?was|were} deleted first"},
       {"position.rest-in-log", "the group also skipped {count} that {count?was|were} still in the log"},
@@ -238,6 +240,7 @@ std::span<const Template> finding_templates() {
        "the application skipped them after a failure, but processed them in another delivery"},
       {"history.several-offsets",
        "the group read the same records at several offsets, because they were written more than once"},
+      {"history.indeterminate-in-log", "of the {total:record} without a result, {count} {count?is|are} in the log"},
       {"history.still-in-log", "of the {total} skipped records, {count} {count?was|were} still in the log"},
       {"history.all-processed",
        "the group had already processed {count?the redelivered record|all redelivered records}"},

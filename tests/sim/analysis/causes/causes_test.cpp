@@ -86,6 +86,17 @@ TEST_CASE("scenarios of other tests and lessons have the causes that they are ab
   }
 }
 
+TEST_CASE("the problem of indeterminate records says how many of them are in the log", "[analysis]") {
+  const Result result = analyzed(
+      "name: x\nduration: 10s\ntopics: { t: {} }\nproducers: { p: { topic: t, rate: 50/s } }\n"
+      "timeline: [{ at: 3s, hold: Produce response, to: p, for: 4s }, { at: 5s, crash: p, for: 3s }]\n");
+  REQUIRE(result.problems.at(0).metric == "indeterminate");
+  const Message& last = result.problems[0].parts.at(0).reasons.back();
+  REQUIRE(last.id() == "history.indeterminate-in-log");
+  CHECK(last.find("count")->number > 0);
+  CHECK(last.find("count")->number == result.total["in_log"] - result.total["acked"]);
+}
+
 TEST_CASE("every cause has a case", "[analysis]") {
   constexpr Cause kCauses[] = {
 #define KAFKASIM_CAUSE(name, ...) Cause::name,
