@@ -46,8 +46,9 @@ std::span<const CommandText> command_texts() {
   static const std::vector<CommandText> kCommands = {
       {"run",
        "Run scenarios and print a summary",
-       "Runs each variant of each scenario. The summary shows the key events, the metrics with one column per variant, "
-       "and whether each expectation holds.",
+       "Runs each variant of each scenario. The summary has three sections. Timeline has the faults and the reactions "
+       "of the cluster. Measurements has one column for each variant. Result lists the problems, the worst one first, "
+       "and the expectations follow.",
        {{"Run a lesson", "kafkasim run acks-and-a-leader-crash"},
         {"Run one variant with a changed setting",
          "kafkasim run acks-and-a-leader-crash --variant acks-1 --set producers.checkout.rate=500/s"},
@@ -100,9 +101,9 @@ std::span<const CommandText> command_texts() {
        "0 if all answers were right, 1 if one was wrong or skipped."},
       {"why",
        "Explain a problem and try fixes",
-       "Explains the cause of a problem in a run. By default it explains a failed expectation, or else the "
-       "most serious problem. Then it reruns the scenario with one change at a time and reports which changes prevent "
-       "the problem.",
+       "Explains the cause of a problem in a run. By default it explains a failed expectation, or else the first "
+       "problem under Result in the summary. Then it reruns the scenario with one change at a time and reports which "
+       "changes prevent the problem.",
        {{"Explain the most serious problem of a variant", "kafkasim why acks-and-a-leader-crash --variant acks-1"},
         {"Explain a write outage", "kafkasim why power-loss-of-one-broker outage"},
         {"Follow one record", "kafkasim why acks-and-a-leader-crash orders-0@42 --variant acks-1"}},
@@ -155,10 +156,10 @@ std::span<const CommandText> command_texts() {
       {"plot",
        "Draw consumer lag, latency and other plots",
        "With `-o`, it draws one picture for a slide, with the faults shaded. It has the plots that the scenario names. "
-       "Otherwise it has the consumer lag, the latency, and any lost, failed, skipped or duplicated records. "
-       "Without `-o`, it writes all plots of a result directory into that directory as SVG and PNG files, and prints "
-       "their names, the overview first. For the directory of a sweep, it draws curves with confidence bands, latency "
-       "over throughput, heat maps and paired differences. It needs gnuplot.",
+       "Otherwise it has the latency by send time, the waiting records with the consumer lag, and any lost, failed, "
+       "skipped or duplicated records. Without `-o`, it writes all plots of a result directory into that directory as "
+       "SVG and PNG files, and prints their names, the overview first. For the directory of a sweep, it draws curves "
+       "with confidence bands, latency over throughput, heat maps and paired differences. It needs gnuplot.",
        {{"Draw consumer lag and end-to-end latency of a lesson", "kafkasim plot slow-consumer-and-drain -o lag.png"},
         {"Draw the lost records for each acks", "kafkasim plot acks-and-a-leader-crash --plot durability -o lost.pdf"},
         {"Plot the output of run --out result", "kafkasim plot result"}},

@@ -274,8 +274,8 @@ constexpr Name kMembersNames[] = {
      reads_from},
     {"gap", "G, tp?", Measure::statistic, Dimension::duration, domain::consumers,
      "The longest time in which poll() returned no record to the group although the leader's log had records beyond "
-     "the group's position. For a topic, the value is the maximum over its partitions. With a time scope, gaps "
-     "shorter than 1 s are ignored.",
+     "the group's position. A gap continues across a leader election. For a topic, the value is the maximum over its "
+     "partitions. With a time scope, gaps shorter than 1 s are ignored.",
      group_gap, nullptr, Past::none, group_gap_within},
     {"partition_gap", "G", Measure::statistic, Dimension::duration, domain::consumers,
      "The longest `gap` of one of the group's partitions, in any topic.", partition_gap, nullptr, Past::none,

@@ -214,9 +214,11 @@ void describe_run(CLI::App& run, Arguments& arguments) {
       "Run once with each random seed from 1 to N, or from A to B. Every expectation must hold for every seed.")
       ->excludes(seed)
       ->check([](const std::string& text) { return check_seeds(text, kMostSeeds); });
-  add(run, "--events,--story", "short|all", options.story, "With `all`, the summary also shows minor events.")
+  add(run, "--events,--story", "short|all", options.story,
+      "With `all`, the timeline also shows routine events and each finding.")
       ->check(CLI::IsMember({"short", "all"}));
-  add(run, "--metrics,--figures", "few|all", options.figures, "With `all`, the summary shows all its metrics.")
+  add(run, "--metrics,--figures", "few|all", options.figures,
+      "With `all`, the measurements also show details, such as the parts of the latency.")
       ->check(CLI::IsMember({"few", "all"}));
   run.add_flag("--all", options.all, "Show all events, metrics and expectations.");
   CLI::Option* json = run.add_flag("--json", options.json, "Print the content of result.json instead of the summary.");
