@@ -10,7 +10,7 @@ BLOCK = re.compile(r"^((?:<!-- (?:status|show|output):[^\n]*-->\n+)*)```(\w*)\n(
 DIRECTIVE = re.compile(r"<!-- (status|show|output): (.*?) -->")
 FILE_NAME = re.compile(r"# ([\w.-]+\.(?:yaml|yml|properties|csv|txt))\n")
 PICTURE = re.compile(r"\]\((?:docs/)?pictures/([\w.-]+)\)")
-RANGE = re.compile(r"/(.*?)/(?:\.\./(.*?)/)?(?:; |$)")
+RANGE = re.compile(r"/(.*?)/(?:\.\./(.*?)/|(\+))?(?:; |$)")
 
 
 class ExampleError(Exception):
@@ -20,13 +20,17 @@ class ExampleError(Exception):
 def excerpt(lines, ranges):
     """The lines that `show:` selects. Each range starts after the previous one."""
     kept, position = [], 0
-    for first, last in RANGE.findall(ranges):
+    for first, last, with_details in RANGE.findall(ranges):
         start = next((i for i in range(position, len(lines)) if re.search(first, lines[i])), None)
         if start is None:
             raise ExampleError(f"no line matches /{first}/ in:\n" + "\n".join(lines))
         end = start + 1
         if last:
             end = next((i + 1 for i in range(start + 1, len(lines)) if re.search(last, lines[i])), len(lines))
+        elif with_details:
+            deeper = " " * (len(lines[start]) - len(lines[start].lstrip()) + 2)
+            while end < len(lines) and lines[end].startswith(deeper):
+                end += 1
         skipped = lines[position:start]
         kept += ["..."] if any(skipped) else skipped
         position = end if lines[end - 1] else end - 1
