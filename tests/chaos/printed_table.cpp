@@ -45,6 +45,7 @@ constexpr PrintedFigure kPrintedFigures[] = {
     {"max_end_to_end", "end-to-end", false, "max"},
     {"median_end_to_end", "end-to-end", false, "p50"},
     {"delivery_gap", "delivery-gap", false},
+    {"blocked", "blocked", false},
     {"twice", "effect-twice"},
     {"unfounded", "effect-aborted"},
     {"missing", "effect-missing"},

@@ -20,6 +20,7 @@ constexpr ProblemKind kProblemKinds[] = {
     {"reordered", SymptomKind::reordered, "", 34 * kRankSecond},
     {"split_keys", SymptomKind::split, "", 5 * kRankSecond},
     {"outage", SymptomKind::outage, " write-outage write-outage-to-end ", 1000},
+    {"blocked", SymptomKind::blocked, " waits-for-queue ", 500},
     {"max_latency", SymptomKind::outage, " produce-max ", 700},
     {"median_latency", SymptomKind::latency, " produce-median ", 700},
     {"never_processed", SymptomKind::skipped, " never-processed share.archived ", kRankMissing},

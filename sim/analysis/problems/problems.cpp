@@ -23,6 +23,8 @@ bool claims_finding(const ProblemKind& kind, const Finding& finding) {
   if (kind.metric == "unread" && finding.scope != Finding::Scope::end_of_run &&
       finding.scope != Finding::Scope::incident)
     return false;
+  if (const MessageArgument* call = finding.symptom.find("call"); call != nullptr && kind.metric == "blocked")
+    return call->names.front() == "send()";
   const std::string id{finding.symptom.id().substr(std::string_view{"finding."}.size())};
   return kind.findings.empty() || kind.findings.find(" " + id + " ") != std::string_view::npos;
 }
@@ -88,11 +90,10 @@ class ProblemList {
       if (Duration{result_.controller_outages[i].amount} == result_.longest_controller_outage) outages.push_back(i);
     if (result_.longest_controller_outage.count() > kNotableWait)
       add_unmeasured(result_.controller_outages, "", outages);
-    // A median of some milliseconds is worth an entry only in a run that has no other problem.
-    const auto is_slight = [](const Problem& problem) {
-      return problem.kind == SymptomKind::latency && problem.total < kNotableWait;
+    const auto is_harm = [](const Problem& problem) {
+      return !is_slight(problem) && problem.kind != SymptomKind::removed;
     };
-    if (!std::all_of(problems_.begin(), problems_.end(), is_slight)) std::erase_if(problems_, is_slight);
+    if (std::any_of(problems_.begin(), problems_.end(), is_harm)) std::erase_if(problems_, is_slight);
     stable_order(problems_, [](const Problem& a, const Problem& b) { return a.rank > b.rank; });
     return std::move(problems_);
   }
@@ -160,8 +161,11 @@ class ProblemList {
   }
 
   bool is_notable(const Problem& problem, const std::vector<std::size_t>& own) {
-    if (result_.cut_off && problem.metric == "indeterminate" && own.empty()) return false;
-    if (result_.cut_off && problem.metric == "unread")  // records are in flight
+    if (problem.metric == "split_keys" && own.empty())  // of two producers that split keys, one has the finding
+      return std::none_of(result_.findings.begin(), result_.findings.end(),
+                          [](const Finding& finding) { return finding.kind == SymptomKind::split; });
+    if (result_.cut_off &&
+        (problem.metric == "unread" || (problem.metric == "indeterminate" && own.empty())))  // records are in flight
       return problem.total * (result_.simulated / 1s) > result_.total["sent"];
     if (!is_time(problem.kind)) return true;
     if (problem.metric == "delivery_gap" && is_start_up_wait(result_, problem.client, Duration{problem.total}))

@@ -29,6 +29,7 @@ std::span<const Template> problem_templates() {
       {"problem.reordered", "{count:record} from {client} {count?is|are} written out of order[ ({partitions})]"},
       {"problem.split_keys", "{count:key} of {client} {count?has|have} records in several partitions"},
       {"problem.outage", "the longest write outage of {client} is {time}[ ({partitions})]"},
+      {"problem.blocked", "the longest blocked send() of {client} takes {time}"},
       {"problem.max_latency", "the max produce latency of {client} is {time}"},
       {"problem.median_latency", "the p50 produce latency of {client} is {time}"},
       {"problem.never_processed", "{client} never processes {count:record}[ ({partitions})]"},

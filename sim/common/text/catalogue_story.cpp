@@ -8,7 +8,7 @@ std::span<const Template> story_templates() {
   static constexpr Template kTemplates[] = {
       // Layout and names.
       {"story.title", "Timeline"},
-      {"story.no-events", "No faults, elections, rebalances or other events."},
+      {"story.no-events", "No faults, elections or rebalances."},
       {"story.repeats.same", "this happens {count:more time} {when}"},
       {"story.repeats.similar", "similar events happen {count:more time} {when}[, with another {records:record}]"},
       {"story.repeats.rebalances", "similar rebalances happen {count:more time} {when}"},

@@ -14,7 +14,7 @@ namespace kafkasim::sim {
 
 /// The plot of the lost, failed, skipped and duplicated records. It has no data if there are none.
 inline constexpr std::string_view kProblemsPlot = "problems";
-/// The same for the duplicate and the missing output of pipelines.
+/// The plot of the duplicate and the missing output of pipelines.
 inline constexpr std::string_view kOutputProblemsPlot = "output problems";
 /// The latency of the groups, and that of the producers whose problems no group would show.
 inline constexpr std::string_view kMainLatencyPlot = "main latency";

@@ -56,6 +56,12 @@ std::vector<ResultEntry> result_entries(const std::vector<Result>& variants, con
       entry.details_differ = entry.details_differ || details != entry.details;
     }
   }
+  // A variant with another problem does not list a short latency, which would then seem to differ between the variants.
+  const auto is_short_latency = [](const ResultEntry& entry) {
+    return is_slight(*entry.problem) && is_time(entry.problem->kind);
+  };
+  if (variants.size() > 1 && !std::all_of(entries.begin(), entries.end(), is_short_latency))
+    std::erase_if(entries, is_short_latency);
   stable_order(entries, [](const ResultEntry& a, const ResultEntry& b) { return a.problem->rank > b.problem->rank; });
   return entries;
 }
@@ -95,7 +101,10 @@ std::string result_text(const std::vector<Result>& variants, const TextOptions& 
   }
   std::vector<std::string> unharmed;
   for (const Result& result : variants)
-    if (result.problems.empty()) unharmed.push_back(result.variant);
+    if (std::none_of(entries.begin(), entries.end(), [&](const ResultEntry& entry) {
+          return std::count(entry.variants.begin(), entry.variants.end(), result.variant) > 0;
+        }))
+      unharmed.push_back(result.variant);
   if (!unharmed.empty()) add(prefix(unharmed) + say("problem.none"), 2, Colour::green);
   return text;
 }

@@ -52,6 +52,11 @@ std::vector<std::string> record_details(const Problem& problem) {
 
 }  // namespace
 
+bool is_slight(const Problem& problem) {
+  return problem.kind == SymptomKind::retained ||
+         (problem.kind == SymptomKind::latency && Duration{problem.total} < 1s);
+}
+
 const std::vector<Finding>& findings_of(const Result& result, const Problem& problem) {
   return problem.kind == SymptomKind::controller ? result.controller_outages : result.findings;
 }

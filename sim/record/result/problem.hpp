@@ -15,7 +15,7 @@ namespace kafkasim::sim {
 /// Records with the same history, or one episode of a wait.
 struct ProblemPart {
   std::int64_t amount = 0;
-  std::vector<std::size_t> findings;  // in Result::findings, the largest first; see findings_of()
+  std::vector<std::size_t> findings;  // in Result::findings, the largest first; it may be empty; see findings_of()
   std::vector<Message> reasons{};     // the history of the records, or the states of the wait in the order of time
   Span span{};
 };
@@ -36,6 +36,9 @@ struct Problem {
   /// Larger is worse, also between runs. It weighs the size as well as the kind.
   std::int64_t rank = 0;
 };
+
+/// Whether the problem is worth an entry only if there is no other: a short median latency, or a pending cleanup.
+bool is_slight(const Problem& problem);
 
 /// The findings to which the parts of the problem refer.
 const std::vector<Finding>& findings_of(const Result& result, const Problem& problem);
