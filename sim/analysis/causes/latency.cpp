@@ -1,6 +1,7 @@
 // Explains latency by the waits of one delayed record. Waits that are too short for that are explained together.
 #include <algorithm>
 #include <cstdlib>
+#include <utility>
 
 #include "core/protocol/metadata_records.hpp"
 #include "sim/analysis/causes/analyzer.hpp"
@@ -321,6 +322,140 @@ void explain_by_producer(const Analyzer& analyzer, std::int32_t group, Finding& 
   }
 }
 
+// The samples follow the oldest record. They miss the slowest one if it waited behind older records that then failed.
+void explain_behind_failed_records(const Analyzer& analyzer, HostIndex producer, Finding& finding) {
+  const Duration latency{finding.amount};
+  const Finding* found = nullptr;
+  for (const Finding& outage : analyzer.findings) {
+    if (outage.client != finding.client || outage.symptom.id() != "finding.write-outage" ||
+        outage.amount < finding.amount)
+      continue;
+    if (found != nullptr && std::chrono::abs(found->to - outage.to) > latency / 10) return;  // it can be in either one
+    found = &outage;
+  }
+  if (found == nullptr) return;
+  const std::vector<WaitWindow> windows =
+      analyzer.windows(WaitKind::produce, producer, found->partitions, found->to - latency, found->to);
+  if (waiting_time(analyzer, windows, std::max<Duration>(latency, 1s)) < latency / 10 * 9) return;
+  finding.from = found->to - latency;
+  finding.to = found->to;
+  finding.explanation = explain_waits(analyzer, windows);
+}
+
+// A removed member can receive records that the group no longer waits for. The slowest delivery is one of those if no
+// first delivery can have taken that long.
+void explain_by_stale_read(const Analyzer& analyzer, std::int32_t group, Finding& finding) {
+  const std::vector<StaleReadFact>& reads = analyzer.facts.groups[static_cast<std::size_t>(group)].stale_reads;
+  if (reads.empty()) return;
+  const Duration limit{finding.amount / 10 * 9};
+  for (const FailureFact& failure : analyzer.facts.failures)
+    if (failure.drops_records()) return;  // such a record can arrive at any time
+  for (const auto& [host, producer] : analyzer.index.view.history().producers())
+    if (producer.outside || producer.latency.max() >= limit ||
+        analyzer.index.producer_spec(host).config.acks == Acks::none)
+      return;
+  const std::vector<Stamp>& samples = analyzer.facts.waits.samples;
+  for (const WaitRoot* root : analyzer.roots(WaitKind::consume, group))
+    for (const Backlog& entry : root->backlog) {
+      const Instant at = samples[entry.sample].at,
+                    next = entry.sample + 1 < samples.size() ? samples[entry.sample + 1].at : at;
+      if (at >= finding.from && entry.age + (next - at) >= limit) return;
+    }
+  Analyzer::cite(finding.explanation, {"reason.slowest-redelivered"}, reads.front().stamp);
+}
+
+// The end of the network partition that held up a request, unless another fault can have delayed it afterwards.
+Instant healing_before_arrival(const Analyzer& analyzer, HostIndex producer, HostIndex broker, Span way) {
+  Instant healed = kNever;
+  for (const Impairment& fault : analyzer.facts.impairments) {
+    if (fault.end.at <= way.begin || fault.begin.at >= way.end) continue;
+    const bool on_link = std::binary_search(fault.links.begin(), fault.links.end(), std::pair{producer, broker});
+    if (on_link && fault.kind == ImpairmentKind::partitioned && fault.begin.at <= way.begin)
+      healed = healed == kNever ? fault.end.at : std::max(healed, fault.end.at);
+    else if (on_link || fault.host == broker)
+      return kNever;
+  }
+  return healed;
+}
+
+// TCP still delivers a request after the process of its producer has ended. No sample shows those records.
+void explain_by_late_request(const Analyzer& analyzer, std::int32_t group, Finding& finding) {
+  for (const FailureFact& stop : analyzer.facts.failures) {
+    if (stop.source != FailureFact::Source::buffer ||
+        analyzer.windows(WaitKind::consume, group, stop.partitions, kStart, kNever).empty())
+      continue;
+    for (const auto& [payload, trail] : analyzer.index.producer_facts(stop.host).trails) {
+      if (trail.attempts.size() != 1 || trail.appends.empty()) continue;
+      const BatchTrail::Append& append = trail.appends.front();
+      const Span way{trail.attempts.front().sent.at, append.stamp.at};
+      if (way.begin > stop.stamp.at || way.end < stop.stamp.at ||
+          std::abs((way.end - way.begin).count() - finding.amount) > finding.amount / 50)
+        continue;
+      finding.from = way.begin;
+      finding.to = way.end;
+      Explanation& explanation = finding.explanation;
+      explanation = explain_waiting_time(
+          analyzer, analyzer.windows(WaitKind::produce, stop.host, stop.partitions, way.begin, stop.stamp.at));
+      if (const Instant healed = healing_before_arrival(analyzer, stop.host, append.broker, way); healed < way.end)
+        Analyzer::cite(explanation, {"reason.resent-by-tcp", {{"at", healed}}});
+      return Analyzer::cite(explanation,
+                            {"reason.late-request",
+                             {{"host", analyzer.index.name(stop.host)},
+                              {"peer", analyzer.index.name(append.broker)},
+                              {"sent", way.begin},
+                              {"at", way.end}}},
+                            append.stamp);
+    }
+  }
+}
+
+// The samples show only the oldest request of a connection. If its states alternate, the record was behind several.
+void cite_queued_requests(const Analyzer& analyzer, Finding& finding) {
+  const SplitFigures* parts = find_figures(analyzer.result.latency_split, finding.client);
+  if (parts == nullptr) return;
+  const Duration queued = (*parts)[static_cast<std::size_t>(LatencyPart::broker_queue)].max;
+  for (const Observation& state : finding.explanation.observations)
+    if (state.clause.id() == "wait.follower" && !state.continuous && queued.count() >= finding.amount / 5 * 2)
+      return Analyzer::cite(finding.explanation, {"reason.queued-requests", {{"time", queued}}});
+}
+
+// The samples of a share group follow a record until its acknowledgement. A member acquires the next records at that
+// time, so their age then is their latency.
+void explain_by_acquisition(const Analyzer& analyzer, std::int32_t group, Finding& finding) {
+  const std::vector<Stamp>& samples = analyzer.facts.waits.samples;
+  const Duration latency{finding.amount};
+  Duration closest = latency / 20;
+  std::vector<WaitWindow> windows;
+  for (const WaitRoot* root : analyzer.roots(WaitKind::consume, group)) {
+    Instant previous = kNever;
+    for (const Backlog& entry : root->backlog) {
+      const Instant at = samples[entry.sample].at, sent = at - entry.age;
+      if (std::exchange(previous, sent) >= sent || !entry.has_record || at < finding.from ||
+          std::chrono::abs(entry.age - latency) >= closest)
+        continue;
+      closest = std::chrono::abs(entry.age - latency);
+      windows = {{root, sent, at}};
+    }
+  }
+  if (windows.empty() || latency < 1s) return;
+  finding.from = windows.front().from;
+  finding.to = windows.front().to;
+  finding.explanation = explain_waits(analyzer, windows);
+}
+
+// Adds the facts about the slowest record that the samples cannot show.
+void complete_maximum(const Analyzer& analyzer, WaitKind kind, std::int32_t owner, Finding& finding) {
+  if (kind == WaitKind::produce) {
+    if (finding.explanation.reasons.empty())
+      explain_behind_failed_records(analyzer, static_cast<HostIndex>(owner), finding);
+    return cite_queued_requests(analyzer, finding);
+  }
+  explain_by_late_request(analyzer, owner, finding);
+  if (!finding.explanation.reasons.empty()) return;
+  if (analyzer.index.group_spec(owner).share()) return explain_by_acquisition(analyzer, owner, finding);
+  explain_by_stale_read(analyzer, owner, finding);
+}
+
 void add_latency(Analyzer& analyzer, const std::string& client, const std::string& label,
                  const LatencyHistogram& latency, WaitKind wait_kind, std::int32_t owner) {
   using enum Finding::Scope;
@@ -341,6 +476,7 @@ void add_latency(Analyzer& analyzer, const std::string& client, const std::strin
                     .to = since,
                     .scope = scope};
     records.explain(finding);
+    if (scope == maximum) complete_maximum(analyzer, wait_kind, owner, finding);
     if (scope == maximum) list_delayed_partitions(analyzer, analyzer.roots(wait_kind, owner), finding);
     finding.stamp = {std::min(analyzer.facts.traffic_end.at, analyzer.facts.end.at), 0};
     if (produce) explain_by_parts(analyzer, static_cast<HostIndex>(owner), value, scope == median, finding.explanation);

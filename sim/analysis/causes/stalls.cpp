@@ -5,6 +5,7 @@
 #include "core/protocol/catalogue.hpp"
 #include "sim/analysis/causes/analyzer.hpp"
 #include "sim/analysis/causes/outage_windows.hpp"
+#include "sim/analysis/causes/waits/chain_facts.hpp"
 #include "sim/analysis/causes/waits/wait_steps.hpp"
 #include "sim/record/result/reasons.hpp"
 #include "sim/run/check/pauses.hpp"
@@ -126,6 +127,37 @@ void cite_failures(const Analyzer& analyzer, const OutageWindow& window, Explana
   }
 }
 
+// A partition without a leader or with too small an ISR accepts no write, whatever the producer waits for meanwhile.
+void cite_unwritable_partition(const Analyzer& analyzer, const OutageWindow& window, Explanation& explanation) {
+  const bool needs_isr =
+      analyzer.index.producer_spec(window.producer).config.acks == Acks::all && !alters_settings(analyzer.index);
+  const auto state_after = [&](const PartitionFact& fact) {
+    const bool has_leader = fact.change.after.leader.known();
+    const std::int64_t size = std::ssize(fact.change.after.isr);
+    if (!has_leader) return analyzer.clause_of({.kind = WaitKind::no_leader, .partition = window.partition});
+    if (!needs_isr || size >= fact.min_isr) return Message{};
+    return analyzer.clause_of(
+        {.kind = WaitKind::min_isr, .partition = window.partition, .limit = fact.min_isr, .observed = size});
+  };
+  const std::vector<PartitionFact>& changes = analyzer.index.partition_facts(window.partition).changes;
+  for (std::size_t i = 0; i < changes.size() && changes[i].stamp.at < window.end;) {
+    const Stamp begin = changes[i].stamp;
+    const Message state = state_after(changes[i]);
+    while (i < changes.size() && state_after(changes[i]) == state) ++i;
+    const Instant end = i < changes.size() ? changes[i].stamp.at : analyzer.facts.end.at;
+    if (!state ||
+        std::min(end, window.end) - std::max(begin.at, window.begin) < std::min<Duration>(1s, window.length() / 10) ||
+        analyzer.index.topic_deletion(window.partition, end - 1ns))
+      continue;
+    bool is_cited = false;
+    for (const Message& reason : explanation.reasons)
+      for (const Message& clause : single_clauses(reason)) is_cited = is_cited || clause.text() == state.text();
+    if (is_cited) continue;
+    Analyzer::cite(explanation, state, begin);
+    explanation.observations.push_back({state, {{begin.at, end}}});
+  }
+}
+
 void find_write_outages(Analyzer& analyzer) {
   for (const std::string& client : clients_of(analyzer.result)) {
     if (analyzer.index.view.history().group(client) != nullptr) continue;
@@ -134,6 +166,7 @@ void find_write_outages(Analyzer& analyzer) {
       Finding finding = stall_finding(analyzer, SymptomKind::outage, analyzer.index.host_fact(window.producer).name,
                                       WaitKind::produce, window.producer, window);
       cite_failures(analyzer, window, finding.explanation);
+      cite_unwritable_partition(analyzer, window, finding.explanation);
       const bool open = window.end >= analyzer.facts.end.at;
       finding.symptom = {open ? "finding.write-outage-to-end" : "finding.write-outage",
                          {{"client", analyzer.index.name(window.producer)}}};

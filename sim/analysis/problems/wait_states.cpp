@@ -29,6 +29,20 @@ Duration length_of_spans(const std::vector<Span>& spans) {
   return length;
 }
 
+// Whether `other` says more exactly what the state waited for.
+bool is_refined_by(const Message& state, const Message& other) {
+  if (state.id() == "wait.rejoin") return other.id() == "wait.heartbeat";
+  // A healthy follower waits for the disk of another broker.
+  return state.id() == "wait.follower" && other.id() == "wait.disk" && state.find("cut") == nullptr &&
+         Message{state}.set({"condition", ""}).text() == state.text() &&
+         state.find("peer")->names != other.find("host")->names;
+}
+
+// A disk comes before the states that begin at about the same time, because they wait for it.
+Instant place_of_state(const Observation& state) {
+  return state.times[0].begin - (state.clause.id() == "wait.disk" ? 50ms : 0ms);
+}
+
 // Whether a state says something beside the longer ones that are shown already.
 bool adds_to_states(const Observation& state, const std::vector<Observation>& shown, const Finding& finding) {
   const std::string_view id = state.clause.id();
@@ -38,7 +52,7 @@ bool adds_to_states(const Observation& state, const std::vector<Observation>& sh
     return false;  // the usual latency of a local network
   const auto is_covered = [&](const std::vector<Span>& rest) { return length_of_spans(rest) < length / 4; };
   for (const Observation& other : finding.explanation.observations)
-    if (id == "wait.rejoin" && other.clause.id() == "wait.heartbeat" &&
+    if (is_refined_by(state.clause, other.clause) && (other.continuous || id == "wait.rejoin") &&
         is_covered(spans_outside(state.times, other.times)))
       return false;
   std::vector<Span> alone = state.times;
@@ -46,7 +60,9 @@ bool adds_to_states(const Observation& state, const std::vector<Observation>& sh
     if (other.clause.id() == id && is_covered(spans_outside(state.times, other.times))) return false;
     if (other.continuous) alone = spans_outside(alone, other.times);
   }
-  if (!is_covered(alone) || id == finding.explanation.lead || is_recorded_state(state.clause)) return true;
+  if (!is_covered(alone) || id == finding.explanation.lead || (id == "wait.disk" && state.continuous) ||
+      is_recorded_state(state.clause))
+    return true;
   return state.continuous && length >= (finding.to - finding.from) / 4 &&
          std::count(std::begin(kMinorStates), std::end(kMinorStates), id) == 0;
 }
@@ -57,7 +73,7 @@ std::vector<Span> unobserved_spans(const Finding& finding) {
   if (!is_time(finding.kind) || finding.kind == SymptomKind::latency || explanation.observations.empty()) return {};
   for (const Message& clause : explanation.reasons)  // these facts describe a part of the wait, but have no interval
     if (clause.id().starts_with("slow.") || clause.id() == "reason.records-failed" ||
-        clause.id() == "reason.behind-backlog")
+        clause.id() == "reason.behind-backlog" || clause.id() == "reason.resent-by-tcp")
       return {};
   std::vector<Span> spans{{finding.from, finding.to}};
   for (const Observation& state : explanation.observations) spans = spans_outside(spans, state.times);
@@ -76,7 +92,7 @@ std::vector<Message> wait_states(const Finding& finding) {
     if (adds_to_states(state, kept, finding)) kept.push_back(state);
   if (std::vector<Span> spans = unobserved_spans(finding); !spans.empty())
     kept.push_back({{"observed.nothing"}, spans.size() > 2 ? std::vector{envelope(spans)} : spans, spans.size() <= 2});
-  stable_order(kept, [](const Observation& a, const Observation& b) { return a.times[0].begin < b.times[0].begin; });
+  stable_order(kept, [](const Observation& a, const Observation& b) { return place_of_state(a) < place_of_state(b); });
   Explanation shown{.observations = kept};
   for (const Observation& state : kept) shown.reasons.push_back(state.clause);
   for (const Message& clause : finding.explanation.reasons) {
@@ -85,7 +101,11 @@ std::vector<Message> wait_states(const Finding& finding) {
         clause.id() == "reason.healed" || clause.id() == "reason.rebalance-trigger")
       continue;
     if (clause.id() != "reason.delayed-record") {
-      shown.reasons.push_back(clause);
+      const bool has_left =
+          clause.id().starts_with("decision.poll_interval_exceeded") && clause.find("left") != nullptr;
+      shown.reasons.push_back(
+          has_left ? Message{"observed.left", {*clause.find("host"), *clause.find("left"), *clause.find("time")}}
+                   : clause);
       continue;
     }
     const bool is_slowest =

@@ -67,7 +67,8 @@ std::span<const Template> fact_templates() {
       {"decision.offsets_deleted", "the group and its committed offsets were deleted at {at}"},
       {"decision.committed_offset_lowered",
        "a commit at {at} moved the committed offset of {partition} back from {limit} to {observed}"},
-      {"decision.poll_interval_exceeded", "{host} did not call poll() for {time} (max.poll.interval.ms)"},
+      {"decision.poll_interval_exceeded",
+       "{host} did not call poll() for {time} (max.poll.interval.ms)[ and left the group at {left}]"},
       {"decision.client_session_expired",
        "{host} had no successful heartbeat for {time} (session.timeout.ms), so librdkafka treated its partitions as "
        "lost"},

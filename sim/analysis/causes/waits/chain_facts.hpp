@@ -65,6 +65,8 @@ inline bool is_fetcher_pause(const Wait& wait) {
 
 /// state_details.cpp: the events and constants that belong to the chain's state.
 Explanation details_of_state(const ChainFacts& facts);
+/// state_details.cpp: whether the timeline changes settings, so that their values at other times prove nothing.
+bool alters_settings(const FactIndex& index);
 /// state_details.cpp: the wrong clock that keeps the coordinator from computing an assignment.
 Explanation wall_clock_of(const ChainFacts& facts);
 /// wait_clauses.cpp: the states of the chain, followed by its facts. The cause is unknown.

@@ -34,6 +34,8 @@ class StateDetails {
     if (kind == heartbeat) add_second_round();
     if (kind == retrying_record) add_failed_send();
     if (facts_.is_busy()) add_busy_member();
+    if (kind == processing && facts_.has_fault(ImpairmentKind::slow_processing) && facts_.fault->end.at <= at_)
+      Analyzer::cite(found_, {"reason.polled-while-slow", {{"at", facts_.fault->end.at}}});
     return found_;
   }
 
@@ -63,10 +65,43 @@ class StateDetails {
       for (const BrokerId id : partition->replicas)
         if (last == Instant::min() || began(id) <= last) analyzer_.cite(found_, outage_of(id));
       Analyzer::cite(found_, {"reason.all-replicas-down"});
+    } else if (wait_.kind == WaitKind::no_leader) {
+      add_last_isr();
     }
     if (wait_.kind == WaitKind::no_leader && facts_.fault != nullptr && facts_.fault->entry &&
         index_.view.scenario().timeline[*facts_.fault->entry].is<verbs::RemoveBroker>())
       Analyzer::cite(found_, {"reason.not-reassigned", {{"partition", index_.name(wait_.partition)}}});
+  }
+
+  void add_last_isr() {
+    const PartitionFact* loss = nullptr;
+    for (const PartitionFact& fact : index_.partition_facts(wait_.partition).changes)
+      if (fact.stamp.at <= at_ && fact.change.before.leader.known()) loss = &fact;
+    if (loss == nullptr) return;
+    std::vector<HostIndex> hosts;
+    for (const BrokerId id : loss->change.before.isr)
+      if (!index_.outage_of(hosts.emplace_back(index_.host_of(id)), at_, at_)) return;
+    Message clause{"reason.last-isr-unavailable",
+                   {{"brokers", index_.names(hosts)}, {"partition", index_.name(wait_.partition)}}};
+    const auto& topics = index_.view.metadata().topics;
+    if (const auto topic = topics.find(wait_.partition.topic);
+        topic != topics.end() && !topic->second.unclean_leader_election_enable && !alters_settings(index_))
+      clause.set({"unclean", "false"});
+    Analyzer::cite(found_, clause, loss->stamp);
+  }
+
+  // A series of failures keeps only its first decision, which can be about another partition or leader.
+  DecisionId own_rejection(std::size_t first) const {
+    const std::vector<DecisionFact>& decisions = analyzer_.facts.decisions;
+    const DecisionFact& known = decisions[first];
+    if (!known.decided.partition.topic.known()) return first;
+    DecisionId latest;
+    for (const std::size_t id : analyzer_.decisions_about(known.subject.value_or(wait_.peer)))
+      if (const DecisionFact& fact = decisions[id]; id >= first && fact.stamp.at <= at_ && fact.host == wait_.peer &&
+                                                    fact.decided.decision == known.decided.decision &&
+                                                    fact.decided.partition == wait_.partition)
+        latest = id;
+    return latest;
   }
 
   void add_rejection() {
@@ -75,7 +110,7 @@ class StateDetails {
       if (failure.stamp.at > at_ + 1s || failure.last < at_ - 2s) continue;
       const Cause cause = cause_of(analyzer_.facts, failure.rejection);
       found_.cause = cause == Cause::record_too_large ? Cause::batch_too_large : cause;
-      return analyzer_.cite_decision(found_, failure.rejection);
+      return analyzer_.cite_decision(found_, own_rejection(*failure.rejection));
     }
   }
 
@@ -161,7 +196,11 @@ class StateDetails {
       if (fact.stamp.at < at_ && has_rejoined(fact.stamp.at)) continue;
       if (fact.stamp.at >= at_ && !awaited && cause != Cause::poll_interval_exceeded) continue;
       found_.cause = cause;
-      return analyzer_.cite_decision_alone(found_, id);
+      analyzer_.cite_decision_alone(found_, id);
+      const DecisionId leave = facts_.decision(wait_.host, {Decision::member_left}, fact.stamp.at, fact.stamp.at + 1s);
+      if (leave && fact.decided.decision == Decision::poll_interval_exceeded)
+        found_.reasons.back().set({"left", analyzer_.facts.decisions[*leave].stamp.at});
+      return;
     }
   }
 
@@ -183,6 +222,12 @@ class StateDetails {
 };
 
 }  // namespace
+
+bool alters_settings(const FactIndex& index) {
+  for (const Entry& entry : index.view.scenario().timeline)
+    if (entry.is<verbs::AlterConfig>()) return true;
+  return false;
+}
 
 Explanation details_of_state(const ChainFacts& facts) { return StateDetails{facts}.find(); }
 

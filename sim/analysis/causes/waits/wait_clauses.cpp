@@ -76,6 +76,13 @@ bool is_rebalancing_at(const GroupFacts& group, Instant at) {
   return false;
 }
 
+bool ends_with_transaction_timeout(const ChainFacts& facts, HostIndex producer) {
+  for (const AbortFact& abort : facts.analyzer.index.producer_facts(producer).aborts)
+    if (abort.by == AbortFact::By::timeout && abort.last >= facts.at && abort.stamp.at <= later(facts.until, 1s))
+      return true;
+  return false;
+}
+
 // Some states have other words in some chains.
 Message state_clause(const ChainFacts& facts, Wait wait) {
   const FactIndex& index = facts.analyzer.index;
@@ -100,7 +107,8 @@ Message state_clause(const ChainFacts& facts, Wait wait) {
   // The coordinator ends a transaction without its producer.
   if (wait.kind == WaitKind::coordinator && has(WaitKind::transaction) && !has(WaitKind::call))
     return {"reason.transaction-not-ended", {{"partition", index.name(wait.partition)}}};
-  if (wait.kind == WaitKind::transaction && facts.fault == nullptr && !facts.abandoned)
+  if (wait.kind == WaitKind::transaction && facts.fault == nullptr && !facts.abandoned &&
+      !ends_with_transaction_timeout(facts, wait.host))
     wait.limit = 0;  // its producer ends it, not the timeout
   return facts.analyzer.clause_of(wait);
 }

@@ -71,6 +71,11 @@ class WaitDescription {
       add_step(*step, step == main || faults == ListedFaults::all, explanation);
       if (cause_of_step(*step) != deciding.cause) explanation.lesser_causes.push_back(cause_of_step(*step));
     }
+    // A recorded state can be spread over several steps that are too short to be shown.
+    for (std::size_t id = 0; faults == ListedFaults::all && id < clauses_.size(); ++id)
+      if (!clauses_[id].described && is_recorded_state(clauses_[id].message) &&
+          reaches(time_in(clauses_[id].slices), kShownPercent, total_))
+        add_state(id, {}, explanation);
     return explanation;
   }
 
