@@ -125,6 +125,7 @@ class ProblemList {
                           {"qualifier", figure.qualifier},
                           {"partitions", partitions_of(problem)}}};
     problem.rank = ranks_.measured(figure, problem);
+    if (problem.metric == "split_keys" && own.empty()) refer_to_other_partitioner(problem);
     if (problem.metric == "max_end_to_end") refer_to_write_outage(problem);
     if (is_time(kind.kind)) waits_[figure.client].push_back(problems_.size());
     if (problem.metric == "outage") outages_.push_back(problems_.size());
@@ -140,6 +141,17 @@ class ProblemList {
             (finding.kind == SymptomKind::latency || (finding.from <= part.span.end && part.span.begin <= finding.to)))
           return true;
     return false;
+  }
+
+  // Of two producers that split the same keys, only one has the finding. Its entry comes first.
+  void refer_to_other_partitioner(Problem& problem) const {
+    for (const Finding& finding : result_.findings)
+      if (const MessageArgument* other = finding.kind == SymptomKind::split ? finding.symptom.find("other") : nullptr;
+          other != nullptr && other->names.front() == problem.client && finding.amount == problem.unexplained) {
+        problem.parts.push_back(
+            {std::exchange(problem.unexplained, 0), {}, {finding.symptom}, {finding.from, finding.to}});
+        problem.rank = ProblemRank::kMinor;
+      }
   }
 
   // The entry of the write outage has the states already.
@@ -161,9 +173,6 @@ class ProblemList {
   }
 
   bool is_notable(const Problem& problem, const std::vector<std::size_t>& own) {
-    if (problem.metric == "split_keys" && own.empty())  // of two producers that split keys, one has the finding
-      return std::none_of(result_.findings.begin(), result_.findings.end(),
-                          [](const Finding& finding) { return finding.kind == SymptomKind::split; });
     if (result_.cut_off &&
         (problem.metric == "unread" || (problem.metric == "indeterminate" && own.empty())))  // records are in flight
       return problem.total * (result_.simulated / 1s) > result_.total["sent"];
