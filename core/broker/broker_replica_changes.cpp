@@ -49,6 +49,10 @@ std::uint32_t bucket_of(TopicPartition tp, const Catalogue& catalogue, std::size
   return (hash ^ (hash >> 16)) & static_cast<std::uint32_t>(buckets - 1);
 }
 
+const ChangeSteps& change_steps(bool equal_times, bool has_load) {
+  return equal_times ? kEqualTimes : has_load ? kUnderLoad : kIdle;
+}
+
 }  // namespace
 
 bool Broker::begin_replica_changes(const std::vector<TopicPartition>& changed, Turn& turn) {
@@ -65,7 +69,7 @@ bool Broker::begin_replica_changes(const std::vector<TopicPartition>& changed, T
   publish(others, false, turn);
   if (leaders.empty() && followers.empty() && removed.empty()) return false;
 
-  const ChangeSteps& steps = equal_times ? kEqualTimes : turn.now < records_at_ + kLoadWindow ? kUnderLoad : kIdle;
+  const ChangeSteps& steps = change_steps(equal_times, turn.now < records_at_ + kLoadWindow);
   const auto percent = static_cast<std::int64_t>(turn.choices.below(Choice::metadata_delay, 101));
   const Duration first = costs_.first_low + (costs_.first_high - costs_.first_low) * percent / 100;
   const auto draw = [&](ChangeSteps::Range range) {
@@ -96,10 +100,11 @@ bool Broker::begin_replica_changes(const std::vector<TopicPartition>& changed, T
       order.emplace_back(is_new, is_new ? 0 : bucket_of(tp, *catalogue_, partitions->size()), tp);
     }
     std::sort(order.begin(), order.end());
+    const Duration change = partitions == &leaders ? costs_.change * 3 / 2 : costs_.change;
     for (const auto& [is_new, bucket, tp] : order) {
       const bool is_slow = hosted.all() < PartitionCosts::kFirstReplicas && takes_time(tp);
       if (is_slow) time += first * steps.replica / 4;
-      if (hosted.add(tp)) time += partitions == &leaders ? costs_.change * 3 / 2 : costs_.change;
+      if (hosted.add(tp)) time += change;
       if (is_new && created.add(tp)) time += costs_.create;
       changes.due.emplace_back(later(turn.now, time), tp);
       if (is_slow && partitions == &leaders && !leads(tp)) time += first * steps.epoch_write / 4;

@@ -44,6 +44,14 @@ Message describe_stored_commit(const FactIndex& index, const GroupHistory& histo
   return {"reason.offset-stored"};
 }
 
+// Whether a later offset reset or seek has moved the group past the records.
+bool is_passed_by_jump(const GroupHistory& history, const Unworked& records) {
+  for (const auto& [first, dropped] : history.partitions.at(records.partition).dropped)
+    if (const PositionJump* jump = history.jump_over(records.partition, first); dropped.at == records.at)
+      return jump != nullptr && jump->at >= records.at;
+  return false;
+}
+
 void find_unprocessed(Analyzer& analyzer, const GroupSpec& group, const GroupHistory& history) {
   for (const Unworked& records : history.unworked()) {
     Finding finding{.kind = SymptomKind::skipped,
@@ -56,6 +64,11 @@ void find_unprocessed(Analyzer& analyzer, const GroupSpec& group, const GroupHis
                     .weight = 96};
     const ConsumerConfig& config = analyzer.index.view.consumer_driver(records.member)->member.config;
     const bool automatic = config.enable_auto_commit && !group.used_by_timeline;
+    if (is_passed_by_jump(history, records)) {
+      finding.explanation = {.reasons = {{"position.passed-unprocessed"}}};
+      analyzer.add(std::move(finding));
+      continue;
+    }
     if (automatic && config.client.is_librdkafka() && config.librdkafka.enable_auto_offset_store) {
       finding.explanation.cause = Cause::offset_stored_before_processing;
       Analyzer::cite(finding.explanation, describe_stored_commit(analyzer.index, history, records));

@@ -49,14 +49,17 @@ void add_record_parts(const std::vector<Finding>& findings, const std::vector<st
   stable_order(problem.parts, [](const ProblemPart& a, const ProblemPart& b) { return a.amount > b.amount; });
 }
 
-// A wait that lies mostly within a longer one belongs to its episode, which has the states of the longest wait.
+// A wait that lies mostly within a longer one belongs to its episode, unless another state has stopped its partition.
 void add_episodes(const std::vector<Finding>& findings, const std::vector<std::size_t>& own, Problem& problem) {
   problem.is_sum = false;
   for (const std::size_t index : own) {
     const Finding& finding = findings[index];
     const auto same = std::find_if(problem.parts.begin(), problem.parts.end(), [&](const ProblemPart& part) {
       const Duration shared = std::min(finding.to, part.span.end) - std::max(finding.from, part.span.begin);
-      return is_time(finding.kind) && 2 * shared >= finding.to - finding.from;
+      const bool has_own_cause = finding.kind == SymptomKind::outage && finding.weight > 0 &&
+                                 8 * finding.amount >= part.amount &&
+                                 finding.explanation.cause != findings[part.findings.front()].explanation.cause;
+      return is_time(finding.kind) && 2 * shared >= finding.to - finding.from && !has_own_cause;
     });
     const bool waits = severity_of(finding.kind) == SymptomSeverity::delay && finding.kind != SymptomKind::errors;
     if (same != problem.parts.end())
@@ -86,7 +89,7 @@ class ProblemList {
     for (const ProblemFigure& figure : problem_figures(result_)) add_measured(figure);
     for (const auto& [client, own] : unclaimed_) add_unmeasured(result_.findings, client, own);
     std::vector<std::size_t> outages;
-    for (std::size_t i = 0; i < result_.controller_outages.size() && !result_.controllers.empty(); ++i)
+    for (std::size_t i = 0; i < result_.controller_outages.size(); ++i)
       if (Duration{result_.controller_outages[i].amount} == result_.longest_controller_outage) outages.push_back(i);
     if (result_.longest_controller_outage.count() > kNotableWait)
       add_unmeasured(result_.controller_outages, "", outages);
@@ -110,6 +113,8 @@ class ProblemList {
         own.push_back(index);
       return true;
     });
+    if (is_time(kind.kind) && !own.empty() && !is_start_up_effect(result_, result_.findings[own.front()]))
+      std::erase_if(own, [&](std::size_t index) { return is_start_up_effect(result_, result_.findings[index]); });
     Problem problem{kind.metric, kind.kind, figure.client, figure.total};
     if (!is_notable(problem, own)) return;
     (is_time(kind.kind) || kind.kind == SymptomKind::lag ? add_episodes : add_record_parts)(result_.findings, own,
@@ -126,6 +131,7 @@ class ProblemList {
                           {"partitions", partitions_of(problem)}}};
     problem.rank = ranks_.measured(figure, problem);
     if (problem.metric == "split_keys" && own.empty()) refer_to_other_partitioner(problem);
+    if (problem.metric == "pause") add_later_pauses(problem);
     if (problem.metric == "max_end_to_end") refer_to_write_outage(problem);
     if (is_time(kind.kind)) waits_[figure.client].push_back(problems_.size());
     if (problem.metric == "outage") outages_.push_back(problems_.size());
@@ -141,6 +147,13 @@ class ProblemList {
             (finding.kind == SymptomKind::latency || (finding.from <= part.span.end && part.span.begin <= finding.to)))
           return true;
     return false;
+  }
+
+  // An eager rebalance that waits for a dead member also stops the partitions of the others.
+  void add_later_pauses(Problem& problem) const {
+    for (ProblemPart& part : problem.parts)
+      if (const Message& symptom = result_.findings[part.findings.front()].symptom; symptom.find("later") != nullptr)
+        part.reasons.push_back({"problem.later-pauses", {*symptom.find("later"), *symptom.find("from")}});
   }
 
   // Of two producers that split the same keys, only one has the finding. Its entry comes first.
@@ -192,7 +205,8 @@ class ProblemList {
     std::map<std::string, std::vector<std::size_t>> by_statement;
     for (const std::size_t index : own) {
       const Finding& finding = findings[index];
-      const bool is_delay = finding.kind == SymptomKind::lag || is_time(finding.kind);
+      const bool blocks_long = finding.kind == SymptomKind::blocked && finding.amount >= 5 * kNotableWait;
+      const bool is_delay = finding.kind == SymptomKind::lag || (is_time(finding.kind) && !blocks_long);
       // An error that the producer retries is only a step of its wait.
       const bool repeats_wait =
           is_delay ? repeats_a_wait(client, finding) : finding.symptom.id() == "finding.rejected" && !problems_.empty();
@@ -216,11 +230,11 @@ class ProblemList {
   Message partitions_of(const Problem& problem) {
     std::set<std::string> partitions, topics;
     for (const ProblemPart& part : problem.parts) {
+      if (!problem.is_sum && !is_concurrent(problem, part)) continue;
       for (const std::size_t index : part.findings)
         if (const Finding& finding = result_.findings[index]; problem.is_sum || 4 * finding.amount >= part.amount)
           partitions.insert(finding.partition_names.begin(), finding.partition_names.end());
       if (part.findings.empty()) return {};
-      if (!problem.is_sum) break;
     }
     std::int64_t of = 0;
     for (const std::string& partition : partitions)

@@ -137,6 +137,9 @@ class ControllerBatch {
           (std::ssize(fact.change.before.isr) >= fact.min_isr || !fact.change.before.leader.known()))
         draft.add({"story.below-min-isr",
                    {{"partitions", index_.name(tp)}, {"minimum", index_.describe_min_isr(tp, fact.min_isr)}}});
+      else if (!story_.is_internal(tp.topic) && fact.change.after.isr.size() == 1 &&
+               fact.change.before.isr.size() > 1 && fact.change.after.replicas.size() > 2 && fact.min_isr == 1)
+        draft.add({"story.single-replica", {{"partitions", index_.name(tp)}}});
     return draft;
   }
 
@@ -149,8 +152,12 @@ class ControllerBatch {
     stable_order(events, [](const Message& a, const Message& b) { return clause_position(a) < clause_position(b); });
     // Only a series of ISR expansions lasts. Its line has the time at which it is complete.
     const bool lasts = last_.at - first_.at >= 100ms && listed_.begin != kNever;
-    if (lasts && events.size() == 1 && listed_.end - listed_.begin >= 100ms)
-      events.front().set({"first", listed_.begin});
+    if (lasts && listed_.end - listed_.begin >= 100ms) {
+      if (events.size() == 1)
+        events.front().set({"first", listed_.begin});
+      else
+        events.push_back({"story.first-change", {{"first", listed_.begin}}});
+    }
     StoryLine& line = story_.add(first_, kind, clauses(events), clauses(merged_clauses(draft.reasons)));
     if (lasts) line.at = listed_.end;
     line.last_event = last_.event;

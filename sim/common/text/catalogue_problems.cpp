@@ -55,6 +55,8 @@ std::span<const Template> problem_templates() {
       {"problem.more-parts", "The other {count} have {parts} further histories, which result.json lists."},
       {"problem.unexplained", "{count} of them {count?is|are} unexplained."},
       {"problem.no-cause", "The cause is unexplained."},
+      {"problem.concurrent", "In another partition, it starts at {from} and lasts {time}."},
+      {"problem.later-pauses", "at {from}, the group also stopped consuming {later} more {later?partition|partitions}"},
       {"problem.episode", "Another one starts at {from} and lasts {time}."},
       {"problem.more-episodes",
        "There {count?is|are} {count} more {count?episode|episodes}, of {count?|up to }{time}."},

@@ -183,6 +183,8 @@ std::span<const Template> story_templates() {
       {"story.isrs-shrink", "{brokers} {brokers?leaves|leave} the ISR of {partitions#partition}"},
       {"story.isrs-expand",
        "{brokers} {brokers?joins|join} the ISR of {partitions#partition}[ (the first at {first})]"},
+      {"story.first-change", "the first of these changes is at {first}"},
+      {"story.single-replica", "the ISR of {partitions#partition} has only one replica"},
       {"story.below-min-isr", "the ISR of {partitions#partition} is smaller than {minimum}"},
       {"story.empty-isr", "empty"},
       {"story.offsets-isr-shrinks",

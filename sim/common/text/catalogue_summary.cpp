@@ -159,7 +159,7 @@ constexpr Template kSummaryTemplates[] = {
     {"summary.row.effect-aborted", "outputs from aborted input"},
     {"summary.row.messages", "messages at the end"},
     {"summary.note.no-consumers", "the queue has no consumers"},
-    {"summary.row.dead", "time without a running leader"},
+    {"summary.row.dead", "total time without a running leader"},
     {"summary.row.diverged", "offsets at which replicas differ (diverged)"},
     {"summary.row.under-min-isr", "time under min.insync.replicas"},
 

@@ -82,9 +82,12 @@ class TextCharts {
            kMinSamples;
   }
 
-  // The figure of the table.
+  // The figure of the table, unless that includes redeliveries, which the chart does not draw.
   static std::int64_t peak(const Result& result, const std::string& group, bool is_latency) {
     const StartUpFigures* figures = find_figures(result.start_ups, group);
+    const DeliveryFigures* delivery = find_figures(result.delivery, group);
+    if (const Flow* flow = flow_of(result, group); is_latency && flow != nullptr && (*delivery)["redelivered"] > 0)
+      return flow->slowest.count();
     return figures == nullptr ? 0 : is_latency ? figures->latency.max.count() : figures->max_lag.value_or(0);
   }
 

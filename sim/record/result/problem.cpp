@@ -52,6 +52,11 @@ std::vector<std::string> record_details(const Problem& problem) {
 
 }  // namespace
 
+bool is_concurrent(const Problem& problem, const ProblemPart& episode) {
+  const Span longest = problem.parts.front().span, own = episode.span;
+  return 2 * (std::min(own.end, longest.end) - std::max(own.begin, longest.begin)) >= own.end - own.begin;
+}
+
 bool is_slight(const Problem& problem) {
   return problem.kind == SymptomKind::retained ||
          (problem.kind == SymptomKind::latency && Duration{problem.total} < 1s);
@@ -70,13 +75,14 @@ std::vector<std::string> problem_details(const Problem& problem) {
   for (const ProblemPart& part : problem.parts) {
     const bool is_first = &part == problem.parts.data();
     const std::string states{part.reasons.empty() ? "" : part.reasons.front().key()};
-    if (told.size() == kMaxShownParts || !told.insert(states).second || (!is_first && !is_time(problem.kind))) {
+    if (told.size() > kMaxShownParts || !told.insert(states).second || (!is_first && !is_time(problem.kind))) {
       ++more;
       longest = std::max(longest, part.amount);
       continue;
     }
     if (!is_first)
-      lines.push_back(say("problem.episode", {{"time", Duration{part.amount}}, {"from", part.span.begin}}));
+      lines.push_back(say(is_concurrent(problem, part) ? "problem.concurrent" : "problem.episode",
+                          {{"time", Duration{part.amount}}, {"from", part.span.begin}}));
     for (const Message& reason : part.reasons) lines.push_back((is_first ? "" : "  ") + reason_sentences({reason}));
   }
   if (more > 0)

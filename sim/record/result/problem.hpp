@@ -40,6 +40,9 @@ struct Problem {
 /// Whether the problem is worth an entry only if there is no other: a short median latency, or a pending cleanup.
 bool is_slight(const Problem& problem);
 
+/// Whether most of the episode lies within the longest one.
+bool is_concurrent(const Problem& problem, const ProblemPart& episode);
+
 /// The findings to which the parts of the problem refer.
 const std::vector<Finding>& findings_of(const Result& result, const Problem& problem);
 

@@ -40,6 +40,13 @@ std::optional<Wait> fetch_backoff(const core::Consumer& consumer, HostIndex memb
               .limit = (backoff.queue_full ? config.fetch_queue_backoff : config.fetch_error_backoff).count()};
 }
 
+// The size of a fetch limits a consumer only while its fetches complete.
+bool is_stalled(const GroupHistory& group, TopicPartition tp, Instant now) {
+  const auto gap = group.gap_by_partition.find(tp);
+  const auto waiting = gap == group.gap_by_partition.end() ? std::nullopt : gap->second.open(now);
+  return waiting && now - waiting->begin > 2s;
+}
+
 }  // namespace
 
 void WaitReader::read_group(std::int32_t number) {
@@ -336,7 +343,8 @@ void WaitReader::expand_fetch(const Wait& wait, const Consumption& consumption) 
       limited(WaitKind::fetch_wait, config.fetch_max_wait.count());
     else if (parked->min_bytes > 1)
       limited(WaitKind::fetch_min_bytes, parked->min_bytes);
-  } else if (consumption.first >= log.first_held()) {
+  } else if (consumption.first >= log.first_held() &&
+             !is_stalled(world_->history.group(GroupId{wait.group}), tp, now_)) {
     // A fetch returns its first batch however large it is.
     const Batch* batch = log.batch_at(consumption.first);
     if (batch != nullptr && log.readable_bytes(consumption.first, replica->high_watermark()) >
