@@ -177,7 +177,8 @@ class ProblemList {
         for (const std::size_t index : episode.findings) {
           const Finding& outage = result_.findings[index];
           const Duration overlap = std::min(outage.to, part.span.end) - std::max(outage.from, part.span.begin);
-          if (5 * overlap.count() < 4 * delay.total || outage.partitions.empty() ||
+          if (5 * overlap.count() < 4 * delay.total || part.span.end > later(outage.to, 2s) ||
+              outage.partitions.empty() ||
               std::count(partitions.begin(), partitions.end(), outage.partitions.front()) == 0)
             continue;
           part.reasons = {Message{"problem.during-outage", {{"client", problems_[listed].client}}}};

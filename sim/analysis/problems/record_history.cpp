@@ -28,11 +28,11 @@ bool has_step(const std::vector<Message>& steps, std::string_view prefixes) {
 // The steps in the order of time. The empty row stands for all other steps, which keep their order.
 constexpr std::string_view kHistoryOrder[] = {
     "reason.output-first store.changelog-first loss.acks- loss.only-in-sync loss.appended",
-    "loss.last-in-sync loss.not-leader-yet decision.activity slow.one- slow.records reason.failing-offset "
-    "reason.failing-record reason.share.processing-failed reason.share.too-many-records reason.partitions-added",
+    ("loss.last-in-sync loss.not-leader-yet decision.activity slow.one- slow.records reason.failing-offset "
+     "reason.failing-record reason.share.processing-failed reason.share.too-many-records reason.partitions-added"),
     "",
-    "copy.late-request copy.resent reason.share.delivery-limit reason.stopped-after reason.stored-out-of-order "
-    "reason.no-seek-after-abort reason.share.offsets-reused",
+    ("copy.late-request copy.resent reason.share.delivery-limit reason.stopped-after reason.stored-out-of-order "
+     "reason.no-seek-after-abort reason.share.offsets-reused"),
     "copy.repeats-older-records",
     "copy.not-idempotent"};
 

@@ -88,6 +88,12 @@ std::vector<Message> wait_states(const Finding& finding) {
   stable_order(states, [](const Observation& a, const Observation& b) {
     return std::pair{a.continuous, length_of_spans(a.times)} > std::pair{b.continuous, length_of_spans(b.times)};
   });
+  // The usual latency of a link does not explain a long wait.
+  for (Observation& state : states)
+    if (const Duration length = length_of_spans(state.times); state.clause.id() == "wait.network" && state.continuous &&
+                                                              finding.scope == Finding::Scope::maximum && length > 5s &&
+                                                              Duration{state.clause.find("time")->number} < 1ms)
+      state.clause = {"observed.nothing"};
   for (const Observation& state : states)
     if (adds_to_states(state, kept, finding)) kept.push_back(state);
   if (std::vector<Span> spans = unobserved_spans(finding); !spans.empty())
@@ -98,7 +104,8 @@ std::vector<Message> wait_states(const Finding& finding) {
   for (const Message& clause : finding.explanation.reasons) {
     // A fault among these sentences would be read as the cause. The timeline has the faults and the rebalances.
     if (finding.explanation.observation_of(clause) != nullptr || names_fault(clause) ||
-        clause.id() == "reason.healed" || clause.id() == "reason.rebalance-trigger")
+        clause.id() == "reason.healed" || clause.id() == "reason.rebalance-trigger" ||
+        clause.id() == "decision.rejoin_after_revoking")
       continue;
     if (clause.id() != "reason.delayed-record") {
       const bool has_left =
@@ -114,7 +121,8 @@ std::vector<Message> wait_states(const Finding& finding) {
         shown.reasons.begin(),
         is_slowest ? Message{"observed.slowest", {*clause.find("partition"), *clause.find("at")}} : clause);
   }
-  return timed_reasons(shown);
+  // The outage of a single controller has no state other than its fault.
+  return timed_reasons(shown.reasons.empty() && finding.kind == SymptomKind::controller ? finding.explanation : shown);
 }
 
 }  // namespace kafkasim::sim

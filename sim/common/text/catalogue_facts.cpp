@@ -284,7 +284,7 @@ std::span<const Template> fact_templates() {
       {"wait.removed-follower",
        "the high watermark of {partition} waited for {peer}, whose removal from the ISR the leader had not applied "
        "yet"},
-      {"wait.unreachable", "{cut} could not reach {peer}"},
+      {"wait.unreachable", "{cut} could not exchange messages with {peer}"},
       {"wait.unreachable-leader", "the client could not reach the leader of {partition}"},
       {"wait.stopped-client", "{host} {host?was|were} {condition}"},
       {"wait.closing-client", "{host} {host?was|were} closing"},

@@ -106,6 +106,7 @@ constexpr Template kSummaryTemplates[] = {
     {"summary.next.all", "all events, metrics and expectations"},
     {"summary.chart.lag", "consumer lag of group {group}, 0 to {top}"},
     {"summary.chart.latency", "end-to-end latency of group {group} by send time, 0 to {top}"},
+    {"summary.chart.first-deliveries", "{what} without redeliveries"},
     {"summary.chart.never", "{what} (x: not delivered)"},
     {"summary.chart.faults", "faults"},
     {"flow.lost", "{records} lost"},

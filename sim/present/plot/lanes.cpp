@@ -17,6 +17,22 @@ constexpr std::size_t kStripRows = 5;
 constexpr const char* kLongestLaneName = "write outages";
 constexpr int kAlertColour = Palette::pale_blue;
 
+// All columns leave out the same kinds, so that a missing reaction does not look like a difference between the runs.
+void omit_minor_reactions(std::vector<std::vector<EventLane>>& lanes, std::size_t entry_rows, const Axis& x,
+                          double width) {
+  for (const int rank : {3, 2, 1}) {
+    bool is_crowded = false;
+    for (const std::vector<EventLane>& of_column : lanes)
+      if (rank == 1)
+        is_crowded = is_crowded || lacks_a_label(of_column.back(), x, width);
+      else
+        for (const PlacedEvent& placed : place_on_axis(of_column.back(), x, width))
+          is_crowded = is_crowded || placed.event.label.empty() || (rank == 3 && placed.row + entry_rows >= kStripRows);
+    for (std::vector<EventLane>& of_column : lanes)
+      std::erase_if(of_column.back().events, [&](const LaneEvent& event) { return is_crowded && event.rank == rank; });
+  }
+}
+
 }  // namespace
 
 std::vector<EventLane> lanes_of(const RunData& run) {
@@ -82,18 +98,7 @@ std::vector<Panel> timeline_strips(RunColumns columns, const Axis& x, double wid
   }
   for (std::vector<EventLane>& of_column : lanes)
     of_column.back().max_rows = std::max<std::size_t>(kStripRows + 1 - entry_rows, 3);
-  // All columns leave out the same kinds, so that a missing reaction does not look like a difference between the runs.
-  for (const int rank : {3, 2, 1}) {
-    bool is_crowded = false;
-    for (const std::vector<EventLane>& of_column : lanes)
-      if (rank == 1)
-        is_crowded = is_crowded || lacks_a_label(of_column.back(), x, width);
-      else
-        for (const PlacedEvent& placed : place_on_axis(of_column.back(), x, width))
-          is_crowded = is_crowded || placed.event.label.empty() || (rank == 3 && placed.row + entry_rows >= kStripRows);
-    for (std::vector<EventLane>& of_column : lanes)
-      std::erase_if(of_column.back().events, [&](const LaneEvent& event) { return is_crowded && event.rank == rank; });
-  }
+  omit_minor_reactions(lanes, entry_rows, x, width);
   for (std::size_t i = 0; i < columns.size(); ++i) {
     EventLane alerts{"", Palette::black, kAlertColour, 4};
     for (const RunData& run : columns[i])

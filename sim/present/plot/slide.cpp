@@ -204,7 +204,8 @@ Chart time_slide(const std::vector<RunData>& runs, const SlideOptions& options, 
   if (from >= end) throw OutputError{"--from must be before the end of the run at " + short_seconds(end)};
   const bool trims = !options.from && !options.to && last_change > 0 && last_change < end * 0.7;
   if (trims) chart.remark = "unchanged until the end at " + short_seconds(end);
-  chart.x = time_axis(from, options.to.value_or(trims ? last_change * 1.15 : std::clamp(last_change * 1.01, end, end * 1.01)));
+  chart.x = time_axis(
+      from, options.to.value_or(trims ? last_change * 1.15 : std::clamp(last_change * 1.01, end, end * 1.01)));
   return chart;
 }
 

@@ -70,14 +70,13 @@ std::vector<std::string> problem_details(const Problem& problem) {
   if (problem.is_sum) return record_details(problem);
   std::vector<std::string> lines;
   if (problem.parts.empty() || problem.parts[0].reasons.empty()) lines.push_back(say("problem.no-cause"));
-  std::set<std::string> told;  // an episode with the same kinds of states as an earlier one is only counted
-  std::int64_t more = 0, longest = 0;
+  std::set<std::string> told;  // an episode with the same kinds of states as an earlier one is left out
+  std::int64_t more = 0;
   for (const ProblemPart& part : problem.parts) {
     const bool is_first = &part == problem.parts.data();
     const std::string states{part.reasons.empty() ? "" : part.reasons.front().key()};
-    if (told.size() > kMaxShownParts || !told.insert(states).second || (!is_first && !is_time(problem.kind))) {
+    if (told.size() == kMaxShownParts || !told.insert(states).second || (!is_first && !is_time(problem.kind))) {
       ++more;
-      longest = std::max(longest, part.amount);
       continue;
     }
     if (!is_first)
@@ -86,8 +85,7 @@ std::vector<std::string> problem_details(const Problem& problem) {
     for (const Message& reason : part.reasons) lines.push_back((is_first ? "" : "  ") + reason_sentences({reason}));
   }
   if (more > 0)
-    lines.push_back(say(is_time(problem.kind) ? "problem.more-episodes" : "problem.more-cases",
-                        {{"count", more}, {"time", Duration{longest}}}));
+    lines.push_back(say(is_time(problem.kind) ? "problem.more-episodes" : "problem.more-cases", {{"count", more}}));
   return lines;
 }
 

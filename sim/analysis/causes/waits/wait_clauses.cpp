@@ -162,6 +162,7 @@ void locate(const ChainFacts& facts, Explanation& explanation) {
 }  // namespace
 
 std::optional<Span> recorded_span(const Analyzer& analyzer, const WaitChain& chain, const Message& clause, Instant at) {
+  if (clause.id() == "wait.min_isr" && alters_settings(analyzer.index)) return std::nullopt;  // it names the minimum
   const Wait* wait = clause.id() == "wait.unreachable" ? &analyzer.wait(chain[chain.size() - 2]) : nullptr;
   for (const WaitId id : chain)
     if (analyzer.facts.partitions.contains(analyzer.wait(id).partition) &&

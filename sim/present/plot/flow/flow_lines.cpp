@@ -70,6 +70,17 @@ std::string waiting_figure(const FlowData& flow, const RunData& run, bool is_com
          (drawn > peak ? " after start-up" : "");
 }
 
+const char* waiting_title(bool has_group, bool has_producer, bool has_loss) {
+  if (!has_group) return has_loss ? "Sent, but not acknowledged, or lost" : "Sent, but not acknowledged";
+  return has_producer ? "Sent, but not processed (group) or not acknowledged (producer)" : "Sent, but not processed";
+}
+
+const char* latency_title(bool has_group, bool has_producer) {
+  if (!has_group) return "Produce latency by send time";
+  return has_producer ? "End-to-end (group) and produce (producer) latency by send time"
+                      : "End-to-end latency by send time";
+}
+
 }  // namespace
 
 PlotRow flow_row(std::string_view plot, const std::vector<RunData>& runs, const SlideOptions& options) {
@@ -99,16 +110,7 @@ PlotRow flow_row(std::string_view plot, const std::vector<RunData>& runs, const 
   std::map<std::string, std::size_t> places;  // the clients have the same order in all runs
   for (const DataLine& line : row.lines) places.try_emplace(line.client, places.size());
   stable_order(row.lines, [&](const DataLine& a, const DataLine& b) { return places[a.client] < places[b.client]; });
-  if (is_waiting)
-    row.title = has_group  ? (has_producer ? "Sent, but not processed (group) or not acknowledged (producer)"
-                                           : "Sent, but not processed")
-                : has_loss ? "Sent, but not acknowledged, or lost"
-                           : "Sent, but not acknowledged";
-  else
-    row.title = std::string{!has_group     ? "Produce latency"
-                            : has_producer ? "End-to-end (group) and produce (producer) latency"
-                                           : "End-to-end latency"} +
-                " by send time";
+  row.title = is_waiting ? waiting_title(has_group, has_producer, has_loss) : latency_title(has_group, has_producer);
   return row;
 }
 

@@ -1,6 +1,6 @@
 // The message catalogue against the sources: no id lacks a template, and no template is unused.
-#include "sim/analysis/problems/problem_kinds.hpp"
 #include "sim/common/text/catalogue.hpp"
+#include "sim/analysis/problems/problem_kinds.hpp"
 
 #include <algorithm>
 #include <filesystem>
