@@ -3,6 +3,7 @@
 import os
 import pathlib
 import re
+import shlex
 import subprocess
 import tempfile
 
@@ -10,6 +11,7 @@ BLOCK = re.compile(r"^((?:<!-- (?:status|show|output):[^\n]*-->\n+)*)```(\w*)\n(
 DIRECTIVE = re.compile(r"<!-- (status|show|output): (.*?) -->")
 FILE_NAME = re.compile(r"# ([\w.-]+\.(?:yaml|yml|properties|csv|txt))\n")
 PICTURE = re.compile(r"\]\((?:docs/)?pictures/([\w.-]+)\)")
+SCREENSHOT = re.compile(r"^<!-- screenshot: (.*) -->$", re.MULTILINE)
 RANGE = re.compile(r"/(.*?)/(?:\.\./(.*?)/|(\+))?(?:; |$)")
 
 
@@ -78,6 +80,18 @@ def session(shell, text, directives):
             output = []
         lines += [f"$ {command}", *(excerpt(output, directives["show"]) if last and "show" in directives else output)]
     return "".join(f"{line}\n" for line in lines)
+
+
+def take_screenshots(page: str, shell: Shell, with_browser: bool) -> None:
+    """Takes the screenshots that the page asks for. Without a browser, their files are empty."""
+    for request in SCREENSHOT.findall(page):
+        address, picture, *_ = request.split()
+        if not (shell.folder / address.partition("#")[0]).exists():
+            raise ExampleError(f"no example writes the report {address}")
+        shell.write(picture, "")
+        script = shlex.quote(str(shell.root / "tests/page/screenshots.py"))
+        if with_browser and (errors := shell.run(f"echo {shlex.quote(request)} | /usr/bin/python3 -B {script}")):
+            raise ExampleError("\n".join(errors))
 
 
 def pictures(page, shell):

@@ -11,7 +11,6 @@ from long import known  # noqa: E402
 
 ROOT = pathlib.Path(__file__).resolve().parents[2]
 OLDER, QUIET = (ROOT / "scenarios" / "reality" / name for name in ("README.md", "lessons.md"))
-PAGES = (ROOT / "README.md", ROOT / "docs" / "accuracy.md")
 # The brokers' logs show this time on the recording machine, where all processes are new and share two cores.
 HOST = "cluster.host.replica.first=5ms..15ms"
 WARM = "tests/reality/warm/"  # these scenarios are recorded on warm JVMs, and simulated with the defaults
@@ -74,8 +73,13 @@ def problems(rewrite):
             f"In older recordings of {len({row.experiment for row in older})} experiments on a busy machine, "
             f"{sum(not row.differs for row in older)} of {len(older)} times and counts agree. Rows that compare 0 with "
             f"0 do not count. Some times of the model were fitted to these recordings, so new ones can agree less.")
-    text = textwrap.fill(text, 120) + "\n"
-    for page in PAGES:
+    rows = older + quiet
+    headline = (f"We ran the same faults on real Kafka clusters: in {len(outcomes) - len(missed)} of {len(outcomes)} "
+                f"comparisons, kafkasim shows the real outcome (such as lost records, or none) with at least one of 20 "
+                f"random seeds. Times and counts match less often, in {sum(not row.differs for row in rows)} of "
+                f"{len(rows)} comparisons, so treat them as [estimates](docs/accuracy.md).")
+    for page, sentences in ((ROOT / "README.md", headline), (ROOT / "docs" / "accuracy.md", text)):
+        text = textwrap.fill(sentences, 120) + "\n"
         if rewrite:
             page.write_text(PARAGRAPH.sub(text, page.read_text()))
         if PARAGRAPH.findall(page.read_text()) != [text]:
