@@ -6,8 +6,9 @@ set(CMAKE_INSTALL_DEFAULT_COMPONENT_NAME program)
 # The installed program must find libraries outside the system's directories, such as those of a conda environment.
 set_target_properties(kafkasim PROPERTIES INSTALL_RPATH_USE_LINK_PATH ON)
 install(TARGETS kafkasim RUNTIME DESTINATION ${CMAKE_INSTALL_BINDIR})
-install(DIRECTORY scenarios plots DESTINATION ${CMAKE_INSTALL_DATADIR}/kafkasim
-        FILES_MATCHING PATTERN "*.yaml" PATTERN "*.json" PATTERN "*.md" PATTERN "*.txt" PATTERN "*.gp")
+install(DIRECTORY scenarios DESTINATION ${CMAKE_INSTALL_DATADIR}/kafkasim
+        FILES_MATCHING PATTERN "*.yaml" PATTERN "*.json" PATTERN "*.md" PATTERN "*.txt")
+install(DIRECTORY plots DESTINATION ${CMAKE_INSTALL_DATADIR}/kafkasim FILES_MATCHING PATTERN "*.gp" PATTERN "*.json")
 install(FILES docs/glossary.md docs/errors.md DESTINATION ${CMAKE_INSTALL_DATADIR}/kafkasim/docs)  # for `explain`
 install(PROGRAMS scenarios/cluster/sweep-ssh scenarios/cluster/sweep-slurm
         DESTINATION ${CMAKE_INSTALL_DATADIR}/kafkasim/scenarios/cluster)
