@@ -189,14 +189,17 @@ class GroupNarrator {
     if (is_long(rebalance)) line.cause = rebalance.begin.event;
   }
 
-  // The facts have only the states of the current coordinator. The metrics also count a former one's rebalances.
+  // The facts have only the states of the current coordinator. The metrics also count a rebalance that a former
+  // coordinator begins or completes.
   void narrate_outdated_rebalances() {
     auto state = facts_.states.begin();
-    for (const Rebalance& rebalance : history_->rebalances) {
-      while (state != facts_.states.end() && state->at < rebalance.begin) ++state;
-      if (rebalance.begin > kStart && (state == facts_.states.end() || state->at != rebalance.begin))
-        add({rebalance.begin, 0}, StoryKind::group, {"story.outdated-rebalance"});
-    }
+    for (const Rebalance& rebalance : history_->rebalances)
+      for (const Instant at : {rebalance.begin, rebalance.end}) {
+        while (state != facts_.states.end() && state->at < at) ++state;
+        if (at <= kStart || at == kNever || (state != facts_.states.end() && state->at == at)) continue;
+        add({at, 0}, StoryKind::group, {"story.outdated-rebalance"});
+        break;
+      }
   }
 
   void narrate_formation(std::size_t number) {
