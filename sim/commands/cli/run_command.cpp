@@ -91,7 +91,7 @@ class Runner {
     }
     if (options_.replay) check_replay(options_, results_.front(), terminal_);
     if (options_.json) terminal_.out << result_document(results_);
-    if (output_ && !options_.json && !options_.quiet) terminal_.out << what_next();
+    if (output_ && !page_ && !options_.json && !options_.quiet) terminal_.out << what_next();
     for (const Result& result : results_)
       if (!result.holds()) return exit_code::fails;
     return std::any_of(results_.begin(), results_.end(), std::mem_fn(&Result::has_unjudged)) ? exit_code::limit
@@ -283,7 +283,7 @@ class Runner {
     const std::string file = shell_word(short_name(scenario.file));
     const std::string again = "kafkasim run " + file + same + variant_words();
     std::vector<SuggestedCommand> commands{{"kafkasim plot " + file + same + variant_words() + " -o plot.png"}};
-    if (holds && !options_.seed) commands.push_back({again + " --seeds 1..20"});
+    if (holds && !options_.seed) commands.push_back({again + " --seeds 1..20", {"run.next.seeds"}});
     // Where something is expected in vain its reason comes first.
     if (options_.variants.size() == 1 && what_to_ask(results) == "") same += variant_words();
     if (const auto asked = what_to_ask(results))
