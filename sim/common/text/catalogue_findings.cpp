@@ -126,7 +126,7 @@ std::span<const Template> finding_templates() {
       {"share.time", "[{then} ]for {time}, {reason}"},  // only in JSON
       {"observed.instant", "at {at}, {state}"},
       {"observed.of-record", "while one such record waited, {state}"},
-      {"observed.nothing", "no lasting state was observed"},
+      {"observed.nothing", "the reason for the wait is unknown"},
       {"observed.slowest", "one of the slowest records was sent to {partition} at {at}"},
       {"observed.left", "{host} left the group at {left} (max.poll.interval.ms = {time})"},
       {"observed.followers", "its {count?follower|followers}"},
@@ -248,7 +248,8 @@ std::span<const Template> finding_templates() {
       {"history.still-in-log", "of the {total} skipped records, {count} {count?was|were} still in the log"},
       {"history.all-processed",
        "the group had already processed {count?the redelivered record|all redelivered records}"},
-      {"history.processed", "in {count} of the {total} redeliveries, the group had already processed the record"},
+      {"history.processed",
+       "in {count} of the {total} redeliveries, the group had already processed the record, and in the others not yet"},
       {"history.finding.batch-failed", "the producer reported {exception}"},
       {"history.finding.send-threw", "send() failed with {exception}"},
       {"history.finding.produce-failed", "produce() returned {exception}"},

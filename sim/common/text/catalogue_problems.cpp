@@ -65,7 +65,7 @@ std::span<const Template> problem_templates() {
       {"problem.in-variant", "{value} in {variant}"},
       {"problem.variants", "{variants}:"},
       {"problem.details-of", "These times are those of {variant}."},
-      {"problem.same-details", "The details are those of the entry above."},
+      {"problem.same-details", "The explanation is that of the entry above."},
       {"problem.during-outage", "this delay coincides with a write outage of producer {client}"},
       {"problem.more-clients",
        "{count} more {count?client has|clients have} this problem to a smaller or equal degree: {clients#client}."},

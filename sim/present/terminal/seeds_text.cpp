@@ -16,7 +16,7 @@ namespace kafkasim::sim {
 namespace {
 
 // Replaces the cells of the seeds by their minimum, median and maximum. Words and lists give the most common one.
-void summarize_seeds(MetricRow& row) {
+void summarize_seeds(MetricRow& row, const std::vector<Result>& results) {
   const std::size_t seeds = row.values.size();
   const auto note_if_some = [&](std::size_t count, const Message& what) {
     if (count > 0 && count < seeds)
@@ -42,6 +42,8 @@ void summarize_seeds(MetricRow& row) {
     stable_order(numbers, [&](std::size_t a, std::size_t b) { return less(row.values[a], row.values[b], comparable); });
     row.cells = {row.cells[numbers.front()], row.cells[numbers[(numbers.size() - 1) / 2]], row.cells[numbers.back()]};
     if (row.kind == RowKind::problem || row.kind == RowKind::count) note_if_some(affected, {});
+    if (row.kind == RowKind::problem && affected > 0 && affected < seeds)
+      row.note.set({"worst", std::to_string(results.at(numbers.back()).seed)});
     if (row.kind == RowKind::time) note_if_some(affected, {"summary.seeds.long-wait"});
     note_if_some(numbers.size(), {"summary.seeds.measured"});
   }
@@ -70,7 +72,7 @@ std::string seeds_table_text(const std::vector<Result>& results, const TextOptio
   tables.push_back(expectation_table(results));
   for (SummaryTable& table : tables) {
     table.columns = {say("summary.seeds.min"), say("summary.seeds.median"), say("summary.seeds.max")};
-    for (MetricRow& row : table.rows) summarize_seeds(row);
+    for (MetricRow& row : table.rows) summarize_seeds(row, results);
   }
   return tables_text(std::move(tables), options);
 }

@@ -317,8 +317,8 @@ constexpr Name kGroupsNames[] = {
     {"skipped", "G, tp?", Measure::final, Dimension::count, domain::consumers,
      "The number of records below the group's final position that poll() never returned. Records below the offset "
      "at which the group started do not count, unless it skipped them with seek() or the partition was added while "
-     "it was consuming. Records that compaction removed from any replica do not count, and neither do those of a "
-     "topic that was deleted later. With a time scope, a record counts when the position passes it.",
+     "it was consuming. Records that compaction removed from any replica do not count. With a time scope, a record "
+     "counts when the position passes it.",
      judged<&DeliveryVerdict::skipped>, dates<&DeliveryVerdict::skipped>},
     {"out_of_order", "G, tp?", Measure::final, Dimension::count, domain::consumers,
      "The number of records that poll() returned after it had returned a higher offset of the same partition to the "
@@ -440,8 +440,9 @@ constexpr Name kGroupsNames[] = {
      reason, nullptr, Past::none, nullptr, nullptr, kRebalanceReasonNames},
     {"rebalance_pause", "G, tp?, number?", Measure::statistic, Dimension::duration, domain::consumers | domain::groups,
      "The longest time in which a partition was not consumed because it was revoked or its owner was down, frozen "
-     "or unreachable. The pause ends when the partition is assigned again, its owner resumes, or the run ends. A "
-     "number selects the rebalance that led to that generation or group epoch.",
+     "or unreachable. If the owner is removed from the group, the pause starts at about the last record that it "
+     "received. The pause ends when the partition is assigned again, its owner resumes, or the run ends. A number "
+     "selects the rebalance that led to that generation or group epoch.",
      rebalance_pause, nullptr, Past::none, rebalance_pause_within},
     {"paused_partition_seconds", "G", Measure::statistic, Dimension::duration, domain::consumers | domain::groups,
      "The sum of all pauses of all partitions of the group, as defined for `rebalance_pause`. Three partitions that "

@@ -109,8 +109,10 @@ TEST_CASE("many seeds: spread, and the first that fails", "[report]") {
 TEST_CASE("many seeds: a rare harm has the number of its seeds", "[report]") {
   std::vector<Result> runs(20, sample_result());
   for (std::size_t i = 3; i < runs.size(); ++i) runs[i].records.front().second.set("lost", 0);
-  const std::string text = seeds_text(runs, {});
-  CHECK(text.find("4,004  (" + say("summary.seeds.some", {{"count", 3}, {"seeds", 20}})) != std::string::npos);
+  runs[1].seed = 7;
+  runs[1].records.front().second.set("lost", 5'000);
+  const std::string note = say("summary.seeds.some", {{"count", 3}, {"seeds", 20}, {"worst", "7"}});
+  CHECK(seeds_text(runs, {.columns = 200}).find("5,000  (" + note) != std::string::npos);
 }
 
 TEST_CASE("many seeds: each expectation that fails somewhere, and how near the others came", "[report]") {
