@@ -11,7 +11,6 @@ TraceWriter::TraceWriter(TraceWriter&&) noexcept = default;
 TraceWriter& TraceWriter::operator=(TraceWriter&&) noexcept = default;
 void TraceWriter::line(std::string_view) {}
 void TraceWriter::close() {}
-std::uint64_t TraceWriter::lines() const { return 0; }
 
 namespace page {
 const Assets kAssets{};

@@ -95,9 +95,9 @@ std::optional<FaultWindow> find_fault_window(const WhatIfPlan& plan, const Resul
   };
   if (!run_ordered(2, plan.jobs, {find, [](std::size_t) { return true; }, plan.go_on})) return std::nullopt;
   if (inconclusive[0] || inconclusive[1] || (edges[0].first == edges[1].first && edges[0].second)) return std::nullopt;
-  return FaultWindow{entry_text(*scenario, entry),      kStart + at,           kStart + edges[0].first,
-                     kStart + edges[1].first,           edges[0].second,       edges[1].second,
-                     kSearchRange / (1 << kBisections), always[0] && always[1]};
+  return FaultWindow{entry_text(*scenario, entry), kStart + at,     kStart + edges[0].first,
+                     kStart + edges[1].first,      edges[0].second, edges[1].second,
+                     always[0] && always[1]};
 }
 
 }  // namespace kafkasim::sim

@@ -14,7 +14,6 @@ struct FaultWindow {
   Instant original_time{};                    // the injection time in the scenario
   Instant from{}, to{};                       // the fault causes the symptom if it is injected in this interval
   bool open_start = false, open_end = false;  // whether the window reaches the start or the end of the searched range
-  Duration step{};                            // the precision of the edges
   bool always = true;                         // whether all sampled times inside the window cause the symptom
 };
 

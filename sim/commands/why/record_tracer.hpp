@@ -40,7 +40,6 @@ class RecordTracer : public EventObserver {
   void executing(const World& world, std::uint64_t number, const Event& event) override;
   void noted(const World& world, HostIndex host_index, const Note& note) override;
 
-  const RecordName& record() const { return record_; }
   const std::vector<RecordEvent>& steps() const { return steps_; }
   /// The partition and offset, such as "orders-0@42". Empty if the record was never appended to a log.
   std::string place() const { return place_; }

@@ -81,7 +81,6 @@ struct TraceWriter::State {
   std::unique_ptr<ZSTD_CCtx, FreeCompressor> context;
   std::string plain;
   std::vector<char> packed;
-  std::uint64_t lines = 0;
   bool closed = false;
 };
 
@@ -94,7 +93,6 @@ void TraceWriter::line(std::string_view json) {
   INVARIANT(!state_->closed, "a closed trace takes no more lines");
   INVARIANT(json.find('\n') == std::string_view::npos, "a trace line is one line");
   state_->plain.append(json).push_back('\n');
-  ++state_->lines;
   if (state_->plain.size() >= kBuffer) state_->compress(ZSTD_e_continue);
 }
 
@@ -115,8 +113,6 @@ void TraceWriter::close() {
     throw;
   }
 }
-
-std::uint64_t TraceWriter::lines() const { return state_->lines; }
 
 struct TraceReader::State {
   explicit State(std::filesystem::path where) : path{std::move(where)}, file{std::fopen(path.c_str(), "rb")} {

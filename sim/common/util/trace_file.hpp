@@ -27,7 +27,6 @@ class TraceWriter {
   /// Completes and publishes the file. Throws OutputError when that fails; then nothing is left. A second call does
   /// nothing.
   void close();
-  std::uint64_t lines() const;
 
  private:
   struct State;

@@ -24,7 +24,6 @@ class Columns {
   void end_row();
   void end_set() { text_ += "\n\n"; }
   const std::string& str() const { return text_; }
-  bool empty() const { return text_.empty(); }
 
  private:
   void separate();

@@ -75,8 +75,7 @@ void draw(const Plot& plot, const std::string& format, const Glyphs& glyphs, con
           const fs::path& work, const fs::path& file) {
   for (const auto& [name, text] : plot.data_files)
     write_file(work / name, format != "svg" ? glyphs.drawable(text) : without_markup(text));
-  const std::string& script = plot.script.empty() ? plot.name : plot.script;
-  const int status = run_gnuplot(work, (scripts / (script + ".gp")).string(), format, scripts.string());
+  const int status = run_gnuplot(work, (scripts / (plot.script + ".gp")).string(), format, scripts.string());
   if (status == kNotFound) throw OutputError{"gnuplot is not installed, or not on the PATH"};
   const std::string file_name = plot.name + "." + format;
   if (status != 0 || !is_complete_image(work / "picture", format)) throw_plot_error(file_name, work);

@@ -20,7 +20,7 @@ using DataFiles = std::map<std::string, std::string>;
 struct Plot {
   std::string name;
   DataFiles data_files;
-  std::string script{};  // the script is plots/SCRIPT.gp, or plots/NAME.gp if this is empty
+  std::string script;  // the script is plots/SCRIPT.gp
 };
 
 /// The kinds of curves that plots/run.gp draws.

@@ -26,7 +26,6 @@ class Curve {
   /// Records that the value is `value` from `at` on. Call it in the order of time. If `at` is not after the last point,
   /// the value replaces that point's value. A curve that reaches 16,384 points is compressed with some loss.
   void add(Instant at, std::int64_t value);
-  bool empty() const { return points_.empty(); }
   /// The latest value, or 0 if the curve is empty.
   std::int64_t last() const { return points_.empty() ? 0 : points_.back().value; }
   /// The largest value that was ever added, and at least 0.

@@ -25,9 +25,6 @@ LogTracker::Replica* LogTracker::Partition::replica(HostIndex host) {
     if (candidate.host == host) return &candidate;
   return nullptr;
 }
-const LogTracker::Replica* LogTracker::Partition::replica(HostIndex host) const {
-  return const_cast<Partition*>(this)->replica(host);
-}
 
 std::int64_t LogTracker::Partition::max_offset() const {
   std::int64_t highest = 1;
@@ -70,7 +67,7 @@ LogTracker::LogTracker(const World& world, Duration min_plateau) : min_plateau_{
 
 LogTracker::Partition& LogTracker::add(const World& world, TopicPartition tp,
                                        const PartitionRegistration& registration) {
-  Partition partition{.tp = tp, .high_watermark = Curve{min_plateau_}, .leader = registration.leader};
+  Partition partition{.high_watermark = Curve{min_plateau_}, .leader = registration.leader};
   partition.set_replicas(world, registration.replicas, min_plateau_);
   return partitions_.emplace(tp, std::move(partition)).first->second;
 }

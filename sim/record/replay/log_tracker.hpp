@@ -40,7 +40,6 @@ class LogTracker {
     std::vector<CompactionProgress> compacted{};
   };
   struct Partition {
-    TopicPartition tp;
     std::vector<Replica> replicas{};  // current and former replicas, sorted by broker id
     Curve high_watermark;
     BrokerId leader{};  // the one that the controller has registered
@@ -50,7 +49,6 @@ class LogTracker {
     std::vector<std::pair<Instant, std::int32_t>> recreations{};  // with the new topic's min.insync.replicas
 
     Replica* replica(HostIndex host);
-    const Replica* replica(HostIndex host) const;
     /// The highest log end offset that a replica ever had, and at least 1.
     std::int64_t max_offset() const;
     /// Adds the replicas that are new in `brokers`, and marks those that are missing from it as moved.

@@ -176,17 +176,6 @@ void ImportedConfig::add_setting(Section section, std::string_view name, const s
   if (!fresh && known->second != *accepted) omit(written, "it is set twice; the first value is used");
 }
 
-void ImportedConfig::add_settings(Section section, const Node* map, ImportedSettings& settings) {
-  if (map == nullptr) return;
-  for (const Field& field : map->fields)
-    if (field.value.is_text()) {
-      note_unset_variables(field.key, unset_shell_variables(field.value.text), "");
-      add_setting(section, field.key, expand_shell_variables(field.value.text), field.key, settings);
-    } else {
-      omit(field.key, "its value is not a single text or number");
-    }
-}
-
 void ImportedConfig::add_referenced_file(const std::string& path) { referenced_files_.push_back(path); }
 
 bool ImportedConfig::is_referenced_file(const std::string& path) const {

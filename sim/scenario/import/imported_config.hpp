@@ -191,8 +191,6 @@ class ImportedConfig {
   /// Checks a setting and adds it to `settings`. If it is set twice, the first value is used.
   void add_setting(Section section, std::string_view name, const std::optional<std::string>& value,
                    const std::string& written, ImportedSettings& settings);
-  /// Calls add_setting() for each entry of a map from Kafka's names to values. `map` may be null.
-  void add_settings(Section section, const Node* map, ImportedSettings& settings);
   /// Records that a setting is omitted, so that the command can report it.
   void omit(const std::string& written, const std::string& reason, OmissionKind kind = OmissionKind::may_affect_result);
   /// Remembers the variables without a value that `written` uses. Only omit_undetermined() prints them, because a part

@@ -23,7 +23,7 @@ function highlight(row, line) {
  * Converts a column (in bytes, from 1) to the number of characters before it, and returns the length of the word there.
  * @param {string} line @param {number} column
  */
-export function wordAt(line, column) {
+function wordAt(line, column) {
   const before = new TextDecoder().decode(new TextEncoder().encode(line).slice(0, Math.max(0, column - 1))).length;
   const word = line.slice(before).match(/^("[^"]*"|'[^']*'|[^\s,:{}[\]]+)/);
   return { before, length: word ? word[0].length : 1 };

@@ -8,7 +8,7 @@ import { formatSeconds, formatCount, hostName, describeLeader, statePredicate, f
  * Parses a time in a query, such as "12 s", "at 12.5", "1 min 5 s" or "300 ms".
  * @param {string} text
  */
-export function parseTime(text) {
+function parseTime(text) {
   const minutes = text.match(/(\d+)\s*min\b/), withUnit = text.match(/(\d+(?:\.\d+)?)\s*(ms|s|sec|seconds)\b/), bare = text.match(/\bat\s+(\d+(?:\.\d+)?)(?!\S)/);
   if (!minutes && !withUnit && !bare) return undefined;
   const rest = withUnit ? Number(withUnit[1]) / (withUnit[2] === "ms" ? 1000 : 1) : bare ? Number(bare[1]) : 0;
@@ -25,7 +25,7 @@ const findName = (names, text) => names.filter(n => text.includes(n.toLowerCase(
  * Describes the outcome of one record.
  * @param {Run} run @param {string} producer @param {number} number @returns {SearchResult}
  */
-export function findRecord(run, producer, number) {
+function findRecord(run, producer, number) {
   const data = run.producers[producer], name = `${producer}#${formatCount(number)}`;
   if (number >= data.counts.sent) return { text: `Producer ${producer} sent ${formatCount(data.counts.sent)} records, numbered from 0.` };
   const sentAt = timeToReach(data.handed, number + 1), sentText = sentAt === undefined ? "" : `, sent at about ${formatDuration(sentAt)},`;

@@ -50,7 +50,7 @@ export const maxOf = values => values.reduce((a, b) => Math.max(a, b), 0);
 export const sum = values => values.reduce((a, b) => a + b, 0);
 
 /** The leader epoch in the registration of a partition whose topic is deleted. */
-export const DELETED_EPOCH = -2;
+const DELETED_EPOCH = -2;
 const DOWN = new Set(["crashed", "halted", "exited", "without power", "stopped", "starting", "not started"]);
 const WORKING = new Set(["running", "stopping", "slow", "slow disk", "bad link", "wrong clock", "full disk", "failed disk",
   "partly cut off"]);
@@ -132,7 +132,7 @@ export function isOffline(partition, broker, t) {
  * "orders-0" -> "orders"
  * @param {string} partition
  */
-export const topicOf = partition => partition.replace(/-\d+$/, "");
+const topicOf = partition => partition.replace(/-\d+$/, "");
 
 /**
  * The actual leadership of a partition. `elected` is the leader in the controller's metadata, and `leaders` are the
@@ -293,7 +293,7 @@ export function unprocessed(run, group) {
  * Whether a group uses isolation.level=read_committed.
  * @param {Run} run @param {string} group
  */
-export const isReadCommitted = (run, group) => (run.settings.values[group] || {})[run.groups[group]?.share ? "share.isolation.level" : "isolation.level"] === "read_committed";
+const isReadCommitted = (run, group) => (run.settings.values[group] || {})[run.groups[group]?.share ? "share.isolation.level" : "isolation.level"] === "read_committed";
 
 /**
  * The records beyond the last stable offset, or null if there are none. `producer` has the open transaction. It is null

@@ -13,7 +13,7 @@ import { make } from "../common/dom.js";
  * The questions that have exactly one correct answer in these runs.
  * @param {Run[]} runs @returns {QuizItem[]}
  */
-export function quizItems(runs) {
+function quizItems(runs) {
   return (runs[0].asked || []).flatMap(({ question }, index) => {
     const relevant = runs.flatMap(run => {
       const variant = (run.asked || [])[index];

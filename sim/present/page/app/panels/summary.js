@@ -9,7 +9,7 @@ import { formatCount, joinWithAnd, pluralize, formatDuration } from "../model/te
  * The content of the summary.
  * @param {PageData} data @param {Run[]} runs @param {Run} run
  */
-export function summaryOf(data, runs, run) {
+function summaryOf(data, runs, run) {
   const lost = totalCount(run, "lost"), other = betterRuns(runs, run)[0], changes = other ? settingDifferences(run, other) : [];
   const worst = worstProblem(run), cause = worst?.cause, benefit = other && improvement(run, other);
   const head = worst ? worst.text.slice(0, -1) : `No acknowledged record is lost. The max produce latency is ${formatDuration(maxLatency(run))}`;

@@ -17,7 +17,7 @@ import { formatCount, formatDuration, sentence } from "../model/text.js";
  * The runs with the same timeline and different settings in which the problem is absent or much smaller.
  * @param {Run[]} runs @param {Run} run @param {Cause} cause
  */
-export function unaffectedRuns(runs, run, cause) {
+function unaffectedRuns(runs, run, cause) {
   const timeline = String(run.settings.timeline);
   return runs.filter(other => {
     const otherCause = causeOf(other, cause.harm, [cause.of]);
@@ -44,7 +44,7 @@ const shellQuote = word => /^[^\s'"$*?[\]{}()<>|&;\\]+$/.test(word) ? word : `'$
  * The `kafkasim why` command that tests fixes for a problem.
  * @param {string} runCommand reproduces the run @param {{file: string}[]} sources @param {Run} run @param {Cause} cause
  */
-export function whyCommand(runCommand, sources, run, cause) {
+function whyCommand(runCommand, sources, run, cause) {
   const stem = (/** @type {string} */ file) => file.replace(/\.\w+$/, ""), source = sources.filter(s => run.label.startsWith(stem(s.file))).sort((a, b) => b.file.length - a.file.length)[0];
   let command = runCommand || "kafkasim run FILE";
   if (sources.length > 1 && source) for (const { file } of sources) if (file !== source.file) command = command.replace(" " + shellQuote(file), "");
