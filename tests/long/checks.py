@@ -219,8 +219,9 @@ ROTATION = [
                             "tests/serve/test_permissions.py", "tests/serve/test_passwords.py", "-k", "not memory"]),
     Check("parsers", "random expressions and subscription patterns",
           lambda seed: ["kafkasim_mutations", "--jobs", "1", "--parsers", "--most", "1000", "--seed", str(seed)]),
+    # Kafka 2.0 shows its harm with about 1 seed in 70, so fewer seeds can miss it by chance.
     Check("truncation", "fast leader changes lose records only in old releases",
-          lambda seed: chaos("--truncation", *seeds(300, seed))),
+          lambda seed: chaos("--truncation", *seeds(900, seed))),
     Check("studies", "the statements of docs/studies.md",
           lambda seed: script("tests/docs/studies.py", PROGRAM, "--study",
                               *part(stems("scenarios/studies/*.yaml"), 1, seed)), timeout=3600),
