@@ -42,6 +42,7 @@ void write_flow(JsonWriter& json, const Flow& flow, const Result& result) {
   json.begin_object();
   json.fields({{"name", flow.name}, {"kind", flow.is_group ? "group" : "producer"}});
   write_flow_figures(json, flow, result);
+  if (flow.sticky) json.field("sticky", true);
   if (flow.note) json.field("note", flow.note.text());
   json.key("latency").list(flow.latency, [&](const LatencyRow& row) {
     json.row({flow_time(row.from), flow_time(row.to), row.records, flow_seconds(row.p50), flow_seconds(row.p99),

@@ -20,6 +20,8 @@ namespace kafkasim::sim {
 namespace {
 
 constexpr std::size_t kMaxOverlaidRuns = 5, kMaxColumns = 4, kMaxClients = 6, kMaxCrossings = 4;
+constexpr const char* kStickyFootnote =
+    "A short dip in latency need not be a recovery: without keys, a producer writes to one partition at a time.";
 
 // Compares the highest values of two lines in 200 parts of the time.
 std::size_t crossings(const Points& a, const Points& b) {
@@ -94,6 +96,12 @@ Axis percentile_axis(const PlotRow& row) {
 }
 
 bool is_flow_row(const PlotRow& row) { return row.shape == Shape::send_time || row.shape == Shape::waiting; }
+
+bool has_group_flow(const PlotRow& row) {
+  for (const DataLine& line : row.lines)
+    if (line.flow != nullptr && line.flow->is_group) return true;
+  return false;
+}
 
 // Two or three clients of a single run each get a column, if all rows draw their flows. Returns a run for each column.
 std::vector<RunData> split_by_client(std::vector<PlotRow>& rows, const RunData& run) {
@@ -177,10 +185,11 @@ class PlotGrid {
       for (std::size_t i = cells.size(); i < chart_.columns; ++i) chart_.panels.push_back(blank_panel());
     };
     const bool over_time = rows_.front().shape != Shape::percentile;
+    const bool with_pause = !overlay_ && std::any_of(rows_.begin(), rows_.end(), has_group_flow);
     const double max_height = cells_.size() > kMaxColumns ? 3 : 11 - 2 * static_cast<double>(rows_.size());
     std::vector<Panel> strips = !over_time        ? std::vector<Panel>(cells.size(), blank_panel())
                                 : options_.events ? event_strips(cells, chart_.x, label_width, max_height)
-                                                  : timeline_strips(cells, chart_.x, label_width);
+                                                  : timeline_strips(cells, chart_.x, label_width, with_pause);
     for (std::size_t i = 0; i < cells.size(); ++i) {
       if (!overlay_) strips[i].header = name_of(runs_, cells[i].front());
       chart_.panels.push_back(std::move(strips[i]));
@@ -287,6 +296,12 @@ class PlotGrid {
         draw_waiting_areas(*line.flow, runs_[line.run], scale(), panel, row_legend);
       if (line.flow != nullptr && !owner.empty() && row.shape == Shape::waiting)
         draw_lag_line(*line.flow, runs_[line.run], panel.curves.back().colour, panel, row_legend);
+      if (row.shape == Shape::waiting || line.quantity == "consumer lag")
+        for (const FlowData& flow : runs_[line.run].flows)
+          if (flow.name == line.client) label_lag_gaps(flow, lines.size() == 1, scale(), panel);
+      if (row.shape == Shape::send_time && line.flow != nullptr &&
+          line.flow->has_sticky_dips(chart_.x.low, chart_.x.high))
+        chart_.footnotes.assign(1, kStickyFootnote);
       if (!line.secondary) shade_start_up(omitted_start_up(row, line, runs_[line.run]), panel);
       if (const std::string figure = figure_of(row, line, runs_[line.run], cells_.size() > 1); !figure.empty())
         figures.push_back((owner.empty() ? "" : owner + ": ") + figure);
@@ -302,7 +317,7 @@ class PlotGrid {
     for (const Curve& curve : panel.curves)
       if (row.shape == Shape::rate && figures.empty() && highest(curve.points) > y.high)
         figures.emplace_back("bursts go beyond the axis");
-    if (!panel.notes.empty()) figures.push_back(panel.notes.front());  // a label that had no room
+    figures.insert(figures.end(), panel.notes.begin(), panel.notes.end());  // labels that had no room
     panel.notes = figure_notes(std::move(figures), width_ + 1);
     return panel;
   }

@@ -67,7 +67,7 @@ std::vector<Mark> marks_of(std::span<const RunData> runs, const Axis& x) {
   return marks;
 }
 
-std::vector<Panel> timeline_strips(RunColumns columns, const Axis& x, double width) {
+std::vector<Panel> timeline_strips(RunColumns columns, const Axis& x, double width, bool with_pause) {
   std::vector<std::vector<EventLane>> lanes;
   std::size_t entry_rows = 0;
   for (const std::span<const RunData> runs : columns) {
@@ -107,10 +107,11 @@ std::vector<Panel> timeline_strips(RunColumns columns, const Axis& x, double wid
                           label = variant + alert.label;
         alerts.events.push_back({alert.begin, alert.end, variant + "alert " + alert.label, {label}, label});
       }
+    lanes[i].push_back(with_pause ? longest_pause_lane(columns[i].front()) : EventLane{});
     add_state_lanes(columns[i], lanes[i]);
     lanes[i].push_back(std::move(alerts));
   }
-  return strips_of(lanes, {0, 1, 2, 3, 4, 5}, x, width, HUGE_VAL);
+  return strips_of(lanes, {0, 1, 2, 3, 4, 5, 6}, x, width, HUGE_VAL);
 }
 
 std::vector<Panel> event_strips(RunColumns columns, const Axis& x, double width, double max_height) {

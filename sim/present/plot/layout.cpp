@@ -141,8 +141,8 @@ class Placement {
     add_remark();
     if (!chart.legend.empty()) used_ += kFoot;
     add_legend(chart.legend, widths_.left);
-    if (!chart.footnote.empty())
-      line(TextStyle::axis_name, widths_.picture / 2, kAxisName, elide_end(chart.footnote, max_width / kSmall));
+    for (const std::string& footnote : chart.footnotes)
+      line(TextStyle::axis_name, widths_.picture / 2, kAxisName, elide_end(footnote, max_width / kSmall));
     used_ += kFoot;
   }
 

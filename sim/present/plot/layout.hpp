@@ -119,7 +119,7 @@ struct Chart {
   double shape = 1;         // the height of the slide, relative to one of 16:9 with the same width
   double scale = 1;         // of the whole picture, relative to 1920 pixels
   bool slide = false;       // the picture has exactly this shape, and its text shrinks if the panels need more space
-  std::string footnote{};
+  std::vector<std::string> footnotes{};
   std::string advice{};     // for the terminal: how to see what the picture leaves out
 };
 

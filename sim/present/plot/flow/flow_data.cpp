@@ -56,6 +56,20 @@ bool FlowData::has_harm() const {
   return false;
 }
 
+bool FlowData::has_sticky_dips(double first, double last) const {
+  constexpr double kStep = 10;        // the factor between the latencies of two rows
+  constexpr double kLongestDip = 10;  // seconds; the slow record may never arrive
+  int dips = 0;
+  double waits_until = 0;
+  for (std::size_t i = 1; sticky && i < latency.size() && latency[i][from] < last; ++i) {
+    const std::vector<double>&before = latency[i - 1], &row = latency[i];
+    if (row[from] > first && before[maximum] > kStep * row[maximum])
+      waits_until = before[from] + std::min(before[maximum], kLongestDip);
+    if (row[maximum] > kStep * before[maximum] && row[from] < std::exchange(waits_until, 0)) ++dips;
+  }
+  return dips > 1;
+}
+
 // A row is a point in its middle. A sudden change is a step between two rows, so that it does not seem to start early.
 Points FlowData::latency_line(LatencyColumn column, double first, double last) const {
   Points line;
@@ -104,6 +118,7 @@ std::vector<FlowData> read_flows(const JsonValue& document) {
         .note = client["note"].string(),
         .is_group = client["kind"].string() == "group",
         .consumed = client["consumed"].text() == "true",
+        .sticky = client["sticky"].text() == "true",
         .start_up_end = std::fmax(0, number_of(client["start_up_end_s"])),
         .p50 = number_of(client["p50_s"]),
         .max = number_of(client["max_s"]),

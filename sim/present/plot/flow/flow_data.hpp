@@ -23,7 +23,7 @@ struct FlowData {
   };
 
   std::string name, note;
-  bool is_group = false, consumed = false;
+  bool is_group = false, consumed = false, sticky = false;
   double start_up_end = 0, p50 = 0, max = 0, max_lag = 0, max_backlog = 0;
   std::vector<std::vector<double>> latency{};  // a record that never arrives has the latency HUGE_VAL
   std::vector<std::vector<double>> waiting{};  // the time, and the records in each place
@@ -32,6 +32,9 @@ struct FlowData {
   Mark slow_partitions{};  // its label may be empty
 
   bool has_harm() const;
+  /// Whether the records come from a sticky partitioner, and the maximum latency has several dips within [first, last]
+  /// that end before the previous slow record arrives.
+  bool has_sticky_dips(double first, double last) const;
   /// One latency column as a line within [first, last]. It has a gap where no record was sent for a long time.
   Points latency_line(LatencyColumn column, double first, double last) const;
   /// The sum of the first `places` places.

@@ -65,20 +65,6 @@ Points without_frequent_steps(const Points& line) {
   return broken.size() > line.size() + kMaxSteps ? broken : line;
 }
 
-// The band below an alternating median starts at its lower level, so that it has no stripes.
-Points lower_edge(const Points& median, const Axis& x) {
-  Points edge = median;
-  if (without_frequent_steps(median).size() == median.size()) return edge;
-  for (Curve::Point& point : edge) {
-    double before = point.y, after = point.y;
-    for (const Curve::Point& other : median)
-      if (double& side = other.x < point.x ? before : after; std::abs(other.x - point.x) < (x.high - x.low) / 12)
-        side = std::min(side, other.y);
-    point.y = std::max(before, after);
-  }
-  return edge;
-}
-
 int outcome_colour(const std::string& kind) {
   if (kind == "lost") return Hue::lost;
   if (kind == "failed") return Hue::failed;
@@ -133,7 +119,7 @@ void draw_latency_band(const FlowData& flow, PanelScale scale, Panel& panel, std
   };
   const LegendEntry median{Stroke::medium, Hue::latency, "median"}, p99{Stroke::thick, Palette::light_indigo, "p99"},
       maximum{Stroke::hairline, Palette::black, "max"};
-  add_band(lower_edge(line(FlowData::median), scale.x), line(FlowData::maximum), {Palette::pale_indigo, {}}, panel);
+  add_band(line(FlowData::median), line(FlowData::maximum), {Palette::pale_indigo, {}}, panel);
   for (const auto& [column, style] :
        {std::pair{FlowData::p99, &p99}, {FlowData::maximum, &maximum}, {FlowData::median, &median}}) {
     const std::size_t curve = panel.curves.size();
@@ -141,6 +127,7 @@ void draw_latency_band(const FlowData& flow, PanelScale scale, Panel& panel, std
     if (style != &maximum) panel.curves[curve].points = without_frequent_steps(panel.curves[curve].points);
   }
   for (const LegendEntry* entry : {&median, &p99, &maximum}) add_once(*entry, legend);
+  add_once({Stroke::square, Palette::pale_indigo, "median to max"}, legend);
   const Mark& slow = flow.slow_partitions;
   if (slow.label.empty() || !(slow.begin >= scale.x.low && slow.end <= scale.x.high)) return;
   if (!label_period(slow, slow.label, Hue::latency, {0.5, 0.35, 0.65}, scale, panel) &&
@@ -185,11 +172,22 @@ void draw_waiting_areas(const FlowData& flow, const RunData& run, PanelScale sca
     }
     upper = std::move(lower);
   }
-  if (std::isnan(flow.max_lag)) return;
   draw_lag_line(flow, run, Palette::dark_grey, panel, legend);
-  for (const Mark& gap : flow.lag_gaps)
-    if (!label_period(gap, "lag unknown: " + gap.label, Palette::dark_grey, {0.9}, scale, panel))
-      label_period(gap, "lag unknown", Palette::dark_grey, {0.9}, scale, panel);
+}
+
+void label_lag_gaps(const FlowData& flow, bool is_only_line, PanelScale scale, Panel& panel) {
+  if (std::isnan(flow.max_lag)) return;
+  for (const Mark& gap : flow.lag_gaps) {
+    if (is_only_line && (label_period(gap, "lag unknown: " + gap.label, Palette::dark_grey, {0.9}, scale, panel) ||
+                         label_period(gap, "lag unknown", Palette::dark_grey, {0.9}, scale, panel)))
+      continue;
+    // A line that only starts late has no gap.
+    const bool is_visible = gap.begin > flow.start_up_end &&
+                            std::min(gap.end, scale.x.high) - std::max(gap.begin, scale.x.low) > scale.em / 4;
+    const std::string note = "gap: lag unknown (" + gap.label + ")";
+    if (is_visible && std::find(panel.notes.begin(), panel.notes.end(), note) == panel.notes.end())
+      panel.notes.push_back(note);
+  }
 }
 
 std::vector<Panel> outcome_strips(const std::vector<std::vector<FlowData::Outcome>>& columns, bool has_never,

@@ -58,10 +58,12 @@ std::string unstated_harm(const RunData& run, const SlideOptions& options, const
 void name_other_harm(const std::vector<RunData>& runs, const SlideOptions& options, Chart& chart) {
   if (options.from || options.to || has_several_seeds(runs)) return;
   const std::string words = chart_words(chart);
+  std::string footnote;
   for (const RunData& run : runs)
     if (const std::string harm = unstated_harm(run, options, words); !harm.empty())
-      chart.footnote += (chart.footnote.empty() ? "Records of the whole run: " : "; ") + harm +
-                        (runs.size() > 1 ? " (" + name_of(runs, run) + ")" : "");
+      footnote += (footnote.empty() ? "Records of the whole run: " : "; ") + harm +
+                  (runs.size() > 1 ? " (" + name_of(runs, run) + ")" : "");
+  if (!footnote.empty()) chart.footnotes.push_back(footnote);
 }
 
 }  // namespace kafkasim::sim

@@ -7,7 +7,7 @@
 
 namespace kafkasim::sim {
 
-/// Sets the footnote to the counts of harmed records that no text of the chart states.
+/// Adds a footnote with the counts of harmed records that no text of the chart states.
 void name_other_harm(const std::vector<RunData>& runs, const SlideOptions& options, Chart& chart);
 
 }  // namespace kafkasim::sim

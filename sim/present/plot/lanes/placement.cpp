@@ -11,6 +11,7 @@ namespace kafkasim::sim {
 namespace {
 
 constexpr double kLaneHeight = 1.25;  // lines of text
+constexpr double kShortTick = 0.3;    // lines of text
 constexpr double kLabelGap = 0.35;    // ems between a tick and its label
 constexpr double kEventGap = 1.2;     // ems between a label and the next event of its row
 constexpr double kArrowHead = 0.8;    // ems
@@ -40,14 +41,17 @@ std::vector<PlacedEvent> place_in_rows(const std::vector<LaneEvent>& events, std
     const auto fits = [&] { return !label_starts(event, length_of(label), last, em).empty(); };
     for (std::size_t form = 0; form < event.shorter.size() && (form < skipped || !fits()); ++form)
       label = event.shorter[form];
-    if (!fits() && event.is_arrow) event.begin = event.end;  // a tick leaves more space for the label
-    if (!fits())
-      label = elide_end(label,
-                        std::max(event.begin, last + em - (event.is_arrow ? event.end : event.begin)) / em - kLabelGap);
+    // A tick leaves more space for the label than an arrow.
+    if (!fits() && event.is_arrow && !label_starts({event.end, event.end, ""}, length_of(label), last, em).empty())
+      event.begin = event.end;
+    if (!fits()) label = elide_middle(label, width);
     const double length = length_of(label);
+    std::vector<double> starts = label_starts(event, length, last, em);
+    // A label that fits on neither side goes above its mark.
+    if (starts.empty()) starts.push_back(std::min(event.begin, last + em - length));
     PlacedEvent best{event, rows, 0};
     best.event.label.clear();
-    for (const double start : label_starts(event, length, last, em))
+    for (const double start : starts)
       for (std::size_t row = 0; row < rows && best.row == rows && !label.empty(); ++row) {
         const double from = start < event.begin ? start - kEventGap * em : event.begin,
                      to = std::max({start + length + kEventGap * em, event.end, event.begin + em / 2});
@@ -95,11 +99,13 @@ void draw_lane(const EventLane& lane, const std::vector<PlacedEvent>& placed, do
     const double top = strip.height + kLaneHeight * static_cast<double>(row) + 0.08, bottom = top + kLaneHeight - 0.16;
     const double middle = (top + bottom) / 2;
     if (!event.label.empty()) strip.labels.push_back({label_at, middle, event.label, lane.text_colour});
-    if (!event.is_arrow) {
+    const double tick = event.is_arrow ? event.end : event.begin;
+    const bool is_covered = !event.label.empty() && label_at <= tick && tick < label_at + text_width(event.label) * em;
+    if (!event.is_arrow || is_covered) {
       // Text is hard to read on green, so that bar is a line below the label.
       const double bar_top = lane.bar_colour == Hue::recovery ? bottom - 0.12 : top;
       if (event.end > event.begin) strip.boxes.push_back({event.begin, event.end, bottom, bar_top, lane.bar_colour});
-      strip.bars.push_back({event.begin, top, bottom, lane.colour});
+      strip.bars.push_back({tick, is_covered ? bottom - kShortTick : top, bottom, lane.colour});
     } else if (event.end - event.begin < kArrowHead * em) {
       strip.bars.push_back({event.end, top, bottom, lane.colour});
     } else if (!event.label.empty() && event.begin < label_at &&

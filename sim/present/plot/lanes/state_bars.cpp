@@ -92,6 +92,25 @@ EventLane state_lane(std::span<const RunData> runs, int colour, std::vector<Lane
 
 }  // namespace
 
+EventLane longest_pause_lane(const RunData& run) {
+  EventLane lane{"", Hue::no_consumer, Hue::no_consumer};
+  const JsonValue groups = run.result["groups"];
+  std::vector<std::string> names = groups.keys();
+  for (const std::string& other : run.other_clients) std::erase(names, other);
+  double longest = kSameTime * run.last;
+  for (const std::string& group : names)
+    for (const JsonValue& rebalance : groups[group]["rebalances"].elements())
+      for (const JsonValue& pause : rebalance["pauses"].elements()) {
+        const double begin = number_of(pause["start_s"]), end = number_of(pause["end_s"]);
+        if (!(end - begin > longest) || end <= number_of(run.presentation["start_up_end_s"][group])) continue;
+        longest = end - begin;
+        const std::string start = names.size() > 1 ? run.label_of(group) + ": longest" : "longest",
+                          length = " pause " + short_seconds(longest);
+        lane.events.assign(1, {begin, end, start + " partition" + length, {start + length}});
+      }
+  return lane;
+}
+
 void add_state_lanes(std::span<const RunData> runs, std::vector<EventLane>& lanes) {
   lanes.push_back(state_lane(runs, Palette::pale_grey, no_controller_events));
   lanes.push_back(state_lane(runs, Hue::unavailable,

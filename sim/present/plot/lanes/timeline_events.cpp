@@ -143,9 +143,14 @@ std::vector<LaneEvent> reaction_events(std::span<const RunData> runs, const Axis
       const std::string repair = repair_name(run, reaction),
                         when = (repair.empty() ? " after " + delay : " " + delay + " after " + repair) + only,
                         brief = reaction_name(run, {reaction.kind, reaction.cause, reaction.at, "", reaction.count});
+      // The delay of a rebalance is easy to mistake for its duration.
+      const bool names_fault = reaction.kind == rebalance && only.empty() &&
+                               std::any_of(run.marks.begin(), run.marks.end(), [&](const Mark& mark) {
+                                 return mark.fault && mark.begin == reaction.cause;
+                               });
       events.push_back({reaction.cause,
                         reaction.at,
-                        name + when,
+                        name + (names_fault ? " " + delay + " after the fault" : when),
                         {name + when, brief + when, brief + " after " + delay + only},
                         is_near(reaction.cause + *std::min_element(delays.begin(), delays.end()), reaction.at)
                             ? series

@@ -42,6 +42,7 @@ struct Flow {
   std::string name;
   bool is_group = false;
   bool consumed = false;    // of a producer: each of its records is for a group
+  bool sticky = false;      // a sticky partitioner spreads some of the records over several partitions
   std::int64_t harmed = 0;  // records that are lost, have failed or never arrive
   Duration slowest{};       // of the records that arrive, after the start-up
   std::vector<LatencyRow> latency{};

@@ -50,6 +50,12 @@ std::vector<Instant> cuts_before_faults(const View& view, const FaultSeries& fau
   return cuts;
 }
 
+// By default, librdkafka changes the partition after 10 ms, which a picture does not resolve.
+bool uses_sticky_partitioner(const ProducerSpec& spec) {
+  return spec.key.kind == KeySpec::Kind::none && spec.partition.kind == PartitionChoice::Kind::partitioner &&
+         !spec.config.client.is_librdkafka() && spec.config.client.rules.sticky_partitioner;
+}
+
 }  // namespace
 
 FlowRecorder::FlowRecorder(const World& world, const FileChoice& range, bool complete)
@@ -164,12 +170,17 @@ void FlowRecorder::add_outcomes(const World& world, HostIndex host, const Verdic
   const ProducerDriver* driver = View{world}.producer_driver(host);
   const bool forwards = driver != nullptr && driver->member;
   const bool blocks = senders_.at(host).blocked_ns > 0 || own.total(FlowInterval::behind_send) > 0;
+  const bool sticky = driver != nullptr && !forwards && driver->given.empty() &&
+                      judged.by_partition.size() > driver->topics.size() &&
+                      uses_sticky_partitioner(world.scenario().producers[driver->spec]);
+  if (sticky) own.flow.sticky = true;
   own.copies += judged.all.duplicated.total();
   std::vector<std::size_t> partitions(world.scenario().consumers.size());  // that each group has in common with it
   for (const auto& [tp, records] : judged.by_partition) {
     own.flow.consumed = own.flow.consumed && !readers_of(world, tp).empty();
     for (const Reader& reader : readers_of(world, tp)) {
       clients_[reader.group].copies += records.duplicated.total();
+      if (sticky) clients_[reader.group].flow.sticky = true;
       if (forwards) clients_[reader.group].flow.note = {"flow.from-forwarding"};
       if (++partitions[reader.group] < judged.by_partition.size() || !blocks) continue;
       // A group that reads all of these records also waits for a blocked call.

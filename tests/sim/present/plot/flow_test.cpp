@@ -2,6 +2,8 @@
 #include <cmath>
 
 #include "sim/present/files/run_folders.hpp"
+#include "sim/present/plot/flow/flow_panels.hpp"
+#include "sim/present/plot/lanes/state_bars.hpp"
 #include "sim/present/plot/plot_table.hpp"
 #include "sim/record/recorder/flow/coarse_histogram.hpp"
 #include "tests/support/catch.hpp"
@@ -13,7 +15,8 @@ namespace {
 
 enum Place : std::uint8_t { in_producer = 1, in_log, skipped, failed, lost };
 
-std::vector<RunData> record(const std::string& config, const std::string& timeline, const char* seeds = "1..1") {
+std::vector<RunData> record(const std::string& config, const std::string& timeline, const char* seeds = "1..1",
+                            const std::string& key = "key: uniform(100), ") {
   const testing::Scratch folder;
   const std::string scenario = R"(
 name: flow
@@ -21,8 +24,8 @@ start: warm
 duration: 30s
 topics: { t: { assignment: [[1, 2, 3], [2, 3, 1]] } }
 consumers: { g: { topics: [t], config: { session.timeout.ms: 6000, heartbeat.interval.ms: 1000 } } }
-producers: { p: { topic: t, rate: 100/s, key: uniform(100), config: { )" +
-                               config + " } } }\ntimeline: [" + timeline + "]\n";
+producers: { p: { topic: t, rate: 100/s, )" +
+                               key + "config: { " + config + " } } }\ntimeline: [" + timeline + "]\n";
   const auto run = testing::run_cli({"run", folder.write(scenario), "--seeds", seeds, "--out", folder.path("out")});
   INFO(run.err);
   REQUIRE(run.code == 0);
@@ -118,6 +121,39 @@ TEST_CASE("the time in a blocked send() is marked, and so are the records that f
   CHECK(waiting_at(run, in_producer, period_of(run, "blocked").end + 0.2) <= 3);
   CHECK(period_of(run, "failed").begin == Approx(period_of(run, "blocked").begin).margin(0.1));
   CHECK(waiting_at(run, failed, 29) == number_of(run.result["records"]["p"]["failed"]));
+}
+
+TEST_CASE("a latency that alternates without keys has a footnote, and its band starts at the median", "[flow]") {
+  const std::string config = "acks: 1, batch.size: 8000",
+                    fault = "{ at: 2s, isolate: broker 1, except: clients, for: 26s }";
+  const std::vector<RunData> runs = record(config, fault, "1..1", "");
+  const Chart chart = slide_chart(runs, {.plots = {"end-to-end"}});
+  CHECK(chart.footnotes.at(0).find("without keys") != std::string::npos);
+  const Panel& panel = chart.panels.back();
+  const Points median = group_of(runs[0]).latency_line(FlowData::median, chart.x.low, chart.x.high);
+  for (std::size_t i = 0; i < median.size(); ++i)
+    if (median[i].y < HUGE_VAL) CHECK(panel.areas.at(0).corners.at(median.size() - 1 - i).y >= median[i].y);
+  CHECK_FALSE(group_of(record(config, fault).at(0)).sticky);
+  const std::string recoveries = "{ every: 6s, freeze: broker 3, for: 3s }";
+  CHECK_FALSE(group_of(record(config, recoveries, "1..1", "").at(0)).has_sticky_dips(0, 30));
+}
+
+TEST_CASE("a gap in the consumer lag has a label or a note at any width", "[flow]") {
+  const RunData run = record("acks: all", "{ at: 10s, crash: broker 2 }").at(0);
+  for (const double em : {0.2, 1.0, 5.0}) {
+    Panel panel;
+    label_lag_gaps(group_of(run), true, {time_axis(run.last), em}, panel);
+    CHECK(panel.labels.size() + panel.notes.size() == 1);
+  }
+}
+
+TEST_CASE("only the longest partition pause has a bar", "[flow]") {
+  const EventLane lane =
+      longest_pause_lane(record("", "{ at: 2s, crash: g, for: 1s }, { at: 15s, crash: g, for: 9s }").at(0));
+  REQUIRE(lane.events.size() == 1);
+  CHECK(lane.events[0].begin == 15);
+  CHECK(lane.events[0].end > 24);
+  CHECK(longest_pause_lane(record("", "").at(0)).events.empty());
 }
 
 TEST_CASE("several seeds give one line, and a band that reaches the worst seed", "[flow]") {

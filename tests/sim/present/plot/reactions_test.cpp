@@ -85,6 +85,15 @@ TEST_CASE("an election in a rolling restart belongs to the step that stopped the
   CHECK(causes_of_kind(run, Reaction::Kind::election) == leader_stops);
 }
 
+TEST_CASE("a label that is narrower than its lane is complete at any position", "[plot][reactions]") {
+  const std::string label = "producer switches after 31.2 s";
+  for (const bool is_arrow : {false, true})
+    for (const double begin : {0, 20, 40, 60}) {
+      const EventLane lane{"", 1, 1, 2, {{begin, begin + 31, label, {}, "", is_arrow}}};
+      CHECK(place_events(lane, 100, text_width(label) + 1).at(0).event.label == label);
+    }
+}
+
 TEST_CASE("the labels of a crowded strip do not overlap at any width", "[plot][reactions]") {
   const RunData run =
       run_with_entries("{ every: 15s, shutdown: leader of t-0, for: 3s }, { every: 20s, restart: g/1 }");
