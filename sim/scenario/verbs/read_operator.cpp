@@ -5,6 +5,7 @@
 #include "sim/scenario/literals/number_parser.hpp"
 #include "sim/scenario/model/admin_verbs.hpp"
 #include "sim/scenario/model/client_verbs.hpp"
+#include "sim/scenario/schema/kafka_settings.hpp"
 #include "sim/scenario/sections/config_rules.hpp"
 #include "sim/scenario/sections/group_protocol.hpp"
 #include "sim/scenario/verbs/timeline_parts.hpp"
@@ -81,7 +82,11 @@ void alter_brokers(ActionReader& in, const Node* set, verbs::AlterConfig& change
       in.context.warning(place, "the authorizer reads " + in_quotes(name) + " only once; set it in cluster.config");
     if (is_dynamic(name)) continue;
     change.topic.invalid_config = true;
-    if (!refusal)
+    if (refusal) continue;
+    if (const KafkaSetting* setting = find_setting(Section::broker, name); setting && setting->details.dynamic)
+      in.context.error(place, "kafkasim cannot change " + in_quotes(name) +
+                                  " on a running broker, although Kafka can; set it in cluster.config");
+    else
       in.context.error(place, in_quotes(name) +
                                   " is not a dynamic setting, so the broker returns INVALID_REQUEST; use 'restart' "
                                   "with 'config' to change it");
