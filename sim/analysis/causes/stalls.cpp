@@ -221,12 +221,30 @@ bool is_contained(const PausesByPartition& pauses, std::size_t rebalance, const 
   });
 }
 
+// An isolated owner waits for its brokers, so no sampled wait shows that its session limits the pause.
+void cite_expiry_of_owner(const Analyzer& analyzer, std::int32_t group, const OutageWindow& pause,
+                          Explanation& explanation) {
+  for (const ReadProgress& progress : analyzer.facts.waits.progress) {
+    if (progress.group != group || progress.partition != pause.partition) continue;
+    const auto point = std::partition_point(progress.points.begin(), progress.points.end(),
+                                            [&](const ProgressPoint& one) { return one.at < pause.begin; });
+    if (point == progress.points.end() || !point->owner) return;
+    for (const std::size_t id : analyzer.decisions_about(*point->owner))
+      if (const DecisionFact& fact = analyzer.facts.decisions[id];
+          fact.decided.decision == Decision::member_session_expired && point->at < fact.stamp.at &&
+          fact.stamp.at <= pause.end)
+        return analyzer.cite_decision_alone(explanation, id);
+  }
+}
+
 // Lists the partitions of the episode. The symptom counts those apart whose pause begins noticeably later.
 Finding pause_finding(const Analyzer& analyzer, std::int32_t group, const std::vector<Rebalance::Pause>& pauses,
                       const OutageWindow& longest) {
   const std::string& name = analyzer.index.group_spec(group).name;
   Finding finding = stall_finding(analyzer, SymptomKind::pause, name, WaitKind::consume, group, longest);
   finding.symptom = {"finding.pause", {{"group", name}}};
+  if (finding.explanation.cause == Cause::client_cut_off)
+    cite_expiry_of_owner(analyzer, group, longest, finding.explanation);
   const Duration tolerance = std::min<Duration>(longest.length() / 4, 1s);
   std::set<TopicPartition> paused{longest.partition};
   Instant from = kNever;

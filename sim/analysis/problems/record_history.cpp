@@ -241,6 +241,11 @@ void complete_record_parts(const Result& result, Problem& problem) {
       count += finding.part;
     }
   if (count == 0 || records != problem.total) return;
+  // A removed member can finish records after their redelivery. Only the table's figure includes those.
+  if (const DeliveryFigures* group = find_figures(result.delivery, problem.client);
+      problem.kind == SymptomKind::duplicated && group != nullptr && count < records &&
+      (*group)["processed_again"] > count)
+    return;
   const Message total{problem.kind != SymptomKind::duplicated ? "history.still-in-log"
                       : count == records                      ? "history.all-processed"
                                                               : "history.processed",

@@ -106,7 +106,8 @@ class SummaryRows : public RowBuilder {
   void producer(const Result& result, const std::string& name, const RecordFigures& figures) {
     std::string hidden = result.has_broker_fault ? " " : " at_risk ";
     if (!is_notable(Duration{figures["blocked"]})) hidden += "blocked ";
-    add_figures(figures.kRows, figures.values, hidden);
+    const bool key_order_in_doubt = figures.keyed && figures["reordered"] > 0;
+    add_figures(figures.kRows, figures.values, hidden, key_order_in_doubt ? "reordered_by_key" : "");
     add_remark("summary.note.partition-gap", Duration{figures["outage"] - figures["gap"]} >= 1s);
     if (const LatencyFigures* latency = find_figures(result.produce_latency, name)) {
       add_latency("summary.row.produce-latency", *latency);

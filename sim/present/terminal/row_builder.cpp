@@ -59,7 +59,7 @@ void RowBuilder::add_latency(std::string_view id, const LatencyFigures& latency,
 }
 
 void RowBuilder::add_figures(std::span<const FigureRow> figures, std::span<const std::optional<std::int64_t>> values,
-                             std::string_view hidden) {
+                             std::string_view hidden, std::string_view shown) {
   enum class Block : std::uint8_t { fixed, others, times };
   for (const Block block : {Block::fixed, Block::others, Block::times})
     for (std::size_t i = 0; i < figures.size(); ++i) {
@@ -76,7 +76,7 @@ void RowBuilder::add_figures(std::span<const FigureRow> figures, std::span<const
       const bool is_hidden = hidden.find(" " + std::string{figure.key} + " ") != std::string_view::npos;
       MetricRow& row =
           add({display.label}, kind, figure.json == InJson::or_null || display.is_peak ? values[i] : number,
-              (is_fixed || number != 0) && !is_hidden);
+              (is_fixed || number != 0 || figure.key == shown) && !is_hidden);
       if (display.presence == InSummary::paired) row.paired_label = row.label;
       if (display.note != nullptr && number != 0) row.note = {display.note};
     }

@@ -31,8 +31,9 @@ class RowBuilder {
   /// Adds p50, p99 and the maximum.
   void add_latency(std::string_view id, const LatencyFigures& latency, bool visible = true);
   /// Adds the fixed counts, then the other counts, then the times. `hidden` has keys, each between blanks.
+  /// The figure with the key `shown` appears even if it is 0.
   void add_figures(std::span<const FigureRow> figures, std::span<const std::optional<std::int64_t>> values,
-                   std::string_view hidden = "");
+                   std::string_view hidden = "", std::string_view shown = "");
 
   /// Writes the cells and returns the tables.
   std::vector<SummaryTable> take();

@@ -120,6 +120,7 @@ class Filler {
       const ProducerHistory* history = host == nullptr ? nullptr : view_.history().producer(host->index);
       if (history == nullptr) continue;
       RecordFigures one = producer_figures(host->index);
+      one.keyed = spec.key.kind != KeySpec::Kind::none;
       one.resends = spec.on_failure == OnSendFailure::resend;
       Duration outage{one["gap"]};
       for (const auto& [tp, gap] : history->gap_by_partition)

@@ -97,6 +97,20 @@ TEST_CASE("the problem of indeterminate records says how many of them are in the
   CHECK(last.find("count")->number == result.total["in_log"] - result.total["acked"]);
 }
 
+TEST_CASE("the history of redeliveries gives no lower count of processed records than the table", "[analysis]") {
+  const Result result = analyzed(
+      "name: x\nstart: warm\nduration: 30s\ntopics: { t: { partitions: 2 } }\n"
+      "producers: { p: { topic: t, rate: 100/s, key: uniform(50) } }\n"
+      "consumers: { g: { topics: [t], members: 2, config: { max.poll.interval.ms: 5000 } } }\n"
+      "timeline: [{ at: 3s, slow: g/1, process: 200ms, for: 15s }]\n");
+  const std::int64_t again = result.delivery.front().second["processed_again"];
+  REQUIRE(again > 0);
+  for (const Problem& problem : result.problems)
+    for (const ProblemPart& part : problem.parts)
+      for (const Message& reason : part.reasons)
+        CHECK((reason.id() != "history.processed" || reason.find("count")->number == again));
+}
+
 TEST_CASE("every cause has a case", "[analysis]") {
   constexpr Cause kCauses[] = {
 #define KAFKASIM_CAUSE(name, ...) Cause::name,

@@ -106,6 +106,18 @@ TEST_CASE("many seeds: spread, and the first that fails", "[report]") {
   CHECK(seeds_text({good, good}, {}).ends_with(say("summary.seeds.no-checks", {{"seeds", "1..1"}}) + "\n"));
 }
 
+TEST_CASE("a producer with keys that reorders records shows the order within a key, even if it is kept", "[report]") {
+  for (const bool keyed : {false, true})
+    for (const int reordered : {0, 3}) {
+      Result result = sample_result();
+      RecordFigures& producer = result.records.front().second;
+      producer.keyed = keyed;
+      producer.set("reordered", reordered);
+      const bool has_row = table_text({result}, {}).find(say("summary.row.reordered-by-key")) != std::string::npos;
+      CHECK(has_row == (keyed && reordered > 0));
+    }
+}
+
 TEST_CASE("many seeds: a rare harm has the number of its seeds", "[report]") {
   std::vector<Result> runs(20, sample_result());
   for (std::size_t i = 3; i < runs.size(); ++i) runs[i].records.front().second.set("lost", 0);
