@@ -15,3 +15,6 @@ kafkasim_test(chaos_explanations_acl kafkasim_chaos --explanations ${here}/denie
 file(GLOB claims CONFIGURE_DEPENDS ${here}/claims/*.yaml)
 kafkasim_test(chaos_explanations_claims kafkasim_chaos --explanations --no-reruns ${claims}
               ${PROJECT_SOURCE_DIR}/scenarios/course/acks-0.yaml)
+# These also run without each fault that a finding names, and with harmless faults.
+file(GLOB reruns CONFIGURE_DEPENDS ${here}/reruns/*.yaml)
+kafkasim_test(chaos_explanations_reruns kafkasim_chaos --explanations --harmless ${reruns})

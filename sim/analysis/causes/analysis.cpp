@@ -52,14 +52,19 @@ std::set<std::size_t> repeated_stops(const FactIndex& index, const Explanation& 
   return stops;
 }
 
-// If several entries stop one process, they make one impairment. The entry that ends last decides its length.
-std::size_t lasting_entry(const FactIndex& index, const Impairment& fault) {
+// If several entries stop one process, they make one impairment. The entry that ends last decides its length, unless
+// it follows the finding. Only the first one ends the process, which is what loses, duplicates or reorders records.
+std::size_t deciding_entry(const FactIndex& index, const Finding& finding, const Impairment& fault) {
+  const bool of_records = finding.kind == SymptomKind::lost || finding.kind == SymptomKind::duplicated ||
+                          finding.kind == SymptomKind::reordered;
+  if (of_records && ends_process(fault.kind) && finding.explanation.observations.empty()) return *fault.entry;
+  const Instant until = std::min(fault.end.at, std::max(finding.to, finding.stamp.at));
   const std::vector<EntryState>& states = index.view.timeline().entries;
   const std::vector<Entry>& entries = index.view.scenario().timeline;
   std::size_t lasting = *fault.entry;
   for (std::size_t i = 0; is_process_outage(fault.kind) && i < states.size(); ++i)
     if (&entries[i].verb() == &entries[*fault.entry].verb() && states[i].applied_at >= fault.begin.at &&
-        states[i].applied_at < fault.end.at && states[i].ended > states[lasting].ended &&
+        states[i].applied_at < until && states[i].ended > states[lasting].ended &&
         std::count(states[i].hosts.begin(), states[i].hosts.end(), fault.host) > 0)
       lasting = i;
   return lasting;
@@ -80,7 +85,7 @@ void fill_in_names(const FactIndex& index, Finding& finding) {
   impairments.insert(explanation.impairments.begin(), explanation.impairments.end());
   for (const std::size_t impairment : impairments)
     if (const Impairment& fault = index.facts.impairments[impairment]; fault.entry)
-      finding.entries.insert(lasting_entry(index, fault));
+      finding.entries.insert(deciding_entry(index, finding, fault));
   if (finding.symptom.find("count") == nullptr) finding.symptom.set({"count", finding.amount});
   finding.symptom.set({"time", Duration{finding.amount}});
   if (finding.part > 0) finding.symptom.set({"part", finding.part});

@@ -82,7 +82,10 @@ class DelayedRecords {
     finding.to = window.to;
     finding.explanation = std::move(explanation);
     const TopicPartition tp = analyzer_.wait(window.root->wait).partition;
-    if (finding.explanation.reasons.empty()) return explain_redelivery(finding, tp);
+    if (finding.explanation.reasons.empty()) {
+      if (analyzer_.wait(window.root->wait).kind == WaitKind::consume) explain_redelivery(finding, tp);
+      return;
+    }
     if (explain_by_earlier_outage(finding, window) || window.from > wait.sent_by) return;
     finding.explanation.reasons.insert(
         finding.explanation.reasons.begin(),

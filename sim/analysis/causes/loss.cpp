@@ -223,12 +223,26 @@ class LossAnalysis {
     analyzer_.cite_decision(explanation_, batch_.undelivered->rejection);
   }
 
+  // Whether a fault destroyed a copy that could no longer save the records: the next leader had lost its own copy and
+  // was in the ISR, while this replica was not eligible to lead.
+  bool was_ineligible(const LogLoss& copy) const {
+    if (batch_.successor == nullptr || !copy.impairment) return false;
+    const HostIndex next = batch_.successor->broker;
+    const auto lost_earlier = [&](const LogLoss* other) { return other->broker == next && other->stamp < copy.stamp; };
+    const PartitionRegistration* partition = analyzer_.index.registration(tp_, copy.stamp.at - 1ns);
+    if (partition == nullptr || std::none_of(batch_.copies.begin(), batch_.copies.end(), lost_earlier)) return false;
+    const auto has = [&](const auto& brokers, HostIndex host) {
+      return std::count(brokers.begin(), brokers.end(), analyzer_.index.host_fact(host).broker) > 0;
+    };
+    return has(partition->isr, next) && !has(partition->isr, copy.broker) && !has(partition->elr, copy.broker);
+  }
+
   // The replica that led next had a copy and lost it with its memory or its disk.
   void explain_loss_by_next_leader(const LogLoss& leader_loss) {
     const PartitionRegistration* partition = analyzer_.index.registration(tp_, leader_loss.stamp.at - 1ns);
     std::vector<HostIndex> unflushed;
     for (const LogLoss* copy : batch_.copies)
-      if (copy->kind == LogLoss::Kind::power_lost) unflushed.push_back(copy->broker);
+      if (copy->kind == LogLoss::Kind::power_lost && !was_ineligible(*copy)) unflushed.push_back(copy->broker);
     if (!unflushed.empty())
       Analyzer::cite(explanation_, {"loss.not-flushed", {{"brokers", analyzer_.index.names(unflushed)}}});
     cite_faults();
@@ -320,7 +334,7 @@ class LossAnalysis {
     std::vector<HostIndex> removed;
     for (const LogLoss* copy : batch_.copies) {
       if (copy->kind == LogLoss::Kind::replica_deleted) removed.push_back(copy->broker);
-      if (!copy->impairment) continue;
+      if (!copy->impairment || was_ineligible(*copy)) continue;
       Explanation fault;
       analyzer_.cite(fault, copy->impairment);
       if (explanation_.reasons.back().absorb(fault.reasons.front())) fault.reasons.clear();
@@ -361,14 +375,18 @@ class LossAnalysis {
 
 // With acks=0, acknowledged records wait in the socket of a muted connection until a fault or the end of the run.
 void cite_muted_connection(const FactIndex& index, HostIndex producer, const BatchTrail::Attempt& attempt,
-                           Explanation& explanation) {
+                           Finding& finding) {
+  Explanation& explanation = finding.explanation;
   if (explanation.cause != Cause::acked_by_the_socket || attempt.rejection) return;
   const Instant until = attempt.impairment ? index.facts.impairments[*attempt.impairment].begin.at : index.facts.end.at;
   const Wait* throttle =
       throttle_between(index, producer, attempt.broker, std::max(attempt.sent.at, until - 1s), until);
   if (throttle == nullptr) return;
   Analyzer::cite(explanation, index.describe(*throttle));
-  if (attempt.impairment) return;
+  if (attempt.impairment) {  // the records are lost only at that time
+    finding.stamp = std::max(finding.stamp, index.facts.impairments[*attempt.impairment].begin);
+    return;
+  }
   explanation.cause = Cause::quota_exceeded;
   Analyzer::cite(explanation, {"quota.unread-at-the-end"});
 }
@@ -385,7 +403,7 @@ Finding loss_finding(const Analyzer& analyzer, HostIndex producer, const Payload
   if (batch.ack == nullptr) return finding;
   finding.explanation = LossAnalysis{analyzer, payload.partition, batch, payload.done}.explain();
   if (batch.undelivered != nullptr && !batch.ack->stale)
-    cite_muted_connection(analyzer.index, producer, *batch.undelivered, finding.explanation);
+    cite_muted_connection(analyzer.index, producer, *batch.undelivered, finding);
   // The records are lost when a fault destroys the last copy, or else when a leader without them takes over.
   const bool destroyed =
       !batch.copies.empty() &&

@@ -113,8 +113,7 @@ class ShareAnalysis {
     for (const auto& [tp, partition] : history_.partitions) {
       find_skipped(tp, partition, found);
       found.push_back(reused_offsets_finding(tp));
-      for (const ShareIncident& incident : partition.incidents)
-        found.push_back(incident_finding(tp, partition, incident));
+      find_incidents(tp, partition, found);
     }
     // Analyzer::add() merges a finding only into recent ones.
     std::stable_sort(found.begin(), found.end(),
@@ -134,14 +133,27 @@ class ShareAnalysis {
             .weight = weight};
   }
 
-  Finding incident_finding(TopicPartition tp, const SharePartitionHistory& partition,
-                           const ShareIncident& incident) const {
+  // A new leader can deliver an archived record again. Only the last incident that archives it counts it as skipped.
+  void find_incidents(TopicPartition tp, const SharePartitionHistory& partition, std::vector<Finding>& found) const {
+    IntervalSet archived_later;
+    for (auto incident = partition.incidents.rbegin(); incident != partition.incidents.rend(); ++incident) {
+      IntervalSet archived;
+      if (incident->archived && incident->cause)
+        for (const auto& [begin, end] : incident->offsets.intervals()) {
+          each_gap(archived_later, begin, end, [&](std::int64_t from, std::int64_t to) { archived.insert(from, to); });
+          archived_later.insert(begin, end);
+        }
+      found.push_back(incident_finding(tp, *incident, archived_unprocessed(deliveries_, tp, partition, archived)));
+    }
+    std::reverse(found.end() - std::ssize(partition.incidents), found.end());
+  }
+
+  Finding incident_finding(TopicPartition tp, const ShareIncident& incident, std::int64_t archived) const {
     const Stamp stamp = stamp_of(incident.first);
     Finding finding =
         make_finding(SymptomKind::duplicated, "finding.share.redelivered", tp, incident.redelivered, stamp, 91);
     if (incident.archived && incident.cause)
-      finding = make_finding(SymptomKind::skipped, "finding.share.archived", tp,
-                             archived_unprocessed(deliveries_, tp, partition, incident.offsets), stamp, 95);
+      finding = make_finding(SymptomKind::skipped, "finding.share.archived", tp, archived, stamp, 95);
     else if (incident.archived)
       finding = make_finding(SymptomKind::skipped, "finding.skipped", tp, incident.offsets.size(), stamp, 96);
     if (finding.amount == 0) return finding;

@@ -256,10 +256,15 @@ bool group_has(In in, const Test& test) {
   return false;
 }
 
+// Only the history has the rebalances of a former coordinator, which members can still use.
 bool is_rebalancing(In in) {
-  return group_has(in, [&](const GroupSpec&, const GroupFacts& facts) {
-    return any(facts.rebalances,
-               [&](const RebalanceFact& item) { return item.begin.at <= in.at && in.at <= item.end.at; });
+  return group_has(in, [&](const GroupSpec& spec, const GroupFacts& facts) {
+    if (any(facts.rebalances,
+            [&](const RebalanceFact& item) { return item.begin.at <= in.at && in.at <= item.end.at; }))
+      return true;
+    const GroupHistory* history = in.run.view.history().group(spec.name);
+    return history != nullptr &&
+           any(history->rebalances, [&](const Rebalance& item) { return item.begin <= in.at && in.at <= item.end; });
   });
 }
 // A new coordinator can also load a group whose target assignment is due, until the next heartbeat.

@@ -99,6 +99,9 @@ void ImpairmentTracker::open_stop(const World& world, const Host& host) {
     stop.kind = ImpairmentKind::power_lost;
   } else if (verb.is<verbs::Crash>() && ended) {
     stop.kind = ImpairmentKind::crashed;
+  } else if (tracked.stopping && ended && host.role == Role::broker && fatal_log_dir(world, tracked.log_dirs)) {
+    // The broker halts before its controlled shutdown is complete.
+    stop = {.kind = ImpairmentKind::halted, .host = host.index, .cause = fatal_log_dir(world, tracked.log_dirs)};
   } else if (tracked.stopping || !(ended || closes || host.stop_begun || host.state == ProcessState::stopping)) {
     return;
   } else if (!verb.is<verbs::Shutdown, verbs::Restart, verbs::Leave, verbs::RemoveBroker, verbs::FailOver>()) {

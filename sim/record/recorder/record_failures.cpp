@@ -5,6 +5,7 @@
 #include "sim/record/recorder/recording.hpp"
 #include "sim/run/history/group_terms.hpp"
 #include "sim/run/history/outside_history.hpp"
+#include "sim/scenario/model/network_verbs.hpp"
 
 namespace kafkasim::sim {
 namespace {
@@ -38,6 +39,15 @@ bool concerns_transactional_id(ErrorCode error) {
   return error == ErrorCode::PRODUCER_FENCED || error == ErrorCode::INVALID_PRODUCER_EPOCH ||
          error == ErrorCode::INVALID_TXN_STATE || error == ErrorCode::TRANSACTION_ABORTABLE ||
          error == ErrorCode::INVALID_PRODUCER_ID_MAPPING || error == ErrorCode::INVALID_TRANSACTION_TIMEOUT;
+}
+
+// A `hold` or `drop` entry stops only one type of message.
+bool blocks_replica_fetches(const Scenario& scenario, const Impairment& fault) {
+  if (fault.kind == ImpairmentKind::messages_held)
+    return scenario.timeline[*fault.entry].get<verbs::Hold>().type.starts_with("Fetch");
+  if (fault.kind == ImpairmentKind::messages_dropped)
+    return scenario.timeline[*fault.entry].get<verbs::Drop>().type.starts_with("Fetch");
+  return blocks_messages(fault.kind);
 }
 
 void add_partition_once(std::vector<TopicPartition>& partitions, TopicPartition tp) {
@@ -86,7 +96,7 @@ ImpairmentId Recording::missing_follower(TopicPartition tp, HostIndex leader, In
   for (const BrokerId follower : registration->isr)
     if (const ImpairmentId fault = impairments_.between(host_of(follower), leader, since);
         host_of(follower) != leader && fault && facts_.impairments[*fault].host != leader &&
-        blocks_messages(facts_.impairments[*fault].kind))
+        blocks_replica_fetches(world().scenario(), facts_.impairments[*fault]))
       return fault;
   return std::nullopt;
 }
@@ -117,10 +127,15 @@ void Recording::on(HostIndex origin, const BatchError& note) {
   const bool is_cut =
       attempt.impairment && blocks_messages(facts_.impairments[*attempt.impairment].kind) &&
       facts_.impairments[*attempt.impairment].end.at > attempt.sent.at + (now_.at - attempt.sent.at) / 2;
-  if (note.error == ErrorCode::REQUEST_TIMED_OUT && !is_cut && host(origin).producer() != nullptr &&
+  // A later fault changes nothing if the follower is missing from before it until the timeout.
+  const auto makes_cut_irrelevant = [&](const Impairment& of_follower) {
+    const Instant cut = facts_.impairments[*attempt.impairment].begin.at;
+    return attempt.sent.at < cut && of_follower.begin.at < cut && !of_follower.end.known();
+  };
+  if (note.error == ErrorCode::REQUEST_TIMED_OUT && host(origin).producer() != nullptr &&
       host(origin).producer()->config().acks == Acks::all)
     if (const ImpairmentId follower = missing_follower(note.partition, attempt.broker, attempt.sent.at))
-      attempt.impairment = follower;
+      if (!is_cut || makes_cut_irrelevant(facts_.impairments[*follower])) attempt.impairment = follower;
   if (disconnected) {
     send_error.impairment = attempt.impairment;
     send_error.until = now_.at;

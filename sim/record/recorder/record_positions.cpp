@@ -158,6 +158,7 @@ void Recording::poll_returned(HostIndex origin, const PollReturned& returned) {
   if (driver.calling) record_scripted_poll(origin, returned);
   if (!returned.exception.empty()) hosts_[origin].process.poll_threw = now_.event;
   if (driver.member.share) return;  // ShareHistory explains its redeliveries
+  const PolledRecords* preceding = nullptr;
   for (const PolledRecords& range : returned.records) {
     Consumption& consumption = groups_[driver.group].partitions[range.partition];
     consumption.last_consumer = origin;
@@ -168,7 +169,7 @@ void Recording::poll_returned(HostIndex origin, const PollReturned& returned) {
     }
     if (world().history.is_deleted(range)) continue;
     follow_new_topic(origin, range, consumption);
-    record_undetected_truncation(origin, range);
+    record_undetected_truncation(origin, range, std::exchange(preceding, &range));
     count_redelivered(origin, range, consumption);
   }
 }
@@ -254,13 +255,17 @@ void Recording::count_outdated_positions(std::size_t group) {
       count_skipped(*fact);
 }
 
-// The first records of a newer epoch show whether the member has continued above replaced records.
-void Recording::record_undetected_truncation(HostIndex member, const PolledRecords& range) {
+// The first records of a newer epoch show whether the member has continued above replaced records. `preceding` is the
+// previous range of the same poll(), which the history does not have yet.
+void Recording::record_undetected_truncation(HostIndex member, const PolledRecords& range,
+                                             const PolledRecords* preceding) {
   if (world().scenario().rules.clients_use_leader_epochs) return;
   const std::size_t group = consumer_driver(member).group;
   const DeliveredPartition& delivered = delivered_in(*groups_[group].history(world()), range.partition);
   if (delivered.reached.empty()) return;
-  const LeaderEpoch previous = std::prev(delivered.reached.end())->first;
+  LeaderEpoch previous = std::prev(delivered.reached.end())->first;
+  if (preceding != nullptr && preceding->partition == range.partition)
+    previous = std::max(previous, preceding->batch->leader_epoch);
   const core::Log* log = range.batch->leader_epoch > previous ? authoritative_log(view(), range.partition) : nullptr;
   if (log == nullptr) return;
   PositionFact fact{.source = PositionFact::Source::undetected_truncation,

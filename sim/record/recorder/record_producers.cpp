@@ -11,13 +11,51 @@
 namespace kafkasim::sim {
 namespace {
 
-ImpairmentId freeze_at(const Facts& facts, HostIndex host, Instant at) {
-  for (std::size_t id = 0; id < facts.impairments.size(); ++id) {
+// A batch with acks=0 that the producer has written to a connection, and that the broker has not appended.
+struct UnreadBatch {
+  HostIndex producer = 0, broker = 0;
+  Instant sent{};
+};
+
+// The first fault that kept the batch from the broker's process for the whole time from its send to `until`.
+ImpairmentId first_obstacle(const Facts& facts, const UnreadBatch& batch, Instant until) {
+  for (std::size_t id = 0; id < facts.impairments.size() && facts.impairments[id].begin.at <= batch.sent; ++id) {
     const Impairment& fault = facts.impairments[id];
-    if (fault.kind == ImpairmentKind::frozen && fault.host == host && fault.begin.at <= at && at < fault.end.at)
+    if (fault.end.at < until) continue;
+    // A broker still reads requests during a controlled shutdown.
+    if (fault.host == batch.broker && is_process_outage(fault.kind) && fault.kind != ImpairmentKind::shut_down)
+      return id;
+    if (fault.kind == ImpairmentKind::partitioned &&
+        std::binary_search(fault.links.begin(), fault.links.end(), std::pair{batch.producer, batch.broker}))
       return id;
   }
   return std::nullopt;
+}
+
+// Whether a failed authentication can have ended the batch's connection before `until`. The producer then reports no
+// ConnectionLost.
+bool authentication_failed(const SecurityState* security, const UnreadBatch& batch, Instant until) {
+  const auto ended_connection = [&](const AccessFailure& failure) {
+    return !failure.denial && failure.client == batch.producer && failure.server == batch.broker &&
+           failure.last >= batch.sent && failure.first < until;
+  };
+  return security != nullptr && std::any_of(security->failures.begin(), security->failures.end(), ended_connection);
+}
+
+// The fault that lost the batch. A fault is no cause if something else had stopped the batch before it.
+ImpairmentId fault_behind(const UnreadBatch& batch, const Facts& facts, const ImpairmentTracker& impairments,
+                          const SecurityState* security) {
+  ImpairmentId id = impairments.between(batch.producer, batch.broker, batch.sent);
+  if (!id) return id;
+  const Impairment& candidate = impairments.at(*id);
+  // The end of the broker's process also discards the batches that another fault has only held up.
+  const bool discards = candidate.host == batch.broker && ends_process(candidate.kind);
+  if (candidate.begin.at > batch.sent && !discards)
+    if (const ImpairmentId obstacle = first_obstacle(facts, batch, candidate.begin.at)) id = obstacle;
+  // A degraded link delays a batch, but never stops it.
+  const Impairment& fault = impairments.at(*id);
+  const Instant stopped = blocks_messages(fault.kind) ? fault.begin.at : kNever;
+  return authentication_failed(security, batch, stopped) ? std::nullopt : id;
 }
 
 }  // namespace
@@ -171,20 +209,8 @@ void Recording::keep_open_batches(HostIndex producer, std::optional<HostIndex> b
       return false;
     BatchTrail& kept = keep_trail(batch);
     if (!batch.done.known()) return true;  // only a batch with acks=0 is done before its append
-    ImpairmentId fault = impairments_.between(producer, batch.append.broker, batch.sent.at);
-    // A batch that a frozen broker has not read was not stopped by a later network partition.
-    if (fault && impairments_.at(*fault).kind == ImpairmentKind::partitioned &&
-        impairments_.at(*fault).begin.at > batch.sent.at)
-      if (const ImpairmentId freeze = freeze_at(facts_, batch.append.broker, batch.sent.at)) fault = freeze;
-    // A failed authentication ends a connection without a ConnectionLost. A later fault has not lost its batches.
-    const auto ended_it_earlier = [&](const AccessFailure& failure) {
-      return !failure.denial && failure.client == producer && failure.server == batch.append.broker &&
-             failure.last >= batch.sent.at && failure.first < impairments_.at(*fault).begin.at;
-    };
-    const SecurityState* security = view().security();
-    if (fault &&
-        (security == nullptr || std::none_of(security->failures.begin(), security->failures.end(), ended_it_earlier)))
-      kept.attempts.back().impairment = fault;
+    kept.attempts.back().impairment =
+        fault_behind({producer, batch.append.broker, batch.sent.at}, facts_, impairments_, view().security());
     return true;
   });
 }

@@ -296,7 +296,7 @@ class Recording {
 
   // record_positions.cpp
   void count_outdated_positions(std::size_t group);
-  void record_undetected_truncation(HostIndex member, const PolledRecords& range);
+  void record_undetected_truncation(HostIndex member, const PolledRecords& range, const PolledRecords* preceding);
   void follow_new_topic(HostIndex member, const PolledRecords& range, Consumption& consumption);
   void on(HostIndex origin, const PositionSet& note);
   void set_source(PositionFact& fact, PositionSet::Why reason, Consumption& consumption);

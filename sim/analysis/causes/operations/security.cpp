@@ -2,6 +2,7 @@
 
 #include <algorithm>
 #include <optional>
+#include <set>
 #include <utility>
 
 #include "core/protocol/catalogue.hpp"
@@ -87,10 +88,23 @@ const FailureFact* failure_behind(const Analyzer& analyzer, const Finding& findi
   return nullptr;
 }
 
+// Whether the broker rejected the request with these acks=0 records. That follows the acknowledgement, which the
+// producer makes itself.
+bool rejects_lost_records(const FactIndex& index, const Finding& finding, const AccessFailure& failure) {
+  constexpr Duration kLongestTransit = 500ms;
+  const Explanation& explanation = finding.explanation;
+  if (finding.kind != SymptomKind::lost || explanation.cause != Cause::acked_by_the_socket) return false;
+  if (explanation.reasons.back().id() != "loss.never-appended") return false;  // the loss has another reason
+  return (failure.reauthentication || failure.without_response) && explanation.host == failure.server &&
+         is_client_of(index, finding, failure.client) && blocks_partitions(index, finding, failure) &&
+         finding.from <= failure.first && std::max(finding.to, failure.first) - finding.from <= kLongestTransit;
+}
+
 // Whether the client's own rejection caused the finding.
 bool rejection_explains(const Analyzer& analyzer, const Finding& finding, const FailureFact* fact,
                         const AccessFailure& failure) {
   const FactIndex& index = analyzer.index;
+  if (rejects_lost_records(index, finding, failure)) return true;
   if (failure.first > std::max(finding.to, finding.stamp.at) || !is_client_of(index, finding, failure.client))
     return false;
   // A restore consumer holds up only the tasks that restore. It also fetches for standby tasks.
@@ -182,6 +196,19 @@ void cite_access_failure(const FactIndex& index, Finding& finding, const AccessF
                       : failure.denial->by_default                            ? Cause::acl_closes_resource
                                                                               : Cause::acl_denied;
   if (failure.entry != core::kAclOfClient) finding.entries.insert(failure.entry);
+}
+
+// One series of lost acks=0 records can continue under other ACLs than the one that began it.
+void cite_later_denials(const Analyzer& analyzer, Finding& finding, const AccessFailure& first) {
+  std::set<Instant> cited{first.since};
+  for (const AccessFailure& failure : analyzer.index.view.security()->failures) {
+    if (!failure.without_response || failure.first <= first.first || failure.first > finding.to ||
+        !is_client_of(analyzer.index, finding, failure.client) ||
+        !blocks_partitions(analyzer.index, finding, failure) || !cited.insert(failure.since).second)
+      continue;
+    Analyzer::cite(finding.explanation, access_failure_reason(analyzer.index, failure), {failure.first, failure.event});
+    if (failure.entry != core::kAclOfClient) finding.entries.insert(failure.entry);
+  }
 }
 
 // The part of a finding in which one timeline entry kept a producer from writing, whichever broker it tried.
@@ -329,11 +356,13 @@ void explain_access_failures(Analyzer& analyzer) {
       const auto& blamed = finding.explanation.impairments;
       const bool began_earlier = !own->denial && finding.from != kNever && later(finding.from, 1s) < own->first;
       const bool restores = analyzer.index.host_fact(own->client).kind == HostFact::Kind::restorer;
-      if (!restores && std::none_of(blamed.begin(), blamed.end(), [&](std::size_t id) {
+      const bool needs_acks_clause = finding.kind == SymptomKind::lost && !own->denial;
+      if (!restores && !needs_acks_clause && std::none_of(blamed.begin(), blamed.end(), [&](std::size_t id) {
             return began_earlier || analyzer.facts.impairments[id].kind == ImpairmentKind::exited;
           }))
         finding.explanation = {.host = own->client, .partition = finding.explanation.partition};
       cite_access_failure(analyzer.index, finding, *own);
+      if (finding.kind == SymptomKind::lost) cite_later_denials(analyzer, finding, *own);
       // Before its first assignment, a share group has no stall that could show the consequence.
       if (fact != nullptr && !fact->fatal && is_denied_share_heartbeat(analyzer.index, *own))
         Analyzer::cite(finding.explanation, {"reason.denied-heartbeat-is-fatal"});

@@ -75,6 +75,44 @@ Explanation explain_one_wait(const Analyzer& analyzer, const std::vector<WaitWin
   return with_reason_for_work(analyzer, windows, describe_wait(analyzer, slices, Slices::of_one_wait, faults));
 }
 
+// The heaviest wait with one cause. A cause with a fault and the same cause without one count separately.
+struct TypicalWait {
+  const WeightedWait* wait = nullptr;
+  Explanation explanation;
+  int votes = 0;
+
+  bool has_cause_of(const TypicalWait& other) const {
+    return explanation.cause == other.explanation.cause &&
+           explanation.impairments.empty() == other.explanation.impairments.empty();
+  }
+};
+
+// Spreads the votes evenly over the weight of the waits, and returns the cause that gets the most.
+TypicalWait vote_on_cause(const Analyzer& analyzer, const std::vector<WeightedWait>& waits, int votes) {
+  double total = 0, passed = 0;
+  for (const WeightedWait& wait : waits) total += wait.weight;
+  std::vector<TypicalWait> candidates;
+  int vote = 0;
+  for (const WeightedWait& wait : waits) {
+    passed += wait.weight;
+    const int before = vote;
+    while (vote < votes && (2 * vote + 1) * total <= 2 * votes * passed) ++vote;
+    if (vote == before) continue;
+    const std::vector<WaitSlice> slices = slices_of(analyzer, {wait.window}, wait.sent_by);
+    const Duration length = wait.window.to - wait.window.from;
+    TypicalWait next{&wait, total_time(slices) < length / 4
+                                ? Explanation{}
+                                : describe_wait(analyzer, slices, Slices::of_one_wait, ListedFaults::of_main_cause)};
+    auto known = std::find_if(candidates.begin(), candidates.end(),
+                              [&](const TypicalWait& other) { return other.has_cause_of(next); });
+    if (known == candidates.end()) known = candidates.insert(known, next);
+    next.votes = known->votes += vote - before;
+    if (wait.weight > known->wait->weight) *known = std::move(next);
+  }
+  return std::move(*std::max_element(candidates.begin(), candidates.end(),
+                                     [](const TypicalWait& a, const TypicalWait& b) { return a.votes < b.votes; }));
+}
+
 }  // namespace
 
 Duration waiting_time(const Analyzer& analyzer, const std::vector<WaitWindow>& windows, Duration shortest) {
@@ -110,37 +148,12 @@ Explanation explain_waiting_time(const Analyzer& analyzer, const std::vector<Wai
 
 std::pair<WeightedWait, Explanation> explain_typical_wait(const Analyzer& analyzer,
                                                           const std::vector<WeightedWait>& waits) {
-  constexpr int kVotes = 7;
-  double total = 0, passed = 0;
-  for (const WeightedWait& wait : waits) total += wait.weight;
-  struct Candidate {
-    const WeightedWait* wait = nullptr;
-    Explanation explanation;
-    int votes = 0;
-  };
-  std::vector<Candidate> candidates;  // one for each cause, with and without a fault
-  int vote = 0;
-  // The votes are spread evenly over the weight.
-  for (const WeightedWait& wait : waits) {
-    passed += wait.weight;
-    const int before = vote;
-    while (vote < kVotes && (2 * vote + 1) * total <= 2 * kVotes * passed) ++vote;
-    if (vote == before) continue;
-    const std::vector<WaitSlice> slices = slices_of(analyzer, {wait.window}, wait.sent_by);
-    const Duration length = wait.window.to - wait.window.from;
-    Candidate next{&wait, total_time(slices) < length / 4
-                              ? Explanation{}
-                              : describe_wait(analyzer, slices, Slices::of_one_wait, ListedFaults::of_main_cause)};
-    auto known = std::find_if(candidates.begin(), candidates.end(), [&](const Candidate& other) {
-      return other.explanation.cause == next.explanation.cause &&
-             other.explanation.impairments.empty() == next.explanation.impairments.empty();
-    });
-    if (known == candidates.end()) known = candidates.insert(known, next);
-    next.votes = known->votes += vote - before;
-    if (wait.weight > known->wait->weight) *known = std::move(next);
-  }
-  Candidate& winner = *std::max_element(candidates.begin(), candidates.end(),
-                                        [](const Candidate& a, const Candidate& b) { return a.votes < b.votes; });
+  constexpr int kVotes = 7, kClearMajority = 5, kRecountVotes = 35;
+  TypicalWait winner = vote_on_cause(analyzer, waits, kVotes);
+  // Without a clear majority, a single wait would decide.
+  if (winner.votes < kClearMajority)
+    if (TypicalWait recounted = vote_on_cause(analyzer, waits, kRecountVotes); !recounted.has_cause_of(winner))
+      winner = std::move(recounted);
   return {*winner.wait, with_reason_for_work(analyzer, {winner.wait->window}, std::move(winner.explanation))};
 }
 
