@@ -235,6 +235,7 @@ class ShareAnalysis {
     Instant latest = kStart;
     for (const auto& [tp, partition] : history_.partitions)
       for (const ShareIncident& incident : partition.incidents) {
+        if (incident.offsets.empty()) continue;
         const bool lost =
             !incident.cause || (incident.member == index_.host_fact(failure->host).name &&
                                 incident.cause != ShareCause::released && incident.cause != ShareCause::rejected);

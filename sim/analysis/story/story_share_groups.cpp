@@ -100,7 +100,7 @@ void narrate_share_incidents(Narration& story, const GroupSpec& group, const Sha
     for (const ShareIncident& incident : partition.incidents) {
       const bool has_finding = incident.archived && (!incident.cause || archived_unprocessed(deliveries, tp, partition,
                                                                                              incident.offsets) > 0);
-      if (has_finding) continue;
+      if (has_finding || incident.offsets.empty()) continue;
       story.add({incident.first.at, incident.first.event}, StoryKind::group,
                 {incident.archived ? "story.share.archived" : "story.share.available",
                  {{"group", group.name},

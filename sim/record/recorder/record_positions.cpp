@@ -113,7 +113,7 @@ PositionFact::Source Recording::source_of_seek(HostIndex member) const {
   return scripted ? PositionFact::Source::seek : PositionFact::Source::seek_after_failure;
 }
 
-void Recording::count_skipped(PositionFact& fact) const {
+void Recording::count_skipped(PositionFact& fact) {
   const core::Log* log = authoritative_log(view(), fact.partition);
   if (log == nullptr) return;
   const GroupHistory& history = *groups_[consumer_driver(fact.member).group].history(world());
@@ -133,10 +133,18 @@ void Recording::count_skipped(PositionFact& fact) const {
     if (delivered.empty() || delivered.intervals().begin()->first >= began->second)
       from = std::max(from, began->second);
   if (fact.topic_deletion) from = 0;
-  each_gap(delivered, from, to, [&](std::int64_t begin, std::int64_t end) {
+  const auto count = [&](std::int64_t begin, std::int64_t end) {
     const std::int64_t present = std::clamp(start, begin, end);
     fact.deleted += present - begin;
     if (present < end) fact.skipped += records_in(*log, present, end, read_committed);
+  };
+  IntervalSet& reset_past = groups_[consumer_driver(fact.member).group].partitions[fact.partition].reset_past;
+  if (fact.topic_deletion) reset_past = {};
+  each_gap(delivered, from, to, [&](std::int64_t begin, std::int64_t end) {
+    if (fact.first || fact.reset == PositionFact::Reset::none) return count(begin, end);
+    // A group that does not commit after a reset passes the same records again.
+    each_gap(reset_past, begin, end, count);
+    reset_past.insert(begin, end);
   });
 }
 

@@ -16,6 +16,7 @@
 #include "sim/record/facts/facts.hpp"
 #include "sim/record/recorder/impairment_tracker.hpp"
 #include "sim/record/recorder/waits/wait_sampler.hpp"
+#include "sim/run/history/interval_set.hpp"
 #include "sim/run/world/view.hpp"
 #include "sim/run/world/world.hpp"
 
@@ -167,6 +168,7 @@ class Recording {
     DecisionId lowered{}, erased{};  // the decisions that lowered and removed the committed offset
     Offset admin_offset{};           // set by an admin client; kept until a member reads from there
     DecisionId topic_deletion{};     // until the group has a position in a new topic with the same name
+    IntervalSet reset_past{};        // the offsets that offset resets have skipped
   };
   struct GroupState {
     GroupId id{};
@@ -301,7 +303,7 @@ class Recording {
   void on(HostIndex origin, const PositionSet& note);
   void set_source(PositionFact& fact, PositionSet::Why reason, Consumption& consumption);
   PositionFact::Source source_of_seek(HostIndex member) const;
-  void count_skipped(PositionFact& fact) const;
+  void count_skipped(PositionFact& fact);
   std::optional<Handover> previous_handover(HostIndex member, const Consumption& consumption) const;
   void count_redelivered(HostIndex member, const PolledRecords& range, Consumption& consumption);
   std::int64_t processed_in(HostIndex member, TopicPartition tp, std::int64_t begin, std::int64_t end) const;

@@ -41,12 +41,17 @@ void add_incident(SharePartitionHistory& partition, const ShareIncident& inciden
 }
 
 // A member's poll() also returns a record whose lock has expired, and that another member has received or completed
-// since.
+// since. It also returns a record that it fetched from a former leader, whose lock the new leader does not know.
 ShareIncident* incident_of_redelivery(SharePartitionHistory& partition, std::int64_t offset) {
   if (const auto awaited = partition.returned.find(offset); awaited != partition.returned.end())
     return &partition.incidents[awaited->second];
   for (auto incident = partition.incidents.rbegin(); incident != partition.incidents.rend(); ++incident)
     if (!incident->archived && incident->offsets.contains(offset)) return &*incident;
+  for (auto reload = partition.incidents.rbegin(); reload != partition.incidents.rend(); ++reload)
+    if (!reload->archived && !reload->cause) {
+      reload->offsets.insert(offset, offset + 1);
+      return &*reload;
+    }
   return nullptr;
 }
 
@@ -106,11 +111,13 @@ void ShareHistory::on(const NoteSource& source, const ShareStateLoaded& note, Hi
     });
   partition.completed = {};
   add_completed(partition, state);
+  const ShareIncident reload{.cause = {}, .member = {}, .first = source, .last = source.at};
+  if (!is_new) merge_incident(partition, reload);  // for the fetched records that no poll() has returned yet
   each_gap(partition.completed, start, delivered.end_value(), [&](std::int64_t begin, std::int64_t end) {
     partition.archived.erase(begin, end);
     for (std::int64_t offset = begin; offset < end; ++offset)
       if (delivered.contains(offset) && !partition.returned.contains(offset))
-        add_incident(partition, {.cause = {}, .member = {}, .first = source, .last = source.at}, offset, offset + 1);
+        add_incident(partition, reload, offset, offset + 1);
   });
   history.share_group_reached(share_group.name, state.key.partition, start, source.at);
 }
