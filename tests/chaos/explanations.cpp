@@ -135,28 +135,9 @@ bool keeps_first_record(const Finding& finding, const Result& without) {
   return finding.example >= 0 && std::none_of(without.findings.begin(), without.findings.end(), can_include_it);
 }
 
-// The error of the request that the finding's history names, if any.
-std::string error_of(const Finding& finding) {
-  for (const sim::Message& clause : finding.explanation.reasons)
-    if (const sim::MessageArgument* error = clause.find("error"); error != nullptr && !error->names.empty())
-      return error->names.front();
-  return "";
-}
-
-// Whether the run without a fault has the problem only after other errors and at other times.
-bool has_only_other_incidents(const Finding& finding, const Result& without) {
-  const auto can_be_the_same = [&](const Finding& other) {
-    if (other.kind != finding.kind || other.client != finding.client) return false;
-    const bool is_near = other.from <= finding.to + 1s && finding.from <= other.to + 1s;
-    return is_near || error_of(other).empty() || error_of(other) == error_of(finding);
-  };
-  return !error_of(finding).empty() && std::none_of(without.findings.begin(), without.findings.end(), can_be_the_same);
-}
-
 // Two runs can have the same metric by chance. The fault still has an effect if the records are different ones.
 bool changes_the_records(const sim::Entry& entry, const Finding& finding, const Result& without) {
-  return replaces_earlier_records(entry, finding, without) || keeps_first_record(finding, without) ||
-         has_only_other_incidents(finding, without);
+  return replaces_earlier_records(entry, finding, without) || keeps_first_record(finding, without);
 }
 
 std::string metrics_of(Result result) {
@@ -264,7 +245,7 @@ class Properties {
     }
   }
 
-  // Faults that change no metric change no finding.
+  // Faults that change no metric change no finding, although each one adds samples of the waits.
   void harmless_faults_change_nothing(const std::string& text) {
     std::string faulty =
         with_item(with_item(text, "topics", "unrelated: {}"), "producers", "bystander: { topic: unrelated }");

@@ -19,25 +19,6 @@ std::size_t enclosing_fault(const Facts& facts, std::size_t id) {
   return id;
 }
 
-// The times at which the impairments that can affect a wait begin and end. Clock skew affects only the wait for an
-// assignment, and the process of a producer affects only its own waits.
-std::vector<Instant> impairment_phases(const Facts& facts) {
-  std::vector<bool> has_wait(facts.hosts.size());
-  bool awaits_wall_clock = false;
-  for (const Wait& wait : facts.waits.waits) {
-    if (wait.host < has_wait.size()) has_wait[wait.host] = true;
-    if (wait.kind == WaitKind::target_assignment || wait.kind == WaitKind::share_joining)
-      awaits_wall_clock = awaits_wall_clock || wait.observed != 0;
-  }
-  std::vector<Instant> phases;
-  for (const Impairment& fault : facts.impairments) {
-    const bool is_idle = facts.hosts[fault.host].kind == HostFact::Kind::producer && !has_wait[fault.host];
-    if ((is_idle && fault.links.empty()) || (fault.kind == ImpairmentKind::wrong_clock && !awaits_wall_clock)) continue;
-    phases.insert(phases.end(), {fault.begin.at, fault.end.at});
-  }
-  return phases;
-}
-
 }  // namespace
 
 Analyzer::Analyzer(const FactIndex& fact_index, const Result& metrics)
@@ -53,7 +34,8 @@ Analyzer::Analyzer(const FactIndex& fact_index, const Result& metrics)
   }
   for (std::size_t i = 0; i < facts.decisions.size(); ++i)
     decisions_[facts.decisions[i].subject.value_or(facts.decisions[i].host)].push_back(i);
-  phases_ = impairment_phases(facts);
+  for (const Impairment& impairment : facts.impairments)
+    phases_.insert(phases_.end(), {impairment.begin.at, impairment.end.at});
   for (const DecisionFact& decision : facts.decisions)
     if (decision.activity) phases_.insert(phases_.end(), {decision.activity_since, decision.stamp.at});
   for (const GroupFacts& group : facts.groups) {

@@ -9,9 +9,7 @@
 #include "sim/run/timeline/timeline_runner.hpp"
 #include "sim/run/world/host.hpp"
 #include "sim/run/world/observer.hpp"
-#include "sim/run/world/view.hpp"
 #include "sim/run/world/world.hpp"
-#include "sim/scenario/model/machine_verbs.hpp"
 
 namespace kafkasim::sim {
 namespace {
@@ -48,28 +46,6 @@ Instant next_in_grid(Instant now, Duration tick) {
   auto noise = static_cast<std::uint64_t>(slot) * 0x9e37'79b9'7f4a'7c15;
   noise ^= noise >> 29;
   return later(kStart + tick * slot, jittered(tick, noise) - tick / 2);
-}
-
-// Whether the target is a producer that has no workload or transactions of its own, and has not sent a record.
-bool is_idle_producer(const World& world, const Target& target) {
-  const Host* host = target.kind == TargetKind::client ? View{world}.find(target.name) : nullptr;
-  if (host == nullptr || host->role != Role::producer) return false;
-  const ProducerHistory* history = world.history.producer(host->index);
-  if (history != nullptr && history->first_sent != kNever) return false;
-  const std::vector<ProducerSpec>& specs = world.scenario().producers;
-  return std::any_of(specs.begin(), specs.end(), [&](const ProducerSpec& spec) {
-    return spec.name == target.name && spec.rate.kind == RateSpec::Kind::none && spec.member.empty() &&
-           spec.transactional_id.empty();
-  });
-}
-
-// Extra samples can change the choice between two causes that took about the same time. A fault therefore gets none if
-// no wait can begin or end with it. Clock skew has an effect only later, when a host reads its wall clock.
-bool needs_extra_samples(const World& world, const Entry& entry) {
-  if (entry.is<verbs::Clock>()) return false;
-  const auto is_idle = [&](const Target& target) { return is_idle_producer(world, target); };
-  return !entry.verb().fault || entry.targets.empty() ||
-         !std::all_of(entry.targets.begin(), entry.targets.end(), is_idle);
 }
 
 }  // namespace
@@ -114,7 +90,6 @@ void WaitSampler::before(const World& world, Stamp stamp, const Event& event) {
       stamp.at - std::exchange(last_send_, stamp.at) > kLongPause && tick_ > kDistantTick)
     sample_densely(stamp);
   if (event.kind != event_kind::entry || event.target == entry_step::imminent) return;
-  if (!needs_extra_samples(world, world.scenario().timeline[entry_of(world, event)])) return;
   sample_densely(stamp);
   // The next sample must not stand for the time before a fault.
   if (last_change_ == stamp.at && last_ < stamp.at) sample(world, stamp);
