@@ -227,7 +227,7 @@ void cite_expiry_of_owner(const Analyzer& analyzer, std::int32_t group, const Ou
   for (const ReadProgress& progress : analyzer.facts.waits.progress) {
     if (progress.group != group || progress.partition != pause.partition) continue;
     const auto point = std::partition_point(progress.points.begin(), progress.points.end(),
-                                            [&](const ProgressPoint& one) { return one.at < pause.begin; });
+                                            [&](const ProgressPoint& sample) { return sample.at < pause.begin; });
     if (point == progress.points.end() || !point->owner) return;
     for (const std::size_t id : analyzer.decisions_about(*point->owner))
       if (const DecisionFact& fact = analyzer.facts.decisions[id];

@@ -116,6 +116,9 @@ class SummaryRows : public RowBuilder {
       if (details_ && latency->count > 0 && name == client_of(name))
         latency_parts(latency->mean, *find_figures(result.latency_split, name));
     }
+    // The total decides, because the instances of a producer share a table.
+    add_remark("summary.note.may-lose",
+               result.has_broker_fault && !figures.awaits_followers && result.total["lost"] == 0);
     const bool compresses = figures.uncompressed_bytes > 0;
     add_value({{"summary.row.compression-ratio"}, RowKind::peak, compresses},
               compresses ? Value::share(figures.compressed_bytes, figures.uncompressed_bytes) : Value{});

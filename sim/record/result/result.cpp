@@ -121,6 +121,7 @@ class Filler {
       if (history == nullptr) continue;
       RecordFigures one = producer_figures(host->index);
       one.keyed = spec.key.kind != KeySpec::Kind::none;
+      one.awaits_followers = spec.config.acks == Acks::all;
       one.resends = spec.on_failure == OnSendFailure::resend;
       Duration outage{one["gap"]};
       for (const auto& [tp, gap] : history->gap_by_partition)

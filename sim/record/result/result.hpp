@@ -102,6 +102,7 @@ struct RecordFigures : Figures<figure_table::kProducer> {
   std::int64_t uncompressed_bytes = 0, compressed_bytes = 0;  // of the batches that the producer compressed
   bool assumes_payload = false;                               // a codec ran, and the scenario does not give `payload`
   bool keyed = false;                                         // the records have keys
+  bool awaits_followers = true;                               // acks=all
   bool resends = false;                                       // the application sends each failed record again
   bool outside = false;  // of a real application: its requests show only some of these figures
 

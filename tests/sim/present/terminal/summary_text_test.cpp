@@ -118,6 +118,18 @@ TEST_CASE("a producer with keys that reorders records shows the order within a k
     }
 }
 
+TEST_CASE("a broker fault without a loss has a warning, unless the producer has acks=all", "[report]") {
+  for (const bool acks_all : {false, true})
+    for (const int lost : {0, 3}) {
+      Result result = sample_result();
+      result.has_broker_fault = true;
+      result.total.set("lost", lost);
+      result.records.front().second.awaits_followers = acks_all;
+      const bool warns = table_text({result}, {.columns = 200}).find(say("summary.note.may-lose")) != std::string::npos;
+      CHECK(warns == (!acks_all && lost == 0));
+    }
+}
+
 TEST_CASE("many seeds: a rare harm has the number of its seeds", "[report]") {
   std::vector<Result> runs(20, sample_result());
   for (std::size_t i = 3; i < runs.size(); ++i) runs[i].records.front().second.set("lost", 0);
