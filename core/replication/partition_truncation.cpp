@@ -33,7 +33,12 @@ FollowerStep Partition::truncate_initially(Offset to, InitialTruncation::State n
 
 FollowerStep Partition::truncate_without_leader() {
   if (!must_truncate() || (settings_.rules.truncation_by_epoch && !log_.epochs().empty())) return {};
-  return truncate_initially(hw_, InitialTruncation::State::to_high_watermark);
+  // Before 0.11, Kafka truncates between single messages. This model cannot split a batch, so it fetches it again.
+  Offset to = hw_;
+  if (const std::size_t index = log_.batches().first_above(hw_);
+      settings_.rules.release < Release{0, 11} && index < log_.batches().size())
+    to = std::clamp(log_.batches()[index].base_offset, log_.log_start(), hw_);
+  return truncate_initially(to, InitialTruncation::State::to_high_watermark);
 }
 
 OffsetForLeaderEpochRequest::Partition Partition::next_epoch_request() const {
