@@ -72,10 +72,10 @@ std::size_t frame_with_effect(const DiagramStep& step, const std::vector<Frame>&
 }
 
 // The last frame with the most links that have just carried records. A start-up has had the most time to pass then.
-std::size_t busiest_frame(const DiagramStep& step, const std::vector<Frame>& frames) {
+std::size_t busiest_frame(const DiagramStep& step, const std::vector<Frame>& frames, Instant until) {
   std::size_t best = step.first;
   std::int64_t most = 0;
-  for (std::size_t i = step.first; i < step.end; ++i) {
+  for (std::size_t i = step.first; i < step.end && frames[i].at <= until; ++i) {
     std::int64_t links = 0;
     for (const LinkFrame& link : frames[i].links)
       links += link.carries_records() && link.last_records >= frames[i].at - kSameStep ? 1 : 0;
@@ -135,7 +135,8 @@ std::vector<DiagramStep> diagram_steps(const Result& result, const std::vector<F
     const bool follows = steps.size() == 1 ? is_formation(line) : !line.is_entry && line.at - step.begin <= kSameStep;
     if (next > step.first && !(fits && follows)) {
       step.end = next;
-      steps.push_back({"event", line.at});
+      // The first frame of the previous step can lie between the events of this line.
+      steps.push_back({"event", std::max(line.at, frames[step.first].at)});
     }
     steps.back().first = next;
     steps.back().lines.push_back(std::move(text));
@@ -147,7 +148,7 @@ std::vector<DiagramStep> diagram_steps(const Result& result, const std::vector<F
     DiagramStep& step = steps[i];
     const Instant until = i + 1 < steps.size() ? steps[i + 1].begin : ending.begin;
     step.shown =
-        i == 0 ? busiest_frame(step, frames)
+        i == 0 ? busiest_frame(step, frames, until)
                : frame_with_effect(step, frames, step.begin + 1s < traffic_end ? std::min(until, traffic_end) : until);
     limit_lines(step);
   }
