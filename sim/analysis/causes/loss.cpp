@@ -223,6 +223,26 @@ class LossAnalysis {
     analyzer_.cite_decision(explanation_, batch_.undelivered->rejection);
   }
 
+  bool was_fenced(HostIndex broker, Stamp before) const {
+    bool fenced = false;
+    for (const FencingFact& fact : analyzer_.facts.fencings)
+      if (fact.broker == broker && fact.stamp < before) fenced = fact.fenced;
+    return fenced;
+  }
+
+  // Whether this replica was fenced while the partition had no leader and allowed an unclean election. If an unfenced
+  // replica does not win that election, it is in a controlled shutdown, with or without the fault.
+  bool missed_unclean_election(const LogLoss& copy) const {
+    const auto& topics = analyzer_.index.view.metadata().topics;
+    const auto topic = topics.find(tp_.topic);
+    if (topic == topics.end() || !topic->second.unclean_leader_election_enable) return false;
+    for (const PartitionFact& fact : analyzer_.index.partition_facts(tp_).changes)
+      if (copy.stamp < fact.stamp && fact.change.after.leader_epoch <= batch_.successor->epoch &&
+          !fact.change.before.leader.known() && was_fenced(copy.broker, fact.stamp))
+        return true;
+    return false;
+  }
+
   // Whether a fault destroyed a copy that could no longer save the records: the next leader had lost its own copy and
   // was in the ISR, while this replica was not eligible to lead.
   bool was_ineligible(const LogLoss& copy) const {
@@ -234,7 +254,8 @@ class LossAnalysis {
     const auto has = [&](const auto& brokers, HostIndex host) {
       return std::count(brokers.begin(), brokers.end(), analyzer_.index.host_fact(host).broker) > 0;
     };
-    return has(partition->isr, next) && !has(partition->isr, copy.broker) && !has(partition->elr, copy.broker);
+    return has(partition->isr, next) && !has(partition->isr, copy.broker) && !has(partition->elr, copy.broker) &&
+           !missed_unclean_election(copy);
   }
 
   // The replica that led next had a copy and lost it with its memory or its disk.
