@@ -1,4 +1,5 @@
 // Lines about connections, producers, transactions and compaction.
+#include <map>
 #include <set>
 
 #include "core/base/id_map.hpp"
@@ -42,19 +43,45 @@ void narrate_disconnects(Narration& story) {
   }
 }
 
-// Whether the client ran at the election of the broker, and learned of it much later.
-bool is_late_switch(const FactIndex& index, const LeaderSwitchFact& learned) {
+// The periods from a request to its timeout, by client and broker, in order of time.
+using TimedOutRequests = std::map<std::pair<HostIndex, HostIndex>, std::vector<std::pair<Instant, Instant>>>;
+
+TimedOutRequests timed_out_requests(const FactIndex& index) {
+  TimedOutRequests requests;
+  for (const DisconnectFact& fact : index.facts.disconnects)
+    if (fact.request_timeout > Duration{})
+      requests[{fact.client, fact.broker}].emplace_back(fact.stamp.at - fact.request_timeout, fact.stamp.at);
+  return requests;
+}
+
+// Whether a request that the client sent to this broker before the switch times out after it.
+bool times_out_after(const TimedOutRequests& requests, const LeaderSwitchFact& learned, HostIndex broker) {
+  const auto found = requests.find({learned.client, broker});
+  if (found == requests.end()) return false;
+  const auto next = std::partition_point(found->second.begin(), found->second.end(),
+                                         [&](const auto& period) { return period.second <= learned.stamp.at; });
+  return next != found->second.end() && next->first < learned.stamp.at;
+}
+
+// Whether the client ran at the election of the broker, and learned of it much later. A prompt switch also needs a line
+// if a timeout at the former leader follows, because that line alone suggests outdated metadata until then.
+bool is_notable_switch(const FactIndex& index, const TimedOutRequests& timeouts, const LeaderSwitchFact& learned) {
   constexpr Duration kLate = 2s;
   Instant elected = kNever;
-  BrokerId leader;
+  BrokerId leader, former_leader;
   for (const PartitionFact& fact : index.partition_facts(learned.partition).changes) {
     if (learned.stamp < fact.stamp) break;
     if (fact.change.before.leader.known()) leader = fact.change.before.leader;
     if (!fact.change.after.leader.known()) continue;
-    if (leader.known() && leader != fact.change.after.leader) elected = fact.stamp.at;
+    if (leader.known() && leader != fact.change.after.leader) {
+      elected = fact.stamp.at;
+      former_leader = leader;
+    }
     leader = fact.change.after.leader;
   }
-  if (elected == kNever || learned.stamp.at - elected < kLate || index.host_of(leader) != learned.broker) return false;
+  if (elected == kNever || index.host_of(leader) != learned.broker) return false;
+  if (learned.stamp.at - elected < kLate && !times_out_after(timeouts, learned, index.host_of(former_leader)))
+    return false;
   for (const StartFact& start : index.facts.starts)
     if (start.host == learned.client && elected < start.stamp.at && start.stamp <= learned.stamp) return false;
   if (index.host_fact(learned.client).kind != HostFact::Kind::producer) return true;
@@ -64,15 +91,16 @@ bool is_late_switch(const FactIndex& index, const LeaderSwitchFact& learned) {
   return false;
 }
 
-void narrate_late_switches(Narration& story) {
+void narrate_switches(Narration& story) {
   const FactIndex& index = story.index;
   const std::vector<LeaderSwitchFact>& switches = index.facts.leader_switches;
+  const TimedOutRequests timeouts = timed_out_requests(index);
   for (auto next = switches.begin(); next != switches.end();) {
     Stamp first, last;
     std::vector<HostIndex> clients, brokers;
     std::vector<TopicPartition> partitions;
     for (; next != switches.end() && (clients.empty() || next->stamp.at - first.at < 1s); ++next) {
-      if (!is_late_switch(index, *next)) continue;
+      if (!is_notable_switch(index, timeouts, *next)) continue;
       if (clients.empty()) first = next->stamp;
       last = next->stamp;
       if (!has_element(clients, next->client)) clients.push_back(next->client);
@@ -210,7 +238,7 @@ void narrate_compaction(Narration& story, TopicId topic, const CompactionFact& s
 void narrate_clients(Narration& story) {
   const FactIndex& index = story.index;
   narrate_disconnects(story);
-  narrate_late_switches(story);
+  narrate_switches(story);
   for (std::size_t host = 0; host < index.facts.hosts.size(); ++host)
     if (index.facts.hosts[host].kind == HostFact::Kind::producer)
       narrate_rate_steps(story, static_cast<HostIndex>(host));

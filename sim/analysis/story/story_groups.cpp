@@ -197,7 +197,8 @@ class GroupNarrator {
       for (const Instant at : {rebalance.begin, rebalance.end}) {
         while (state != facts_.states.end() && state->at < at) ++state;
         if (at <= kStart || at == kNever || (state != facts_.states.end() && state->at == at)) continue;
-        add({at, 0}, StoryKind::group, {"story.outdated-rebalance"});
+        add({at, 0}, StoryKind::group,
+            {at == rebalance.begin ? "story.outdated-rebalance" : "story.outdated-rebalance-ends"});
         break;
       }
   }

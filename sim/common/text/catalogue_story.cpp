@@ -215,7 +215,8 @@ std::span<const Template> story_templates() {
        "{moved:partition} moved]"},
       {"story.reconciled",
        "group {group} completes a rebalance to epoch {epoch}[ in {span}]: {members:member}[, {moved:partition} moved]"},
-      {"story.outdated-rebalance", "group {group} rebalances only in the outdated state of its former coordinator"},
+      {"story.outdated-rebalance", "group {group} begins a rebalance at a former coordinator"},
+      {"story.outdated-rebalance-ends", "group {group} ends a rebalance at a former coordinator"},
       {"story.group-upgraded", "group {group} changes to the consumer protocol, with {classic:classic member}"},
       {"story.first-consumer-protocol-member", "{member} joins with group.protocol=consumer"},
       {"story.group-downgraded", "group {group} changes to the classic protocol"},
@@ -268,9 +269,9 @@ std::span<const Template> story_templates() {
        "{clients#client} {clients?times out and disconnects|time out and disconnect} from {broker}[, the last at "
        "{by}]"},
       {"story.switch",
-       "{clients#client} {clients?switches|switch} to {broker} for {partitions#partition}[, the last at {by}]"},
+       "{clients#client} {clients?learns|learn} that {broker} leads {partitions#partition}[, the last at {by}]"},
       {"story.switches",
-       "{clients#client} {clients?switches|switch} to the new leaders of {partitions#partition}[, the last at {by}]"},
+       "{clients#client} {clients?learns|learn} of the new leaders of {partitions#partition}[, the last at {by}]"},
       {"story.no-response-in.librdkafka",
        "no response within socket.timeout.ms = {timeout}, or within the shorter timeout of a record or a group "
        "request"},
