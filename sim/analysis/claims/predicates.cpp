@@ -256,7 +256,7 @@ bool group_has(In in, const Test& test) {
   return false;
 }
 
-// Only the history has the rebalances of a former coordinator, which members can still use.
+// Only the history has the rebalances of a former coordinator, in which members can still wait.
 bool is_rebalancing(In in) {
   return group_has(in, [&](const GroupSpec& spec, const GroupFacts& facts) {
     if (any(facts.rebalances,

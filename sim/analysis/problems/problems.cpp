@@ -244,8 +244,10 @@ class ProblemList {
     if (partitions.empty() || problem.unexplained > 0 || of < std::ssize(partitions)) return {};
     if (of == 1) return {"problem.in-partition", {{"partition", *partitions.begin()}}};
     // The findings of a wait leave out the partitions that waited much less.
-    return {problem.is_sum || of == std::ssize(partitions) ? "problem.in-partitions" : "problem.in-partitions-or-more",
-            {{"count", partitions.size()}, {"of", of}}};
+    const bool is_complete = problem.is_sum || of == std::ssize(partitions);
+    const Message worst = problem.is_sum || partitions.size() == 1 ? Message{} : Message{"problem.worst-partition"};
+    return {is_complete ? "problem.in-partitions" : "problem.in-partitions-or-more",
+            {{"count", partitions.size()}, {"of", of}, {"worst", worst}}};
   }
 
   const Result& result_;

@@ -276,7 +276,7 @@ std::span<const Template> fact_templates() {
        "{host} was [{condition} and ]still the leader of {partition}[, but {cut} could not reach it][, but {idle}]"
        "{time?|}"},  // only the JSON has the timeout
       {"wait.no_leader", "partition {partition} had no leader"},
-      {"wait.controller", "{host} waited to hear from the controller"},
+      {"wait.controller", "{host} waited for the controller"},
       {"wait.min_isr", "the ISR of {partition} had {observed:replica} ({minimum})"},
       {"wait.follower",
        "the high watermark of {partition} waited for {peer}, which {peer?was|were} [{condition} but still ][isolated "

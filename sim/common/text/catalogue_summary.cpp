@@ -98,7 +98,7 @@ constexpr Template kSummaryTemplates[] = {
     {"summary.row.with-start-up", "{what} with start-up"},
     {"summary.row.whole-end-to-end", "latency with start-up {statistic}"},
     {"summary.row.delivery-gap", "longest delivery gap"},
-    {"summary.note.whole-run", "in the whole run, while the leader had unread records"},
+    {"summary.note.whole-run", "in the whole run, while the partition had unread records"},
     {"summary.note.may-lose", "a leader failure can lose records without acks=all, although none is lost"},
     {"summary.note.after-start-up", "rebalances, pause, max lag and latency are measured after start-up"},
     {"summary.note.lag-after-start-up", "max lag and latency are measured after start-up"},

@@ -317,7 +317,7 @@ class PlotGrid {
     for (const Curve& curve : panel.curves)
       if (row.shape == Shape::rate && figures.empty() && highest(curve.points) > y.high)
         figures.emplace_back("bursts go beyond the axis");
-    figures.insert(figures.end(), panel.notes.begin(), panel.notes.end());  // labels that had no room
+    figures.insert(figures.end(), panel.notes.begin(), panel.notes.end());  // labels that did not fit
     panel.notes = figure_notes(std::move(figures), width_ + 1);
     return panel;
   }
@@ -359,8 +359,8 @@ bool can_overlay(const std::vector<PlotRow>& rows, std::size_t runs) {
   if (runs < 2 || runs > kMaxOverlaidRuns) return false;
   for (const PlotRow& row : rows) {
     if (const LineVariety variety{row}; variety.clients || variety.quantities) return false;
-    if (is_flow_row(row) && runs <= kMaxColumns) return false;  // a column has room for the details
-    // The backlog shows what happens while the lag is undefined, and only a panel of its own has room for it.
+    if (is_flow_row(row) && runs <= kMaxColumns) return false;  // a column has space for the details
+    // The backlog shows what happens while the lag is undefined, and only a panel of its own has space for it.
     if (row.shape == Shape::level && std::any_of(row.lines.begin(), row.lines.end(), has_long_gap)) return false;
     for (const DataLine& a : row.lines)
       for (const DataLine& b : row.lines)

@@ -39,7 +39,7 @@ bool is_free_area(const Panel& panel, double left, double right, double bottom, 
   return true;
 }
 
-// Writes the text within the period, if it has room there.
+// Writes the text within the period, if it fits.
 bool label_period(const Mark& period, const std::string& text, int colour, std::initializer_list<double> shares,
                   PanelScale scale, Panel& panel) {
   const Axis y = panel.y.value_or(Axis{});

@@ -24,7 +24,7 @@ void draw_lag_line(const FlowData& flow, const RunData& run, int colour, Panel& 
 void draw_waiting_areas(const FlowData& flow, const RunData& run, PanelScale scale, Panel& panel,
                         std::vector<LegendEntry>& legend);
 
-/// Explains each gap in the consumer lag: within the gap if the panel has room, and otherwise in a note.
+/// Explains each gap in the consumer lag: within the gap if the text fits, and otherwise in a note.
 void label_lag_gaps(const FlowData& flow, bool is_only_line, PanelScale scale, Panel& panel);
 
 /// Returns the strips above the latency panels of a row, given the outcomes of each column. They have the same height.

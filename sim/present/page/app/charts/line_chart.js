@@ -63,7 +63,7 @@ export class LineChart {
   }
 
   /**
-   * Writes a text in the middle of a period, if the visible part has room for it.
+   * Writes a text in the middle of a period, if the visible part has space for it.
    * @param {string} text @param {number} from @param {number} to @param {number} y in user units
    */
   annotate(text, from, to, y) {
