@@ -90,54 +90,17 @@ bool recurs_in(const Result& result, const Finding& finding) {
   return false;
 }
 
-// Whether the second entry finds its process stopped by the first one. Without the first one, it stops it instead.
-bool repeats_stop(const sim::Entry& first, const sim::Entry& second) {
-  const auto is_timed_stop = [](const sim::Entry& entry) {
-    return entry.verb().stops_process && entry.when.kind == sim::When::Kind::at && entry.targets.size() == 1;
-  };
-  if (!is_timed_stop(first) || !is_timed_stop(second) || first.verb() != second.verb()) return false;
-  const Duration distance = second.when.at.low - first.when.at.low;
-  return first.targets.front().text == second.targets.front().text && distance > Duration{} &&
-         (!first.lasts || distance < first.lasts->low);
-}
-
 // Whether the entry and a second one each cause the finding alone. Its metric then falls only without both.
 bool is_one_of_two_causes(const sim::Scenario& scenario, std::size_t entry, const Finding& finding,
                           std::int64_t metric) {
   for (std::size_t second = 0; second < scenario.timeline.size(); ++second) {
     if (second == entry) continue;
     const std::optional<Result> alone = analyzed(sim::without_entries(scenario, {second}));
-    if (!alone || metric_in(*alone, finding) != metric) continue;
-    if (!recurs_in(*alone, finding) && !repeats_stop(scenario.timeline[entry], scenario.timeline[second])) continue;
+    if (!alone || metric_in(*alone, finding) != metric || !recurs_in(*alone, finding)) continue;
     const std::optional<Result> neither = analyzed(sim::without_entries(scenario, {entry, second}));
     if (neither && metric_in(*neither, finding) < metric) return true;
   }
   return false;
-}
-
-// A fault can destroy as many earlier duplicated or reordered records as it causes. The run without it then has the
-// same metric, but all of that from before the fault.
-bool replaces_earlier_records(const sim::Entry& entry, const Finding& finding, const Result& without) {
-  const Instant applied = kStart + entry.when.at.low;
-  if (entry.when.kind != sim::When::Kind::at || finding.from < applied) return false;
-  std::int64_t earlier = 0;
-  for (const Finding& other : without.findings)
-    if (other.kind == finding.kind && other.client == finding.client && other.to < applied) earlier += other.amount;
-  return earlier == metric_in(without, finding);
-}
-
-// Whether the run without a fault keeps the finding's first lost record, because all its losses begin with later
-// records. It can still lose the same number of records.
-bool keeps_first_record(const Finding& finding, const Result& without) {
-  const auto can_include_it = [&](const Finding& other) {
-    return other.kind == finding.kind && other.client == finding.client && other.example <= finding.example;
-  };
-  return finding.example >= 0 && std::none_of(without.findings.begin(), without.findings.end(), can_include_it);
-}
-
-// Two runs can have the same metric by chance. The fault still has an effect if the records are different ones.
-bool changes_the_records(const sim::Entry& entry, const Finding& finding, const Result& without) {
-  return replaces_earlier_records(entry, finding, without) || keeps_first_record(finding, without);
 }
 
 std::string metrics_of(Result result) {
@@ -237,9 +200,7 @@ class Properties {
         if (!run->second) continue;
         const std::int64_t metric = metric_in(result, finding);
         require("blame",
-                metric_in(*run->second, finding) != metric ||
-                    changes_the_records(scenario.timeline[entry], finding, *run->second) ||
-                    is_one_of_two_causes(scenario, entry, finding, metric),
+                metric_in(*run->second, finding) != metric || is_one_of_two_causes(scenario, entry, finding, metric),
                 sim::entry_text(scenario, scenario.timeline[entry]) + " has no effect on " + described(finding));
       }
     }

@@ -28,7 +28,7 @@ inline constexpr const char* kProperties[] = {
     "story",           // `why` finds each problem that the story shows
     "why",             // the story shows each problem that `why` explains
     "timeline",        // the printed timeline has each election and each rebalance, alone or in a count
-    "blame",           // each fault that a finding on records names changes its metric or its records
+    "blame",           // each fault that a finding on records names changes its metric
     "harmless",        // a fault that changes no metric changes no finding
     "unknown-causes",  // at most 5% of the findings lack a cause
 };
