@@ -134,6 +134,13 @@ const char* peaks_remark(const PlotRow& row) {
 
 Panel blank_panel() { return {.rows = {{0, ""}}, .height = 0.1, .framed = false}; }
 
+const char* y_label_of(Shape shape) {
+  if (shape == Shape::total || shape == Shape::level || shape == Shape::waiting) return "records";
+  if (shape == Shape::rate) return "records/s";
+  if (shape == Shape::offset) return "offset";
+  return shape == Shape::metric ? "" : "latency";
+}
+
 class PlotGrid {
  public:
   PlotGrid(std::vector<PlotRow> rows, const std::vector<RunData>& runs, const SlideOptions& options)
@@ -268,11 +275,7 @@ class PlotGrid {
   Panel panel_of(const PlotRow& row, Cell cell, std::vector<LegendEntry>& row_legend) {
     const Axis& y = axes_[static_cast<std::size_t>(&row - rows_.data())];
     Panel panel{.y = y};
-    panel.y_label = row.shape == Shape::total || row.shape == Shape::level || row.shape == Shape::waiting ? "records"
-                    : row.shape == Shape::rate                                                            ? "records/s"
-                    : row.shape == Shape::offset                                                          ? "offset"
-                    : row.shape == Shape::metric                                                          ? ""
-                                                                                                          : "latency";
+    panel.y_label = y_label_of(row.shape);
     if (row.shape == Shape::percentile) {
       panel.x = percentile_axis(row);
       panel.x_label = "percentile";

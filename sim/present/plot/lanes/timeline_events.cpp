@@ -39,6 +39,13 @@ std::string role_at_fault(const RunData& run, const Mark& mark) {
   return role + (role.empty() ? "" : ", ") + "group coordinator";
 }
 
+int reaction_rank(Reaction::Kind kind, bool is_in_all_runs) {
+  using enum Reaction::Kind;
+  if (kind == in_sync || kind == coordinator) return 3;
+  if (kind >= writes_resume) return 2;
+  return kind == isr_shrink || kind == controller || !is_in_all_runs ? 1 : 0;
+}
+
 }  // namespace
 
 bool affects_only_other_clients(const RunData& run, const Mark& mark) {
@@ -127,11 +134,7 @@ std::vector<LaneEvent> reaction_events(std::span<const RunData> runs, const Axis
       const std::string name = reaction_name(run, reaction);
       const std::string series =
           reaction_name(run, {reaction.kind, reaction.cause, reaction.at, reaction.client}) + only;
-      using enum Reaction::Kind;
-      const int rank = reaction.kind == in_sync || reaction.kind == coordinator                      ? 3
-                       : reaction.kind >= writes_resume                                              ? 2
-                       : reaction.kind == isr_shrink || reaction.kind == controller || !only.empty() ? 1
-                                                                                                     : 0;
+      const int rank = reaction_rank(reaction.kind, only.empty());
       if (rank == 3 && !only.empty()) continue;
       if (std::isnan(reaction.cause)) {
         events.push_back({reaction.at, reaction.at, name + only, {}, series, false, rank});
@@ -144,7 +147,7 @@ std::vector<LaneEvent> reaction_events(std::span<const RunData> runs, const Axis
                         when = (repair.empty() ? " after " + delay : " " + delay + " after " + repair) + only,
                         brief = reaction_name(run, {reaction.kind, reaction.cause, reaction.at, "", reaction.count});
       // The delay of a rebalance is easy to mistake for its duration.
-      const bool names_fault = reaction.kind == rebalance && only.empty() &&
+      const bool names_fault = reaction.kind == Reaction::Kind::rebalance && only.empty() &&
                                std::any_of(run.marks.begin(), run.marks.end(), [&](const Mark& mark) {
                                  return mark.fault && mark.begin == reaction.cause;
                                });
