@@ -104,6 +104,11 @@ def scenario_alone(*options: str) -> Callable[[Entry], list[str] | None]:
     return command
 
 
+def verdicts_alone(entry: Entry) -> list[str] | None:
+    file = entry.name.split()[0]
+    return script("tests/verdicts/check", file) if file.endswith(".yaml") else None
+
+
 EXPLAIN = ("--explanations", "--sample")
 
 
@@ -199,7 +204,8 @@ ROTATION = [
     Check("explanations/lessons", "the findings of lessons",
           lambda seed: chaos(*EXPLAIN, *part(lessons(), 8, seed)), alone=scenario_alone(*EXPLAIN)),
     Check("verdicts", "each verdict of `why` for lessons and random scenarios, repeated with `run --set`",
-          lambda seed: script("tests/verdicts/check", "--random", seeds(3, seed)[1], *part(lessons(), 3, seed))),
+          lambda seed: script("tests/verdicts/check", "--random", seeds(3, seed)[1], *part(lessons(), 3, seed)),
+          alone=verdicts_alone),
     random_scenarios("explanations/claims", "the findings of random scenarios in the whole language", 30,
                      *EXPLAIN, "--no-reruns"),
     Check("docs", "the examples in the manual",

@@ -30,6 +30,7 @@ FAULTS = [
     (WITH_FIX, "answer = {}", {"fix", "verdicts"}),
     (WITHOUT_FIX, "", set()),
     (WITHOUT_FIX, "change['left'] += 1", {"change"}),
+    (WITHOUT_FIX, "change['set'] = 'duration=never'", {"accepted"}),
     (WITHOUT_FIX, "change['outcome'] = 'saves'", {"fix"}),
     (WITHOUT_FIX, "answer['changes'] = []", {"fix"}),
 ]
