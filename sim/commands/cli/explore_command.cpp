@@ -101,9 +101,10 @@ class Explorer {
     reject_journal(run, "explore");
     if (run.files.size() > 1) throw OutputError{say("explore.several-scenarios", {{"directory", options_.file}})};
     if (run.seeds && !run.seed) run.seed = run.seeds->first;
+    if (!options_.variant.empty()) run.variants = {options_.variant};
     std::vector<std::string> texts;
     std::vector<std::vector<ScenarioPtr>> files =
-        load_files(run.files, {run.sets, run.seed}, terminal_, failed, &texts);
+        load_files(run.files, {run.sets, run.seed, run.variants}, terminal_, failed, &texts);
     if (failed) return {};
     file_ = {run.files.front(), texts.front(), run.sets, "", 0, false};
     std::vector<ScenarioPtr> variants = std::move(files.front());
@@ -118,7 +119,7 @@ class Explorer {
     if (known.empty()) throw OutputError{say("explore.no-worker", {{"file", options_.file}})};
     if (std::find(known.begin(), known.end(), options_.crash) == known.end())
       throw OutputError{say("explore.unknown-worker", {{"worker", options_.crash}}) + hint(options_.crash, known)};
-    keep_variants(variants, options_.variant.empty() ? run.variants : std::vector{options_.variant});
+    keep_variants(variants, run.variants);
     return variants;
   }
 

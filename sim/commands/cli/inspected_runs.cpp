@@ -25,6 +25,8 @@ std::optional<InspectedRuns> load_inspected(const WhyOptions& arguments, const T
   if (options.files.size() > 1)
     throw OutputError{arguments.file + ": contains several scenarios; name one of them: " + options.files.front()};
   if (options.seeds && !options.seed) options.seed = options.seeds->first;
+  // A journal belongs to the variant that was served.
+  if (!arguments.variant.empty() && options.journal.empty()) options.variants = {arguments.variant};
   bool failed = false;
   std::vector<std::string> texts;
   std::vector<std::vector<ScenarioPtr>> files = load_run(options, options.seed, terminal, failed, texts);

@@ -71,7 +71,9 @@ void add_sources(const fs::path& directory, const std::string& seed, PageContent
     words += " " + shell_word(file);
     if (contents.engine) add_data(directory, name, contents.sources.back().text, *contents.engine);
   }
-  if (!words.empty()) contents.command = "kafkasim run" + words + " --seed " + seed + set_options(run["set"].strings());
+  if (!words.empty())
+    contents.command = "kafkasim run" + words + " --seed " + seed + set_options(run["set"].strings()) +
+                       variant_options(run["variants"].strings());
   if (!words.empty() && run["focus"].text() == "true") contents.command += " --focus";
   if (!run["journal"].string().empty()) contents.command = "kafkasim run DIR";
 }
@@ -98,7 +100,8 @@ std::string remedies_of(const fs::path& directory, const std::string& run, const
   plan.jobs = all_cores();
   plan.go_on = [] { return !interrupted(); };
   bool failed = false;
-  const std::vector<std::vector<ScenarioPtr>> files = load_files({plan.file}, {plan.sets, plan.seed}, terminal, failed);
+  const std::vector<std::vector<ScenarioPtr>> files =
+      load_files({plan.file}, {plan.sets, plan.seed, {plan.variant}}, terminal, failed);
   if (!failed)
     for (const ScenarioPtr& scenario : files.front())
       if (scenario->variant == plan.variant) return page_remedies(scenario, plan);

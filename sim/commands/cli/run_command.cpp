@@ -112,11 +112,7 @@ class Runner {
     if (!message.empty()) terminal_.err << "kafkasim: " << printable(message) << "\n";
   }
 
-  std::string variant_words() const {
-    std::string words;
-    for (const std::string& name : options_.variants) words += " --variant " + shell_word(name);
-    return words;
-  }
+  std::string variant_words() const { return variant_options(options_.variants); }
 
   void write_page(const ScenarioPtr& first, const std::vector<std::string>& texts) {
     PageContents contents{std::move(pages_), page_sources(options_, texts), ""};
@@ -167,16 +163,15 @@ class Runner {
   }
 
   // Behind `why FILE`: the first expectation that failed, else nothing when any harm was done; none: all is well.
-  static std::optional<std::string> what_to_ask(const std::vector<Result>& results) {
+  std::optional<std::string> what_to_ask(const std::vector<Result>& results) const {
     for (const Result& result : results)
       for (std::size_t i = 0; i < result.expectations.size(); ++i)
         if (!result.coverage && !result.expectations[i].holds && !expectation_symptom(result, i).unrelated)
-          return " " + std::to_string(i + 1) +
-                 (result.variant.empty() ? "" : " --variant " + shell_word(result.variant));
+          return " " + std::to_string(i + 1) + variant_options({result.variant});
     for (const Result& result : results)
       for (const Problem& problem : result.problems)
         if (!problem.of_start_up && problem.kind != SymptomKind::passed && problem.kind != SymptomKind::removed)
-          return "";
+          return options_.variants.empty() ? "" : variant_options({result.variant});
     return std::nullopt;
   }
 
@@ -206,8 +201,8 @@ class Runner {
     try {
       return interrupted() ? std::nullopt : run_recorded(scenario, watch);
     } catch (const InvariantViolation& broken) {
-      throw InvariantViolation{std::string{broken.what()} +
-                               "\n  replay: " + replay_command(scenario->file, scenario->seed, options_.sets)};
+      throw InvariantViolation{std::string{broken.what()} + "\n  replay: " +
+                               replay_command(scenario->file, scenario->seed, options_.sets) + variant_words()};
     }
   }
 
@@ -285,7 +280,6 @@ class Runner {
     std::vector<SuggestedCommand> commands{{"kafkasim plot " + file + same + variant_words() + " -o plot.png"}};
     if (holds && !options_.seed) commands.push_back({again + " --seeds 1..20", {"run.next.seeds"}});
     // Where something is expected in vain its reason comes first.
-    if (options_.variants.size() == 1 && what_to_ask(results) == "") same += variant_words();
     if (const auto asked = what_to_ask(results))
       commands.insert(holds ? commands.end() : commands.begin(),
                       {"kafkasim why " + file + *asked + same, {"run.next.why"}});

@@ -148,7 +148,11 @@ RunOptions with_saved_run(RunOptions options, const Terminal& terminal) {
     return options;
   }
   options.stopped_result = result.string();
-  if (options.variants == document["variants"].strings()) options.variants.clear();  // some may not have started
+  const auto may_be_missing = [&](const std::string& variant) {
+    const auto is_its_run = [&](const JsonValue& run) { return run["variant"].string() == variant; };
+    return names.size() > 1 || std::none_of(runs.begin(), runs.end(), is_its_run);
+  };
+  if (options.variants == document["variants"].strings()) std::erase_if(options.variants, may_be_missing);
   return options;
 }
 

@@ -93,9 +93,10 @@ std::optional<std::uint64_t> requested_seed(const JsonValue& request) {
 }
 
 // Loads `text` as the request's scenario.
-LoadedFiles load_requested(const JsonValue& request, const std::string& text, MemoryFiles& files) {
+LoadedFiles load_requested(const JsonValue& request, const std::string& text, const std::vector<std::string>& variants,
+                           MemoryFiles& files) {
   files.add(request["file"].string(), text);
-  return read_files({request["file"].string()}, {request["sets"].strings(), requested_seed(request)});
+  return read_files({request["file"].string()}, {request["sets"].strings(), requested_seed(request), variants});
 }
 
 // The variant that the request names, or else all variants.
@@ -106,16 +107,21 @@ std::vector<ScenarioPtr> requested_variants(const JsonValue& request, const Load
 }
 
 LoadedFiles load_with_added_entries(const JsonValue& request, MemoryFiles& files) {
-  LoadedFiles original = load_requested(request, request["text"].string(), files);
+  const std::string variant = request["variant"].string();
+  std::vector<std::string> wanted;  // all variants if possible, so that the edited text stays valid in each one
+  LoadedFiles original = load_requested(request, request["text"].string(), wanted, files);
+  if (original.scenarios.empty()) {
+    wanted = {variant};
+    original = load_requested(request, request["text"].string(), wanted, files);
+  }
   const std::vector<std::string> entries = request["add"].strings();
   if (entries.empty() || original.scenarios.empty()) return original;
 
-  const std::string variant = request["variant"].string();
   const std::string& text = original.texts.front();
-  LoadedFiles edited = load_requested(request, with_timeline_entries(text, variant, entries), files);
+  LoadedFiles edited = load_requested(request, with_timeline_entries(text, variant, entries), wanted, files);
   if (edited.scenarios.empty()) {  // another variant may lack the entry's target, or end before its time
     const std::string separate = with_own_timeline(text, variant);
-    LoadedFiles retried = load_requested(request, with_timeline_entries(separate, variant, entries), files);
+    LoadedFiles retried = load_requested(request, with_timeline_entries(separate, variant, entries), wanted, files);
     if (retried.scenarios.empty()) return edited;
     edited = std::move(retried);
   }
@@ -167,6 +173,7 @@ EngineResponse handle_run(const JsonValue& request, EngineProgress progress) {
   PageContents page;
   page.sources.push_back({first.file, text});
   page.command = replay_command(first.file, first.seed, sets);
+  if (loaded.scenarios.front().size() == 1) page.command += variant_options({first.variant});
   run_for_page(scenarios, std::move(page), progress, response);
   return response;
 }

@@ -22,9 +22,10 @@ Node tree_of(const std::string& file, const std::string& text) {
   return parse_yaml(file, text, ignored);
 }
 
-Loaded load_checked(const std::string& file, const std::string& text, const std::vector<std::string>& sets) {
+Loaded load_checked(const std::string& file, const std::string& text, const std::vector<std::string>& sets,
+                    const std::vector<std::string>& variants) {
   if (run_limits.requested != StopReason::none) throw RunStopped{run_limits.requested, ""};
-  Loaded loaded = load_scenario(file, text, {sets, std::nullopt});
+  Loaded loaded = load_scenario(file, text, {sets, std::nullopt, variants});
   for (const Scenario& scenario : loaded.scenarios) check_conditions(scenario, loaded.diagnostics);
   return loaded;
 }
@@ -46,7 +47,7 @@ std::vector<ScenarioPtr> variants_of_first_valid_cell(const SweepRequest& reques
   for (std::size_t cell = 0; cell < sweep.cells() && variants.empty(); ++cell) {
     std::vector<std::string> sets = request.sets;
     for (const std::string& assignment : sweep.assignments(cell)) sets.push_back(assignment);
-    const Loaded loaded = load_checked(request.file, text, sets);
+    const Loaded loaded = load_checked(request.file, text, sets, request.variants);
     if (has_errors(loaded.diagnostics)) continue;
     for (const Scenario& scenario : loaded.scenarios) variants.push_back(std::make_shared<const Scenario>(scenario));
   }
@@ -80,7 +81,8 @@ class CellLoader {
         sweep_{grid.definition},
         diagnostics_{diagnostics},
         ineffective_(places_.size()) {
-    for (const Diagnostic& finding : load(text_, request.sets).diagnostics) reported_.insert(finding.message);
+    for (const Diagnostic& finding : load(request.sets, request.variants).diagnostics)
+      reported_.insert(finding.message);
   }
 
   // The reader returns all variants at once, so the file is read once for each combination of the other axes.
@@ -93,11 +95,11 @@ class CellLoader {
       std::vector<std::string> sets = request_.sets;
       const std::vector<std::string> assignments = sweep_.assignments(combination);
       sets.insert(sets.end(), assignments.begin() + (has_variants ? 1 : 0), assignments.end());
-      const Loaded loaded = load(text_, sets);
+      const Loaded loaded = load(sets, request_.variants);
       for (std::size_t i = 0; i < variants; ++i) {
         const std::string variant = has_variants ? sweep_.axes.front().values[i].text : "";
         if (has_variants && has_errors(loaded.diagnostics))
-          add_cell(i * combinations + combination, variant, load(text_of_variant(variant), sets));
+          add_cell(i * combinations + combination, variant, load(sets, {variant}));
         else
           add_cell(i * combinations + combination, variant, loaded);
       }
@@ -111,17 +113,8 @@ class CellLoader {
     std::string reason;
   };
 
-  Loaded load(const std::string& text, const std::vector<std::string>& sets) const {
-    return load_checked(request_.file, text, sets);
-  }
-
-  // An error in one variant makes the reader reject all of them. In this text every variant has the settings of the
-  // given one. The other names must remain, because expectations refer to them.
-  std::string text_of_variant(const std::string& variant) const {
-    Node root = tree_of(request_.file, text_);
-    const Node settings = *root.find("variants")->find(variant);
-    for (Field& field : root.find("variants")->fields) field.value = settings;
-    return yaml_text(root);
+  Loaded load(const std::vector<std::string>& sets, const std::vector<std::string>& variants) const {
+    return load_checked(request_.file, text_, sets, variants);
   }
 
   // The axis whose value caused a finding.
@@ -191,7 +184,7 @@ std::vector<SweepSource> load_sweep_sources(const std::vector<SweepRequest>& req
   std::vector<SweepSource> sources;
   std::vector<Diagnostic> findings;
   for (const SweepRequest& request : requests) {
-    LoadedFiles loaded = read_files({request.file}, {request.sets, std::nullopt});
+    LoadedFiles loaded = read_files({request.file}, {request.sets, std::nullopt, request.variants});
     SweepSource source{std::move(loaded.texts.front()), {}, has_errors(loaded.findings)};
     source.variants = source.needs_axes ? variants_of_first_valid_cell(request, source.text) : loaded.scenarios.front();
     for (const Diagnostic& finding : loaded.findings)

@@ -56,7 +56,7 @@ WhatIfRun finish_what_if(Simulation& simulation, LagMeter& lag, const Symptom& s
 }
 
 std::optional<Scenario> load_with_change(const WhatIfPlan& plan, const std::string& set, std::uint64_t seed) {
-  Loaded loaded = load_scenario_file(plan.file, {plan.sets, seed, set, plan.variant});
+  Loaded loaded = load_scenario_file(plan.file, {plan.sets, seed, {plan.variant}, set});
   for (Scenario& scenario : loaded.scenarios)
     if (scenario.variant == plan.variant && !is_overridden_by_member(set, scenario)) {
       scenario.focus = plan.focus;

@@ -53,6 +53,13 @@ std::string set_options(const std::vector<std::string>& sets) {
   return text;
 }
 
+std::string variant_options(const std::vector<std::string>& names) {
+  std::string words;
+  for (const std::string& name : names)
+    if (!name.empty()) words += " --variant " + shell_word(name);
+  return words;
+}
+
 std::string replay_command(const std::string& file, std::uint64_t seed, const std::vector<std::string>& sets) {
   return "kafkasim run " + shell_word(file) + " --seed " + std::to_string(seed) + set_options(sets);
 }

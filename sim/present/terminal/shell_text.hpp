@@ -12,6 +12,8 @@ std::string shell_word(const std::string& word);
 /// Returns " --set PATH=VALUE" for each override. Omits the settings that are not modelled, because they have no effect
 /// and their values may be confidential.
 std::string set_options(const std::vector<std::string>& sets);
+/// Returns " --variant NAME" for each name that is not empty.
+std::string variant_options(const std::vector<std::string>& names);
 /// Returns the command that repeats one run.
 std::string replay_command(const std::string& file, std::uint64_t seed, const std::vector<std::string>& sets);
 

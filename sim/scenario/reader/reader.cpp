@@ -246,6 +246,14 @@ bool applies_to_variant(Diagnostics& diagnostics, const std::string& setting, co
   return false;
 }
 
+/// See LoadOptions::variants.
+bool loads_all_variants(const Node& base, const LoadOptions& options) {
+  const Node* variants = base.find("variants");
+  const auto is_unknown = [&](const std::string& name) { return variants == nullptr || !variants->find(name); };
+  return options.variants.empty() || (options.sets.empty() && options.change.empty()) ||
+         std::any_of(options.variants.begin(), options.variants.end(), is_unknown);
+}
+
 /// Reads one scenario for each variant. Throws InputTooLarge.
 void read_variants(Diagnostics& diagnostics, const Node& base, const std::string& path, std::string_view text,
                    const LoadOptions& options, Loaded& loaded) {
@@ -264,20 +272,28 @@ void read_variants(Diagnostics& diagnostics, const Node& base, const std::string
   }
   InputUsage usage;
   std::vector<Node> trees;
+  const bool all = !several || loads_all_variants(base, options);
+  const auto is_wanted = [&](const std::string& name) {
+    return all || std::count(options.variants.begin(), options.variants.end(), name) > 0;
+  };
+  Diagnostics ignored;  // the other variants are read only to describe the differences
+  bool has_wanted = false;
   for (const Field* variant : variants) {
+    const std::string name = variant == nullptr ? "" : variant->key;
+    const bool first = is_wanted(name) && !std::exchange(has_wanted, true);
+    Diagnostics& found = is_wanted(name) ? diagnostics : ignored;
     Node root = common;
-    expect.put_into(root, variant == nullptr ? "" : variant->key, variant == variants.front());
-    if (variant != nullptr) apply_variant(diagnostics, root, *variant);
+    expect.put_into(root, name, first);
+    if (variant != nullptr) apply_variant(found, root, *variant);
     for (const std::string& setting : options.sets)
-      if (variant == nullptr || applies_to_variant(diagnostics, setting, common, root, variant->key))
-        apply_set(diagnostics, root, setting, folder_of(path));
-    if (!options.change.empty() && (variant == nullptr || variant->key == options.changed_variant))
-      apply_set(diagnostics, root, options.change, folder_of(path));
-    Context context{.diagnostics = diagnostics,
+      if (variant == nullptr || applies_to_variant(found, setting, common, root, name))
+        apply_set(found, root, setting, folder_of(path));
+    if (!options.change.empty() && is_wanted(name)) apply_set(found, root, options.change, folder_of(path));
+    Context context{.diagnostics = found,
                     .folder = folder_of(path),
                     .variants = several ? variants : kNoVariants,
-                    .variant = variant != nullptr ? variant->key : "",
-                    .first = variant == variants.front(),
+                    .variant = name,
+                    .first = first,
                     .usage = usage};
     Scenario scenario = read_scenario(context, root, options);
     usage = context.usage.for_next_variant();
@@ -293,6 +309,7 @@ void read_variants(Diagnostics& diagnostics, const Node& base, const std::string
     for (const Node& tree : trees) loaded.faulty.add(tree, findings);
   }
   describe_differences(loaded.scenarios, trees, variants);
+  std::erase_if(loaded.scenarios, [&](const Scenario& scenario) { return !is_wanted(scenario.variant); });
 }
 
 }  // namespace

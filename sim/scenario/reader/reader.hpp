@@ -16,8 +16,10 @@ namespace kafkasim::sim {
 struct LoadOptions {
   std::vector<std::string> sets;      // PATH=VALUE, applied in order after the variant's own settings
   std::optional<std::uint64_t> seed;  // outranks the file and `sets`
-  /// One more PATH=VALUE for the variant `changed_variant` alone. Other variants may have a client that rejects it.
-  std::string change{}, changed_variant{};
+  /// The variants that the caller will run. An override can be invalid in the others, so a load with overrides neither
+  /// returns them nor reports their errors. If this is empty or has an unknown name, all variants are loaded.
+  std::vector<std::string> variants{};
+  std::string change{};             // one more PATH=VALUE, applied regardless of group.protocol
   bool served = false;              // the scenario has a real application, even without the key `outside`
   std::vector<std::string> told{};  // the timeline entries of `kafkasim tell`
 };

@@ -70,7 +70,8 @@ class DefaultScenario {
 ScenarioPtr load_served(RunOptions& run, const Terminal& terminal, std::vector<std::string>& texts) {
   bool failed = false;
   std::vector<std::vector<ScenarioPtr>> files =
-      load_files(run.files, {.sets = run.sets, .seed = run.seed, .served = true}, terminal, failed, &texts);
+      load_files(run.files, {.sets = run.sets, .seed = run.seed, .variants = run.variants, .served = true}, terminal,
+                 failed, &texts);
   if (failed) return nullptr;
   keep_variants(files.front(), run.variants);
   const ScenarioPtr& scenario = files.front().front();
@@ -115,7 +116,8 @@ class Recording {
 ScenarioPtr load_told(const RunOptions& run, const std::string& text, const std::vector<std::string>& told,
                       std::string& problem) {
   Loaded loaded =
-      load_scenario(run.files.front(), text, {.sets = run.sets, .seed = run.seed, .served = true, .told = told});
+      load_scenario(run.files.front(), text,
+                    {.sets = run.sets, .seed = run.seed, .variants = run.variants, .served = true, .told = told});
   for (Scenario& scenario : loaded.scenarios)
     if (run.variants.empty() || scenario.variant == run.variants.front())
       return std::make_shared<const Scenario>(std::move(scenario));

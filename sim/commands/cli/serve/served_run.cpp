@@ -31,7 +31,7 @@ std::vector<std::vector<ScenarioPtr>> load_run(RunOptions& options, std::optiona
                                                std::vector<std::string>& texts) {
   if (!options.replay && options.journal.empty()) {
     std::vector<std::vector<ScenarioPtr>> files =
-        load_files(options.files, {options.sets, seed}, terminal, failed, &texts);
+        load_files(options.files, {options.sets, seed, options.variants}, terminal, failed, &texts);
     for (std::vector<ScenarioPtr>& variants : files) {
       if (options.focus) set_focus(variants);
       if (!options.stopped_result.empty()) repeat_stops(options.stopped_result, variants);
@@ -40,7 +40,8 @@ std::vector<std::vector<ScenarioPtr>> load_run(RunOptions& options, std::optiona
   }
   if (options.focus) reject_journal(options, "--focus");
   const auto journal = options.replay ? options.replay->journal : load_journal(options.journal, terminal);
-  const LoadOptions served{.sets = options.sets, .seed = seed, .served = true, .told = journal->told()};
+  const LoadOptions served{
+      .sets = options.sets, .seed = seed, .variants = options.variants, .served = true, .told = journal->told()};
   // `serve` has printed the warnings.
   if (LoadedFiles loaded = read_files(options.files, served); !loaded.scenarios.empty()) {
     texts = std::move(loaded.texts);

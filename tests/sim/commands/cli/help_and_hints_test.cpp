@@ -57,6 +57,23 @@ TEST_CASE("run --variant runs the named variants, also from a result directory",
   CHECK(testing::run_cli({"run", file, "--variant", "four"}).code == exit_code::usage);
 }
 
+TEST_CASE("an override must be valid only in the variants that run", "[cli]") {
+  const Scratch scratch;
+  const std::string file =
+      scratch.write(kTraffic + "variants: { strict: { producers.p.config.enable.idempotence: true }, plain: {} }\n");
+  const std::string set = "producers.p.config.acks=1", saved = scratch.path("saved");
+  for (const std::string command : {"run", "why"}) {
+    INFO(command);
+    CHECK(testing::run_cli({command, file, "--set", set}).code == exit_code::usage);
+    CHECK(testing::run_cli({command, file, "--set", set, "--variant", "strict"}).code == exit_code::usage);
+    CHECK(testing::run_cli({command, file, "--set", set, "--variant", "plain"}).code == exit_code::holds);
+  }
+  const std::string out =
+      testing::run_cli({"run", file, "--set", set, "--variant", "plain", "--json", "--out", saved}).out;
+  CHECK(occurrences(out, "\"variant\": \"plain\"") == 1);
+  CHECK(testing::run_cli({"run", saved, "--json"}).out == out);
+}
+
 TEST_CASE("shown values have types and units, and replace the rows that they repeat", "[cli]") {
   const Scratch scratch;
   const std::string file = scratch.write(kTraffic + "show: { done: acked(p), speed: throughput(p), wait: gap(p) }\n");

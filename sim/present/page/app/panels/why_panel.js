@@ -48,6 +48,8 @@ function whyCommand(runCommand, sources, run, cause) {
   const stem = (/** @type {string} */ file) => file.replace(/\.\w+$/, ""), source = sources.filter(s => run.label.startsWith(stem(s.file))).sort((a, b) => b.file.length - a.file.length)[0];
   let command = runCommand || "kafkasim run FILE";
   if (sources.length > 1 && source) for (const { file } of sources) if (file !== source.file) command = command.replace(" " + shellQuote(file), "");
+  // `why` takes one variant. The first alternative skips the quoted values of other options.
+  command = command.replace(/('[^']*'|\\')| --variant (?:'[^']*'|\\'|[^\s'])+/g, "$1");
   command = command.replace(/^kafkasim run/, "kafkasim why").replace(/--seed \d+/, `--seed ${run.seed}`);
   return `${command} ${cause.subject}${cause.of ? ` --of ${shellQuote(cause.of)}` : ""}${run.variant ? ` --variant ${shellQuote(run.variant)}` : ""}`;
 }
