@@ -57,14 +57,22 @@ struct DeliveredPartition {
   std::map<std::int64_t, Dropped> dropped;  // by first offset
   DatedCount aborted;                       // distinct records, dated by the later of delivery and abort
   DatedCount skipped_earlier;               // in deleted topics with this name
+  DenseMap<LeaderEpoch, std::int64_t> lowest;    // the smallest offset that poll() returned, by the epoch of its record
+  std::map<LeaderEpoch, IntervalSet> truncated;  // what poll() returned of the records that the log has replaced
   friend bool operator==(const DeliveredPartition&, const DeliveredPartition&) = default;
-  FIELDS(handed_out, worked, reached, delivered, processed, out_of_order, dropped, aborted, skipped_earlier)
+  FIELDS(handed_out, worked, reached, delivered, processed, out_of_order, dropped, aborted, skipped_earlier, lowest,
+         truncated)
 
   /// Somebody has these now.
   void take_up(std::int64_t begin, std::int64_t end);
 
   /// Records of older epochs from `begin` on were cut from the log: their offsets hold others now.
   void forget_cut(LeaderEpoch epoch, std::int64_t begin);
+  /// Whether the group has received a record of a later epoch at or below this offset. The log has then replaced this
+  /// record, but the second cluster can still have it.
+  bool is_replaced(LeaderEpoch epoch, std::int64_t offset) const;
+  /// The offsets that are redeliveries if the second cluster delivers records of this epoch from `begin` on.
+  const IntervalSet& received(LeaderEpoch epoch, std::int64_t begin) const;
   std::int64_t end() const;
 };
 
@@ -369,7 +377,9 @@ class History {
   void share_group_reached(std::string_view name, TopicPartition tp, std::int64_t next, Instant now);
   /// The group has left the first cluster, so it no longer waits for the records and partitions there.
   void group_failed_over(std::string_view name, Instant now);
-  void processed(HostIndex member, TopicPartition tp, Offset first, std::int32_t count, Instant now);
+  /// `repeated` is how many of the records were processed before. Pass it if their offsets now belong to other records.
+  void processed(HostIndex member, TopicPartition tp, Offset first, std::int32_t count, Instant now,
+                 std::optional<std::int64_t> repeated = std::nullopt);
   /// The same of one that the application looked at by itself.
   void worked_through(HostIndex member, const WorkedRecord& record, Instant now, std::uint64_t event);
   void acted(HostIndex member, WorkAct act, const WorkedRecord& record, Instant now, std::uint64_t event);

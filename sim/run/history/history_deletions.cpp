@@ -48,7 +48,8 @@ void keep_skipped(GroupHistory& group, TopicPartition tp, const PartitionHistory
 void forget_offsets(GroupHistory& group, TopicPartition tp, std::int64_t log_end) {
   if (const auto delivered = group.partitions.find(tp); delivered != group.partitions.end()) {
     delivered->second.handed_out = delivered->second.worked = {};
-    delivered->second.reached = {};
+    delivered->second.reached = delivered->second.lowest = {};
+    delivered->second.truncated.clear();
     delivered->second.dropped.clear();
   }
   if (const auto standing = group.standing.find(tp); standing != group.standing.end())

@@ -55,6 +55,11 @@ std::int64_t hand_out(DeliveredPartition& at, const PartitionHistory& partition,
   const std::int64_t again = at.handed_out.insert(begin, end);
   at.out_of_order.add(now, std::clamp<std::int64_t>(at.end() - 1 - begin, 0, range.count));
   std::int64_t& reached = at.reached[range.batch->leader_epoch];
+  if (reached == 0 || begin < reached) {
+    const bool known = at.lowest.contains(range.batch->leader_epoch);
+    std::int64_t& lowest = at.lowest[range.batch->leader_epoch];
+    lowest = known ? std::min(lowest, begin) : begin;
+  }
   reached = std::max(reached, end);
   return again;
 }
@@ -65,10 +70,27 @@ void DeliveredPartition::forget_cut(LeaderEpoch epoch, std::int64_t begin) {
   for (auto& [older, end] : reached) {
     if (older >= epoch) return;
     if (end <= begin) continue;
+    IntervalSet& replaced = truncated[older];
+    replaced.insert(begin, end);
+    each_gap(handed_out, begin, end, [&](std::int64_t from, std::int64_t to) { replaced.erase(from, to); });
     handed_out.erase(begin, end);
     worked.erase(begin, end);
     end = begin;
   }
+}
+
+bool DeliveredPartition::is_replaced(LeaderEpoch epoch, std::int64_t offset) const {
+  for (const auto& [other, first] : lowest)
+    if (other > epoch && first <= offset) return true;
+  return false;
+}
+
+const IntervalSet& DeliveredPartition::received(LeaderEpoch epoch, std::int64_t begin) const {
+  static const IntervalSet kNone;
+  if (is_replaced(epoch, begin)) return truncated.contains(epoch) ? truncated.at(epoch) : kNone;
+  for (const auto& [other, end] : reached)
+    if (other < epoch && end > begin) return kNone;  // the group has other records with these offsets
+  return handed_out;
 }
 
 void DeliveredPartition::take_up(std::int64_t begin, std::int64_t end) {
@@ -157,6 +179,9 @@ bool History::polled(HostIndex member, const PollReturned& returned, Instant now
     at.delivered += range.count;
     if (is_deleted(range))
       deleted.push_back(range.partition);
+    else if (const LeaderEpoch epoch = range.batch->leader_epoch;
+             group->failed_over && at.is_replaced(epoch, range.first.value()))
+      group->redelivered += at.truncated[epoch].insert(range.first.value(), range.first.value() + range.count);
     else
       group->redelivered += hand_out(at, partition(range.partition), range, now);
     group->gap_by_partition[range.partition].answered(0, now);
@@ -264,14 +289,15 @@ void count_act(GroupHistory& group, WorkAct act, TopicPartition tp, std::int64_t
 
 }  // namespace
 
-void History::processed(HostIndex member, TopicPartition tp, Offset first, std::int32_t count, Instant now) {
+void History::processed(HostIndex member, TopicPartition tp, Offset first, std::int32_t count, Instant now,
+                        std::optional<std::int64_t> repeated) {
   GroupHistory* group = group_of(member);
   INVARIANT(group != nullptr, "a consumer belongs to a group");
   group->processed += count;
   DeliveredPartition& at = group->partitions[tp];
   at.processed += count;
   if (was_deleted(at, tp, first)) return;
-  const std::int64_t again = at.worked.insert(first.value(), first.value() + count);
+  const std::int64_t again = repeated ? *repeated : at.worked.insert(first.value(), first.value() + count);
   if (again == 0) return;
   WorkIncident incident;
   incident.first = incident.last = now;

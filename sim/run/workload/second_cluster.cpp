@@ -186,13 +186,19 @@ std::int64_t deliver_from(World& world, HostIndex member, const std::string& gro
     const auto count = static_cast<std::int32_t>(std::min<std::int64_t>(run->count - passed, room - (next - start)));
     const Offset first{run->source() + passed};
     const auto& delivered = world.history.group(group)->partitions;
-    if (const auto known = delivered.find(tp); remote && known != delivered.end())
-      count_redeliveries(known->second.handed_out, resumed, run->duplicate, first.value(), first.value() + count);
+    std::optional<std::int64_t> repeated;
+    if (const auto known = delivered.find(tp); remote && known != delivered.end()) {
+      const LeaderEpoch epoch = run->batch->leader_epoch;
+      const IntervalSet& received = known->second.received(epoch, first.value());
+      count_redeliveries(received, resumed, run->duplicate, first.value(), first.value() + count);
+      if (known->second.is_replaced(epoch, first.value()))
+        repeated = received.count(first.value(), first.value() + count);
+    }
     PollReturned poll;
     poll.records.push_back({tp, first, count, run->skip + passed, run->batch});
     if (world.observer != nullptr) world.observer->polled_second_cluster(world, member, poll);
     world.history.polled(member, poll, world.now());
-    world.history.processed(member, tp, first, count, world.now());
+    world.history.processed(member, tp, first, count, world.now(), repeated);
     next += count;
     world.lag_cache.invalidate(tp, LagCache::kAll);
   }
