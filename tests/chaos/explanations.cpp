@@ -206,7 +206,7 @@ class Properties {
     }
   }
 
-  // Faults that change no metric change no finding, although each one adds samples of the waits.
+  // Faults that change no metric change no finding.
   void harmless_faults_change_nothing(const std::string& text) {
     std::string faulty =
         with_item(with_item(text, "topics", "unrelated: {}"), "producers", "bystander: { topic: unrelated }");

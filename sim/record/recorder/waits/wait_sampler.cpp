@@ -61,7 +61,7 @@ std::size_t WaitSampler::Hash::operator()(const Wait& wait) const {
 
 WaitSampler::WaitSampler(const World& world, const ImpairmentTracker& impairments, const ControlFacts& control,
                          WaitFacts& facts)
-    : facts_{&facts}, reader_{std::make_unique<WaitReader>(world, impairments, control)} {}
+    : facts_{&facts}, impairments_{&impairments}, reader_{std::make_unique<WaitReader>(world, impairments, control)} {}
 
 WaitSampler::~WaitSampler() = default;
 
@@ -90,6 +90,11 @@ void WaitSampler::before(const World& world, Stamp stamp, const Event& event) {
       stamp.at - std::exchange(last_send_, stamp.at) > kLongPause && tick_ > kDistantTick)
     sample_densely(stamp);
   if (event.kind != event_kind::entry || event.target == entry_step::imminent) return;
+  // Extra samples can change which of two similar causes leads, so a fault gets them only after it has caused a wait.
+  // A long sampling interval could miss that wait, so every fault then gets them.
+  if (const std::size_t entry = entry_of(world, event);
+      world.scenario().timeline[entry].verb().fault && !delaying_entries_.contains(entry) && tick_ <= kDistantTick)
+    return;
   sample_densely(stamp);
   // The next sample must not stand for the time before a fault.
   if (last_change_ == stamp.at && last_ < stamp.at) sample(world, stamp);
@@ -101,8 +106,9 @@ void WaitSampler::noted(const World& world, HostIndex origin, const Note& note) 
   const bool rebalances = change != nullptr && (change->state == GroupStateChanged::State::preparing_rebalance ||
                                                 change->state == GroupStateChanged::State::assigning);
   // The waits that follow an election or an assignment are short, so distant samples would miss them.
-  const bool resumes = note.index() == kNoteKind<PartitionChanged> || note.index() == kNoteKind<PartitionsAssigned>;
-  if (rebalances || (resumes && tick_ > kDistantTick)) sample_densely({world.now(), world.scheduler.executing()});
+  const bool resumes = note.index() == kNoteKind<PartitionChanged> ||
+                       (note.index() == kNoteKind<PartitionsAssigned> && tick_ > kDistantTick);
+  if (rebalances || resumes) sample_densely({world.now(), world.scheduler.executing()});
 }
 
 void WaitSampler::finish(const World& world) {
@@ -173,11 +179,17 @@ void WaitSampler::plan_extra(Stamp stamp) {
   next_extra_ = tick < tick_ ? later(stamp.at, jittered(tick, extra_noise_)) : kNever;
 }
 
+void WaitSampler::note_delay_by(const Impairment& fault) {
+  if (fault.entry && delaying_entries_.insert(*fault.entry).second && tick_ <= kDistantTick)
+    sample_densely(facts_->samples.back());
+}
+
 WaitId WaitSampler::intern(const Wait& wait) {
   const auto [entry, added] = ids_.try_emplace(wait, static_cast<WaitId>(facts_->waits.size()));
   if (added) {
     facts_->waits.push_back(wait);
     vertices_.emplace_back();
+    if (wait.kind == WaitKind::impaired) note_delay_by(impairments_->at(static_cast<std::size_t>(wait.impairment)));
   }
   return entry->second;
 }

@@ -5,6 +5,7 @@
 #include <cstdint>
 #include <limits>
 #include <memory>
+#include <set>
 #include <unordered_map>
 #include <utility>
 #include <vector>
@@ -21,10 +22,12 @@ class ImpairmentTracker;
 class WaitReader;
 struct ControlFacts;
 struct Event;
+struct Impairment;
 struct World;
 
-/// Samples are about 20 ms apart, at irregular times. They are closer after a timeline entry acts or a rebalance
-/// begins, and further apart in a run that is long or has many partitions, which bounds their cost and memory.
+/// Samples are about 20 ms apart, at irregular times. They are closer after a change, such as an election, a rebalance
+/// or the first wait for a fault. They are further apart in a run that is long or has many partitions, which bounds
+/// their cost and memory.
 class WaitSampler {
  public:
   /// The tracker and the facts must outlive the sampler.
@@ -54,11 +57,14 @@ class WaitSampler {
   void sample_densely(Stamp stamp);
   void plan_regular(const World& world, Stamp stamp);
   void plan_extra(Stamp stamp);
+  void note_delay_by(const Impairment& fault);
   WaitId intern(const Wait& wait);
   void visit(WaitId id);
   void link(WaitId from, WaitId to);
 
   WaitFacts* facts_;
+  const ImpairmentTracker* impairments_;
+  std::set<std::size_t> delaying_entries_;  // the timeline entries whose fault has caused a sampled wait
   std::unique_ptr<WaitReader> reader_;
   std::unordered_map<Wait, WaitId, Hash> ids_;
   std::vector<Vertex> vertices_;
