@@ -169,21 +169,41 @@ class LossAnalysis {
     return false;
   }
 
-  // The outage that ended the broker's leadership. A fault changes nothing if the broker has not led since its last
-  // process ended.
+  // The last time, up to the election of the successor, at which the controller took the leadership from the broker.
+  Instant leadership_end(Instant elected) const {
+    const BrokerId id = analyzer_.index.host_fact(ack_.broker).broker;
+    Instant end = elected;
+    for (const PartitionFact& fact : analyzer_.index.partition_facts(tp_).changes)
+      if (fact.stamp.at <= elected && fact.change.before.leader == id && fact.change.after.leader != id)
+        end = fact.stamp.at;
+    return end;
+  }
+
+  // Whether an earlier outage stops the replication and ends the leadership at `end`, even without a fault that begins
+  // at `begin`. A controlled shutdown does not count, because the later fault can prevent the leader change.
+  bool ends_leadership_alone(const Impairment& earlier, Instant begin, Instant end) const {
+    if (earlier.kind == ImpairmentKind::shut_down) return false;
+    if (ends_process(earlier.kind)) return !began_term(earlier.begin.at, begin);
+    const auto is_cut_off = [&](HostIndex host) {
+      return earlier.kind == ImpairmentKind::frozen || host == ack_.broker ||
+             std::binary_search(earlier.links.begin(), earlier.links.end(), std::pair{ack_.broker, host});
+    };
+    const std::vector<HostIndex>& servers = analyzer_.index.control().servers;
+    return earlier.end.at >= end && is_cut_off(batch_.successor->broker) && servers != std::vector{ack_.broker} &&
+           std::all_of(servers.begin(), servers.end(), is_cut_off);
+  }
+
+  // The outage that ended the broker's leadership, or else the last one before the election of the successor.
   ImpairmentId leader_outage(Instant elected) const {
-    const Instant from = std::min(acked_, elected);
-    ImpairmentId outage = analyzer_.index.outage_of(ack_.broker, from, elected);
-    while (outage) {
+    const Instant end = leadership_end(elected), from = std::min(acked_, end);
+    ImpairmentId outage = analyzer_.index.outage_of(ack_.broker, from, end);
+    if (!outage) return analyzer_.index.outage_of(ack_.broker, from, elected);
+    for (;;) {
       const Instant begin = analyzer_.facts.impairments[*outage].begin.at;
       const ImpairmentId earlier = analyzer_.index.outage_of(ack_.broker, from, begin - 1ns);
-      if (!earlier) break;
-      const Impairment& fault = analyzer_.facts.impairments[*earlier];
-      if (!ends_process(fault.kind) || fault.kind == ImpairmentKind::shut_down || began_term(fault.begin.at, begin))
-        break;
+      if (!earlier || !ends_leadership_alone(analyzer_.facts.impairments[*earlier], begin, end)) return outage;
       outage = earlier;
     }
-    return outage;
   }
 
   Explanation explain_reused_sequence() {
@@ -233,12 +253,9 @@ class LossAnalysis {
   // Whether this replica was fenced while the partition had no leader and allowed an unclean election. If an unfenced
   // replica does not win that election, it is in a controlled shutdown, with or without the fault.
   bool missed_unclean_election(const LogLoss& copy) const {
-    const auto& topics = analyzer_.index.view.metadata().topics;
-    const auto topic = topics.find(tp_.topic);
-    if (topic == topics.end() || !topic->second.unclean_leader_election_enable) return false;
     for (const PartitionFact& fact : analyzer_.index.partition_facts(tp_).changes)
       if (copy.stamp < fact.stamp && fact.change.after.leader_epoch <= batch_.successor->epoch &&
-          !fact.change.before.leader.known() && was_fenced(copy.broker, fact.stamp))
+          fact.allows_unclean_election && !fact.change.before.leader.known() && was_fenced(copy.broker, fact.stamp))
         return true;
     return false;
   }
@@ -370,8 +387,7 @@ class LossAnalysis {
   Instant elected_at() const {
     Instant earliest = acked_;
     for (const LogLoss* copy : batch_.copies)
-      if (copy->broker == ack_.broker && copy->broker == batch_.successor->broker && copy->impairment)
-        earliest = std::max(earliest, copy->stamp.at);
+      if (copy->broker == batch_.successor->broker && copy->impairment) earliest = std::max(earliest, copy->stamp.at);
     for (const PartitionFact& fact : analyzer_.index.partition_facts(tp_).changes)
       if (fact.change.after.leader_epoch == batch_.successor->epoch)
         return fact.stamp.at >= earliest ? fact.stamp.at : kNever;

@@ -101,7 +101,7 @@ class EffectAnalysis {
     } else if (affected.fault) {
       finding.stamp = analyzer_.facts.impairments[*affected.fault].begin;
     }
-    finding.explanation = duplicated ? explain_duplicates(affected) : explain_missing(affected);
+    finding.explanation = duplicated ? explain_duplicates(affected) : explain_missing(affected, finding.stamp);
     analyzer_.cite(finding.explanation, affected.fault);
     analyzer_.add(std::move(finding));
     return figures;
@@ -138,7 +138,8 @@ class EffectAnalysis {
     return explanation;
   }
 
-  Explanation explain_missing(const AffectedRanges& affected) const {
+  // Advances `since` to the time at which the output was lost or its send failed.
+  Explanation explain_missing(const AffectedRanges& affected, Stamp& since) const {
     const AffectedInputs& inputs = affected.ranges.front();
     if (!inputs.by) {
       for (const SymptomKind kind : {SymptomKind::skipped, SymptomKind::passed})
@@ -161,7 +162,10 @@ class EffectAnalysis {
       return explanation;
     }
     for (const SymptomKind kind : {SymptomKind::lost, SymptomKind::failed})
-      if (const Finding* output = related(kind, inputs, false)) return output->explanation;
+      if (const Finding* output = related(kind, inputs, false)) {
+        since = std::max(since, output->stamp);
+        return output->explanation;
+      }
     return {};
   }
 

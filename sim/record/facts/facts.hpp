@@ -156,6 +156,7 @@ struct PartitionFact {
   BrokerId joined{};        // a follower that the change adds to the ISR
   Offset joined_log_end{};  // of that follower then
   std::int32_t min_isr = 0;  // the effective min.insync.replicas; 0 without a running leader
+  bool allows_unclean_election = false;  // unclean.leader.election.enable of the topic at that time
 };
 
 /// A broker began to act as leader. The leaders at time 0 have a term too.

@@ -93,12 +93,15 @@ ImpairmentId Recording::cause_of_reset(HostIndex client, HostIndex broker) const
 ImpairmentId Recording::missing_follower(TopicPartition tp, HostIndex leader, Instant since) const {
   const PartitionRegistration* registration = view().metadata().partition(tp);
   if (registration == nullptr) return std::nullopt;
+  ImpairmentId shutdown;  // such a follower can still be fetching, so any other fault goes first
   for (const BrokerId follower : registration->isr)
     if (const ImpairmentId fault = impairments_.between(host_of(follower), leader, since);
         host_of(follower) != leader && fault && facts_.impairments[*fault].host != leader &&
-        blocks_replica_fetches(world().scenario(), facts_.impairments[*fault]))
-      return fault;
-  return std::nullopt;
+        blocks_replica_fetches(world().scenario(), facts_.impairments[*fault])) {
+      if (facts_.impairments[*fault].kind != ImpairmentKind::shut_down) return fault;
+      if (!shutdown) shutdown = fault;
+    }
+  return shutdown;
 }
 
 ImpairmentId Recording::offline_disk(HostIndex broker, Instant since) const {
@@ -123,9 +126,11 @@ void Recording::on(HostIndex origin, const BatchError& note) {
   if (unanswered)
     attempt.impairment =
         disconnected ? loss->second.impairment : impairments_.between(origin, attempt.broker, attempt.sent.at);
-  // A request also times out while the leader waits for a follower.
+  // A request also times out while the leader waits for a follower. A leader that shuts down answers until it
+  // closes its connections, so it causes no timeout itself.
   const bool is_cut =
-      attempt.impairment && blocks_messages(facts_.impairments[*attempt.impairment].kind) &&
+      attempt.impairment && facts_.impairments[*attempt.impairment].kind != ImpairmentKind::shut_down &&
+      blocks_messages(facts_.impairments[*attempt.impairment].kind) &&
       facts_.impairments[*attempt.impairment].end.at > attempt.sent.at + (now_.at - attempt.sent.at) / 2;
   // A later fault changes nothing if the follower is missing from before it until the timeout.
   const auto makes_cut_irrelevant = [&](const Impairment& of_follower) {

@@ -52,6 +52,9 @@ void Recording::on(HostIndex /*origin*/, const PartitionChanged& note) {
   if (state == nullptr) return;
   PartitionFact& fact = state->facts->changes.emplace_back(PartitionFact{now_, note});
   if (note.before.replicas.empty()) return;
+  const auto& topics = view().metadata().topics;
+  if (const auto topic = topics.find(note.partition.topic); topic != topics.end())
+    fact.allows_unclean_election = topic->second.unclean_leader_election_enable;
   if (note.after.leader.known())
     if (const core::Partition* leader = view().replica(note.partition, note.after.leader))
       fact.min_isr = leader->effective_min_isr();

@@ -47,6 +47,11 @@ ImpairmentId fault_behind(const UnreadBatch& batch, const Facts& facts, const Im
                           const SecurityState* security) {
   ImpairmentId id = impairments.between(batch.producer, batch.broker, batch.sent);
   if (!id) return id;
+  // A degraded link has only delayed a batch that an outage of the broker discards.
+  if (const Impairment& link = impairments.at(*id); !link.links.empty() && !blocks_messages(link.kind))
+    if (const ImpairmentId outage = impairments.process_outage(batch.broker, batch.sent);
+        outage && ends_process(impairments.at(*outage).kind))
+      id = outage;
   const Impairment& candidate = impairments.at(*id);
   // The end of the broker's process also discards the batches that another fault has only held up.
   const bool discards = candidate.host == batch.broker && ends_process(candidate.kind);
