@@ -158,11 +158,12 @@ void verbs::Reassign::read(ActionReader& in) {
     in.section.error("reassign", "'reassign' needs 'to: [BROKERS]' or 'throttle', or else 'cancel: true'");
   std::vector<const Node*> brokers;
   if (!in.section.read("to", brokers)) return;
+  const Field* gets = in.section.field("gets");  // null also if its value is malformed
   for (const Node* node : brokers) {
     const auto id = read_integer(node->text);
     // The controller rejects an unknown broker, and the entry may expect that.
-    const bool rejected = in.section.wrote("gets") && id.ok() && id.value >= 1 && id.value < kFirstZooKeeperId &&
-                          in.section.field("gets")->value.text == "INVALID_REPLICA_ASSIGNMENT" && !throttle;
+    const bool rejected = gets != nullptr && id.ok() && id.value >= 1 && id.value < kFirstZooKeeperId &&
+                          gets->value.text == "INVALID_REPLICA_ASSIGNMENT" && !throttle;
     replicas.push_back(rejected ? static_cast<int>(id.value) : read_broker_id(in.context, node->text, node->place));
   }
 }
