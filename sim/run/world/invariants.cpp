@@ -57,7 +57,7 @@ void Invariants::data_lost(TopicPartition tp, HostIndex who) {
   excuse(tp, Excuse::data_loss);
   LeaderEpoch led;
   for (auto at = leaders_.lower_bound({tp, LeaderEpoch{}}); at != leaders_.end() && at->first.first == tp; ++at)
-    if (at->second == who) led = at->first.second;
+    if (at->second.host == who) led = at->first.second;
   if (led.known()) written_twice_.insert({tp, led});
 }
 
@@ -110,14 +110,19 @@ void Invariants::committed_on(const World& world, TopicPartition tp, const Parti
 }
 
 void Invariants::on(const World& world, HostIndex who, const BecameLeader& note) {
-  const auto [found, fresh] = leaders_.try_emplace({note.partition, note.epoch}, who);
-  if (found->second != who)
-    breach(world, note.partition, "OneLeader: " + world.hosts[who].name + " leads an epoch that was another's");
-  const auto committed = committed_.find(note.partition);
-  // Who goes by old metadata, as after a long standstill, knows nothing of what later leaders have committed.
-  if (committed == committed_.end() || committed->second.epoch > note.epoch) return;
-  committed_on(world, note.partition, View{world}.metadata().partition(note.partition),
-               {BrokerId{world.hosts[who].node}}, committed->second, "CommittedStays");
+  const TopicPartition tp = note.partition;
+  // A broker can apply outdated metadata after a later leader epoch has begun. It need not have what the later leader
+  // has committed since, even if those records are from an earlier epoch.
+  Committed inherited;
+  if (const auto later = leaders_.upper_bound({tp, note.epoch}); later != leaders_.end() && later->first.first == tp)
+    inherited = later->second.inherited;
+  else if (const auto committed = committed_.find(tp); committed != committed_.end())
+    inherited = committed->second;
+  const Leader& leader = leaders_.try_emplace({tp, note.epoch}, Leader{who, inherited}).first->second;
+  if (leader.host != who)
+    breach(world, tp, "OneLeader: " + world.hosts[who].name + " leads an epoch that was another's");
+  committed_on(world, tp, View{world}.metadata().partition(tp), {BrokerId{world.hosts[who].node}}, inherited,
+               "CommittedStays");
 }
 
 void Invariants::on(const World& world, HostIndex who, const HighWatermarkMoved& note) {

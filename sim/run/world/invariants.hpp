@@ -104,8 +104,14 @@ class Invariants {
     friend bool operator==(const Mark&, const Mark&) = default;
     FIELDS(epoch, high_watermark)
   };
+  struct Leader {
+    HostIndex host;
+    Committed inherited;  ///< What was committed before this leader epoch, or any later one, began on its leader.
+    friend bool operator==(const Leader&, const Leader&) = default;
+    FIELDS(host, inherited)
+  };
   QuorumInvariants quorum_;
-  std::map<std::pair<TopicPartition, LeaderEpoch>, HostIndex> leaders_;  // who led each epoch
+  std::map<std::pair<TopicPartition, LeaderEpoch>, Leader> leaders_;     // who led each epoch
   DenseMap<HostIndex, PartitionMap<Mark>> marks_;                        // a leader's high watermark in its epoch
   PartitionMap<Committed> committed_;                                    // the furthest any leader has got
   IdMap<TopicPartition, Excuse> excused_;

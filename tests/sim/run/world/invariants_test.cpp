@@ -146,6 +146,12 @@ const std::vector<Breakage> kBreakages = {
        log_of(w, 2).truncate_to(Offset{10});
        return breach(w, 2, BecameLeader{kT0, LeaderEpoch{7}, Offset{10}});
      }},
+    {"CommittedStays: broker 2 is in sync and lacks offset",  // also if it applies its election late
+     [](World& w) {
+       if (breach(w, 1, BecameLeader{kT0, LeaderEpoch{8}, log_of(w, 1).log_end()}) != "nothing") return std::string{};
+       log_of(w, 2).truncate_to(Offset{10});
+       return breach(w, 2, BecameLeader{kT0, LeaderEpoch{7}, Offset{10}});
+     }},
     {"CommittedStays: broker 1 commits a log without what was committed before",
      [](World& w) {
        const Offset end = log_of(w, 1).log_end();
