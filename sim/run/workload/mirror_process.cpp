@@ -138,11 +138,20 @@ void run_mirror_timers(World& world) {
     for (const std::string& group : spec.groups) emit_checkpoints(world, group);
 }
 
+// The replica of the last fetch, or null.
+const core::Partition* last_source(const World& world, TopicPartition tp) {
+  const auto partition = world.mirror->partitions.find(tp);
+  if (partition == world.mirror->partitions.end() || !partition->second.leader) return nullptr;
+  return View{world}.replica(tp, BrokerId{world.hosts[*partition->second.leader].node});
+}
+
 }  // namespace
 
 const core::Partition* reachable_leader(const World& world, TopicPartition tp) {
   const View view{world};
   const core::Partition* leader = view.leader_replica(tp);
+  // A consumer gets its metadata from the brokers, so an election has no effect on it until they apply the result.
+  if (leader == nullptr || !leader->is_leader()) leader = last_source(world, tp);
   if (leader == nullptr || !leader->is_leader()) return nullptr;
   const Host& broker = *view.broker_host(leader->self());
   return reaches(world, broker) && broker.broker()->accepts_clients() ? leader : nullptr;
