@@ -206,6 +206,16 @@ class LossAnalysis {
     }
   }
 
+  // The outage during which the broker missed the election. A controlled shutdown waits for the controller, so it is no
+  // cause if an earlier outage was still in force.
+  ImpairmentId former_leader_outage(Instant elected) const {
+    const ImpairmentId outage = analyzer_.index.outage_of(ack_.broker, elected - 1ns, acked_);
+    if (!outage || analyzer_.facts.impairments[*outage].kind != ImpairmentKind::shut_down) return outage;
+    const Instant begin = analyzer_.facts.impairments[*outage].begin.at;
+    const ImpairmentId earlier = analyzer_.index.outage_of(ack_.broker, elected - 1ns, begin - 1ns);
+    return earlier ? earlier : outage;
+  }
+
   Explanation explain_reused_sequence() {
     explanation_.cause = Cause::sequence_reused;
     Analyzer::cite(explanation_, {"loss.reused-sequence"}, batch_.mistaken->stamp);
@@ -328,7 +338,7 @@ class LossAnalysis {
                                     {{"broker", broker()},
                                      {"leader", analyzer_.index.name(successor.broker)},
                                      {"at", elected <= acked_ ? elected : kNever}}});
-      return analyzer_.cite(explanation_, analyzer_.index.outage_of(ack_.broker, elected - 1ns, acked_));
+      return analyzer_.cite(explanation_, former_leader_outage(elected));
     }
     analyzer_.cite(explanation_, leader_outage(elected));
     if (election != nullptr && election->change.unclean) {
