@@ -165,7 +165,7 @@ void add_administration(Draft& draft, Draws& draws) {
 
 // The added broker has no replica if it leaves before a reassignment or a new partition could give it one.
 void add_removed_broker(Draft& draft, Draws&) {
-  if (draft.contains("add_broker") || draft.contains("racks")) return;
+  if (draft.contains("add_broker") || draft.contains("racks") || draft.contains("create_topic")) return;
   draft.add_script(0, {"add_broker: 50", "wait: 300ms", "remove_broker: 50"});
 }
 
