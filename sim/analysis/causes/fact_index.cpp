@@ -67,6 +67,13 @@ const PartitionRegistration* FactIndex::registration(TopicPartition tp, Instant 
   return next->change.before.replicas.empty() ? nullptr : &next->change.before;
 }
 
+const PartitionRegistration* FactIndex::served_registration(TopicPartition tp, Instant at) const {
+  const PartitionRegistration* committed = registration(tp, at);
+  const OutdatedMetadata* outdated = committed == nullptr ? nullptr : outdated_at(facts.outdated_metadata, at);
+  const PartitionRegistration* served = outdated == nullptr ? nullptr : outdated->image.partition(tp);
+  return served != nullptr ? served : committed;
+}
+
 // A frozen process acts on the request to shut down only after it has resumed.
 bool FactIndex::is_deferred(const Impairment& fault, Instant at) const {
   if (fault.kind != ImpairmentKind::shut_down) return false;

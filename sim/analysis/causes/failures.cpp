@@ -210,7 +210,7 @@ class FailureAnalysis {
     if (client.kind != HostFact::Kind::consumer) return;
     const TopicPartition tp = analyzer_.facts.groups[static_cast<std::size_t>(client.spec)].offsets_partition;
     const Instant at = failure_.stamp.at;
-    const PartitionRegistration* partition = analyzer_.index.registration(tp, at);
+    const PartitionRegistration* partition = analyzer_.index.served_registration(tp, at);
     if (partition == nullptr) return;
     const bool has_leader = partition->leader.known();
     for (const BrokerId broker : has_leader ? partition->isr : partition->replicas) {
@@ -239,7 +239,7 @@ class FailureAnalysis {
       const auto has_broker = [&](const std::vector<BrokerId>& ids) {
         return std::count(ids.begin(), ids.end(), broker) > 0;
       };
-      const PartitionRegistration* before = analyzer_.index.registration(tp, fault.begin.at);
+      const PartitionRegistration* before = analyzer_.index.served_registration(tp, fault.begin.at);
       if ((fault.kind != ImpairmentKind::disk_failed && fault.kind != ImpairmentKind::disk_full) ||
           fault.begin.at > failure_.stamp.at || fault.end.at < failure_.since || before == nullptr ||
           !has_broker(before->isr) || has_broker(partition.isr) || before->leader != partition.leader)

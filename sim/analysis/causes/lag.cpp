@@ -209,6 +209,7 @@ bool blame_missing_coordinator(const Analyzer& analyzer, const GroupFacts& group
     if (fact.stamp.at <= at && fact.change.after.leader != fact.change.before.leader)
       offline = fact.change.after.leader.known() ? nullptr : &fact;
   if (offline == nullptr || at - offline->stamp.at < kTwoCommitIntervals) return false;
+  if (outdated_at(analyzer.facts.outdated_metadata, at - kTwoCommitIntervals) != nullptr) return false;
   explanation.cause = Cause::coordinator_unavailable;
   Analyzer::cite(explanation, {"reason.no-coordinator", {{"partition", analyzer.index.name(group.offsets_partition)}}},
                  offline->stamp);

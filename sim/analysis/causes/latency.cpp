@@ -287,7 +287,7 @@ void cite_sticky_skew(const Analyzer& analyzer, HostIndex producer, Explanation&
   const ProducerHistory& history = *analyzer.index.view.history().producer(producer);
   const std::int64_t partitions = std::ssize(history.by_partition);
   for (const auto& [tp, counts] : history.by_partition) {
-    const PartitionRegistration* partition = analyzer.index.registration(tp, fault.begin.at);
+    const PartitionRegistration* partition = analyzer.index.served_registration(tp, fault.begin.at);
     if (blocks_messages(fault.kind) || partition == nullptr || !partition->leader.known() ||
         analyzer.index.host_of(partition->leader) != fault.host ||
         2 * counts.acked * partitions < 3 * history.counts.acked)

@@ -1,10 +1,8 @@
 #include "sim/analysis/causes/share_groups.hpp"
 
 #include <algorithm>
+#include <utility>
 
-#include "core/broker/share/share_views.hpp"
-#include "core/protocol/metadata_records.hpp"
-#include "core/protocol/topic_settings.hpp"
 #include "sim/analysis/causes/operations/quotas.hpp"
 #include "sim/analysis/causes/slow_records.hpp"
 #include "sim/record/recorder/activity.hpp"
@@ -65,25 +63,23 @@ void cite_leader_change(const FactIndex& index, Explanation& explanation, Instan
              index.outage_of(index.host_of(lost->change.before.leader), lost->stamp.at - 1ns, lost->stamp.at));
 }
 
-// Whether the group's state of this partition had no leader or too few in-sync replicas, so that no acknowledgement
-// could be stored.
-bool cannot_store_state(const FactIndex& index, const GroupSpec& group, TopicPartition tp, Instant at) {
-  const Catalogue& names = index.view.names();
-  const MetadataImage& metadata = index.view.metadata();
-  const std::int32_t count = metadata.partition_count(names.share_state_topic);
-  if (count == 0) return false;
-  const std::int32_t number = core::share_state_partition(group.name, names.topic(tp.topic), tp.partition, count);
-  const PartitionRegistration* state = index.registration({names.share_state_topic, number}, at);
-  if (state == nullptr) return false;
-  const TopicConfig config =
-      on_broker(metadata.topics.at(names.share_state_topic), index.view.scenario().cluster.config);
-  return !state->leader.known() ||
-         std::ssize(state->isr) < std::min<std::int64_t>(config.min_insync_replicas, std::ssize(state->replicas));
+// The wait of a member's group for __share_group_state, if it lasted from `from` to `to` in this partition.
+const Wait* state_wait(const FactIndex& index, HostIndex member, TopicPartition tp, Instant from, Instant to) {
+  const WaitFacts& graph = index.facts.waits;
+  for (const WaitEdge& edge : graph.edges) {
+    const Wait& wait = graph.waits[edge.to];
+    if (wait.kind != WaitKind::share_state || graph.waits[edge.from].partition != tp ||
+        std::cmp_not_equal(wait.group, index.view.consumer_driver(member)->group))
+      continue;
+    for (const SampleRange& range : edge.samples)
+      if (graph.samples[range.first].at <= from && graph.samples[range.end - 1].at >= to) return &wait;
+  }
+  return nullptr;
 }
 
 // Cites what kept a member from acknowledging its records before their lock expired.
-void cite_lock_holder(const FactIndex& index, const GroupSpec& group, Explanation& explanation,
-                      const ShareIncident& incident, HostIndex member, Duration lock) {
+void cite_lock_holder(const FactIndex& index, Explanation& explanation, const ShareIncident& incident, HostIndex member,
+                      Duration lock) {
   const Instant at = incident.first.at, from = at - lock, just_before = at - 1s;
   const std::size_t known = explanation.reasons.size();
   // A fault is no cause if the member's work outlasts the lock anyway.
@@ -92,10 +88,8 @@ void cite_lock_holder(const FactIndex& index, const GroupSpec& group, Explanatio
   const auto cite_if_in_force = [&](ImpairmentId id) {
     if (!id || outlasts) return;
     const Impairment& fault = index.facts.impairments[*id];
-    // The acknowledgement was already impossible when the fault began, and still was just before the lock expired.
-    if (fault.begin.at > from && cannot_store_state(index, group, explanation.partition, fault.begin.at) &&
-        cannot_store_state(index, group, explanation.partition, just_before))
-      return;
+    // It is also no cause if the broker could not have stored an acknowledgement since the fault began.
+    if (state_wait(index, member, explanation.partition, fault.begin.at, just_before) != nullptr) return;
     if (fault.end.at >= just_before || 2 * (fault.end.at - std::max(fault.begin.at, from)) >= lock)
       cite_fault(index, explanation, id);
   };
@@ -110,6 +104,9 @@ void cite_lock_holder(const FactIndex& index, const GroupSpec& group, Explanatio
   if (explanation.reasons.size() == known && per_record > Duration{} && incident.offsets.size() > lock / per_record)
     Analyzer::cite(explanation,
                    {"reason.share.too-many-records", {{"member", index.name(member)}, {"time", per_record}}});
+  if (explanation.reasons.size() == known)
+    if (const Wait* wait = state_wait(index, member, explanation.partition, at - lock / 2, just_before))
+      Analyzer::cite(explanation, index.describe(*wait));
   const Wait* throttle = throttle_between(index, member, incident.first.host, from, at);
   if (throttle == nullptr) return;
   if (explanation.reasons.size() == known) explanation.cause = Cause::quota_exceeded;
@@ -314,7 +311,7 @@ Explanation explain_incident(const FactIndex& index, const GroupSpec& group, Top
     return explanation;
   }
   if (cause == ShareCause::lock_expired)
-    cite_lock_holder(index, group, explanation, incident, *member, lock);
+    cite_lock_holder(index, explanation, incident, *member, lock);
   else
     cite_fault(index, explanation, index.outage_of(*member, at - 1s, at));
   return explanation;

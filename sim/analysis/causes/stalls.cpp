@@ -141,11 +141,14 @@ void cite_unwritable_partition(const Analyzer& analyzer, const OutageWindow& win
   };
   const std::vector<PartitionFact>& changes = analyzer.index.partition_facts(window.partition).changes;
   for (std::size_t i = 0; i < changes.size() && changes[i].stamp.at < window.end;) {
-    const Stamp begin = changes[i].stamp;
+    Stamp begin = changes[i].stamp;
+    // The change has no effect while the brokers serve clients without it.
+    while (const OutdatedMetadata* outdated = outdated_at(analyzer.facts.outdated_metadata, begin.at))
+      begin.at = outdated->to;
     const Message state = state_after(changes[i]);
     while (i < changes.size() && state_after(changes[i]) == state) ++i;
     const Instant end = i < changes.size() ? changes[i].stamp.at : analyzer.facts.end.at;
-    if (!state ||
+    if (!state || begin.at >= end ||
         std::min(end, window.end) - std::max(begin.at, window.begin) < std::min<Duration>(1s, window.length() / 10) ||
         analyzer.index.topic_deletion(window.partition, end - 1ns))
       continue;

@@ -123,7 +123,8 @@ std::vector<TopicPartition> partitions_in(In in) {
   return candidates;
 }
 
-// Whether the test holds for the controller's metadata. `as_known` also accepts older metadata that a broker can have.
+// Whether the test holds for the metadata by which clients were served. `as_known` accepts any metadata that a broker
+// can have.
 template <class Test>
 bool registered(In in, bool as_known, const Test& test) {
   std::vector<TopicPartition> partitions = partitions_in(in);
@@ -131,6 +132,9 @@ bool registered(In in, bool as_known, const Test& test) {
     for (const auto& [tp, facts] : in.run.facts.partitions) partitions.push_back(tp);
   return any(partitions, [&](TopicPartition tp) {
     if (!in.run.facts.partitions.contains(tp)) return true;  // the facts omit most partitions of internal topics
+    if (const OutdatedMetadata* outdated = outdated_at(in.run.facts.outdated_metadata, in.at);
+        outdated != nullptr && !as_known)
+      if (const PartitionRegistration* served = outdated->image.partition(tp)) return test(*served);
     return any(in.run.registrations(tp, as_known ? in.run.metadata_known_at(in.at) : in.at, in.at),
                [&](const PartitionRegistration* state) {
                  return state == nullptr ? in.run.view.metadata().incarnations.of(tp.topic) > 0 : test(*state);

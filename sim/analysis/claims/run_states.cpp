@@ -25,6 +25,7 @@ RunStates::RunStates(const View& run_view, const Facts& recorded, const Result& 
       changes_.insert(changes_.end(), {rebalance.begin.at, rebalance.end.at});
   for (const ControlOutage& outage : facts.control->outages)
     changes_.insert(changes_.end(), {outage.begin().at, outage.end.at});
+  for (const OutdatedMetadata& time : facts.outdated_metadata) changes_.insert(changes_.end(), {time.from, time.to});
   std::sort(changes_.begin(), changes_.end());
   changes_.erase(std::unique(changes_.begin(), changes_.end()), changes_.end());
 }

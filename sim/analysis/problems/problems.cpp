@@ -115,6 +115,11 @@ class ProblemList {
     });
     if (is_time(kind.kind) && !own.empty() && !is_start_up_effect(result_, result_.findings[own.front()]))
       std::erase_if(own, [&](std::size_t index) { return is_start_up_effect(result_, result_.findings[index]); });
+    if (kind.metric == "unread")  // uncommitted offsets explain consumer lag, but no unread record
+      std::erase_if(own, [&](std::size_t index) {
+        const std::vector<Message>& reasons = result_.findings[index].explanation.reasons;
+        return !reasons.empty() && reasons.front().id() == "reason.uncommitted";
+      });
     Problem problem{kind.metric, kind.kind, figure.client, figure.total};
     if (!is_notable(problem, own)) return;
     (is_time(kind.kind) || kind.kind == SymptomKind::lag ? add_episodes : add_record_parts)(result_.findings, own,

@@ -91,7 +91,7 @@ Message leader_condition(const View& view, TopicPartition tp, BrokerId leader) {
   if (!host->up()) return {"state.leader.down"};
   if (host->frozen) return {"state.leader.frozen"};
   if (host->broker() != nullptr && !host->broker()->accepts_clients()) return {"state.leader.starting"};
-  return view.leader_replica(tp) == nullptr ? Message{"state.leader.unaware"} : Message{};
+  return view.replica(tp, leader) == nullptr ? Message{"state.leader.unaware"} : Message{};
 }
 
 // Empty unless a reassignment is in progress.

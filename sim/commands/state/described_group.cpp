@@ -51,7 +51,7 @@ class Describer {
     const std::int32_t count = view_.metadata().partition_count(offsets);
     if (count == 0) return;
     const PartitionRegistration* registration =
-        view_.metadata().partition({offsets, core::GroupCoordinator::partition_for(description_.name, count)});
+        view_.served_partition({offsets, core::GroupCoordinator::partition_for(description_.name, count)});
     if (registration == nullptr || !registration->leader.known()) return;
     description_.coordinator = "broker " + std::to_string(registration->leader.value());
     const Host* host = view_.broker_host(registration->leader);

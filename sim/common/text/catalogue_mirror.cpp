@@ -111,7 +111,7 @@ std::span<const Template> mirror_templates() {
        "the records that were not replicated, unless "
        "the first cluster returns with them."},
       {"rule.mirror-stopped",
-       "The first cluster keeps acknowledging records while MirrorMaker 2 is stopped or disconnected. Consumers in the "
+       "the first cluster keeps acknowledging records while MirrorMaker 2 is stopped or disconnected. Consumers in the "
        "second cluster wait for them. A failover loses "
        "all records since the mirror's last fetch, unless the first cluster returns with them. Monitor the mirror's "
        "lag."},
@@ -130,13 +130,13 @@ std::span<const Template> mirror_templates() {
        "Committed offsets belong to one cluster. Without an offset in the second cluster, a group starts where "
        "auto.offset.reset says."},
       {"rule.failover-to-an-end-of-the-log",
-       "A group that starts at the earliest offset receives all replicated records again. A group that starts at the "
+       "a group that starts at the earliest offset receives all replicated records again. A group that starts at the "
        "latest offset skips the records that it had not received."},
       {"rule.offsets-differ-between-clusters",
        "MirrorMaker 2 keeps the partition of a record, but not its offset. Retention, compaction, transaction markers "
        "and duplicates make the offsets of the two clusters differ."},
       {"rule.backlog-after-failover",
-       "A group receives nothing from the second cluster until it has failed over and has its partitions there. It "
+       "a group receives nothing from the second cluster until it has failed over and has its partitions there. It "
        "must then read all records from its start offset."},
   };
   return kTemplates;

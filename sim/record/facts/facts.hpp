@@ -16,6 +16,7 @@
 #include "core/protocol/decision.hpp"
 #include "core/protocol/notes.hpp"
 #include "sim/record/facts/impairment.hpp"
+#include "sim/record/facts/outdated_metadata.hpp"
 #include "sim/record/facts/waits.hpp"
 
 namespace kafkasim::sim {
@@ -521,6 +522,7 @@ struct Facts {
   std::vector<PartitionWorkFact> partition_work;
   std::vector<RegistrationFact> registrations;
   std::vector<FencingFact> fencings;
+  std::vector<OutdatedMetadata> outdated_metadata;
   /// Topics of clients, and the partitions of internal topics that a group or a transactional id of the scenario uses.
   IdMap<TopicPartition, PartitionFacts> partitions;
   IdMap<HostIndex, ProducerFacts> producers;

@@ -118,6 +118,7 @@ void Recording::before(std::uint64_t number, const Event& event) {
   const Stamp stamp{event.at, number};
   impairments_.before(world(), stamp, event);
   after_event();
+  if (!world().applied_metadata.missed_fencings.empty() || !facts_.outdated_metadata.empty()) follow_served_metadata();
   control_.executing(world(), number, event);
   waits_.before(world(), stamp, event);
   now_ = stamp;

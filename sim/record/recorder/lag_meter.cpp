@@ -24,7 +24,8 @@ void LagMeter::executing(const World& world, std::uint64_t /*number*/, const Eve
   if (event.at == now_) return;
   // Most events change no lag.
   const LagCache& cache = world.lag_cache;
-  if (!cache.changed.empty() || cache.version != version_ || View{world}.metadata().end != cache.metadata_end)
+  if (!cache.changed.empty() || cache.version != version_ ||
+      std::pair{View{world}.metadata().end, View{world}.served_metadata().end} != cache.metadata_end)
     look(world);
   traffic_ = world.phase == Phase::traffic;
   now_ = event.at;

@@ -91,7 +91,7 @@ ImpairmentId Recording::cause_of_reset(HostIndex client, HostIndex broker) const
 }
 
 ImpairmentId Recording::missing_follower(TopicPartition tp, HostIndex leader, Instant since) const {
-  const PartitionRegistration* registration = view().metadata().partition(tp);
+  const PartitionRegistration* registration = view().served_partition(tp);
   if (registration == nullptr) return std::nullopt;
   ImpairmentId shutdown;  // such a follower can still be fetching, so any other fault goes first
   for (const BrokerId follower : registration->isr)

@@ -161,6 +161,16 @@ void Recording::on(HostIndex origin, const ReplicaDeleted& note) {
 
 // No process sees the data that a power loss or `lose_data` destroys, so the logs are compared before and after the
 // event.
+// Reads the state after the event of `now_`.
+void Recording::follow_served_metadata() {
+  std::vector<OutdatedMetadata>& times = facts_.outdated_metadata;
+  const MetadataImage& served = view().served_metadata();
+  const bool is_outdated = &served != &view().metadata(), is_open = !times.empty() && times.back().to == kNever;
+  if (is_open && is_outdated && times.back().image.end == served.end) return;
+  if (is_open) times.back().to = now_.at;
+  if (is_outdated) times.push_back({now_.at, kNever, served});
+}
+
 void Recording::snapshot_logs() {
   for (const auto& [tp, registration] : view().metadata().partitions)
     for (const BrokerId replica : partition(tp) == nullptr ? std::vector<BrokerId>{} : registration.replicas)

@@ -236,6 +236,7 @@ class Recording {
   void record_divergence(TopicPartition tp, BrokerId leader, BrokerId follower, Offset to);
   void check_fetched_records(HostIndex origin, const LogAppended& note);
   void record_final_divergences(TopicPartition tp);
+  void follow_served_metadata();
   void snapshot_logs();
   void compare_logs();
   void add_loss(TopicPartition tp, const LogLoss& loss);

@@ -113,7 +113,7 @@ class FrameCapture {
   // `is_due` says that records wait for this link. Returns null if the client knows no broker.
   LinkFrame* add_link(Kind kind, const Host& client, TopicPartition tp, const PartitionTraffic& traffic, bool is_due) {
     const Host* broker = traffic.broker.known() ? view_.broker_host(traffic.broker) : nullptr;
-    const PartitionRegistration* registration = view_.metadata().partition(tp);
+    const PartitionRegistration* registration = view_.served_partition(tp);
     if (broker == nullptr || registration == nullptr) return nullptr;
     LinkFrame link{kind, tp, client.index, broker->index};
     link.last_records = traffic.records;
@@ -138,7 +138,7 @@ class FrameCapture {
   }
 
   void add_partition(TopicPartition tp) {
-    const PartitionRegistration& registration = *view_.metadata().partition(tp);
+    const PartitionRegistration& registration = *view_.served_partition(tp);
     PartitionFrame partition{tp};
     if (registration.leader.known()) partition.leader = view_.broker_host(registration.leader)->index;
     partition.under_min_isr = std::ssize(registration.isr) < view_.metadata().effective_min_isr(tp.topic);
@@ -242,7 +242,7 @@ class FrameCapture {
                      .redelivered = history.redelivered};
     if (!spec.assign.empty()) group.kind = "manual";
     if (!spec.assign.empty() || progress.kind() == GroupProgress::Kind::failed_over) return group;
-    const PartitionRegistration* offsets = view_.metadata().partition(view_.offsets_partition(id));
+    const PartitionRegistration* offsets = view_.served_partition(view_.offsets_partition(id));
     if (offsets == nullptr || !offsets->leader.known() || view_.coordinator(id) == nullptr) {
       group.state = "no coordinator";
       return group;

@@ -79,7 +79,7 @@ std::optional<std::vector<TopicPartition>> few_partitions(const View& view) {
     if (view.incarnations().of(topic) > 0) return std::nullopt;
     for (const TopicPartition tp : view.partitions(topic)) {
       std::int64_t end = 0;
-      for (const BrokerId id : view.metadata().partition(tp)->replicas)
+      for (const BrokerId id : view.served_partition(tp)->replicas)
         if (const core::Log* log = view.log(tp, id)) end = std::max(end, log->log_end().value());
       offsets += end;
       partitions.push_back(tp);
@@ -194,7 +194,7 @@ void RecordPictures::add_outside(const View& view, TopicPartition tp, PartitionP
 }
 
 PartitionPicture RecordPictures::partition(const View& view, TopicPartition tp) {
-  const PartitionRegistration& registration = *view.metadata().partition(tp);
+  const PartitionRegistration& registration = *view.served_partition(tp);
   PartitionPicture picture;
   picture.name = view.names().name(tp);
   picture.leader = registration.leader.value();

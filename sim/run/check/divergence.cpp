@@ -49,7 +49,7 @@ std::optional<Divergence> compare_replicas(const View& view, TopicPartition tp, 
 
 std::vector<Divergence> divergences(const View& view, TopicPartition tp) {
   std::vector<Divergence> found;
-  const PartitionRegistration* partition = view.metadata().partition(tp);
+  const PartitionRegistration* partition = view.served_partition(tp);
   const core::Partition* leader = partition == nullptr ? nullptr : view.leader_replica(tp);
   if (leader == nullptr) return found;
   for (const BrokerId id : partition->replicas) {

@@ -34,7 +34,7 @@ const Host* coordinator_of(const View& view, const std::string& group) {
   const std::int32_t count = view.metadata().partition_count(offsets);
   if (count == 0) return nullptr;
   const PartitionRegistration* registration =
-      view.metadata().partition({offsets, core::GroupCoordinator::partition_for(group, count)});
+      view.served_partition({offsets, core::GroupCoordinator::partition_for(group, count)});
   return registration == nullptr || !registration->leader.known() ? nullptr : view.broker_host(registration->leader);
 }
 

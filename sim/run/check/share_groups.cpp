@@ -15,7 +15,7 @@ namespace kafkasim::sim {
 namespace {
 
 const core::Broker* running_leader(const View& view, TopicPartition tp) {
-  const PartitionRegistration* registration = view.metadata().partition(tp);
+  const PartitionRegistration* registration = view.served_partition(tp);
   return registration == nullptr || !registration->leader.known() ? nullptr : view.broker(registration->leader);
 }
 

@@ -258,6 +258,10 @@ struct Performer {
       host.disk.deleted(what.partition);
       host.page_cache.deleted(what.partition);
     }
+    if constexpr (std::is_same_v<What, BrokerFencing>)  // in ZooKeeper mode, the controller is a broker
+      if (const std::int64_t end = View{world}.metadata().end;
+          what.fenced && !world.zookeeper && end > world.applied_metadata.end)
+        world.applied_metadata.missed_fencings.emplace_back(what.broker, end);
     invalidate_lag(what);
     if constexpr (std::is_same_v<What, TopicDeleted>) report_deletion(what);
     if constexpr (std::is_same_v<What, ControllerChanged>)

@@ -31,7 +31,7 @@ void follow_records_at_risk(World& world, const Host& host, const LogAppended& n
 // With acks=all, a batch has a single copy only if the leader is alone in the ISR.
 void follow_records_at_risk(World& world, const Host& host, const BatchAcked& note) {
   const View view{world};
-  const PartitionRegistration* state = view.metadata().partition(note.partition);
+  const PartitionRegistration* state = view.served_partition(note.partition);
   if (state == nullptr || state->isr.size() > 1 || state->replicas.size() == 1 || !note.base_offset.known() ||
       !writes_with_acks(host, Acks::all))
     return;

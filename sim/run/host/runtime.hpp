@@ -62,6 +62,7 @@ void call_process(World& world, Host& host, Step&& step) {
       const std::uint64_t before = program.coordinated();
       step(program, turn);
       if (program.coordinated() != before) world.touched |= domain::groups;
+      world.applied_metadata.advance(program.image().end);
     } else if constexpr (std::is_same_v<Process, core::Consumer>) {
       const core::consumer::JoinStep before = program.join_step();
       step(program, turn);

@@ -74,7 +74,7 @@ class LagUpdate {
     for (const TopicPartition tp : progress_.partitions()) cache_.add(number(), tp);
     const TopicPartition offsets = view_.offsets_partition(id_);
     const auto leader_of = [this](TopicPartition tp) {
-      const PartitionRegistration* registration = view_.metadata().partition(tp);
+      const PartitionRegistration* registration = view_.served_partition(tp);
       return registration == nullptr ? BrokerId{} : registration->leader;
     };
     const BrokerId coordinator = leader_of(offsets);
@@ -104,7 +104,7 @@ class LagUpdate {
     // A coordinator writes no note when it is elected after the changes of the replicas, or has loaded its offsets.
     const auto is_unsettled = [&] {
       return coordinator->loading(group_.offsets_partition.partition) ||
-             view_.broker(view_.metadata().partition(group_.offsets_partition)->leader)->changes_replicas();
+             view_.broker(view_.served_partition(group_.offsets_partition)->leader)->changes_replicas();
     };
     group_.commits_changed = coordinator != nullptr && is_unsettled();
     const core::Partition* leader = view_.leader_replica(group_.offsets_partition);
@@ -218,7 +218,7 @@ LagCache& current_lag_cache(const View& view) {
       }
   }
   // A timeline entry can change anything. After its event, the run has invalidated the cache.
-  const std::int64_t end = view.metadata().end;
+  const std::pair end{view.metadata().end, view.served_metadata().end};
   if (std::exchange(cache.metadata_end, end) != end || (cache.in_event && (view.touched() & domain::timeline) != 0))
     cache.invalidate_all();
   return cache;

@@ -34,6 +34,7 @@ void fetch_partition(World& world, TopicPartition tp, MirroredPartition& partiti
   const core::Log& log = leader->log();
   partition.last_fetch = world.now();
   partition.leader = View{world}.broker_host(leader->self())->index;
+  partition.isr = leader->isr();
   // After a truncation of the source, the mirror continues where the logs diverge (KIP-320).
   std::int64_t valid = log.log_end().value();
   if (partition.epoch.known())
@@ -150,7 +151,7 @@ const core::Partition* last_source(const World& world, TopicPartition tp) {
 const core::Partition* reachable_leader(const World& world, TopicPartition tp) {
   const View view{world};
   const core::Partition* leader = view.leader_replica(tp);
-  // A consumer gets its metadata from the brokers, so an election has no effect on it until they apply the result.
+  // A consumer keeps fetching from a former leader that has not learned of the election.
   if (leader == nullptr || !leader->is_leader()) leader = last_source(world, tp);
   if (leader == nullptr || !leader->is_leader()) return nullptr;
   const Host& broker = *view.broker_host(leader->self());

@@ -80,7 +80,7 @@ struct LagCache {
   std::vector<std::pair<std::size_t, std::size_t>> member_of;  // by host: the group, and the member's number from 1
   std::vector<std::size_t> changed;
   std::uint64_t version = 1, reads = 0;
-  std::int64_t metadata_end = -1;
+  std::pair<std::int64_t, std::int64_t> metadata_end{-1, -1};  // of View::metadata() and View::served_metadata()
   bool in_event = true;
   bool records_removed = false;  // a poll can then return fetched records that no longer counted as unread
 

@@ -62,6 +62,7 @@ struct MirroredPartition {
   std::optional<MirrorFetch> in_flight;
   Instant last_fetch = kStart;
   std::optional<HostIndex> leader;  // the broker that served that fetch
+  std::vector<BrokerId> isr;        // as that broker knew it
   std::int64_t duplicates = 0;
   std::int64_t truncated = 0;  // records of `remote` that the source has lost
   IntervalSet skipped;  // source offsets below `replicated` that had no record when the mirror came to them
@@ -71,7 +72,7 @@ struct MirroredPartition {
   std::int64_t last_synced = 0;            // the target offset of its latest regular sync
 
   friend bool operator==(const MirroredPartition&, const MirroredPartition&) = default;
-  FIELDS(remote, local, failed_over, position, saved, replicated, epoch, in_flight, last_fetch, leader, duplicates,
+  FIELDS(remote, local, failed_over, position, saved, replicated, epoch, in_flight, last_fetch, leader, duplicates, isr,
          truncated, skipped, syncs, last_written, last_synced)
 };
 

@@ -48,6 +48,45 @@ const MetadataImage& View::metadata() const {
   return world_->last_metadata;
 }
 
+const MetadataImage& View::served_metadata() const {
+  const AppliedMetadata& applied = world_->applied_metadata;
+  if (applied.missed_fencings.empty()) [[likely]]
+    return metadata();
+  for (const Host& holder : world_->hosts) {
+    if (holder.broker() == nullptr || holder.broker()->image().end != applied.end) continue;
+    const MetadataImage& newest = holder.broker()->image();
+    for (const auto& [id, end] : applied.missed_fencings)
+      if (newest.active(id) && serves_clients(id)) return newest;
+    break;
+  }
+  return metadata();  // also if only stopped brokers had the newest image: they may have begun a later leader epoch
+}
+
+const PartitionRegistration* View::served_partition(TopicPartition tp) const {
+  const PartitionRegistration* committed = metadata().partition(tp);
+  if (committed == nullptr || world_->applied_metadata.missed_fencings.empty()) return committed;
+  const MetadataImage& image = served_metadata();
+  const PartitionRegistration* served = image.partition(tp);
+  return served != nullptr && image.incarnations.of(tp.topic) == incarnations().of(tp.topic) ? served : committed;
+}
+
+bool View::serves_clients(BrokerId id) const {
+  const Host* server = broker_host(id);
+  if (server == nullptr || !server->up() || server->frozen || !server->powered) return false;
+  // A broker takes no requests while the controller rejects its registration, which lasts until the session of its
+  // previous process has expired.
+  if (server->broker() == nullptr || !server->broker()->accepts_clients()) return false;
+  bool has_clients = false;
+  for (std::size_t i = world_->hosts.size(); i-- > 0;) {  // the clients come after the servers
+    const Host& client = world_->hosts[i];
+    if (client.role != Role::producer && client.role != Role::consumer) continue;
+    if (topology().reachable(client.index, server->index) && topology().reachable(server->index, client.index))
+      return true;
+    has_clients = true;
+  }
+  return !has_clients;
+}
+
 const PartitionCounts& View::partition_counts() const {
   const MetadataImage& image = metadata();
   PartitionCounts& counts = world_->partition_counts;
@@ -210,7 +249,7 @@ const core::Log* View::log(TopicPartition tp, BrokerId id) const {
 }
 
 const core::Partition* View::leader_replica(TopicPartition tp) const {
-  const PartitionRegistration* registration = metadata().partition(tp);
+  const PartitionRegistration* registration = served_partition(tp);
   if (registration == nullptr || !registration->leader.known()) return nullptr;
   return replica(tp, registration->leader);
 }
@@ -223,7 +262,7 @@ TopicPartition View::offsets_partition(GroupId group) const {
 }
 
 const core::GroupCoordinator* View::coordinator(GroupId group) const {
-  const PartitionRegistration* registration = metadata().partition(offsets_partition(group));
+  const PartitionRegistration* registration = served_partition(offsets_partition(group));
   if (registration == nullptr || !registration->leader.known()) return nullptr;
   const core::Broker* leader = broker(registration->leader);
   return leader == nullptr ? nullptr : &leader->coordinator();
@@ -234,7 +273,7 @@ const core::TransactionCoordinator* View::coordinator(TransactionalId id) const 
   const std::int32_t count = topic.known() && id.known() ? metadata().partition_count(topic) : 0;
   if (count == 0) return nullptr;
   const std::int32_t number = core::coordinator_partition(names().transactional_id(id), count);
-  const PartitionRegistration* registration = metadata().partition({topic, number});
+  const PartitionRegistration* registration = served_partition({topic, number});
   if (registration == nullptr || !registration->leader.known()) return nullptr;
   const core::Broker* leader = broker(registration->leader);
   return leader == nullptr ? nullptr : &leader->transactions();

@@ -124,10 +124,17 @@ class View {
   const core::Partition* replica(TopicPartition tp, BrokerId id) const;
   /// The replica's log on that broker, running or on its disk; null when it holds none.
   const core::Log* log(TopicPartition tp, BrokerId id) const;
-  /// The replica whose log counts as the partition's: the current leader's; null without a live leader.
+  /// The replica whose log counts as the partition's: the leader's in served_partition(); null without a live leader.
   const core::Partition* leader_replica(TopicPartition tp) const;
   /// The controller's committed truth (the last one known while no controller runs).
   const MetadataImage& metadata() const;
+  /// The metadata by which clients are served. It is metadata(), unless the controller has fenced a broker that still
+  /// serves clients and no broker has learned of that. It is then the newest image of a broker.
+  const MetadataImage& served_metadata() const;
+  /// The partition in served_metadata(), or in metadata() if it is newer than that. Null if it does not exist.
+  const PartitionRegistration* served_partition(TopicPartition tp) const;
+  /// Whether the broker takes requests and some client can reach it. A scenario may have no clients.
+  bool serves_clients(BrokerId id) const;
   /// Counts again only after a change of the metadata, so that a condition can ask after every event.
   const PartitionCounts& partition_counts() const;
   LagCache& lag_cache() const;

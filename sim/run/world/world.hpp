@@ -21,6 +21,7 @@
 #include "sim/run/kernel/random_streams.hpp"
 #include "sim/run/kernel/scheduler.hpp"
 #include "sim/run/net/network.hpp"
+#include "sim/run/world/applied_metadata.hpp"
 #include "sim/run/world/consumer_driver.hpp"
 #include "sim/run/world/costs.hpp"
 #include "sim/run/world/domains.hpp"
@@ -117,6 +118,7 @@ struct World {
   Boxed<Alerts> alerts;                      // empty without alert rules
   std::optional<HostIndex> metadata_holder;  // the running KRaft controller that has the committed truth
   MetadataImage last_metadata;               // the committed truth without such a controller
+  AppliedMetadata applied_metadata;
   std::vector<std::map<RecordSource, IntervalSet>> processed;  // [group]: what one that deduplicates has written down
   SlowRecords slow_records;
   Boxed<StateStores> state_stores;  // empty without a pipeline that has one
@@ -139,7 +141,8 @@ struct World {
   FIELDS(scheduler, rng, network, hosts, zookeeper, producers, consumers, queues, mirror, timeline, history, shares,
          invariants, splits, load, metric_history, alerts, metadata_holder, last_metadata, processed, slow_records,
          phase, touched, quotas, registry, security, state_stores, active_at, skipped, next_incarnation,
-         next_client_node, outside_history, controllers, incarnations, fetches_cross_racks, single_copies)
+         next_client_node, outside_history, controllers, incarnations, fetches_cross_racks, single_copies,
+         applied_metadata)
   NOT_STATE(plan, outside, awaited, outbox, observer, partition_counts, lag_cache)
 };
 

@@ -49,16 +49,16 @@ Explanation explain_unreadable(const Analyzer& analyzer, TopicPartition tp, Inst
   const std::int64_t minimum =
       std::min<std::int64_t>(on_broker(topic->second, index.view.scenario().cluster.config).min_insync_replicas,
                              std::ssize(partition->replicas));
-  const bool too_few = std::ssize(partition->isr) < minimum && index.view.scenario().rules.hw_needs_min_isr;
+  const std::vector<BrokerId>& isr = index.view.mirror()->partitions.at(tp).isr;
+  const bool too_few = std::ssize(isr) < minimum && index.view.scenario().rules.hw_needs_min_isr;
   if (too_few) {
     explanation.cause = Cause::min_isr_not_met;
-    const Wait state{
-        .kind = WaitKind::min_isr, .partition = tp, .limit = minimum, .observed = std::ssize(partition->isr)};
+    const Wait state{.kind = WaitKind::min_isr, .partition = tp, .limit = minimum, .observed = std::ssize(isr)};
     Analyzer::cite(explanation, index.describe(state));
     explanation.lead = explanation.reasons.back().id();
   }
   for (const BrokerId broker : partition->replicas) {
-    const bool in_sync = std::count(partition->isr.begin(), partition->isr.end(), broker) > 0;
+    const bool in_sync = std::count(isr.begin(), isr.end(), broker) > 0;
     const ImpairmentId outage = index.outage_of(index.host_of(broker), at, at);
     if (in_sync == too_few || !outage) continue;
     if (!too_few) explanation.cause = Cause::isr_waits_for_the_slowest;

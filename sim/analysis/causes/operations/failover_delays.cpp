@@ -261,7 +261,7 @@ Explanation FailoverDelays::explain_mirror_wait(const Transfer& transfer) const 
     const Impairment& fault = analyzer_.facts.impairments[*id];
     return (std::min(fault.end.at, to) - std::max(fault.begin.at, from)) * 4 >= to - from;
   };
-  const PartitionRegistration* partition = index.registration(transfer.partition, from);
+  const PartitionRegistration* partition = index.served_registration(transfer.partition, from);
   const bool has_leader = partition != nullptr && partition->leader.known();
   const HostIndex leader = has_leader ? index.host_of(partition->leader) : index.view.mirror()->host;
   const ImpairmentId own = mirror_fault(analyzer_, leader, from, to), source = index.outage_of(leader, from, to);

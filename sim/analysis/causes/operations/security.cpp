@@ -35,7 +35,7 @@ bool blocks_partitions(const FactIndex& index, const Finding& finding, const Acc
              failure.denial->resource.id == tp.topic.value() ||
              index.host_fact(failure.client).kind == HostFact::Kind::consumer;  // its poll() throws
     const PartitionRegistration* partition =
-        tp.partition < 0 ? nullptr : index.registration(tp, std::clamp(finding.to, failure.first, failure.last));
+        tp.partition < 0 ? nullptr : index.served_registration(tp, std::clamp(finding.to, failure.first, failure.last));
     return partition == nullptr || index.host_fact(failure.client).kind == HostFact::Kind::consumer ||
            partition->leader == index.host_fact(failure.server).broker;
   });
@@ -169,7 +169,7 @@ bool replication_explains(const Analyzer& analyzer, const Finding& finding, cons
                                 ? finding.explanation.partition
                                 : finding.partitions.front();
   const PartitionRegistration* partition =
-      tp.topic.known() ? index.registration(tp, std::max(finding.from, failure.first)) : nullptr;
+      tp.topic.known() ? index.served_registration(tp, std::max(finding.from, failure.first)) : nullptr;
   return partition != nullptr && partition->leader == index.host_fact(failure.server).broker &&
          std::find(partition->replicas.begin(), partition->replicas.end(), index.host_fact(failure.client).broker) !=
              partition->replicas.end();
@@ -227,7 +227,7 @@ Instant first_blocked(const FactIndex& index, const Finding& finding, const Acce
   Instant first = kNever;
   for (const TopicPartition tp : finding.partitions) {
     const auto consider = [&](Instant at) {
-      const PartitionRegistration* partition = tp.partition < 0 ? nullptr : index.registration(tp, at);
+      const PartitionRegistration* partition = tp.partition < 0 ? nullptr : index.served_registration(tp, at);
       if (partition == nullptr || partition->leader == index.host_fact(failure.server).broker)
         first = std::min(first, at);
     };

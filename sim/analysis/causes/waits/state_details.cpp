@@ -43,7 +43,7 @@ class StateDetails {
   const GroupFacts& group() const { return analyzer_.facts.groups[static_cast<std::size_t>(wait_.group)]; }
 
   void add_replicas() {
-    const PartitionRegistration* partition = index_.registration(wait_.partition, at_);
+    const PartitionRegistration* partition = index_.served_registration(wait_.partition, at_);
     if (partition == nullptr) return;
     const auto outage_of = [&](BrokerId id) { return index_.outage_of(index_.host_of(id), at_, at_); };
     const auto is_down = [&](BrokerId id) {
@@ -142,7 +142,8 @@ class StateDetails {
   // A reassignment that is in progress on either end of a saturated link.
   void add_reassignment() {
     for (const auto& [tp, partition] : analyzer_.facts.partitions) {
-      const PartitionRegistration* registration = partition.changes.empty() ? nullptr : index_.registration(tp, at_);
+      const PartitionRegistration* registration =
+          partition.changes.empty() ? nullptr : index_.served_registration(tp, at_);
       if (registration == nullptr || registration->adding.empty() || !registration->leader.known()) continue;
       const auto on_link = [&](BrokerId broker) {
         return index_.host_of(broker) == wait_.host || index_.host_of(broker) == wait_.peer;
@@ -238,7 +239,7 @@ Explanation wall_clock_of(const ChainFacts& facts) {
   const FactIndex& index = facts.analyzer.index;
   const std::vector<Impairment>& impairments = index.facts.impairments;
   const PartitionRegistration* partition =
-      index.registration(index.facts.groups[static_cast<std::size_t>(wait.group)].offsets_partition, facts.at);
+      index.served_registration(index.facts.groups[static_cast<std::size_t>(wait.group)].offsets_partition, facts.at);
   if (wait.observed == 0 || partition == nullptr || facts.until - facts.at <= 2 * Duration{wait.limit}) return {};
   const auto broker_of = [&](std::size_t id) { return index.host_fact(impairments[id].host).broker; };
   // Each replica may have been the coordinator, and the time of an assignment outlives a failover.

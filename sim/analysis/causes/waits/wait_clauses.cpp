@@ -46,7 +46,7 @@ Message failed_leader(const Analyzer& analyzer, const Wait& wait, Instant at) {
     if (count > 0) cut.push_back({count == hosts.size() ? every : some, {{"count", count}}});
   };
   std::vector<HostIndex> followers, clients;
-  if (const PartitionRegistration* partition = index.registration(wait.partition, at))
+  if (const PartitionRegistration* partition = index.served_registration(wait.partition, at))
     for (const BrokerId id : partition->replicas)
       if (index.host_of(id) != wait.host) followers.push_back(index.host_of(id));
   for (const HostFact& host : index.facts.hosts)
@@ -59,7 +59,7 @@ Message failed_leader(const Analyzer& analyzer, const Wait& wait, Instant at) {
 // A follower in the leader's ISR. The controller may have removed it already.
 Message awaited_follower(const ChainFacts& facts, const Wait& wait) {
   const FactIndex& index = facts.analyzer.index;
-  const PartitionRegistration* partition = index.registration(wait.partition, facts.at);
+  const PartitionRegistration* partition = index.served_registration(wait.partition, facts.at);
   if (partition != nullptr && !index.partition_facts(wait.partition).changes.empty() &&
       std::count(partition->isr.begin(), partition->isr.end(), index.host_fact(wait.peer).broker) == 0)
     return {"wait.removed-follower", {{"partition", index.name(wait.partition)}, {"peer", index.name(wait.peer)}}};
@@ -171,7 +171,7 @@ std::optional<Span> recorded_span(const Analyzer& analyzer, const WaitChain& cha
   if (wait == nullptr) return std::nullopt;
   const auto holds = [&](Instant time) {
     if (wait->kind == WaitKind::request) return is_link_cut(analyzer.index, wait->host, wait->peer, time);
-    const PartitionRegistration* state = analyzer.index.registration(wait->partition, time);
+    const PartitionRegistration* state = analyzer.index.served_registration(wait->partition, time);
     if (state == nullptr) return false;
     if (!state->leader.known()) return wait->kind == WaitKind::no_leader;
     if (wait->kind == WaitKind::min_isr) return std::ssize(state->isr) == wait->observed;
@@ -184,6 +184,8 @@ std::optional<Span> recorded_span(const Analyzer& analyzer, const WaitChain& cha
     changes.push_back(fact.stamp.at);
   for (const Impairment& fault : analyzer.facts.impairments)
     changes.insert(changes.end(), {fault.begin.at, fault.end.at});
+  for (const OutdatedMetadata& time : analyzer.facts.outdated_metadata)
+    changes.insert(changes.end(), {time.from, time.to});
   std::sort(changes.begin(), changes.end());
   auto end = std::upper_bound(changes.begin(), changes.end(), at), begin = end;
   while (begin != changes.begin() && holds(*std::prev(begin))) --begin;

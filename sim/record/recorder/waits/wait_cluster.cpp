@@ -42,7 +42,7 @@ std::optional<Wait> partition_work_of(const Host& host) {
 }  // namespace
 
 const Host* WaitReader::leader_of(TopicPartition tp) const {
-  const PartitionRegistration* registration = metadata_->partition(tp);
+  const PartitionRegistration* registration = View{*world_}.served_partition(tp);
   return registration == nullptr || !registration->leader.known() ? nullptr : &broker_of(registration->leader);
 }
 
@@ -86,7 +86,7 @@ std::optional<Wait> WaitReader::outage(HostIndex client, TopicPartition tp, bool
                 .partition = tp};
   if (const core::Partition* replica = leading(*leader, tp)) {
     // A leader that cannot reach the controller is about to be fenced, but until then it may well serve.
-    if (!session_cut(*leader)) return std::nullopt;
+    if (!session_cut(*leader) || metadata_->partition(tp)->leader != replica->self()) return std::nullopt;
     const auto is_cut = [&](BrokerId id) {
       return network_partition_between(leader->index, broker_of(id).index).has_value();
     };
