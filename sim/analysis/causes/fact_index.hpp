@@ -40,7 +40,7 @@ class FactIndex {
   const ProducerFacts& producer_facts(HostIndex producer) const;
   /// The partition as the controller knew it at that time. Null if the partition did not exist.
   const PartitionRegistration* registration(TopicPartition tp, Instant at) const;
-  /// The same, but as the brokers knew it if they served clients by older metadata.
+  /// The partition as the brokers knew it if they served clients by older metadata, and otherwise registration().
   const PartitionRegistration* served_registration(TopicPartition tp, Instant at) const;
   /// The deletion of its topic that is the reason why a partition did not exist at that time, or empty. The partition
   /// -1 stands for the topic.
