@@ -38,8 +38,9 @@ void pause_after_rejection(World& world, ProducerDriver& driver, ErrorCode error
 void answered(World& world, ProducerDriver& driver, const RecordRun& run, ErrorCode error, ErrorCode of_batch) {
   const OnSendFailure on_failure = world.scenario().producers[driver.spec].on_failure;
   const ClientKind kind = world.scenario().producers[driver.spec].config.client.kind;
-  if (driver.closed_loop && run.first >= driver.loops_from && !resends(world, driver, error))
-    driver.free_loops += run.count;
+  // A run can begin with records from before the change to await(N). No loop waits for those.
+  if (driver.closed_loop && !resends(world, driver, error))
+    driver.free_loops += std::clamp<std::int64_t>(run.first + run.count - driver.loops_from, 0, run.count);
   if (driver.member)
     for (std::int64_t i = run.first; i < run.first + run.count; ++i) on_forward_result(world, driver, i, error);
   if (error != ErrorCode::NONE && on_failure == OnSendFailure::stop) end_loop(driver);
