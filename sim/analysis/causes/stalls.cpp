@@ -147,7 +147,13 @@ void cite_unwritable_partition(const Analyzer& analyzer, const OutageWindow& win
       begin.at = outdated->to;
     const Message state = state_after(changes[i]);
     while (i < changes.size() && state_after(changes[i]) == state) ++i;
-    const Instant end = i < changes.size() ? changes[i].stamp.at : analyzer.facts.end.at;
+    Instant end = i < changes.size() ? changes[i].stamp.at : analyzer.facts.end.at;
+    // A broker can resume serving clients before it learns that it has lost this partition.
+    for (const OutdatedMetadata& outdated : analyzer.facts.outdated_metadata) {
+      if (outdated.from <= begin.at || outdated.from >= end || state.id() != "wait.no_leader") continue;
+      const PartitionRegistration* served = outdated.image.partition(window.partition);
+      if (served != nullptr && served->leader.known()) end = outdated.from;
+    }
     if (!state || begin.at >= end ||
         std::min(end, window.end) - std::max(begin.at, window.begin) < std::min<Duration>(1s, window.length() / 10) ||
         analyzer.index.topic_deletion(window.partition, end - 1ns))
