@@ -16,6 +16,7 @@
 
 namespace kafkasim {
 struct MetadataImage;
+struct PartitionRegistration;
 class TopicIncarnations;
 namespace core {
 class Broker;
