@@ -279,7 +279,6 @@ void drive_manual(World& world, ProducerDriver& driver) {
 void end_traffic(World& world, ProducerDriver& driver) {
   if (can_send(world, driver)) hand_over_due(world, driver, world.now() - Duration{1});
   stop_sending(world, driver);
-  if (driver.transaction.stands_until != kNever) driver.transaction.stands_until = world.now();
   if (driver.transaction.open) wake_producer(world, driver, world.now());  // its loop ends with that of its transaction
 }
 

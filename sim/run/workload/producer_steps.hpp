@@ -41,6 +41,9 @@ void initialize(World& world, ProducerDriver& driver);
 /// How many records the loop can hand over before it begins or ends a transaction; 0: it does so now.
 /// `next`: when the next one is due.
 std::int64_t records_left_in_transaction(World& world, ProducerDriver& driver, Instant next);
+/// When the application stops hanging in its transaction, or kNever if it does not hang. After the traffic, the hang
+/// ends once the producer has sent its records: an earlier abort would fail them.
+Instant end_of_hang(const World& world, const ProducerDriver& driver);
 /// It has stood still in a transaction for long enough.
 void resume_after_hang(World& world, ProducerDriver& driver);
 /// Its transaction is full or old enough, has an error, or is the last one.

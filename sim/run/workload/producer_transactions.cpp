@@ -83,8 +83,18 @@ void end_transaction_if_due(World& world, ProducerDriver& driver) {
                 {abort ? ProducerMethod::abort_transaction : ProducerMethod::commit_transaction, std::nullopt});
 }
 
+Instant end_of_hang(const World& world, const ProducerDriver& driver) {
+  const Instant planned = driver.transaction.stands_until;
+  if (planned == kNever || world.phase == Phase::traffic) return planned;
+  const core::Producer* producer = world.hosts[driver.host].producer();
+  if (producer == nullptr) return planned;
+  bool has_unsent = producer->unsent_records() > 0;  // this includes retries, but not the queues of librdkafka
+  producer->each_unsent([&](TopicPartition, const RecordRun&) { has_unsent = true; });
+  return has_unsent ? planned : world.now();
+}
+
 void resume_after_hang(World& world, ProducerDriver& driver) {
-  if (driver.transaction.stands_until > world.now()) return;
+  if (end_of_hang(world, driver) > world.now()) return;
   driver.transaction.stands_until = kNever;
   driver.blocked = false;
   driver.able_from = world.now();

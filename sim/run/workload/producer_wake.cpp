@@ -42,7 +42,7 @@ void plan_wake(World& world, ProducerDriver& driver) {
   if (driver.wake.due <= world.now()) return;  // the application is about to run and will plan again
   driver.wake.due = kNever;
   driver.wake.in_bulk = false;
-  if (driver.transaction.stands_until != kNever) wake_producer(world, driver, driver.transaction.stands_until);
+  if (driver.transaction.stands_until != kNever) wake_producer(world, driver, end_of_hang(world, driver));
   wake_producer(world, driver, driver.sleeps_until);
   // This runs after every step of the producer, because any step may close a batch or free buffer memory.
   if (!can_send(world, driver) || driver.stopped) {
