@@ -209,6 +209,7 @@ constexpr Template kSummaryTemplates[] = {
     {"summary.pending.no-controller", "the quorum has no active controller"},
     {"summary.pending.broker-down", "{broker} is down"},
     {"summary.pending.broker-fenced", "{broker} is fenced"},
+    {"summary.pending.broker-unregistered", "{broker} has not registered since its restart"},
     {"summary.pending.partition.no-leader", "{partition} has no leader"},
     {"summary.pending.partition.under-replicated", "{partition} is under-replicated"},
     {"summary.pending.partition.uncommitted", "{partition} has records above the high watermark"},

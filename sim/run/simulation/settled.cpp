@@ -77,6 +77,8 @@ struct Pending {
         found.push_back({variant_id("summary.pending.broker-fenced",
                                     view.scenario().cluster.zookeeper > 0 ? kZooKeeperVariant : ""),
                          {{"broker", host.name}}});
+      else if (host.broker() != nullptr && !host.broker()->epoch().known())  // the registration is a previous process's
+        found.push_back({"summary.pending.broker-unregistered", {{"broker", host.name}}});
     }
   }
 
