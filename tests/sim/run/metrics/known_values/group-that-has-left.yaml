@@ -1,6 +1,5 @@
 name: nobody owns the partition any more; the group stands where it stood
 duration: 60s
-settle: 0s
 topics: { t: {} }
 producers: { p: { topic: t, rate: 10/s } }
 consumers: { g: { topics: [t], config: { auto.offset.reset: earliest } } }

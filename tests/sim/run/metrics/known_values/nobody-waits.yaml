@@ -12,8 +12,10 @@ timeline:
   - { at: 6s, send: refused, values: [b] }
   - { at: 10s, crash: broker 2, for: 50s }
   - { at: 15s, send: failed, values: [b], wait: false }       # fails at 25 s
-  - { at: 55s, send: failed, values: [c], wait: false }       # until the broker is back
   - { at: 60s, send: refused, values: [c] }
+  - { wait: alive(broker 2) }
+  - { expect: fenced(broker 2) }
+  - { send: failed, values: [c], wait: false }                # waits until the broker is unfenced
 expect:
   - failed(refused) == 1
   - gap(refused) < 1s

@@ -4,7 +4,7 @@ topics: { t: { replication.factor: 1 } }
 producers:
   p: { topic: t, rate: 10/s, stop: 30s, config: { delivery.timeout.ms: 20000, request.timeout.ms: 10000 } }
 timeline:
-  - { at: 10s, crash: leader of t-0 }
+  - { when: acked(p) == 100, crash: leader of t-0 }    # at about 10 s, with no record in flight
 expect:
   - failed(p) == 200
   - gap(p) between 34s and 36s                         # its last batch began at 25 s and expires at 45 s
