@@ -217,6 +217,7 @@ constexpr Template kSummaryTemplates[] = {
     {"summary.pending.partition.no-owner", "{partition} has no owner in group {group}"},
     {"summary.pending.unacknowledged", "producer {producer} has unacknowledged records"},
     {"summary.pending.resend", "producer {producer} has records to resend"},
+    {"summary.pending.transaction", "the last transaction of producer {producer} is not complete"},
     {"summary.pending.in-flight", "producer {producer} has requests in flight"},
     {"summary.pending.starting", "consumer {consumer} is starting"},
     {"summary.pending.restart", "consumer {consumer} has not restarted yet"},

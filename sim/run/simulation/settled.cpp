@@ -6,6 +6,7 @@
 #include <string_view>
 
 #include "core/group/coordinator.hpp"
+#include "core/transaction/coordinator.hpp"
 #include "sim/common/text/catalogue.hpp"
 #include "sim/run/check/failover.hpp"
 #include "sim/run/check/share_groups.hpp"
@@ -36,8 +37,8 @@ struct Pending {
     // The first cluster is not repaired after a failover.
     for (const auto step : {&Pending::controllers, &Pending::brokers, &Pending::partitions})
       if (!enough() && !has_failover(view)) (this->*step)();
-    for (const auto step : {&Pending::producers, &Pending::requests_without_acks, &Pending::groups, &Pending::restarts,
-                            &Pending::second_cluster})
+    for (const auto step : {&Pending::producers, &Pending::transactions, &Pending::requests_without_acks,
+                            &Pending::groups, &Pending::restarts, &Pending::second_cluster})
       if (!enough()) (this->*step)();
     for (Message& work : queues::pending(world)) found.push_back(std::move(work));
   }
@@ -118,6 +119,25 @@ struct Pending {
     for (const ProducerDriver& driver : world.producers)
       if (!driver.queue.empty() && driver.queue.front().again)
         found.push_back({"summary.pending.resend", {{"producer", world.hosts[driver.host].name}}});
+  }
+
+  bool awaits_markers(TransactionalId id) const {
+    const core::TransactionCoordinator* coordinator = view.coordinator(id);
+    const core::TransactionMetadata* transaction = coordinator == nullptr ? nullptr : coordinator->transaction(id);
+    return transaction != nullptr && (transaction->current().state == TransactionState::prepare_commit ||
+                                      transaction->current().state == TransactionState::prepare_abort);
+  }
+
+  // A producer with the key `transaction` ends its last transaction after the traffic.
+  void transactions() {
+    if (has_failover(view)) return;
+    for (const ProducerDriver& driver : world.producers) {
+      const Host& host = world.hosts[driver.host];
+      if (driver.member || host.producer() == nullptr || host.producer()->closed()) continue;
+      const ProducerSpec& spec = world.scenario().producers[driver.spec];
+      if (spec.transaction && (driver.transaction.open || awaits_markers(view.transactional_id(spec.transactional_id))))
+        found.push_back({"summary.pending.transaction", {{"producer", host.name}}});
+    }
   }
 
   // With acks=0 a producer does not wait for its requests, so only the network knows of them.

@@ -42,7 +42,7 @@ void initialize(World& world, ProducerDriver& driver);
 /// `next`: when the next one is due.
 std::int64_t records_left_in_transaction(World& world, ProducerDriver& driver, Instant next);
 /// When the application stops hanging in its transaction, or kNever if it does not hang. After the traffic, the hang
-/// ends once the producer has sent its records: an earlier abort would fail them.
+/// ends early, once each record has its result: an abort before that would fail the unsent records.
 Instant end_of_hang(const World& world, const ProducerDriver& driver);
 /// It has stood still in a transaction for long enough.
 void resume_after_hang(World& world, ProducerDriver& driver);

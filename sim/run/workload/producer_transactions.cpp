@@ -87,10 +87,7 @@ Instant end_of_hang(const World& world, const ProducerDriver& driver) {
   const Instant planned = driver.transaction.stands_until;
   if (planned == kNever || world.phase == Phase::traffic) return planned;
   const core::Producer* producer = world.hosts[driver.host].producer();
-  if (producer == nullptr) return planned;
-  bool has_unsent = producer->unsent_records() > 0;  // this includes retries, but not the queues of librdkafka
-  producer->each_unsent([&](TopicPartition, const RecordRun&) { has_unsent = true; });
-  return has_unsent ? planned : world.now();
+  return producer != nullptr && producer->quiescent() ? world.now() : planned;
 }
 
 void resume_after_hang(World& world, ProducerDriver& driver) {

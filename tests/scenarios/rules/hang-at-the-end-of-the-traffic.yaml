@@ -7,6 +7,10 @@ producers:
     rate: 10/s
     transaction: { every: 10 records, hang: 100% }
     config: { transactional.id: p, linger.ms: 5000 }   # the batch is still open at the end of the traffic
+variants:
+  java: {}
+  slow-network: { cluster.network.latency: 30ms }      # the run must wait for the markers
+  librdkafka-retries: { producers.p.client: librdkafka, timeline: [{ at: 500ms, crash: leader of t-0 }] }
 expect:
   - exceptions(p) == 0
   - in_log(p) == 10

@@ -21,5 +21,6 @@ expect:
   - gap(refused) < 1s
   - unavailable(t-0) < 1s
   - failed(failed) == 1
+  - acked(failed) == 2
   - gap(failed) between 9.9s and 10.1s
   - unavailable(u-0) between 9.9s and 10.1s
