@@ -151,6 +151,8 @@ if(NODE)
   kafkasim_test(menu_actions ${NODE} ${here}/page/menu_actions.js ${program})
 endif()
 kafkasim_test(diagram_state ${python} ${here}/page/diagram_state.py ${program} acks-and-a-leader-crash
+              ${here}/../scenarios/course/upgrades.yaml
+              ${here}/scenarios/rules/controllers/lag-with-an-isolated-controller.yaml
               ${here}/page/joins-around-a-frame.yaml --seeds 1..3)
 kafkasim_test(report_server ${pytest} ${here}/report_server)
 kafkasim_test(diagram_links ${pytest} ${here}/page/test_diagram_links.py)

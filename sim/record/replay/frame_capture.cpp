@@ -113,7 +113,7 @@ class FrameCapture {
   // `is_due` says that records wait for this link. Returns null if the client knows no broker.
   LinkFrame* add_link(Kind kind, const Host& client, TopicPartition tp, const PartitionTraffic& traffic, bool is_due) {
     const Host* broker = traffic.broker.known() ? view_.broker_host(traffic.broker) : nullptr;
-    const PartitionRegistration* registration = view_.served_partition(tp);
+    const PartitionRegistration* registration = view_.metadata().partition(tp);
     if (broker == nullptr || registration == nullptr) return nullptr;
     LinkFrame link{kind, tp, client.index, broker->index};
     link.last_records = traffic.records;
@@ -138,11 +138,12 @@ class FrameCapture {
   }
 
   void add_partition(TopicPartition tp) {
-    const PartitionRegistration& registration = *view_.served_partition(tp);
+    const PartitionRegistration& registration = *view_.metadata().partition(tp);
     PartitionFrame partition{tp};
     if (registration.leader.known()) partition.leader = view_.broker_host(registration.leader)->index;
     partition.under_min_isr = std::ssize(registration.isr) < view_.metadata().effective_min_isr(tp.topic);
-    const core::Partition* leader = view_.leader_replica(tp);
+    // The diagram shows the controller's choice, as its captions do. View::leader_replica() can be an older leader.
+    const core::Partition* leader = registration.leader.known() ? view_.replica(tp, registration.leader) : nullptr;
     if (leader != nullptr && leader->is_leader() && view_.broker(registration.leader)->accepts_clients()) {
       partition.watermark = leader->high_watermark().value();
       partition.unstable = leader->high_watermark() - leader->last_stable_offset();
@@ -242,7 +243,7 @@ class FrameCapture {
                      .redelivered = history.redelivered};
     if (!spec.assign.empty()) group.kind = "manual";
     if (!spec.assign.empty() || progress.kind() == GroupProgress::Kind::failed_over) return group;
-    const PartitionRegistration* offsets = view_.served_partition(view_.offsets_partition(id));
+    const PartitionRegistration* offsets = view_.metadata().partition(view_.offsets_partition(id));
     if (offsets == nullptr || !offsets->leader.known() || view_.coordinator(id) == nullptr) {
       group.state = "no coordinator";
       return group;
