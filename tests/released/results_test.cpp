@@ -91,7 +91,8 @@ TEST_CASE("released: compare reads a result directory", "[released]") {
 }
 
 TEST_CASE("released: every field of result.json still exists and has the same type", "[released]") {
-  const std::string directory = GENERATE(result(), result_of("881f1ef"), result_of("8e1e34bc"), result_of("75ce8e64"));
+  const std::string directory =
+      GENERATE(result(), result_of("881f1ef"), result_of("8e1e34bc"), result_of("75ce8e64"), result_of("444d4955"));
   const auto released = nlohmann::json::parse(text_of(directory + "/acks-all/result.json"));
   CHECK(released["schema_version"] == 1);
   std::set<std::string> wanted, present;
@@ -107,7 +108,8 @@ TEST_CASE("released: every field of result.json still exists and has the same ty
 }
 
 TEST_CASE("released: every file and column of a result directory still exists", "[released]") {
-  const std::string directory = GENERATE(result(), result_of("881f1ef"), result_of("8e1e34bc"), result_of("75ce8e64"));
+  const std::string directory =
+      GENERATE(result(), result_of("881f1ef"), result_of("8e1e34bc"), result_of("75ce8e64"), result_of("444d4955"));
   std::size_t tables = 0;
   for (const auto& entry : fs::recursive_directory_iterator(directory)) {
     const std::string name = fs::relative(entry.path(), directory).string();
@@ -121,8 +123,20 @@ TEST_CASE("released: every file and column of a result directory still exists", 
   CHECK(tables >= 6);
 }
 
+TEST_CASE("released: plot reads series/flow.json, and its fields still exist", "[released]") {
+  const std::string directory = result_of("444d4955"), picture = (archive() / "flow.svg").string();
+  CHECK(testing::run_cli({"plot", directory, "-o", picture}).code == exit_code::holds);
+  CHECK(text_of(picture).find(">5 failed<") != std::string::npos);
+  const auto released = nlohmann::json::parse(text_of(directory + "/acks-all/series/flow.json"));
+  CHECK(released["format"] == 1);
+  std::set<std::string> wanted, present;
+  fields(released, "", wanted);
+  fields(nlohmann::json::parse(text_of(fresh() + "/acks-all/series/flow.json")), "", present);
+  CHECK(missing(wanted, present) == "");
+}
+
 TEST_CASE("released: every command opens a result directory with run.json", "[released][soak]") {
-  const std::string commit = GENERATE("881f1ef", "8e1e34bc", "75ce8e64");
+  const std::string commit = GENERATE("881f1ef", "8e1e34bc", "75ce8e64", "444d4955");
   const std::string copy = (archive() / commit / "opened").string(), again = (archive() / commit / "again").string();
   fs::copy(result_of(commit), copy, fs::copy_options::recursive);
   CHECK(testing::run_cli({"plot", copy}).code == exit_code::holds);
@@ -136,12 +150,14 @@ TEST_CASE("released: every command opens a result directory with run.json", "[re
 }
 
 TEST_CASE("released: a focused or partial result opens and keeps its mark", "[released]") {
+  const std::string commit = GENERATE("75ce8e64", "444d4955");
+  const std::string no_load = commit == "75ce8e64" ? "focused: no load for 73 s" : "focused: no load for 72 s";
   for (const std::string kind : {"focused", "partial"}) {
-    INFO(kind);
-    const std::string stored = (archive() / "75ce8e64" / kind).string(), copy = (archive() / "marked").string();
+    INFO(commit << " " << kind);
+    const std::string stored = (archive() / commit / kind).string(), copy = (archive() / "marked").string();
     fs::remove_all(copy);
     fs::copy(stored, copy, fs::copy_options::recursive);
-    const std::string mark = kind == "focused" ? "focused: no load for 73 s" : "partial result: stopped at 61.8 s";
+    const std::string mark = kind == "focused" ? no_load : "partial result: stopped at 61.8 s";
     CHECK(testing::run_cli({"report", copy}).code == exit_code::holds);
     CHECK(text_of(copy + "/report.html").find(mark) != std::string::npos);
     CHECK(testing::run_cli({"plot", copy, "-o", copy + "/slide.svg"}).code == exit_code::holds);
@@ -156,8 +172,9 @@ TEST_CASE("released: a focused or partial result opens and keeps its mark", "[re
 }
 
 TEST_CASE("released: the fields that mark a focused or partial result still exist", "[released]") {
-  const std::string focused = (archive() / "75ce8e64/focused").string();
-  const std::string partial = (archive() / "75ce8e64/partial").string();
+  const std::string commit = GENERATE("75ce8e64", "444d4955");
+  const std::string focused = (archive() / commit / "focused").string();
+  const std::string partial = (archive() / commit / "partial").string();
   std::set<std::string> wanted, present;
   fields(nlohmann::json::parse(text_of(focused + "/result.json")), "", wanted);
   fields(nlohmann::json::parse(testing::run_cli({"run", focused, "--json"}).out), "", present);

@@ -292,3 +292,5 @@ def test_a_released_journal_replays():
         replay(version, status=0)
     for version in ("5-leader-changes", 6):
         assert replay(version, status=0)["records"]["app"]["in_log"] == 40
+    # Up to version 7, a `slow` or a `freeze` within a poll does not delay the end of that poll.
+    assert replay("7-slow-consumer", status=0)["shown_values"]["end_to_end(billing, p50)"]["value"] == 0.540540927

@@ -175,6 +175,16 @@ def test_a_released_file_keeps_its_content(file):
     assert stored(file) == before | {"format": 2, "reviews": {ESSENTIAL[0]: review(1, 1)}}
 
 
+def test_a_released_file_keeps_its_reviews(file):
+    with tarfile.open(ROOT / "tests/released/444d4955.tar.xz") as archive:
+        file.write_bytes(archive.extractfile("444d4955/progress.json").read())
+    before = stored(file)
+    assert "1.3 " in Session("learn").enter(["1"]).end()
+    after = stored(file)
+    assert after["done"] == [*before["done"], "log-or-queue"]
+    assert (after["missed"], after["reviews"]) == (before["missed"], before["reviews"])
+
+
 @pytest.mark.parametrize("fields", [
     {"format": 3}, {"reviews": []}, {"reviews": {"a": 1}}, {"reviews": {"a": review(-1, 0)}},
     {"reviews": {"a": review(1, 2**63)}},
