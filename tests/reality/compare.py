@@ -37,7 +37,8 @@ class Figure:
     def __init__(self, line):
         self.experiment, self.name, self.measure = line["experiment"], line["figure"], line["measure"]
         self.recorded = [float(value) for value in line["recorded"].split()]
-        self.is_time = bool(re.search(r"\b(blocked|dead|elapsed|end_to_end|gap|latency|\w*pause\w*)\(", self.measure))
+        self.is_time = bool(re.search(r"\b(blocked|dead|elapsed|end_to_end|first_delivery|gap|latency|\w*pause\w*"
+                                      r"|time_to_processed)\(", self.measure))
         self.values = []
 
     def probe(self):

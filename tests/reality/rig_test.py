@@ -24,6 +24,11 @@ def events(text):
     return [Event(float(at), machine, kind, fields) for at, machine, kind, *fields in map(str.split, text.split(";"))]
 
 
+def of_group(history):
+    found = read("consumers: { g: { topics: t, members: 2 } }")
+    return metrics.Run(found, history, {}, 9).of_group("g", found.clients[0].command)
+
+
 class Reading(unittest.TestCase):
     def test_refuses_by_name(self):
         for text, refused in [
@@ -40,6 +45,7 @@ class Reading(unittest.TestCase):
             ("producers: { p: { transaction: { every: 1s, hang: 1% } } }", "producers.p.transaction.hang"),
             ("consumers: { g: { members: { 2: { rack: a } } } }", "consumers.g.rack"),
             ("timeline: [{ at: 1s, power_loss: broker 1 }]", "timeline entry 1: power_loss"),
+            ("timeline: [{ slow: g, process: 1s, per: poll }]", "timeline entry 1: per: poll"),
             ("timeline: [{ when: x > 1, crash: broker 1 }]", "timeline entry 1: when"),
             ("timeline: [{ crash: random broker }]", "timeline entry 1: the target random broker"),
             ("timeline: [{ wait: x > 1 }, { crash: broker 1 }]",
@@ -107,6 +113,23 @@ class Measuring(unittest.TestCase):
         names = ("acked", "lost", "duplicated", "reordered", "failed_in_log")
         self.assertEqual([found[f"{name}(p)"] for name in names], [3, 1, 1, 1, 1])
 
+    def test_a_redelivery_counts_only_in_the_end_to_end_latency(self):
+        history = events("0 p sent 7:0;1 p sent 7:1;2 g/1 polled t-0 0=7:0 1=7:1;3 g/1 processed t-0 0=7:0;"
+                         "6 g/2 polled t-0 0=7:0 1=7:1;8 g/2 processed t-0 0=7:0;8 g/2 processed t-0 1=7:1")
+        found = of_group(history)
+        expected = {"redelivered(g)": 2, "end_to_end(g, max)": 6, "first_delivery(g, p50)": 1,
+                    "first_delivery(g, max)": 2, "time_to_processed(g, p50)": 3, "time_to_processed(g, p99)": 7}
+        self.assertEqual({name: found[name] for name in expected}, expected)
+
+    def test_a_duplicate_in_the_log_is_neither_a_redelivery_nor_a_first_delivery(self):
+        found = of_group(events("0 p sent 7:0;1 g/1 polled t-0 0=7:0;5 g/1 polled t-0 1=7:0"))
+        self.assertEqual((found["redelivered(g)"], found["first_delivery(g, max)"]), (0, 1))
+
+    def test_another_record_at_a_truncated_offset_is_no_redelivery(self):
+        found = of_group(events("0 p sent 7:0;1 g/1 polled t-0 0=7:0;2 p sent 7:1;5 g/1 polled t-0 0=7:1"))
+        names = ("redelivered(g)", "first_delivery(g, max)", "time_to_processed(g, max)")
+        self.assertEqual([found[name] for name in names], [0, 3, None])
+
 
 class Starting(unittest.IsolatedAsyncioTestCase):
     @staticmethod
@@ -124,6 +147,12 @@ class Starting(unittest.IsolatedAsyncioTestCase):
         server.process.runs.side_effect = [True, True, False, False]
         await server.start()
         server.launch.assert_called_once()
+
+    def test_a_restart_keeps_the_processing_time_and_resets_the_rate(self):
+        for key, expected in (("process", "changed"), ("rate", "defined")):
+            client = machines.Application("c", None, pathlib.Path("unused"), None, "")
+            client.command, client.current, client.prepared = {key: "defined"}, {key: "changed"}, [mock.Mock()]
+            self.assertEqual(client.launch().tell.call_args.args[0][key], expected)
 
     def test_a_broker_that_ends_by_itself_is_an_error(self):
         self.broker(-9, was_stopped=True).check()

@@ -17,6 +17,7 @@ import org.apache.kafka.common.serialization.ByteArrayDeserializer;
 /** The application of one consumer: a loop that polls, processes and commits. */
 final class Member extends Application implements ConsumerRebalanceListener {
   private static final Duration POLL = Duration.ofMillis(100);
+  private static final long BUSY_WAIT = nanos(0.0002);
 
   private final JsonNode plan;
   private final String commit;
@@ -84,6 +85,13 @@ final class Member extends Application implements ConsumerRebalanceListener {
     }
   }
 
+  /** Spends this time from now. A sleeping thread wakes up late, so the last part is a busy wait. */
+  private static void work(double seconds) {
+    long end = System.nanoTime() + nanos(seconds);
+    sleepUntil(end - BUSY_WAIT);
+    while (System.nanoTime() < end) Thread.onSpinWait();
+  }
+
   private void handle(ConsumerRecords<byte[], byte[]> records) {
     for (TopicPartition partition : records.partitions()) {
       StringBuilder line = new StringBuilder("polled ").append(partition);
@@ -93,17 +101,15 @@ final class Member extends Application implements ConsumerRebalanceListener {
       report(line.toString());
     }
     if (commit.equals("before")) commit(consumer::commitSync);
-    JsonNode times = process;
-    long done = System.nanoTime() + nanos(draw(plan.get("process.poll")));
+    work(draw(plan.get("process.poll")));
     for (ConsumerRecord<byte[], byte[]> record : records) {
-      done += nanos(draw(times));
-      if (!commit.equals("sync.record")) continue;
-      sleepUntil(done);
-      commit(() -> consumer.commitSync(
-          Map.of(new TopicPartition(record.topic(), record.partition()), new OffsetAndMetadata(record.offset() + 1))));
-      done = System.nanoTime();
+      work(draw(process));
+      TopicPartition partition = new TopicPartition(record.topic(), record.partition());
+      report("processed " + partition + " " + record.offset() + "=" + recordOf(record.value()));
+      if (commit.equals("sync.record")) {
+        commit(() -> consumer.commitSync(Map.of(partition, new OffsetAndMetadata(record.offset() + 1))));
+      }
     }
-    sleepUntil(done);
     if (commit.equals("sync")) commit(consumer::commitSync);
     if (commit.equals("async")) consumer.commitAsync();
   }

@@ -42,6 +42,7 @@ class Cluster:
         self.servers = {name: Server(name, self.network, folder, jars) for name in [*self.brokers, CONTROLLER]}
         self.clients = {name: Application(name, self.network, folder, jars, bootstrap) for name in clients}
         self.observer = Application(OBSERVER, self.network, folder, jars, bootstrap)
+        self.folder = folder
         self.machines: dict[str, Machine] = {**self.servers, **self.clients}
         self.known: dict[str, Partition] = {}
         self.servers[CONTROLLER].folder.mkdir(parents=True)

@@ -213,8 +213,10 @@ class Application(Machine):
     def launch(self) -> Process:
         if not self.prepared:
             self.prepare()
-        process, self.current = self.prepared.pop(0), dict(self.command)
-        process.tell(self.command | {"process.id": process.child.pid})
+        # A `slow` entry stays in effect after a restart, and a `rate` entry does not.
+        slowed = {"process": self.current["process"]} if "process" in self.current else {}
+        process, self.current = self.prepared.pop(0), self.command | slowed
+        process.tell(self.current | {"process.id": process.child.pid})
         return process
 
     def check(self) -> None:

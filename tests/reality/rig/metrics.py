@@ -2,6 +2,7 @@
 import collections
 import math
 from collections.abc import Iterable
+from typing import NamedTuple
 
 from rig.cluster import Partition
 from rig.machines import Event
@@ -9,6 +10,20 @@ from rig.scenario import Scenario, targets_of
 
 Metrics = dict[str, float | None]  # by expression; times are in seconds
 SILENCE_S = 5  # as in the simulator, a shorter time without a record counts as the processing of a batch
+PERCENTILES = {"p50": 50, "p99": 99, "max": 100}
+
+
+class RecordEvent(NamedTuple):
+    at: float
+    partition: str
+    offset: str
+    record: str
+
+
+def records_in(events: list[Event], kind: str) -> list[RecordEvent]:
+    """One item for each record that the events of this kind name."""
+    return [RecordEvent(event.at, event.fields[0], *item.split("="))
+            for event in events if event.kind == kind for item in event.fields[1:]]
 
 
 def behind(items: Iterable[tuple[object, int]]) -> int:
@@ -123,10 +138,18 @@ class Run:
                 f"gap({name})": max((longest_outage([event for event in events if event.machine == instance])
                                      for instance in instances), default=0)}
 
+    def first_latency(self, metric: str, group: str, steps: list[RecordEvent]) -> Metrics:
+        """The statistics of the time from send() to the first of these events for each record."""
+        first: dict[str, float] = {}
+        for step in steps:
+            first.setdefault(step.record, step.at - self.sent[step.record].at)
+        times = sorted(first.values())
+        return {f"{metric}({group}, {statistic})": times[math.ceil(len(times) * percent / 100) - 1] if times else None
+                for statistic, percent in PERCENTILES.items()}
+
     def of_group(self, name: str, command: dict) -> Metrics:
         events = self.events_of(name)
-        polled = [(event.at, event.fields[0], *item.split("="))
-                  for event in events if event.kind == "polled" for item in event.fields[1:]]
+        polled = records_in(events, "polled")
         records = [record for *_, record in polled]
         keys = (((record.split(":")[0], self.sent[record].fields[1]), int(record.split(":")[1]))
                 for record in records if self.sent[record].fields[1:])
@@ -135,6 +158,8 @@ class Run:
             f"delivered({name})": len(polled),
             f"redelivered({name})": len(polled) - len({delivery[1:] for delivery in polled}),
             f"end_to_end({name}, max)": max((at - self.sent[record].at for at, *_, record in polled), default=None)}
+        found |= self.first_latency("first_delivery", name, polled)
+        found |= self.first_latency("time_to_processed", name, records_in(events, "processed"))
         if any(event.fields[1:] for event in self.sent.values()):
             found[f"out_of_order({name}, key)"] = behind(keys)
         if command["commit"] != "none":

@@ -16,7 +16,7 @@ DESCRIPTIVE = ("name", "about", "seed", "variants", "expect", "show", "ask", "pl
 VERBS = {"crash": ["for"], "freeze": ["for"], "thaw": [], "shutdown": ["for"], "start": [],
          "restart": ["down", "one_by_one", "between"], "isolate": ["except", "for"],
          "cut": ["from", "direction", "for"], "partition": ["for"], "heal": [], "rate": ["to", "for"],
-         "slow": ["process", "for"], "sleep": ["for"], "join": ["members"], "leave": [], "wait": ["within"],
+         "slow": ["process", "per", "for"], "sleep": ["for"], "join": ["members"], "leave": [], "wait": ["within"],
          "elect": [], "reassign": ["to"], "expect": [], "note": []}
 TARGET = re.compile(r"(broker|controller) \d+|all brokers|(leader|followers|follower \d+|replicas|coordinator) of \S+"
                     r"|[\w-]+(/\d+)?")
@@ -201,6 +201,8 @@ def read_timeline(entries: list[dict], top: Section) -> list[dict]:
     timeline: list[dict] = []
     untimed: set[str] = set()  # the ids of the entries whose time depends on a condition
     follows_condition = False
+    parsers: dict[tuple[str, str], Callable[[Any], Any]] = {
+        ("rate", "to"): values.rate, ("slow", "process"): values.samples, ("slow", "per"): one_of("record")}
     for number, entry in enumerate(entries, 1):
         verb = next((key for key in entry if key in VERBS), None)
         if verb is None:
@@ -210,7 +212,7 @@ def read_timeline(entries: list[dict], top: Section) -> list[dict]:
         entry = {**entry, "verb": verb}
         with Section(entry, f"timeline entry {number}: ", top.refused) as keys:
             for key in ("verb", verb, "id", "at", "after", "delay", *VERBS[verb]):
-                keys.read(key, {("rate", "to"): values.rate, ("slow", "process"): values.samples}.get((verb, key), str))
+                keys.read(key, parsers.get((verb, key), str))
         top.refused += [f"timeline entry {number}: the target {target}" for target in targets_of(entry)
                         if not TARGET.fullmatch(target) or target in ("zookeeper", "registry")
                         or (target == "others" and verb != "partition" and target in values.names(entry[verb]))]
