@@ -64,8 +64,8 @@ def problems(rewrite):
              *known.compare("recordings/quiet", (row.name for row in quiet if row.differs)),
              *known.compare("recordings/outcomes", missed),
              *known.compare("recordings/rare", (row.name for row in outcomes if row.is_too_rare()))]
-    text = (f"In recordings of {len({row.experiment for row in quiet})} scenarios and variants on a quiet machine, "
-            f"{len(outcomes) - len(missed)} of {len(outcomes)} outcomes (whether "
+    text = (f"In recordings of {len({row.experiment for row in quiet})} scenarios and variants, most of them on a "
+            f"quiet machine, {len(outcomes) - len(missed)} of {len(outcomes)} outcomes (whether "
             f"records were lost, duplicated or reordered, and the number of rebalances) occur with at least one of 20 "
             f"seeds, and {sum(not row.differs for row in quiet)} of {len(quiet)} times and counts agree. "
             f"The {len({row.experiment for row in quiet if row.experiment.startswith(WARM)})} on warm JVMs are "
