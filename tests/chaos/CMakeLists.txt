@@ -1,10 +1,12 @@
 # Drawn scenarios, swarm style. These tests take the first seeds, and tests/soak draws fresh ones.
 kafkasim_test_program(kafkasim_chaos
-  applications.cpp clients.cpp control_plane.cpp corruptions.cpp draft.cpp explanations.cpp failovers.cpp faults.cpp
-  features.cpp main.cpp printed_table.cpp properties.cpp scenario.cpp timeline_property.cpp)
+  applications.cpp clients.cpp control_plane.cpp corruptions.cpp delivery_scenario.cpp draft.cpp explanations.cpp
+  failovers.cpp faults.cpp features.cpp main.cpp plain_deliveries.cpp printed_table.cpp properties.cpp scenario.cpp
+  timeline_property.cpp)
 
 set(here ${CMAKE_CURRENT_SOURCE_DIR})
 kafkasim_test(chaos kafkasim_chaos --seeds 1..16)
+kafkasim_test(chaos_deliveries kafkasim_chaos --deliveries --seeds 1..30)
 kafkasim_test(chaos_coverage ${KAFKASIM_PYTHON} ${here}/coverage $<TARGET_FILE:kafkasim>)
 kafkasim_test(chaos_explanations kafkasim_chaos --explanations --seeds 1..2)
 

@@ -51,10 +51,42 @@ void remove_causes(sim::Result& result) {
 
 void blame_last_entry(sim::Result& result) { first_loss(result).entries.insert(result.timeline.size() - 1); }
 
+sim::GroupHistory& first_group(sim::World& world) {
+  return const_cast<sim::GroupHistory&>(world.history.group(GroupId{0}));
+}
+
+void forget_reused_offsets(sim::World& world) {
+  for (const auto& [tp, partition] : world.history.partitions()) const_cast<sim::ReusedOffsets&>(partition.reused) = {};
+}
+
+void count_redeliveries_by_offset(sim::World& world) {
+  sim::GroupHistory& group = first_group(world);
+  group.redelivered = 0;
+  for (const auto& [tp, part] : group.partitions) group.redelivered += part.delivered - part.handed_out.size();
+}
+
+void forget_dropped_records(sim::World& world) {
+  for (auto& [tp, part] : first_group(world).partitions) part.dropped.clear();
+}
+
+template <sim::RecordLatency sim::GroupHistory::*to, sim::RecordLatency sim::GroupHistory::*from>
+void confuse_latencies(sim::World& world) {
+  if (world.phase == sim::Phase::over) first_group(world).*to = first_group(world).*from;
+}
+
 constexpr Corruption kCorruptions[] = {
     {.name = "none"},
     {.name = "second-leader", .world = add_second_leader},
     {.name = "stale-lag-cache", .world = [](sim::World& world) { world.lag_cache.changed.clear(); }},
+    {.name = "skipped-by-offset", .world = forget_reused_offsets},
+    {.name = "redelivered-by-offset", .world = count_redeliveries_by_offset},
+    {.name = "no-dropped-records", .world = forget_dropped_records},
+    {.name = "no-repeated-work", .world = [](sim::World& world) { first_group(world).work.clear(); }},
+    {.name = "forgotten-keys", .world = [](sim::World& world) { first_group(world).key_order = {}; }},
+    {.name = "delivered-when-processed",
+     .world = confuse_latencies<&sim::GroupHistory::first_delivery, &sim::GroupHistory::time_to_processed>},
+    {.name = "processed-when-delivered",
+     .world = confuse_latencies<&sim::GroupHistory::time_to_processed, &sim::GroupHistory::first_delivery>},
     {.name = "other-events", .result = [](sim::Result& result) { result.events_fingerprint += "0"; }},
     {.name = "extra-send", .result = [](sim::Result& result) { result.total.set("sent", result.total["sent"] + 1); }},
     {.name = "analysis-throws", .findings = [](sim::Result&) { throw std::logic_error{"a planted exception"}; }},

@@ -3,6 +3,7 @@
 //   kafkasim_chaos --seeds 1..10000
 //   kafkasim_chaos --print --seeds N         the scenarios, for kafkasim run
 //   kafkasim_chaos --truncation ...          fast leader changes under several releases (failovers.hpp)
+//   kafkasim_chaos --deliveries ...          the figures of consumers against plain lists (plain_deliveries.hpp)
 //   kafkasim_chaos FILE...
 //   kafkasim_chaos --explanations ...        checks the properties of explanations.hpp instead, on seeds or files
 //   kafkasim_chaos --explanations --no-reruns ...     only the claims, on scenarios of the whole language
@@ -33,6 +34,7 @@
 #include "tests/chaos/corruptions.hpp"
 #include "tests/chaos/explanations.hpp"
 #include "tests/chaos/failovers.hpp"
+#include "tests/chaos/plain_deliveries.hpp"
 #include "tests/chaos/plain_lag.hpp"
 #include "tests/chaos/properties.hpp"
 #include "tests/chaos/scenario.hpp"
@@ -245,6 +247,28 @@ int compare_truncation(const std::string& fixed, std::uint64_t first, std::uint6
   return sim::interrupted() ? sim::exit_code::interrupted : report.exit_status();
 }
 
+// Checks the files, or the seeds if there are none.
+int compare_deliveries(const std::vector<std::string>& files, std::uint64_t first, std::uint64_t last) {
+  FailureReport report;
+  std::map<std::string, std::size_t> above_zero;
+  const std::size_t count = files.empty() ? last - first + 1 : files.size();
+  for (std::size_t i = 0; i < count; ++i) {
+    if (sim::interrupted()) return sim::exit_code::interrupted;
+    DeliveryCheck check;
+    try {
+      check = check_deliveries(files.empty() ? delivery_scenario(first + i) : file_text(files[i]));
+    } catch (const std::exception& error) {
+      check.violations = {violation("invariants", error.what())};
+    }
+    report.add(files.empty() ? "seed " + std::to_string(first + i) : files[i], check.violations);
+    for (const std::string& property : check.above_zero) ++above_zero[property];
+  }
+  std::cout << count << " scenarios, " << report.failed_subjects() << " failed; above 0:";
+  for (const auto& [property, scenarios] : above_zero) std::cout << " " << property << " " << scenarios;
+  std::cout << "\n";
+  return report.exit_status();
+}
+
 // The scenario of a seed, and what to check.
 struct ExplanationPlan {
   std::function<std::string(std::uint64_t)> scenario_of;
@@ -322,6 +346,8 @@ int main(int argc, char** argv) {
   app.add_flag("--unknown", plan.lists_unknown, "With --explanations: list the findings without a cause");
   bool truncation = false;
   app.add_flag("--truncation", truncation, "Compare the truncation rules of the releases under fast leader changes");
+  bool deliveries = false;
+  app.add_flag("--deliveries", deliveries, "Compare the figures of consumers with plain lists of their records");
   std::vector<std::string> files;
   app.add_option("files", files, "Scenario files instead of seeds")->check(CLI::ExistingFile);
   app.add_option("--max-events", chaos::most_events, "A longer run fails the property 'ends'");
@@ -339,13 +365,14 @@ int main(int argc, char** argv) {
     return sim::exit_code::usage;
   }
   plan.scenario_of = overlapping                  ? chaos::overlapping_scenario
+                     : deliveries                 ? chaos::delivery_scenario
                      : explanations && !no_reruns ? chaos::single_feature_scenario
                                                   : chaos::scenario_text;
   plan.reruns = no_reruns                       ? chaos::Reruns::none
                 : harmless                      ? chaos::Reruns::all
                 : overlapping || !files.empty() ? chaos::Reruns::causes
                                                 : chaos::Reruns::all;
-  if (!files.empty() && !explanations && !truncation) return chaos::run_files(files);
+  if (!files.empty() && !explanations && !truncation && !deliveries) return chaos::run_files(files);
   std::uint64_t first = 0, last = 0;
   char rest = 0;
   if (seeds.find('.') == std::string::npos) seeds += ".." + seeds;
@@ -360,5 +387,6 @@ int main(int argc, char** argv) {
   sim::watch_interrupts();
   if (truncation) return chaos::compare_truncation(files.empty() ? "" : chaos::file_text(files[0]), first, last);
   if (explanations) return chaos::run_explanations(files, plan, first, last, jobs);
+  if (deliveries) return chaos::compare_deliveries(files, first, last);
   return chaos::run_all(first, last, jobs, checks_lag);
 }

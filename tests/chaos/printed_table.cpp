@@ -39,6 +39,8 @@ constexpr PrintedFigure kPrintedFigures[] = {
     {"redelivered", "redelivered"},
     {"processed_again", "processed-again", false},
     {"processed_out_of_order", "processed-out-of-order", false},
+    {"out_of_key_order", "out-of-key-order", false},
+    {"max_time_to_processed", "time-to-processed", false, "max"},
     {"aborted_reads", "aborted-reads"},
     {"unread", "unread", false},
     {"pause", "pause"},

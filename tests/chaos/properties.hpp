@@ -17,6 +17,8 @@ inline constexpr const char* kProperties[] = {
     "rerun",         // a run with all recorders has the same events
     "counts",        // each sent record is acknowledged, failed or indeterminate
     "lag",           // the peaks of the lag equal those of plain_lag.hpp
+    // With --deliveries, these figures equal those of plain_deliveries.hpp:
+    "redelivered", "processed-again", "skipped", "never-processed", "key-order", "first-delivery", "time-to-processed",
     // With --truncation:
     "old-truncation",  // each release before 2.1 loses records or diverges for some seed
     // With --explanations:

@@ -42,6 +42,29 @@ timeline:
   - { at: 25s, crash: broker 1, for: 15s }
 expect: [diverged() == 0]
 """
+# The group receives 10 records, and a power loss destroys them. A frozen member continues above their replacements.
+REPLACED = """name: planted
+kafka: "2.8"
+start: warm
+duration: 50s
+cluster: { brokers: 1 }
+topics: { t: {} }
+producers: { p: { topic: t, rate: 10/s } }
+consumers: { g: { topics: [t] } }
+timeline:
+  - { at: 1s, power_loss: broker 1, for: 20s }
+  - { at: 1s, freeze: g/1, for: 40s }
+"""
+WORKERS = """name: planted
+start: warm
+duration: 20s
+topics: { t: {} }
+producers: { p: { topic: t, rate: 20/s, key: uniform(2) } }
+consumers: { g: { topics: [t], process: exp(1s), workers: { threads: 4, order: none } } }
+timeline:
+  - { at: 12s, crash: g/1, for: 1s }
+"""
+REWIND = "  - { at: 45s, seek: g/1, to: beginning }\n"
 QUESTION = """ask:
   - question: Are records lost?
     answers: [some: lost(p) > 0, none: lost(p) == 0]
@@ -50,6 +73,7 @@ QUESTION = """ask:
 FILE = "kafkasim_chaos s.yaml"
 SEED = "kafkasim_chaos --seeds 8"  # every eighth seed runs twice
 TRUNCATION = "kafkasim_chaos --truncation --seeds 1 s.yaml"
+DELIVERIES = "kafkasim_chaos --deliveries s.yaml --corrupt"
 EXPLAIN = "kafkasim_chaos --explanations --harmless s.yaml"
 SHARE = "kafkasim_chaos --explanations --no-reruns --sample" + " s.yaml" * 20  # a share needs 100 findings
 COMMANDS = "commands ./kafkasim --rotate --seeds 1..1"
@@ -73,6 +97,14 @@ FAULTS = [
     Fault("s.yaml lag", f"{FILE} --corrupt stale-lag-cache"),
     Fault("seed 8 rerun", f"{SEED} --corrupt other-events"),
     Fault("seed 8 counts", f"{SEED} --corrupt extra-send"),
+
+    Fault("s.yaml skipped", f"{DELIVERIES} skipped-by-offset", REPLACED),
+    Fault("s.yaml redelivered", f"{DELIVERIES} redelivered-by-offset", REPLACED + REWIND),
+    Fault("s.yaml processed-again", f"{DELIVERIES} no-repeated-work", REPLACED + REWIND),
+    Fault("s.yaml never-processed", f"{DELIVERIES} no-dropped-records", WORKERS),
+    Fault("s.yaml key-order", f"{DELIVERIES} forgotten-keys", WORKERS),
+    Fault("s.yaml first-delivery", f"{DELIVERIES} delivered-when-processed", WORKERS),
+    Fault("s.yaml time-to-processed", f"{DELIVERIES} processed-when-delivered", WORKERS),
 
     Fault("old-truncation", TRUNCATION, STEADY + "expect: [lost(p) == 0, diverged() == 0]"),
     Fault("seed 1 expectations", TRUNCATION, LOSS + "expect: [lost(p) == 0]"),

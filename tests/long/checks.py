@@ -153,6 +153,7 @@ def fuzzer(target: str) -> Check:
 # A new checkout starts in this order, so a short first call reaches each kind of check.
 ROTATION = [
     random_scenarios("chaos", "random scenarios keep the invariants and settle", 40, "--lag"),
+    random_scenarios("deliveries", "the figures of consumers equal those of plain lists", 100, "--deliveries"),
     random_scenarios("explanations", "the findings of random scenarios with one feature", 16, *EXPLAIN),
     sanitized("chaos", "random scenarios", lambda seed: chaos(*seeds(4, seed))),
     Check("lessons", "the expectations of lessons hold for any seed", lesson_expectations,

@@ -124,7 +124,7 @@ std::vector<StoryLine> analyze(const FactIndex& index, Result& result) {
   Analyzer analyzer{index, result};
   // A rule may use the findings of the rules before it.
   for (const auto rule : {find_stalls, find_losses, find_failures, find_real_failures, find_duplicates, find_cleanup,
-                          find_positions, find_processing, find_latency, find_lag, find_queue_problems, find_split_keys,
+                          find_positions, find_split_keys, find_processing, find_latency, find_lag, find_queue_problems,
                           find_share_problems, find_reassignments, find_divergences})
     rule(analyzer);
   explain_access_failures(analyzer);

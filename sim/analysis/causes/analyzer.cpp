@@ -68,6 +68,15 @@ const Message& Analyzer::clause_of(const Wait& state) const {
   return known->second;
 }
 
+bool Analyzer::fails_check_of(std::string_view metric, const std::string& client) const {
+  return std::any_of(result.expectations.begin(), result.expectations.end(), [&](const ExpectationResult& check) {
+    std::string text = check.text;
+    std::erase(text, ' ');
+    std::replace(text.begin(), text.end(), ')', ',');
+    return !check.holds && text.find(std::string{metric} + "(" + client + ",") != std::string::npos;
+  });
+}
+
 void Analyzer::add(Finding finding) {
   constexpr std::size_t kMergeCandidates = 32;
   constexpr Duration kMergeWindow = 5s;

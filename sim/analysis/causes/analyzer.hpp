@@ -32,6 +32,8 @@ class Analyzer {
   /// Adds a finding, unless its amount is 0. A finding that counts records is merged into an earlier one that has the
   /// same explanation and is at most 5 s away.
   void add(Finding finding);
+  /// Whether an expectation on this metric of the client fails.
+  bool fails_check_of(std::string_view metric, const std::string& client) const;
 
   /// The cite functions add a clause and its evidence to an explanation. They ignore an empty id, and add no clause
   /// twice.

@@ -70,6 +70,19 @@ class DelayedRecords {
     }
   }
 
+  // Keeps only the wait of this record. The samples follow the oldest record of a partition, which can be a redelivery.
+  void follow(const TimedRecords& record, std::int32_t group) {
+    std::erase_if(waits_, [&](const WeightedWait& wait) {
+      return analyzer_.wait(wait.window.root->wait).partition != record.partition ||
+             std::chrono::abs(wait.window.from - record.sent) > latency_ / 100;
+    });
+    if (record.latency() >= 1s) unsampled_ = 0;
+    if (!waits_.empty() || record.latency() < 1s) return;
+    for (const WaitWindow& window :
+         analyzer_.windows(WaitKind::consume, group, {record.partition}, record.sent, record.reached))
+      waits_.push_back({window, 1, record.sent});
+  }
+
   void explain(Finding& finding) const {
     double weight = 0;
     for (const WeightedWait& wait : waits_) weight += wait.weight;
@@ -83,7 +96,7 @@ class DelayedRecords {
     finding.explanation = std::move(explanation);
     const TopicPartition tp = analyzer_.wait(window.root->wait).partition;
     if (finding.explanation.reasons.empty()) {
-      if (analyzer_.wait(window.root->wait).kind == WaitKind::consume) explain_redelivery(finding, tp);
+      if (!finding.only_for.empty()) explain_redelivery(finding, tp);
       return;
     }
     if (explain_by_earlier_outage(finding, window) || window.from > wait.sent_by) return;
@@ -470,29 +483,37 @@ void complete_maximum(const Analyzer& analyzer, WaitKind kind, std::int32_t owne
   explain_by_late_request(analyzer, owner, finding);
   if (!finding.explanation.reasons.empty()) return;
   if (analyzer.index.group_spec(owner).share()) return explain_by_acquisition(analyzer, owner, finding);
-  explain_by_stale_read(analyzer, owner, finding);
+  if (!finding.only_for.empty()) explain_by_stale_read(analyzer, owner, finding);
   if (finding.explanation.reasons.empty()) explain_by_open_transaction(analyzer, finding);
 }
 
+// `first` is null for a producer, and for the latency of all deliveries to a group.
 void add_latency(Analyzer& analyzer, const std::string& client, const std::string& label,
-                 const LatencyHistogram& latency, WaitKind wait_kind, std::int32_t owner) {
+                 const LatencyHistogram& latency, WaitKind wait_kind, std::int32_t owner,
+                 const RecordLatency* first = nullptr) {
   using enum Finding::Scope;
-  const bool produce = wait_kind == WaitKind::produce;
+  const bool produce = wait_kind == WaitKind::produce, of_all_deliveries = !produce && first == nullptr;
   const auto find = [&](SymptomKind kind, Finding::Scope scope, Duration value, std::string_view id, Duration notable,
                         Instant since = kStart) {
     // After its failover, a group does not wait for the records of the first cluster.
     const MovedClient* moved = produce ? nullptr : moved_client(analyzer.index.view, client);
-    DelayedRecords records{analyzer, latency, scope, value, {since, moved == nullptr ? kNever : moved->at}};
+    const Span during{since, moved == nullptr ? kNever : moved->at};
+    const TimedRecords* slowest = first != nullptr && scope == maximum ? first->peak(value) : nullptr;
+    DelayedRecords records{analyzer, latency, scope, value, during};
     for (const WaitRoot* root : analyzer.roots(wait_kind, owner))
       if (const std::int64_t count = records_of(analyzer, client, analyzer.wait(root->wait)); count > 0)
         records.add(*root, count);
+    if (slowest != nullptr && during.begin <= slowest->reached && slowest->reached <= during.end)
+      records.follow(*slowest, owner);
     Finding finding{.kind = kind,
                     .client = client,
                     .symptom = {id, {{"client", label}, {"since", since == kStart ? kNever : since}}},
                     .amount = value.count(),
                     .from = since,
                     .to = since,
-                    .scope = scope};
+                    .scope = scope,
+                    .only_for = of_all_deliveries ? "end_to_end" : ""};
+    if (of_all_deliveries) finding.symptom.set({"all", Message{"finding.of-all-deliveries"}});
     records.explain(finding);
     if (scope == maximum) complete_maximum(analyzer, wait_kind, owner, finding);
     if (scope == maximum) list_delayed_partitions(analyzer, analyzer.roots(wait_kind, owner), finding);
@@ -505,7 +526,7 @@ void add_latency(Analyzer& analyzer, const std::string& client, const std::strin
     const bool expected = cause == Cause::unknown || cause == Cause::reader_came_late ||
                           cause == Cause::share_assignment_delay || cause == Cause::initial_rebalance_delay ||
                           cause == Cause::worked_through_first;
-    finding.weight = value < notable || expected ? 0 : scope == median ? 84 : 60;
+    finding.weight = value < notable || expected || of_all_deliveries ? 0 : scope == median ? 84 : 60;
     analyzer.add(std::move(finding));
   };
   if (latency.count() == 0) return;
@@ -515,7 +536,7 @@ void add_latency(Analyzer& analyzer, const std::string& client, const std::strin
        produce ? "finding.produce-p99" : "finding.end-to-end-p99", produce ? 100ms : Duration::max());
   find(SymptomKind::outage, maximum, latency.max(), produce ? "finding.produce-max" : "finding.end-to-end-max",
        Duration::max());
-  const StartUpFigures* start_up = produce ? nullptr : find_figures(analyzer.result.start_ups, client);
+  const StartUpFigures* start_up = first == nullptr ? nullptr : find_figures(analyzer.result.start_ups, client);
   if (start_up != nullptr && start_up->latency.max < latency.max() &&
       start_up->latency.max >= StartUpFigures::kNoticeable)
     find(SymptomKind::outage, maximum, start_up->latency.max, "finding.end-to-end-max", Duration::max(),
@@ -532,7 +553,11 @@ void find_latency(Analyzer& analyzer) {
                   WaitKind::produce, host);
   for (std::int32_t group = 0; group < std::ssize(analyzer.facts.groups); ++group) {
     const std::string& name = analyzer.index.group_spec(group).name;
-    add_latency(analyzer, name, name, history.group(name)->end_to_end, WaitKind::consume, group);
+    const RecordLatency& first = history.group(name)->first_delivery;
+    add_latency(analyzer, name, name, first.histogram(), WaitKind::consume, group, &first);
+    if (const LatencyHistogram& all = history.group(name)->end_to_end;
+        all.count() > first.histogram().count() && analyzer.fails_check_of("end_to_end", name))
+      add_latency(analyzer, name, name, all, WaitKind::consume, group);
   }
 }
 

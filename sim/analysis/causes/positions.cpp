@@ -96,7 +96,9 @@ class PositionAnalysis {
                         {PositionSource::offsets_deleted, Cause::commits_gone, ""},
                         {PositionSource::offsets_lost, Cause::commits_lost, "position.offsets-lost"},
                         {PositionSource::deleted_topic, Cause::topic_recreated, "position.of-deleted-topic"}};
-    if (position_.source == PositionSource::undetected_truncation) return explain_undetected_truncation(explanation);
+    if (position_.source == PositionSource::undetected_truncation ||
+        position_.source == PositionSource::truncation_in_epoch)
+      return explain_undetected_truncation(explanation);
     if (position_.topic_deletion) {
       explanation.cause = Cause::topic_recreated;
       analyzer_.cite_decision(explanation, position_.topic_deletion);
@@ -137,7 +139,10 @@ class PositionAnalysis {
   }
 
   void explain_undetected_truncation(Explanation& explanation) const {
-    explanation.cause = Cause::truncation_not_detected;
+    if (position_.source == PositionSource::truncation_in_epoch)
+      explanation.cause = Cause::truncation_in_one_epoch;
+    else if (!analyzer_.index.view.scenario().rules.clients_use_leader_epochs)
+      explanation.cause = Cause::truncation_not_detected;
     cite_shorter_leader(explanation, position_.to.value());
     Analyzer::cite(explanation, {"position.not-validated", {{"offset", position_.to.value()}}});
   }

@@ -1,5 +1,6 @@
-// Finds records that a group's application never processed, or that it received or processed out of order, and aborted
-// records that it received.
+// Finds records that a group's application processed late or never, and aborted records that it received.
+#include "sim/analysis/causes/processing.hpp"
+
 #include <algorithm>
 
 #include "core/protocol/catalogue.hpp"
@@ -7,9 +8,7 @@
 #include "sim/analysis/causes/operations/schemas.hpp"
 #include "sim/run/check/verdict.hpp"
 #include "sim/run/history/history.hpp"
-#include "sim/run/metrics/metric_table.hpp"
 #include "sim/run/world/consumer_driver.hpp"
-#include "sim/run/world/producer_driver.hpp"
 #include "sim/scenario/model/scenario.hpp"
 
 namespace kafkasim::sim {
@@ -80,22 +79,6 @@ void find_unprocessed(Analyzer& analyzer, const GroupSpec& group, const GroupHis
   }
 }
 
-// Makes one finding for an action of the application in all partitions. Its amount is 0 if the action never occurred.
-Finding action_finding(const GroupSpec& group, const GroupHistory& history, WorkAct act, SymptomKind kind,
-                       std::string_view id) {
-  Finding finding{
-      .kind = kind, .client = group.name, .symptom = {id, {{"group", group.name}}}, .to = kStart, .weight = 92};
-  for (const auto& [key, incident] : history.work) {
-    if (key.first != act) continue;
-    finding.amount += incident.records;
-    finding.part += incident.distinct;
-    finding.stamp = std::min(finding.stamp, Stamp{incident.first, incident.event});
-    finding.to = std::max(finding.to, incident.last);
-    finding.partitions.push_back(key.second);
-  }
-  return finding;
-}
-
 void find_skipped_after_retries(Analyzer& analyzer, const GroupSpec& group, const GroupHistory& history) {
   Finding finding = action_finding(group, history, WorkAct::given_up, SymptomKind::skipped, "finding.given-up");
   const bool repeated = finding.amount > finding.part;
@@ -122,94 +105,55 @@ void find_skipped_after_retries(Analyzer& analyzer, const GroupSpec& group, cons
   analyzer.add(std::move(finding));
 }
 
-void find_processed_out_of_order(Analyzer& analyzer, const GroupSpec& group, const GroupHistory& history) {
-  Finding finding =
-      action_finding(group, history, WorkAct::overtaken, SymptomKind::reordered, "finding.processed-out-of-order");
-  const WorkerSpec& workers = group.prototype.workers;
-  if (action_finding(group, history, WorkAct::sent_on, SymptomKind::reordered, "finding.given-up").amount > 0) {
-    finding.explanation.cause = Cause::tried_again_later;
-    Analyzer::cite(finding.explanation, {"reason.retry-topic"});
-  } else if (workers.threads > 1 && workers.order == WorkerSpec::Order::none) {
-    finding.explanation.cause = Cause::threads_without_order;
-    Analyzer::cite(finding.explanation, {"reason.threads", {{"threads", workers.threads}}});
-  }
-  analyzer.add(std::move(finding));
-}
-
-// The partition of one of the group's topics that was added last before `at`.
-const PartitionFact* added_partition(const Analyzer& analyzer, const GroupHistory& history, Instant at) {
-  for (const auto& [tp, delivered] : history.partitions)
-    if (const PartitionFact* added = partition_addition(analyzer, tp, at)) return added;
-  return nullptr;
-}
-
-// If a custom partitioner has spread a key over partitions that the group reads, makes that the cause.
-bool blame_salting(const Analyzer& analyzer, const GroupHistory& history, Explanation& explanation) {
-  for (const auto& [host, verdict] : analyzer.index.verdict.producers) {
-    const auto is_read = [&](const auto& entry) { return history.partitions.contains(entry.first); };
-    if (verdict.split_keys == 0 || std::none_of(verdict.by_partition.begin(), verdict.by_partition.end(), is_read))
-      continue;
-    const PartitionChoice& table = analyzer.index.producer_spec(host).partition;
-    for (const auto& [key, records] : analyzer.index.view.producer_driver(host)->turns) {
-      const std::vector<int>& row = key == "others" ? table.others : table.by_key.at(key);
-      const std::set<int> partitions(row.begin(), row.end());
-      if (partitions.size() < 2 || records < 2) continue;
-      explanation.cause = Cause::key_salted;
-      explanation.host = host;
-      Analyzer::cite(explanation, {key == "others" ? "reason.other-keys-spread" : "reason.key-salted",
-                                   {{"host", analyzer.index.name(host)}, {"key", key}, {"count", partitions.size()}}});
-    }
-  }
-  return explanation.cause == Cause::key_salted;
-}
-
-// The order of delivery is known only if the run has kept the deliveries and their records.
-void find_delivery_order(Analyzer& analyzer, const GroupSpec& group, const GroupHistory& history, bool by_key) {
-  const History& run = analyzer.index.view.history();
-  const auto is_forgotten = [&run](const Delivery& delivery) {
-    return run.producer_of(delivery.payload) && !run.payload(delivery.payload);
-  };
-  if (history.deliveries.empty() || std::any_of(history.deliveries.begin(), history.deliveries.end(), is_forgotten))
-    return;
-  Subject subject;
-  subject.group = group.name;
-  subject.word = by_key ? "key" : "producer";
-  std::map<Instant, std::int64_t> dates;
-  for (const Name& metric : member_names())
-    if (metric.name == "out_of_order" && metric.signature == "G, " + subject.word)
-      metric.dates({analyzer.index.view, subject, &analyzer.index.verdict}, dates);
-  Finding finding{.kind = SymptomKind::reordered,
+// `delivery` is an upper bound of the record's end-to-end latency.
+Finding late_processing_finding(const FactIndex& index, const GroupSpec& group, const TimedRecords& record,
+                                Duration delivery) {
+  Finding finding{.kind = SymptomKind::latency,
                   .client = group.name,
-                  .symptom = {by_key ? "finding.key-order" : "finding.producer-order", {{"group", group.name}}},
-                  .weight = by_key ? 92 : 45};
-  for (const auto& [at, records] : dates) finding.amount += records;
-  if (finding.amount <= history.redelivered) return;  // a redelivered record comes after later ones, too
-  finding.stamp = {dates.begin()->first, 0};
-  finding.to = dates.rbegin()->first;
-  bool split = false;  // the records of one producer, or of one of its keys, are in several partitions of the group
-  for (const auto& [producer, verdict] : analyzer.index.verdict.producers) {
-    const auto& written = analyzer.index.view.history().producer(producer)->by_partition;
-    const auto partitions = std::count_if(written.begin(), written.end(),
-                                          [&](const auto& entry) { return history.partitions.contains(entry.first); });
-    split = split || (partitions > 1 && (!by_key || verdict.split_keys > 0));
+                  .symptom = {"finding.processed-late", {{"group", group.name}}},
+                  .amount = record.latency().count(),
+                  .stamp = {record.reached, 0},
+                  .from = record.sent,
+                  .to = record.reached,
+                  .partitions = {record.partition},
+                  .explanation = {.host = record.member},
+                  .weight = 0};
+  const std::string name = index.host_fact(record.producer).name + "#" + std::to_string(record.number);
+  finding.explanation.reasons = {{"reason.processed-late",
+                                  {{"record", name},
+                                   {"partition", index.name(record.partition)},
+                                   {"sent", record.sent},
+                                   {"host", index.name(record.member)},
+                                   {"at", record.reached}}}};
+  if (record.latency() <= delivery + delivery / 2) return finding;
+  finding.explanation.cause = Cause::waited_after_delivery;
+  Analyzer::cite(finding.explanation, {"reason.delivered-sooner", {{"time", delivery}}});
+  return finding;
+}
+
+// The end-to-end latency hides the time that a record spends in the application.
+void find_late_processing(Analyzer& analyzer, const GroupSpec& group, const GroupHistory& history) {
+  const TimedRecords* slowest = history.time_to_processed.slowest();
+  if (slowest == nullptr) return;
+  const Duration delivery = history.first_delivery.histogram().max();
+  // If the processing adds almost nothing, the findings on the end-to-end latency explain the expectation.
+  const Duration mean = history.first_delivery.histogram().mean();
+  if (analyzer.fails_check_of("time_to_processed", group.name) &&
+      (slowest->latency() > delivery + delivery / 20 ||
+       history.time_to_processed.histogram().mean() > mean + mean / 20)) {
+    Finding asked = late_processing_finding(analyzer.index, group, *slowest, delivery);
+    asked.only_for = "time_to_processed";
+    analyzer.add(std::move(asked));
   }
-  const auto stored = std::find_if(analyzer.findings.begin(), analyzer.findings.end(), [&](const Finding& other) {
-    return other.kind == SymptomKind::reordered && !other.partitions.empty() &&
-           history.partitions.contains(other.partitions.front()) && other.client != group.name;
-  });
-  if (split && by_key && blame_salting(analyzer, history, finding.explanation)) return analyzer.add(std::move(finding));
-  if (split) {
-    finding.explanation.cause = Cause::order_only_within_a_partition;
-    Analyzer::cite(finding.explanation, {by_key ? "reason.split-keys" : "reason.several-partitions",
-                                         {{"partitions", history.partitions.size()}}});
-    if (const PartitionFact* added = by_key ? added_partition(analyzer, history, finding.stamp.at) : nullptr)
-      blame_added_partition(analyzer, *added, finding.explanation);
-  } else if (stored != analyzer.findings.end()) {
-    Analyzer::cite(finding.explanation, {"reason.stored-out-of-order"});
-    finding.explanation.append(stored->explanation);
-    finding.weight = 0;
-  }
-  analyzer.add(std::move(finding));
+  const StartUpFigures& later = *find_figures(analyzer.result.start_ups, group.name);
+  slowest = history.time_to_processed.peak(later.time_to_processed.max);
+  if (slowest == nullptr || slowest->latency() < 1s || !later.has_late_processing() || group.prototype.manual) return;
+  const bool is_of_start_up = later.is_separate() && slowest->sent <= later.end;
+  Finding finding =
+      late_processing_finding(analyzer.index, group, *slowest, is_of_start_up ? delivery : later.latency.max);
+  finding.amount = later.time_to_processed.max.count();
+  finding.weight = 50;
+  if (finding.explanation.cause != Cause::unknown) analyzer.add(std::move(finding));
 }
 
 void find_aborted_reads(Analyzer& analyzer, const GroupSpec& group, const GroupHistory& history) {
@@ -240,13 +184,28 @@ void find_aborted_reads(Analyzer& analyzer, const GroupSpec& group, const GroupH
 
 }  // namespace
 
+Finding action_finding(const GroupSpec& group, const GroupHistory& history, WorkAct act, SymptomKind kind,
+                       std::string_view id) {
+  Finding finding{
+      .kind = kind, .client = group.name, .symptom = {id, {{"group", group.name}}}, .to = kStart, .weight = 92};
+  for (const auto& [key, incident] : history.work) {
+    if (key.first != act) continue;
+    finding.amount += incident.records;
+    finding.part += incident.distinct;
+    finding.stamp = std::min(finding.stamp, Stamp{incident.first, incident.event});
+    finding.to = std::max(finding.to, incident.last);
+    finding.partitions.push_back(key.second);
+  }
+  return finding;
+}
+
 void find_processing(Analyzer& analyzer) {
   for (const GroupSpec& group : analyzer.index.view.scenario().consumers) {
     const GroupHistory& history = *analyzer.index.view.history().group(group.name);
     find_unprocessed(analyzer, group, history);
     find_skipped_after_retries(analyzer, group, history);
-    find_processed_out_of_order(analyzer, group, history);
-    for (const bool by_key : {true, false}) find_delivery_order(analyzer, group, history, by_key);
+    find_consumer_order(analyzer, group, history);
+    find_late_processing(analyzer, group, history);
     find_aborted_reads(analyzer, group, history);
   }
 }

@@ -137,8 +137,10 @@ std::optional<std::int64_t> figure_of(const Finding& finding, const Result& resu
     return find_figures(result.start_ups, finding.client)->latency.max.count();
   if (const bool produce = id.starts_with("finding.produce-");
       is_time(finding.kind) && (produce || id.starts_with("finding.end-to-end-"))) {
-    const LatencyFigures& latency =
-        *find_figures(produce ? result.produce_latency : result.end_to_end_latency, finding.client);
+    const LatencyFigures& latency = produce ? *find_figures(result.produce_latency, finding.client)
+                                    : !finding.only_for.empty()
+                                        ? *find_figures(result.end_to_end_latency, finding.client)
+                                        : *find_figures(result.first_delivery, finding.client);
     return (finding.scope == maximum ? latency.max : finding.scope == median ? latency.p50 : latency.p99).count();
   }
   const LagFigures* lag = find_figures(result.lag, finding.client);

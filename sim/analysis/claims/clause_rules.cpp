@@ -101,7 +101,8 @@ constexpr std::pair<std::string_view, std::string_view> kClauseRules[] = {
      "reason.failing-* reason.auto-commit reason.preloaded reason.hot-partition reason.one-consumer-each reason.uneven "
      "reason.between-commits reason.uncommitted reason.committed-first reason.attempts-failed reason.skipped-again "
      "reason.retry-topic reason.threads reason.split-keys reason.several-partitions reason.stored-out-of-order "
-     "reason.deduplicated"},
+     "reason.deduplicated reason.key-in-topics reason.higher-offset-first reason.processed-late "
+     "reason.delivered-sooner"},
     {"rates", "reason.rates reason.inflow reason.share.rates"},
     {"moved_position", "position.* reason.moved-without-commit reason.reset-without-commit"},
     {"elected:leader",

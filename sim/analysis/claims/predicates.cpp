@@ -392,6 +392,10 @@ bool record_waited(In in) {
   const auto is_slower = [&](const auto& client) { return client.second.max >= time; };
   if (!any(in.run.result.produce_latency, is_slower) && !any(in.run.result.end_to_end_latency, is_slower)) return false;
   const TopicPartition tp = partitions_in(in).front();
+  if (const GroupHistory* group = in.run.view.history().group(in.finding.client))
+    if (const TimedRecords* record = group->first_delivery.peak(time);
+        record != nullptr && record->partition == tp && record->reached == until && record->latency() == time)
+      return true;
   return any(waits.roots, [&](const WaitRoot& root) {
     if (waits.waits[root.wait].partition != tp) return false;
     const auto entry = std::partition_point(root.backlog.begin(), root.backlog.end(),

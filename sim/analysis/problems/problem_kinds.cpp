@@ -32,12 +32,14 @@ constexpr ProblemKind kProblemKinds[] = {
     {"processed_again", SymptomKind::duplicated, "", 5 * kRankSecond},
     {"processed_out_of_order", SymptomKind::reordered, " processed-out-of-order messages-out-of-order ",
      34 * kRankSecond},
+    {"out_of_key_order", SymptomKind::reordered, " out-of-key-order ", 33 * kRankSecond},
     {"aborted_reads", SymptomKind::aborted, "", 30 * kRankSecond},
     {"unread", SymptomKind::lag, " unread lag share.lag messages-unread failover.lag ", 20 * kRankSecond},
     {"pause", SymptomKind::pause, " pause ", 1000},
     {"max_end_to_end", SymptomKind::outage, " end-to-end-max ", 600},
     {"median_end_to_end", SymptomKind::latency, " end-to-end-median ", 600},
     {"delivery_gap", SymptomKind::outage, " consumer-stall ", 600},
+    {"max_time_to_processed", SymptomKind::latency, " processed-late ", 100},
     {"twice", SymptomKind::duplicated, " output-twice ", 120 * kRankSecond},
     {"unfounded", SymptomKind::duplicated, " from-aborted ", 120 * kRankSecond},
     {"missing", SymptomKind::skipped, " output-missing ", kRankMissing},
@@ -116,16 +118,16 @@ class ProblemFigures {
     begin(name, figures.share ? "problem.of-share-group" : "problem.of-group",
           figures["delivered"] + figures["skipped"] + figures["unread"] + figures["before_start"]);
     if (figures["redelivered"] > 0) figures.set("processed_again", 0);  // the redeliveries include these records
+    if (figures["out_of_key_order"] <= figures["processed_out_of_order"]) figures.set("out_of_key_order", 0);
     add_rows(figures.kRows, figures.values);
     const StartUpFigures& later = *find_figures(result_.start_ups, name);
-    const LatencyFigures* whole = find_figures(result_.end_to_end_latency, name);
+    const LatencyFigures* whole = find_figures(result_.first_delivery, name);
     add("pause", later.pause.count());
     Message& qualifier = add("max_end_to_end", later.latency.max.count()).qualifier;
-    if (figures["redelivered"] > 0) qualifier = {"problem.with-redeliveries"};
-    if (whole != nullptr && whole->max > later.latency.max)
-      qualifier = {"problem.after-start-up", {{"rest", qualifier}}};
+    if (whole != nullptr && whole->max > later.latency.max) qualifier = {"problem.after-start-up"};
     add("median_end_to_end", later.latency.p50.count());
     add("delivery_gap", figures.waited.count());
+    add("max_time_to_processed", later.has_late_processing() ? later.time_to_processed.max.count() : 0);
   }
 
   const Result& result_;

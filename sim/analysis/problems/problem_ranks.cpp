@@ -42,20 +42,10 @@ std::int64_t ProblemRanks::harmful_records(const Problem& problem) {
   return count;
 }
 
-// The end-to-end latency of a redelivery is the age of its record. Only the explained part of it is a wait.
-std::int64_t ProblemRanks::harmful_time(const Problem& problem) const {
-  const DeliveryFigures* group =
-      problem.metric == "max_end_to_end" ? find_figures(result_.delivery, problem.client) : nullptr;
-  if (group == nullptr || (*group)["redelivered"] == 0) return problem.total;
-  if (problem.parts.empty()) return 0;
-  const Finding& wait = result_.findings[problem.parts[0].findings[0]];
-  return wait.explanation.cause == Cause::unknown ? 0 : wait.amount;
-}
-
 std::int64_t ProblemRanks::measured(const ProblemFigure& figure, const Problem& problem) {
   const std::int64_t rank = figure.kind->rank;
   if (problem.of_start_up && problem.metric != "deleted_before_start") return 0;  // a warm start does not prevent that
-  if (is_time(problem.kind)) return ProblemRank::kMinor + harmful_time(problem) / 1'000'000 * rank / 1000;
+  if (is_time(problem.kind)) return ProblemRank::kMinor + problem.total / 1'000'000 * rank / 1000;
   const std::int64_t count = harmful_records(problem);
   if (count <= 0) return ProblemRank::kRepaired + share_of_rank(ProblemRank::kRepaired, problem.total, figure.records);
   return rank +

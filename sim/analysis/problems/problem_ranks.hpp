@@ -19,7 +19,6 @@ class ProblemRanks {
 
  private:
   std::int64_t harmful_records(const Problem& problem);
-  std::int64_t harmful_time(const Problem& problem) const;
 
   const Result& result_;
   std::map<std::string, std::int64_t> outcomes_;  // amount() by kind and client

@@ -19,7 +19,7 @@ constexpr std::int64_t kNotableWait = Duration{1s}.count();  // a shorter wait i
 std::string client_without_instance(const std::string& name) { return name.substr(0, name.find('/')); }
 
 bool claims_finding(const ProblemKind& kind, const Finding& finding) {
-  if (finding.kind != kind.kind) return false;
+  if (finding.kind != kind.kind || !finding.only_for.empty()) return false;
   if (kind.metric == "unread" && finding.scope != Finding::Scope::end_of_run &&
       finding.scope != Finding::Scope::incident)
     return false;
@@ -138,7 +138,8 @@ class ProblemList {
     if (problem.metric == "split_keys" && own.empty()) refer_to_other_partitioner(problem);
     if (problem.metric == "pause") add_later_pauses(problem);
     if (problem.metric == "max_end_to_end") refer_to_write_outage(problem);
-    if (is_time(kind.kind)) waits_[figure.client].push_back(problems_.size());
+    // The time to the end of processing has no states, so it replaces no other entry.
+    if (is_time(kind.kind) && kind.metric != "max_time_to_processed") waits_[figure.client].push_back(problems_.size());
     if (problem.metric == "outage") outages_.push_back(problems_.size());
     problems_.push_back(std::move(problem));
   }
@@ -152,6 +153,13 @@ class ProblemList {
             (finding.kind == SymptomKind::latency || (finding.from <= part.span.end && part.span.begin <= finding.to)))
           return true;
     return false;
+  }
+
+  // A group that goes back has a backlog. Without a cause of its own, that adds nothing to the redeliveries.
+  bool repeats_redeliveries(const Finding& finding) const {
+    const DeliveryFigures* group = find_figures(result_.delivery, finding.client);
+    return finding.kind == SymptomKind::lag && finding.explanation.reasons.empty() && group != nullptr &&
+           2 * (*group)["redelivered"] >= finding.amount;
   }
 
   // An eager rebalance that waits for a dead member also stops the partitions of the others.
@@ -216,7 +224,7 @@ class ProblemList {
       // An error that the producer retries is only a step of its wait.
       const bool repeats_wait =
           is_delay ? repeats_a_wait(client, finding) : finding.symptom.id() == "finding.rejected" && !problems_.empty();
-      if ((finding.weight > 0 || client.empty()) && !repeats_wait)
+      if ((finding.weight > 0 || client.empty()) && !repeats_wait && !repeats_redeliveries(finding))
         by_statement
             [Message{finding.symptom}.set({"partitions", "-"}).set({"client", "-"}).set({"until", kNever}).key()]
                 .push_back(index);

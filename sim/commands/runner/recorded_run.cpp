@@ -91,8 +91,11 @@ void write_latencies(const View& view, const std::filesystem::path& folder) {
   for (const auto& [host, producer] : view.history().producers())
     write_file(folder / latency_file(view.scenario(), "produce", view.history().host_name(host)),
                hgrm_text(producer.latency));
-  for (const auto& [name, group] : view.history().groups())
+  for (const auto& [name, group] : view.history().groups()) {
     write_file(folder / latency_file(view.scenario(), "end_to_end", name), hgrm_text(group.end_to_end));
+    write_file(folder / latency_file(view.scenario(), "first_delivery", name),
+               hgrm_text(group.first_delivery.histogram()));
+  }
   write_file(folder / "latency" / "split.csv", split_csv(view));
   write_file(folder / "latency" / "pauses.csv", pauses_csv(view));
 }
@@ -170,13 +173,14 @@ std::vector<std::string> recorded_files(const Scenario& scenario) {
   std::vector<std::string> files{"result.json",          "events.ndjson.zst", "latency/split.csv", "latency/pauses.csv",
                                  std::string{kPageData}, "series/plots.json", "series/flow.json"};
   for (const char* series : {"lag", "throughput", "latency", "availability", "faults", "backlog", "records", "offsets",
-                             "changes", "end_to_end", "extremes"})
+                             "changes", "end_to_end", "first_delivery", "extremes"})
     files.push_back("series/" + std::string{series} + ".csv");
   if (!scenario.curves.empty()) files.emplace_back("series/curves.csv");
   if (!scenario.topics.empty()) files.emplace_back(kMetricsFile);
   for (const ProducerSpec& producer : scenario.producers)
     files.push_back(latency_file(scenario, "produce", producer.name));
-  for (const GroupSpec& group : scenario.consumers) files.push_back(latency_file(scenario, "end_to_end", group.name));
+  for (const GroupSpec& group : scenario.consumers)
+    for (const char* kind : {"end_to_end", "first_delivery"}) files.push_back(latency_file(scenario, kind, group.name));
   return files;
 }
 

@@ -18,19 +18,29 @@ struct StartUpRow {
   std::int64_t (*value)(const StartUpFigures&);
 };
 
-std::int64_t known_latency(const StartUpFigures& of, Duration value) {
-  return of.latency.count == 0 ? -1 : value.count();
+template <LatencyFigures StartUpFigures::*latency, Duration LatencyFigures::*statistic>
+std::int64_t known_latency(const StartUpFigures& of) {
+  return (of.*latency).count == 0 ? -1 : (of.*latency.*statistic).count();
 }
 
 constexpr StartUpRow kStartUpRows[] = {
-    {"end_to_end(", ",p50)", [](const StartUpFigures& of) { return known_latency(of, of.latency.p50); }},
-    {"end_to_end(", ",p90)", [](const StartUpFigures& of) { return known_latency(of, of.latency.p90); }},
-    {"end_to_end(", ",p99)", [](const StartUpFigures& of) { return known_latency(of, of.latency.p99); }},
-    {"end_to_end(", ",max)", [](const StartUpFigures& of) { return known_latency(of, of.latency.max); }},
+    {"end_to_end(", ",p50)", known_latency<&StartUpFigures::all_deliveries, &LatencyFigures::p50>},
+    {"end_to_end(", ",p90)", known_latency<&StartUpFigures::all_deliveries, &LatencyFigures::p90>},
+    {"end_to_end(", ",p99)", known_latency<&StartUpFigures::all_deliveries, &LatencyFigures::p99>},
+    {"end_to_end(", ",max)", known_latency<&StartUpFigures::all_deliveries, &LatencyFigures::max>},
+    {"first_delivery(", ",p50)", known_latency<&StartUpFigures::latency, &LatencyFigures::p50>},
+    {"first_delivery(", ",p90)", known_latency<&StartUpFigures::latency, &LatencyFigures::p90>},
+    {"first_delivery(", ",p99)", known_latency<&StartUpFigures::latency, &LatencyFigures::p99>},
+    {"first_delivery(", ",max)", known_latency<&StartUpFigures::latency, &LatencyFigures::max>},
+    {"time_to_processed(", ",p50)", known_latency<&StartUpFigures::time_to_processed, &LatencyFigures::p50>},
+    {"time_to_processed(", ",p90)", known_latency<&StartUpFigures::time_to_processed, &LatencyFigures::p90>},
+    {"time_to_processed(", ",p99)", known_latency<&StartUpFigures::time_to_processed, &LatencyFigures::p99>},
+    {"time_to_processed(", ",max)", known_latency<&StartUpFigures::time_to_processed, &LatencyFigures::max>},
     {"max(lag(", "))", [](const StartUpFigures& of) { return of.max_lag.value_or(-1); }},
     {"max(backlog(", "))", [](const StartUpFigures& of) { return of.max_backlog; }},
     {"rebalances(", ")", [](const StartUpFigures& of) { return of.rebalances; }},
-    {"rebalance_pause(", ")", [](const StartUpFigures& of) { return nanoseconds(of.pause); }}};
+    {"rebalance_pause(", ")", [](const StartUpFigures& of) { return nanoseconds(of.rebalance_pause); }},
+    {"partition_pause(", ")", [](const StartUpFigures& of) { return nanoseconds(of.pause); }}};
 
 struct StartUpSource {
   const StartUpRow* row = nullptr;  // null if no start-up affects the metric

@@ -71,7 +71,8 @@ SweepQuantity quantity_of(const SweepDefinition& sweep, const SweepSummary& summ
 
 bool SweepQuantity::is_latency() const {
   return metric.unit == "ms" &&
-         (metric.expression.starts_with("latency(") || metric.expression.starts_with("end_to_end("));
+         (metric.expression.starts_with("latency(") || metric.expression.starts_with("end_to_end(") ||
+          metric.expression.starts_with("first_delivery(") || metric.expression.starts_with("time_to_processed("));
 }
 
 double SweepQuantity::relative_range() const {

@@ -28,7 +28,7 @@ const std::vector<MetricSymptoms>& metric_symptoms() {
       {" removed log_start ", {removed}, {retained}},
       {" failed_in_log ", {uncertain}},
       {" duplicated redelivered processed_again dead_lettered_again ", {duplicated}},
-      {" reordered out_of_order processed_out_of_order ", {reordered, duplicated}},
+      {" reordered out_of_order processed_out_of_order out_of_key_order ", {reordered, duplicated}},
       {" overcounted ", {duplicated}},
       {" undercounted ", {skipped}},
       {" diverged ", {diverged}},
@@ -41,8 +41,8 @@ const std::vector<MetricSymptoms>& metric_symptoms() {
       {" lag stable_lag position_lag time_lag unread in_hand ", {lag}},
       {" gap unavailable dead offline unnoticed open_transactions under_min_isr ", {outage, pause}},
       {" blocked ", {blocked, outage}},
-      {" latency end_to_end commit_wait ", {latency}},
-      {" rebalance_pause rebalances paused_partition_seconds generation ", {pause}},
+      {" latency end_to_end first_delivery time_to_processed commit_wait ", {latency}},
+      {" rebalance_pause partition_pause rebalances paused_partition_seconds generation ", {pause}},
       {" members ", {}, {errors, pause}},
       {" controller_changes controller_epoch ", {controller}},
       {" controller ", {controller}, {controller}},
@@ -114,11 +114,15 @@ bool has_any(const Result& result, const std::vector<SymptomKind>& kinds, const 
 // Of the findings that sum up a lag or a latency, the one whose amount is nearest to the measured value.
 std::optional<Finding::Scope> nearest_scope(const Result& result, const Symptom& symptom, std::int64_t measured) {
   const Finding* nearest = nullptr;
-  const auto distance = [&](const Finding& finding) { return std::abs(finding.amount - measured); };
+  const auto distance = [&](const Finding& finding) {
+    return std::pair{finding.only_for.empty(), std::abs(finding.amount - measured)};
+  };
   for (const Finding& finding : result.findings) {
     const bool kind =
         finding.kind == symptom.kind || (symptom.kind == SymptomKind::latency && finding.kind == SymptomKind::outage);
-    if (kind && finding.scope != Finding::Scope::incident && matches_client(finding.client, symptom.client) &&
+    const bool sums_up =
+        finding.only_for.empty() ? finding.scope != Finding::Scope::incident : is_made_for(finding, symptom);
+    if (kind && sums_up && matches_client(finding.client, symptom.client) &&
         (nearest == nullptr || distance(finding) < distance(*nearest)))
       nearest = &finding;
   }

@@ -99,8 +99,7 @@ std::int64_t received(const Result& result, const std::string& group) {
 Duration total_pause(const Result& result, const std::string& group) {
   Duration total{};
   if (const GroupFigures* figures = find_figures(result.groups, group))
-    for (const RebalanceFigures& rebalance : figures->rebalances)
-      for (const auto& [partition, pause] : rebalance.pauses) total += pause.end - pause.begin;
+    for (const ListedPause& pause : figures->pauses) total += pause.span.end - pause.span.begin;
   return total;
 }
 

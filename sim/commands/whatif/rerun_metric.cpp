@@ -37,6 +37,7 @@ constexpr MetricRow kMetricRows[] = {
     {SymptomKind::skipped, "not_mirrored()"},
     {SymptomKind::reordered, "out_of_order({c}, key)", "finding.key-order"},
     {SymptomKind::reordered, "out_of_order({c}, producer)", "finding.producer-order"},
+    {SymptomKind::reordered, "out_of_key_order({c})", "finding.out-of-key-order"},
     {SymptomKind::reordered, "reordered({c})"},
     {SymptomKind::reordered, "processed_out_of_order({c})"},
     {SymptomKind::reordered, "out_of_order({c})"},
@@ -58,24 +59,25 @@ constexpr MetricRow kMetricRows[] = {
     {SymptomKind::diverged, "diverged()"},
 
     {SymptomKind::outage, "latency({c}, max)", "finding.produce-max"},
-    {SymptomKind::outage, "end_to_end({c}, max)", "finding.end-to-end-max"},
+    {SymptomKind::outage, "first_delivery({c}, max)", "finding.end-to-end-max"},
     {SymptomKind::outage, "partition_gap({c})"},
     {SymptomKind::outage, "gap({c})"},
     {SymptomKind::outage, "failover_time({c})"},
     {SymptomKind::pause, "longest(state({c}) != Stable)", "finding.long-rebalance"},
-    {SymptomKind::pause, "rebalance_pause({c})"},
+    {SymptomKind::pause, "partition_pause({c})"},
     {SymptomKind::lag, "max(lag({c}))", "finding.peak-lag"},
     {SymptomKind::lag, "max(backlog({c}))", "finding.max-lag"},
     {SymptomKind::lag, "max(backlog({c}))", "finding.max-backlog"},
     {SymptomKind::lag, "unread({c}){end}", "finding.unread"},
     {SymptomKind::lag, "lag({c}){end}"},
     {SymptomKind::lag, "unread({c})"},
+    {SymptomKind::latency, "time_to_processed({c}, max)", "finding.processed-late"},
     {SymptomKind::latency, "latency({c}, p50)", "finding.produce-median"},
     {SymptomKind::latency, "latency({c}, max)", "finding.produce-max"},
-    {SymptomKind::latency, "end_to_end({c}, p50)", "finding.end-to-end-median"},
-    {SymptomKind::latency, "end_to_end({c}, max)", "finding.end-to-end-max"},
+    {SymptomKind::latency, "first_delivery({c}, p50)", "finding.end-to-end-median"},
+    {SymptomKind::latency, "first_delivery({c}, max)", "finding.end-to-end-max"},
     {SymptomKind::latency, "latency({c}, p99)"},
-    {SymptomKind::latency, "end_to_end({c}, p99)"},
+    {SymptomKind::latency, "first_delivery({c}, p99)"},
     {SymptomKind::blocked, "blocked({c}, max)"},
     {SymptomKind::blocked, "partition_gap({c})"},
     {SymptomKind::controller, "longest(not controller_ready())"},
@@ -115,6 +117,8 @@ std::string expression_of(const MetricRow& row, const Symptom& symptom, const Fi
       {"{e}", error == nullptr || error->names.empty() ? "" : error->names.front()},
       {"{end}", finding.scope == Finding::Scope::end_of_traffic ? " at " + written_time(finding.to) : ""}};
   std::string text{row.expression};
+  if (!finding.only_for.empty() && (text.starts_with("first_delivery(") || text.starts_with("partition_pause(")))
+    text.replace(0, text.find('('), finding.only_for);
   for (const auto& [placeholder, value] : values) {
     const std::size_t at = text.find(placeholder);
     if (at == std::string::npos) continue;

@@ -79,6 +79,11 @@ void keep_one_order(std::vector<const Finding*>& findings, const ExpectationResu
   if (any_measured) std::erase_if(findings, std::not_fn(is_measured));
   const bool prefers_key = !any_measured || expected->text.find("key)") != std::string::npos;
   if (prefers_key && !std::all_of(findings.begin(), findings.end(), by_producer)) std::erase_if(findings, by_producer);
+  // So do the order of delivery and the order of processing.
+  const auto by_key = [](const Finding* finding) { return finding->symptom.id() == "finding.key-order"; };
+  const bool asks_for_delivery = expected != nullptr && expected->text.find("key)") != std::string::npos;
+  const auto is_other = [&](const Finding* finding) { return by_key(finding) != asks_for_delivery; };
+  if (!std::all_of(findings.begin(), findings.end(), is_other)) std::erase_if(findings, is_other);
 }
 
 // The slowest records of a group are often those from before its start. They say nothing about the usual latency.
@@ -193,6 +198,10 @@ std::string_view subject_to_ask(const Problem& problem) {
   return name(problem.kind == SymptomKind::passed ? SymptomKind::skipped : problem.kind);
 }
 
+bool is_made_for(const Finding& finding, const Symptom& symptom) {
+  return !finding.only_for.empty() && symptom.expected.find(std::string{finding.only_for} + "(") != std::string::npos;
+}
+
 Selection select(const Result& result, const Symptom& symptom) {
   if (symptom.unrelated) return {};
   if (const Problem* problem = problem_of(result, symptom)) return largest_part(result, *problem);
@@ -206,6 +215,10 @@ Selection select(const Result& result, const Symptom& symptom) {
         is_wrong_count(finding.kind, finding.scope) == is_wrong_count(symptom))
       findings.push_back(&finding);
   if (kind == SymptomKind::reordered) keep_one_order(findings, expectation_of(result, symptom));
+  const auto is_asked = [&](const Finding* finding) { return is_made_for(*finding, symptom); };
+  const bool has_asked = std::any_of(findings.begin(), findings.end(), is_asked);
+  std::erase_if(findings,
+                [&](const Finding* finding) { return has_asked ? !is_asked(finding) : !finding->only_for.empty(); });
   if (symptom.scope) return {by_scope(findings, {*symptom.scope, Scope::incident})};
   if (kind == SymptomKind::latency) return {select_latency(result, findings)};
   const auto is_later = [&](const Finding* finding) { return is_later_problem(result, *finding); };

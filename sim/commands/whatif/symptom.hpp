@@ -101,4 +101,7 @@ std::optional<Symptom> default_symptom(const Result& result, const std::string& 
 /// The client that is most affected by this kind of symptom. Empty if no client is affected.
 std::string most_affected_client(const Result& result, SymptomKind kind);
 
+/// Whether the analysis has made this finding for the metric of the symptom's expectation.
+bool is_made_for(const Finding& finding, const Symptom& symptom);
+
 }  // namespace kafkasim::sim

@@ -51,6 +51,12 @@ std::span<const Template> rule_templates() {
       {"rule.truncation-by-outdated-leader",
        "before Kafka 2.1 (KIP-320), brokers do not compare their leader epochs when they replicate. A leader that "
        "learns of an election late can make a follower truncate too many records"},
+      {"rule.truncation-in-one-epoch",
+       "a consumer detects a truncation by the leader epoch. A leader that loses records and keeps its epoch gives "
+       "their offsets to new records, and a consumer misses the new records below its position"},
+      {"rule.waited-after-delivery",
+       "the end-to-end latency ends when poll() returns a record. The record can then wait in the application for "
+       "earlier records or for a retry, and needs its own processing time"},
       {"rule.truncation-not-detected",
        "before Kafka 2.3 (KIP-320), a consumer does not validate its position with a new leader. If the new log has "
        "grown to that position, the consumer misses the new records below it"},

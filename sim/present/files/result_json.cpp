@@ -248,6 +248,19 @@ void write_latencies(JsonWriter& json, const Result& result) {
   json.key("latency").begin_object();
   json.key("produce").named(result.produce_latency, latency);
   json.key("end_to_end").named(result.end_to_end_latency, latency);
+  json.key("first_delivery").named(result.first_delivery, latency);
+  json.key("time_to_processed").named(result.time_to_processed, latency);
+  const auto slowest = [&](const StepLatencyFigures& of) {
+    if (of.count == 0) return void(json.value(nullptr));
+    json.record({{"record", of.slowest.record},
+                 {"partition", of.slowest.partition},
+                 {"offset", of.slowest.offset},
+                 {"member", of.slowest.member},
+                 {"sent_s", in_seconds(of.slowest.span.begin)},
+                 {"end_s", in_seconds(of.slowest.span.end)}});
+  };
+  json.key("slowest_delivery").named(result.first_delivery, slowest);
+  json.key("slowest_processing").named(result.time_to_processed, slowest);
   json.key("split").named(result.latency_split, [&](const SplitFigures& parts) {
     json.begin_object();
     for (std::size_t i = 0; i < kLatencyParts; ++i) {
@@ -301,6 +314,12 @@ void write_groups(JsonWriter& json, const Result& result) {
     if (of.consumer_protocol) json.field("type", "consumer");
     json.field("generation", of.generation);
     write_assignment(json, of.assignment);
+    json.key("pauses").list(of.pauses, [&](const ListedPause& pause) {
+      json.record({{"partition", pause.partition},
+                   {"start_s", in_seconds(pause.span.begin)},
+                   {"end_s", in_seconds(pause.span.end)},
+                   {"on_assigned_s", in_seconds(pause.on_assigned)}});
+    });
     json.key("rebalances").list(of.rebalances, [&](const RebalanceFigures& one) { write_rebalance(json, one); });
     json.end_object();
   });
@@ -315,13 +334,20 @@ void write_start_ups(JsonWriter& json, const Result& result) {
   if (separate.empty()) return;
   json.key("after_start_up").named(separate, [&](const StartUpFigures& of) {
     json.record({{"from_s", in_seconds(of.end)},
-                 {"p50_ms", in_millis(of.latency.p50)},
-                 {"p99_ms", in_millis(of.latency.p99)},
-                 {"max_ms", in_millis(of.latency.max)},
+                 {"p50_ms", in_millis(of.all_deliveries.p50)},
+                 {"p99_ms", in_millis(of.all_deliveries.p99)},
+                 {"max_ms", in_millis(of.all_deliveries.max)},
                  {"max_lag", of.max_lag},
                  {"max_backlog", of.max_backlog},
                  {"rebalances", of.rebalances},
-                 {"pause_s", in_seconds(of.pause)}});
+                 {"pause_s", in_seconds(of.rebalance_pause)},
+                 {"partition_pause_s", in_seconds(of.pause)},
+                 {"first_delivery_p50_ms", in_millis(of.latency.p50)},
+                 {"first_delivery_p99_ms", in_millis(of.latency.p99)},
+                 {"first_delivery_max_ms", in_millis(of.latency.max)},
+                 {"time_to_processed_p50_ms", in_millis(of.time_to_processed.p50)},
+                 {"time_to_processed_p99_ms", in_millis(of.time_to_processed.p99)},
+                 {"time_to_processed_max_ms", in_millis(of.time_to_processed.max)}});
   });
 }
 

@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <set>
 
+#include "core/base/stable_order.hpp"
 #include "sim/common/text/csv.hpp"
 #include "sim/common/text/number_format.hpp"
 #include "sim/common/util/version.hpp"
@@ -44,6 +45,20 @@ std::string fault_label(const View& view, const Entry& entry, const std::vector<
   names.reserve(hosts.size());
   for (const HostIndex host : hosts) names.push_back(view.history().host_name(host));
   return joined(names) + " " + verb_word(entry, hosts.size() != 1);
+}
+
+// A long run has only its longest pauses.
+void write_pause_list(JsonWriter& json, const GroupFigures& group) {
+  constexpr std::size_t kMaxListedPauses = 1000;
+  std::vector<ListedPause> pauses = group.pauses;
+  stable_order(pauses, [](const ListedPause& a, const ListedPause& b) {
+    return a.span.end - a.span.begin > b.span.end - b.span.begin;
+  });
+  while (pauses.size() > kMaxListedPauses) pauses.pop_back();
+  json.key("pauses").begin_array();
+  for (const auto& [partition, span, on_assigned] : pauses)
+    json.row({time_json(span.begin), time_json(span.end), partition, JsonText{seconds(on_assigned)}});
+  json.end_array();
 }
 
 void write_asked(JsonWriter& json, const Result& result) {
@@ -155,10 +170,12 @@ void write_run(JsonWriter& json, const Result& result) {
                  {"redelivered", figures["redelivered"]},
                  {"skipped", figures["skipped"]},
                  {"out_of_order", figures.share ? figures["processed_out_of_order"] : figures["out_of_order"]},
+                 {"out_of_key_order", figures.known("out_of_key_order")},
                  {"unread", figures["unread"]},
                  {"unprocessed", figures["never_processed"]}});
     const GroupFigures* membership = find_figures(result.groups, group);
     json.field("pause", JsonText{seconds(membership == nullptr ? Duration{} : membership->longest_pause())});
+    if (membership != nullptr) write_pause_list(json, *membership);
     json.end_object();
   }
   json.end_object();

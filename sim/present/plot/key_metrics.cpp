@@ -81,7 +81,13 @@ constexpr SummaryMetric kSummaryMetrics[] = {
     {"delivered", "records", "delivery", nullptr, "delivered", true},
 };
 
-double summary_value(const SummaryMetric& metric, const JsonValue& result, bool with_start_up) {
+double summary_value(SummaryMetric metric, const JsonValue& result, bool with_start_up) {
+  // Older results have only the latency of all deliveries.
+  if (metric.subsection != nullptr && std::string_view{metric.subsection} == "end_to_end" &&
+      result["latency"]["first_delivery"]) {
+    metric.subsection = "first_delivery";
+    metric.after_start_up = "first_delivery_p99_ms";
+  }
   const JsonValue section =
       metric.subsection == nullptr ? result[metric.section] : result[metric.section][metric.subsection];
   if (std::string_view{metric.section} == "records") return number_of(section["total"][metric.field]);
@@ -109,10 +115,14 @@ constexpr std::pair<const char*, int> kMetricColours[] = {{"lost(", Hue::lost},
                                                           {"reordered(", Hue::reordered},
                                                           {"latency(", Hue::latency},
                                                           {"end_to_end(", Hue::latency},
+                                                          {"first_delivery(", Hue::latency},
+                                                          {"time_to_processed(", Hue::latency},
                                                           {"blocked(", Hue::in_producer},
                                                           {"unavailable(", Hue::write_outage},
                                                           {"lag(", Hue::in_log},
                                                           {"backlog(", Hue::in_log},
+                                                          {"out_of_key_order(", Hue::reordered},
+                                                          {"partition_pause(", Hue::no_consumer},
                                                           {"rebalance_pause(", Hue::no_consumer}};
 
 // "latency(checkout, p99)" becomes "latency(, p99)".

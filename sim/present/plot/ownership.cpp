@@ -7,10 +7,13 @@
 #include "sim/common/util/files.hpp"
 #include "sim/present/plot/key_metrics.hpp"
 #include "sim/present/plot/lanes.hpp"
+#include "sim/present/plot/lanes/pause_list.hpp"
 #include "sim/present/plot/slide.hpp"
 
 namespace kafkasim::sim {
 namespace {
+
+constexpr int kInListener = Palette::pale_blue;
 
 struct Period {
   double begin = 0, end = 0;
@@ -40,22 +43,12 @@ Owners owners_of(const std::vector<JsonValue>& changes, double last) {
   return owners;
 }
 
-// A pause ends when the partition has an owner again, without the time in which that one fetches and catches up.
 // An empty `partition` stands for all.
-std::vector<Period> pauses_of(const Csv& pauses, const std::string& group, const std::string& partition) {
-  std::vector<Period> periods;
-  for (std::size_t row = 0; row < pauses.rows.size(); ++row) {
-    if (pauses.text(row, 0) != group || (!partition.empty() && pauses.text(row, 1) != partition)) continue;
-    const auto number = [&](const char* column) { return std::fmax(0, pauses.number(row, pauses.column(column))); };
-    periods.push_back({number("start_s"), number("end_s") - number("catch_up_s") - number("first_fetch_s"), ""});
-  }
-  return periods;
-}
-
-double longest_pause(const RunData& run, const std::string& group, const std::string& partition = "") {
+double longest_pause(const std::vector<StoredPause>& pauses, const std::string& partition = "") {
   double longest = 0;
-  for (const Period& pause : pauses_of(run.pauses, group, partition))
-    if (!is_in_start_up(run, group, pause.end)) longest = std::max(longest, pause.end - pause.begin);
+  for (const StoredPause& pause : pauses)
+    if (!pause.is_of_start_up && (partition.empty() || pause.partition == partition))
+      longest = std::max(longest, pause.end - pause.begin);
   return longest;
 }
 
@@ -71,7 +64,7 @@ std::vector<std::string> groups_with_owners(const std::vector<RunData>& runs, co
       if (changes == 0 || !options.includes(name) || run.result["share_groups"][name]) continue;
       auto known = std::find(names.begin(), names.end(), name);
       if (known == names.end()) known = names.insert(known, name);
-      const std::pair score{longest_pause(run, name), changes};
+      const std::pair score{longest_pause(stored_pauses(run, name)), changes};
       if (score > worst) known->swap(names.front());
       worst = std::max(worst, score);
     }
@@ -101,18 +94,28 @@ class OwnerRows {
   OwnerRows(const Axis& x, double width, MemberColours colours)
       : x_{x}, em_{(x.high - x.low) / width}, colours_{std::move(colours)} {}
 
-  // The label of an owner goes into the part of its period before the first pause.
-  void draw(const std::vector<Period>& owned, const std::vector<Period>& pauses, double y, double pitch, Panel& panel) {
-    for (const Period& period : owned) {
+  // The label of an owner goes into the first part of its period that no pause covers.
+  void draw(const std::vector<Period>& owned, const std::vector<StoredPause>& pauses,
+            const std::vector<StoredPause>& parts, double y, double pitch, Panel& panel) {
+    constexpr double kRounding = 1e-3;
+    for (Period period : owned) {
       double free = period.end;
-      for (const Period& pause : pauses)
-        if (pause.begin > period.begin) free = std::min(free, pause.begin);
+      for (const StoredPause& pause : pauses)
+        if (pause.begin > period.begin + kRounding)
+          free = std::min(free, pause.begin);
+        else
+          period.begin = std::max(period.begin, pause.end);
       add(period, free, period.member, colours_.at(period.member), y, pitch, panel);
     }
-    for (const Period& pause : pauses) {
-      const std::string length = short_seconds(pause.end - pause.begin), label = "no consumer for " + length;
+    for (const StoredPause& pause : pauses) {
+      const std::string length = short_seconds(pause.end - pause.begin), label = "paused for " + length;
       const bool fits = (text_width(label) + 1) * em_ <= std::min(pause.end, x_.high) - std::max(pause.begin, x_.low);
-      add(pause, pause.end, fits ? label : length, Hue::no_consumer, y, pitch, panel);
+      add({pause.begin, pause.end, ""}, pause.end, fits ? label : length,
+          pause.has_listener ? kInListener : Hue::no_consumer, y, pitch, panel);
+      for (std::size_t i = 0; pause.has_listener && i < parts.size(); ++i)
+        if (const StoredPause& part = parts[i];
+            part.partition == pause.partition && pause.begin <= part.begin && part.end <= pause.end)
+          add({part.begin, part.end, ""}, part.begin, "", Hue::no_consumer, y, pitch, panel);
     }
   }
 
@@ -140,13 +143,14 @@ std::optional<Chart> ownership_slide(const std::vector<RunData>& runs, const Sli
   if (groups.empty()) return std::nullopt;
   const std::string& group = groups.front();
   std::vector<double> pauses;
-  for (const RunData& run : runs) pauses.push_back(longest_pause(run, group));
+  for (const RunData& run : runs) pauses.push_back(longest_pause(stored_pauses(run, group)));
   const std::vector<RunData> drawn = worst_runs(runs, pauses, kMaxRuns);
   const std::size_t shown = drawn.size();
   Chart chart = time_slide(runs, options, HUGE_VAL);
   leave_out(1, groups.size(), ("group " + runs.front().label_of(group) + ", ").c_str(), "groups", "--client", chart);
   leave_out(shown, runs.size(), "the worst ", "runs", "--variant", chart);
   std::vector<Owners> owners;
+  bool has_listener = false;
   for (const RunData& run : drawn) {
     Panel& panel = chart.panels.emplace_back();
     panel.title = run.label;
@@ -158,12 +162,15 @@ std::optional<Chart> ownership_slide(const std::vector<RunData>& runs, const Sli
     stable_order(partitions, [](const std::string& a, const std::string& b) { return a.size() < b.size(); });
     leave_out(kMaxRows / shown, partitions.size(), "the worst ", "partitions", nullptr, chart);
     pauses.clear();
-    for (const std::string& partition : partitions) pauses.push_back(longest_pause(run, group, partition));
+    const std::vector<StoredPause> stored = stored_pauses(run, group);
+    for (const StoredPause& pause : stored) has_listener = has_listener || pause.has_listener;
+    for (const std::string& partition : partitions) pauses.push_back(longest_pause(stored, partition));
     for (const std::size_t i : worst_indices(pauses, kMaxRows / shown)) panel.rows.push_back({0, partitions[i]});
     if (panel.rows.empty()) panel.rows.emplace_back();
     panel.height = 1;
   }
   MemberColours colours = member_colours(owners, chart.legend);
+  if (has_listener) chart.legend.push_back({Stroke::square, kInListener, "its part in on.assigned"});
   const std::span<const RunData> column{drawn};
   const Panel strip = timeline_strips({&column, 1}, chart.x, label_width(chart)).front();
   chart.panels.insert(chart.panels.begin(), strip);
@@ -173,11 +180,15 @@ std::optional<Chart> ownership_slide(const std::vector<RunData>& runs, const Sli
     Panel& panel = chart.panels[r + 1];
     panel.height = height;
     panel.marks = drawn[r].marks;
+    const std::vector<StoredPause> stored = stored_pauses(drawn[r], group),
+                                   parts = pauses_until_assignment(drawn[r], group);
     const double pitch = height / static_cast<double>(panel.rows.size());
     for (std::size_t i = 0; i < panel.rows.size(); ++i) {
       Tick& row = panel.rows[i];
       row.at = pitch * (static_cast<double>(i) + 0.5);
-      rows.draw(owners[r][row.label], pauses_of(drawn[r].pauses, group, row.label), row.at, pitch, panel);
+      std::vector<StoredPause> own = stored;
+      std::erase_if(own, [&](const StoredPause& pause) { return pause.partition != row.label; });
+      rows.draw(owners[r][row.label], own, parts, row.at, pitch, panel);
     }
   }
   return chart;

@@ -52,8 +52,10 @@ std::vector<LatencyCurve> read_distributions(const fs::path& folder, const Csv& 
     const std::string name = entry.path().stem().string();
     const std::size_t dot = name.find('.');
     if (entry.path().extension() != ".hgrm" || dot == std::string::npos) continue;
-    const bool end_to_end = name.starts_with("end_to_end");
+    const bool end_to_end = !name.starts_with("produce");
     const std::string client = name.substr(dot + 1);
+    if (name.starts_with("end_to_end") && fs::exists(folder / ("first_delivery." + client + ".hgrm"), ignored))
+      continue;
     LatencyCurve distribution{end_to_end ? client : producer_of(client, throughput), end_to_end,
                               read_points(entry.path())};
     if (!distribution.points.empty()) distributions.push_back(std::move(distribution));
@@ -167,7 +169,9 @@ RunData read_run(const fs::path& directory, const std::string& folder) {
   run.records = read_csv(from / "series" / "records.csv");
   run.offsets = read_csv(from / "series" / "offsets.csv");
   run.changes = read_csv(from / "series" / "changes.csv");
-  run.end_to_end = read_csv(from / "series" / "end_to_end.csv");
+  // Older results have only the latency of all deliveries.
+  run.end_to_end = read_csv(from / "series" / "first_delivery.csv");
+  if (run.end_to_end.rows.empty()) run.end_to_end = read_csv(from / "series" / "end_to_end.csv");
   run.curves = read_csv(from / "series" / "curves.csv");
   const Csv extremes = read_csv(from / "series" / "extremes.csv");
   for (std::size_t row = 0; row < extremes.rows.size(); ++row)

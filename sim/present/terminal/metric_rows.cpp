@@ -18,7 +18,7 @@ constexpr Duration kMinNotableWait = 100ms;
 // The figures of a group that StartUpFigures has for the time after the start-up.
 StartUpFigures whole_run_figures(const Result& result, const std::string& name) {
   StartUpFigures whole;
-  whole.latency = *find_figures(result.end_to_end_latency, name);
+  whole.latency = static_cast<const LatencyFigures&>(*find_figures(result.first_delivery, name));
   if (const LagFigures& lag = *find_figures(result.lag, name); lag.measured) whole.max_lag = lag.max;
   if (const GroupFigures* group = find_figures(result.groups, name)) {
     whole.rebalances = std::max<std::int64_t>(0, std::ssize(group->rebalances) - 1);
@@ -71,7 +71,7 @@ class SummaryRows : public RowBuilder {
       std::string repeated = " ";  // these figures say nothing new
       if (figures["processed"] == figures["delivered"]) repeated += "processed ";
       if (figures.share || figures["out_of_order"] <= figures["redelivered"]) repeated += "out_of_order ";
-      add_figures(figures.kRows, figures.values, repeated);
+      add_figures(figures.kRows, figures.values, repeated, figures.known("out_of_key_order") ? "out_of_key_order" : "");
       group_waits(result, name, figures);
       if (details_) recovery_parts(result, name);
       schemas(result, name);
@@ -134,9 +134,12 @@ class SummaryRows : public RowBuilder {
         has_pauses);
     add_value({{"summary.row.pause"}, RowKind::time, has_pauses, {"summary.row.pause"}},
               has_pauses ? Value::duration(later.pause) : Value{});
+    add_part("summary.row.pause.on-assigned", later.on_assigned, later.pause);
     lag(*find_figures(result.lag, name), later.max_lag, delivery);
     add_latency("summary.row.end-to-end", later.latency);
-    add_remark("summary.note.with-redeliveries", delivery["redelivered"] > 0);
+    add_latency("summary.row.time-to-processed", later.time_to_processed, details_ || later.has_late_processing());
+    add_latency("summary.row.all-deliveries", later.all_deliveries,
+                details_ && later.all_deliveries.count > later.latency.count);
     add_remark(consumer_groups_.contains(name) ? "summary.note.after-start-up" : "summary.note.lag-after-start-up",
                later.is_separate());
     add_remark("summary.note.with-start-up", later.kind == StartUpFigures::Kind::mixed);

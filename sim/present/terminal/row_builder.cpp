@@ -70,12 +70,11 @@ void RowBuilder::add_figures(std::span<const FigureRow> figures, std::span<const
         continue;
       const RowKind kind = is_time                              ? RowKind::time
                            : figure.unit == FigureUnit::problem ? RowKind::problem
-                           : display.is_peak                    ? RowKind::peak
                                                                 : RowKind::count;
       const std::int64_t number = values[i].value_or(0);
       const bool is_hidden = hidden.find(" " + std::string{figure.key} + " ") != std::string_view::npos;
       MetricRow& row =
-          add({display.label}, kind, figure.json == InJson::or_null || display.is_peak ? values[i] : number,
+          add({display.label}, kind, figure.json == InJson::or_null || display.may_be_unknown ? values[i] : number,
               (is_fixed || number != 0 || figure.key == shown) && !is_hidden);
       if (display.presence == InSummary::paired) row.paired_label = row.label;
       if (display.note != nullptr && number != 0) row.note = {display.note};

@@ -37,15 +37,13 @@ class TextCharts {
     Message title{is_latency ? "summary.chart.latency" : "summary.chart.lag",
                   {{"group", group}, {"top", is_latency ? short_duration(Duration{top}) : grouped(top)}}};
     std::string text;
-    bool is_clipped = false, has_undelivered = false, has_repeats = false;
+    bool is_clipped = false, has_undelivered = false;
     for (const Result& result : variants_) {
       const std::vector<std::int64_t> values = cell_values(result, group, is_latency);
       for (const std::int64_t value : values)
         if (value > top) (value == kNeverArrives.count() ? has_undelivered : is_clipped) = true;
-      has_repeats = has_repeats || (is_latency && has_redeliveries(result, group));
       text += row(result.variant, style_(Colour::cyan, bars(values, top)));
     }
-    if (has_repeats) title = {"summary.chart.first-deliveries", {{"what", title}}};
     if (is_clipped) title = {"summary.after-start-up", {{"what", title}}};
     if (has_undelivered) title = {"summary.chart.never", {{"what", title}}};
     std::string heading;
@@ -84,16 +82,9 @@ class TextCharts {
            kMinSamples;
   }
 
-  static bool has_redeliveries(const Result& result, const std::string& group) {
-    const DeliveryFigures* delivery = find_figures(result.delivery, group);
-    return delivery != nullptr && (*delivery)["redelivered"] > 0;
-  }
-
-  // The figure of the table, unless that includes redeliveries, which the chart does not draw.
+  // The figure of the table.
   static std::int64_t peak(const Result& result, const std::string& group, bool is_latency) {
     const StartUpFigures* figures = find_figures(result.start_ups, group);
-    if (const Flow* flow = flow_of(result, group); is_latency && flow != nullptr && has_redeliveries(result, group))
-      return flow->slowest.count();
     return figures == nullptr ? 0 : is_latency ? figures->latency.max.count() : figures->max_lag.value_or(0);
   }
 

@@ -66,6 +66,29 @@ std::vector<ResultEntry> result_entries(const std::vector<Result>& variants, con
   return entries;
 }
 
+// The sentences on order that the measurements of all these variants support.
+std::vector<std::string> measured_order(const std::vector<Result>& variants, const std::vector<std::string>& names) {
+  bool stores_in_order = true, keeps_key_order = true, lacks_keys = true;
+  for (const Result& result : variants) {
+    if (std::count(names.begin(), names.end(), result.variant) == 0) continue;
+    bool has_keys = false, has_keyless_group = false;
+    for (const auto& [group, figures] : result.delivery) {
+      const bool is_measured = figures.known("out_of_key_order").has_value();
+      has_keys = has_keys || is_measured;
+      has_keyless_group = has_keyless_group || (!is_measured && figures.has_several_partitions);
+      keeps_key_order = keeps_key_order && figures["out_of_key_order"] == 0;
+    }
+    stores_in_order = stores_in_order && result.total["in_log"] > 0 && result.total["reordered"] == 0;
+    keeps_key_order = keeps_key_order && has_keys;
+    lacks_keys = lacks_keys && has_keyless_group;
+  }
+  std::vector<std::string> sentences;
+  if (stores_in_order) sentences.push_back(say("problem.none.stored-in-order"));
+  if (keeps_key_order) sentences.push_back(say("problem.none.keys-in-order"));
+  if (lacks_keys) sentences.push_back(say("problem.none.no-keys"));
+  return sentences;
+}
+
 }  // namespace
 
 std::string result_text(const std::vector<Result>& variants, const TextOptions& options) {
@@ -105,7 +128,9 @@ std::string result_text(const std::vector<Result>& variants, const TextOptions& 
           return std::count(entry.variants.begin(), entry.variants.end(), result.variant) > 0;
         }))
       unharmed.push_back(result.variant);
-  if (!unharmed.empty()) add(prefix(unharmed) + say("problem.none"), 2, Colour::green);
+  if (unharmed.empty()) return text;
+  add(prefix(unharmed) + say("problem.none"), 2, Colour::green);
+  for (const std::string& sentence : measured_order(variants, unharmed)) add(sentence, 4, Colour::green);
   return text;
 }
 

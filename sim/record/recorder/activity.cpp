@@ -87,12 +87,16 @@ std::optional<std::pair<Wait, Instant>> activity_of(const World& world, HostInde
   if (driver == nullptr || world.hosts[member].frozen) return std::nullopt;
   auto activity = activity_of(world, *driver);
   if (activity && activity->first.kind == WaitKind::processing) {
-    // The times of a whole poll are sampled when its processing begins, so a later `slow` does not change them.
-    const bool sampled = !driver->member.one_by_one() && driver->per_record > Duration{};
-    activity->first.limit = (sampled ? driver->per_record : mean_time(processing_of(world, *driver))).count();
+    const Duration planned = planned_record_time(*driver, world.now());
+    activity->first.limit = (planned > Duration{} ? planned : mean_time(processing_of(world, *driver))).count();
     activity->first.observed = mean_time(driver->member.process_poll).count();
   }
   return activity;
+}
+
+Duration planned_record_time(const ConsumerDriver& driver, Instant now) {
+  if (driver.member.one_by_one()) return {};
+  return now < driver.kept_until ? driver.kept_time : driver.per_record;
 }
 
 Duration mean_time(const DistributionSpec& spec) {

@@ -32,4 +32,7 @@ Duration mean_time(const DistributionSpec& spec);
 /// The blocking call that a producer's method is. Returns nothing for a method that does not block.
 std::optional<BlockingCall> blocking_call(ProducerMethod method);
 
+/// The constant processing time with which the member has planned its current record; 0 if the time varies.
+Duration planned_record_time(const ConsumerDriver& driver, Instant now);
+
 }  // namespace kafkasim::sim

@@ -187,6 +187,7 @@ Facts Recording::finish() {
     facts_.groups[group].at_end = offsets_of(group);
     // Redeliveries are counted when they happen, so a position can turn out to have had no effect.
     count_outdated_positions(group);
+    recount_skipped(group);
     std::erase_if(facts_.groups[group].positions, [](const PositionFact& fact) {
       return !fact.topic_deletion && fact.redelivered + fact.deleted + fact.skipped == 0 &&
              fact.reset == PositionFact::Reset::none && fact.source != PositionFact::Source::truncation;

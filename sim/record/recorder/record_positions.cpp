@@ -2,6 +2,7 @@
 #include <algorithm>
 
 #include "sim/record/recorder/recording.hpp"
+#include "sim/run/check/rule_delivery.hpp"
 #include "sim/run/host/settings.hpp"
 #include "sim/run/kernel/event_kind.hpp"
 #include "sim/run/progress/log_records.hpp"
@@ -148,6 +149,42 @@ void Recording::count_skipped(PositionFact& fact) {
   });
 }
 
+// If offsets were reused, only the final log shows which records a position has passed. A record belongs to the last
+// jump over its offset, or else to the first undetected truncation above it.
+void Recording::recount_skipped(std::size_t group) {
+  const GroupHistory& history = *groups_[group].history(world());
+  const GroupSpec& spec = world().scenario().consumers[group];
+  IdMap<TopicPartition, IntervalSet> unexplained;
+  const auto take = [&](PositionFact& fact, std::int64_t from) {
+    const PartitionHistory& partition = world().history.partition(fact.partition);
+    const core::Log* log = authoritative_log(view(), fact.partition);
+    if (partition.reused.offsets.empty() || partition.was_deleted || log == nullptr) return;
+    const auto [offsets, is_new] = unexplained.try_emplace(fact.partition);
+    if (is_new) offsets->second = skipped_offsets(view(), spec, fact.partition, *log);
+    const std::int64_t to = fact.to.value();
+    std::int64_t records = 0;
+    for (const auto& [begin, end] : offsets->second.intervals())
+      if (begin < to && from < end)
+        records += records_in(*log, std::max(begin, from), std::min(end, to), spec.prototype.reads_committed());
+    offsets->second.erase(from, to);
+    fact.deleted = std::min(fact.deleted, records);
+    fact.skipped = records - fact.deleted;
+  };
+  std::vector<PositionFact>& positions = facts_.groups[group].positions;
+  for (auto fact = positions.rbegin(); fact != positions.rend(); ++fact) {
+    if (!history.jumps.contains(fact->partition)) continue;
+    const std::vector<PositionJump>& jumps = history.jumps.at(fact->partition);
+    auto jump = std::partition_point(jumps.begin(), jumps.end(),
+                                     [&](const PositionJump& earlier) { return earlier.at < fact->stamp.at; });
+    while (jump != jumps.end() && jump->at == fact->stamp.at && jump->to != fact->to.value()) ++jump;
+    if (jump != jumps.end() && jump->at == fact->stamp.at) take(*fact, jump->from);
+  }
+  for (PositionFact& fact : positions)
+    if (fact.source == PositionFact::Source::undetected_truncation ||
+        fact.source == PositionFact::Source::truncation_in_epoch)
+      take(fact, 0);
+}
+
 std::optional<Handover> Recording::previous_handover(HostIndex member, const Consumption& consumption) const {
   if (consumption.stop) {
     Handover handover = *consumption.stop;
@@ -166,10 +203,10 @@ void Recording::poll_returned(HostIndex origin, const PollReturned& returned) {
   if (driver.calling) record_scripted_poll(origin, returned);
   if (!returned.exception.empty()) hosts_[origin].process.poll_threw = now_.event;
   if (driver.member.share) return;  // ShareHistory explains its redeliveries
-  const PolledRecords* preceding = nullptr;
   for (const PolledRecords& range : returned.records) {
     Consumption& consumption = groups_[driver.group].partitions[range.partition];
     consumption.last_consumer = origin;
+    if (std::exchange(consumption.poll_event, now_.event) != now_.event) consumption.poll_start = range.first.value();
     consumption.stop.reset();
     if (consumption.admin_offset.known()) {
       consumption.admin_offset = {};
@@ -177,29 +214,28 @@ void Recording::poll_returned(HostIndex origin, const PollReturned& returned) {
     }
     if (world().history.is_deleted(range)) continue;
     follow_new_topic(origin, range, consumption);
-    record_undetected_truncation(origin, range, std::exchange(preceding, &range));
+    record_undetected_truncation(origin, range, consumption);
     count_redelivered(origin, range, consumption);
   }
 }
 
-// This function counts as History::polled() does: after a truncation, an offset of an older epoch holds another record.
 void Recording::count_redelivered(HostIndex member, const PolledRecords& range, Consumption& consumption) {
   const std::size_t index = consumer_driver(member).group;
   const DeliveredPartition& delivered = delivered_in(*groups_[index].history(world()), range.partition);
   std::int64_t begin = range.first.value();
   if (begin >= delivered.handed_out.end_value()) return;
   const std::int64_t end = begin + range.count;
-  for (const auto& [epoch, reached] : delivered.reached)
-    if (epoch < range.batch->leader_epoch) begin = std::clamp(reached, begin, end);
+  const IntervalSet again = world().history.redeliveries(*groups_[index].history(world()), range);
   GroupFacts& group = facts_.groups[index];
   if (const auto window = consumption.windows.find(member); window != consumption.windows.end()) {
     const std::int64_t announced = std::clamp(window->second.second, begin, end);
     PositionFact& position = group.positions[window->second.first];
-    position.redelivered += delivered.handed_out.count(begin, announced);
-    position.processed += processed_in(member, range.partition, begin, announced);
+    position.redelivered += again.count(begin, announced);
+    for (const auto& [from, to] : again.intervals())
+      position.processed += processed_in(member, range.partition, from, std::clamp(announced, from, to));
     begin = announced;
   }
-  const std::int64_t records = delivered.handed_out.count(begin, end);
+  const std::int64_t records = again.count(begin, end);
   if (records == 0) return;
   // Two members consume the partition. Either of them can be the one that gets a record second.
   const HostIndex stale = consumption.owner == member ? consumption.former_owner.value_or(member) : member;
@@ -263,31 +299,27 @@ void Recording::count_outdated_positions(std::size_t group) {
       count_skipped(*fact);
 }
 
-// The first records of a newer epoch show whether the member has continued above replaced records. `preceding` is the
-// previous range of the same poll(), which the history does not have yet.
-void Recording::record_undetected_truncation(HostIndex member, const PolledRecords& range,
-                                             const PolledRecords* preceding) {
-  if (world().scenario().rules.clients_use_leader_epochs) return;
+// The first records of a new log show whether the member has continued above replaced records.
+void Recording::record_undetected_truncation(HostIndex member, const PolledRecords& range, Consumption& consumption) {
+  const PartitionHistory& partition = world().history.partition(range.partition);
+  if (partition.reused.offsets.empty() || consumption.checked_terms == partition.terms) return;
+  const core::Log* log = authoritative_log(view(), range.partition);
+  const Batch* stored = log == nullptr || range.first < log->first_held() ? nullptr : log->batch_at(range.first);
+  if (stored == nullptr || stored->payload != range.batch->payload) return;
+  if (range.first < partition.term_start) return;  // the member may have fetched it from an earlier leader
+  consumption.checked_terms = partition.terms;
   const std::size_t group = consumer_driver(member).group;
-  const DeliveredPartition& delivered = delivered_in(*groups_[group].history(world()), range.partition);
-  if (delivered.reached.empty()) return;
-  LeaderEpoch previous = std::prev(delivered.reached.end())->first;
-  if (preceding != nullptr && preceding->partition == range.partition)
-    previous = std::max(previous, preceding->batch->leader_epoch);
-  const core::Log* log = range.batch->leader_epoch > previous ? authoritative_log(view(), range.partition) : nullptr;
-  if (log == nullptr) return;
-  PositionFact fact{.source = PositionFact::Source::undetected_truncation,
-                    .stamp = now_,
-                    .member = member,
-                    .partition = range.partition,
-                    .to = range.first};
-  const bool read_committed = host(member).consumer()->config().read_committed;
-  const IntervalSet replaced = replaced_offsets(delivered, *log, range.batch->leader_epoch);
-  const IntervalSet recorded = replaced_offsets(delivered, *log, previous);
-  for (const auto& [first, end] : replaced.intervals())
-    each_gap(recorded, first, std::clamp(range.first.value(), first, end),
-             [&](std::int64_t from, std::int64_t to) { fact.skipped += records_in(*log, from, to, read_committed); });
-  if (fact.skipped > 0) facts_.groups[group].positions.push_back(fact);
+  const GroupHistory& history = *groups_[group].history(world());
+  const IntervalSet replaced =
+      replaced_offsets(world().history, history, range.partition, *log, 0, consumption.poll_start);
+  if (replaced.empty()) return;
+  const bool has_same_epoch = delivered_in(history, range.partition).reached.contains(partition.newest_leader.first);
+  facts_.groups[group].positions.push_back({.source = has_same_epoch ? PositionFact::Source::truncation_in_epoch
+                                                                     : PositionFact::Source::undetected_truncation,
+                                            .stamp = now_,
+                                            .member = member,
+                                            .partition = range.partition,
+                                            .to = Offset{replaced.end_value()}});
 }
 
 // The consumer sets no position if its old one is valid in the new log, so only its first records show the gap.

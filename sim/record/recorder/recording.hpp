@@ -169,6 +169,9 @@ class Recording {
     Offset admin_offset{};           // set by an admin client; kept until a member reads from there
     DecisionId topic_deletion{};     // until the group has a position in a new topic with the same name
     IntervalSet reset_past{};        // the offsets that offset resets have skipped
+    std::int64_t checked_terms = 0;  // PartitionHistory::terms at the last search for an undetected truncation
+    std::uint64_t poll_event = 0;    // of the last poll() that returned records
+    std::int64_t poll_start = 0;     // the first offset that it returned
   };
   struct GroupState {
     GroupId id{};
@@ -299,7 +302,8 @@ class Recording {
 
   // record_positions.cpp
   void count_outdated_positions(std::size_t group);
-  void record_undetected_truncation(HostIndex member, const PolledRecords& range, const PolledRecords* preceding);
+  void record_undetected_truncation(HostIndex member, const PolledRecords& range, Consumption& consumption);
+  void recount_skipped(std::size_t group);
   void follow_new_topic(HostIndex member, const PolledRecords& range, Consumption& consumption);
   void on(HostIndex origin, const PositionSet& note);
   void set_source(PositionFact& fact, PositionSet::Why reason, Consumption& consumption);

@@ -115,6 +115,7 @@ SeriesRecorder::SeriesRecorder(const World& world, std::optional<FileChoice> fil
       next_count_{files ? kStart : kNever},
       delivered_(world.scenario().consumers.size()),
       latencies_(world.scenario().consumers.size()),
+      first_latencies_(latencies_.size()),
       faults_{world} {
   for (const auto& [host, history] : world.history.producers()) producers_.push_back({host});
   add_report_columns(View{world});
@@ -131,8 +132,10 @@ Instant SeriesRecorder::next_sample(Instant last, Duration interval) const {
 void SeriesRecorder::add_report_columns(const View& view) {
   for (const Producer& producer : producers_)
     add_latency_columns(view.host(producer.host).name, producer.latencies, latency);
-  for (std::size_t group = 0; group < latencies_.size(); ++group)
+  for (std::size_t group = 0; group < latencies_.size(); ++group) {
     add_latency_columns(view.scenario().consumers[group].name, latencies_[group], end_to_end);
+    add_latency_columns(view.scenario().consumers[group].name, first_latencies_[group], first_delivery);
+  }
   for (const GroupId group : all_groups(view)) {
     add_lag_columns(view, group, lag);
     report_backlog.add(view.names().group(group),
@@ -238,13 +241,16 @@ void SeriesRecorder::count_sent(Producer& producer, const RecordRun& run) const 
 
 void SeriesRecorder::sample_report(const View& view) {
   record_levels(view);
-  for (std::size_t group = 0; group < latencies_.size(); ++group)
-    latencies_[group].advance(view.history().group(view.scenario().consumers[group].name)->end_to_end);
+  for (std::size_t group = 0; group < latencies_.size(); ++group) {
+    const GroupHistory& history = *view.history().group(view.scenario().consumers[group].name);
+    latencies_[group].advance(history.end_to_end);
+    first_latencies_[group].advance(history.first_delivery.histogram());
+  }
   for (Producer& producer : producers_) {
     producer.latencies.advance(view.history().producer(producer.host)->latency);
     producer.acked.push_back(view.history().producer(producer.host)->counts.acked);
   }
-  for (SeriesTable* table : {&lag, &report_backlog, &throughput, &latency, &end_to_end, &availability})
+  for (SeriesTable* table : {&lag, &report_backlog, &throughput, &latency, &end_to_end, &first_delivery, &availability})
     table->sample(view);
   for (std::size_t group = 0; group < delivered_.size(); ++group)
     delivered_[group].push_back(view.history().group(view.scenario().consumers[group].name)->delivered);

@@ -71,7 +71,7 @@ class SeriesRecorder : public EventObserver {
   const FaultSeries& faults() const { return faults_; }
 
   // The first sample of these is one interval after time 0. `report_backlog` is in no file.
-  SeriesTable lag, throughput, latency, end_to_end, availability, report_backlog;
+  SeriesTable lag, throughput, latency, end_to_end, first_delivery, availability, report_backlog;
   // These start at time 0. Without a duration, their interval grows with the time.
   SeriesTable backlog, records, offsets, curves;
   Extremes extremes;
@@ -102,6 +102,7 @@ class SeriesRecorder : public EventObserver {
   std::vector<Producer> producers_;                   // by ascending host
   std::vector<std::vector<std::int64_t>> delivered_;  // by group and row, since time 0
   std::vector<LatencyWindow> latencies_;  // by group: of the records that were delivered since the last sample
+  std::vector<LatencyWindow> first_latencies_;  // the same of first deliveries
   std::vector<TopicPartition> partitions_;
   // Of `partitions_`: the levels when they were last computed, and their columns in `extremes`.
   std::vector<int> serving_, believed_;

@@ -234,7 +234,8 @@ std::vector<std::pair<std::string, std::string>> SeriesRecorder::files(const Vie
           {"extremes.csv", extremes.csv()},
           {"changes.csv", changes_},
           {"faults.csv", faults_.csv(view)},
-          {"end_to_end.csv", end_to_end.csv()}};
+          {"end_to_end.csv", end_to_end.csv()},
+          {"first_delivery.csv", first_delivery.csv()}};
 }
 
 }  // namespace kafkasim::sim

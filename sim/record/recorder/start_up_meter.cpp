@@ -62,11 +62,13 @@ void check_start_up(const World& world, GroupId id, bool is_disturbed, StartUpMe
   if (group.is_open && backlog * 100 <= group.records) {
     group.is_open = false;
     group.completed = world.now();
-    group.latencies.advance(history.end_to_end);
+    group.latencies.advance(history.first_delivery.histogram());
+    group.all_deliveries.advance(history.end_to_end);
+    group.time_to_processed.advance(history.time_to_processed.histogram());
   } else if (was_formed) {
     return;
   }
-  group.longest_latency = history.end_to_end.max();
+  group.longest_latency = history.first_delivery.histogram().max();
   group.longest_gap = history.gap.longest(world.now());
   for (const auto& [tp, gap] : history.gap_by_partition)
     group.longest_gap = std::max(group.longest_gap, gap.longest(world.now()));

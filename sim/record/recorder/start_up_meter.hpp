@@ -21,7 +21,8 @@ class StartUpMeter {
     Instant formed = kNever;  // for a group that was disturbed earlier, the time of that or of its first position
     Instant completed = kNever;
     Duration longest_latency{}, longest_gap{};  // until the later of these times
-    LatencyWindow latencies{};                  // it was last advanced at `completed`
+    LatencyWindow latencies{};                  // of first deliveries; all three were last advanced at `completed`
+    LatencyWindow all_deliveries{}, time_to_processed{};
     std::int64_t records = 0;                   // in its partitions when it had formed
     std::size_t rebalances = 0;                 // until it had formed, including the first one
     std::vector<std::size_t> first_members{};   // in World::consumers

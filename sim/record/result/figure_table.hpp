@@ -10,7 +10,7 @@ using enum FigureUnit;
 using enum InJson;
 using enum InSummary;
 
-inline constexpr bool kIsPeak = true;
+inline constexpr bool kMayBeUnknown = true;
 
 inline constexpr FigureRow kProducer[] = {
     {"sent", {"sent"}},
@@ -24,7 +24,7 @@ inline constexpr FigureRow kProducer[] = {
      {"summary.row.indeterminate", if_not_zero, "summary.note.indeterminate"}},
     {"in_log", {"in_log"}},
     {"lost", {"lost"}, problem, always, {"summary.row.lost", fixed, "summary.note.lost"}},
-    {"at_risk", {"at_risk"}, count, never, {"summary.row.at-risk", if_not_zero, "summary.note.at-risk", kIsPeak}},
+    {"at_risk", {"at_risk"}, count, never, {"summary.row.at-risk", if_not_zero, "summary.note.at-risk", kMayBeUnknown}},
     {"lost_unacked", {"lost_unacked"}, count, if_simulated},
     {"removed", {"removed"}},
     {"duplicated", {"duplicated"}, problem, always, {"summary.row.duplicated", fixed}},
@@ -51,6 +51,7 @@ inline constexpr FigureRow kGroup[] = {
     {"redelivered", {"redelivered"}, problem, always, {"summary.row.redelivered", paired}},
     {"processed_again", {"processed_again"}, problem, never, {"summary.row.processed-again"}},
     {"processed_out_of_order", {"processed_out_of_order"}, problem, never, {"summary.row.processed-out-of-order"}},
+    {"out_of_key_order", {"out_of_key_order"}, problem, or_null, {"summary.row.out-of-key-order"}},
     {"retried", {"retried"}, count, never, {"summary.row.retried"}},
     {"sent_on", {"sent_on"}, count, never, {"summary.row.sent-on"}},
     {"dead_lettered", {"dead_lettered"}, count, never, {"summary.row.dead-lettered"}},

@@ -42,7 +42,7 @@ struct FigureDisplay {
   const char* label = nullptr;  // a message id; without one, the summary has no row
   InSummary presence = InSummary::if_not_zero;
   const char* note = nullptr;  // a message id
-  bool is_peak = false;        // the values of several clients do not add up, and an unknown value is "-" instead of 0
+  bool may_be_unknown = false;  // an unknown value is "-" instead of 0
 };
 
 struct FigureRow {

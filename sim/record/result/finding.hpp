@@ -65,6 +65,8 @@ struct Finding {
   Explanation explanation{};
   int weight = 0;  // its priority in the story; 0 omits it
   Scope scope = Scope::incident;
+  /// A metric that the summary does not show. The finding then only explains a failed expectation on that metric.
+  std::string_view only_for{};
   std::size_t number = 0;     // of an outage or a pause, as `why outage:2` counts them
   std::int64_t part = 0;      // a second count that the symptom shows
   std::int64_t example = -1;  // the number of one lost record at its producer; -1 if there is none

@@ -171,12 +171,16 @@ class Filler {
       subject.group = spec.name;
       DeliveryFigures delivery;
       (spec.share() ? share_groups : groups).read(view_, verdict_, subject, delivery.values);
+      if (!history->has_keys) delivery.values[DeliveryFigures::Key{"out_of_key_order"}.row].reset();
+      delivery.has_several_partitions = history->partitions.size() > 1;
       delivery.abandoned = history->abandoned();
       for (const auto& [tp, meter] : history->gap_by_partition)
         delivery.waited = std::max(delivery.waited, meter.longest(view_.now()));
       if (spec.share()) result_.share_groups.emplace_back(spec.name, share_figures(view_, spec, delivery));
       result_.delivery.emplace_back(spec.name, delivery);
       result_.end_to_end_latency.emplace_back(spec.name, latency_of(history->end_to_end));
+      result_.first_delivery.emplace_back(spec.name, step_figures(history->first_delivery));
+      result_.time_to_processed.emplace_back(spec.name, step_figures(history->time_to_processed));
       if (spec.assign.empty() && !spec.share()) result_.groups.emplace_back(spec.name, group(spec.name, *history));
     }
   }
@@ -258,6 +262,17 @@ class Filler {
     return figures;
   }
 
+  StepLatencyFigures step_figures(const RecordLatency& latency) const {
+    StepLatencyFigures figures{latency_of(latency.histogram())};
+    if (const TimedRecords* slowest = latency.slowest())
+      figures.slowest = {view_.host(slowest->producer).name + "#" + std::to_string(slowest->number),
+                         view_.names().name(slowest->partition),
+                         view_.host(slowest->member).name,
+                         slowest->offset.value(),
+                         {slowest->sent, slowest->reached}};
+    return figures;
+  }
+
   bool is_read(std::size_t queue) const {
     const std::vector<QueueGroup>& groups = view_.queues().groups;
     return std::any_of(groups.begin(), groups.end(), [queue](const QueueGroup& one) { return one.server == queue; });
@@ -301,12 +316,14 @@ class Filler {
       result.rebalances.push_back(
           {{one.begin, one.end}, std::string{reason_name(one.reason)}, one.generation.value(), one.members, {}});
     // Each stands with the rebalance that ended it; where none did, with the one before.
-    for (const Rebalance::Pause& pause : pauses_of(view_, history)) {
+    for (const Rebalance::Pause& pause : pauses_of(view_, history, PauseEnd::assignment)) {
       const auto after = std::find_if(result.rebalances.begin(), result.rebalances.end(),
                                       [&](const RebalanceFigures& one) { return one.span.begin > pause.end; });
       if (after == result.rebalances.begin()) continue;
       std::prev(after)->pauses.emplace_back(view_.names().name(pause.partition), Span{pause.begin, pause.end});
     }
+    for (const Rebalance::Pause& pause : pauses_of(view_, history))
+      result.pauses.push_back({view_.names().name(pause.partition), {pause.begin, pause.end}, pause.on_assigned});
     add_anatomy(history, result.rebalances);
     return result;
   }
@@ -411,8 +428,7 @@ void RecordFigures::add(const RecordFigures& other) {
 
 Duration GroupFigures::longest_pause() const {
   Duration longest{};
-  for (const RebalanceFigures& one : rebalances)
-    for (const auto& [partition, pause] : one.pauses) longest = std::max(longest, pause.end - pause.begin);
+  for (const ListedPause& pause : pauses) longest = std::max(longest, pause.span.end - pause.span.begin);
   return longest;
 }
 

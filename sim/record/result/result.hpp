@@ -113,6 +113,7 @@ struct RecordFigures : Figures<figure_table::kProducer> {
 struct DeliveryFigures : Figures<figure_table::kGroup> {
   bool share = false;  // of a share group
   // Not in the document:
+  bool has_several_partitions = false;
   Duration waited{};           // the longest that records of a partition lay there and none came
   std::int64_t abandoned = 0;  // of given_up: not processed in a later delivery
 };
@@ -144,6 +145,18 @@ struct LatencyFigures {
   Duration mean{}, p50{}, p90{}, p99{}, p999{}, max{};
 };
 
+/// The record with the highest latency.
+struct SlowestRecord {
+  std::string record, partition, member;  // "checkout#17", "orders-0" and "billing/1"
+  std::int64_t offset = 0;
+  Span span{};  // from send()
+};
+
+/// The latency with which each record first reaches a step at a group.
+struct StepLatencyFigures : LatencyFigures {
+  SlowestRecord slowest{};  // only if `count` is above 0
+};
+
 /// The start-up of a group, and its figures for the rest of the run.
 struct StartUpFigures {
   static constexpr Duration kNoticeable = 500ms;
@@ -156,14 +169,20 @@ struct StartUpFigures {
   Duration longest_wait{};                // that the start-up accounts for, as a latency or as a gap
   bool warm_start_helps = false;
   // After a separate start-up, and otherwise for the whole run:
-  LatencyFigures latency;  // without the mean and p999
+  LatencyFigures latency;  // of first deliveries; these three lack the mean and p999
+  LatencyFigures all_deliveries, time_to_processed;
   std::optional<std::int64_t> max_lag;
   std::int64_t max_backlog = 0, rebalances = 0;
-  Duration pause{};
+  Duration pause{}, on_assigned{};  // the longest pause, and its part in the listener
+  Duration rebalance_pause{};       // as the metric of that name
   /// Only after a separate start-up: latencies, each with the number of records that took at least as long.
   std::vector<std::pair<Duration, std::int64_t>> distribution;
 
   bool is_separate() const { return kind == Kind::separate; }
+  /// Whether the end of processing comes so much later that `latency` alone would mislead.
+  bool has_late_processing() const {
+    return time_to_processed.max >= 100ms && time_to_processed.max > latency.max + latency.max / 2;
+  }
   bool separates_latency() const { return is_separate() && longest_latency >= kNoticeable; }
 };
 
@@ -193,12 +212,19 @@ struct PauseFigures {
   bool consumer_protocol = false;  // see PauseSplit
 };
 
+/// See Rebalance::Pause.
+struct ListedPause {
+  std::string partition;
+  Span span;
+  Duration on_assigned{};
+};
+
 struct RebalanceFigures {
   Span span;
   std::string reason;
   std::int64_t generation = -1;
   std::int64_t members = 0;
-  Named<Span> pauses;  // by partition
+  Named<Span> pauses;  // by partition, until its assignment
   std::vector<PauseFigures> anatomy{};
 };
 
@@ -209,6 +235,7 @@ struct GroupFigures {
   std::map<std::string, std::string> owners;   // by partition; not in the document
   std::vector<RebalanceFigures> rebalances;    // [0] is the first formation
   bool consumer_protocol = false;              // the group's type at the end; `generation` is then the group epoch
+  std::vector<ListedPause> pauses;
   Duration longest_pause() const;
   /// Until the next reader had caught up; null: nothing paused at or after `from`.
   const PauseFigures* longest_recovery(Instant from = kStart) const;
@@ -280,6 +307,7 @@ struct Result {
   Named<DeliveryFigures> delivery;
   Named<EffectFigures> effects;  // by pipeline
   Named<LatencyFigures> produce_latency, end_to_end_latency;
+  Named<StepLatencyFigures> first_delivery, time_to_processed;
   Named<StartUpFigures> start_ups;            // of all groups
   std::shared_ptr<const Flows> flows;         // null unless something draws the run; not in the document
   Named<SplitFigures> latency_split;  // by producer

@@ -22,10 +22,14 @@ bool can_start_warm(const Scenario& scenario) {
   return !scenario.starts_warm;
 }
 
-void add_later_latencies(const LatencyWindow& window, StartUpFigures& figures) {
+// The latencies that were added since the window last advanced.
+LatencyFigures latencies_since(LatencyWindow window, const LatencyHistogram& histogram) {
+  window.advance(histogram);
   const auto at = [&](std::int64_t percent) { return window.percentile(percent).value_or(Duration{}); };
-  figures.latency = {.count = window.count(), .p50 = at(50), .p90 = at(90), .p99 = at(99), .max = at(100)};
-  if (!figures.is_separate()) return;
+  return {.count = window.count(), .p50 = at(50), .p90 = at(90), .p99 = at(99), .max = at(100)};
+}
+
+void add_distribution(const LatencyWindow& window, StartUpFigures& figures) {
   for (std::int64_t slowest = window.count(); slowest > 0; slowest = slowest * 7 / 8)
     figures.distribution.emplace_back(window.at_rank(window.count() - slowest + 1).value_or(Duration{}), slowest);
 }
@@ -36,7 +40,7 @@ StartUpFigures start_up_figures(const World& world, LagMeter& lag, std::size_t g
   const StartUpMeter::Group& measured = lag.start_ups().group(group);
   const GroupHistory& history = world.history.group(GroupId{static_cast<std::int32_t>(group)});
   LatencyWindow window = measured.latencies;
-  window.advance(history.end_to_end);
+  window.advance(history.first_delivery.histogram());
   StartUpFigures figures;
   if (measured.formed != kNever && is_visible_start_up(measured, history)) {
     const bool is_complete = measured.completed != kNever && window.count() > 0;
@@ -50,15 +54,25 @@ StartUpFigures start_up_figures(const World& world, LagMeter& lag, std::size_t g
     figures.warm_start_helps = measured.starts_by_default && can_start_warm(world.scenario());
   }
   const bool separate = figures.is_separate();
-  if (!separate) (window = {}).advance(history.end_to_end);
-  add_later_latencies(window, figures);
+  static const StartUpMeter::Group kWholeRun;
+  const StartUpMeter::Group& since = separate ? measured : kWholeRun;
+  figures.latency = latencies_since(since.latencies, history.first_delivery.histogram());
+  figures.all_deliveries = latencies_since(since.all_deliveries, history.end_to_end);
+  figures.time_to_processed = latencies_since(since.time_to_processed, history.time_to_processed.histogram());
+  if (separate) add_distribution(window, figures);
   const LagFigures& peaks = lag.finish(world, group);
   if (peaks.measured) figures.max_lag = separate ? peaks.max_after_start_up : peaks.max;
   figures.max_backlog = separate ? peaks.max_backlog_after_start_up : peaks.max_backlog;
   const std::size_t first = separate ? measured.rebalances : std::min<std::size_t>(1, history.rebalances.size());
   figures.rebalances = static_cast<std::int64_t>(history.rebalances.size() - first);
-  for (const Rebalance::Pause& pause : pauses_of(View{world}, history))
-    if (!separate || pause.end > figures.end) figures.pause = std::max(figures.pause, pause.end - pause.begin);
+  for (const Rebalance::Pause& pause : pauses_of(View{world}, history, PauseEnd::assignment))
+    if (!separate || pause.end > figures.end)
+      figures.rebalance_pause = std::max(figures.rebalance_pause, pause.end - pause.begin);
+  for (const Rebalance::Pause& pause : pauses_of(View{world}, history)) {
+    if ((separate && pause.end <= figures.end) || pause.end - pause.begin <= figures.pause) continue;
+    figures.pause = pause.end - pause.begin;
+    figures.on_assigned = pause.on_assigned;
+  }
   return figures;
 }
 
@@ -90,7 +104,7 @@ bool is_start_up_effect(const Result& result, const Finding& finding) {
     case SymptomKind::outage:
       return time <= start_up->longest_wait && finding.from <= start_up->end;
     case SymptomKind::latency:
-      return start_up->is_separate() && time > start_up->latency.max;
+      return start_up->is_separate() && finding.scope != incident && time > start_up->latency.max;
     default:
       return false;
   }

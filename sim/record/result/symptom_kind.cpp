@@ -70,9 +70,9 @@ std::int64_t group_amount(const DeliveryFigures& figures, SymptomKind kind) {
     case SymptomKind::skipped:
       return figures["skipped"] + figures["never_processed"] + figures.abandoned;
     case SymptomKind::reordered:  // redeliveries alone do not count
-      if (figures.share) return figures["processed_out_of_order"];
-      return std::max(figures["processed_out_of_order"],
-                      figures["out_of_order"] > figures["redelivered"] ? figures["out_of_order"] : 0);
+      return std::max(
+          {figures["processed_out_of_order"], figures["out_of_key_order"],
+           !figures.share && figures["out_of_order"] > figures["redelivered"] ? figures["out_of_order"] : 0});
     case SymptomKind::duplicated: {
       // If the application handles each record itself, the history knows which records it processed twice.
       const bool handles_each_record =
@@ -165,7 +165,7 @@ void each_amount(const Result& result, SymptomKind kind, bool for_one_client, Vi
   if (kind == SymptomKind::latency)
     for (const auto& [name, figures] : result.produce_latency) visit(name, figures.p99.count());
   if (for_one_client && (kind == SymptomKind::latency || kind == SymptomKind::outage))
-    for (const auto& [name, figures] : result.end_to_end_latency)
+    for (const auto& [name, figures] : result.first_delivery)
       visit(name, (kind == SymptomKind::latency ? figures.p99 : figures.max).count());
 }
 

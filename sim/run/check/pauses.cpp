@@ -4,7 +4,7 @@
 #include <tuple>
 #include <utility>
 
-#include "core/group/coordinator.hpp"
+#include "core/replication/partition.hpp"
 #include "sim/run/history/takeovers.hpp"
 #include "sim/run/world/host.hpp"
 #include "sim/run/world/view.hpp"
@@ -29,25 +29,46 @@ Pauses merge_overlapping(Pauses pauses) {
   return result;
 }
 
-const Host* coordinator_of(const View& view, const std::string& group) {
-  const TopicId offsets = view.names().offsets_topic;
-  const std::int32_t count = view.metadata().partition_count(offsets);
-  if (count == 0) return nullptr;
-  const PartitionRegistration* registration =
-      view.served_partition({offsets, core::GroupCoordinator::partition_for(group, count)});
-  return registration == nullptr || !registration->leader.known() ? nullptr : view.broker_host(registration->leader);
+// When the member that got the partition at the end of this pause left onPartitionsAssigned.
+Instant end_of_listener(const GroupHistory& group, const Rebalance::Pause& pause, Instant now) {
+  auto takeover = std::partition_point(group.takeovers.begin(), group.takeovers.end(),
+                                       [&](const Takeover& earlier) { return earlier.assigned < pause.end; });
+  for (; takeover != group.takeovers.end() && takeover->assigned == pause.end; ++takeover) {
+    if (takeover->partition != pause.partition) continue;
+    const std::vector<JoinStepChange>& steps = group.members.at(takeover->member).joins;
+    const auto next = std::partition_point(steps.begin(), steps.end(),
+                                           [&](const JoinStepChange& step) { return step.at <= pause.end; });
+    if (next == steps.begin() || std::prev(next)->step != core::consumer::JoinStep::listener) break;
+    return std::max(pause.end, std::min(takeover->lost, next == steps.end() ? now : next->at));
+  }
+  return pause.end;
 }
 
-// Since when the network has separated the member from the group's coordinator; kNever if it does not.
-Instant partitioned_since(const View& view, const GroupHistory& group, HostIndex member) {
-  const Host* coordinator = coordinator_of(view, group.name);
-  if (coordinator == nullptr) return kNever;
-  Instant since = kNever;
-  for (const EntryState& entry : view.timeline().entries)
-    for (const auto& [from, to] : entry.cuts)
-      if ((from == member && to == coordinator->index) || (from == coordinator->index && to == member))
-        since = std::min(since, entry.applied_at);
-  return since;
+Pauses merged(Pauses pauses, PauseEnd end, const GroupHistory& group, Instant now) {
+  Pauses parts = merge_overlapping(pauses);
+  if (end == PauseEnd::assignment) return parts;
+  for (Rebalance::Pause& pause : pauses) pause.end = end_of_listener(group, pause, now);
+  pauses = merge_overlapping(std::move(pauses));
+  auto part = parts.begin();  // each part lies within one pause, and both lists have the same order
+  for (Rebalance::Pause& pause : pauses) {
+    pause.on_assigned = pause.end - pause.begin;
+    for (; part != parts.end() && part->partition == pause.partition && part->end <= pause.end; ++part)
+      pause.on_assigned -= part->end - part->begin;
+  }
+  return pauses;
+}
+
+// The leader, or without one the preferred replica.
+const Host* leader_host(const View& view, TopicPartition tp) {
+  const PartitionRegistration* registration = view.served_partition(tp);
+  if (registration == nullptr) return nullptr;
+  return view.broker_host(registration->leader.known() ? registration->leader : registration->replicas.front());
+}
+
+bool separates(const EntryState& fault, HostIndex host, const Host* other) {
+  for (const auto& [from, to] : fault.cuts)
+    if (other != nullptr && ((from == host && to == other->index) || (from == other->index && to == host))) return true;
+  return false;
 }
 
 // Adds the pauses that no rebalance has ended yet: the owner died, is frozen, or is partitioned and consumes nothing.
@@ -56,28 +77,21 @@ void add_unnoticed(const View& view, const GroupHistory& group, Pauses& pauses) 
   for (const auto& [tp, since] : group.ownerless_since) pauses.push_back({tp, since, now});
   for (const auto& [member, partitions] : group.owned) {
     const auto frozen = group.frozen_since.find(member);
-    const bool idle = !partitions.empty() && view.consumer_driver(member)->to_process.empty();
-    const Instant cut = idle ? partitioned_since(view, group, member) : kNever;
-    for (const TopicPartition tp : partitions) {
-      if (group.last_owner.at(tp) != member || view.metadata().partition(tp) == nullptr) continue;
-      if (frozen != group.frozen_since.end()) pauses.push_back({tp, frozen->second, now});
-      const auto gap = group.gap_by_partition.find(tp);
-      if (cut == kNever || gap == group.gap_by_partition.end()) continue;
-      if (const auto waiting = gap->second.open(now);
-          waiting && waiting->end == now && waiting->begin + GapMeter::kWindow <= now)
-        pauses.push_back({tp, std::max(cut, waiting->begin), now});
-    }
+    for (const TopicPartition tp : partitions)
+      if (frozen != group.frozen_since.end() && group.last_owner.at(tp) == member &&
+          view.metadata().partition(tp) != nullptr)
+        pauses.push_back({tp, frozen->second, now});
+    for (const EntryState& fault : view.timeline().entries)
+      for (const Rebalance::Pause& pause : pauses_while_unreachable(view, member, fault)) pauses.push_back(pause);
   }
 }
 
-}  // namespace
-
-std::vector<Rebalance::Pause> pauses_of(const GroupHistory& group, const Rebalance& rebalance, Instant now) {
+Pauses waiting_for_rebalance(const GroupHistory& group, const Rebalance& rebalance, Instant now) {
   if (rebalance.end == kStart) return {};  // the group has formed before a warm start, and so before a fault at time 0
   Pauses pauses;
   for (const Rebalance::Pause& pause : rebalance.pauses)
     if (pause.begin <= rebalance.end) pauses.push_back(pause);
-  if (&rebalance != &group.rebalances.back()) return merge_overlapping(std::move(pauses));
+  if (&rebalance != &group.rebalances.back()) return pauses;
   // A partition that still has no owner counts up to now. So does a partition whose owner was removed from the group
   // and does not know it yet.
   for (const auto& [tp, since] : group.ownerless_since)
@@ -90,18 +104,55 @@ std::vector<Rebalance::Pause> pauses_of(const GroupHistory& group, const Rebalan
         if (const Instant since = read_until(group, member, tp, now);
             group.last_owner.at(tp) == member && since < rebalance.begin)
           pauses.push_back({tp, since, now});
-  return merge_overlapping(std::move(pauses));
+  return pauses;
 }
 
-std::vector<Rebalance::Pause> pauses_of(const View& view, const GroupHistory& group) {
+}  // namespace
+
+std::vector<Rebalance::Pause> pauses_while_unreachable(const View& view, HostIndex member, const EntryState& fault) {
+  const ConsumerDriver& driver = *view.consumer_driver(member);
+  const GroupId id{static_cast<std::int32_t>(driver.group)};
+  const GroupHistory& group = view.history().group(id);
+  if (fault.cuts.empty() || !driver.to_process.empty() || !group.owned.contains(member) ||
+      view.metadata().partition_count(view.names().offsets_topic) == 0 ||
+      !separates(fault, member, leader_host(view, view.offsets_partition(id))))
+    return {};
+  const Host* controller = view.active_controller().known() ? view.node_host(view.active_controller()) : nullptr;
+  const core::Consumer* consumer = view.host(member).consumer();
+  const Instant now = view.now();
+  Pauses pauses;
+  for (const TopicPartition tp : group.owned.at(member)) {
+    const core::Partition* replica = view.leader_replica(tp);
+    const Host* leader = leader_host(view, tp);
+    if (group.last_owner.at(tp) != member || consumer == nullptr || !group.gap_by_partition.contains(tp)) continue;
+    // The owner works if the leader is the isolated one, or if the records wait for the high watermark.
+    if (leader == nullptr || separates(fault, leader->index, controller) ||
+        (replica != nullptr && replica->high_watermark() == consumer->position(tp)))
+      continue;
+    const auto is_cut = [&](const EntryState& entry) { return separates(entry, member, leader); };
+    const std::vector<EntryState>& entries = view.timeline().entries;
+    if (!consumer->awaits_position(tp) && std::none_of(entries.begin(), entries.end(), is_cut)) continue;
+    const auto waiting = group.gap_by_partition.at(tp).open(now);
+    const Instant begin = waiting && waiting->end == now ? std::max(fault.applied_at, waiting->begin) : now;
+    if (begin + GapMeter::kWindow <= now) pauses.push_back({tp, begin, now});
+  }
+  return pauses;
+}
+
+std::vector<Rebalance::Pause> pauses_of(const GroupHistory& group, const Rebalance& rebalance, Instant now,
+                                        PauseEnd end) {
+  return merged(waiting_for_rebalance(group, rebalance, now), end, group, now);
+}
+
+std::vector<Rebalance::Pause> pauses_of(const View& view, const GroupHistory& group, PauseEnd end) {
   Pauses pauses;
   for (const Rebalance& rebalance : group.rebalances) {
     pauses.insert(pauses.end(), rebalance.pauses.begin(), rebalance.pauses.end());
     if (&rebalance != &group.rebalances.back()) continue;
-    for (const Rebalance::Pause& open : pauses_of(group, rebalance, view.now())) pauses.push_back(open);
+    for (const Rebalance::Pause& open : waiting_for_rebalance(group, rebalance, view.now())) pauses.push_back(open);
   }
   add_unnoticed(view, group, pauses);
-  return merge_overlapping(std::move(pauses));
+  return merged(std::move(pauses), end, group, view.now());
 }
 
 }  // namespace kafkasim::sim

@@ -1,4 +1,6 @@
 // Rules: a group is handed each record below its position, in order; what is above is unread.
+#include "sim/run/check/rule_delivery.hpp"
+
 #include <algorithm>
 
 #include "core/log/log.hpp"
@@ -22,16 +24,6 @@ IntervalSet not_owed(const PartitionHistory& partition, const core::Log& log, bo
   return offsets;
 }
 
-// The offsets whose records in the final log the group has received. A consumer without leader epochs can continue
-// above records that an election has replaced (C-25).
-IntervalSet received_offsets(const View& view, const DeliveredPartition& delivered, const core::Log& log) {
-  IntervalSet offsets = delivered.handed_out;
-  if (view.scenario().rules.clients_use_leader_epochs || delivered.reached.empty()) return offsets;
-  const IntervalSet replaced = replaced_offsets(delivered, log, std::prev(delivered.reached.end())->first);
-  for (const auto& [first, end] : replaced.intervals()) offsets.erase(first, end);
-  return offsets;
-}
-
 // Calls visit(when, begin, end) for the parts of [from, to), each with the time at which the group's position passed
 // it. `otherwise` is the time for offsets that no jump passed.
 template <class Visit>
@@ -50,6 +42,24 @@ void each_jumped(const GroupHistory& group, TopicPartition tp, std::int64_t from
 
 }  // namespace
 
+IntervalSet skipped_offsets(const View& view, const GroupSpec& spec, TopicPartition tp, const core::Log& log) {
+  const GroupHistory& group = *view.history().group(spec.name);
+  const Offset stands = GroupProgress{view, spec.name}.position(tp);
+  const std::int64_t position = stands.known() ? stands.value() : 0;
+  const auto found = group.partitions.find(tp);
+  static const IntervalSet kNothing;
+  const IntervalSet& handed_out = found == group.partitions.end() ? kNothing : found->second.handed_out;
+  const auto began = group.began.find(tp);
+  std::int64_t from_offset = began == group.began.end() ? position : began->second;
+  if (!handed_out.empty()) from_offset = std::min(from_offset, handed_out.intervals().begin()->first);
+  const std::int64_t passed = std::min(position, log.log_end().value());
+  IntervalSet offsets = replaced_offsets(view.history(), group, tp, log, 0, passed);
+  each_gap(handed_out, from_offset, passed, [&](std::int64_t from, std::int64_t to) { offsets.insert(from, to); });
+  const IntervalSet excused = not_owed(view.history().partition(tp), log, spec.prototype.config.read_committed);
+  for (const auto& [from, to] : excused.intervals()) offsets.erase(from, to);
+  return offsets;
+}
+
 void judge_delivery(const View& view, Verdict& verdict) {
   for (const GroupSpec& spec : view.scenario().consumers) {
     const GroupHistory& group = *view.history().group(spec.name);
@@ -62,25 +72,13 @@ void judge_delivery(const View& view, Verdict& verdict) {
       const core::Log* log = authoritative_log(view, tp);
       if (log == nullptr) continue;
       DeliveryVerdict& at = result.by_partition[tp];
-      const Offset stands = GroupProgress{view, spec.name}.position(tp);
-      const std::int64_t position = stands.known() ? stands.value() : 0;
-      const auto found = group.partitions.find(tp);
-      static const IntervalSet kNothing;
-      const IntervalSet& handed_out = found == group.partitions.end() ? kNothing : found->second.handed_out;
-      const auto began = group.began.find(tp);
-      std::int64_t from_offset = began == group.began.end() ? position : began->second;
-      if (!handed_out.empty()) from_offset = std::min(from_offset, handed_out.intervals().begin()->first);
       const bool read_committed = spec.prototype.config.read_committed;
-      const IntervalSet excused = not_owed(view.history().partition(tp), *log, read_committed);
       const auto count = [&](Instant when, std::int64_t begin, std::int64_t end) {
         at.skipped.add(when, records_in(*log, begin, end, read_committed));
       };
-      const auto owed = [&](std::int64_t begin, std::int64_t end) {
+      const IntervalSet skipped = skipped_offsets(view, spec, tp, *log);
+      for (const auto& [begin, end] : skipped.intervals())
         if (records_in(*log, begin, end, read_committed) > 0) each_jumped(group, tp, begin, end, view.now(), count);
-      };
-      const IntervalSet received = handed_out.empty() ? kNothing : received_offsets(view, found->second, *log);
-      each_gap(received, from_offset, std::min(position, log->log_end().value()),
-               [&](std::int64_t from, std::int64_t to) { each_gap(excused, from, to, owed); });
       at.unread = GroupProgress{view, spec.name}.unread(tp);
     }
     for (const auto member : {&DeliveryVerdict::skipped, &DeliveryVerdict::out_of_order})

@@ -45,17 +45,14 @@ std::vector<const Host*> share_members(const View& view, std::string_view group)
 }
 
 std::int64_t records_at_reused_offsets(const View& view, std::string_view group, TopicPartition tp) {
-  const auto& partitions = view.history().group(group)->partitions;
-  const auto deliveries = partitions.find(tp);
   const core::Log* log = authoritative_log(view, tp);
-  if (deliveries == partitions.end() || log == nullptr) return 0;
-  const IntervalSet& completed = view.share_history(group)->find(tp)->completed;
+  if (log == nullptr) return 0;
+  const GroupHistory& history = *view.history().group(group);
+  const bool read_committed = view.group_spec(group)->prototype.reads_committed();
   std::int64_t records = 0;
-  for (const Batch& batch : log->batches()) {
-    const std::int64_t end =
-        std::min(batch.next_offset().value(), replaced_below(deliveries->second, batch.leader_epoch));
-    if (batch.kind != Batch::Kind::control && batch.base_offset.value() < end)
-      records += completed.count(batch.base_offset.value(), end);
+  for (const auto& [first, end] : view.share_history(group)->find(tp)->completed.intervals()) {
+    const IntervalSet replaced = replaced_offsets(view.history(), history, tp, *log, first, end);
+    for (const auto& [from, to] : replaced.intervals()) records += records_in(*log, from, to, read_committed);
   }
   return records;
 }

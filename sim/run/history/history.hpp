@@ -5,6 +5,7 @@
 #include <algorithm>
 #include <boost/container/flat_map.hpp>
 #include <cstdint>
+#include <functional>
 #include <map>
 #include <optional>
 #include <set>
@@ -24,6 +25,9 @@
 #include "sim/run/history/burrow_window.hpp"
 #include "sim/run/history/compression_work.hpp"
 #include "sim/run/history/dated_count.hpp"
+#include "sim/run/history/deliveries/delivered_partition.hpp"
+#include "sim/run/history/deliveries/key_order.hpp"
+#include "sim/run/history/deliveries/record_latency.hpp"
 #include "sim/run/history/gap_meter.hpp"
 #include "sim/run/history/histogram.hpp"
 #include "sim/run/history/interval_set.hpp"
@@ -36,45 +40,6 @@
 #include "sim/scenario/model/scenario.hpp"
 
 namespace kafkasim::sim {
-
-/// Records whose process ended before it had worked through them, and that nobody was handed since.
-struct Dropped {
-  std::int64_t end = 0;
-  HostIndex member = 0;
-  Instant at{};
-  friend bool operator==(const Dropped&, const Dropped&) = default;
-  FIELDS(end, member, at)
-};
-
-/// What a group did with one partition.
-struct DeliveredPartition {
-  IntervalSet handed_out;                       // offsets poll() returned, to any member, whose records still count
-  IntervalSet worked;                           // ... and that were worked through
-  DenseMap<LeaderEpoch, std::int64_t> reached;  // after the greatest of them, by the epoch of its record
-  std::int64_t delivered = 0;                   // records, repeated ones included
-  std::int64_t processed = 0;
-  DatedCount out_of_order;                  // handed out below the greatest offset so far
-  std::map<std::int64_t, Dropped> dropped;  // by first offset
-  DatedCount aborted;                       // distinct records, dated by the later of delivery and abort
-  DatedCount skipped_earlier;               // in deleted topics with this name
-  DenseMap<LeaderEpoch, std::int64_t> lowest;    // the smallest offset that poll() returned, by the epoch of its record
-  std::map<LeaderEpoch, IntervalSet> truncated;  // what poll() returned of the records that the log has replaced
-  friend bool operator==(const DeliveredPartition&, const DeliveredPartition&) = default;
-  FIELDS(handed_out, worked, reached, delivered, processed, out_of_order, dropped, aborted, skipped_earlier, lowest,
-         truncated)
-
-  /// Somebody has these now.
-  void take_up(std::int64_t begin, std::int64_t end);
-
-  /// Records of older epochs from `begin` on were cut from the log: their offsets hold others now.
-  void forget_cut(LeaderEpoch epoch, std::int64_t begin);
-  /// Whether the group has received a record of a later epoch at or below this offset. The log has then replaced this
-  /// record, but the second cluster can still have it.
-  bool is_replaced(LeaderEpoch epoch, std::int64_t offset) const;
-  /// The offsets that are redeliveries if the second cluster delivers records of this epoch from `begin` on.
-  const IntervalSet& received(LeaderEpoch epoch, std::int64_t begin) const;
-  std::int64_t end() const;
-};
 
 /// Where a group stands in a partition.
 struct Standing {
@@ -112,8 +77,9 @@ struct Rebalance {
     TopicPartition partition;
     Instant begin{};  // revoked, or its owner lost
     Instant end = kNever;
+    Duration on_assigned{};  // the part that only the listener of a new owner adds; pauses_of() sets it
     friend bool operator==(const Pause&, const Pause&) = default;
-    FIELDS(partition, begin, end)
+    FIELDS(partition, begin, end, on_assigned)
   };
   Instant begin{};
   Instant end = kNever;
@@ -169,8 +135,18 @@ enum class WorkAct : std::uint8_t {
   known,
   again,
   overtaken,
-  dead_lettered_again
+  dead_lettered_again,
+  // The record was first processed after a later one of its key and producer, which was stored:
+  after_other_topic,
+  after_other_partition,
+  after_lower_offset,
+  after_higher_offset
 };
+
+/// Whether the application has finished the record without processing it.
+constexpr bool dismisses_record(WorkAct act) {
+  return act == WorkAct::given_up || act == WorkAct::sent_on || act == WorkAct::dead_lettered || act == WorkAct::known;
+}
 
 /// How often it did so in one partition, and the first time.
 struct WorkIncident {
@@ -193,6 +169,9 @@ struct WorkedRecord {
   TopicId to{};  // where it is sent
 };
 
+/// Returns the key of a record, or nullopt for a null key.
+using KeyLookup = std::function<std::optional<std::string>(const RecordOrigin&)>;
+
 struct GroupHistory {
   std::string name;
   std::int64_t delivered = 0;
@@ -201,7 +180,12 @@ struct GroupHistory {
   std::int64_t bytes_between_racks = 0;  // of answers to its fetches
   PartitionMap<DeliveredPartition> partitions;
   std::vector<Delivery> deliveries;  // kept if somebody asks for values or first offsets
-  LatencyHistogram end_to_end;
+  LatencyHistogram end_to_end;       // of each delivery
+  RecordLatency first_delivery, time_to_processed;
+  ReceivedRecords numbered;  // the records with IdScheme::number, in all partitions
+  KeyOrder key_order;
+  DatedCount out_of_key_order;  // it has the right dates only if the history keeps the deliveries
+  bool has_keys = false;        // the group has processed a record with a key
   GapMeter gap;
   std::map<ErrorCode, std::int64_t> errors;
   std::map<std::string, std::int64_t> exceptions;
@@ -223,6 +207,7 @@ struct GroupHistory {
   IdMap<TopicPartition, CommitWindow> commits;
   PartitionMap<Standing> standing;
   IdMap<TopicPartition, std::int64_t> began;     // what lay below when the group came is none of its business
+  IdMap<TopicPartition, std::int64_t> replaced_from;  // the lowest offset below `began` that has a newer record
   Instant reads_since = kNever;                  // its first assignment
   bool failed_over = false;                      // it reads from the second cluster
   Instant last_delivery = kStart;
@@ -236,6 +221,19 @@ struct GroupHistory {
   IdMap<TopicPartition, std::int64_t>
       unread_at_deletion;  // offsets that it had not read when the topic was last deleted
   std::map<std::pair<TopicId, TopicPartition>, PipelineInputs> inputs;  // by output topic and input partition
+  /// The sets to which this id of a record of `partition` belongs.
+  const ReceivedRecords& records_like(const DeliveredPartition& partition, RecordId id) const {
+    return id_scheme(id) == IdScheme::number ? numbered : partition.records;
+  }
+  ReceivedRecords& records_like(DeliveredPartition& partition, RecordId id) {
+    return id_scheme(id) == IdScheme::number ? numbered : partition.records;
+  }
+  /// The offsets of `span` that poll() has returned, if it has also returned their records.
+  IntervalSet received(TopicPartition tp, const RecordSpan& span) const;
+  /// The same for the offsets and the records that the group has processed.
+  IntervalSet already_processed(TopicPartition tp, const RecordSpan& span) const;
+  /// The offsets of an entry of `dropped` whose records no member has finished.
+  IntervalSet unfinished(const DeliveredPartition& partition, std::int64_t first) const;
   std::vector<Unworked> unworked() const;
   /// Distinct records that poll() returned and whose transaction was aborted.
   std::int64_t aborted_reads() const;
@@ -247,7 +245,8 @@ struct GroupHistory {
   FIELDS(name, unread_at_deletion, delivered, processed, redelivered, partitions, deliveries, end_to_end, gap, errors,
          exceptions, rebalances, ownerless_since, owned, frozen_since, last_owner, members, gap_by_partition, state,
          takeovers, behind, committed, commits, standing, began, reads_since, failed_over, last_delivery, work, done,
-         acted_on, inputs, jumps, latest_done, bytes_between_racks, epoch, size, consumer_protocol, assigning)
+         acted_on, inputs, jumps, latest_done, bytes_between_racks, epoch, size, consumer_protocol, assigning,
+         first_delivery, time_to_processed, numbered, key_order, out_of_key_order, has_keys, replaced_from)
 };
 
 /// A time in which no process served a partition; at first the controller does not know it.
@@ -286,6 +285,10 @@ struct PartitionHistory {
   IntervalSet preloaded_compacted;     // of them: by compaction, by offset
   BrokerId believed;                   // the controller's leader
   std::set<HostIndex> leading;         // brokers whose process leads it, as they think
+  std::pair<LeaderEpoch, HostIndex> newest_leader;  // the broker that has begun the highest leader epoch
+  std::int64_t terms = 0;                           // how often a broker has become that leader
+  Offset term_start;                                // its log end offset at that time
+  ReusedOffsets reused;
   std::vector<DeadTime> dead;          // no process served it
   IdMap<HostIndex, std::vector<Offset>> truncations;  // log ends after each cut
   Duration under_replicated{}, under_min_isr{}, offline{};
@@ -308,7 +311,7 @@ struct PartitionHistory {
          unavailable, created, log_end, ends, appended, latest, overtaken, preloaded, preloaded_removed,
          preloaded_compacted, believed, leading, dead, truncations, under_replicated, under_min_isr, offline,
          under_replicated_since, under_min_isr_since, offline_since, compacted, undecided, aborted, read_and_lost,
-         read_and_lost_dates, was_deleted, markers)
+         read_and_lost_dates, was_deleted, markers, newest_leader, terms, term_start, reused)
 };
 
 class History {
@@ -328,8 +331,10 @@ class History {
   void process_started(HostIndex who, NodeId node, Instant now);
   void process_ended(HostIndex who, Instant now);
   void process_frozen(HostIndex who, bool frozen, Instant now);
-  /// That member was cut off from its group's coordinator from `since` until now, and had nothing in hand to work on.
-  void reachable_again(HostIndex member, Instant since, Instant now);
+  /// A pause has ended without a rebalance, because the member is reachable again.
+  void reachable_again(HostIndex member, const Rebalance::Pause& pause);
+  /// Call it before the producer sends a record. ProducerHistory describes the values.
+  void describe_producer(HostIndex producer, bool may_resend, bool keeps_keys_together);
   /// Time 0 of a warm start. Owners, positions and offsets stay, and each group has formed now.
   void forget_warm_up();
   /// A partition that is there at time 0: who leads it, and where its log ends.
@@ -377,9 +382,9 @@ class History {
   void share_group_reached(std::string_view name, TopicPartition tp, std::int64_t next, Instant now);
   /// The group has left the first cluster, so it no longer waits for the records and partitions there.
   void group_failed_over(std::string_view name, Instant now);
-  /// `repeated` is how many of the records were processed before. Pass it if their offsets now belong to other records.
-  void processed(HostIndex member, TopicPartition tp, Offset first, std::int32_t count, Instant now,
-                 std::optional<std::int64_t> repeated = std::nullopt);
+  /// The member has finished the first of these records at `first_done`, and the others `spacing` apart.
+  void processed(HostIndex member, const PolledRecords& range, Instant first_done, Duration spacing,
+                 const KeyLookup& key_of);
   /// The same of one that the application looked at by itself.
   void worked_through(HostIndex member, const WorkedRecord& record, Instant now, std::uint64_t event);
   void acted(HostIndex member, WorkAct act, const WorkedRecord& record, Instant now, std::uint64_t event);
@@ -394,7 +399,7 @@ class History {
   /// A broker in another rack answers a fetch.
   void fetched_between_racks(HostIndex member, std::int64_t bytes);
   /// Its process ended with these in its hands.
-  void dropped(HostIndex member, TopicPartition tp, Offset first, std::int64_t count, Instant now);
+  void dropped(HostIndex member, TopicPartition tp, const RecordSpan& records, Instant now);
   /// Payload::way of a batch of that producer, for the parts of latency to keep.
   std::optional<std::uint32_t>& way_of(HostIndex producer, PayloadId id) {
     return producers_.at(producer).payloads.at(id).split_slot;
@@ -438,6 +443,11 @@ class History {
   const Payload* payload(PayloadId id) const;
   /// The records of a producer's batch that a log or a message can hold; null for preloaded batches.
   const RecordRuns* runs_of(PayloadId id) const;
+  /// Identifies `count` records of a stored batch, from `skip` above its base offset on.
+  RecordSpans identify(const Batch& batch, std::int32_t skip, std::int32_t count) const;
+  RecordSpans identify(const PolledRecords& range) const { return identify(*range.batch, range.skip, range.count); }
+  /// The offsets of `range` that are redeliveries if poll() returns it to the group now.
+  IntervalSet redeliveries(const GroupHistory& group, const PolledRecords& range) const;
   std::optional<HostIndex> producer_of(PayloadId id) const {
     const auto found = nodes_.find(id.client);
     return found == nodes_.end() ? std::nullopt : std::optional{found->second};
@@ -480,6 +490,12 @@ class History {
   void on(HostIndex who, const GroupStateChanged& note, Instant now);
   void on(HostIndex who, const PositionSet& note, Instant now);
   void on(HostIndex who, const Decided& note, Instant now);
+  // history_deliveries.cpp
+  void deliver(GroupHistory& group, HostIndex member, const PolledRecords& range, Instant now);
+  bool follows_earlier_records(const ReceivedRecords& records, RecordId id, HostIndex producer) const;
+  void check_key_order(GroupHistory& group, HostIndex member, const RecordOrigin& record, const std::string& key,
+                       Instant done) const;
+  void record_reuse(const LogAppended& note, bool is_outdated);
   // history_deletions.cpp
   void on(HostIndex who, const TopicDeleted& note, Instant now);
   /// Whether the application got this offset from a topic that has been deleted since.

@@ -14,6 +14,8 @@ void forget_offsets(PartitionHistory& partition) {
   partition.preloaded_removed = 0;
   partition.preloaded_compacted = partition.compacted = partition.markers = {};
   partition.appended = {};
+  partition.newest_leader = {};
+  partition.reused = {};
   partition.was_deleted = true;
   partition.undecided.clear();
   partition.aborted.clear();
@@ -47,9 +49,8 @@ void keep_skipped(GroupHistory& group, TopicPartition tp, const PartitionHistory
 // All records of a new topic with this name are meant for a group that read the old one.
 void forget_offsets(GroupHistory& group, TopicPartition tp, std::int64_t log_end) {
   if (const auto delivered = group.partitions.find(tp); delivered != group.partitions.end()) {
-    delivered->second.handed_out = delivered->second.worked = {};
-    delivered->second.reached = delivered->second.lowest = {};
-    delivered->second.truncated.clear();
+    delivered->second.handed_out = delivered->second.worked = delivered->second.worked_earlier = {};
+    delivered->second.reached = {};
     delivered->second.dropped.clear();
   }
   if (const auto standing = group.standing.find(tp); standing != group.standing.end())
@@ -59,6 +60,7 @@ void forget_offsets(GroupHistory& group, TopicPartition tp, std::int64_t log_end
   group.committed.erase(tp);
   group.commits.erase(tp);
   group.jumps.erase(tp);
+  group.replaced_from.erase(tp);
   std::erase_if(group.latest_done, [tp](const auto& entry) { return entry.first.first == tp; });
 }
 

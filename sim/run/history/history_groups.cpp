@@ -34,105 +34,10 @@ std::int64_t renew_partition(GroupHistory& group, TopicPartition tp, std::int64_
   return change;
 }
 
-// Call it before the range is added to `handed_out`, so that a redelivered record counts once.
-void count_aborted(DeliveredPartition& at, const PartitionHistory& partition, const PolledRecords& range, Instant now) {
-  const auto aborted = partition.aborted.find(range.batch->leader_epoch);
-  if (aborted == partition.aborted.end()) return;
-  each_gap(at.handed_out, range.first.value(), range.first.value() + range.count,
-           [&](std::int64_t from, std::int64_t to) { at.aborted.add(now, aborted->second.count(from, to)); });
-}
-
 // A deleted partition needs no owner.
 bool exists(const PartitionHistory& partition) { return partition.created != kNever; }
 
-// Returns the number of records that were handed out before.
-std::int64_t hand_out(DeliveredPartition& at, const PartitionHistory& partition, const PolledRecords& range,
-                      Instant now) {
-  const std::int64_t begin = range.first.value(), end = begin + range.count;
-  at.forget_cut(range.batch->leader_epoch, begin);
-  if (!at.dropped.empty()) at.take_up(begin, end);
-  if (range.batch->transactional) count_aborted(at, partition, range, now);
-  const std::int64_t again = at.handed_out.insert(begin, end);
-  at.out_of_order.add(now, std::clamp<std::int64_t>(at.end() - 1 - begin, 0, range.count));
-  std::int64_t& reached = at.reached[range.batch->leader_epoch];
-  if (reached == 0 || begin < reached) {
-    const bool known = at.lowest.contains(range.batch->leader_epoch);
-    std::int64_t& lowest = at.lowest[range.batch->leader_epoch];
-    lowest = known ? std::min(lowest, begin) : begin;
-  }
-  reached = std::max(reached, end);
-  return again;
-}
-
 }  // namespace
-
-void DeliveredPartition::forget_cut(LeaderEpoch epoch, std::int64_t begin) {
-  for (auto& [older, end] : reached) {
-    if (older >= epoch) return;
-    if (end <= begin) continue;
-    IntervalSet& replaced = truncated[older];
-    replaced.insert(begin, end);
-    each_gap(handed_out, begin, end, [&](std::int64_t from, std::int64_t to) { replaced.erase(from, to); });
-    handed_out.erase(begin, end);
-    worked.erase(begin, end);
-    end = begin;
-  }
-}
-
-bool DeliveredPartition::is_replaced(LeaderEpoch epoch, std::int64_t offset) const {
-  for (const auto& [other, first] : lowest)
-    if (other > epoch && first <= offset) return true;
-  return false;
-}
-
-const IntervalSet& DeliveredPartition::received(LeaderEpoch epoch, std::int64_t begin) const {
-  static const IntervalSet kNone;
-  if (is_replaced(epoch, begin)) return truncated.contains(epoch) ? truncated.at(epoch) : kNone;
-  for (const auto& [other, end] : reached)
-    if (other < epoch && end > begin) return kNone;  // the group has other records with these offsets
-  return handed_out;
-}
-
-void DeliveredPartition::take_up(std::int64_t begin, std::int64_t end) {
-  auto at = dropped.lower_bound(begin);
-  if (at != dropped.begin() && std::prev(at)->second.end > begin) --at;
-  while (at != dropped.end() && at->first < end) {
-    const auto [first, rest] = *at;
-    at = dropped.erase(at);
-    if (first < begin) dropped[first] = {begin, rest.member, rest.at};
-    if (rest.end > end) dropped[end] = rest;
-  }
-}
-
-std::vector<Unworked> GroupHistory::unworked() const {
-  std::vector<Unworked> all;
-  for (const auto& [tp, part] : partitions) {
-    const auto until = committed.find(tp);
-    if (until == committed.end()) continue;
-    for (const auto& [first, one] : part.dropped)
-      if (first < until->second.value())
-        all.push_back({tp, std::min(one.end, until->second.value()) - first, one.member, one.at});
-  }
-  return all;
-}
-
-std::int64_t GroupHistory::aborted_reads() const {
-  std::int64_t records = 0;
-  for (const auto& [tp, part] : partitions) records += part.aborted.total();
-  return records;
-}
-
-std::int64_t GroupHistory::abandoned() const {
-  const auto skipped = acted_on.find({WorkAct::given_up, TopicId{}});
-  if (skipped == acted_on.end()) return 0;
-  std::int64_t records = 0;
-  for (const auto& [source, numbers] : skipped->second) {
-    records += numbers.size();
-    if (const auto later = done.find(source); later != done.end())
-      for (const auto& [begin, end] : numbers.intervals()) records -= later->second.count(begin, end);
-  }
-  return records;
-}
 
 const PositionJump* GroupHistory::jump_over(TopicPartition tp, std::int64_t offset) const {
   const auto found = jumps.find(tp);
@@ -157,12 +62,6 @@ void record_resumed(GroupHistory& group, HostIndex member, Instant since, Instan
     if (group.last_owner.at(tp) == member) group.rebalances.back().pauses.push_back({tp, since, now});
 }
 
-std::int64_t DeliveredPartition::end() const {
-  std::int64_t greatest = 0;
-  for (const auto& [epoch, end] : reached) greatest = std::max(greatest, end);
-  return greatest;
-}
-
 bool History::polled(HostIndex member, const PollReturned& returned, Instant now) {
   GroupHistory* group = group_of(member);
   INVARIANT(group != nullptr, "a consumer belongs to a group");
@@ -173,25 +72,9 @@ bool History::polled(HostIndex member, const PollReturned& returned, Instant now
   for (const PolledRecords& range : returned.records) {
     const auto standing = group->standing.find(range.partition);
     behind = behind || standing == group->standing.end() || range.first.value() < standing->second.next;
-    DeliveredPartition& at = group->partitions[range.partition];
-    group->delivered += range.count;
-    group->members[member].delivered += range.count;
-    at.delivered += range.count;
-    if (is_deleted(range))
-      deleted.push_back(range.partition);
-    else if (const LeaderEpoch epoch = range.batch->leader_epoch;
-             group->failed_over && at.is_replaced(epoch, range.first.value()))
-      group->redelivered += at.truncated[epoch].insert(range.first.value(), range.first.value() + range.count);
-    else
-      group->redelivered += hand_out(at, partition(range.partition), range, now);
+    if (is_deleted(range)) deleted.push_back(range.partition);
+    deliver(*group, member, range, now);
     group->gap_by_partition[range.partition].answered(0, now);
-    if (keep_deliveries_)
-      group->deliveries.push_back(
-          {member, range.partition, range.first, range.count, range.skip, range.batch->payload, now});
-    const Payload* payload = this->payload(range.batch->payload);
-    if (payload == nullptr) continue;
-    each_part(payload->runs, range.skip, range.count,
-              [&](const RecordRun& run) { group->end_to_end.add_run(now - run.handed_over, run.spacing, run.count); });
   }
   if (!returned.records.empty()) {
     group->last_delivery = now;
@@ -276,81 +159,6 @@ Standing& History::standing_in(GroupHistory& group, TopicPartition tp) {
   return group.standing[tp];
 }
 
-namespace {
-
-// The first time is told with all it knows, of the others how many and until when.
-void count_act(GroupHistory& group, WorkAct act, TopicPartition tp, std::int64_t records, std::int64_t distinct,
-               const WorkIncident& first) {
-  WorkIncident& incident = group.work.try_emplace({act, tp}, first).first->second;
-  incident.records += records;
-  incident.distinct += distinct;
-  incident.last = first.last;
-}
-
-}  // namespace
-
-void History::processed(HostIndex member, TopicPartition tp, Offset first, std::int32_t count, Instant now,
-                        std::optional<std::int64_t> repeated) {
-  GroupHistory* group = group_of(member);
-  INVARIANT(group != nullptr, "a consumer belongs to a group");
-  group->processed += count;
-  DeliveredPartition& at = group->partitions[tp];
-  at.processed += count;
-  if (was_deleted(at, tp, first)) return;
-  const std::int64_t again = repeated ? *repeated : at.worked.insert(first.value(), first.value() + count);
-  if (again == 0) return;
-  WorkIncident incident;
-  incident.first = incident.last = now;
-  incident.member = member;
-  incident.offset = first;
-  count_act(*group, WorkAct::again, tp, again, 0, incident);
-}
-
-void History::acted(HostIndex member, WorkAct act, const WorkedRecord& what, Instant now, std::uint64_t event) {
-  GroupHistory* group = group_of(member);
-  INVARIANT(group != nullptr, "a consumer belongs to a group");
-  // Deduplication is about copies, so each copy in a log counts as a record of its own.
-  const bool by_offset = act == WorkAct::known;
-  const RecordSource source = by_offset ? RecordSource{0, what.record.partition} : what.record.origin.source;
-  const std::int64_t number = by_offset ? what.record.offset.value() : what.record.origin.number;
-  const bool repeated = group->acted_on[{act, what.to}][source].insert(number, number + 1) > 0;
-  count_act(*group, act, what.record.partition, 1, repeated ? 0 : 1,
-            {.first = now,
-             .last = now,
-             .event = event,
-             .member = member,
-             .offset = what.record.offset,
-             .key = what.key,
-             .to = what.to});
-  if (act == WorkAct::dead_lettered && repeated) acted(member, WorkAct::dead_lettered_again, what, now, event);
-}
-
-void History::worked_through(HostIndex member, const WorkedRecord& what, Instant now, std::uint64_t event) {
-  GroupHistory* group = group_of(member);
-  INVARIANT(group != nullptr, "a consumer belongs to a group");
-  ++group->processed;
-  DeliveredPartition& at = group->partitions[what.record.partition];
-  ++at.processed;
-  const bool deleted = was_deleted(at, what.record.partition, what.record.offset);
-  if (!deleted) at.worked.insert(what.record.offset.value(), what.record.offset.value() + 1);
-  const RecordOrigin& origin = what.record.origin;
-  if (group->done[origin.source].insert(origin.number, origin.number + 1) > 0)
-    return acted(member, WorkAct::again, what, now, event);
-  if (deleted) return;
-  // Without keys it is the partition that has an order.
-  const std::pair place{origin.epoch, origin.offset};
-  auto& latest = group->latest_done.try_emplace({origin.partition, what.key.value_or("")}, place).first->second;
-  if (place < latest) acted(member, WorkAct::overtaken, what, now, event);
-  latest = std::max(latest, place);
-}
-
-void History::dropped(HostIndex member, TopicPartition tp, Offset first, std::int64_t count, Instant now) {
-  GroupHistory* group = group_of(member);
-  INVARIANT(group != nullptr, "a consumer belongs to a group");
-  if (count > 0 && !was_deleted(group->partitions[tp], tp, first))
-    group->partitions[tp].dropped[first.value()] = {first.value() + count, member, now};
-}
-
 // The member's partitions have no owner since then, unless somebody else has them already.
 void History::give_up(GroupHistory& group, HostIndex member, Instant since) {
   for (const TopicPartition tp : group.owned[member]) {
@@ -360,15 +168,9 @@ void History::give_up(GroupHistory& group, HostIndex member, Instant since) {
   group.owned.erase(member);
 }
 
-void History::reachable_again(HostIndex member, Instant since, Instant now) {
-  GroupHistory* group = group_of(member);
-  if (group == nullptr || !group->owned.contains(member) || group->rebalances.empty()) return;
-  for (const TopicPartition tp : group->owned.at(member)) {
-    const auto waiting = group->gap_by_partition[tp].open(now);
-    const Instant begin = waiting && waiting->end == now ? std::max(since, waiting->begin) : now;
-    if (group->last_owner.at(tp) == member && begin + GapMeter::kWindow <= now)
-      group->rebalances.back().pauses.push_back({tp, begin, now});
-  }
+void History::reachable_again(HostIndex member, const Rebalance::Pause& pause) {
+  std::vector<Rebalance>& rebalances = group_of(member)->rebalances;
+  if (!rebalances.empty()) rebalances.back().pauses.push_back(pause);
 }
 
 void History::on(HostIndex who, const PartitionsAssigned& note, Instant now) {

@@ -18,7 +18,7 @@ void count_lost_reads(PartitionHistory& partition, const DeliveredPartition& del
                       Instant now) {
   std::int64_t until = 0;
   for (const auto& [epoch, reached] : delivered.reached)
-    if (epoch < note.epoch) until = std::max(until, reached);
+    if (epoch <= note.epoch) until = std::max(until, reached);
   for (const auto& [first, end] : delivered.handed_out.intervals()) {
     const std::int64_t from = std::max(first, note.epoch_start.value()), to = std::min(end, until);
     if (from < to) partition.read_and_lost_dates.add(now, to - from - partition.read_and_lost.insert(from, to));
@@ -35,7 +35,7 @@ bool PartitionHistory::has_aborted(LeaderEpoch epoch, Offset offset) const {
 void History::from_the_start(TopicPartition tp, BrokerId leader, Offset log_end) {
   PartitionHistory& partition = partitions_[tp];
   partition.believed = leader;
-  partition.log_end = partition.preloaded = log_end.value();
+  partition.log_end = partition.preloaded = partition.reused.assigned_end = log_end.value();
   const auto host = std::find(hosts_.begin(), hosts_.end(), "broker " + std::to_string(leader.value()));
   if (host != hosts_.end()) partition.leading.insert(static_cast<HostIndex>(host - hosts_.begin()));
   await_readers(tp, kStart);
@@ -121,6 +121,11 @@ void History::on(HostIndex broker, const LogTruncated& note, Instant) {
 void History::on(HostIndex broker, const BecameLeader& note, Instant now) {
   PartitionHistory& partition = partitions_[note.partition];
   partition.leading.insert(broker);
+  if (note.epoch >= partition.newest_leader.first) {
+    partition.newest_leader = {note.epoch, broker};
+    partition.term_start = note.epoch_start;
+    ++partition.terms;
+  }
   partition.appended.set_epoch(broker, note.epoch);
   follow_service(partition, now);
   // Truncated records can no longer be consumed, and new records will take their offsets.
@@ -201,7 +206,13 @@ void History::on(HostIndex broker, const LogAppended& note, Instant now) {
   std::uint32_t& latest = partition.latest[note.payload.client];
   partition.overtaken = partition.overtaken || note.payload.serial < latest;
   latest = std::max(latest, note.payload.serial);
-  log_ends_at(note.partition, note.to.value(), now);
+  // No group waits for the records that a former leader still accepts.
+  const auto [epoch, newest] = partition.newest_leader;
+  const bool is_outdated =
+      epoch.known() && newest != broker && hosts_.at(broker) != "broker " + std::to_string(partition.believed.value());
+  if (note.from.value() < partition.reused.assigned_end) record_reuse(note, is_outdated);
+  partition.reused.assigned_end = std::max(partition.reused.assigned_end, note.to.value());
+  if (!is_outdated) log_ends_at(note.partition, note.to.value(), now);
 }
 
 }  // namespace kafkasim::sim

@@ -221,6 +221,9 @@ void History::retire(TopicPartition tp, const Batch& batch, bool opens, bool ove
   PayloadTable<Payload>& payloads = producers_.at(*host).payloads;
   const Payload* payload = payloads.find(batch.payload);
   if (payload == nullptr) return;
+  if (ReusedOffsets& reused = partitions_[tp].reused;
+      !reused.offsets.empty() && reused.offsets.contains(batch.base_offset.value()))
+    for (const RecordSpan& span : identify(batch, 0, batch.last_offset_delta + 1)) reused.assign(span);
   const bool settled = payload->state == Payload::State::acked && !payload->resent && !overtook;
   if (log.add_records(*host, batch.payload, *payload, settled)) payloads.erase(batch.payload);
 }

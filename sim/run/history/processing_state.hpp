@@ -15,6 +15,7 @@
 #include "core/base/ids.hpp"
 #include "core/base/time.hpp"
 #include "core/protocol/record_run.hpp"
+#include "sim/run/history/deliveries/record_id.hpp"
 #include "sim/run/net/topology.hpp"
 
 namespace kafkasim::sim {
@@ -36,8 +37,9 @@ struct RecordOrigin {
   Offset offset;
   std::int32_t failures = 0;  // the failed attempts so far, in all topics
   LeaderEpoch epoch{};        // after a truncation, another record can have the same offset, but not the same epoch
+  Duration sent{};            // its send(), from time 0; it is no Instant, because a skipped idle period can move those
   friend bool operator==(const RecordOrigin&, const RecordOrigin&) = default;
-  FIELDS(source, number, partition, offset, failures, epoch)
+  FIELDS(source, number, partition, offset, failures, epoch, sent)
 };
 
 /// A record that poll() has returned and that the application has not finished processing.
@@ -46,8 +48,9 @@ struct UnprocessedRecord {
   Offset offset;
   RecordOrigin origin;
   std::int32_t failures = 0;  // the failed attempts since poll() returned it
+  RecordId id = 0;
   friend bool operator==(const UnprocessedRecord&, const UnprocessedRecord&) = default;
-  FIELDS(partition, offset, origin, failures)
+  FIELDS(partition, offset, origin, failures, id)
 };
 
 /// A thread that processes records. Unless it is idle, it works on the first record of its queue.

@@ -138,10 +138,12 @@ struct ProducerHistory {
   Instant last_acked = kStart;
   ProducerEpoch epoch;
   bool outside = false;  // a real application: its requests do not show when records wait or fail
+  bool may_resend = false;           // its application can pass a record to send() a second time
+  bool keeps_keys_together = false;  // each of its keys has one partition
   friend bool operator==(const ProducerHistory&, const ProducerHistory&) = default;
   FIELDS(counts, by_partition, retries, errors, exceptions, batches, batch_records, batch_bytes, runs, latency, blocked,
          gap, gap_by_partition, payloads, open_batches, removed, compacted, split_records, unsent, not_taken,
-         first_sent, last_acked, epoch, splits, split_after_retry, outside)
+         first_sent, last_acked, epoch, splits, split_after_retry, outside, may_resend, keeps_keys_together)
 };
 
 }  // namespace kafkasim::sim

@@ -183,13 +183,13 @@ void ShareHistory::polled(HostIndex member, const PollReturned& returned, Instan
     share_group.delivered[member] += range.count;
     const DeliveredPartition& before = deliveries_in(*history.group(share_group.name), range.partition);
     SharePartitionHistory& partition = share_group.partitions.at(range.partition);
-    const std::int64_t replaced = replaced_below(before, range.batch->leader_epoch);
-    const std::int64_t end =
-        std::min(range.first.value() + range.count, std::max(replaced, before.handed_out.end_value()));
+    const std::int64_t end = std::min(range.first.value() + range.count, before.handed_out.end_value());
+    if (end <= range.first.value()) continue;
+    const IntervalSet again = history.redeliveries(*history.group(share_group.name), range);
     for (std::int64_t offset = range.first.value(); offset < end; ++offset) {
       // A lock can expire before poll() returns the record for the first time. The redelivery then comes later.
-      if (offset >= replaced && !before.handed_out.contains(offset)) continue;
-      if (ShareIncident* incident = offset >= replaced ? incident_of_redelivery(partition, offset) : nullptr) {
+      if (!before.handed_out.contains(offset)) continue;
+      if (ShareIncident* incident = again.contains(offset) ? incident_of_redelivery(partition, offset) : nullptr) {
         ++incident->redelivered;
         incident->processed += before.worked.contains(offset) ? 1 : 0;
         incident->redelivered_at = now;
@@ -202,22 +202,15 @@ void ShareHistory::polled(HostIndex member, const PollReturned& returned, Instan
     history.share_group_reached(share_group.name, range.partition, range.first.value() + range.count, now);
 }
 
-std::int64_t replaced_below(const DeliveredPartition& deliveries, LeaderEpoch epoch) {
-  std::int64_t end = 0;
-  for (const auto& [earlier, reached] : deliveries.reached)
-    if (earlier < epoch) end = std::max(end, reached);
-  return end;
-}
-
 std::vector<Unworked> accepted_unprocessed(const GroupHistory& group, TopicPartition tp,
                                            const SharePartitionHistory& partition) {
   const DeliveredPartition& deliveries = deliveries_in(group, tp);
   std::vector<Unworked> found;
   for (const auto& [first, dropped] : deliveries.dropped) {
     std::int64_t records = 0;
-    each_gap(deliveries.worked, first, dropped.end, [&](std::int64_t begin, std::int64_t end) {
+    const IntervalSet unfinished = group.unfinished(deliveries, first);
+    for (const auto& [begin, end] : unfinished.intervals())
       records += partition.completed.count(begin, end) - partition.archived.count(begin, end);
-    });
     if (records > 0) found.push_back({tp, records, dropped.member, dropped.at});
   }
   return found;

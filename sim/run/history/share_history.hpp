@@ -118,9 +118,6 @@ class ShareHistory {
   IdMap<HostIndex, GroupId> group_by_host_;
 };
 
-/// The end of the offsets at which the group has received records of epochs before `epoch`. A record of `epoch` below
-/// it has replaced one that the log lost.
-std::int64_t replaced_below(const DeliveredPartition& deliveries, LeaderEpoch epoch);
 /// The records of a partition that were accepted although the member that received them ended before processing them.
 std::vector<Unworked> accepted_unprocessed(const GroupHistory& group, TopicPartition tp,
                                            const SharePartitionHistory& partition);

@@ -227,6 +227,19 @@ struct Performer {
       world.history.batch_deleted(appended.partition, *batch);
   }
 
+  // A former coordinator that no member uses changes only its own copy of the group.
+  [[gnu::cold]] bool is_unseen_by_members(GroupId group) const {
+    if (group.value() >= std::ssize(world.scenario().consumers)) return false;
+    const View view{world};
+    const PartitionRegistration* offsets = view.served_partition(view.offsets_partition(group));
+    if (offsets == nullptr || offsets->leader == host.node) return false;
+    for (const ConsumerDriver& member : view.members(group))
+      if (const core::Consumer* consumer = view.host(member.host).consumer())
+        if (consumer->coordinator() == host.node) return false;
+    const std::vector<Rebalance>& rebalances = world.history.group(group).rebalances;
+    return rebalances.empty() || rebalances.back().end != kNever;  // it can still end a rebalance that it has begun
+  }
+
   // See wait_for_role_change(). The followers of time 0 have never led.
   void lock_replica() {
     if (world.now() == kStart || world.now() <= host.demoting_until || world.scenario().rules.fixed_times) return;
@@ -283,7 +296,11 @@ struct Performer {
                                                static_cast<std::uint32_t>(what.partition.partition),
                                            static_cast<std::uint64_t>(what.log_start.value()),
                                            std::uint64_t{what.leader});
-    if constexpr (!closed) world.history.note(host.index, what, world.now());
+    if constexpr (std::is_same_v<What, GroupStateChanged>) {
+      if (!is_unseen_by_members(what.group)) world.history.note(host.index, what, world.now());
+    } else if constexpr (!closed) {
+      world.history.note(host.index, what, world.now());
+    }
     if constexpr (std::is_same_v<What, BecameLeader>)
       if (const core::Log* log = View{world}.log(what.partition, host.node); log && log->log_start() > Offset{0})
         world.history.leader_starts_at(what.partition, log->log_start());

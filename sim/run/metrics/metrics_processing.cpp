@@ -4,6 +4,7 @@
 
 #include "sim/run/history/history.hpp"
 #include "sim/run/metrics/metric_table.hpp"
+#include "sim/run/metrics/statistic.hpp"
 #include "sim/run/world/consumer_driver.hpp"
 #include "sim/run/world/host.hpp"
 
@@ -42,13 +43,34 @@ Value reprocessed(const Asked& asked) {
       const std::int64_t end = first + std::min(done, range->count - std::exchange(skip, 0));
       done -= end - first;
       if (!is_about(asked, range->partition) || !group.partitions.contains(range->partition)) continue;
-      const IntervalSet& worked = group.partitions.at(range->partition).worked;
-      total.number += worked.count(first, end);
-      each_gap(worked, first, end,
-               [&](std::int64_t from, std::int64_t to) { total.number += current[range->partition].insert(from, to); });
+      const auto passed = static_cast<std::int32_t>(first - range->first.value());
+      for (const RecordSpan& span :
+           asked.view.history().identify(*range->batch, range->skip + passed, static_cast<std::int32_t>(end - first))) {
+        const IntervalSet again = group.already_processed(range->partition, span);
+        total.number += again.size();
+        each_gap(again, span.offset, span.end_offset(), [&](std::int64_t from, std::int64_t to) {
+          total.number += current[range->partition].insert(span.id + from - span.offset, span.id + to - span.offset);
+        });
+      }
     }
   }
   return total;
+}
+
+Value out_of_key_order(const Asked& asked) { return Value::integer(worker_group(asked).out_of_key_order.total()); }
+
+void out_of_key_order_dates(const Asked& asked, std::map<Instant, std::int64_t>& out) {
+  for (const auto& [at, records] : worker_group(asked).out_of_key_order.dates()) out[at] += records;
+}
+
+template <RecordLatency GroupHistory::*step>
+Value step_latency(const Asked& asked) {
+  return histogram_statistic((worker_group(asked).*step).histogram(), asked.subject.word);
+}
+
+template <RecordLatency GroupHistory::*step>
+Value step_latency_within(const Asked& asked, Instant from, Instant to) {
+  return histogram_statistic((worker_group(asked).*step).within(from, to), asked.subject.word);
 }
 
 Value never_processed(const Asked& asked) {
@@ -102,15 +124,32 @@ constexpr Name kProcessingMetrics[] = {
     {"processed_out_of_order", "G, tp?", Measure::counter, Dimension::count, kWork,
      "The number of records that were first processed after a higher offset with the same key and partition; "
      "records without a key count as one key. It is measured only with `on.failure`, `workers` or `deduplicate`, "
-     "and in pipelines. Otherwise it is 0.",
+     "and in pipelines. Otherwise it is 0. `out_of_key_order` is measured for each application.",
      processing_count<WorkAct::overtaken>},
+    {"out_of_key_order", "G", Measure::final, Dimension::count, kWork,
+     "The number of records that the group first processed after a record with the same key that the same producer "
+     "sent later, in any topic or partition. Redeliveries, duplicates in the log and records without a key do not "
+     "count.",
+     out_of_key_order, out_of_key_order_dates, Past::polls},
+    {"first_delivery", "G, statistic", Measure::statistic, Dimension::duration, kWork,
+     "The time from send() until poll() first returns the record to the group. The summary shows it as the end-to-end "
+     "latency. Redeliveries, duplicates in the log and preloaded records do not count. It is `none` if there was no "
+     "such delivery.",
+     step_latency<&GroupHistory::first_delivery>, nullptr, Past::polls,
+     step_latency_within<&GroupHistory::first_delivery>},
+    {"time_to_processed", "G, statistic", Measure::statistic, Dimension::duration, kWork,
+     "The time from send() until the group first finishes processing the record, including the time in retry topics. "
+     "Preloaded records do not count. In the timeline, it can lack the records of each member's current poll(). It is "
+     "`none` if no such record was processed.",
+     step_latency<&GroupHistory::time_to_processed>, nullptr, Past::polls,
+     step_latency_within<&GroupHistory::time_to_processed>},
     {"deduplicated", "G, tp?", Measure::counter, Dimension::count, kWork,
      "The number of records that the application recognized as already processed and skipped (see `deduplicate`). "
      "Each offset counts once, however often it is redelivered.",
      processing_count<WorkAct::known, &WorkIncident::distinct>},
     {"never_processed", "G, tp?", Measure::state, Dimension::count, domain::consumers | domain::groups,
      "The number of records below the committed offset that were polled but not processed, because the member's "
-     "process ended first. A record stops counting if it is redelivered.",
+     "process ended first. A record does not count if it is redelivered, or if another member has finished it.",
      never_processed},
     {"in_hand", "G", Measure::state, Dimension::count, kWork,
      "The number of records that poll() has returned and the group's members have not finished processing.", in_hand},

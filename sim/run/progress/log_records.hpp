@@ -12,8 +12,9 @@ class Log;
 
 namespace kafkasim::sim {
 
+class History;
 class View;
-struct DeliveredPartition;
+struct GroupHistory;
 
 /// The leader's log. Without a leader it is the longest log of any replica, or null if there is none.
 const core::Log* authoritative_log(const View& view, TopicPartition tp);
@@ -22,7 +23,9 @@ const core::Log* authoritative_log(const View& view, TopicPartition tp);
 /// memory counts as one record. With `read_committed`, aborted records do not count.
 std::int64_t records_in(const core::Log& log, std::int64_t from, std::int64_t to, bool read_committed);
 
-/// The offsets at which the group received a record of an epoch below `epoch`, and the log now has another record.
-IntervalSet replaced_offsets(const DeliveredPartition& delivered, const core::Log& log, LeaderEpoch epoch);
+/// The offsets in [from, to) that the group had read or started above, and at which the log now has another record
+/// that the group has not received.
+IntervalSet replaced_offsets(const History& history, const GroupHistory& group, TopicPartition tp, const core::Log& log,
+                             std::int64_t from, std::int64_t to);
 
 }  // namespace kafkasim::sim

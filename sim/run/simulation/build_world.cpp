@@ -21,6 +21,7 @@
 #include "sim/run/simulation/build_catalogue.hpp"
 #include "sim/run/simulation/build_storage.hpp"
 #include "sim/run/simulation/gc_roots.hpp"
+#include "sim/run/simulation/producer_traits.hpp"
 #include "sim/run/simulation/warm_start.hpp"
 #include "sim/run/timeline/network_faults.hpp"
 #include "sim/run/timeline/timeline_runner.hpp"
@@ -122,9 +123,11 @@ struct Builder {
     plan->each_send_seen = waits_for_growth(domain::producers);
     plan->each_record_seen = scenario.wakes_for_each_record || waits_for_growth(domain::consumers);
     plan->compresses = scenario.sets_a_codec;
+    for (const ProducerSpec& producer : scenario.producers)
+      plan->splits_keys |= may_resend(scenario, producer) ||  // a second copy can go to another partition
+                           (may_have_keys(scenario, producer) && !keeps_keys_together(scenario, producer));
     plan->one_by_one = tracks_each_record(scenario);
-    for (const TopicSpec& topic : scenario.topics)
-      if (plan->one_by_one) plan->preloaded_keys.push_back(preloaded_keys(scenario, topic));
+    for (const TopicSpec& topic : scenario.topics) plan->preloaded_keys.push_back(preloaded_keys(scenario, topic));
     const auto& topics = plan->names->topics;
     for (const std::string& name : compacted_topics(scenario))
       plan->compacted.push_back(
@@ -501,6 +504,11 @@ void build_processes(Builder& builder) {
   if (builder.world.plan->names->share_state_topic.known()) builder.world.shares.emplace(builder.scenario, names);
   builder.cluster();
   builder.clients();
+  for (const ProducerDriver& driver : builder.world.producers) {
+    const ProducerSpec& spec = builder.scenario.producers[driver.spec];
+    builder.world.history.describe_producer(driver.host, may_resend(builder.scenario, spec),
+                                            keeps_keys_together(builder.scenario, spec));
+  }
   if (builder.scenario.outside) builder.applications();
 }
 

@@ -124,7 +124,7 @@ bool is_only_fault_of_spare_broker(const Scenario& scenario, const Entry& crash)
 // A healthy cluster adds nothing to these metrics.
 constexpr std::string_view kMetricsOfFaults =
     " lost lost_unacked duplicated reordered failed failed_in_log not_taken skipped redelivered"
-    " out_of_order processed_again errors exceptions retries"
+    " out_of_order processed_again errors exceptions retries partition_pause"
     " rebalance_pause rebalances unclean_elections controller_changes under_min_isr offline members anomalies ";
 // These also count the records that are in flight in a healthy cluster.
 constexpr std::string_view kMetricsAtTheEnd = " unread indeterminate never_processed ";

@@ -10,6 +10,7 @@
 #include "sim/run/history/history.hpp"
 #include "sim/run/metrics/metric_table.hpp"
 #include "sim/run/simulation/build_catalogue.hpp"
+#include "sim/run/simulation/producer_traits.hpp"
 #include "sim/scenario/model/admin_verbs.hpp"
 #include "sim/scenario/model/client_verbs.hpp"
 #include "sim/scenario/model/control_verbs.hpp"
@@ -31,11 +32,6 @@ std::string reason_to_keep(const MetricUse& use) {
       return use.text + " reads the result of every poll()";
   }
   return "";
-}
-
-bool has_keys(const Scenario& scenario, const ProducerSpec& producer) {
-  return producer.key.kind != KeySpec::Kind::none ||
-         std::any_of(scenario.timeline.begin(), scenario.timeline.end(), verbs::sends_given_keys);
 }
 
 // The long-term average of the records per second that a producer sends.
@@ -211,7 +207,7 @@ std::vector<GcRoot> gc_roots(const Scenario& scenario) {
   for (const ProducerSpec& producer : scenario.producers) {
     if (producer.on_failure == OnSendFailure::resend)
       add(producer.place, "'on.failure: resend' may store a record twice at any time");
-    if ((has_keys(scenario, producer) || !producer.member.empty()) && keys_can_split(scenario, producer))
+    if (may_have_keys(scenario, producer) && keys_can_split(scenario, producer))
       add(producer.place, "keys of '" + producer.name + "' can be in several partitions, so each record is checked");
   }
   return found;

@@ -74,8 +74,8 @@ void add_held_by_applications(const World& world, LeastOffsets& named) {
   for (const Host& host : world.hosts)
     if (const core::ShareConsumer* consumer = host.share_consumer())
       for (const PolledRecords& records : consumer->unacknowledged()) lower(named, records.partition, records.first);
-  if (!world.plan->one_by_one) return;
   for (const ConsumerDriver& driver : world.consumers) {
+    for (const PolledRecords& records : driver.to_process) lower(named, records.partition, records.first);
     for (const auto& [tp, open] : driver.work.open) {
       if (!open.offsets.empty()) lower(named, tp, Offset{open.done()});
       if (driver.member.pipeline.transactional() && open.committed < open.end) lower(named, tp, Offset{open.committed});
@@ -230,6 +230,8 @@ std::set<PayloadId> batches_for_consumers(const World& world) {
   for (const Host& host : world.hosts)
     if (const core::ShareConsumer* consumer = host.share_consumer())
       for (const PayloadId id : consumer->fetched()) batches.insert(id);
+  for (const ConsumerDriver& driver : world.consumers)
+    for (const PolledRecords& records : driver.to_process) batches.insert(records.batch->payload);
   return batches;
 }
 

@@ -22,6 +22,7 @@
 #include "sim/run/simulation/settled.hpp"
 #include "sim/run/timeline/timeline_runner.hpp"
 #include "sim/run/workload/drivers.hpp"
+#include "sim/run/workload/poll_schedule.hpp"
 #include "sim/scenario/model/outside_spec.hpp"
 
 namespace kafkasim::sim {
@@ -49,6 +50,11 @@ bool waits_for_thaw(std::uint16_t kind) {
   return kind == event_kind::served || kind == event_kind::handled || kind == event_kind::timer ||
          kind == event_kind::written || kind == event_kind::application || kind == event_kind::stopped ||
          kind == event_kind::stop_client;
+}
+
+void end_run(World& world) {
+  world.phase = Phase::over;
+  for (ConsumerDriver& driver : world.consumers) interrupted(world, driver);
 }
 
 }  // namespace
@@ -133,7 +139,7 @@ bool Simulation::step() {
       world_.scheduler.schedule(std::max(input, now()), 0, event_kind::input, 0);
   Event event;
   if (!world_.scheduler.next(event)) {
-    world_.phase = Phase::over;
+    end_run(world_);
     return false;
   }
   watchdog_.watch(world_, event);
@@ -202,7 +208,7 @@ void Simulation::end_traffic_now() {
 
 void Simulation::stop_settling() {
   INVARIANT(world_.phase != Phase::traffic, "the traffic has ended");
-  world_.phase = Phase::over;
+  end_run(world_);
 }
 
 void Simulation::schedule_dormant_entry(std::shared_ptr<const Scenario> scenario, std::size_t entry) {
@@ -244,7 +250,7 @@ void Simulation::end_step(std::uint16_t step) {
     apply_at_the_end(world_);
     stop_traffic(world_);
     if (world_.scenario().settle == Duration{}) {
-      world_.phase = Phase::over;
+      end_run(world_);
       return;
     }
     world_.phase = Phase::settling;
@@ -255,7 +261,7 @@ void Simulation::end_step(std::uint16_t step) {
     complete_restarts(world_);
     start_waiting_brokers(world_);
     if (step == kBound || is_settled(world()))
-      world_.phase = Phase::over;
+      end_run(world_);
     else
       world_.scheduler.schedule(world_.now() + kLookEvery, kLook, event_kind::end, 0);
   }

@@ -7,6 +7,7 @@
 #include "sim/run/timeline/timeline_runner.hpp"
 #include "sim/run/timeline/verb_actions.hpp"
 #include "sim/run/workload/drivers.hpp"
+#include "sim/run/workload/poll_schedule.hpp"
 #include "sim/scenario/model/client_verbs.hpp"
 
 namespace kafkasim::sim {
@@ -27,6 +28,7 @@ void join_group(World& world, const Entry& entry, const Target& target, EntrySta
     driver.member = entry.targets.size() == 1 ? join.member : group.prototype;
     driver.member.number = number;
     driver.process = distribution_of(driver.member.process);
+    driver.next_process.reset();
     driver.process_poll = distribution_of(driver.member.process_poll);
     state.hosts.push_back(host.index);
     start_process(world, host);
@@ -84,7 +86,7 @@ bool call_producers(World& world, std::size_t index, ProducerMethod method) {
 
 bool verbs::Slow::apply(World& world, std::size_t index) const {
   const Distribution time = distribution_of(process);
-  for_each_member(world, index, [&](ConsumerDriver& driver) { set_process(driver, time); });
+  for_each_member(world, index, [&](ConsumerDriver& driver) { set_process(world, driver, time, per_poll); });
   for_each_target(world, index, [&](const Host& host) { queues::set_process(world, host.index, &time); });
   return true;
 }
@@ -170,9 +172,11 @@ bool verbs::SendOffsets::apply(World& world, std::size_t index) {
 }
 
 void verbs::Slow::revert(World& world, std::size_t index, const std::vector<FaultOn>& ended) {
-  restore_previous<Slow>(world, index, ended, [&world](HostIndex host, const Slow* previous) {
+  const bool waits_for_poll = world.scenario().timeline[index].get<Slow>().per_poll;
+  restore_previous<Slow>(world, index, ended, [&](HostIndex host, const Slow* previous) {
     if (ConsumerDriver* driver = consumer_driver(world, host))
-      set_process(*driver, distribution_of(previous == nullptr ? driver->member.process : previous->process));
+      set_process(world, *driver, distribution_of(previous == nullptr ? driver->member.process : previous->process),
+                  waits_for_poll);
     const Distribution time = previous == nullptr ? Distribution{} : distribution_of(previous->process);
     queues::set_process(world, host, previous == nullptr ? nullptr : &time);
   });

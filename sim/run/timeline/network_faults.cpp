@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <set>
 
+#include "sim/run/check/pauses.hpp"
 #include "sim/run/kernel/event_kind.hpp"
 #include "sim/run/timeline/timeline_runner.hpp"
 #include "sim/run/timeline/verb_actions.hpp"
@@ -206,29 +207,18 @@ bool verbs::MessageFault::apply(World& world, std::size_t index) const {
 
 namespace {
 
-// Members that were cut off from their group's coordinator, and had nothing in hand to work on.
-void tell_of_cut_off_readers(World& world, const EntryState& state) {
-  const View view{world};
-  std::set<HostIndex> readers;
-  const auto look = [&](HostIndex one, HostIndex other) {
-    const ConsumerDriver* driver = view.consumer_driver(one);
-    const core::Broker* broker = world.hosts[other].broker();
-    if (driver == nullptr || broker == nullptr || !driver->to_process.empty()) return;
-    if (view.coordinator(view.group(world.scenario().consumers[driver->group].name)) == &broker->coordinator())
-      readers.insert(one);
-  };
-  for (const auto& [from, to] : state.cuts) {
-    look(from, to);
-    look(to, from);
-  }
-  for (const HostIndex reader : readers) world.history.reachable_again(reader, state.applied_at, world.now());
+// Call it before the fault ends.
+void end_pauses(World& world, const EntryState& fault) {
+  for (const ConsumerDriver& member : world.consumers)
+    for (const Rebalance::Pause& pause : pauses_while_unreachable(View{world}, member.host, fault))
+      world.history.reachable_again(member.host, pause);
 }
 
 }  // namespace
 
 void verbs::NetworkFault::revert(World& world, std::size_t index, const std::vector<FaultOn>& /*ended*/) {
   EntryState& state = world.timeline.entries[index];
-  tell_of_cut_off_readers(world, state);
+  end_pauses(world, state);
   for (const auto& [from, to] : state.cuts) world.network.topology().mend(from, to);
   state.cuts.clear();
   world.network.restore(index);

@@ -8,6 +8,7 @@
 #include "sim/run/workload/consumer_steps.hpp"
 #include "sim/run/workload/drivers.hpp"
 #include "sim/run/workload/pipeline_loop.hpp"
+#include "sim/run/workload/poll_schedule.hpp"
 #include "sim/run/workload/record_processing.hpp"
 #include "sim/run/workload/schema_clients.hpp"
 #include "sim/run/workload/share_calls.hpp"
@@ -55,12 +56,6 @@ void poll_or_call(World& world, ConsumerDriver& driver) {
     poll(world, driver, driver.member.one_by_one() ? before_poll(world, driver, kPollTimeout) : kPollTimeout);
 }
 
-std::int64_t records_in_ranges(const RingBuffer<PolledRecords>& ranges) {
-  std::int64_t count = 0;
-  for (const PolledRecords& range : ranges) count += range.count;
-  return count;
-}
-
 // One poll more gets the rest: what a client knows of a log's end is as old as its last fetch.
 bool is_near_the_end(const World& world, TopicPartition tp, Offset next, const PollReturned& polled) {
   const core::Partition* const leader = View{world}.leader_replica(tp);
@@ -79,84 +74,13 @@ void follow_takeovers(World& world, const Host& host, const PollReturned& polled
       world.history.caught_up(host.index, tp, world.now());
 }
 
-// Works through the next `count` records of what was handed out: they are processed now.
-void count_processed(World& world, ConsumerDriver& driver, std::int64_t count) {
-  if (count > 0) world.touched |= domain::consumers;
-  while (count > 0) {
-    INVARIANT(!driver.to_process.empty(), "only what was handed out is processed");
-    PolledRecords& front = driver.to_process.front();
-    const std::int64_t part = std::min<std::int64_t>(count, front.count - driver.done_of_front);
-    world.history.processed(driver.host, front.partition, front.first + driver.done_of_front,
-                            static_cast<std::int32_t>(part), world.now());
-    driver.done_of_front += part;
-    store_offset(world, driver, {front.partition, front.first + driver.done_of_front, front.batch->leader_epoch});
-    count -= part;
-    if (driver.done_of_front == front.count) {
-      driver.to_process.pop_front();
-      driver.done_of_front = 0;
-    }
-  }
-}
-
-// Records whose time has come are processed.
-void count_done(World& world, ConsumerDriver& driver) {
-  std::int64_t done = 0;
-  if (!driver.finish.empty() && std::max(driver.finish.back().second, driver.able_from) <= world.now()) {  // mostly all
-    for (const auto& [count, end] : driver.finish) done += count;
-    driver.finish.clear();
-    return count_processed(world, driver, done);
-  }
-  driver.each_done(world.now() + Duration{1}, [&](std::int64_t count, Instant) { done += count; });
-  count_processed(world, driver, done);
-  while (done > 0) {
-    auto& [count, end] = driver.finish.front();
-    const std::int64_t taken = std::min(done, count);
-    done -= taken;
-    count -= taken;
-    if (count == 0) driver.finish.pop_front();
-  }
-}
-
-// When the application does something again: at the end of its records, or at each where somebody waits for that.
-void wake_for_records(World& world, ConsumerDriver& driver) {
-  const auto& [count, end] = driver.finish.front();
-  const Instant last = driver.finish.back().second;
-  const bool each_record = world.plan->each_record_seen || stores_offsets(world, driver);
-  wake_member(world, driver, std::max(world.now(), each_record ? end - driver.per_record * (count - 1) : last));
-}
-
-void begin_processing(World& world, ConsumerDriver& driver) {
-  driver.step = Step::processing;
-  driver.processing_began = world.now();
-  const std::int64_t count =
-      driver.member.commit == CommitMode::sync_record ? 1 : records_in_ranges(driver.to_process) - driver.done_of_front;
-  Instant at = world.now();
-  if (std::exchange(driver.first_of_poll, false)) at += drawn_time(driver, driver.process_poll);
-  driver.finish.clear();
-  driver.per_record = driver.process.is_constant() ? drawn_time(driver, driver.process) : Duration{};
-  // Processing ends after 146 years of the run at the latest, so that the sums cannot overflow.
-  constexpr Instant kLatestEnd = at_nanoseconds(nanoseconds(kNever) / 2);
-  at = std::min(at, kLatestEnd);
-  if (driver.process.is_constant()) {
-    if (driver.per_record > 1s && count > 0) driver.per_record = std::min(driver.per_record, (kLatestEnd - at) / count);
-    at += driver.per_record * count;
-    driver.finish.emplace_back(count, at);
-  } else {
-    for (std::int64_t i = 0; i < count; ++i) {
-      at = std::min(at + driver.process.draw_duration(driver.stream.word()), kLatestEnd);
-      driver.finish.emplace_back(1, at);
-    }
-  }
-  wake_for_records(world, driver);
-}
-
 void after_processing(World& world, ConsumerDriver& driver) {
   if (driver.member.commit == CommitMode::sync_record) {
     // commitSync of the offset after the record just done.
     const PolledRecords& front = driver.to_process.front();
     const Offset next = front.first + driver.done_of_front + 1;
     const Offsets offsets{{front.partition, next, front.batch->leader_epoch}};
-    count_processed(world, driver, 1);
+    count_processed(world, driver, 1, world.now(), {});
     ask_commit(world, driver, offsets, true);
   } else if (!commit_polled(world, driver)) {
     next_poll(world, driver);
@@ -237,10 +161,6 @@ void poll(World& world, ConsumerDriver& driver, Duration timeout) {
   call_consumer(world, driver, [timeout](core::Consumer& consumer, Turn& turn) { consumer.poll(timeout, turn); });
 }
 
-void count_processed(World& world, ConsumerDriver& driver) {
-  count_processed(world, driver, records_in_ranges(driver.to_process) - driver.done_of_front);
-}
-
 void on_poll_returned(World& world, Host& host, PollReturned&& polled) {
   if (host.role == Role::restorer) return on_restorer_polled(world, host, polled);
   ConsumerDriver* driver = consumer_driver(world, host.index);
@@ -251,6 +171,7 @@ void on_poll_returned(World& world, Host& host, PollReturned&& polled) {
   if (one_by_one) defer_records_not_due(world, *driver, polled);
   if (one_by_one && world.registry && !driver->member.share) deserialize(world, *driver, polled);
   if (world.observer != nullptr) world.observer->poll_returned(world, host.index, polled);
+  if (!polled.records.empty()) before_delivery(world, *driver, polled);
   if (driver->member.share)
     record_share_poll(world, *driver, polled);
   else if (!polled.next_offsets.empty())
@@ -334,7 +255,9 @@ void consumer_event(World& world, ConsumerDriver& driver, std::uint32_t number) 
     case Step::processing:
       if (driver.member.pipeline.on()) return continue_pipeline(world, driver);
       INVARIANT(!driver.member.one_by_one(), "threads have events of their own");
-      if (driver.member.commit != CommitMode::sync_record) {
+      if (driver.member.commit == CommitMode::sync_record) {
+        count_other_members(world, driver);
+      } else {
         count_done(world, driver);
         if (!driver.finish.empty()) return wake_for_records(world, driver);
       }
@@ -359,42 +282,6 @@ void consumer_event(World& world, ConsumerDriver& driver, std::uint32_t number) 
     case Step::ended:
       return;
   }
-}
-
-// A process that dies or stands still in the middle of its records has done those whose time had come.
-void interrupted(World& world, ConsumerDriver& driver) {
-  if (driver.step == Step::processing && !driver.member.one_by_one()) count_done(world, driver);
-}
-
-namespace {
-
-// What a frozen or ended process has worked through was counted then.
-bool works(const Host& host, const ConsumerDriver& driver) {
-  return driver.step == Step::processing && host.up() && !host.frozen;
-}
-
-}  // namespace
-
-std::int64_t done_before(const Host& host, const ConsumerDriver& driver, Instant until,
-                         std::optional<TopicPartition> partition) {
-  std::int64_t done = 0;
-  if (works(host, driver)) driver.each_done(until, [&](std::int64_t count, Instant) { done += count; });
-  if (!partition) return done;
-  std::int64_t there = 0, skip = driver.done_of_front;
-  for (auto range = driver.to_process.begin(); done > 0; ++range) {
-    const std::int64_t part = std::min<std::int64_t>(done, range->count - std::exchange(skip, 0));
-    if (range->partition == *partition) there += part;
-    done -= part;
-  }
-  return there;
-}
-
-void done_instants(const Host& host, const ConsumerDriver& driver, Instant from, Instant until,
-                   std::vector<Instant>& out) {
-  if (!works(host, driver)) return;
-  driver.each_done(until, [&](std::int64_t, Instant at) {
-    if (at >= from) out.push_back(at);
-  });
 }
 
 }  // namespace kafkasim::sim

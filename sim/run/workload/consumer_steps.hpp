@@ -16,8 +16,6 @@ void ask_commit(World& world, ConsumerDriver& driver,
 void next_poll(World& world, ConsumerDriver& driver);
 /// A time of the application's own.
 Duration drawn_time(ConsumerDriver& driver, const Distribution& distribution);
-/// All that was handed out is worked through now.
-void count_processed(World& world, ConsumerDriver& driver);
 /// Whether the application calls librdkafka's store_offsets() after each record (enable.auto.offset.store=false).
 bool stores_offsets(const World& world, const ConsumerDriver& driver);
 /// Stores the offset that follows a processed record, if the application does that.
@@ -50,7 +48,5 @@ void listen(World& world, ConsumerDriver& driver);
 /// Completes `on.assigned: commit`. New partitions have no position while the listener runs, so this commits their
 /// positions between two polls, as soon as the consumer knows them.
 void commit_assigned_positions(World& world, ConsumerDriver& driver);
-/// The process dies now: what it had worked through by now counts as processed.
-void interrupted(World& world, ConsumerDriver& driver);
 
 }  // namespace kafkasim::sim

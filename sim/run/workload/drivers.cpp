@@ -9,6 +9,7 @@
 #include "sim/run/workload/consumer_steps.hpp"
 #include "sim/run/workload/mirror.hpp"
 #include "sim/run/workload/pipeline_loop.hpp"
+#include "sim/run/workload/poll_schedule.hpp"
 #include "sim/run/workload/producer_steps.hpp"
 #include "sim/run/workload/record_processing.hpp"
 #include "sim/run/workload/schema_clients.hpp"
@@ -64,8 +65,10 @@ void on_process_started(World& world, Host& host) {
 
 void on_process_ending(World& world, Host& host) {
   if (ProducerDriver* producer = producer_driver(world, host.index)) end_producer(world, *producer);
-  if (const ConsumerDriver* driver = consumer_driver(world, host.index); driver && driver->member.pipeline.stateful())
-    end_tasks(world, *driver);
+  if (ConsumerDriver* driver = consumer_driver(world, host.index)) {
+    interrupted(world, *driver);
+    if (driver->member.pipeline.stateful()) end_tasks(world, *driver);
+  }
 }
 
 void on_process_ended(World& world, Host& host) {
@@ -74,12 +77,12 @@ void on_process_ended(World& world, Host& host) {
   world.history.process_ended(host.index, world.now());
   if (world.registry) forget_schemas(world, host.index);
   if (ConsumerDriver* driver = consumer_driver(world, host.index)) {
-    interrupted(world, *driver);
     driver->step = ConsumerDriver::Step::ended;
     driver->close_after = false;
-    std::int64_t done = driver->done_of_front;
+    auto done = static_cast<std::int32_t>(driver->done_of_front);
     for (const PolledRecords& range : driver->to_process) {
-      world.history.dropped(host.index, range.partition, range.first + done, range.count - done, world.now());
+      for (const RecordSpan& span : world.history.identify(*range.batch, range.skip + done, range.count - done))
+        world.history.dropped(host.index, range.partition, span, world.now());
       done = 0;
     }
     driver->to_process.clear();
@@ -127,6 +130,7 @@ void on_freezing(World& world, Host& host) {
   // A record with a commit of its own is counted with that.
   ConsumerDriver* consumer = consumer_driver(world, host.index);
   if (consumer != nullptr && consumer->member.commit != CommitMode::sync_record) interrupted(world, *consumer);
+  if (consumer != nullptr && !host.frozen) consumer->frozen_at = world.now();
   if (consumer != nullptr && consumer->sender) freeze(world, world.hosts[*consumer->sender]);
   if (consumer != nullptr && consumer->member.pipeline.stateful()) freeze(world, restorer_of(world, *consumer));
   if (ProducerDriver* producer = producer_driver(world, host.index)) settle_sends(world, *producer);
@@ -137,7 +141,7 @@ void on_thawed(World& world, Host& host) {
   if (host.role == Role::restorer) return;
   world.history.process_frozen(host.index, false, world.now());
   if (ConsumerDriver* driver = consumer_driver(world, host.index)) {
-    driver->able_from = world.now();
+    resume_processing(world, *driver);
     if (driver->sender) thaw(world, world.hosts[*driver->sender]);
     if (driver->member.pipeline.stateful()) thaw(world, restorer_of(world, *driver));
   }
@@ -151,8 +155,6 @@ void stop_traffic(World& world) {
   for (ProducerDriver& driver : world.producers) end_traffic(world, driver);
   queues::stop_traffic(world);
 }
-
-void set_process(ConsumerDriver& driver, const Distribution& process) { driver.process = process; }
 
 void sleep_between_polls(World& world, ConsumerDriver& driver, Duration span) {
   const Host& host = world.hosts[driver.host];

@@ -49,7 +49,6 @@ bool has_sent(const ProducerDriver& driver, const verbs::SendRecords& send);
 void ask_producer(World& world, ProducerDriver& driver, ProducerMethod call, std::size_t entry);
 /// poll, commit, seek: when the member's current step is over; answered to `entry`.
 void call_member(World& world, ConsumerDriver& driver, std::size_t entry);
-void set_process(ConsumerDriver& driver, const Distribution& process);
 /// One processing step of that length between two polls.
 void sleep_between_polls(World& world, ConsumerDriver& driver, Duration span);
 /// `leave`: closes the member once its current step ends. False: it is not running.

@@ -5,6 +5,7 @@
 #include "sim/run/host/runtime.hpp"
 #include "sim/run/workload/consumer_steps.hpp"
 #include "sim/run/workload/drivers.hpp"
+#include "sim/run/workload/poll_schedule.hpp"
 #include "sim/run/workload/share_calls.hpp"
 #include "sim/run/world/observer.hpp"
 #include "sim/run/world/view.hpp"

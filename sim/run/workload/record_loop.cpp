@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "core/base/id_map.hpp"
+#include "core/base/stable_order.hpp"
 #include "core/client/producer/murmur2.hpp"
 #include "sim/run/host/life_cycle.hpp"
 #include "sim/run/host/runtime.hpp"
@@ -93,12 +94,12 @@ void seek_own_offsets(World& world, const ConsumerDriver& driver) {
 
 void end_record_work(World& world, Host& host, ConsumerDriver& driver) {
   const RecordWork work = std::exchange(driver.work, {});
-  for (const auto& [tp, records] : work.open) {
-    IntervalSet unfinished;
-    for (const std::int64_t offset : records.offsets) unfinished.insert(offset, offset + 1);
-    for (const auto& [begin, end] : unfinished.intervals())
-      world.history.dropped(host.index, tp, Offset{begin}, end - begin, world.now());
-  }
+  std::vector<UnprocessedRecord> held(work.waiting.begin(), work.waiting.end());
+  for (const WorkerThread& thread : work.threads)
+    for (const UnprocessedRecord& record : thread.queue) held.push_back(record);
+  stable_order(held, [](const UnprocessedRecord& a, const UnprocessedRecord& b) { return a.offset < b.offset; });
+  for (const UnprocessedRecord& record : held)
+    world.history.dropped(host.index, record.partition, {record.id, record.offset.value(), 1}, world.now());
   if (driver.sender)
     if (Host& sender = world.hosts[*driver.sender]; !sender.stop_begun) crash(world, sender);
   if (work.restart) start_later(world, host, *work.restart);
@@ -136,8 +137,9 @@ void enqueue_polled(World& world, ConsumerDriver& driver, const PollReturned& po
       known->second.committed = range.first.value();
     add_open_records(work, range);
     for (UnprocessedRecord& record : records_of(world, range)) {
-      if (const auto before = work.awaiting_retry.find(range.partition);
-          before != work.awaiting_retry.end() && before->second.offset == record.offset) {
+      if (const auto before = work.awaiting_retry.find(range.partition); before != work.awaiting_retry.end() &&
+                                                                         before->second.offset == record.offset &&
+                                                                         before->second.id == record.id) {
         record = before->second;
         work.awaiting_retry.erase(before);
       }

@@ -47,10 +47,13 @@ GivenText copy_of(const World& world, const RecordOrigin& record) {
 std::vector<UnprocessedRecord> records_of(const World& world, const PolledRecords& range) {
   std::vector<UnprocessedRecord> records;
   records.reserve(static_cast<std::size_t>(range.count));
-  const auto add = [&](RecordSource source, std::int64_t number) {
+  const RecordSpans spans = world.history.identify(range);
+  const RecordSpan* span = spans.data();
+  const auto add = [&](RecordSource source, std::int64_t number, Instant sent = kStart) {
     const Offset offset = range.first + std::ssize(records);
-    records.push_back(
-        {range.partition, offset, {source, number, range.partition, offset, 0, range.batch->leader_epoch}});
+    if (offset.value() == span->end_offset()) ++span;
+    const RecordOrigin origin{source, number, range.partition, offset, 0, range.batch->leader_epoch, sent - kStart};
+    records.push_back({range.partition, offset, origin, 0, span->id + offset.value() - span->offset});
   };
   const RecordRuns* runs = world.history.runs_of(range.batch->payload);
   if (runs == nullptr) {
@@ -65,7 +68,7 @@ std::vector<UnprocessedRecord> records_of(const World& world, const PolledRecord
   const bool keeps_identity = producer != nullptr && !is_pipeline(world, *producer);
   each_part(*runs, range.skip, range.count, [&](const RecordRun& run) {
     for (std::int64_t number = run.first; number < run.first + run.count; ++number) {
-      add({host, {}}, number);
+      add({host, {}}, number, run.timestamp(static_cast<std::int32_t>(number - run.first)));
       if (!keeps_identity) continue;
       if (const auto before = producer->sent_on.find(number); before != producer->sent_on.end())
         records.back().origin = before->second;
@@ -77,7 +80,8 @@ std::vector<UnprocessedRecord> records_of(const World& world, const PolledRecord
 std::optional<std::string> key_of(const World& world, const RecordOrigin& record) {
   if (!is_preloaded(record)) return key_of(View{world}.producer_driver(record.source.producer), record.number);
   const auto topic = static_cast<std::size_t>(record.source.preloaded.topic.value());
-  const KeyModel& keys = world.plan->preloaded_keys.at(topic);
+  if (topic >= world.plan->preloaded_keys.size()) return std::nullopt;  // a broker has written the record
+  const KeyModel& keys = world.plan->preloaded_keys[topic];
   return keys.keyed() ? std::optional{keys.text(record.number)} : std::nullopt;
 }
 

@@ -37,6 +37,8 @@ bool commit_processed(World& world, ConsumerDriver& driver, bool wait);
 
 /// Handles the timer of the threads. It ignores a stale event, which has an old `number`.
 void on_thread_timer(World& world, ConsumerDriver& driver, std::uint32_t number);
+/// Gives the first record of a poll() the current processing time, if the loop still spends `process.poll`.
+void reschedule_first_attempt(World& world, ConsumerDriver& driver);
 /// Each idle thread takes its next record.
 void start_idle_threads(World& world, ConsumerDriver& driver);
 /// Handles the result of sending a record that a member has forwarded to a retry or dead letter topic. `number` is the

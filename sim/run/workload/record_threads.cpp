@@ -6,9 +6,11 @@
 #include "sim/run/workload/consumer_steps.hpp"
 #include "sim/run/workload/drivers.hpp"
 #include "sim/run/workload/pipeline_loop.hpp"
+#include "sim/run/workload/poll_schedule.hpp"
 #include "sim/run/workload/record_processing.hpp"
 #include "sim/run/workload/schema_clients.hpp"
 #include "sim/run/workload/share_calls.hpp"
+#include "sim/run/world/observer.hpp"
 
 namespace kafkasim::sim {
 namespace {
@@ -65,7 +67,14 @@ class ThreadRunner {
     return first;
   }
 
+  void report_finished(const UnprocessedRecord& record, bool is_processed) const {
+    if (world_.observer != nullptr && world_.observer->watches_records)
+      world_.observer->record_finished(world_, driver_.host, record.partition, record.offset, &record.origin,
+                                       is_processed);
+  }
+
   void record_action(WorkAct action, const UnprocessedRecord& record, TopicId to = {}) {
+    if (dismisses_record(action)) report_finished(record, false);
     world_.touched |= domain::consumers;
     world_.history.acted(driver_.host, action, {record, key_of(world_, record.origin), to}, world_.now(),
                          world_.scheduler.executing());
@@ -90,7 +99,8 @@ class ThreadRunner {
     thread.state = ThreadState::processing;
     const Duration time =
         unreadable(thread.queue.front()) ? Duration{} : begin_attempt(world_, driver_, thread.queue.front().origin);
-    thread.until = world_.now() + std::exchange(work_.poll_overhead, {}) + time;
+    driver_.record_began = world_.now() + std::exchange(work_.poll_overhead, {});
+    thread.until = driver_.record_began + time;
   }
 
   void finish_record(WorkerThread& thread, AcknowledgeType type = AcknowledgeType::accept) {
@@ -139,6 +149,8 @@ class ThreadRunner {
         return true;
       }
       world_.touched |= domain::consumers;
+      count_other_members(world_, driver_);
+      report_finished(record, true);
       world_.history.worked_through(driver_.host, {record, key_of(world_, record.origin)}, world_.now(),
                                     world_.scheduler.executing());
       mark_processed(world_, driver_, record);
@@ -253,6 +265,17 @@ void start_idle_threads(World& world, ConsumerDriver& driver) {
   runner.schedule_wake();
   if (driver.step == Step::processing && driver.work.unprocessed == 0)
     continue_poll_loop(world, driver);  // all records were duplicates
+}
+
+[[gnu::cold]] void reschedule_first_attempt(World& world, ConsumerDriver& driver) {
+  if (driver.work.threads.empty() || driver.record_began <= world.now()) return;
+  WorkerThread& thread = driver.work.threads.front();
+  if (thread.state != ThreadState::processing) return;
+  if (const auto slow = world.slow_records.consumers.find(driver.host);
+      slow != world.slow_records.consumers.end() && slow->second.attempts.back().begin >= driver.processing_began)
+    return;  // `slow.records` has given this record its time
+  thread.until = driver.record_began + drawn_time(driver, driver.process);
+  ThreadRunner{world, driver}.schedule_wake();
 }
 
 void on_thread_timer(World& world, ConsumerDriver& driver, std::uint32_t number) {

@@ -10,6 +10,7 @@
 #include "sim/run/kernel/event_kind.hpp"
 #include "sim/run/workload/drivers.hpp"
 #include "sim/run/workload/mirror.hpp"
+#include "sim/run/workload/poll_schedule.hpp"
 #include "sim/run/workload/producer_steps.hpp"
 #include "sim/run/world/mirror_state.hpp"
 #include "sim/run/world/observer.hpp"
@@ -185,20 +186,14 @@ std::int64_t deliver_from(World& world, HostIndex member, const std::string& gro
     const auto passed = static_cast<std::int32_t>(next - run->offset);
     const auto count = static_cast<std::int32_t>(std::min<std::int64_t>(run->count - passed, room - (next - start)));
     const Offset first{run->source() + passed};
-    const auto& delivered = world.history.group(group)->partitions;
-    std::optional<std::int64_t> repeated;
-    if (const auto known = delivered.find(tp); remote && known != delivered.end()) {
-      const LeaderEpoch epoch = run->batch->leader_epoch;
-      const IntervalSet& received = known->second.received(epoch, first.value());
-      count_redeliveries(received, resumed, run->duplicate, first.value(), first.value() + count);
-      if (known->second.is_replaced(epoch, first.value()))
-        repeated = received.count(first.value(), first.value() + count);
-    }
     PollReturned poll;
     poll.records.push_back({tp, first, count, run->skip + passed, run->batch});
+    if (remote)
+      count_redeliveries(world.history.redeliveries(*world.history.group(group), poll.records.front()), resumed,
+                         run->duplicate, first.value(), first.value() + count);
     if (world.observer != nullptr) world.observer->polled_second_cluster(world, member, poll);
     world.history.polled(member, poll, world.now());
-    world.history.processed(member, tp, first, count, world.now(), repeated);
+    report_processed(world, *consumer_driver(world, member), poll.records.front(), world.now(), {});
     next += count;
     world.lag_cache.invalidate(tp, LagCache::kAll);
   }
@@ -217,6 +212,7 @@ bool poll_locally(World& world, MovedClient& client, const GroupSpec& group, std
         records += deliver_from(world, driver.host, group.name, tp, resumed, remote, most - records);
   }
   if (records == 0) return false;
+  if (driver.next_process) driver.process = *std::exchange(driver.next_process, std::nullopt);
   Duration work = driver.process_poll.draw_duration(driver.stream.word());
   for (std::int64_t i = 0; i < records; ++i) work += driver.process.draw_duration(driver.stream.word());
   Instant& busy_until = client.busy_until[member];

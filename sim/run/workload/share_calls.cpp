@@ -5,6 +5,7 @@
 #include "sim/run/history/share_history.hpp"
 #include "sim/run/host/runtime.hpp"
 #include "sim/run/workload/consumer_steps.hpp"
+#include "sim/run/workload/poll_schedule.hpp"
 #include "sim/run/world/view.hpp"
 #include "sim/scenario/model/client_verbs.hpp"
 
@@ -88,8 +89,7 @@ bool acknowledge_call(World& world, ConsumerDriver& driver, const verbs::Acknowl
     if (!share_consumer_of(world, driver).acknowledge(range.partition, range.first, range.count, type)) return false;
     if (type == AcknowledgeType::renew) continue;
     take_held(driver, range);
-    if (type == AcknowledgeType::accept)
-      world.history.processed(driver.host, range.partition, range.first, range.count, world.now());
+    if (type == AcknowledgeType::accept) report_processed(world, driver, range, world.now(), {});
   }
   return true;
 }

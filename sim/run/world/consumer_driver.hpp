@@ -37,6 +37,7 @@ struct ConsumerDriver {
   MemberSpec member;      // as it runs now
   Distribution process;   // per record; changed by `slow`
   Distribution process_poll;
+  std::optional<Distribution> next_process;  // replaces `process` when poll() next returns records
   Stream stream;
 
   Step step = Step::idle;
@@ -46,6 +47,10 @@ struct ConsumerDriver {
   std::int32_t awaited_call = 0;
   Instant poll_began{};
   Instant processing_began{};
+  Instant record_began{};  // of the first record that is not counted; it is in the future during `process.poll`
+  Instant frozen_at{};
+  Instant kept_until{};  // the end of a record that has kept its time through a change of `process`
+  Duration kept_time{};  // `per_record` when that record began
   Duration sleep{};                                     // to be slept between two polls
   RingBuffer<PolledRecords> to_process;                 // handed out, not worked through
   std::int64_t done_of_front = 0;                       // records of the front range already counted as processed
@@ -82,7 +87,8 @@ struct ConsumerDriver {
   friend bool operator==(const ConsumerDriver&, const ConsumerDriver&) = default;
   FIELDS(host, group, member, process, process_poll, stream, step, wake, next_call, awaited_call, poll_began,
          processing_began, sleep, to_process, done_of_front, finish, calls, calling, unheard, first_of_poll, asleep,
-         commit_due, unanswered, joins_later, close_after, per_record, able_from, work, sender, listener)
+         commit_due, unanswered, joins_later, close_after, per_record, able_from, work, sender, listener, next_process,
+         record_began, frozen_at, kept_until, kept_time)
 };
 
 struct Host;

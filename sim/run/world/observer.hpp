@@ -17,6 +17,7 @@ struct Response;
 
 namespace kafkasim::sim {
 
+struct RecordOrigin;
 struct World;
 
 /// Note::index() of a note that holds a `What`.
@@ -49,6 +50,13 @@ class EventObserver {
   virtual void responded(const World& /*world*/, std::uint32_t /*connection*/, const Response* /*response*/,
                          Instant /*sent*/) {}
   bool watches_responses = false;
+
+  /// A member has processed a record, or has skipped or forwarded it. Without Scenario::wakes_for_each_record, the
+  /// call can come as late as the end of the poll's work. It is called only if `watches_records` is set. `origin` is
+  /// null unless the application tracks each record.
+  virtual void record_finished(const World& /*world*/, HostIndex /*member*/, TopicPartition /*tp*/, Offset /*offset*/,
+                               const RecordOrigin* /*origin*/, bool /*is_processed*/) {}
+  bool watches_records = false;
 };
 
 }  // namespace kafkasim::sim

@@ -64,8 +64,9 @@ struct Plan {
   bool each_record_seen = false;         // the same of `processed`: an application wakes after each record
   bool compresses = false;               // some batch may be compressed
   bool one_by_one = false;               // some application looks at each of its records
+  bool splits_keys = false;              // a producer can write one key or record to several partitions or topics
   std::vector<TopicId> compacted;        // topics of clients that are compacted at some time
-  std::vector<KeyModel> preloaded_keys;  // by topic; empty unless one_by_one
+  std::vector<KeyModel> preloaded_keys;  // by topic
   std::vector<std::size_t> acting;       // timeline entries that do more than look, in order: events name them by
   std::vector<std::uint32_t> acting_number;  // ... their number there, [entry]: one more `expect` renames none
   std::vector<std::size_t> watchful;         // entries that look at the world after each event
@@ -97,6 +98,8 @@ struct World {
   Boxed<core::ZooKeeper> zookeeper;  // the state that all ZooKeeper servers share; empty in KRaft mode
   std::vector<ProducerDriver> producers;
   std::vector<ConsumerDriver> consumers;
+  /// Members that may still process records of a partition from which another member has received records since.
+  std::vector<HostIndex> overtaken_members;
   QueueSystems queues;
   Boxed<RegistryState> registry;  // empty without a schema registry
   Boxed<MirrorState> mirror;      // empty without a mirror
@@ -142,7 +145,7 @@ struct World {
          invariants, splits, load, metric_history, alerts, metadata_holder, last_metadata, processed, slow_records,
          phase, touched, quotas, registry, security, state_stores, active_at, skipped, next_incarnation,
          next_client_node, outside_history, controllers, incarnations, fetches_cross_racks, single_copies,
-         applied_metadata)
+         applied_metadata, overtaken_members)
   NOT_STATE(plan, outside, awaited, outbox, observer, partition_counts, lag_cache)
 };
 

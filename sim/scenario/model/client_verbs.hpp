@@ -81,11 +81,16 @@ struct Slow final : Action {
        "{ at: 10s, slow: billing/1, process: 50ms, for: 20s }"},
       {"timeline/*/slow/process", ValueKind::duration_distribution, "",
        "The new time to process one record. It is required.", "50ms"},
-      {"timeline/*/slow/for", ValueKind::draw, "",
-       "Restores the previous processing time for the records of later polls.", "20s"},
+      {"timeline/*/slow/per", ValueKind::words, "record",
+       "With `record`, the start and the end of the slowdown apply from the next record. With `poll`, they apply from "
+       "the next poll(), as in a handler of whole batches. A later `slow` by record replaces a change that still "
+       "waits for its poll(). The consumers of a queue always work by record.",
+       "poll", "record poll"},
+      {"timeline/*/slow/for", ValueKind::draw, "", "Restores the previous processing time after this time.", "20s"},
   };
 
   DistributionSpec process;
+  bool per_poll = false;
 
   void read(ActionReader& in);
   bool apply(World& world, std::size_t index) const;

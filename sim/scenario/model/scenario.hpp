@@ -420,6 +420,8 @@ struct Scenario {
   StepTexts step;
   std::vector<Trait> traits;           // of the variant, then of clients
   bool sets_a_codec = false;           // compression.type is written somewhere
+  /// `slow` and a freeze do not reschedule the records of a poll(), as in journals of versions 1 to 7.
+  bool plans_whole_polls = false;
   bool wakes_for_each_record = false;  // applications do, as somebody looks at each of their steps; no file says it
 };
 

@@ -127,6 +127,8 @@ void verbs::Restart::read(ActionReader& in) {
 void verbs::Slow::read(ActionReader& in) {
   check_clients(in, false);
   in.section.read("process", process);
+  std::string per;
+  per_poll = in.section.read("per", per) && per == "poll";
   if (!in.section.wrote("process")) in.section.error("slow", "'slow' needs 'process': the time per record");
 }
 

@@ -37,6 +37,7 @@ std::shared_ptr<const Scenario> with_journal(const Scenario& scenario, Replay re
     use_rule(*served, &Rules::equal_replica_times);
     served->cluster.host.replication_delay = {};
   }
+  served->plans_whole_polls = replay.journal->version < 8;
   auto outside = std::make_shared<OutsideSpec>(*scenario.outside);
   if (outlet == nullptr) outside->replayed = replay.journal->last_at() - kStart;
   outside->source = std::make_shared<JournalSource>(std::move(replay), outlet);

@@ -333,9 +333,6 @@ void find_failover_problems(Analyzer& analyzer) {
   find_unreplicated(analyzer);
   find_mirror_duplicates(analyzer);
   replace_produce_latency_causes(analyzer);
-  // A run with a failover keeps the order of all deliveries, also if the scenario does not ask about that order.
-  for (Finding& finding : analyzer.findings)
-    if (finding.kind == SymptomKind::reordered && view.history().group(finding.client) != nullptr) finding.weight = 0;
   for (const GroupSpec& group : view.scenario().consumers)
     if (const MovedClient* client = moved_client(view, group.name))
       ResumedGroupAnalysis{analyzer, group, *client}.find();

@@ -374,6 +374,7 @@ void FailoverDelays::explain_latency(Finding& finding, const Redeliveries& redel
     if (transfer.delivered != kNever)
       each_with_latency(history.payload(transfer.run->batch->payload), transfer.skip, transfer.count,
                         transfer.delivered, latency, [&](std::int32_t position, Instant sent) {
+                          if (position < transfer.known && finding.only_for.empty()) return;
                           ++in_second;
                           parts.add(transfer, position, sent);
                           from = std::min(from, sent);

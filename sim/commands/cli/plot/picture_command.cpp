@@ -105,7 +105,8 @@ std::vector<RunData> chosen_runs(const fs::path& directory, const std::vector<st
 
 // Names the plots that show a latency of --metric for each interval.
 void suggest_latency_plots(const PlotOptions& options, const Terminal& terminal) {
-  for (const auto& [call, plot] : {std::pair{"latency(", "latency"}, {"end_to_end(", "end-to-end"}}) {
+  for (const auto& [call, plot] :
+       {std::pair{"latency(", "latency"}, {"end_to_end(", "end-to-end"}, {"first_delivery(", "end-to-end"}}) {
     bool is_used = false;
     for (const std::string& metric : options.metrics)
       if (const std::size_t at = metric.rfind(call); at != std::string::npos)

@@ -5,6 +5,7 @@
 #include <set>
 
 #include "core/base/stable_order.hpp"
+#include "sim/present/plot/lanes/pause_list.hpp"
 #include "sim/present/plot/lanes/run_events.hpp"
 #include "sim/present/plot/reactions.hpp"
 #include "sim/present/plot/slide.hpp"
@@ -99,15 +100,13 @@ EventLane longest_pause_lane(const RunData& run) {
   for (const std::string& other : run.other_clients) std::erase(names, other);
   double longest = kSameTime * run.last;
   for (const std::string& group : names)
-    for (const JsonValue& rebalance : groups[group]["rebalances"].elements())
-      for (const JsonValue& pause : rebalance["pauses"].elements()) {
-        const double begin = number_of(pause["start_s"]), end = number_of(pause["end_s"]);
-        if (!(end - begin > longest) || end <= number_of(run.presentation["start_up_end_s"][group])) continue;
-        longest = end - begin;
-        const std::string start = names.size() > 1 ? run.label_of(group) + ": longest" : "longest",
-                          length = " pause " + short_seconds(longest);
-        lane.events.assign(1, {begin, end, start + " partition" + length, {start + length}});
-      }
+    for (const StoredPause& pause : stored_pauses(run, group)) {
+      if (pause.end - pause.begin <= longest || pause.is_of_start_up) continue;
+      longest = pause.end - pause.begin;
+      const std::string start = names.size() > 1 ? run.label_of(group) + ": longest" : "longest",
+                        length = " pause " + short_seconds(longest);
+      lane.events.assign(1, {pause.begin, pause.end, start + " partition" + length, {start + length}});
+    }
   return lane;
 }
 

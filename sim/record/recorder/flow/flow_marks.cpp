@@ -23,10 +23,11 @@ UndeliveredReasons undelivered_reasons(const View& view, const Verdict& verdict,
     const PartitionHistory& partition = view.history().partition(tp);
     reasons.aborted = reasons.aborted || (reads_committed && !partition.aborted.empty());
     reasons.compacted = reasons.compacted || !partition.compacted.empty();
-    if (began <= partition.preloaded) continue;
-    reasons.before_start += began - partition.preloaded;
+    const std::int64_t start = group.replaced_from.contains(tp) ? group.replaced_from.at(tp) : began;
+    if (start <= partition.preloaded) continue;
+    reasons.before_start += start - partition.preloaded;
     if (const auto read = group.partitions.find(tp); read != group.partitions.end())
-      reasons.before_start -= read->second.handed_out.count(partition.preloaded, began);
+      reasons.before_start -= read->second.handed_out.count(partition.preloaded, start);
   }
   return reasons;
 }

@@ -19,7 +19,8 @@ std::int64_t held_records(const View& view, GroupId id) {
     const std::int64_t preloaded = view.history().partition(tp).preloaded;
     records += preloaded;
     if (const auto at = history.partitions.find(tp); at != history.partitions.end())
-      records += at->second.handed_out.size() - at->second.handed_out.count(0, preloaded) - at->second.worked.size();
+      records +=
+          at->second.handed_out.count(preloaded, std::max(preloaded, at->second.end())) - at->second.worked.size();
   }
   std::map<TopicPartition, IntervalSet> finished;  // a removed member and the new owner can work on the same records
   for (const ConsumerDriver& member : view.members(id))

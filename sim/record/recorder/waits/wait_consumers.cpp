@@ -393,9 +393,12 @@ std::optional<std::pair<Wait, Instant>> WaitReader::activity(const ConsumerDrive
   return found;
 }
 
-// The `slow` that applies to the records that the member is processing. A poll's times are sampled when it returns.
+// The `slow` that applies to the record that the member is processing.
 ImpairmentId WaitReader::slowdown(const ConsumerDriver& driver) const {
-  const Instant sampled_at = driver.member.one_by_one() ? now_ : driver.processing_began;
+  const bool is_per_poll = driver.next_process || (world_->scenario().plans_whole_polls && !driver.finish.empty());
+  const Instant sampled_at = is_per_poll                ? driver.processing_began
+                             : now_ < driver.kept_until ? driver.record_began
+                                                        : now_;
   const ImpairmentId id = impairments_->find(driver.host, ImpairmentKind::slow_processing, sampled_at);
   return id && impairments_->at(*id).begin.at <= sampled_at ? id : std::nullopt;
 }
@@ -410,7 +413,7 @@ Wait WaitReader::processing(const ConsumerDriver& driver) {
   }
   const ImpairmentId slow = slowdown(driver);
   Duration mean = slow ? impairments_->at(*slow).value : client.mean_process;
-  if (!driver.member.one_by_one() && driver.per_record > Duration{}) mean = driver.per_record;
+  if (const Duration planned = planned_record_time(driver, now_); planned > Duration{}) mean = planned;
   return {.kind = WaitKind::processing,
           .host = driver.host,
           .limit = mean.count(),

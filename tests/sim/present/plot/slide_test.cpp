@@ -207,6 +207,27 @@ timeline: [{ at: 12s, crash: g/2 }]
   CHECK(labels_with(chart, "g/1") >= 2);
 }
 
+TEST_CASE("ownership draws a pause without a rebalance, and the time in on.assigned", "[plot][soak]") {
+  const Recorded group{R"(
+name: pauses
+start: warm
+duration: 30s
+topics: { t: {} }
+producers: { p: { topic: t, rate: 20/s } }
+consumers: { g: { topics: [t], on.assigned: 3s } }
+timeline: [{ at: 2s, freeze: g/1, for: 7s }, { at: 15s, join: g }]
+)"};
+  const Chart chart = slide_chart(group.runs, {.plots = {"ownership"}});
+  const auto longest = [&](int colour) {
+    double length = 0;
+    for (const Box& box : chart.panels.back().boxes)
+      if (box.colour == colour) length = std::max(length, box.right - box.left);
+    return length;
+  };
+  CHECK(longest(Hue::no_consumer) == Approx(7));
+  CHECK(longest(Palette::pale_blue) == Approx(3).margin(0.1));
+}
+
 TEST_CASE("the latency breakdown has a bar for each producer, also with compression and a quota", "[plot]") {
   const Recorded producers{R"(
 name: parts

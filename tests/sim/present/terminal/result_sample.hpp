@@ -40,6 +40,8 @@ inline Result sample_result() {
   delivery.set("processed", 55'996);
   result.delivery.emplace_back("billing", delivery);
   result.end_to_end_latency.emplace_back("billing", LatencyFigures{55'996, 3ms, 2ms, 4ms, 9s, 9s, 9'100ms});
+  result.first_delivery.emplace_back("billing", StepLatencyFigures{result.end_to_end_latency.back().second});
+  result.first_delivery.back().second.slowest = {"checkout#7", "orders-0", "billing/1", 7, {kStart, kStart + 9'100ms}};
   LagFigures lag;
   lag.max = 17'180;
   lag.at_end = lag.with_traffic = 0;
@@ -55,6 +57,7 @@ inline Result sample_result() {
   group.assignment = {{"billing/1", {"orders-0"}}};
   group.rebalances = {{{kStart, kStart + 3s}, "join", 1, 2, {}},
                       {{kStart + 20s, kStart + 21s}, "expired", 2, 1, {{"orders-0", {kStart + 18s, kStart + 21s}}}}};
+  group.pauses = {{"orders-0", {kStart + 18s, kStart + 21s}}};
   result.groups.emplace_back("billing", group);
   PartitionFigures partition;
   partition.leader = 2;

@@ -80,7 +80,7 @@ TEST_CASE("the result document, whole", "[report]") {
     }
   },
   "delivery": {
-    "billing": {"delivered": 55996, "processed": 55996, "redelivered": 0, "skipped": 0, "out_of_order": 0, "unread": 0}
+    "billing": {"delivered": 55996, "processed": 55996, "redelivered": 0, "out_of_key_order": null, "skipped": 0, "out_of_order": 0, "unread": 0}
   },
   "latency": {
     "produce": {
@@ -89,6 +89,14 @@ TEST_CASE("the result document, whole", "[report]") {
     "end_to_end": {
       "billing": {"count": 55996, "mean_ms": 3.000000, "p50_ms": 2.000000, "p90_ms": 4.000000, "p99_ms": 9000.000000, "p999_ms": 9000.000000, "max_ms": 9100.000000}
     },
+    "first_delivery": {
+      "billing": {"count": 55996, "mean_ms": 3.000000, "p50_ms": 2.000000, "p90_ms": 4.000000, "p99_ms": 9000.000000, "p999_ms": 9000.000000, "max_ms": 9100.000000}
+    },
+    "time_to_processed": {},
+    "slowest_delivery": {
+      "billing": {"record": "checkout#7", "partition": "orders-0", "offset": 7, "member": "billing/1", "sent_s": 0.000000000, "end_s": 9.100000000}
+    },
+    "slowest_processing": {},
     "split": {
       "checkout": {
         "client_queue": {"count": 60000, "mean_ms": 0.980000, "p50_ms": 0.780000, "p90_ms": 1.980000, "p99_ms": 8299.000000, "p999_ms": 8499.000000, "max_ms": 8599.000000},
@@ -111,6 +119,9 @@ TEST_CASE("the result document, whole", "[report]") {
       "assignment": {
         "billing/1": ["orders-0"]
       },
+      "pauses": [
+        {"partition": "orders-0", "start_s": 18.000000000, "end_s": 21.000000000, "on_assigned_s": 0.000000000}
+      ],
       "rebalances": [
         {
           "start_s": 0.000000000,

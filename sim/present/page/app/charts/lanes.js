@@ -64,26 +64,38 @@ export function drawLeaderLanes(frame, name) {
   chart.setAttribute("aria-label", `Leader of ${name}. ${descriptions.join(". ")}`);
 }
 
+/** @param {[number, number, string, number]} pause */
+const describePause = ([begin, end, , listener]) =>
+  `paused for ${formatDuration(end - begin)}${listener ? ` (${formatDuration(listener)} in on.assigned)` : ""}`;
+
 /**
- * Draws the owner of each partition. A period is hatched while the owner is not consuming.
+ * Draws the owner of each partition. Its pauses are hatched. Older data has no list of pauses, so a period is then
+ * hatched while the owner has a fault.
  * @param {import("./frame.js").Frame} frame @param {string} name @param {string[]} partitions
  */
 export function drawAssignment(frame, name, partitions) {
   const { run, x, range } = frame, group = run.groups[name];
   const consumed = partitions.filter(p => group.owners.some(o => o[2].includes(p)));
-  if (group.share || new Set(group.owners.map(o => o[1])).size < 2 || !consumed.length) return;
-  const times = changeTimes(frame, [group.owners]), periodsByPartition = consumed.map(partition => {
+  if (group.share || !consumed.length) return;
+  const pauses = run.delivery[name]?.pauses?.filter(([begin, end, partition]) => begin < range[1] && end > range[0] && consumed.includes(partition));
+  const changes = changeTimes(frame, [group.owners]), periodsByPartition = consumed.map(partition => {
+    const own = (pauses ?? []).filter(pause => pause[2] === partition);
+    const edges = own.flatMap(([begin, end]) => [begin, end]).filter(t => t > range[0] && t < range[1]);
+    const times = [...new Set([...changes, ...edges])].sort((a, b) => a - b);
     /** @type {{t: number, member: string | null, fault: string}[]} */
     const periods = [];
     for (const t of times) {
-      const member = ownerOf(group, partition, t + 1e-6), fault = ownerState(run, group, partition, t + 1e-6);
+      const pause = own.find(([begin, end]) => begin <= t + 1e-6 && t + 1e-6 < end);
+      const state = pauses ? "" : ownerState(run, group, partition, t + 1e-6);
+      const member = pause ? null : ownerOf(group, partition, t + 1e-6), fault = pause ? describePause(pause) : state && stateLabel(state);
       const last = periods[periods.length - 1];
       if (!last || last.member !== member || last.fault !== fault) periods.push({ t, member, fault });
     }
     return periods;
   });
-  if (periodsByPartition.every(periods => periods.filter(period => period.member).length < 2)) return;  // no partition changes its owner
-  const laneHeight = 17, chart = addChart(frame, `Assignment in group ${name} (hatched: the owner is not consuming)`, consumed.length * (laneHeight + 3) + 2);
+  const changesOwner = new Set(group.owners.map(o => o[1])).size > 1 && periodsByPartition.some(periods => periods.filter(period => period.member).length > 1);
+  if (!changesOwner && !pauses?.length) return;
+  const laneHeight = 17, chart = addChart(frame, `Assignment in group ${name} (hatched: no member consumes)`, consumed.length * (laneHeight + 3) + 2);
   /** @type {string[]} */
   const descriptions = [];
   consumed.forEach((partition, i) => {
@@ -91,9 +103,9 @@ export function drawAssignment(frame, name, partitions) {
     svg(chart, "text", { x: LEFT - 6, y: y + laneHeight - 5, class: "lane" }, partition);
     periods.forEach((period, j) => {
       const a = x(period.t), b = x(j + 1 < periods.length ? periods[j + 1].t : range[1]);
-      if (!period.member || b - a < 0.5) return;
+      if (!(period.member || period.fault) || b - a < 0.5) return;
       svg(chart, "rect", { x: a, y, width: b - a, height: laneHeight, class: "owned" + (period.fault ? " dead" : "") });
-      const text = period.member + (period.fault ? ", " + stateLabel(period.fault) : "");
+      const text = [period.member, period.fault].filter(Boolean).join(", ");
       descriptions.push(`${partition}: ${text} from ${formatDuration(period.t)}`);
       if (b - a > text.length * 7) svg(chart, "text", { x: a + 6, y: y + laneHeight - 5, class: "halo" }, text);
     });

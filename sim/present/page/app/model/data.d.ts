@@ -112,7 +112,9 @@ interface Effects {
 interface Delivery {
   delivered: number; redelivered: number; skipped: number; out_of_order: number; unread: number;
   /** Absent in data of earlier releases. */
-  unprocessed?: number; pause?: number;
+  unprocessed?: number; pause?: number; out_of_key_order?: number | null;
+  /** [begin, end, partition, seconds in on.assigned]. Absent in data of earlier releases. */
+  pauses?: [number, number, string, number][];
 }
 
 /**

@@ -82,6 +82,8 @@ export function showResultsTable(root, runs, choice, callbacks) {
     for (const [key, title, harm] of /** @type {["redelivered" | "skipped" | "unread", string, string][]} */ ([["redelivered", "redelivered", "duplicated"], ["skipped", "skipped", "skipped"], ["unread", "unread", "lag"]]))
       if (runs.some(r => r.delivery[group] && r.delivery[group][key]))
         addRow(`${group}: ${title}`, column => column.run.delivery[group] ? column.run.delivery[group][key] : "", key === "unread" ? undefined : () => undefined, harm, group);
+    if (runs.some(r => r.delivery[group]?.out_of_key_order))
+      addRow(`${group}: processed out of key order`, column => column.run.delivery[group]?.out_of_key_order ?? "", () => undefined, "reordered", group);
     if (runs.some(r => unprocessed(r, group))) addRow(`${group}: committed, not processed`, column => unprocessed(column.run, group), () => undefined, "skipped", group);
     const omitsStartUp = runs.some(r => longestPause(r, group) < (r.delivery[group]?.pause ?? 0));
     /** @type {[string, string, (run: Run) => number][]} */

@@ -1,0 +1,157 @@
+// Finds records that a group received or processed out of order.
+#include <algorithm>
+
+#include "sim/analysis/causes/processing.hpp"
+#include "sim/run/check/verdict.hpp"
+#include "sim/run/expect/metric_uses.hpp"
+#include "sim/run/metrics/metric_table.hpp"
+#include "sim/run/world/producer_driver.hpp"
+
+namespace kafkasim::sim {
+namespace {
+
+// Names the design of the application that lets it finish a higher offset first, if it has one.
+void explain_by_application(const GroupSpec& group, const GroupHistory& history, Explanation& explanation) {
+  const WorkerSpec& workers = group.prototype.workers;
+  if (action_finding(group, history, WorkAct::sent_on, SymptomKind::reordered, "finding.given-up").amount > 0) {
+    explanation.cause = Cause::tried_again_later;
+    Analyzer::cite(explanation, {"reason.retry-topic"});
+  } else if (workers.threads > 1 && workers.order == WorkerSpec::Order::none) {
+    explanation.cause = Cause::threads_without_order;
+    Analyzer::cite(explanation, {"reason.threads", {{"threads", workers.threads}}});
+  }
+}
+
+// The partition of one of the group's topics that was added last before `at`.
+const PartitionFact* added_partition(const Analyzer& analyzer, const GroupHistory& history, Instant at) {
+  for (const auto& [tp, delivered] : history.partitions)
+    if (const PartitionFact* added = partition_addition(analyzer, tp, at)) return added;
+  return nullptr;
+}
+
+// If a custom partitioner has spread a key over partitions that the group reads, makes that the cause.
+bool blame_salting(const Analyzer& analyzer, const GroupHistory& history, Explanation& explanation) {
+  for (const auto& [host, verdict] : analyzer.index.verdict.producers) {
+    const auto is_read = [&](const auto& entry) { return history.partitions.contains(entry.first); };
+    if (verdict.split_keys == 0 || std::none_of(verdict.by_partition.begin(), verdict.by_partition.end(), is_read))
+      continue;
+    const PartitionChoice& table = analyzer.index.producer_spec(host).partition;
+    for (const auto& [key, records] : analyzer.index.view.producer_driver(host)->turns) {
+      const std::vector<int>& row = key == "others" ? table.others : table.by_key.at(key);
+      const std::set<int> partitions(row.begin(), row.end());
+      if (partitions.size() < 2 || records < 2) continue;
+      explanation.cause = Cause::key_salted;
+      explanation.host = host;
+      Analyzer::cite(explanation, {key == "others" ? "reason.other-keys-spread" : "reason.key-salted",
+                                   {{"host", analyzer.index.name(host)}, {"key", key}, {"count", partitions.size()}}});
+    }
+  }
+  return explanation.cause == Cause::key_salted;
+}
+
+void explain_by_split_keys(const Analyzer& analyzer, const GroupHistory& history, Finding& finding) {
+  if (blame_salting(analyzer, history, finding.explanation)) return;
+  finding.explanation.cause = Cause::order_only_within_a_partition;
+  Analyzer::cite(finding.explanation, {"reason.split-keys"});
+  if (const PartitionFact* added = added_partition(analyzer, history, finding.stamp.at))
+    return blame_added_partition(analyzer, *added, finding.explanation);
+  for (const Finding& split : analyzer.findings) {
+    const Explanation& of_producer = split.explanation;
+    if (split.kind != SymptomKind::split || of_producer.cause != Cause::key_salted || !of_producer.host) continue;
+    for (const auto& [tp, counts] : analyzer.index.view.history().producer(*of_producer.host)->by_partition)
+      if (std::count(finding.partitions.begin(), finding.partitions.end(), tp) > 0)
+        return void(finding.explanation = of_producer);
+  }
+}
+
+// The findings on records that are out of order in the logs that the group reads.
+std::vector<const Finding*> reordered_in_logs(const Analyzer& analyzer, const GroupHistory& history) {
+  std::vector<const Finding*> found;
+  for (const Finding& other : analyzer.findings)
+    if (other.kind == SymptomKind::reordered && !other.partitions.empty() &&
+        history.partitions.contains(other.partitions.front()) &&
+        analyzer.index.view.history().group(other.client) == nullptr)
+      found.push_back(&other);
+  return found;
+}
+
+// The history has recorded where the later record of each key was stored.
+void find_key_order(Analyzer& analyzer, const GroupSpec& group, const GroupHistory& history) {
+  using enum WorkAct;
+  for (const WorkAct act : {after_other_topic, after_other_partition, after_lower_offset, after_higher_offset}) {
+    Finding finding = action_finding(group, history, act, SymptomKind::reordered, "finding.out-of-key-order");
+    if (finding.amount == 0) continue;
+    Explanation& explanation = finding.explanation;
+    if (act == after_other_topic) {
+      explanation = {.cause = Cause::order_only_within_a_partition, .reasons = {{"reason.key-in-topics"}}};
+    } else if (act == after_other_partition) {
+      explain_by_split_keys(analyzer, history, finding);
+    } else if (act == after_higher_offset) {
+      Analyzer::cite(explanation, {"reason.higher-offset-first"});
+      explain_by_application(group, history, explanation);
+    } else if (const auto stored = reordered_in_logs(analyzer, history); !stored.empty()) {
+      // The producer's findings have the details. This one takes their cause if they agree on it.
+      const Explanation& first = stored.front()->explanation;
+      const auto agrees = [&](const Finding* other) { return other->explanation.cause == first.cause; };
+      if (std::all_of(stored.begin(), stored.end(), agrees)) explanation = {.cause = first.cause, .host = first.host};
+      Analyzer::cite(explanation, {"reason.stored-out-of-order"});
+    }
+    analyzer.add(std::move(finding));
+  }
+}
+
+// The order of all deliveries is a problem only if the scenario asks about it. The run has then kept them.
+void find_delivery_order(Analyzer& analyzer, const GroupSpec& group, const GroupHistory& history, bool by_key) {
+  if (history.deliveries.empty()) return;
+  Subject subject;
+  subject.group = group.name;
+  subject.word = by_key ? "key" : "producer";
+  std::map<Instant, std::int64_t> dates;
+  for (MetricUse& use : metric_uses(analyzer.index.view.scenario())) {
+    std::erase(use.text, ' ');
+    if (use.text != "out_of_order(" + group.name + "," + subject.word + ")") continue;
+    use.name->dates({analyzer.index.view, subject, &analyzer.index.verdict}, dates);
+    break;
+  }
+  Finding finding{.kind = SymptomKind::reordered,
+                  .client = group.name,
+                  .symptom = {by_key ? "finding.key-order" : "finding.producer-order", {{"group", group.name}}},
+                  .weight = by_key ? 92 : 45};
+  for (const auto& [at, records] : dates) finding.amount += records;
+  if (finding.amount <= history.redelivered) return;  // a redelivered record comes after later ones, too
+  finding.stamp = {dates.begin()->first, 0};
+  finding.to = dates.rbegin()->first;
+  bool split = false;  // the records of one producer, or of one of its keys, are in several partitions of the group
+  for (const auto& [producer, verdict] : analyzer.index.verdict.producers) {
+    const auto& written = analyzer.index.view.history().producer(producer)->by_partition;
+    const auto partitions = std::count_if(written.begin(), written.end(),
+                                          [&](const auto& entry) { return history.partitions.contains(entry.first); });
+    split = split || (partitions > 1 && (!by_key || verdict.split_keys > 0));
+  }
+  if (by_key && finding.amount == history.out_of_key_order.total()) finding.weight = 0;  // it has a finding already
+  if (split && by_key) {
+    explain_by_split_keys(analyzer, history, finding);
+  } else if (split) {
+    finding.explanation.cause = Cause::order_only_within_a_partition;
+    Analyzer::cite(finding.explanation, {"reason.several-partitions", {{"partitions", history.partitions.size()}}});
+  } else if (const auto stored = reordered_in_logs(analyzer, history); !stored.empty()) {
+    Analyzer::cite(finding.explanation, {"reason.stored-out-of-order"});
+    finding.explanation.append(stored.front()->explanation);
+    finding.weight = 0;
+  }
+  analyzer.add(std::move(finding));
+}
+
+}  // namespace
+
+void find_consumer_order(Analyzer& analyzer, const GroupSpec& group, const GroupHistory& history) {
+  Finding by_offset =
+      action_finding(group, history, WorkAct::overtaken, SymptomKind::reordered, "finding.processed-out-of-order");
+  explain_by_application(group, history, by_offset.explanation);
+  const bool is_covered = history.out_of_key_order.total() <= by_offset.amount;
+  analyzer.add(std::move(by_offset));
+  if (!is_covered) find_key_order(analyzer, group, history);
+  for (const bool by_key : {true, false}) find_delivery_order(analyzer, group, history, by_key);
+}
+
+}  // namespace kafkasim::sim

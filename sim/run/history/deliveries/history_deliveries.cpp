@@ -1,0 +1,398 @@
+// The part of History that follows each record at a group: its deliveries, its processing and its order.
+#include <algorithm>
+#include <cstdint>
+#include <utility>
+
+#include "core/base/invariant.hpp"
+#include "sim/run/history/history.hpp"
+
+namespace kafkasim::sim {
+namespace {
+
+// An incident has the details of its first occurrence, and the count and the last time of all.
+void count_act(GroupHistory& group, WorkAct act, TopicPartition tp, std::int64_t records, std::int64_t distinct,
+               const WorkIncident& first) {
+  WorkIncident& incident = group.work.try_emplace({act, tp}, first).first->second;
+  incident.records += records;
+  incident.distinct += distinct;
+  incident.last = std::max(incident.last, first.last);
+}
+
+void count_incident(GroupHistory& group, WorkAct act, TopicPartition tp, std::int64_t records, HostIndex member,
+                    Offset offset, Instant at) {
+  WorkIncident incident;
+  incident.first = incident.last = at;
+  incident.member = member;
+  incident.offset = offset;
+  count_act(group, act, tp, records, 0, incident);
+}
+
+// The offsets of the records of `span` whose ids are in `ids`.
+IntervalSet offsets_with_ids(const RecordSpan& span, const IntervalSet& ids) {
+  IntervalSet offsets;
+  offsets.insert(span.offset, span.end_offset());
+  each_gap(ids, span.id, span.end_id(), [&](RecordId from, RecordId to) {
+    const RecordSpan missing = span.part(from, to);
+    offsets.erase(missing.offset, missing.end_offset());
+  });
+  return offsets;
+}
+
+// `next` has the member, the partition and the times at which the records have reached the step.
+void add_latencies(RecordLatency& latency, const RecordSpan& span, TimedRecords next, bool keeps_times) {
+  if (span.runs == nullptr) return;
+  next.producer = span.producer;
+  next.offset = Offset{span.offset};
+  each_part(*span.runs, span.skip, span.count, [&](const RecordRun& run) {
+    next.count = run.count;
+    next.number = run.first;
+    next.sent = run.handed_over;
+    next.send_spacing = run.spacing;
+    latency.add(next, keeps_times);
+    next = next.record(run.count);
+  });
+}
+
+// The group receives a record at `begin` of a log that no longer has the records of this or an earlier epoch there.
+void forget_replaced(DeliveredPartition& at, LeaderEpoch last_epoch, std::int64_t begin) {
+  for (auto& [epoch, end] : at.reached) {
+    if (epoch > last_epoch) return;
+    if (end <= begin) continue;
+    for (const auto& [from, to] : at.worked.intervals())
+      if (from < end && to > begin) at.worked_earlier.insert(std::max(from, begin), std::min(to, end));
+    at.worked.erase(begin, end);
+    end = begin;
+  }
+}
+
+// Updates what the history keeps by offset. Returns the number of redeliveries.
+std::int64_t deliver_offsets(const GroupHistory& group, DeliveredPartition& at, const PartitionHistory& partition,
+                             const PolledRecords& range, const RecordSpan& span, Instant now) {
+  const std::int64_t begin = span.offset, end = span.end_offset();
+  const LeaderEpoch epoch = range.batch->leader_epoch;
+  IntervalSet again;
+  if (begin < at.handed_out.end_value()) {
+    again = group.received(range.partition, span);
+    // A leader that restarts can keep its epoch although it has lost records.
+    const bool has_new_records = at.handed_out.count(begin, end) > again.size();
+    forget_replaced(at, has_new_records ? epoch : LeaderEpoch{epoch.value() - 1}, begin);
+    at.take_up(begin, end);
+    at.out_of_order.add(now, std::clamp<std::int64_t>(at.end() - 1 - begin, 0, span.count));
+  }
+  if (const auto aborted = partition.aborted.find(epoch);
+      range.batch->transactional && aborted != partition.aborted.end())
+    each_gap(again, begin, end,
+             [&](std::int64_t from, std::int64_t to) { at.aborted.add(now, aborted->second.count(from, to)); });
+  at.handed_out.insert(begin, end);
+  std::int64_t& reached = at.reached[epoch];
+  reached = std::max(reached, end);
+  return again.size();
+}
+
+}  // namespace
+
+void DeliveredPartition::take_up(std::int64_t begin, std::int64_t end) {
+  auto at = dropped.lower_bound(begin);
+  if (at != dropped.begin() && std::prev(at)->second.end > begin) --at;
+  while (at != dropped.end() && at->first < end) {
+    const auto [first, rest] = *at;
+    at = dropped.erase(at);
+    if (first < begin) dropped[first] = {begin, rest.member, rest.at, rest.end_id - (rest.end - begin)};
+    if (rest.end > end) dropped[end] = rest;
+  }
+}
+
+void ReusedOffsets::assign(const RecordSpan& span) {
+  auto first = records.lower_bound(span.offset);
+  if (first != records.begin() && std::prev(first)->second.first > span.offset) --first;
+  records.erase(first, records.lower_bound(span.end_offset()));
+  records[span.offset] = {span.end_offset(), span.id};
+}
+
+IntervalSet GroupHistory::received(TopicPartition tp, const RecordSpan& span) const {
+  const auto at = partitions.find(tp);
+  if (at == partitions.end() || span.offset >= at->second.handed_out.end_value()) return {};
+  IntervalSet offsets = offsets_with_ids(span, records_like(at->second, span.id).delivered);
+  each_gap(at->second.handed_out, span.offset, span.end_offset(),
+           [&](std::int64_t from, std::int64_t to) { offsets.erase(from, to); });
+  return offsets;
+}
+
+IntervalSet GroupHistory::already_processed(TopicPartition tp, const RecordSpan& span) const {
+  const DeliveredPartition& at = partitions.at(tp);
+  IntervalSet offsets = offsets_with_ids(span, records_like(at, span.id).processed);
+  each_gap(at.worked, span.offset, span.end_offset(), [&](std::int64_t begin, std::int64_t end) {
+    each_gap(at.worked_earlier, begin, end, [&](std::int64_t from, std::int64_t to) { offsets.erase(from, to); });
+  });
+  return offsets;
+}
+
+[[gnu::cold]] IntervalSet GroupHistory::unfinished(const DeliveredPartition& partition, std::int64_t first) const {
+  const Dropped& dropped = partition.dropped.at(first);
+  const std::int64_t shift = dropped.end_id - dropped.end;
+  const ReceivedRecords& records = records_like(partition, dropped.end_id);
+  IntervalSet offsets;
+  each_gap(records.processed, first + shift, dropped.end_id, [&](RecordId begin, RecordId end) {
+    each_gap(records.dismissed, begin, end,
+             [&](RecordId from, RecordId to) { offsets.insert(from - shift, to - shift); });
+  });
+  return offsets;
+}
+
+[[gnu::cold]] std::vector<Unworked> GroupHistory::unworked() const {
+  std::vector<Unworked> all;
+  for (const auto& [tp, part] : partitions) {
+    const auto until = committed.find(tp);
+    if (until == committed.end()) continue;
+    for (const auto& [first, one] : part.dropped)
+      if (const std::int64_t records = unfinished(part, first).count(0, until->second.value()); records > 0)
+        all.push_back({tp, records, one.member, one.at});
+  }
+  return all;
+}
+
+std::int64_t GroupHistory::aborted_reads() const {
+  std::int64_t records = 0;
+  for (const auto& [tp, part] : partitions) records += part.aborted.total();
+  return records;
+}
+
+std::int64_t GroupHistory::abandoned() const {
+  const auto skipped = acted_on.find({WorkAct::given_up, TopicId{}});
+  if (skipped == acted_on.end()) return 0;
+  std::int64_t records = 0;
+  for (const auto& [source, numbers] : skipped->second) {
+    records += numbers.size();
+    if (const auto later = done.find(source); later != done.end())
+      for (const auto& [begin, end] : numbers.intervals()) records -= later->second.count(begin, end);
+  }
+  return records;
+}
+
+std::int64_t DeliveredPartition::end() const {
+  std::int64_t greatest = 0;
+  for (const auto& [epoch, end] : reached) greatest = std::max(greatest, end);
+  return greatest;
+}
+
+void History::describe_producer(HostIndex producer, bool may_resend, bool keeps_keys_together) {
+  producers_.at(producer).may_resend = may_resend;
+  producers_.at(producer).keeps_keys_together = keeps_keys_together;
+}
+
+RecordSpans History::identify(const Batch& batch, std::int32_t skip, std::int32_t count) const {
+  RecordSpan span{.offset = batch.base_offset.value() + skip, .count = count, .skip = skip};
+  const std::optional<HostIndex> host = producer_of(batch.payload);
+  if (host) {
+    span.producer = *host;
+    const ProducerHistory& producer = producers_.at(*host);
+    if (const Payload* known = producer.payloads.find(batch.payload)) {
+      span.runs = &known->runs;
+      span.id = record_id(IdScheme::position, *host, known->position + skip);
+      if (!producer.may_resend) return {span};
+    } else if (producer.split_after_retry.contains(batch.payload)) {
+      span.runs = &producer.split_after_retry.at(batch.payload);
+    }
+  }
+  if (span.runs == nullptr) {
+    span.id = record_id(IdScheme::offset, batch.leader_epoch.value() + 1, span.offset);
+    return {span};
+  }
+  RecordSpans spans;
+  each_part(*span.runs, skip, count, [&](const RecordRun& run) {
+    span.id = record_id(IdScheme::number, span.producer, run.first);
+    span.count = run.count;
+    spans.push_back(span);
+    span = span.part(span.end_id(), span.end_id());
+  });
+  return spans;
+}
+
+IntervalSet History::redeliveries(const GroupHistory& group, const PolledRecords& range) const {
+  IntervalSet offsets;
+  for (const RecordSpan& span : identify(range)) {
+    const IntervalSet again = group.received(range.partition, span);
+    for (const auto& [begin, end] : again.intervals()) offsets.insert(begin, end);
+  }
+  return offsets;
+}
+
+[[gnu::cold]] void History::record_reuse(const LogAppended& note, bool is_outdated) {
+  ReusedOffsets& reused = partitions_[note.partition].reused;
+  reused.offsets.insert(note.from.value(), std::min(note.to.value(), reused.assigned_end));
+  if (is_outdated || !producer_of(note.payload)) return;
+  Batch batch;
+  batch.payload = note.payload;
+  batch.base_offset = note.from;
+  for (const RecordSpan& span : identify(batch, 0, static_cast<std::int32_t>(note.to - note.from))) reused.assign(span);
+  for (const std::size_t place : readers_[note.partition]) {
+    GroupHistory& group = groups_.nth(place)->second;
+    const auto began = group.began.find(note.partition);
+    if (began == group.began.end() || began->second <= note.from.value()) continue;
+    std::int64_t& lowest = group.replaced_from.try_emplace(note.partition, began->second).first->second;
+    lowest = std::min(lowest, note.from.value());
+  }
+}
+
+void History::deliver(GroupHistory& group, HostIndex member, const PolledRecords& range, Instant now) {
+  DeliveredPartition& at = group.partitions[range.partition];
+  group.delivered += range.count;
+  group.members[member].delivered += range.count;
+  at.delivered += range.count;
+  at.last_member = member;
+  if (keep_deliveries_)
+    group.deliveries.push_back(
+        {member, range.partition, range.first, range.count, range.skip, range.batch->payload, now});
+  for (const RecordSpan& span : identify(range)) {
+    if (!is_deleted(range))
+      group.redelivered += deliver_offsets(group, at, partition(range.partition), range, span, now);
+    IntervalSet& delivered = group.records_like(at, span.id).delivered;
+    each_gap(delivered, span.id, span.end_id(), [&](RecordId from, RecordId to) {
+      add_latencies(group.first_delivery, span.part(from, to),
+                    {.member = member, .partition = range.partition, .reached = now}, keep_deliveries_);
+    });
+    delivered.insert(span.id, span.end_id());
+    if (span.runs != nullptr)
+      each_part(*span.runs, span.skip, span.count,
+                [&](const RecordRun& run) { group.end_to_end.add_run(now - run.handed_over, run.spacing, run.count); });
+  }
+}
+
+// Whether the group has processed exactly those records of this producer and partition that were sent before `id`. If
+// its keys stay in their partitions, the record then breaks no order, and no earlier one of its key can follow it.
+bool History::follows_earlier_records(const ReceivedRecords& records, RecordId id, HostIndex producer) const {
+  if (id_scheme(id) == IdScheme::number) return false;
+  if (id_scheme(id) == IdScheme::position && !producers_.at(producer).keeps_keys_together) return false;
+  const RecordId first = first_id_of_source(id);
+  const auto& intervals = records.processed.intervals();
+  const auto next = intervals.lower_bound(first + (RecordId{1} << kIdCountBits));
+  if (next == intervals.begin() || std::prev(next)->first < first) return id == first;
+  return std::prev(next)->first == first && std::prev(next)->second == id;
+}
+
+void History::check_key_order(GroupHistory& group, HostIndex member, const RecordOrigin& record, const std::string& key,
+                              Instant done) const {
+  group.has_keys = true;
+  const KeyOrder::Latest* overtaker = group.key_order.add(record, key);
+  if (overtaker == nullptr) return;
+  group.out_of_key_order.add(keep_deliveries_ ? done : kStart, 1);
+  const WorkAct act = overtaker->partition.topic != record.partition.topic ? WorkAct::after_other_topic
+                      : overtaker->partition != record.partition           ? WorkAct::after_other_partition
+                      : overtaker->offset < record.offset                  ? WorkAct::after_lower_offset
+                                                                           : WorkAct::after_higher_offset;
+  count_incident(group, act, record.partition, 1, member, record.offset, done);
+}
+
+void History::processed(HostIndex member, const PolledRecords& range, Instant first_done, Duration spacing,
+                        const KeyLookup& key_of) {
+  GroupHistory* group = group_of(member);
+  INVARIANT(group != nullptr, "a consumer belongs to a group");
+  const TopicPartition tp = range.partition;
+  DeliveredPartition& at = group->partitions[tp];
+  group->processed += range.count;
+  at.processed += range.count;
+  const auto done_at = [&](std::int64_t offset) { return first_done + spacing * (offset - range.first.value()); };
+  // The records of a run all have a key, or all have none.
+  const auto check_keys = [&](RecordSource source, std::int64_t number, std::int64_t offset, std::int32_t count) {
+    for (std::int32_t i = 0; i < count; ++i) {
+      const RecordOrigin record{source, number + i, tp, Offset{offset + i}};
+      const std::optional<std::string> key = key_of(record);
+      if (!key) return;
+      check_key_order(*group, member, record, *key, done_at(offset + i));
+    }
+  };
+  for (const RecordSpan& span : identify(range)) {
+    ReceivedRecords& records = group->records_like(at, span.id);
+    std::int32_t known = span.count;
+    each_gap(records.processed, span.id, span.end_id(), [&](RecordId from, RecordId to) {
+      RecordSpan fresh = span.part(from, to);
+      known -= fresh.count;
+      add_latencies(group->time_to_processed, fresh,
+                    {.member = member, .partition = tp, .reached = done_at(fresh.offset), .spacing = spacing},
+                    keep_deliveries_);
+      if (group->has_keys && follows_earlier_records(records, from, span.producer)) return;
+      if (span.runs == nullptr) return check_keys({0, tp}, fresh.offset, fresh.offset, fresh.count);
+      each_part(*span.runs, fresh.skip, fresh.count, [&](const RecordRun& run) {
+        if (!run.lacks_key) check_keys({span.producer, {}}, run.first, fresh.offset, run.count);
+        fresh.offset += run.count;
+      });
+    });
+    if (!was_deleted(at, tp, range.first)) {
+      if (const std::int64_t again = known == 0 ? 0 : group->already_processed(tp, span).size(); again > 0)
+        count_incident(*group, WorkAct::again, tp, again, member, range.first, done_at(span.offset));
+      at.worked.insert(span.offset, span.end_offset());
+    }
+    records.processed.insert(span.id, span.end_id());
+  }
+}
+
+void History::acted(HostIndex member, WorkAct act, const WorkedRecord& what, Instant now, std::uint64_t event) {
+  GroupHistory* group = group_of(member);
+  INVARIANT(group != nullptr, "a consumer belongs to a group");
+  // Deduplication is about copies, so each copy in a log counts as a record of its own.
+  const bool by_offset = act == WorkAct::known;
+  const RecordSource source = by_offset ? RecordSource{0, what.record.partition} : what.record.origin.source;
+  const std::int64_t number = by_offset ? what.record.offset.value() : what.record.origin.number;
+  const bool repeated = group->acted_on[{act, what.to}][source].insert(number, number + 1) > 0;
+  count_act(*group, act, what.record.partition, 1, repeated ? 0 : 1,
+            {.first = now,
+             .last = now,
+             .event = event,
+             .member = member,
+             .offset = what.record.offset,
+             .key = what.key,
+             .to = what.to});
+  if (const RecordId id = what.record.id; dismisses_record(act))
+    group->records_like(group->partitions[what.record.partition], id).dismissed.insert(id, id + 1);
+  if (act == WorkAct::dead_lettered && repeated) acted(member, WorkAct::dead_lettered_again, what, now, event);
+}
+
+void History::worked_through(HostIndex member, const WorkedRecord& what, Instant now, std::uint64_t event) {
+  GroupHistory* group = group_of(member);
+  INVARIANT(group != nullptr, "a consumer belongs to a group");
+  const UnprocessedRecord& record = what.record;
+  const RecordOrigin& origin = record.origin;
+  ++group->processed;
+  DeliveredPartition& at = group->partitions[record.partition];
+  ++at.processed;
+  const bool deleted = was_deleted(at, record.partition, record.offset);
+  if (!deleted) at.worked.insert(record.offset.value(), record.offset.value() + 1);
+  ReceivedRecords& records = group->records_like(at, record.id);
+  const bool is_in_order = group->has_keys && origin.partition == record.partition &&
+                           follows_earlier_records(records, record.id, origin.source.producer);
+  // A record from a retry topic has an id of its own, and only its origin shows a repetition.
+  const bool has_known_id = records.processed.insert(record.id, record.id + 1) > 0;
+  if (group->done[origin.source].insert(origin.number, origin.number + 1) > 0 || has_known_id)
+    return acted(member, WorkAct::again, what, now, event);
+  if (!origin.source.preloaded.topic.known())
+    group->time_to_processed.add(
+        {origin.source.producer, member, 1, origin.partition, origin.number, origin.offset, kStart + origin.sent, now},
+        keep_deliveries_);
+  if (what.key && !is_in_order) check_key_order(*group, member, origin, *what.key, now);
+  if (deleted) return;
+  // Without keys it is the partition that has an order.
+  const std::pair place{origin.epoch, origin.offset};
+  auto& latest = group->latest_done.try_emplace({origin.partition, what.key.value_or("")}, place).first->second;
+  const bool is_replaced = place < latest && latest.first == origin.epoch && origin.partition == record.partition &&
+                           at.worked_earlier.contains(latest.second.value()) &&
+                           !at.worked.contains(latest.second.value());
+  if (place < latest && !is_replaced)
+    acted(member, WorkAct::overtaken, what, now, event);
+  else
+    latest = place;
+}
+
+[[gnu::cold]] void History::dropped(HostIndex member, TopicPartition tp, const RecordSpan& records, Instant now) {
+  GroupHistory* group = group_of(member);
+  INVARIANT(group != nullptr, "a consumer belongs to a group");
+  DeliveredPartition& at = group->partitions[tp];
+  if (records.count == 0 || was_deleted(at, tp, Offset{records.offset})) return;
+  at.take_up(records.offset, records.end_offset());
+  const auto next = at.dropped.lower_bound(records.offset);
+  const bool continues =
+      next != at.dropped.begin() && std::prev(next)->second == Dropped{records.offset, member, now, records.id};
+  at.dropped[continues ? std::prev(next)->first : records.offset] = {records.end_offset(), member, now,
+                                                                     records.end_id()};
+}
+
+}  // namespace kafkasim::sim

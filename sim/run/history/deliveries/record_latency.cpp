@@ -1,0 +1,48 @@
+#include "sim/run/history/deliveries/record_latency.hpp"
+
+namespace kafkasim::sim {
+
+TimedRecords TimedRecords::record(std::int32_t index) const {
+  TimedRecords one = *this;
+  one.count = 1;
+  one.number += index;
+  one.offset = offset + index;
+  one.sent += send_spacing * index;
+  one.reached += spacing * index;
+  return one;
+}
+
+void RecordLatency::add(const TimedRecords& records, bool keeps_times) {
+  const Duration growth = records.spacing - records.send_spacing;
+  const std::int32_t slowest_index = growth > Duration{} ? records.count - 1 : 0;
+  const Duration longest = records.latency() + growth * slowest_index;
+  histogram_.add_run(longest, std::chrono::abs(growth), records.count);
+  if (keeps_times) times_.push_back(records);
+  while (!peaks_.empty() && peaks_.back().latency() < longest) peaks_.pop_back();
+  // The peaks are at least 0.1 % apart, so their number does not grow with the records.
+  constexpr Duration kLowestPeak = 100ms;
+  if (peaks_.empty() || (longest >= kLowestPeak && longest + longest / 1000 < peaks_.back().latency()))
+    peaks_.push_back(records.record(slowest_index));
+}
+
+[[gnu::cold]] LatencyHistogram RecordLatency::within(Instant from, Instant to) const {
+  LatencyHistogram latencies;
+  for (const TimedRecords& records : times_)
+    for (std::int32_t i = 0; i < records.count && records.reached <= to; ++i)
+      if (const TimedRecords one = records.record(i); from <= one.reached && one.reached <= to)
+        latencies.add(one.latency());
+  return latencies;
+}
+
+const TimedRecords* RecordLatency::peak(Duration latency) const {
+  const TimedRecords* nearest = nullptr;
+  Duration distance = latency / 1000;
+  for (const TimedRecords& record : peaks_)
+    if (const Duration off = std::chrono::abs(record.latency() - latency); off <= distance) {
+      nearest = &record;
+      distance = off;
+    }
+  return nearest;
+}
+
+}  // namespace kafkasim::sim

@@ -1,0 +1,9 @@
+name: the time in on.assigned is a part of the pause
+start: warm
+duration: 25s
+topics: { orders: { partitions: 6 } }
+producers: { shop: { topic: orders, rate: 200/s, key: uniform(1000) } }
+consumers: { billing: { topics: [orders], members: 2, on.assigned: 3s } }
+timeline: [{ at: 10s, join: billing }]
+expect:
+  - partition_pause(billing) - rebalance_pause(billing) == 3s
