@@ -17,7 +17,7 @@ namespace {
 // One record at one step. All lists have this type.
 struct Row {
   std::string record;  // "p#17"
-  std::string origin;  // the same, unless the record is a copy in a retry topic
+  std::string origin;  // differs from `record` only for a copy in a retry topic
   std::string key;     // with the producer of its origin; empty for a null key
   std::int64_t number = 0;
   Instant sent{}, origin_sent{}, at{};
@@ -84,9 +84,9 @@ class Lists : public sim::EventObserver {
   void record_finished(const sim::World& world, sim::HostIndex member, TopicPartition tp, Offset offset,
                        const sim::RecordOrigin* origin, bool is_processed) override {
     Rows& held = held_[member];
-    const auto row = std::find_if(held.begin(), held.end(), [&](const Row& one) {
-      return one.partition == tp && one.offset == offset.value() &&
-             (origin == nullptr || one.origin == name_of(world, origin->source.producer, origin->number));
+    const auto row = std::find_if(held.begin(), held.end(), [&](const Row& other) {
+      return other.partition == tp && other.offset == offset.value() &&
+             (origin == nullptr || other.origin == name_of(world, origin->source.producer, origin->number));
     });
     INVARIANT(row != held.end(), "a member finishes only records that it holds");
     row->at = world.now();
@@ -179,7 +179,7 @@ std::int64_t committed_and_dropped(const GroupLists& group) {
   Names missing;
   for (const Row& row : group.dropped) {
     const auto commit = std::find_if(group.commits.rbegin(), group.commits.rend(),
-                                     [&](const Row& one) { return one.partition == row.partition; });
+                                     [&](const Row& other) { return other.partition == row.partition; });
     if (commit != group.commits.rend() && row.offset < commit->offset && !finished.contains(row.record) &&
         last_delivery[row.place()] <= nanoseconds(row.at))
       missing.insert(row.place());

@@ -190,9 +190,8 @@ def compare_pauses(run):
     with (run.folder / "latency" / "pauses.csv").open() as file:
         rows = list(csv.DictReader(file))
     for group, of in run.result["groups"].items():
-        longest = peak(pause["end_s"] - pause["start_s"] for rebalance in of["rebalances"]
-                       for pause in rebalance["pauses"] if pause["end_s"] is not None)
-        metric = run.shown.get(f"rebalance_pause({group})")
+        longest = peak(pause["end_s"] - pause["start_s"] for pause in of["pauses"])
+        metric = run.shown.get(f"partition_pause({group})")
         run.in_summary("pause", group, "longest partition pause", metric)
         run.same("pause", f"report, {group}", metric, run.page["delivery"][group].get("pause"), PAGE_TIME)
         if metric is not None:
@@ -204,12 +203,12 @@ def compare_pauses(run):
 
 
 def compare_latency(run):
-    for kind, label in (("produce", "produce"), ("end_to_end", "end-to-end")):
+    for kind, label in (("produce", "produce"), ("first_delivery", "end-to-end")):
         for client, of in run.result["latency"][kind].items():
             path = run.folder / "latency" / f"{kind}.{client}.hgrm"
             if of["count"] == 0 or not path.exists():
                 continue
-            is_separate = kind == "end_to_end" and (client, "latency with start-up max") in run.summary
+            is_separate = kind == "first_delivery" and (client, "latency with start-up max") in run.summary
             row = "latency with start-up" if is_separate else f"{label} latency"
             for statistic in ("p50", "p99", "max"):
                 run.in_summary("latency", client, f"{row} {statistic}", of[f"{statistic}_ms"] / 1000)
@@ -237,7 +236,7 @@ def metrics_to_show(scenario):
     for name, spec in clients("consumers"):
         metrics += [f"lag({name})", f"max(lag({name}))", f"max(backlog({name}))"]
         if not re.search("share|assign", f"{spec}{changed}"):
-            metrics.append(f"rebalance_pause({name})")
+            metrics.append(f"partition_pause({name})")
     return metrics
 
 

@@ -128,8 +128,8 @@ TEST_CASE("state has a fixed order and is made of integers", "[tidy][soak]") {
   const auto state = files_below(kStateFolders, kCode);
   CHECK(hits(state, R"(std::unordered_|boost::unordered|absl::)") == "");
   CHECK(hits(state, R"(std::function\s*<)",
-             {{"core/group/consumer/reconciliation.hpp", "std::function", "it is an argument and is never stored"}}) ==
-        "");
+             {{"core/group/consumer/reconciliation.hpp", "std::function", "it is an argument and is never stored"},
+              {"sim/run/history/history.hpp", "std::function", "it is an argument and is never stored"}}) == "");
   CHECK(hits(state, R"(\b(float|double|long double)\b)") == "");
 }
 

@@ -555,9 +555,9 @@ void find_latency(Analyzer& analyzer) {
     const std::string& name = analyzer.index.group_spec(group).name;
     const RecordLatency& first = history.group(name)->first_delivery;
     add_latency(analyzer, name, name, first.histogram(), WaitKind::consume, group, &first);
-    if (const LatencyHistogram& all = history.group(name)->end_to_end;
-        all.count() > first.histogram().count() && analyzer.fails_check_of("end_to_end", name))
-      add_latency(analyzer, name, name, all, WaitKind::consume, group);
+    if (const LatencyHistogram& deliveries = history.group(name)->end_to_end;
+        deliveries.count() > first.histogram().count() && analyzer.fails_check_of("end_to_end", name))
+      add_latency(analyzer, name, name, deliveries, WaitKind::consume, group);
   }
 }
 

@@ -448,7 +448,7 @@ struct PositionFact {
     offsets_lost,        // auto.offset.reset: a commit had been acknowledged, and the coordinator's log lost it
     deleted_topic,       // the member kept its position in a deleted topic, and read a new topic from there
     undetected_truncation,  // the member kept its position although the records below it had been replaced
-    truncation_in_epoch,    // the same, and the new records have the leader epoch of the old ones
+    truncation_in_epoch,    // an undetected truncation whose new records have the leader epoch of the old ones
   } source = Source::committed;
   enum class Reset : std::uint8_t { none, earliest, latest, by_duration } reset = Reset::none;
   Stamp stamp{};

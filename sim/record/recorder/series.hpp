@@ -102,7 +102,7 @@ class SeriesRecorder : public EventObserver {
   std::vector<Producer> producers_;                   // by ascending host
   std::vector<std::vector<std::int64_t>> delivered_;  // by group and row, since time 0
   std::vector<LatencyWindow> latencies_;  // by group: of the records that were delivered since the last sample
-  std::vector<LatencyWindow> first_latencies_;  // the same of first deliveries
+  std::vector<LatencyWindow> first_latencies_;  // by group: only the first deliveries among them
   std::vector<TopicPartition> partitions_;
   // Of `partitions_`: the levels when they were last computed, and their columns in `extremes`.
   std::vector<int> serving_, believed_;

@@ -230,7 +230,7 @@ struct GroupHistory {
   }
   /// The offsets of `span` that poll() has returned, if it has also returned their records.
   IntervalSet received(TopicPartition tp, const RecordSpan& span) const;
-  /// The same for the offsets and the records that the group has processed.
+  /// The offsets of `span` that the group has processed, if it has also processed their records.
   IntervalSet already_processed(TopicPartition tp, const RecordSpan& span) const;
   /// The offsets of an entry of `dropped` whose records no member has finished.
   IntervalSet unfinished(const DeliveredPartition& partition, std::int64_t first) const;
@@ -415,8 +415,9 @@ class History {
     if (const auto host = producer_of(id)) producers_.at(*host).payloads.look_ahead(id);
   }
   /// Retention took from every replica what lies below these offsets. `held`: batches of it that are still on their way
-  /// to an application.
-  void forget_removed(const IdMap<TopicPartition, Offset>& gone, const std::set<PayloadId>& held);
+  /// to an application. `polled`: batches that an application has not finished.
+  void forget_removed(const IdMap<TopicPartition, Offset>& gone, const std::set<PayloadId>& held,
+                      const std::set<PayloadId>& polled);
   /// Forgets PartitionHistory::emptied, except for the batches in `remaining`. No log or message holds the others.
   void forget_compacted(TopicPartition tp, std::vector<EmptiedBatch> remaining);
   /// The inputs in partition `from` that this member's group turns into records of topic `to`.

@@ -336,7 +336,8 @@ void History::forget_compacted(TopicPartition tp, std::vector<EmptiedBatch> rema
   }
 }
 
-void History::forget_removed(const IdMap<TopicPartition, Offset>& gone, const std::set<PayloadId>& held) {
+void History::forget_removed(const IdMap<TopicPartition, Offset>& gone, const std::set<PayloadId>& held,
+                             const std::set<PayloadId>& polled) {
   for (const auto& [tp, start] : gone)
     if (const auto read = retired_.find(tp); read != retired_.end()) read->second.drop_below(start);
   if (has_transactions_)
@@ -345,17 +346,21 @@ void History::forget_removed(const IdMap<TopicPartition, Offset>& gone, const st
     for (auto& [key, inputs] : group.second.inputs)
       if (const auto start = gone.find(key.second); start != gone.end()) inputs.drop_below(start->second);
   for (auto& [host, producer] : producers_)
-    erase_if(producer.removed, [&, &payloads = producer.payloads](const auto& removal) {
+    erase_if(producer.removed, [&, &payloads = producer.payloads, &kept = producer.polled](const auto& removal) {
       const Payload* payload = payloads.find(removal.first);
       INVARIANT(payload != nullptr, "what was removed is known until it is forgotten");
       const auto start = gone.find(payload->partition);
       if (start == gone.end() || removal.second.below > start->second || held.contains(removal.first)) return false;
       // A copy of what was sent twice may still come.
       if (payload->state != Payload::State::acked || payload->resent || !removal.second.counted) return false;
+      if (polled.contains(removal.first)) kept[removal.first] = {payload->position, payload->runs};
       payloads.erase(removal.first);
       return true;
     });
-  for (auto& [host, producer] : producers_) producer.payloads.tidy();
+  for (auto& [host, producer] : producers_) {
+    erase_if(producer.polled, [&](const auto& batch) { return !polled.contains(batch.first); });
+    producer.payloads.tidy();
+  }
 }
 
 }  // namespace kafkasim::sim

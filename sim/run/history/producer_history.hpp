@@ -112,6 +112,14 @@ struct CompactedIndices {
   FIELDS(anywhere, counted)
 };
 
+/// What remains of a batch that retention has removed while a member still processes its records.
+struct PolledBatch {
+  std::int64_t position = 0;
+  RecordRuns runs;
+  friend bool operator==(const PolledBatch&, const PolledBatch&) = default;
+  FIELDS(position, runs)
+};
+
 struct ProducerHistory {
   RecordCounts counts;
   PartitionMap<RecordCounts> by_partition;
@@ -132,6 +140,7 @@ struct ProducerHistory {
   IdMap<TopicPartition, CompactedIndices> compacted;
   std::int64_t split_records = 0;  // the records of an oversized batch whose parts have not been reported yet
   IdMap<PayloadId, RecordRuns> split_after_retry;  // a log may hold an earlier attempt of these batches
+  IdMap<PayloadId, PolledBatch> polled;
   std::vector<UnsentRecords> unsent;
   std::int64_t not_taken = 0;  // due, but an earlier send() blocked until the traffic or the process ended
   Instant first_sent = kNever;
@@ -143,7 +152,7 @@ struct ProducerHistory {
   friend bool operator==(const ProducerHistory&, const ProducerHistory&) = default;
   FIELDS(counts, by_partition, retries, errors, exceptions, batches, batch_records, batch_bytes, runs, latency, blocked,
          gap, gap_by_partition, payloads, open_batches, removed, compacted, split_records, unsent, not_taken,
-         first_sent, last_acked, epoch, splits, split_after_retry, outside, may_resend, keeps_keys_together)
+         first_sent, last_acked, epoch, splits, split_after_retry, outside, may_resend, keeps_keys_together, polled)
 };
 
 }  // namespace kafkasim::sim

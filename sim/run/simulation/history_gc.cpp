@@ -81,6 +81,7 @@ core::Broker& running(World& world, BrokerId id) {
 struct Collection {
   ReaderNeeds readers;
   std::set<TopicId> pipeline_outputs;
+  std::set<PayloadId> polled;
   // The rest is computed on first use.
   std::optional<Unanswered> unanswered{};
   std::optional<std::set<PayloadId>> in_flight{};
@@ -132,7 +133,9 @@ class Retirement {
     for (; batch != emptied.end() && batch->base_offset < stored_; ++batch) {
       const std::int32_t records = most_records_held(*batch);
       if (records > 0) break;  // that replica has not yet compacted the later batches either
-      if (records == 0 || collection.batches_in_flight(world_).contains(batch->payload)) remaining.push_back(*batch);
+      if (records == 0 || collection.batches_in_flight(world_).contains(batch->payload) ||
+          collection.polled.contains(batch->payload))
+        remaining.push_back(*batch);
     }
     if (std::ssize(remaining) == batch - emptied.begin()) return;
     remaining.insert(remaining.end(), batch, emptied.end());
@@ -264,7 +267,7 @@ void retire_share_state(World& world) {
 void retire_verified(World& world) {
   if (world.plan->names->share_state_topic.known() && world.plan->no_broker_faults) retire_share_state(world);
   if (!world.plan->gc_enabled || world.phase != Phase::traffic) return;
-  Collection collection{ReaderNeeds{world}, pipeline_outputs(world)};
+  Collection collection{ReaderNeeds{world}, pipeline_outputs(world), polled_batches(world)};
   LeastOffsets gone;
   for (const auto& [tp, registration] : View{world}.metadata().partitions) {
     const Catalogue& names = *world.plan->names;
@@ -292,7 +295,7 @@ void retire_verified(World& world) {
       if (world.history.payload(at->first)->done < world.now() - kLateRetry) break;
       held.insert(at->first);
     }
-  world.history.forget_removed(gone, held);
+  world.history.forget_removed(gone, held, collection.polled);
 }
 
 }  // namespace kafkasim::sim

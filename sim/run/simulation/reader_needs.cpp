@@ -230,6 +230,11 @@ std::set<PayloadId> batches_for_consumers(const World& world) {
   for (const Host& host : world.hosts)
     if (const core::ShareConsumer* consumer = host.share_consumer())
       for (const PayloadId id : consumer->fetched()) batches.insert(id);
+  return batches;
+}
+
+std::set<PayloadId> polled_batches(const World& world) {
+  std::set<PayloadId> batches;
   for (const ConsumerDriver& driver : world.consumers)
     for (const PolledRecords& records : driver.to_process) batches.insert(records.batch->payload);
   return batches;

@@ -36,5 +36,7 @@ class ReaderNeeds {
 
 /// The batches in responses to consumers, and in their buffers.
 std::set<PayloadId> batches_for_consumers(const World& world);
+/// The batches that poll() has returned, and whose records the history must identify when they are processed.
+std::set<PayloadId> polled_batches(const World& world);
 
 }  // namespace kafkasim::sim

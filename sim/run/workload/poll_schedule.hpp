@@ -21,7 +21,7 @@ void resume_processing(World& world, ConsumerDriver& driver);
 /// Tells the history of records that the member has finished: the first at `first_done`, and the rest `spacing` apart.
 void report_processed(World& world, const ConsumerDriver& driver, const PolledRecords& range, Instant first_done,
                       Duration spacing);
-/// The same for the next `count` polled records.
+/// Reports the next `count` polled records, and removes them from the member.
 void count_processed(World& world, ConsumerDriver& driver, std::int64_t count, Instant first_done, Duration spacing);
 /// All polled records are finished now.
 void count_processed(World& world, ConsumerDriver& driver);

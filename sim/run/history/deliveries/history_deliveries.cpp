@@ -140,15 +140,15 @@ IntervalSet GroupHistory::already_processed(TopicPartition tp, const RecordSpan&
 }
 
 [[gnu::cold]] std::vector<Unworked> GroupHistory::unworked() const {
-  std::vector<Unworked> all;
+  std::vector<Unworked> ranges;
   for (const auto& [tp, part] : partitions) {
     const auto until = committed.find(tp);
     if (until == committed.end()) continue;
-    for (const auto& [first, one] : part.dropped)
+    for (const auto& [first, held] : part.dropped)
       if (const std::int64_t records = unfinished(part, first).count(0, until->second.value()); records > 0)
-        all.push_back({tp, records, one.member, one.at});
+        ranges.push_back({tp, records, held.member, held.at});
   }
-  return all;
+  return ranges;
 }
 
 std::int64_t GroupHistory::aborted_reads() const {
@@ -186,9 +186,11 @@ RecordSpans History::identify(const Batch& batch, std::int32_t skip, std::int32_
   if (host) {
     span.producer = *host;
     const ProducerHistory& producer = producers_.at(*host);
-    if (const Payload* known = producer.payloads.find(batch.payload)) {
-      span.runs = &known->runs;
-      span.id = record_id(IdScheme::position, *host, known->position + skip);
+    const Payload* known = producer.payloads.find(batch.payload);
+    if (known != nullptr || producer.polled.contains(batch.payload)) {
+      const std::int64_t position = known != nullptr ? known->position : producer.polled.at(batch.payload).position;
+      span.runs = known != nullptr ? &known->runs : &producer.polled.at(batch.payload).runs;
+      span.id = record_id(IdScheme::position, *host, position + skip);
       if (!producer.may_resend) return {span};
     } else if (producer.split_after_retry.contains(batch.payload)) {
       span.runs = &producer.split_after_retry.at(batch.payload);

@@ -3,13 +3,13 @@
 namespace kafkasim::sim {
 
 TimedRecords TimedRecords::record(std::int32_t index) const {
-  TimedRecords one = *this;
-  one.count = 1;
-  one.number += index;
-  one.offset = offset + index;
-  one.sent += send_spacing * index;
-  one.reached += spacing * index;
-  return one;
+  TimedRecords single = *this;
+  single.count = 1;
+  single.number += index;
+  single.offset = offset + index;
+  single.sent += send_spacing * index;
+  single.reached += spacing * index;
+  return single;
 }
 
 void RecordLatency::add(const TimedRecords& records, bool keeps_times) {
@@ -29,8 +29,8 @@ void RecordLatency::add(const TimedRecords& records, bool keeps_times) {
   LatencyHistogram latencies;
   for (const TimedRecords& records : times_)
     for (std::int32_t i = 0; i < records.count && records.reached <= to; ++i)
-      if (const TimedRecords one = records.record(i); from <= one.reached && one.reached <= to)
-        latencies.add(one.latency());
+      if (const TimedRecords single = records.record(i); from <= single.reached && single.reached <= to)
+        latencies.add(single.latency());
   return latencies;
 }
 

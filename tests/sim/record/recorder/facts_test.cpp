@@ -51,7 +51,7 @@ const std::vector<FactCase> kFactCases = {
       "failure source=call exception=CommitFailedException decision=poll_interval_exceeded rejection=member_left",
       "position redelivered=10 previous=g/1 stopped=poll_interval_exceeded"}},
     {"a frozen member continues after its removal",
-     "duration: 40s\n" + kTraffic + consumers("members: 2, process: 50ms", kEarliest + ", session.timeout.ms: 6000") +
+     "duration: 40s\n" + kTraffic + consumers("members: 2", kEarliest + ", session.timeout.ms: 6000") +
          timeline("{ at: 14s, freeze: g/1, for: 15s }"),
      {"member_session_expired impairment=frozen:g/1", "rejoin_after_removal by=g/1",
       "rebalance trigger=member_joined motive=rejoin_after_removal",

@@ -48,7 +48,8 @@ std::size_t remembered(const Simulation& run) {
     for (const SegmentSummary& segment : run.view().history().retired(tp).segments())
       count += 1 + segment.records.size();
   }
-  for (const auto& [host, producer] : run.view().history().producers()) count += producer.removed.size();
+  for (const auto& [host, producer] : run.view().history().producers())
+    count += producer.removed.size() + producer.polled.size();
   return count;
 }
 

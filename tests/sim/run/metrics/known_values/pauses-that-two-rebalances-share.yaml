@@ -14,4 +14,4 @@ expect:
   - rebalance_pause(back) between 53.9s and 54.1s
   - paused_partition_seconds(back) == rebalance_pause(back)
   - paused_partition_seconds(joined) between 53.9s and 54.1s
-  - paused_partition_seconds(frozen) between 51s and 54.2s
+  - paused_partition_seconds(frozen) between 54s and 56.2s  # it first finishes the rest of its poll, at most 2 s
