@@ -328,58 +328,59 @@ void History::processed(HostIndex member, const PolledRecords& range, Instant fi
   }
 }
 
-void History::acted(HostIndex member, WorkAct act, const WorkedRecord& what, Instant now, std::uint64_t event) {
+void History::acted(HostIndex member, WorkAct act, const WorkedRecord& record, Instant now, std::uint64_t event) {
   GroupHistory* group = group_of(member);
   INVARIANT(group != nullptr, "a consumer belongs to a group");
+  const UnprocessedRecord& input = record.record;
   // Deduplication is about copies, so each copy in a log counts as a record of its own.
   const bool by_offset = act == WorkAct::known;
-  const RecordSource source = by_offset ? RecordSource{0, what.record.partition} : what.record.origin.source;
-  const std::int64_t number = by_offset ? what.record.offset.value() : what.record.origin.number;
-  const bool repeated = group->acted_on[{act, what.to}][source].insert(number, number + 1) > 0;
-  count_act(*group, act, what.record.partition, 1, repeated ? 0 : 1,
+  const RecordSource source = by_offset ? RecordSource{0, input.partition} : input.origin.source;
+  const std::int64_t number = by_offset ? input.offset.value() : input.origin.number;
+  const bool repeated = group->acted_on[{act, record.to}][source].insert(number, number + 1) > 0;
+  count_act(*group, act, input.partition, 1, repeated ? 0 : 1,
             {.first = now,
              .last = now,
              .event = event,
              .member = member,
-             .offset = what.record.offset,
-             .key = what.key,
-             .to = what.to});
-  if (const RecordId id = what.record.id; dismisses_record(act))
-    group->records_like(group->partitions[what.record.partition], id).dismissed.insert(id, id + 1);
-  if (act == WorkAct::dead_lettered && repeated) acted(member, WorkAct::dead_lettered_again, what, now, event);
+             .offset = input.offset,
+             .key = record.key,
+             .to = record.to});
+  if (const RecordId id = input.id; dismisses_record(act))
+    group->records_like(group->partitions[input.partition], id).dismissed.insert(id, id + 1);
+  if (act == WorkAct::dead_lettered && repeated) acted(member, WorkAct::dead_lettered_again, record, now, event);
 }
 
-void History::worked_through(HostIndex member, const WorkedRecord& what, Instant now, std::uint64_t event) {
+void History::worked_through(HostIndex member, const WorkedRecord& record, Instant now, std::uint64_t event) {
   GroupHistory* group = group_of(member);
   INVARIANT(group != nullptr, "a consumer belongs to a group");
-  const UnprocessedRecord& record = what.record;
-  const RecordOrigin& origin = record.origin;
+  const UnprocessedRecord& input = record.record;
+  const RecordOrigin& origin = input.origin;
   ++group->processed;
-  DeliveredPartition& at = group->partitions[record.partition];
+  DeliveredPartition& at = group->partitions[input.partition];
   ++at.processed;
-  const bool deleted = was_deleted(at, record.partition, record.offset);
-  if (!deleted) at.worked.insert(record.offset.value(), record.offset.value() + 1);
-  ReceivedRecords& records = group->records_like(at, record.id);
-  const bool is_in_order = group->has_keys && origin.partition == record.partition &&
-                           follows_earlier_records(records, record.id, origin.source.producer);
+  const bool deleted = was_deleted(at, input.partition, input.offset);
+  if (!deleted) at.worked.insert(input.offset.value(), input.offset.value() + 1);
+  ReceivedRecords& records = group->records_like(at, input.id);
+  const bool is_in_order = group->has_keys && origin.partition == input.partition &&
+                           follows_earlier_records(records, input.id, origin.source.producer);
   // A record from a retry topic has an id of its own, and only its origin shows a repetition.
-  const bool has_known_id = records.processed.insert(record.id, record.id + 1) > 0;
+  const bool has_known_id = records.processed.insert(input.id, input.id + 1) > 0;
   if (group->done[origin.source].insert(origin.number, origin.number + 1) > 0 || has_known_id)
-    return acted(member, WorkAct::again, what, now, event);
+    return acted(member, WorkAct::again, record, now, event);
   if (!origin.source.preloaded.topic.known())
     group->time_to_processed.add(
         {origin.source.producer, member, 1, origin.partition, origin.number, origin.offset, kStart + origin.sent, now},
         keep_deliveries_);
-  if (what.key && !is_in_order) check_key_order(*group, member, origin, *what.key, now);
+  if (record.key && !is_in_order) check_key_order(*group, member, origin, *record.key, now);
   if (deleted) return;
   // Without keys it is the partition that has an order.
   const std::pair place{origin.epoch, origin.offset};
-  auto& latest = group->latest_done.try_emplace({origin.partition, what.key.value_or("")}, place).first->second;
-  const bool is_replaced = place < latest && latest.first == origin.epoch && origin.partition == record.partition &&
+  auto& latest = group->latest_done.try_emplace({origin.partition, record.key.value_or("")}, place).first->second;
+  const bool is_replaced = place < latest && latest.first == origin.epoch && origin.partition == input.partition &&
                            at.worked_earlier.contains(latest.second.value()) &&
                            !at.worked.contains(latest.second.value());
   if (place < latest && !is_replaced)
-    acted(member, WorkAct::overtaken, what, now, event);
+    acted(member, WorkAct::overtaken, record, now, event);
   else
     latest = place;
 }
