@@ -6,6 +6,7 @@
 #include "sim/common/text/csv.hpp"
 #include "sim/common/text/number_format.hpp"
 #include "sim/record/recorder/partition_availability.hpp"
+#include "sim/run/kernel/event_kind.hpp"
 #include "sim/run/progress/lag_sum.hpp"
 #include "sim/run/world/world.hpp"
 
