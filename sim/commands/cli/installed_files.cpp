@@ -12,6 +12,7 @@
 #include "sim/common/util/json_value.hpp"
 #include "sim/common/util/output_error.hpp"
 #include "sim/common/util/version.hpp"
+#include "sim/scenario/literals/text_file.hpp"
 #include "sim/scenario/yaml/diagnostics.hpp"
 
 namespace kafkasim::sim {
@@ -126,9 +127,10 @@ std::string scenario_file(const std::string& name) {
     if (entry.path().extension() == ".yaml") known.push_back(entry.path().stem().string());
   }
   if (name.find('.') != std::string::npos) return name;
-  const auto near = nearest(name, known);
+  std::string advice = similar_file_hint(name);
+  if (const auto near = nearest(name, known); near && advice.empty()) advice = "; did you mean '" + *near + "'?";
   throw OutputError{name + ": there is no file or lesson with this name" +
-                    (near ? "; did you mean '" + *near + "'?" : " (kafkasim list WORD searches the lessons)")};
+                    (advice.empty() ? " (kafkasim list WORD searches the lessons)" : advice)};
 }
 
 }  // namespace kafkasim::sim

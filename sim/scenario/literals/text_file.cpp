@@ -6,6 +6,7 @@
 #include <utility>
 
 #include "sim/common/util/input_files.hpp"
+#include "sim/scenario/literals/hints.hpp"
 
 namespace kafkasim::sim {
 namespace {
@@ -56,10 +57,29 @@ void normalize_line_ends(std::string& text) {
   if (text.find('\n') == std::string::npos) std::replace(text.begin(), text.end(), '\r', '\n');
 }
 
+std::string similar_file_hint(const std::string& path) {
+  namespace fs = std::filesystem;
+  constexpr std::size_t kMostEntries = 10'000;
+  if (active_memory_files != nullptr) return {};  // a request must not learn the names of files
+  const fs::path written{path}, folder = written.parent_path();
+  std::error_code error;
+  std::vector<std::string> stems{written.filename().string(), written.stem().string()}, others;
+  for (fs::directory_iterator entry{folder / ".", error}, end; entry != end && others.size() < kMostEntries;
+       entry.increment(error))
+    others.push_back(entry->path().stem().string());
+  std::sort(others.begin(), others.end());
+  if (const auto stem = nearest(stems.back(), others)) stems.push_back(*stem);
+  for (const std::string& stem : stems)
+    for (const std::string& extension : std::vector<std::string>{".yaml", ".yml", written.extension().string()})
+      if (const fs::path file = folder / (stem + extension); !extension.empty() && fs::is_regular_file(file, error))
+        return "; did you mean " + in_quotes(file.string()) + "?";
+  return {};
+}
+
 std::string unreadable_reason(const std::string& path) {
   std::error_code error;
   const auto status = std::filesystem::status(path, error);
-  if (status.type() == std::filesystem::file_type::not_found) return "there is no such file";
+  if (status.type() == std::filesystem::file_type::not_found) return "there is no such file" + similar_file_hint(path);
   if (std::filesystem::is_directory(status)) return "this is a directory; name the files in it: " + path + "/*.yaml";
   const auto size = std::filesystem::file_size(path, error);
   return !error && size > kMaxFileBytes ? "the file is larger than 1 MiB" : "cannot read this file";

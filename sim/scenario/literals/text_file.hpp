@@ -38,4 +38,8 @@ void normalize_line_ends(std::string& text);
 /// Explains to the user why read_text_file() failed for `path`.
 std::string unreadable_reason(const std::string& path);
 
+/// For a path that does not exist, returns "; did you mean 'FILE'?" if its directory has a file with another extension
+/// or a similar name. Otherwise the result is empty.
+std::string similar_file_hint(const std::string& path);
+
 }  // namespace kafkasim::sim
