@@ -62,6 +62,42 @@ bool is_rate(const Term& term) {
          slash + 1 < term.key.size() && std::isdigit(static_cast<unsigned char>(term.key[slash + 1])) == 0;
 }
 
+// The metric that counts all records, of which `part` counts some. It is empty if there is no obvious one.
+std::string whole_of(const Term& part, const Scenario& scenario) {
+  static constexpr std::pair<std::string_view, std::string_view> kParts[] = {
+      {"sent", " acked failed indeterminate in_log failed_in_log lost_unacked "},
+      {"acked", " lost duplicated reordered removed at_risk "},
+      {"acked", " delivered processed skipped unread never_processed lag backlog "},
+      {"delivered", " redelivered out_of_order failures retried dead_lettered given_up deduplicated "},
+      {"processed", " processed_again processed_out_of_order out_of_key_order "},
+  };
+  if (part.function == "max" || part.function == "min") return whole_of(part.children.front(), scenario);
+  if (part.kind != Expression::Kind::name) return "";
+  const Subject& subject = part.name.subject;
+  for (const auto& [whole, parts] : kParts) {
+    if (parts.find(" " + std::string{part.name.name->name} + " ") == std::string_view::npos) continue;
+    std::string arguments = part.key.substr(part.key.find('(') + 1);
+    if (!subject.word.empty()) arguments = arguments.substr(0, arguments.find_first_of(",)")) + ")";
+    if (whole != "acked" || subject.group.empty()) return std::string{whole} + "(" + arguments;
+    // A group can read all acknowledged records of its topics.
+    if (!subject.topic.empty()) return "acked(" + arguments.substr(arguments.rfind(' ') + 1);
+    for (const GroupSpec& group : scenario.consumers)
+      if (group.name == subject.group && group.topics.size() == 1) return "acked(" + group.topics.front() + ")";
+  }
+  return "";
+}
+
+// "0.005" for "0.5%". It moves the decimal point, so the result is not rounded.
+std::string factor_of_percentage(const std::string& percentage) {
+  std::string text = "00" + percentage.substr(0, percentage.find_first_not_of("0123456789."));
+  const std::size_t point = std::min(text.find('.'), text.size());
+  text.erase(point, 1).insert(point - 2, ".");
+  text.erase(text.find_last_not_of('0') + 1);
+  while (text.starts_with('0') && text[1] != '.') text.erase(0, 1);
+  if (text.ends_with('.')) text.pop_back();
+  return text;
+}
+
 // Checks that the right side of a comparison fits the dimension of the left side.
 class TypeChecker {
  public:
@@ -75,7 +111,9 @@ class TypeChecker {
     if (right.kind != Expression::Kind::literal) return check_metric(right);
     const Value& value = right.value;
     if (value.kind == Value::Kind::anything || (value.is_none() && !is_ordering(op_))) return "";
-    if (dimension_ == Dimension::list) return error_text("write " + list_of(value));
+    if (dimension_ == Dimension::list)
+      return error_text("write " + list_of(value) +
+                        (value.is_number() ? ", or count(" + term_text(left_) + ") for its length" : ""));
     if (dimension_ == Dimension::flag)
       return value.kind == Value::Kind::boolean && !is_ordering(op_) ? "" : flag_error();
     if (dimension_ == Dimension::word) return check_word(value);
@@ -83,10 +121,10 @@ class TypeChecker {
     if (is_rate(right) && dimension_ != Dimension::rate && dimension_ != Dimension::duration) return rate_error(right);
     if (value.number == 0) return "";
     const std::string number = to_text(Value::ratio(value.number, value.divisor));
+    if (value.kind == Value::Kind::share && dimension_ != Dimension::share) return percentage_error(right);
     if (dimension_ == Dimension::duration)
       return value.kind == Value::Kind::duration ? "" : error_text("write " + number + "s (or ms, min, h)");
     if (value.kind == Value::Kind::duration) return error_text(example());
-    if (value.kind == Value::Kind::share && dimension_ != Dimension::share) return error_text("write " + number);
     return "";
   }
 
@@ -101,6 +139,13 @@ class TypeChecker {
     return term_text(left_) + " is " + std::string{text_of(dimension_)} + ": " + advice;
   }
   std::string flag_error() const { return error_text("write it alone, or 'not " + term_text(left_) + "'"); }
+
+  std::string percentage_error(const Term& percentage) const {
+    if (dimension_ == Dimension::duration || dimension_ == Dimension::broker) return error_text(example());
+    const std::string whole = whole_of(left_, scenario_);
+    return error_text(whole.empty() ? "compare it with a number, or with a multiple of another metric"
+                                    : "write " + factor_of_percentage(term_text(percentage)) + " * " + whole);
+  }
 
   // A total is compared with a rate. The user probably means the metric `throughput`.
   std::string rate_error(const Term& rate) const {

@@ -116,7 +116,7 @@ TEST_CASE("sides that could never be compared are mistakes, with the mend", "[me
            Case{"longest(time_lag(billing) > 10) < 1s", "28: time_lag(billing) is a duration: write 10s"},
            Case{"longest(lag(billing) > 10) < 1", "29: longest(...) is a duration: write 1s"},
            Case{"lag(billing) > 10s", "15: lag(billing) is a count: write a number without a unit of time"},
-           Case{"lost() == 5%", "10: lost() is a count: write 5"},
+           Case{"lost() == 5%", "10: lost() is a count: write 0.05 * acked()"},
            Case{"sent(checkout) > 10/s",
                 "17: sent(checkout) is a count: write throughput(checkout) to compare with 10/s"},
            Case{"5/min < delivered(billing)", "delivered(billing) is a count: write throughput(billing)"},
