@@ -21,7 +21,8 @@ kafkasim_unit(commands PCH world
   MODULES claims causes problems story terminal files page page_data plot runner whatif why search state explore
     shrink sweep sweepplot apptest engine report_server cli web)
 kafkasim_unit(core ${core_header} MODULES ${core})
-kafkasim_unit(scenario PCH world MODULES util text model literals schema yaml sections verbs reader expression import)
+kafkasim_unit(scenario PCH world
+  MODULES util text model literals schema yaml sections verbs reader rewrites expression import)
 
 if(KAFKASIM_COVERAGE)
   foreach(unit unit_hot_core unit_core)

@@ -1,6 +1,6 @@
 # Loads scenario files, runs one scenario with its observers, and analyses it. The command line and the playground
 # share this module.
 kafkasim_module(runner
-  DEPENDS reader claims problems story files openmetrics page_data trace terminal
+  DEPENDS reader rewrites claims problems story files openmetrics page_data trace terminal
   HOT recorded_run.cpp
   SOURCES load.cpp scenario_tree.cpp)

@@ -12,6 +12,7 @@
 #include "sim/common/util/utf8.hpp"
 #include "sim/run/expect/compiled.hpp"
 #include "sim/run/expect/condition.hpp"
+#include "sim/scenario/rewrites/rewrite_trial.hpp"
 #include "sim/scenario/yaml/diagnostic_text.hpp"
 #include "sim/scenario/yaml/private_values.hpp"
 
@@ -43,6 +44,31 @@ void make_harmless(std::string& source) {
   }
 }
 
+void add_distinct(std::vector<Diagnostic> findings, std::vector<Diagnostic>& all) {
+  for (Diagnostic& finding : findings)
+    if (std::find(all.begin(), all.end(), finding) == all.end()) all.push_back(std::move(finding));
+}
+
+void add_condition_errors(Loaded& loaded) {
+  const std::size_t read = loaded.diagnostics.size();
+  for (const Scenario& scenario : loaded.scenarios) check_conditions(scenario, loaded.diagnostics);
+  for (const Scenario& draft : loaded.drafts) check_conditions(draft, loaded.diagnostics, loaded.faulty);
+  for (std::size_t i = read; i < loaded.diagnostics.size(); ++i)
+    loaded.diagnostics[i].message += lookalike_hint(loaded.diagnostics[i].message);
+}
+
+TrialLoad trial_load(const WrittenScenario& changed, LoadOptions options) {
+  options.sets = changed.sets;
+  Loaded loaded = load_scenario(changed.file, changed.text, options);
+  add_condition_errors(loaded);
+  std::size_t size = 0;
+  for (const Scenario& one : loaded.drafts.empty() ? loaded.scenarios : loaded.drafts) {
+    size += 1 + one.topics.size() + one.producers.size() + one.timeline.size() + one.expect.size();
+    for (const GroupSpec& group : one.consumers) size += 1 + group.members.size();
+  }
+  return {std::move(loaded.diagnostics), size};
+}
+
 }  // namespace
 
 void make_printable(std::vector<Diagnostic>& findings) {
@@ -57,16 +83,14 @@ LoadedFiles read_files(const std::vector<std::string>& files, const LoadOptions&
   LoadedFiles all;
   for (const std::string& file : files) {
     Loaded loaded = load_scenario_file(file, options);
-    const std::size_t read = loaded.diagnostics.size();
-    for (const Scenario& scenario : loaded.scenarios) check_conditions(scenario, loaded.diagnostics);
-    for (const Scenario& draft : loaded.drafts) check_conditions(draft, loaded.diagnostics, loaded.faulty);
-    for (std::size_t i = read; i < loaded.diagnostics.size(); ++i)
-      loaded.diagnostics[i].message += lookalike_hint(loaded.diagnostics[i].message);
+    add_condition_errors(loaded);
     add_source_lines(file, loaded.text, loaded.diagnostics);
     // Variants share most lines: a mistake is shown once.
-    for (Diagnostic& finding : loaded.diagnostics)
-      if (std::find(all.findings.begin(), all.findings.end(), finding) == all.findings.end())
-        all.findings.push_back(std::move(finding));
+    std::vector<Diagnostic> findings;
+    add_distinct(std::move(loaded.diagnostics), findings);
+    const auto load = [&](const WrittenScenario& changed) { return trial_load(changed, options); };
+    try_rewrites({file, loaded.text, options.sets}, load, findings);
+    add_distinct(std::move(findings), all.findings);
     all.texts.push_back(std::move(loaded.text));
     all.scenarios.emplace_back();
     for (Scenario& scenario : loaded.scenarios)

@@ -46,7 +46,7 @@ constexpr struct {
     {"delivery", "processing.guarantee guarantee semantics"},
     // Keys of a timeline entry
     {"at", "time t start start.at"},
-    {"for", "duration during length downtime until restart.after recover.after"},
+    {"for", "duration during length downtime restart.after recover.after"},
     {"by", "factor slowdown"},
     {"when", "if condition"},
     // Verbs. A verb is also another word here if it cannot have a server as its target.

@@ -74,7 +74,7 @@ class ConfigFiles {
     const auto text = read_text_file(path);
     if (!text) {
       diagnostics_.error(
-          name.place, "cannot read " + in_quotes(path) +
+          name.place, "cannot read " + in_quotes(redacted_text(path)) +
                           "; write a map of Kafka settings, or the path of a properties file relative to the scenario");
       return;
     }

@@ -9,6 +9,7 @@
 #include "sim/scenario/sections/client_library.hpp"
 #include "sim/scenario/sections/section.hpp"
 #include "sim/scenario/yaml/diagnostics.hpp"
+#include "sim/scenario/yaml/private_values.hpp"
 
 namespace kafkasim::sim {
 
@@ -71,10 +72,8 @@ void unknown_setting(Context& context, const Field& field, Section section) {
       (is_librdkafka(section) ? "librdkafka 2.15 has no " : "Kafka " + release_name(context.release) + " has no ") +
       std::string(section_name(role_of(section))) + " setting " + in_quotes(field.key);
   if (field.value.kind == Node::Kind::nothing) {
-    context.error(
-        field.place,
-        in_quotes(field.key) +
-            " has no value: inside { } a comma ends the value before it; quote that value, or write a list [a, b]");
+    context.error(field.place, in_quotes(redacted_text(field.key)) +
+                                   " has no value; write SETTING: VALUE (inside { } a comma ends a value)");
     return;
   }
   const auto names = setting_names(section);

@@ -57,8 +57,10 @@ std::string condition_for(const Field& field) {
   const std::optional<std::string> metric =
       name_for_other_word(field.key, {"lost", "duplicated", "reordered", "sent", "acked", "failed"});
   const std::string& value = field.value.text;
-  const bool is_count = !value.empty() && value.find_first_not_of("0123456789") == std::string::npos;
-  return metric && is_count ? *metric + "() == " + value : "lost() == 0";
+  const std::size_t digits = value.find_first_not_of("<>=! ");
+  const bool is_count =
+      digits != std::string::npos && value.find_first_not_of("0123456789", digits) == std::string::npos;
+  return metric && is_count ? *metric + (digits == 0 ? "() == " : "() ") + value : "lost() == 0";
 }
 
 void read_for_variant(Context& context, const Field& field, std::vector<ExpectLine>& lines) {

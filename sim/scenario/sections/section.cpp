@@ -3,6 +3,7 @@
 #include "sim/scenario/literals/spec_parser.hpp"
 #include "sim/scenario/schema/key_search.hpp"
 #include "sim/scenario/yaml/diagnostics.hpp"
+#include "sim/scenario/yaml/private_values.hpp"
 
 #include <algorithm>
 #include <utility>
@@ -20,18 +21,6 @@ int open_brackets(std::string_view text) {
 
 /// Of a value that a comma can have cut short.
 int open_brackets(const Node& node) { return node.is_text() && node.in_brackets ? open_brackets(node.text) : 0; }
-
-/// `at:10s` and `at 10s` are one word to YAML. Empty: neither.
-std::string unseparated(std::string_view key, const std::vector<std::string>& names) {
-  const std::size_t end = key.find_first_of(": ");
-  const std::string name{key.substr(0, end)};
-  if (end == std::string_view::npos || std::find(names.begin(), names.end(), name) == names.end()) return {};
-  const std::size_t value = key.find_first_not_of(": ", end);
-  if (value == std::string_view::npos) return {};
-  return (key[end] == ':' ? "a space is missing after " + in_quotes(name + ":")
-                          : "a colon is missing after " + in_quotes(name)) +
-         ": write '" + name + ": " + std::string(key.substr(value)) + "'";
-}
 
 /// As an example of how to write it: "{ acks: all }".
 std::string in_map(std::string_view key, const Node& value) {
@@ -64,10 +53,12 @@ std::string verbs_with_key(const std::string& key) {
 }
 
 /// Where a key belongs that is unknown here; empty: nobody knows.
-std::string right_place(const Field& field, const std::vector<const Option*>& allowed) {
+std::string right_place(const Node& map, const Field& field, const std::vector<const Option*>& allowed) {
   for (const Option* option : allowed) {
     const std::string key{option->key()};
     const auto section = config_section(*option);
+    const std::string move = map.find(key) == nullptr ? "" : "; move it into " + in_quotes(key);
+    if (section && find_setting(*section, field.key) != nullptr && !move.empty()) return move;
     if (section && find_setting(*section, field.key) != nullptr)  // of others the value is nobody's business
       return "; it is a Kafka setting: write " + key + ": " +
              (is_modelled(*section, field.key) ? in_map(field.key, field.value) : "{ " + field.key + ": ... }");
@@ -76,7 +67,8 @@ std::string right_place(const Field& field, const std::vector<const Option*>& al
     if (option->kind != ValueKind::section) continue;
     const std::string inner = field.key.starts_with(key + ".") ? field.key.substr(key.size() + 1) : field.key;
     const Option* below = find_option(std::string{option->path} + "/" + inner);
-    if (below != nullptr && below->modelled) return "; write " + key + ": " + in_map(inner, field.value);
+    if (below != nullptr && below->modelled)
+      return move.empty() ? "; write " + key + ": " + in_map(inner, field.value) : move + " as " + in_quotes(inner);
   }
   return {};
 }
@@ -88,7 +80,7 @@ bool cut_by_comma(Context& context, const Node& node) {
   context.error(node.place,
                 open_brackets(node) > 0
                     ? "a bracket is not closed in " + in_quotes(node.text) +
-                          ": inside { } and [ ] a comma ends the value; quote it, or write it on a line of its own"
+                          "; inside { } and [ ] a comma ends the value: quote it, or write it on a line of its own"
                     : "the brackets in " + in_quotes(node.text) + " do not match");
   return true;
 }
@@ -162,17 +154,13 @@ void SectionReader::unknown_key(const Field& field) const {
   for (const Option* known : allowed_)
     if (known->modelled) names.emplace_back(known->key());
   const std::string where = shown_.empty() ? "" : " under " + shown_;
-  if (std::string problem = unseparated(field.key, names); !problem.empty()) {
-    context_.error(field.place, std::move(problem));
-    return;
-  }
   if (field.value.kind == Node::Kind::nothing && !nearest(field.key, names)) {
-    context_.error(field.place, in_quotes(field.key) + " has no value and is not a known key" + where +
-                                    ": inside { } a comma ends the value before it; quote that value");
+    context_.error(field.place, in_quotes(redacted_text(field.key)) + " has no value and is not a known key" + where +
+                                    "; write KEY: VALUE (inside { } a comma ends a value)");
     return;
   }
   const bool has_other_name = name_for_other_word(field.key, names).has_value();
-  std::string elsewhere = has_other_name ? "" : right_place(field, allowed_);
+  std::string elsewhere = has_other_name ? "" : right_place(node_, field, allowed_);
   if (elsewhere.empty() && !has_other_name && !nearest(field.key, names) && !allowed_.empty())
     elsewhere =
         allowed_.front()->words == "common" ? verbs_with_key(field.key) : deeper_place(field, *allowed_.front());

@@ -176,6 +176,12 @@ void attach_source_line(Diagnostic& diagnostic, std::string_view line) {
   diagnostic.caret = static_cast<int>(column) + 1;
 }
 
+std::string redacted_text(std::string_view text) {
+  Diagnostic shown;
+  attach_source_line(shown, text);
+  return shown.source;
+}
+
 bool mentions_unmodelled(std::string_view text) {
   for (std::size_t at = 0; at < text.size();) {
     std::size_t end = at;

@@ -23,6 +23,9 @@ std::string redacted_set(const std::string& set);
 /// Stores the source line in the diagnostic, without the values of unmodelled or unknown settings.
 void attach_source_line(Diagnostic& diagnostic, std::string_view line);
 
+/// Returns a line or a part of one without the values of unmodelled or unknown settings.
+std::string redacted_text(std::string_view text);
+
 /// Whether `text` contains an unmodelled setting with a value, even in a comment.
 bool mentions_unmodelled(std::string_view text);
 
