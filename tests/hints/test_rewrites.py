@@ -55,6 +55,7 @@ REWRITES = [
     ("condition", "redelivered(billing) < 10%", "redelivered(billing) < 0.1 * delivered(billing)"),
     ("condition", "processed(billing) == 100%", "processed(billing) == 1 * acked(orders)"),
     ("top", "warm: true", "start: warm"),
+    ("top", "rules: { elr: true, quorum_check false }", "rules: { elr: true, quorum_check: false }"),
     ("top", "warm_start: no", "start: cold"),
     ("top", "variants: { a: { acks=1 }, b: {} }", "variants: { a: { producers.checkout.config.acks: 1 }, b: {} }"),
 ]

@@ -135,8 +135,10 @@ class RewriteTrial {
       return std::none_of(first, last, is_same) ||
              span.in(attempt.lines[error.line]).find(parts_of_message(error.message).subject) != std::string::npos;
     const auto site = site_of(attempt.lines, error);
-    return is_new && site && site->item.touches(error.column) && site->item.begin <= span.end &&
-           span.begin <= site->item.end;
+    if (!is_new || !site || site->item.begin > span.end) return false;
+    // The item includes the bracket that opens its list or map.
+    const LineSpan item{site->item.begin, site->line().find_first_not_of(": ", site->item.end)};
+    return item.touches(error.column) && span.begin <= item.end;
   }
 
   Attempt apply(const Attempt& before, const TextError& error, const Rewrite& rewrite) {
