@@ -7,6 +7,8 @@
 namespace kafkasim::sim {
 namespace {
 
+constexpr int kScenarioReplicas = 3;  // without default.replication.factor
+
 bool is_legal_topic_name(const std::string& name) {
   return name.size() <= 249 && name != "." && name != ".." &&
          in_lower_case(name).find_first_not_of("abcdefghijklmnopqrstuvwxyz0123456789._-") == std::string::npos;
@@ -57,17 +59,35 @@ class PartCompleter {
   }
 
   // Adds a topic that no file creates.
-  void add_topic(const std::string& name) {
+  void add_topic(const std::string& name, bool is_example) {
     if (std::any_of(imported_.topics.begin(), imported_.topics.end(),
                     [&](const auto& other) { return other.name == name; }))
       return;
     imported_.topics.emplace_back().name = name;
+    const bool is_automatic = in_lower_case(value_in(plan_.config, "auto.create.topics.enable")) != "false";
     if (parse_count(value_in(plan_.config, "default.replication.factor"), 32'767) > brokers()) {
       imported_.topics.back().replicas = std::to_string(brokers());
       remark("The topic " + name + " is assumed to exist with a lower replication factor than the default.");
-    } else if (in_lower_case(value_in(plan_.config, "auto.create.topics.enable")) == "false") {
+    } else if (!is_automatic) {
       remark("The brokers do not create topics automatically. The topic " + name + " is assumed to exist.");
     }
+    // The real cluster would create a client's topic with the defaults, even if it then rejects all writes.
+    if (is_example || !is_automatic) make_writable(imported_.topics.back());
+  }
+
+  void make_writable(ImportedTopic& topic) {
+    const std::string setting = "min.insync.replicas";
+    int min_isr = parse_count(value_in(plan_.config, setting));
+    for (const PlannedBroker& broker : plan_.brokers)
+      min_isr = std::max(min_isr, parse_count(value_in(broker.config, setting)));
+    const int replicas = parse_count(value_in(plan_.config, "default.replication.factor"));
+    if (min_isr <= std::min(replicas > 0 ? replicas : kScenarioReplicas, brokers())) return;
+    topic.replicas = std::to_string(std::min(min_isr + 1, brokers()));
+    const std::string assumption = "The brokers' " + setting + " is " + std::to_string(min_isr) + ", so the topic " +
+                                   topic.name + " is assumed to have ";
+    if (min_isr <= brokers()) return remark(assumption + topic.replicas + " replicas instead of the default.");
+    topic.config[setting] = topic.replicas;
+    remark(assumption + "a lower value. The cluster has only " + with_count(brokers(), "broker") + ".");
   }
 
   // An example client gets the first user that may use a topic, so that its ACLs and quotas apply.
@@ -92,7 +112,7 @@ class PartCompleter {
     const std::size_t created = imported_.topics.size();
     for (const auto* clients : {&imported_.producers, &imported_.consumers})
       for (const ImportedClient& client : *clients)
-        for (const std::string& topic : client.topics) add_topic(topic);
+        for (const std::string& topic : client.topics) add_topic(topic, false);
     if (imported_.topics.size() > created)
       remark(std::string{"A topic that no file creates has the default partitions, replicas and settings of "} +
              (imported_.nodes.empty() ? "the simulator. Your brokers may have other defaults." : "the brokers."));
@@ -108,7 +128,7 @@ class PartCompleter {
           if (name == "events" && acl.resource == "topic" && is_legal_topic_name(acl.name) &&
               !is_system_topic(acl.name))
             name = acl.name;
-      add_topic(name);
+      add_topic(name, true);
     }
     if (imported_.producers.empty()) {
       remark_on_example("a producer");

@@ -197,7 +197,9 @@ class ScenarioWriter {
       put_field(map, name, std::move(node));
       original_topics_.push_back(topic.name);
       topics_.push_back(name);
-      if (value_in(topic.config, "cleanup.policy").find("compact") != std::string::npos) compacted_.insert(name);
+      const std::string policy = topic.config.contains("cleanup.policy") ? topic.config.at("cleanup.policy")
+                                                                         : value_in(plan_.config, "log.cleanup.policy");
+      if (policy.find("compact") != std::string::npos) compacted_.insert(name);
     }
     return map;
   }
