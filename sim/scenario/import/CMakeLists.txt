@@ -1,4 +1,4 @@
-# Converts the files of other tools to a scenario: Compose, Kubernetes, applications, properties and pasted text.
+# Converts the files of other tools to a scenario: Compose, Kubernetes, applications, properties, code and pasted text.
 kafkasim_module(import
   DEPENDS reader text
   SOURCES cluster_plan.cpp cluster_selection.cpp file_formats.cpp foreign_files.cpp imported_config.cpp
@@ -12,4 +12,5 @@ kafkasim_module(import
     kubernetes/helm_values.cpp kubernetes/manifests.cpp kubernetes/resources.cpp kubernetes/strimzi.cpp
     kubernetes/strimzi_users.cpp kubernetes/workloads.cpp pasted/cursor.cpp pasted/message.cpp
     pasted/group_tables.cpp pasted/lines.cpp pasted/pasted_clients.cpp pasted/pasted_import.cpp
-    pasted/pasted_text.cpp pasted/scanner.cpp pasted/statement.cpp pasted/topic_lines.cpp)
+    pasted/pasted_text.cpp pasted/scanner.cpp pasted/statement.cpp pasted/topic_lines.cpp pasted/assignments.cpp
+    code/code_files.cpp code/config_maps.cpp code/tokens.cpp)

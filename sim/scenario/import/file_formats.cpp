@@ -1,11 +1,13 @@
 // Detects the format of an imported file and calls the reader for it.
 #include <algorithm>
 #include <filesystem>
+#include <functional>
 #include <optional>
 #include <set>
 
 #include "sim/common/text/number_format.hpp"
 #include "sim/common/util/output_error.hpp"
+#include "sim/scenario/import/code/code_files.hpp"
 #include "sim/scenario/import/foreign_files.hpp"
 #include "sim/scenario/import/import.hpp"
 #include "sim/scenario/import/imported_nodes.hpp"
@@ -55,6 +57,7 @@ InputFile load_input(const std::string& path, const std::string& text) {
   ForeignYaml parsed;
   if (file.extension != ".env" && file.extension != ".properties") parsed = parse_foreign_yaml(file.text);
   if (parsed.broken_line == 0) file.documents = std::move(parsed.documents);
+  if (is_code_file(file)) return file;
   if (const std::string foreign = describe_foreign_file(file); !foreign.empty()) refuse_file(path, foreign);
   const auto mentions = [&](std::string_view text) { return file.text.find(text) != std::string::npos; };
   // Values files and ConfigMaps can have templates inside their strings.
@@ -74,7 +77,7 @@ std::optional<InputFile> file_in_block(const std::string& path, const pasted::Co
   try {
     InputFile file = load_input(path, block.text);
     for (const auto accepts :
-         {is_compose_file, is_kubernetes_file, is_application_file, is_properties_file, is_shell_file})
+         {is_code_file, is_compose_file, is_kubernetes_file, is_application_file, is_properties_file, is_shell_file})
       if (accepts(file)) return file;
     return std::nullopt;
   } catch (const OutputError&) {
@@ -106,6 +109,53 @@ std::vector<InputFile> files_in_message(const std::string& path, const pasted::M
   return files;
 }
 
+// Code among the output of tools becomes a file, which keeps the numbers of its lines.
+void collect_output(const std::string& path, const std::string& text, std::vector<pasted::Statement> statements,
+                    pasted::Text& found, std::vector<InputFile>& files) {
+  std::set<int> read;
+  for (const pasted::Statement& statement : statements)
+    for (int line = statement.first_line; line <= statement.last_line; ++line)
+      if (statement.kind != pasted::Kind::unread) read.insert(line);
+  InputFile file{path, "", "the pasted text", "", {}};
+  int number = 1;
+  for (std::string_view rest = text; !rest.empty(); rest = pasted::after(rest, "\n"), ++number) {
+    const std::string_view line = pasted::before(rest, "\n");
+    file.text.append(read.contains(number) || pasted::has_log_level(line) ? "" : line).append("\n");
+  }
+  if (file.text.size() <= kMaxFileBytes && is_code_file(file)) {
+    const std::set<int> lines = lines_with_client_settings(file);
+    std::erase_if(statements, [&](const auto& it) { return lines.contains(it.first_line); });
+    files.push_back(std::move(file));
+  }
+  pasted::collect(path, statements, found);
+}
+
+void add_input(const std::string& path, pasted::Text& found, std::vector<InputFile>& files) {
+  const std::string text = text_of_file(path);
+  if (has_code_extension(path)) return files.push_back(load_input(path, text));
+  auto statements = pasted::scan(text);
+  if (pasted::is_output(statements)) return collect_output(path, text, std::move(statements), found, files);
+  pasted::Message message = pasted::split_message(path, text, statements, found);
+  const auto is_assignment = [](const auto& it) { return it.kind == pasted::Kind::assignment; };
+  if (std::any_of(statements.begin(), statements.end(),
+                  [&](const auto& it) { return is_assignment(it) && !it.value.empty(); })) {
+    // A message can have a configuration file beside the log.
+    const auto is_file = [&](const pasted::CodeBlock& block) { return file_in_block(path, block).has_value(); };
+    const auto whole = file_in_block(path, {text});
+    if (std::none_of(message.blocks.begin(), message.blocks.end(), is_file) && (!whole || is_code_file(*whole)))
+      return collect_output(path, text, std::move(statements), found, files);
+    std::erase_if(statements, std::not_fn(is_assignment));
+    pasted::collect(path, statements, found);
+    for (const pasted::Statement& it : statements) {
+      std::erase(message.lines_outside, it.first_line);
+      std::erase_if(message.blocks, [&](const pasted::CodeBlock& block) {
+        return block.first_line <= it.first_line && it.first_line <= block.last_line && !is_file(block);
+      });
+    }
+  }
+  for (InputFile& file : files_in_message(path, message, found)) files.push_back(std::move(file));
+}
+
 void add_pasted_files(pasted::Text& text, std::vector<InputFile>& files) {
   for (const InputFile& file : text.files)
     if (describe_foreign_file(file).empty() && (is_application_file(file) || is_properties_file(file)))
@@ -117,9 +167,10 @@ void add_pasted_files(pasted::Text& text, std::vector<InputFile>& files) {
 }
 
 void read_input_files(const std::vector<InputFile>& files, const pasted::Text& text, ImportedConfig& imported) {
-  InputFiles compose, kubernetes, applications, properties, shell;
+  InputFiles sources, compose, kubernetes, applications, properties, shell;
   for (const InputFile& file : files) {
-    InputFiles* group = is_compose_file(file)       ? &compose
+    InputFiles* group = is_code_file(file)          ? &sources
+                        : is_compose_file(file)     ? &compose
                         : is_kubernetes_file(file)  ? &kubernetes
                         : is_application_file(file) ? &applications
                         : is_properties_file(file)  ? &properties
@@ -137,6 +188,7 @@ void read_input_files(const std::vector<InputFile>& files, const pasted::Text& t
   std::erase_if(properties, [&](const InputFile* file) { return imported.is_referenced_file(file->path); });
   const std::size_t deployed = imported.nodes.size();
   read_properties_files(properties, imported);
+  read_code_files(sources, imported);
   read_shell_files(shell, imported);
   for (std::size_t i = deployed; i < imported.nodes.size(); ++i) imported.nodes[i].is_sample = true;
   read_application_files(applications, imported);
@@ -156,15 +208,7 @@ ImportedConfig import_files(const std::vector<std::string>& paths, const ImportO
   std::set<std::string> seen;
   for (const std::string& given : paths) {
     const std::string path = given == "-" ? kStandardInput : given;
-    if (!seen.insert(path).second) continue;
-    const std::string text = text_of_file(path);
-    const auto statements = pasted::scan(text);
-    if (pasted::is_output(statements)) {
-      pasted::collect(path, statements, pasted_text);
-      continue;
-    }
-    const pasted::Message message = pasted::split_message(path, text, statements, pasted_text);
-    for (InputFile& file : files_in_message(path, message, pasted_text)) files.push_back(std::move(file));
+    if (seen.insert(path).second) add_input(path, pasted_text, files);
   }
   add_pasted_files(pasted_text, files);
   ImportedConfig survey, imported;

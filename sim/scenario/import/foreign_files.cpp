@@ -2,6 +2,7 @@
 
 #include <algorithm>
 
+#include "sim/scenario/import/pasted/lines.hpp"
 #include "sim/scenario/literals/properties.hpp"
 
 namespace kafkasim::sim {
@@ -156,6 +157,9 @@ std::string describe_unknown_file(const InputFile& file) {
   if (has_property_blocks(file))
     return foreign_text("YAML with blocks of properties, such as a benchmark's",
                         "save each block as a properties file, such as producer.properties, and import those");
+  if (pasted::assigns_setting(file.text, "\":") || pasted::assigns_setting(file.text, "':"))
+    return "the import cannot tell what the quoted settings configure; write each one as name=value in a properties "
+           "file";
   if (!file.documents.empty() && file.documents.front().is_map())
     return foreign_text("YAML of an unknown tool", kSupported);
   return "found no Kafka settings; " + std::string{kSupported};

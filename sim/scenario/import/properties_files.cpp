@@ -1,4 +1,6 @@
 // Imports the properties files of Kafka's brokers and clients, and those of librdkafka.
+#include "sim/scenario/import/properties_files.hpp"
+
 #include <algorithm>
 
 #include "sim/scenario/import/compose/variables.hpp"
@@ -29,9 +31,7 @@ bool is_librdkafka_setting(const std::string& name) {
   return has_setting(Section::librdkafka_producer, name) || has_setting(Section::librdkafka_consumer, name);
 }
 
-bool is_any_setting(const std::string& name) {
-  return has_setting(Section::broker, name) || is_java_setting(name) || is_librdkafka_setting(name);
-}
+bool is_any_setting(const std::string& name) { return has_setting(Section::broker, name) || is_client_setting(name); }
 
 std::size_t count_names(const Properties& properties, const std::function<bool(const std::string&)>& matches) {
   return static_cast<std::size_t>(
@@ -73,9 +73,8 @@ bool configures_broker(const Properties& properties) {
     return has_setting(Section::broker, name) && !is_java_setting(name) && !is_librdkafka_setting(name) &&
            !(connects && name.starts_with("zookeeper."));
   });
-  const auto client = count_names(properties, [](const auto& name) {
-    return !has_setting(Section::broker, name) && (is_java_setting(name) || is_librdkafka_setting(name));
-  });
+  const auto client = count_names(
+      properties, [](const auto& name) { return !has_setting(Section::broker, name) && is_client_setting(name); });
   return broker > client;
 }
 
@@ -96,6 +95,8 @@ void read_client_properties(const Properties& properties, Section section, Secti
     const std::string owner = consumes ? " of the consumer" : " of the producer";
     if (consumes && name == "group.id" && value && value->find('=') == std::string::npos)
       client.name = *value;
+    else if (consumes && name == "group.id" && !value)
+      imported.omit_undetermined(written);
     else if (client.config.contains(name))
       imported.omit(written, "", OmissionKind::unused);
     else if (is_setting_line(role_of(section), *property))
@@ -104,15 +105,18 @@ void read_client_properties(const Properties& properties, Section section, Secti
   (consumes ? imported.consumers : imported.producers).push_back(std::move(client));
 }
 
-// A file describes each kind of client for which it has a specific setting.
-void read_clients(const InputFile& file, const Properties& properties, ImportedConfig& imported) {
-  const std::string file_name = in_lower_case(file.name);
+}  // namespace
+
+bool is_client_setting(const std::string& name) { return is_java_setting(name) || is_librdkafka_setting(name); }
+
+bool read_clients(const Properties& properties, const std::string& source, const std::string& hints,
+                  ImportedConfig& imported) {
   const auto native =
       count_names(properties, [](const auto& it) { return is_librdkafka_setting(it) && !is_java_setting(it); });
   const auto java =
       count_names(properties, [](const auto& it) { return is_java_setting(it) && !is_librdkafka_setting(it); });
-  const bool librdkafka = native > java || (java == 0 && file_name.find("rdkafka") != std::string::npos);
-  imported.remark("The clients of " + file.name + " are assumed to use " +
+  const bool librdkafka = native > java || (java == 0 && hints.find("rdkafka") != std::string::npos);
+  imported.remark("The clients of " + source + " are assumed to use " +
                   (librdkafka ? "librdkafka." : "the Java library."));
   if (!librdkafka) imported.remark("For librdkafka, which has other defaults, set client: librdkafka.");
   const Section producer = librdkafka ? Section::librdkafka_producer : Section::producer;
@@ -122,19 +126,17 @@ void read_clients(const InputFile& file, const Properties& properties, ImportedC
                        [&](const auto& it) { return has_setting(section, it) && !has_setting(other, it); }) > 0;
   };
   bool produces = has_specific(producer, consumer), consumes = has_specific(consumer, producer);
-  const bool named_producer = file_name.find("producer") != std::string::npos;
-  const bool named_consumer = file_name.find("consumer") != std::string::npos;
+  const bool named_producer = hints.find("producer") != std::string::npos;
+  const bool named_consumer = hints.find("consumer") != std::string::npos;
   if (produces == consumes) {
     produces = named_producer || !named_consumer;
     consumes = named_consumer || !named_producer;
-    if (produces && consumes) imported.remark(file.name + " is assumed to configure both a producer and a consumer.");
+    if (produces && consumes) imported.remark(source + " is assumed to configure both a producer and a consumer.");
   }
-  warn_of_unused_lines(file, properties, consumes ? Section::consumer : Section::producer, imported);
   if (produces) read_client_properties(properties, producer, consumes ? consumer : producer, imported);
   if (consumes) read_client_properties(properties, consumer, produces ? producer : consumer, imported);
+  return consumes;
 }
-
-}  // namespace
 
 std::vector<RawSetting> settings_in_properties(std::string_view text) {
   std::vector<RawSetting> settings;
@@ -174,7 +176,8 @@ void read_properties_files(const InputFiles& files, ImportedConfig& imported) {
                              count_names(properties, is_any_setting);
     if (!configures_broker(properties) &&
         !(only_common && (file_name.starts_with("server") || file_name.starts_with("broker")))) {
-      read_clients(*file, properties, imported);
+      const bool consumes = read_clients(properties, file->name, file_name, imported);
+      warn_of_unused_lines(*file, properties, consumes ? Section::consumer : Section::producer, imported);
       continue;
     }
     ImportedNode& node = imported.nodes.emplace_back();

@@ -23,10 +23,16 @@ bool is_among(std::string_view word, std::string_view words) { return has(words,
 // Kafka 0.9 separates the cells with commas, and Markdown with bars.
 std::string take_cell(Cursor& cursor, std::string_view column) {
   cursor.take("|");
-  // A long consumer id of older releases touches the host.
-  const bool touches_host = column == "CONSUMER-ID" && !has(before(after(cursor.rest(), " "), " "), "/");
-  std::string cell =
-      column.ends_with("ASSIGNMENT") ? cursor.take_list() : cursor.take_until(touches_host ? " |/" : " |");
+  std::string cell;
+  // A long consumer id of older releases touches the host. The id itself can have slashes, too.
+  const std::string_view word = before(cursor.rest(), " ");
+  const bool touches_host = column == "CONSUMER-ID" && !has(before(after(cursor.rest(), " "), " "), "/") &&
+                            !has(word.substr(word.rfind('/') + 1), "-");
+  for (auto slashes = std::count(word.begin(), word.end(), '/'); touches_host && slashes > 1; --slashes) {
+    cell += cursor.take_until("/") + "/";
+    cursor.take("/");
+  }
+  cell += column.ends_with("ASSIGNMENT") ? cursor.take_list() : cursor.take_until(touches_host ? " |/" : " |");
   if (cell.ends_with(',')) cell.pop_back();
   cursor.take("|");
   return cell;
@@ -47,14 +53,43 @@ bool fits_column(std::string_view cell, std::string_view column) {
   return !cell.empty() && !has(cell, "=");
 }
 
+// A member id begins with the client id, which can have spaces. The row repeats those words after the host.
+std::size_t spaces_in_member_id(Cursor cursor) {
+  constexpr std::size_t kMostWords = 24;
+  std::vector<std::string> words;
+  while (words.size() < kMostWords && !cursor.at_end()) words.push_back(take_cell(cursor, ""));
+  for (std::size_t client = 2; client < words.size(); ++client) {
+    if (!has(words[client - 1], "/")) continue;
+    std::size_t spaces = 0;
+    while (client + spaces + 1 < words.size() && words[spaces] == words[client + spaces]) ++spaces;
+    if (words[spaces].starts_with(words[client + spaces] + "-")) return spaces;
+  }
+  return 0;
+}
+
+// The id of a static member does not repeat the client id. That cell then ends before the number of partitions.
+std::size_t spaces_in_client_id(Cursor cursor, const Settings& cells) {
+  const std::string member = value_in(cells, "CONSUMER-ID");
+  if (member.starts_with(take_cell(cursor, "")) && has(member, " "))
+    return static_cast<std::size_t>(std::count(member.begin(), member.end(), ' '));
+  if (!cells.contains("GROUP-INSTANCE-ID") || !has(value_in(cells, "HOST"), "/")) return 0;
+  std::size_t spaces = 0;
+  while (!cursor.at_end() && id_in(take_cell(cursor, "")) < 0) ++spaces;
+  return spaces;
+}
+
 // A row that is cut off is accepted if its partition is complete.
 bool take_cells(Cursor& cursor, std::string_view columns, int spaces_in_group, Statement& row) {
   std::string last;
   for (; !columns.empty() && !cursor.at_end(); columns = after(columns, " ")) {
     last = before(columns, " ");
     if (is_blank_cell(last, cursor)) continue;
-    std::string cell = take_cell(cursor, last);
-    for (int i = 0; last == "GROUP" && i < spaces_in_group; ++i) cell += " " + take_cell(cursor, last);
+    std::size_t spaces = last == "GROUP" ? static_cast<std::size_t>(spaces_in_group) : 0;
+    if (last == "CONSUMER-ID") spaces = spaces_in_member_id(cursor);
+    if (last == "CLIENT-ID") spaces = spaces_in_client_id(cursor, row.fields);
+    std::string cell;
+    for (; spaces > 0; --spaces) cell += take_cell(cursor, "") + " ";
+    cell += take_cell(cursor, last);
     if (!fits_column(cell, last)) return false;
     if (cell != "-") row.fields[last] = cell;
   }
@@ -78,7 +113,8 @@ void note_partitions(const std::string& topic, std::string_view partitions, Grou
   for (const std::string& partition : list_items(partitions)) seen = std::max(seen, id_in(partition) + 1);
 }
 
-// Reads "a(0,1),b(0)", or from Kafka 4.0 "a:0,1;b:0". Returns whether that is the whole text.
+}  // namespace
+
 bool note_assignment(std::string_view text, Group& group, Text& found) {
   Cursor cursor{text};
   std::string topic;
@@ -90,8 +126,6 @@ bool note_assignment(std::string_view text, Group& group, Text& found) {
   }
   return cursor.at_end();
 }
-
-}  // namespace
 
 Kind read_table_header(Cursor& cursor, const Preceding&, Statement& statement) {
   if (cursor.take("GROUP, TOPIC, PARTITION, CURRENT OFFSET, LOG END OFFSET, LAG, OWNER") ||

@@ -24,7 +24,7 @@ constexpr Replacement kMarkup[] = {
 constexpr Replacement kJsonEscapes[] = {{"\\n", " "},     {"\\r", ""},      {"\\t", " "},
                                         {"\\u0009", " "}, {"\\u003d", "="}, {"\\\"", "\""}};
 
-constexpr std::string_view kLogLevels = "INFO|WARN|ERROR|DEBUG|TRACE|FATAL|[info]|\"info\"|=info";
+constexpr std::string_view kLogLevels = "INFO|WARN|ERROR|DEBUG|TRACE|FATAL|[info]|\"info\"|=info|[thrd:";
 constexpr std::string_view kOutputMarks =
     "PartitionCount|ReplicationFactor|Replicas:|Isr:|isrs:|Configs:|sensitive=|synonyms=|-OFFSET|Config values|"
     "Subscribed to|Kafka version|#MEMBERS|#PARTITIONS|Assignor]";
@@ -189,6 +189,8 @@ std::string with_single_spaces(std::string_view text) {
     result.append(before(text, "  ")).append(" ");
   return result.append(text);
 }
+
+bool has_log_level(std::string_view text) { return has_any(text, kLogLevels); }
 
 bool has_prompt(std::string_view text) {
   if (text == "$" || text.starts_with("$ ") || text.starts_with("% ")) return true;

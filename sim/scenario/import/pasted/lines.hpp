@@ -23,6 +23,7 @@ std::string without_quotation(std::string text);
 /// Trims the text, and replaces each run of spaces by one.
 std::string with_single_spaces(std::string_view text);
 
+bool has_log_level(std::string_view text);
 bool has_prompt(std::string_view text);
 bool is_command(std::string_view text);
 /// Whether the text is known to describe nothing: a comment, a ruler, a stack trace or a log line without settings.

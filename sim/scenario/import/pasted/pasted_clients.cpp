@@ -8,6 +8,7 @@
 namespace kafkasim::sim::pasted {
 namespace {
 
+constexpr const char* kConcurrentClients = "The clients in the logs are assumed to run at the same time.";
 constexpr std::pair<std::string_view, std::string_view> kAssignorClasses[] = {
     {"range", "RangeAssignor"},
     {"roundrobin", "RoundRobinAssignor"},
@@ -93,14 +94,14 @@ class ClientImport {
     }
     logged.instances.insert(block.origin + " " + (id.empty() ? std::to_string(logged.instances.size()) : id));
     client.instances = std::max(client.instances, static_cast<int>(logged.instances.size()));
-    if (logged.instances.size() > 1) imported_.remark("The clients in the logs are assumed to run at the same time.");
+    if (logged.instances.size() > 1) imported_.remark(kConcurrentClients);
   }
 
   void add_group(const std::string& name, const Group& group) {
     ImportedClient& client = entry_named(imported_.consumers, name);
     if (!group.topics.empty() && !client.keys.contains("pattern"))
       client.topics.assign(group.topics.begin(), group.topics.end());
-    const int members = std::max(group.member_count, static_cast<int>(group.members.size()));
+    const int members = count_members(client, group);
     if (members > 0 && client.instance_ids.empty()) client.instances = members;
     if (members == 0 && group.has_offsets)
       imported_.remark("The text shows no active member of the group" + (name.empty() ? "" : " " + name) +
@@ -111,6 +112,21 @@ class ClientImport {
     if (groups_.contains(name)) return;
     if (client.config.empty()) set_library(client, group);
     if (!group.assignor.empty()) set_assignor(client, group.assignor);
+    if (!group.assignor.empty() || group.likely_assignor.empty() ||
+        client.config.contains("partition.assignment.strategy"))
+      return;
+    set_assignor(client, group.likely_assignor);
+    imported_.remark("The log shows incremental rebalances, so the group " + name + " is assumed to use the " +
+                     group.likely_assignor + " assignor.");
+  }
+
+  // Returns 0 if the text shows no more than `client` has. Only the tools and the group's leader know all members.
+  int count_members(const ImportedClient& client, const Group& group) {
+    if (const int listed = std::max(group.member_count, static_cast<int>(group.members.size()))) return listed;
+    if (group.assigned_members > 0) return group.assigned_members;
+    if (std::ssize(group.logged_clients) <= client.instances) return 0;
+    imported_.remark(kConcurrentClients);
+    return static_cast<int>(group.logged_clients.size());
   }
 
   // Each library has its own default client id.

@@ -39,6 +39,7 @@ std::optional<Section> likely_section(Statements statements, std::initializer_li
 // The headings under which the next statement stands.
 struct Headings {
   std::string command, topic, group;
+  std::string logged_group;  // of the last assignment that names one
   Config* entity = nullptr;
   Section entity_section = Section::topic;
   bool has_synonyms = false;
@@ -135,6 +136,10 @@ class Collector {
         if (statement.name.empty()) return "not used, because the line names no group";
         for (const std::string& topic : list_items(statement.value)) found_.groups[statement.name].topics.insert(topic);
         return kUsed;
+      case Kind::assignment:
+        if (!statement.name.empty()) under_.logged_group = statement.name;
+        collect_assignment(statement, under_.logged_group, origin_of(statement), found_);
+        return kUsed;
       case Kind::property:
         return add_property(statements);
     }
@@ -171,7 +176,7 @@ class Collector {
     under_.is_foreign = under_.entity == nullptr;
   }
 
-  std::string add_to_entity(const Statement& statement, Settings Config::* part) const {
+  std::string add_to_entity(const Statement& statement, Settings Config::*part) const {
     if (under_.entity == nullptr) return "not used, because these are not the settings of a topic or a broker";
     const bool is_reset = part == &Config::listed && under_.entity->set.erase(statement.name) > 0;
     return overwrite(statement.settings, under_.entity->*part) || is_reset ? kReplaces : kUsed;

@@ -22,7 +22,7 @@ struct Topic {
   std::string partitions, replicas;  // empty if no line states them
   std::map<int, std::vector<int>> assignment;
   Config config;
-  int partitions_seen = 0;  // in the tables of groups
+  int partitions_seen = 0;  // in the tables and logs of groups
   bool has_shrunk_isr = false;
   bool has_observers = false;  // of Confluent Platform; they are not in `assignment`
 };
@@ -34,9 +34,12 @@ struct Broker {
 
 struct Group {
   std::set<std::string> topics, members, client_ids;
-  int member_count = 0;  // of --state
-  int table = 0;         // the table that `members` comes from
-  std::string assignor;  // its short name, such as "range"
+  int member_count = 0;                  // of --state
+  int table = 0;                         // the table that `members` comes from
+  std::string assignor;                  // its short name, such as "range"
+  std::set<std::string> logged_clients;  // those that have logged an assignment
+  int assigned_members = 0;              // in the last assignment that the group's leader has logged
+  std::string likely_assignor;           // the usual one for the rebalance protocol in the log
   bool has_offsets = false, has_lag = false, is_static = false;
 };
 
@@ -85,6 +88,13 @@ std::string check_topic_count(Statements statements);
 
 /// Reads a "PartitionCount:" that lacks its "Topic:" in the first statement. The next partition gives the name.
 std::optional<Statement> topic_without_name(Statements statements);
+
+/// Adds the partitions in "a(0,1),b(0)", or from Kafka 4.0 "a:0,1;b:0". Returns whether that is the whole text.
+bool note_assignment(std::string_view text, Group& group, Text& found);
+
+/// Adds a logged assignment. Without a group, it adds only the partitions. `origin` is as in LogBlock.
+void collect_assignment(const Statement& statement, const std::string& group_name, const std::string& origin,
+                        Text& found);
 
 /// Adds a row of kafka-consumer-groups. `table` counts the tables. Returns a warning, or "".
 [[nodiscard]] std::string collect_row(const Settings& cells, const std::string& group_name, int table, Text& found);

@@ -96,6 +96,12 @@ bool take_stated_version(std::string_view text, Reading& reading) {
   return true;
 }
 
+bool take_assignment(std::string_view text, Reading& reading) {
+  const auto statement = logged_assignment(text);
+  if (statement) reading.statements.push_back(*statement);
+  return statement.has_value();
+}
+
 // Output behind a # may be a comment on an earlier state, so it is neither used nor noise.
 bool is_commented_output(std::string_view text, const Table& table) {
   if (!text.starts_with('#')) return false;
@@ -112,16 +118,17 @@ Reading read_line(std::string_view line, const Table& table) {
   if (take_stated_version(text, reading)) return reading;
   std::vector<std::size_t> ends;
   if (!text.starts_with('#')) ends = statement_starts(text);
-  if (ends.empty() && take_caption(text, reading)) return reading;
+  if (ends.empty() && (take_caption(text, reading) || take_assignment(text, reading))) return reading;
   if (ends.empty() && table.prefix_words > 0 && take_prefixed_row(text, reading)) return reading;
   if (ends.empty() && table.columns.empty() && is_noise(text) && !is_command(text)) return reading;
   ends.push_back(text.size());
   std::size_t begin = 0;
   for (const std::size_t end : ends) {
     const std::string_view rest = take_statements(trimmed(text.substr(begin, end - begin)), reading);
+    const bool is_assignment = take_assignment(rest, reading);
     if (end < text.size() && is_prefix(rest) && (begin == 0 || is_noise(rest)))
       reading.prefix = rest;
-    else if (!is_noise(rest))
+    else if (!is_assignment && !is_noise(rest))
       reading.statements.emplace_back().value = rest;
     begin = end;
   }
@@ -212,7 +219,7 @@ class Scanner {
   }
 
   std::size_t joinable_lines(const Reading& alone) const {
-    if (alone.begins_with(Kind::stated_version)) return 1;
+    if (alone.begins_with(Kind::stated_version) || alone.begins_with(Kind::assignment)) return 1;
     if (trimmed(line(0).text).empty() || !may_continue(1, alone.is_complete())) return 1;
     bool has_start = has_any(line(0).text, "CONSUMER-ID|COORDINATOR");
     for (const unsigned spaces : {0U, 1U})
@@ -226,7 +233,7 @@ class Scanner {
   bool may_continue(std::size_t offset, bool follows_statement) const {
     if (next_ + offset >= lines_.size() || line(offset).source != line(0).source) return false;
     const std::string text = with_single_spaces(line(offset).text);
-    if (Reading ignored; take_stated_version(text, ignored)) return false;
+    if (Reading ignored; take_stated_version(text, ignored) || take_assignment(text, ignored)) return false;
     if (text.empty() || has_any(text, "...|INFO ") || is_command(text)) return false;
     if (is_noise(text)) return !follows_statement && begins_with_any(text, "-|}|]|)|:|=");
     const std::vector<std::size_t> starts = statement_starts(text);

@@ -3,6 +3,7 @@
 
 #include <cstdint>
 #include <map>
+#include <optional>
 #include <string>
 #include <string_view>
 #include <vector>
@@ -34,6 +35,7 @@ enum class Kind : std::uint8_t {
   version,            // of a log; value
   stated_version,     // of the brokers, as in the form of an issue; value
   subscription,       // name: the group; value: the topics
+  assignment,         // name: the group, if the line has it; value: such as "a(0)a(1)"; fields: about the group
   property,           // name, value
 };
 
@@ -57,6 +59,9 @@ std::vector<std::size_t> statement_starts(std::string_view text);
 /// Each reader returns the kind of the statement at the cursor. With Kind::unread, the caller discards its changes.
 using Reader = Kind(Cursor& cursor, const Preceding& preceding, Statement& statement);
 Reader read_table_header, read_table_row;
+
+/// Reads a whole log line that is part of an assignment. The group can stand before or after the partitions.
+std::optional<Statement> logged_assignment(std::string_view text);
 
 /// Tries each reader. The cursor advances only if one of them accepts the text.
 Statement take_statement(Cursor& cursor, const Preceding& preceding);

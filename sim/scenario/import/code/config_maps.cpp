@@ -1,0 +1,154 @@
+#include "sim/scenario/import/code/config_maps.hpp"
+
+#include <map>
+
+#include "sim/scenario/import/compose/text.hpp"
+#include "sim/scenario/import/pasted/cursor.hpp"
+
+namespace kafkasim::sim::code {
+namespace {
+
+using Type = Token::Type;
+
+constexpr std::size_t kMostMergedEntries = 200;  // repeated merges would otherwise grow exponentially
+
+std::string role_in(std::string_view name) {
+  for (const char* role : {"admin", "producer", "consumer"})
+    if (pasted::has(in_lower_case(name), role)) return role;
+  return "";
+}
+
+class MapFinder {
+ public:
+  explicit MapFinder(const std::vector<Token>& tokens) : tokens_{tokens} {}
+
+  std::vector<ConfigMap> find() {
+    for (; position_ < std::ssize(tokens_); ++position_) {
+      if (at(0).line > at(-1).line && !at(-1).is("(=")) variable_ = role_ = "";
+      if (at(0).is("({[")) open_bracket();
+      if (at(0).is(")}]")) close_bracket();
+      if (at(0).type == Type::word) read_word();
+      if (at(0).type != Type::symbol && at(1).is(":") && !at(2).is("={") && !at(-1).is("?"))
+        add_entry(brackets_.back().map, 0, 2);
+    }
+    return std::move(maps_);
+  }
+
+ private:
+  struct Bracket {
+    std::size_t map = 0;
+    bool is_call = false;
+  };
+
+  Token at(int offset) const {
+    const std::ptrdiff_t index = position_ + offset;
+    return index >= 0 && index < std::ssize(tokens_) ? tokens_[static_cast<std::size_t>(index)] : Token{};
+  }
+
+  std::size_t add_map(std::string_view variable, const std::string& role) {
+    maps_.emplace_back().role = role;
+    if (!variable.empty()) variables_[std::string{variable}] = maps_.size() - 1;
+    return maps_.size() - 1;
+  }
+
+  std::size_t map_of(std::string_view variable) {
+    const auto found = variables_.find(variable);
+    return found != variables_.end() ? found->second : add_map(variable, role_in(variable));
+  }
+
+  void open_bracket() { brackets_.push_back({at(0).is("{") ? map_at_brace() : brackets_.back().map, at(0).is("(")}); }
+
+  void close_bracket() {
+    closed_map_ = brackets_.back().map;
+    if (brackets_.size() > 1) brackets_.pop_back();
+  }
+
+  std::size_t map_at_brace() {
+    if (at(-2).text == "update" && at(-3).is(".")) return map_of(at(-4).text);
+    // node-rdkafka takes the topic-level settings as a second argument. Python and Go nest them.
+    if (brackets_.back().is_call && at(-1).is(",") && at(-2).is("}")) return closed_map_;
+    if (brackets_.back().is_call && at(-1).is(",") && variables_.contains(at(-2).text)) return map_of(at(-2).text);
+    if (at(at(-1).is(":") ? -2 : -5).text == "default.topic.config") return brackets_.back().map;
+    return add_map(variable_, at(-1).is(":") ? role_in(at(-2).text) : role_);
+  }
+
+  void read_word() {
+    const std::string_view word = at(0).text;
+    const bool is_assigned = at(1).is("=") || (at(1).is(":") && at(2).is("="));
+    // The last word of `conf: dict =` is a type.
+    if (is_assigned) variable_ = at(-1).is(":") && at(-1).line == at(0).line ? at(-2).text : word;
+    if (at(1).is("[") && at(2).type == Type::string && at(3).is("]") && at(4).is("=") && !at(5).is("="))
+      add_entry(map_of(word), 2, 5);
+    if (at(1).is(".") && at(2).text == "SetKey" && at(5).is(",")) add_entry(map_of(word), 4, 6);
+    if (at(1).is(".") && at(2).text == "update" && at(4).type == Type::word) merge(4, map_of(word));
+    if (at(-1).is("*.") && at(-2).is("*.") && !brackets_.back().is_call) merge(0, brackets_.back().map);
+    if (const std::string role = role_in(word); !role.empty()) {
+      role_ = role;
+      if (at(1).is("(")) read_constructor_arguments();
+    }
+  }
+
+  void read_constructor_arguments() {
+    int first = 2;
+    while (at(first).is("&*")) ++first;
+    if (at(first + 1).is(".")) first += 2;  // self.conf
+    if (!variables_.contains(at(first).text)) return;
+    std::size_t map = map_of(at(first).text);
+    if (!maps_[map].role.empty() && maps_[map].role != role_) {  // several kinds of client share the map
+      map = add_map("", role_);
+      merge(first, map);
+    }
+    maps_[map].role = role_;
+    if (!at(first + 1).is(",") || !variables_.contains(at(first + 2).text)) return;
+    merge(first + 2, map);
+    maps_[map_of(at(first + 2).text)].role.clear();
+  }
+
+  void merge(int variable, std::size_t target) {
+    const std::size_t source = map_of(at(variable).text);
+    const std::vector<MapEntry> entries = maps_[source].entries;
+    if (source == target || entries.empty() || entries.size() > kMostMergedEntries || at(variable + 1).is(".[("))
+      return maps_[target].unknown_merges.push_back(at(variable).line);
+    maps_[source].is_merged = true;
+    maps_[target].entries.insert(maps_[target].entries.end(), entries.begin(), entries.end());
+  }
+
+  void add_entry(std::size_t map, int key, int value) {
+    if (at(key).text == "default.topic.config" && at(value + 3).is("{")) return;
+    maps_[map].entries.push_back(
+        {std::string{at(key).text}, literal_at(value), at(key).line, at(key).type == Type::string});
+  }
+
+  std::optional<std::string> literal_at(int offset) const {
+    if (!ends_value(offset + 1)) return std::nullopt;
+    std::string text{at(offset).text};
+    if (at(offset).type == Type::string) return pasted::has_any(text, "$|\\|\n") ? std::nullopt : std::optional{text};
+    if (compose::is_among(text, "true false True False")) return in_lower_case(text);
+    if (!pasted::begins_with_any(text, "#|-#")) return std::nullopt;
+    std::erase(text, '_');
+    return text;
+  }
+
+  // An expression can continue in the next line with an operator or a further string.
+  bool ends_value(int offset) const {
+    const Token next = at(offset);
+    if (next.type == Type::end || next.is(",;})")) return true;
+    if (next.line == at(offset - 1).line || next.type == Type::symbol) return false;
+    if (next.type == Type::string) return at(offset + 1).is(":");
+    return !at(1).is(":") || !compose::is_among(next.text, "if or and");
+  }
+
+  const std::vector<Token>& tokens_;
+  std::ptrdiff_t position_ = 0;
+  std::vector<ConfigMap> maps_{ConfigMap{}};  // the first one has the entries outside all braces
+  std::vector<Bracket> brackets_ = {Bracket{0, false}};
+  std::map<std::string, std::size_t, std::less<>> variables_;
+  std::size_t closed_map_ = 0;
+  std::string variable_, role_;  // that the current statement has named
+};
+
+}  // namespace
+
+std::vector<ConfigMap> config_maps(const std::vector<Token>& tokens) { return MapFinder{tokens}.find(); }
+
+}  // namespace kafkasim::sim::code

@@ -1,0 +1,114 @@
+// Reads the partitions that Java consumers, Spring's listener containers, librdkafka and kcat log in a rebalance.
+#include "sim/scenario/import/cluster_plan.hpp"
+#include "sim/scenario/import/pasted/pasted_text.hpp"
+
+namespace kafkasim::sim::pasted {
+namespace {
+
+constexpr std::string_view kMemberAssignment = "Assignment(partitions=";
+// A list of partitions follows each of these.
+constexpr std::string_view kListLabels[] = {
+    // Java
+    "newly assigned partitions", "previously assigned partitions", kMemberAssignment, "Setting offset for partition",
+    "no committed offset for partition",
+    // Java, with cooperative rebalancing or the consumer protocol
+    "Assigned partitions:", "Current owned partitions:", "(assigned - owned):", "(owned - assigned):",
+    // Spring
+    "partitions assigned:", "partitions revoked:", "partitions lost:",
+    // kcat
+    "): assigned:", "): revoked:", "rebalance protocol):"};
+constexpr std::string_view kLibrdkafkaThread = "[thrd:main]:";
+
+// Takes "orders-3" or "orders [3]". The consumer protocol can put the topic id before the name.
+bool take_partition(Cursor& cursor, Statement& statement) {
+  std::string topic;
+  std::string number;
+  cursor.take("%:");
+  if (!cursor.take("%", &topic)) return false;
+  if (!cursor.take("[#]", &number)) {
+    const std::size_t dash = topic.rfind('-');
+    if (dash == kAbsent) return false;
+    number = topic.substr(dash + 1);
+    topic.resize(dash);
+  }
+  if (topic.empty() || id_in(number) < 0) return false;
+  statement.value += topic + "(" + number + ")";
+  return true;
+}
+
+void read_partition_list(std::string_view text, Statement& statement) {
+  Cursor cursor{text};
+  cursor.take(":");
+  const bool has_bracket = cursor.take("[");
+  bool is_complete = cursor.at_end() || begins_with_any(cursor.rest(), "]|(|\"");
+  while (!is_complete && take_partition(cursor, statement)) is_complete = !cursor.take(",");
+  if (!is_complete || (has_bracket && !cursor.take("]")))
+    statement.problem = "the list of partitions is incomplete; check the partition count";
+}
+
+std::string_view value_after(std::string_view text, std::string_view label, std::string_view ends) {
+  text = after(text, label);
+  return text.substr(0, text.find_first_of(ends));
+}
+
+std::string_view logged_group(std::string_view text) {
+  if (has(text, "groupId=")) return value_after(text, "groupId=", ",]");
+  if (has(text, "Group \"")) return value_after(text, "Group \"", "\"");
+  if (has(text, "% Group ")) return before(after(text, "% Group "), " rebalanced");
+  if (has(text, "] for group ")) return value_after(text, "] for group ", " \"");
+  if (!has(text, ": partitions ")) return "";
+  // Spring begins its message with the group. In older releases, the name of the logger stands there.
+  text = before(text, ": partitions ");
+  text.remove_prefix(text.find_last_not_of(kNameLetters) + 1);  // kAbsent + 1 = 0
+  return has_any(text, "Listener|INFO") || id_in(text) >= 0 ? "" : text;
+}
+
+// Returns whether the line is part of an assignment. librdkafka logs the group and each partition in separate lines.
+bool read_partitions(std::string_view text, Statement& statement) {
+  if (has(text, kLibrdkafkaThread)) {
+    Cursor cursor{after(text, kLibrdkafkaThread)};
+    if (begins_with_any(cursor.rest(), "% [#]")) return !has(text, "#producer") && take_partition(cursor, statement);
+    return cursor.take("Group \"") && has(text, "assign");
+  }
+  bool has_list = false;
+  for (const std::string_view label : kListLabels) {
+    int lists = 0;
+    for (std::string_view rest = text; has(rest, label); rest = after(rest, label), ++lists)
+      read_partition_list(after(rest, label), statement);
+    has_list = has_list || lists > 0;
+    if (label == kMemberAssignment && has(text, "Finished assignment"))
+      statement.fields["members"] = std::to_string(lists);
+  }
+  return has_list && (!statement.value.empty() || statement.problem.empty());
+}
+
+}  // namespace
+
+std::optional<Statement> logged_assignment(std::string_view text) {
+  if (text.starts_with('#') || !has_any(text, "artition|assign|revoked|Member:|[thrd:")) return std::nullopt;
+  Statement statement;
+  statement.kind = Kind::assignment;
+  if (Cursor cursor{text}; cursor.take("Member: %") && cursor.at_end()) return statement;
+  const bool is_heading = has_any(text, "Updating assignment with|Reconciling assignment with");
+  if (!read_partitions(text, statement) && !is_heading) return std::nullopt;
+  statement.name = logged_group(text);
+  statement.fields["client"] = value_after(text, "clientId=", ",]");
+  if (has_any(text, "[thrd:|% Group ")) statement.fields["library"] = "rdkafka";
+  if (is_heading || has(text, "COOPERATIVE"))
+    statement.fields["assignor"] = has_any(text, "local epoch|MembershipManager") ? "uniform" : "cooperative-sticky";
+  return statement;
+}
+
+void collect_assignment(const Statement& statement, const std::string& group_name, const std::string& origin,
+                        Text& found) {
+  Group unknown;
+  Group& group = group_name.empty() || group_name == "null" ? unknown : found.groups[group_name];
+  const auto field = [&](const char* name) { return value_in(statement.fields, name); };
+  note_assignment(statement.value, group, found);
+  if (!field("client").empty()) group.logged_clients.insert(origin + " " + field("client"));
+  if (!field("library").empty()) group.client_ids.insert(field("library"));
+  if (!field("assignor").empty()) group.likely_assignor = field("assignor");
+  if (!field("members").empty()) group.assigned_members = id_in(field("members"));
+}
+
+}  // namespace kafkasim::sim::pasted

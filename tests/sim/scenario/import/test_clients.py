@@ -1,0 +1,155 @@
+"""Imports clients from logged assignments, from tables of members and from code. The program must be on the PATH."""
+
+import functools
+import subprocess
+
+import pytest
+import yaml
+from test_lines import CONSUMER, FORMS, FOUR_BROKERS, OFFSETS, SECRET, STRIMZI, fenced, imported, run_import
+
+JAVA = "INFO [Consumer clientId=c-1, groupId=g] "
+ADDED = JAVA + "Adding newly assigned partitions: "
+NATIVE = "%7|17.5|ASSIGN|rdkafka#consumer-1| [thrd:main]: "
+CHANGES = """
+\tAssigned partitions:                       [t-0]
+\tCurrent owned partitions:                  [t-0, t-3]
+\tAdded partitions (assigned - owned):       []
+\tRevoked partitions (owned - assigned):     [t-3]
+"""
+FOUR = {"topics": {"t": {"partitions": 4}}, "consumers/g/topics": ["t"]}
+TWO = FOUR | {"consumers/g/members": 2}
+LIBRDKAFKA = {"consumers/g/client": "librdkafka"}
+COOPERATIVE = {"partition.assignment.strategy": "org.apache.kafka.clients.consumer.CooperativeStickyAssignor"}
+
+# Each case has the text, values of the scenario by their paths, and the lines in warnings.
+LOGS = {
+    "list in brackets": (f"{CONSUMER}\n{JAVA}Subscribed to topic(s): t\n{ADDED}[t-3, t-0]", FOUR, set()),
+    "list before the logger": (ADDED + "t-0, t-3 (org.apache.kafka.Coordinator)", FOUR, set()),
+    "group after the list": ("INFO Setting newly assigned partitions [t-3] for group g", FOUR, set()),
+    "revocation": (f"{JAVA}Revoke previously assigned partitions t-3\n{ADDED}", FOUR, set()),
+    "JSON log": (f'{{"level":"INFO","message":"{ADDED}t-0, t-3"}}', FOUR, set()),
+    "numbers in names": (ADDED + "a-7-1, b.v2-0", {"topics/a-7/partitions": 2, "topics/b.v2/partitions": 1}, set()),
+    "shortened list": (ADDED + "[t-3, ...", FOUR, {1}),
+    "two clients": (f"{ADDED}t-0\n{ADDED}t-1\n{ADDED.replace('c-1', 'c-2')}t-3", TWO, set()),
+    "group leader": (
+        JAVA + "Finished assignment for group at generation 2: "
+        "{c-1-a=Assignment(partitions=[t-0]), c-1-b=Assignment(partitions=[t-2, t-3], userDataSize=4)}", TWO, set()),
+    "cooperative": (f"{JAVA}Updating assignment with{CHANGES}", FOUR | {"consumers/g/config": COOPERATIVE}, set()),
+    "consumer protocol": (
+        f"{JAVA}Reconciling assignment with local epoch 1\n\tMember:   Ab_1{CHANGES}",
+        FOUR | {"consumers/g/config": {"group.protocol": "consumer"}}, set()),
+    "Spring": ("INFO 1 --- [r#0-0-C-1] KafkaMessageListenerContainer : g: partitions assigned: [t-3]", FOUR, set()),
+    "old Spring": (CONSUMER + "INFO KafkaMessageListenerContainer: partitions assigned:[t-3]", FOUR, set()),
+    "librdkafka": (
+        f'{NATIVE}Group "g": new assignment of 2 partition(s)\n{NATIVE}List with 2 partition(s):\n'
+        f"{NATIVE} t [0] offset STORED\n{NATIVE} t [3] offset STORED", FOUR | LIBRDKAFKA, set()),
+    "kcat's group": ("% Group g rebalanced (memberid rdkafka-a): assigned: t [0], t [3]", FOUR | LIBRDKAFKA, set()),
+    "log beside a file": (fenced(STRIMZI, ADDED + "t-3"), FOUR | FOUR_BROKERS, set()),
+}
+
+
+def rows(row):
+    return "\n".join(row.format(id="app@box (example.org/go/client)", n=n) for n in (0, 3))
+
+
+MEMBERS = "GROUP CONSUMER-ID HOST CLIENT-ID #PARTITIONS ASSIGNMENT\n"
+STATIC_MEMBERS = MEMBERS.replace("HOST", "GROUP-INSTANCE-ID HOST")
+TABLES = {
+    "ids with spaces": (f"GROUP {OFFSETS}" + rows("g t {n} 1 1 0 {id}-a{n} /h {id}"), TWO, set()),
+    "ids without a header": (rows("g t {n} 1 1 0 {id}-a{n} /h {id}"), TWO, set()),
+    "ids that touch the host": (f"GROUP {OFFSETS}" + rows("g t {n} 1 1 0 {id}-a{n}/h {id}"), TWO, set()),
+    "ids of --members": (MEMBERS + rows("g {id}-a{n} /h {id} 1 t({n})"), TWO, set()),
+    "ids with numbers": (MEMBERS + rows("g my app {n}-a /h my app {n} 1 t:{n}"), TWO, set()),
+    "ids without instance ids": (STATIC_MEMBERS + rows("g {id}-a{n} - /h {id} 1 t:{n}"), TWO, set()),
+    "ids of static members": (STATIC_MEMBERS + rows("g i{n}-a i{n} /h {id} 1 t({n})"), TWO, set()),
+}
+
+PYTHON = f'''"""An example: {{'acks': 0}}"""
+from confluent_kafka import Consumer, Producer
+base = {{'bootstrap.servers': 'a:1', 'sasl.password': 'x#\\', {SECRET}'}}
+conf: dict = {{
+    **base,
+    'group.id': 'g', 'enable.auto.commit': False,  # it's not 'fetch.min.bytes': 9
+}}
+conf['session.timeout.ms'] = 20_000
+conf.update({{'auto.offset.reset': 'earliest'}})
+reader = Consumer(conf)
+writer = Producer({{**base, 'acks': 1}})
+'''
+GO = f"""func main() {{
+    conf := &kafka.ConfigMap{{
+        "group.id": "g", "sasl.password": `{SECRET}`,
+        /* "fetch.min.bytes": 9, */
+        "default.topic.config": kafka.ConfigMap{{"auto.offset.reset": "earliest"}},
+        "enable.auto.commit": false}} // "fetch.min.bytes": 9
+    _ = conf.SetKey("session.timeout.ms", 20000)
+    c, err := kafka.NewConsumer(conf)
+    p, err := kafka.NewProducer(&kafka.ConfigMap{{"acks": "1"}})
+}}
+"""
+JAVASCRIPT = f"""const reader = new Kafka.KafkaConsumer({{
+  'group.id': 'g', 'sasl.password': 'https://{SECRET}',
+  'session.timeout.ms':
+    20000,
+  'enable.auto.commit': false // after each poll
+}}, {{ 'auto.offset.reset': 'earliest' }});
+const writer = new Kafka.Producer({{ 'metadata.broker.list': brokers }}, {{ acks: 1 }});
+fetch(url, {{ retries: 3 }});
+"""
+TIMEOUT = {"session.timeout.ms": 20000}
+FRAGMENT = '"group.id": "g",\n"session.timeout.ms": 20000\n'
+ONE_CLIENT = LIBRDKAFKA | {"consumers/g/config": TIMEOUT}
+TWO_CLIENTS = LIBRDKAFKA | {
+    "consumers/g/config": TIMEOUT | {"auto.offset.reset": "earliest", "enable.auto.commit": False},
+    "producers": {"producer": {"topic": "events", "rate": "100/s", "client": "librdkafka", "config": {"acks": 1}}}}
+CODE = {
+    "Python": (PYTHON, TWO_CLIENTS, set()),
+    "Go": (GO, TWO_CLIENTS, set()),
+    "JavaScript": (JAVASCRIPT, TWO_CLIENTS, set()),
+    "fragment": (FRAGMENT, ONE_CLIENT, set()),
+    "code beside a file": (fenced(STRIMZI, FRAGMENT), ONE_CLIENT | FOUR_BROKERS, {11, 12, 13}),
+    "code beside a table": (FRAGMENT + rows("g t {n} 1 1 0 c-{n} /h c"), ONE_CLIENT | TWO, set()),
+    "code beside a log": (FRAGMENT + ADDED + "t-3", ONE_CLIENT | FOUR, set()),
+    "replaced value": ('"session.timeout.ms": 9000,\n' + FRAGMENT, ONE_CLIENT, {3}),
+    "unknown map": (f"{{...other,\n{FRAGMENT}}}", ONE_CLIENT, {1}),
+    "other way to set": (f'c := ConfigMap{{{FRAGMENT}}}\nc.Set("fetch.min.bytes=9")', ONE_CLIENT, {4}),
+    "secret as a key": (f"'{SECRET}': 1,\n{FRAGMENT}", ONE_CLIENT, {1}),
+    "maps of no client": (
+        f"AdminClient({{'client.id': 'a'}})\nNewTopic(config={{'retention.ms': 1}})\nc = {{{FRAGMENT}}}",
+        ONE_CLIENT | {"producers/producer/client": None}, {1, 2}),
+}
+CASES = LOGS | TABLES | CODE
+
+
+@pytest.mark.parametrize("name", CASES)
+def test_case(name):
+    text, values, warned = CASES[name]
+    scenario, named = imported(text)
+    assert {path: functools.reduce(dict.get, path.split("/"), scenario) for path in values} == values
+    assert named == warned
+
+
+@pytest.mark.parametrize("form", ["mail", "compose", "kubectl", "journal", "markdown"])
+@pytest.mark.parametrize("name", ["consumer protocol", "Spring", "librdkafka", "ids with spaces"])
+def test_a_common_form_gives_the_same_scenario(name, form):
+    assert imported(FORMS[form](CASES[name][0]))[0] == imported(CASES[name][0])[0]
+
+
+@pytest.mark.parametrize(("name", "text"), {"a.py": PYTHON, "a.go": GO, "a.js": JAVASCRIPT}.items())
+def test_a_source_file_equals_the_pasted_code(tmp_path, name, text):
+    (tmp_path / name).write_text(text)
+    done = subprocess.run(["kafkasim", "import", tmp_path / name], capture_output=True, text=True, check=True)
+    assert yaml.safe_load(done.stdout) == imported(text)[0] | {"name": "a"}
+
+
+def test_other_quoted_settings_are_refused_with_the_form_to_use():
+    done = run_import('"min.insync.replicas": 2')
+    assert (done.returncode, "name=value" in done.stderr) == (2, True)
+
+
+@pytest.mark.parametrize(
+    "value", [SECRET, "9 * 1000", "9\n* 1000", "9 // 3", "9 if a else 8", f"getenv('{SECRET}', 9)", "f'{a}'", "`${a}`"])
+def test_a_value_that_is_no_literal_is_reported(value):
+    text = f"{{'fetch.min.bytes': {value}\n, {FRAGMENT}}}"
+    assert imported(text)[0]["consumers"]["g"]["config"] == TIMEOUT
+    assert "fetch.min.bytes" in run_import(text).stderr
