@@ -4,7 +4,7 @@ kafkasim_module(cli
   USES CLI11::CLI11
   SOURCES assign_command.cpp check_command.cpp command_help.cpp command_line.cpp compare_command.cpp cost_meter.cpp
     drill_command.cpp explore_command.cpp import/import_command.cpp import/import_experiments.cpp
-    inspected_runs.cpp installed_files.cpp interrupt.cpp
+    import/import_trial.cpp inspected_runs.cpp installed_files.cpp interrupt.cpp
     lessons.cpp list_command.cpp output_file.cpp page_output.cpp plot/picture_command.cpp
     plot/plot_command.cpp report_command.cpp rules_command.cpp run_command.cpp
     run_output.cpp saved_run.cpp serve/serve_command.cpp serve/served_run.cpp serve/test_command.cpp

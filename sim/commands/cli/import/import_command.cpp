@@ -4,7 +4,6 @@
 #include <algorithm>
 #include <filesystem>
 #include <map>
-#include <memory>
 #include <ostream>
 #include <set>
 
@@ -12,10 +11,7 @@
 #include "sim/commands/cli/import/import_experiments.hpp"
 #include "sim/common/text/number_format.hpp"
 #include "sim/common/util/output_error.hpp"
-#include "sim/run/simulation/simulation.hpp"
-#include "sim/run/simulation/warm_start.hpp"
 #include "sim/scenario/import/import.hpp"
-#include "sim/scenario/reader/reader.hpp"
 
 namespace kafkasim::sim {
 namespace {
@@ -123,16 +119,11 @@ void show_line_warnings(const std::vector<LineWarning>& warnings, const Terminal
 }
 
 // A client that never becomes ready is a finding about the user's files, and only a cold start can show it.
-std::string with_possible_start(std::string text) {
-  try {
-    for (Scenario& variant : load_scenario("", text).scenarios)
-      const Simulation started{std::make_shared<const Scenario>(std::move(variant))};
-  } catch (const WarmStartFailed&) {
-    constexpr std::string_view kWarm = "\nstart: warm\n";
-    text.replace(text.find(kWarm), kWarm.size(),
-                 "\n# A client does not become ready with these settings. Run the scenario to see why.\nstart: cold\n");
-  }
-  return text;
+std::string with_cold_start(std::string text) {
+  constexpr std::string_view kWarm = "\nstart: warm\n";
+  return text.replace(
+      text.find(kWarm), kWarm.size(),
+      "\n# A client does not become ready with these settings. Run the scenario to see why.\nstart: cold\n");
 }
 
 }  // namespace
@@ -147,14 +138,17 @@ int import_command(const std::vector<std::string>& files, const std::string& clu
       found.empty()
           ? ""
           : write_scenario(found, paths.front() == "-" ? "" : std::filesystem::path{paths.front()}.stem().string());
-  terminal.out << with_possible_start(scenario);
+  const ImportTrial trial = scenario.empty() ? ImportTrial{} : try_import(scenario);
+  terminal.out << (trial.starts_warm ? scenario : with_cold_start(scenario));
   show_left_out(found, terminal);
   show_line_warnings(found.warnings, terminal);
   if (scenario.empty())
     throw OutputError{printable_line(paths.front() == "-" ? kStandardInput : paths.front()) +
                       (paths.size() > 1 ? " and the other files contain" : " contains") +
                       " no broker, topic or client settings; import the files that configure Kafka or its clients"};
-  terminal.err << import_experiments(scenario, terminal.out);
+  if (!trial.problems.empty()) terminal.err << "warning: a check and a short run without a fault found problems:\n";
+  for (const std::string& problem : trial.problems) show_names(printable_line(problem), terminal);
+  terminal.err << import_experiments(scenario, trial, terminal.out);
   return exit_code::holds;
 }
 

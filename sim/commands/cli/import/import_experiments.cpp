@@ -6,7 +6,6 @@
 
 #include "sim/common/text/number_format.hpp"
 #include "sim/present/terminal/shell_text.hpp"
-#include "sim/scenario/import/imported_config.hpp"
 #include "sim/scenario/reader/reader.hpp"
 #include "sim/scenario/yaml/tree.hpp"
 
@@ -14,9 +13,7 @@ namespace kafkasim::sim {
 namespace {
 
 constexpr const char* kSuggestedImportFile = "imported.yaml";
-// The fault outlasts the default session timeouts: 9 s with KRaft, and 18 s with ZooKeeper.
-constexpr const char* kExperimentStart = "at: 3s";
-constexpr const char* kExperimentLength = "for: 22s";
+constexpr std::int64_t kFaultStartSeconds = 3;
 constexpr std::size_t kSlowProcessingMs = 20;  // one member then processes half of the example rate of 100/s
 constexpr std::size_t kMostSlowMembers = 25;   // a poll of 500 records then ends within max.poll.interval.ms
 
@@ -35,6 +32,24 @@ std::string imported_timeline_entries(const Node& root) {
   if (const Node* timeline = root.find("timeline"))
     for (const Node& entry : timeline->items) entries += yaml_text(entry, YamlStyle::one_line) + ", ";
   return entries;
+}
+
+struct ExperimentSeconds {
+  std::int64_t fault = 0, run = 0;
+};
+
+// The fault outlasts the broker's session. The traffic then continues for the recovery: a TCP retransmission can wait
+// as long as the fault has lasted, and a restarted broker can wait for its old session to expire.
+ExperimentSeconds experiment_seconds(const ClusterSpec& cluster) {
+  constexpr std::int64_t kShortestFault = 22, kFailover = 4, kRestart = 10, kRounding = 30;
+  const auto session_of = [&](const BrokerConfig& config) -> std::int64_t {
+    return (cluster.zookeeper > 0 ? config.zookeeper_session_timeout : config.broker_session_timeout) / 1s;
+  };
+  std::int64_t session = session_of(cluster.config);
+  for (const auto& [id, config] : cluster.broker_configs) session = std::max(session, session_of(config));
+  const std::int64_t fault = std::max(kShortestFault, session + kFailover);
+  const std::int64_t recovered = kFaultStartSeconds + 2 * fault + session + kRestart;
+  return {fault, (recovered / kRounding + 1) * kRounding};
 }
 
 // A topic with a producer and a group.
@@ -61,46 +76,61 @@ std::string slow_group_fault(const ExperimentTarget& target) {
   return "slow: " + target.group->name + ", process: " + std::to_string(time) + "ms";
 }
 
+// Without keys, the sticky partitioner may write nothing to the leader's partition before the fault.
+std::vector<std::string> overrides_for_leader(const ProducerSpec& producer, const std::string& topic,
+                                              const Scenario& scenario) {
+  for (const TopicSpec& spec : scenario.topics)
+    if (spec.name == topic && spec.partitions > 1) return {"producers." + producer.name + ".key=uniform(1000)"};
+  return {};
+}
+
 // A slow group has an effect only if it can form and gets records.
-std::string options_for_group(const ExperimentTarget& target, const Node& root) {
-  const std::string setting = "offsets.topic.replication.factor";
-  const std::string brokers = text_of(find_below(&root, {"cluster", "brokers"}));
-  std::string options;
-  if (parse_count(text_of(find_below(&root, {"cluster", "config", setting}))) > parse_count(brokers))
-    options += " --set cluster.config." + setting + "=" + brokers;
+std::vector<std::string> overrides_for_group(const ExperimentTarget& target, const ClusterSpec& cluster) {
+  std::vector<std::string> sets;
+  if (cluster.lacks_offsets_topic)
+    sets.push_back("cluster.config.offsets.topic.replication.factor=" + std::to_string(cluster.brokers));
   if (target.producer == nullptr)
-    options += " --set 'producers.example-load={topic: " + target.topic + ", rate: 100/s, key: uniform(1000)}'";
-  return options;
+    sets.push_back("producers.example-load={topic: " + target.topic + ", rate: 100/s, key: uniform(1000)}");
+  return sets;
 }
 
 }  // namespace
 
-std::string import_experiments(const std::string& text, const std::ostream& out) {
-  const Loaded loaded = load_scenario("", text);
-  if (loaded.scenarios.empty() || loaded.scenarios.front().producers.empty()) return "";
-  const Scenario& scenario = loaded.scenarios.front();
+std::string import_experiments(const std::string& text, const ImportTrial& trial, const std::ostream& out) {
+  Loaded loaded = load_scenario("", text);
+  if (loaded.scenarios.empty()) return "";
+  Scenario& scenario = loaded.scenarios.front();
+  std::erase_if(scenario.producers, [&](const ProducerSpec& it) { return trial.idle_clients.contains(it.name); });
+  if (scenario.producers.empty()) return "next: correct the settings, because no producer can write\n";
+  const ExperimentSeconds seconds = experiment_seconds(scenario.cluster);
   const ExperimentTarget target = experiment_target(scenario);
   const std::string file = redirected_file(out);
   Diagnostics ignored;
   const Node root = parse_yaml("", text, ignored);
   const std::string entries = imported_timeline_entries(root);
-  const auto experiment = [&](const std::string& title, const std::string& fault, const std::string& options) {
-    const std::string timeline =
-        "timeline=[" + entries + "{" + kExperimentStart + ", " + fault + ", " + kExperimentLength + "}]";
-    return "  # " + title + "\n  kafkasim run " +
-           printable_line(shell_word(file.empty() ? kSuggestedImportFile : file)) + " --set " + shell_word(timeline) +
-           options + "\n";
+  const auto experiment = [&](const std::string& title, const std::string& fault,
+                              const std::vector<std::string>& sets) {
+    const std::string timeline = "timeline=[" + entries + "{at: " + std::to_string(kFaultStartSeconds) + "s, " + fault +
+                                 ", for: " + std::to_string(seconds.fault) + "s}]";
+    std::string command = "kafkasim run " + shell_word(file.empty() ? kSuggestedImportFile : file) +
+                          " --set duration=" + std::to_string(seconds.run) + "s --set " + shell_word(timeline);
+    for (const std::string& set : sets) command += " --set " + shell_word(set);
+    return "  # " + title + "\n  " + printable_line(command) + "\n";
   };
   const bool has_load = target.producer != nullptr;
-  const std::string leader =
-      "leader of " + (has_load ? target.topic : scenario.producers.front().topics.front()) + "-0";
+  const ProducerSpec& producer = has_load ? *target.producer : scenario.producers.front();
+  const std::string& topic = has_load ? target.topic : producer.topics.front();
+  const std::string leader = "leader of " + topic + "-0";
+  const std::vector<std::string> keys = overrides_for_leader(producer, topic, scenario);
   std::string steps = "next: ";
   if (file.empty()) steps += std::string{"save the scenario as "} + kSuggestedImportFile + ", and ";
   steps += "try a fault\n";
-  steps += experiment("Crash a broker", "crash: " + leader, "");
-  steps += experiment("Isolate a leader from the network", "isolate: " + leader, "");
+  steps += experiment("Crash a broker", "crash: " + leader, keys);
+  steps += experiment("Isolate a leader from the network", "isolate: " + leader, keys);
   if (target.group == nullptr) return steps;
-  return steps + experiment("Slow down a consumer group", slow_group_fault(target), options_for_group(target, root));
+  const std::vector<std::string> sets = overrides_for_group(target, scenario.cluster);
+  if ((sets.empty() ? trial : try_import(text, sets)).idle_clients.contains(target.group->name)) return steps;
+  return steps + experiment("Slow down a consumer group", slow_group_fault(target), sets);
 }
 
 }  // namespace kafkasim::sim

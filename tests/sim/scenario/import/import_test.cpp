@@ -2,6 +2,7 @@
 // The exit status and the scenario without its comments are always asserted.
 #include <unistd.h>
 
+#include <algorithm>
 #include <cctype>
 #include <filesystem>
 #include <fstream>
@@ -92,8 +93,9 @@ void check_table(const std::string& path) {
     INFO(title);
     const InputFiles files{input};
     const testing::CliResult imported_scenario = testing::run_cli(files.arguments);
-    // test_experiments.py runs the commands at the end.
-    const std::string messages = imported_scenario.err.substr(0, imported_scenario.err.rfind("next: "));
+    // test_runs.py checks the warnings of the short run, and the commands at the end.
+    const std::string& err = imported_scenario.err;
+    const std::string messages = err.substr(0, std::min(err.rfind("warning: a check and"), err.rfind("next: ")));
     const std::string actual = imported_scenario.out + files.without_folder(messages);
     if (test::rewrites_cases() && scenario_in(actual) == scenario_in(expected)) expected = actual;
     CHECK(actual == expected);
