@@ -50,7 +50,7 @@ duration: 50s
 cluster: { brokers: 1 }
 topics: { t: {} }
 producers: { p: { topic: t, rate: 10/s } }
-consumers: { g: { topics: [t] } }
+consumers: { g: { topics: [t], config: { session.timeout.ms: 60000 } } }
 timeline:
   - { at: 1s, power_loss: broker 1, for: 20s }
   - { at: 1s, freeze: g/1, for: 40s }

@@ -294,3 +294,5 @@ def test_a_released_journal_replays():
         assert replay(version, status=0)["records"]["app"]["in_log"] == 40
     # Up to version 7, a `slow` or a `freeze` within a poll does not delay the end of that poll.
     assert replay("7-slow-consumer", status=0)["shown_values"]["end_to_end(billing, p50)"]["value"] == 0.540540927
+    # Up to version 8, the first offsets of a warm group are not on disk at time 0.
+    assert replay("8-warm-power-loss", status=0)["delivery"]["billing"]["skipped"] == 138

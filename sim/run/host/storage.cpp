@@ -211,6 +211,12 @@ void write_back(World& world, Host& host) {
   host.page_cache.trim(written, world.scenario().cluster.host.page_cache_bytes);
 }
 
+void flush_all_logs(Host& host) {
+  each_log(host, [&host](TopicPartition tp, const core::Log& log) {
+    if (log.log_end() > Offset{0}) host.disk.flushed(tp, {log.log_end(), log.end_position()});
+  });
+}
+
 // The logs grew together: each keeps the same share of its tail.
 void fill_page_cache(World& world, Host& host) {
   const std::int64_t capacity = world.scenario().cluster.host.page_cache_bytes;

@@ -39,6 +39,8 @@ Duration append_delay(const World& world, const Host& host, const Request& reque
 Duration append_delay(const World& world, const Host& host, const Response& response, Choices& choices);
 /// The operating system's flusher looks at every log.
 void write_back(World& world, Host& host);
+/// Marks every log as written to disk, at no cost.
+void flush_all_logs(Host& host);
 /// The machine begins with these logs: what does not fit into memory is on disk only.
 void fill_page_cache(World& world, Host& host);
 /// A power cut: nothing is in memory.

@@ -6,6 +6,7 @@
 
 #include "sim/run/history/share_history.hpp"
 #include "sim/run/host/runtime.hpp"
+#include "sim/run/host/storage.hpp"
 #include "sim/run/simulation/simulation.hpp"
 #include "sim/run/workload/drivers.hpp"
 #include "sim/run/world/state_stores.hpp"
@@ -130,6 +131,8 @@ bool warm_up(World& world, bool is_last_attempt) {
                           "; write 'start: cold' to see the cause"};
   }
   clear_counters(world);
+  if (world.scenario().flushes_warm_up)
+    for (Host& host : world.hosts) flush_all_logs(host);
   for (ProducerDriver& driver : world.producers)
     if (world.hosts[driver.host].up()) set_rate(world, driver, world.scenario().producers[driver.spec].rate);
   return true;

@@ -24,8 +24,8 @@ inline constexpr std::array<Duration, 2> kWarmUpTimes{30s, 10min};
 /// Whether the member starts before time 0.
 bool starts_warm(const Scenario& scenario, const ConsumerDriver& driver);
 
-/// Advances a new world to time 0, clears its counters and starts the traffic. If a client is not ready then, it
-/// returns false, or throws WarmStartFailed in the last attempt.
+/// Advances a new world to time 0, clears its counters, flushes its logs and starts the traffic. If a client is not
+/// ready then, it returns false, or throws WarmStartFailed in the last attempt.
 bool warm_up(World& world, bool is_last_attempt);
 
 }  // namespace kafkasim::sim

@@ -22,8 +22,9 @@ constexpr Duration kProgress = 1ms;
 std::string run_position(const World& world) {
   const std::string& variant = world.scenario().variant;
   return "the run" + (variant.empty() ? "" : " of variant " + variant) + " with seed " +
-         std::to_string(world.scenario().seed) + " stopped at " + duration_text(world.now() - kStart) +
-         " of simulated time";
+         std::to_string(world.scenario().seed) +
+         (world.now() < kStart ? " stopped during the warm-up, before time 0"
+                               : " stopped at " + duration_text(world.now() - kStart) + " of simulated time");
 }
 
 std::string pending_work(const World& world) {
@@ -75,7 +76,7 @@ void Watchdog::check(const World& world, const Event& event) {
   if (++idle_checks_ < kMaxIdleChecks) return;
   const Host& host = world.hosts[suspect_];
   throw RunStopped{StopReason::no_progress,
-                   run_position(world) + ", because a million events did not advance it by 1 ms. " +
+                   run_position(world) + ", because a million events did not advance the time by 1 ms. " +
                        (votes_ == 0 ? "A timeline entry or a link repeats its work without a pause"
                                     : host.name + " repeats its work without a pause" + advice_for(host.role))};
 }

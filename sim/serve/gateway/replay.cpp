@@ -38,6 +38,7 @@ std::shared_ptr<const Scenario> with_journal(const Scenario& scenario, Replay re
     served->cluster.host.replication_delay = {};
   }
   served->plans_whole_polls = replay.journal->version < 8;
+  served->flushes_warm_up = replay.journal->version >= 9;
   auto outside = std::make_shared<OutsideSpec>(*scenario.outside);
   if (outlet == nullptr) outside->replayed = replay.journal->last_at() - kStart;
   outside->source = std::make_shared<JournalSource>(std::move(replay), outlet);
