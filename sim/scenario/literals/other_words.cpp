@@ -92,7 +92,11 @@ constexpr struct {
     {"acked", "acknowledged"},
     {"delivered", "consumed received"},
     {"sent", "produced"},
-    {"lag", "consumer.lag max.lag"},
+    {"lag", "consumer.lag max.lag final.lag"},
+    {"partition_gap", "outage write.outage longest.write.outage downtime"},
+    {"first_delivery", "end.to.end.latency e2e.latency consumer.latency"},
+    {"skipped", "missed"},
+    {"offline", "offline.partitions"},
     {"uniform", "random"},
 };
 

@@ -172,6 +172,7 @@ constexpr std::pair<std::string_view, std::string_view> kOtherForms[] = {
     {"#", "broker #"},
     {"#", "#/s"},
     {"all", "all brokers"},
+    {"brokers", "all brokers"},
     {"member # of *", "*/#"},
     {"consumer # of *", "*/#"},
     {"instance # of *", "*/#"},
