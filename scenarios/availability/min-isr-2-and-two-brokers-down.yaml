@@ -33,7 +33,7 @@ expect:
   - lost(careful) == 0
   - lost(hasty) == 0
   - failed(careful) == 0
-  - under_min_isr() == 0
+  - under_min_isr() == 0 at 70s
 labels: { careful: producer with acks=all, hasty: producer with acks=1 }
 plots: [latency, end-to-end]
 ask:

@@ -12,8 +12,6 @@ duration: 60s
 settle: 0s
 topics:
   t: { partitions: 1, preload: { records: 200000, spacing: 1ms, batch: 500 } }
-producers:
-  p: { topic: t }
 consumers:
   g:
     topics: [t]
@@ -49,4 +47,4 @@ ask:
     next.answer: >-
       A commit per record prevents the reprocessing of a whole poll, which is up to 500 records by default. At most one
       record is processed twice. The guarantee is still at-least-once.
-labels: { p: producer, g: consumer group }
+labels: { g: consumer group }

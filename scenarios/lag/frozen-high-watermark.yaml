@@ -30,6 +30,7 @@ expect:
   - min-2: [isr_shrinks(t-0) >= 9, isr_expands(t-0) >= 8, delivered(reader) between 11000 and 16000]
   - failed(p) == 0
   - latency(p, p99) < 30ms                 # the acks=1 producer notices nothing
+  - first_delivery(reader, p99) > 1s
 plots: [offsets]
 ask:
   - question: >-

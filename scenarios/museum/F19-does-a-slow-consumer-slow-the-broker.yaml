@@ -26,6 +26,7 @@ variants:
 expect:
   - quick: latency(checkout, p99) < 20ms
   - slow: latency(checkout, p99) < 20ms
+  - slow: first_delivery(audit, p99) > 1s
   - from-the-disk: latency(checkout, max) > 100ms
 ask:
   - question: One consumer of a topic is ten times too slow. What does the producer notice?

@@ -28,6 +28,7 @@ show:
   - bytes that the noisy producer wrote: size(archive-0)
 expect:
   - failed() == 0
+  - not_taken(backfill) > 0
   - throttled(checkout, max) == 0s
   - no-quota: ["latency(checkout, p50) > 15ms"]
   - quota: ["latency(checkout, p50) < 15ms", "latency(backfill, throttled, mean) > 1s", size(archive-0) < 40MB]

@@ -253,6 +253,8 @@ ROTATION = [
     Check("fixed/vocabulary", "messages and comments use Kafka's terms", lambda seed: script("tests/tidy/vocabulary")),
     Check("fixed/verdicts", "each property of the check `verdicts` detects a planted fault",
           lambda seed: [*PYTEST, "tests/verdicts/test_faults.py"]),
+    Check("fixed/imports", "each sample of `import` recovers from each suggested fault",
+          lambda seed: [*PYTEST, "tests/sim/scenario/import/test_runs.py"]),
     Check("intervals", "95 % of the confidence intervals of a sweep contain the true value",
           lambda seed: ["kafkasim_tests", "[many-seeds]"]),
     Check("mutants", "the determinism check detects deliberate bugs",

@@ -1,6 +1,8 @@
 // The scenario files of released versions still load, and their expectations still pass.
 #include <algorithm>
 #include <map>
+#include <set>
+#include <sstream>
 #include <string>
 #include <vector>
 
@@ -72,7 +74,7 @@ TEST_CASE("released: every scenario file of the later releases loads", "[release
   CHECK(testing::run_cli(arguments).code == exit_code::holds);
 }
 
-TEST_CASE("released: every scenario file loads without a diagnostic", "[released]") {
+TEST_CASE("released: every scenario file loads, with only the known warnings", "[released]") {
   std::vector<std::string> arguments{"check"};
   for (const std::string& file : files_in("scenarios")) arguments.push_back((archive() / file).string());
   for (const std::string& file : files_in("881f1ef/scenarios")) arguments.push_back((archive() / file).string());
@@ -83,7 +85,14 @@ TEST_CASE("released: every scenario file loads without a diagnostic", "[released
     CHECK(testing::run_cli({"check", KAFKASIM_SOURCE_DIR "/tests/released/" + file}).code == exit_code::holds);
   const testing::CliResult checked = testing::run_cli(arguments);
   CHECK(checked.code == exit_code::holds);
-  CHECK(checked.err == "");
+  // These lessons have a producer without a rate, or a `for` that outlasts the traffic.
+  std::set<std::string> warned;
+  std::istringstream lines{checked.err};
+  for (std::string line; std::getline(lines, line);)
+    warned.insert(std::filesystem::path{line.substr(0, line.find(':'))}.stem().string());
+  CHECK(warned == std::set<std::string>{"a-large-lag-that-is-no-trouble", "commit-per-record", "txn.edges.v2",
+                                        "txn.marker-min-isr", "txn.zombie.a.v0", "txn.zombie.a.v2",
+                                        "zookeeper-decides-who-leads"});
 }
 
 TEST_CASE("released: every metric can be evaluated in each of its forms", "[released]") {

@@ -6,6 +6,7 @@
 #include "sim/analysis/causes/share_groups.hpp"
 #include "sim/analysis/causes/waits/wait_steps.hpp"
 #include "sim/record/result/reasons.hpp"
+#include "sim/run/timeline/entry_effects.hpp"
 #include "sim/scenario/model/scenario.hpp"
 
 namespace kafkasim::sim {
@@ -86,7 +87,8 @@ bool starts_effects(const Verb& verb) {
 std::vector<Instant> fault_times(const FactIndex& index) {
   std::vector<Instant> times;
   for (const ActionFact& action : index.facts.actions)
-    if (!action.ended && starts_effects(index.view.scenario().timeline[action.entry].verb()) &&
+    if (!action.ended && !changed_nothing(index.view, action.entry) &&
+        starts_effects(index.view.scenario().timeline[action.entry].verb()) &&
         (times.empty() || times.back() < action.stamp.at))
       times.push_back(action.stamp.at);
   return times;

@@ -47,7 +47,7 @@ void narrate_clients(Narration& story);
 void narrate_applications(Narration& story);
 void narrate_restores(Narration& story);
 
-/// The state of an entry, with the targets that it had when it first took effect.
+/// The state of an entry, with the targets that it changed when it first took effect.
 EntryState first_state(const FactIndex& index, std::size_t entry);
 /// These two describe the action of a timeline entry and its end. `entry` is an index into Scenario::timeline.
 /// end_message() is empty if other lines show the end.

@@ -72,12 +72,12 @@ std::string topic_setting(const TopicConfig& config, const std::string& setting)
 
 class EntryMessages {
  public:
-  EntryMessages(const FactIndex& index, std::size_t entry)
+  EntryMessages(const FactIndex& index, std::size_t entry, EntryState state)
       : index_{index},
         scenario_{index.view.scenario()},
         number_{entry},
         entry_{scenario_.timeline[entry]},
-        state_{first_state(index, entry)} {}
+        state_{std::move(state)} {}
 
   Message action() const {
     Message message = entry_.verb().admin_request   ? admin_request()
@@ -85,6 +85,8 @@ class EntryMessages {
                                                     : other_action();
     if (entry_.lasts)
       message.set({"span", state_.ended != kNever ? state_.ended - state_.applied_at : entry_.lasts->low});
+    if (entry_.lasts && state_.runs == 1 && !state_.hosts.empty() && state_.interruptions.size() == state_.hosts.size())
+      message.set({"span", state_.interruptions.back().second - state_.applied_at});
     message.set(hosts()).set({"does", verb_word(entry_, several())});
     if (const auto* start = entry_.get_if<verbs::ProcessStart>(); start != nullptr && start->version)
       return {"story.with-version", {{"action", message}, {"version", release_name(*start->version)}}};
@@ -324,14 +326,27 @@ class EntryMessages {
 
 EntryState first_state(const FactIndex& index, std::size_t entry) {
   EntryState state = index.view.timeline().entries[entry];
-  if (index.view.scenario().timeline[entry].when.kind != When::Kind::every) return state;
-  for (const ActionFact& action : index.facts.actions)
-    if (action.entry == entry && !action.hosts.empty()) state.hosts = action.hosts;
+  const Entry& written = index.view.scenario().timeline[entry];
+  if (written.when.kind == When::Kind::every)
+    for (const ActionFact& action : index.facts.actions)
+      if (action.entry == entry && !action.hosts.empty()) state.hosts = action.hosts;
+  if (const EntryMiss& miss = state.miss;
+      miss.at == state.applied_at && miss.hosts.size() < state.hosts.size() &&
+      miss.obstacle != EntryObstacle::no_partition &&
+      (written.verb().stops_process || written.is<verbs::Start, verbs::Freeze, verbs::Thaw, verbs::Leave>()))
+    std::erase_if(state.hosts, [&miss](HostIndex host) { return has_element(miss.hosts, host); });
   return state;
 }
 
-Message action_message(const FactIndex& index, std::size_t entry) { return EntryMessages{index, entry}.action(); }
+Message action_message(const FactIndex& index, std::size_t entry) {
+  return EntryMessages{index, entry, first_state(index, entry)}.action();
+}
 
-Message end_message(const FactIndex& index, std::size_t entry) { return EntryMessages{index, entry}.end(); }
+Message end_message(const FactIndex& index, std::size_t entry) {
+  EntryState state = first_state(index, entry);
+  for (const auto& [host, at] : state.interruptions)
+    if (at < state.ended && state.runs == 1 && std::erase(state.hosts, host) > 0 && state.hosts.empty()) return {};
+  return EntryMessages{index, entry, std::move(state)}.end();
+}
 
 }  // namespace kafkasim::sim

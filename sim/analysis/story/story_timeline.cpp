@@ -4,7 +4,9 @@
 
 #include "core/base/id_map.hpp"
 #include "sim/analysis/story/narration.hpp"
+#include "sim/record/result/warnings/entry_report.hpp"
 #include "sim/run/history/history.hpp"
+#include "sim/run/timeline/entry_effects.hpp"
 #include "sim/run/world/timeline.hpp"
 #include "sim/scenario/model/admin_verbs.hpp"
 #include "sim/scenario/model/client_verbs.hpp"
@@ -63,27 +65,18 @@ Message error_meaning(const Verb& verb, const std::string& result) {
   return {};
 }
 
-bool is_unassigned(const FactIndex& index, const EntryState& state) {
-  return std::all_of(state.hosts.begin(), state.hosts.end(), [&](HostIndex member) {
-    const GroupHistory* group = index.view.history().group(index.group_spec(index.host_fact(member).spec).name);
-    return group != nullptr && group->reads_since > state.applied_at && !group->rebalances.empty();
-  });
-}
-
-// Names the targets that need no start, or that have no process to stop.
-Message unchanged_processes(const FactIndex& index, const Entry& entry, const EntryState& state) {
-  const bool starts = entry.is<verbs::Start>();
-  if (!starts && (!entry.is<verbs::Restart>() || verbs::is_rolling_restart(entry))) return {};
-  IdMap<HostIndex, bool> is_unchanged;
+// Names the targets of a restart that have no process to stop.
+Message stopped_processes(const FactIndex& index, const Entry& entry, const EntryState& state) {
+  if (!entry.is<verbs::Restart>() || verbs::is_rolling_restart(entry)) return {};
+  IdMap<HostIndex, bool> is_down;
   for (const ProcessFact& process : index.facts.processes)
     if (process.stamp.at <= state.applied_at)
-      is_unchanged[process.host] = process.stamp.at < state.applied_at &&
-                                   process.phase == (starts ? ProcessFact::Phase::running : ProcessFact::Phase::down);
+      is_down[process.host] = process.stamp.at < state.applied_at && process.phase == ProcessFact::Phase::down;
   std::vector<HostIndex> hosts;
   for (const HostIndex host : state.hosts)
-    if (is_unchanged[host]) hosts.push_back(host);
+    if (is_down[host]) hosts.push_back(host);
   if (hosts.empty()) return {};
-  return {starts ? "story.already-running" : "story.already-down", {{"hosts", index.names(hosts)}}};
+  return {"story.already-down", {{"hosts", index.names(hosts)}}};
 }
 
 Message result_of(const Narration& story, const Entry& entry, const EntryState& state) {
@@ -93,9 +86,8 @@ Message result_of(const Narration& story, const Entry& entry, const EntryState& 
     return {"story.no-response"};
   if (entry.is<verbs::AddPartitions>()) return {"story.records-stay"};
   if (entry.is<verbs::Note>()) return {"story.is-note"};  // its text need not have happened
-  if (entry.is<verbs::Pause>() && is_unassigned(story.index, state)) return {"story.nothing-assigned"};
   const bool lossy = entry.is<verbs::Degrade>() && entry.get<verbs::Degrade>().loss.numerator > 0;
-  return clauses({roles_of(story, entry, state), unchanged_processes(story.index, entry, state),
+  return clauses({roles_of(story, entry, state), stopped_processes(story.index, entry, state),
                   lossy ? Message{"story.retransmission"} : Message{}});
 }
 
@@ -127,7 +119,9 @@ void narrate_end(Narration& story, const ActionFact& action, std::uint64_t begin
   const Verb& verb = index.view.scenario().timeline[action.entry].verb();
   const EntryState& state = index.view.timeline().entries[action.entry];
   Message message = end_message(index, action.entry);
-  if (!message || is_continued(index.view, action.entry) || is_thawed(index, action)) return;
+  if (!message || changed_nothing(index.view, action.entry) || is_continued(index.view, action.entry) ||
+      is_thawed(index, action))
+    return;
   const std::vector<Impairment>& impairments = index.facts.impairments;
   const bool offline = std::any_of(impairments.begin(), impairments.end(), [&](const Impairment& disk) {
     return (disk.kind == ImpairmentKind::disk_full || disk.kind == ImpairmentKind::disk_failed) &&
@@ -146,19 +140,26 @@ void narrate_action(Narration& story, const ActionFact& action) {
   const Entry& entry = story.index.view.scenario().timeline[action.entry];
   const Verb& verb = entry.verb();
   const bool periodic = entry.when.kind == When::Kind::every;
-  StoryLine& line = story.add(
-      action.stamp, verb.fault ? StoryKind::fault : StoryKind::action, action_message(story.index, action.entry),
-      clauses({result_of(story, entry, first_state(story.index, action.entry)),
-               control_remark(story.index, action.entry), reassignment_remark(story.index, action.entry),
-               periodic ? Message{"story.every", {{"period", entry.when.period}}} : Message{}}));
+  const View& view = story.index.view;
+  const EntryState state = first_state(story.index, action.entry);
+  const EntryReport report = entry_report(view, action.entry);
+  const bool is_first_run_missed = !periodic || state.miss.at == state.applied_at;
+  StoryLine& line =
+      report.reason && changed_nothing(view, action.entry)
+          ? story.add(action.stamp, StoryKind::action, outcome_message(entry, report.outcome, {}),
+                      clauses({report.reason, report.advice}))
+          : story.add(
+                action.stamp, verb.fault ? StoryKind::fault : StoryKind::action,
+                action_message(story.index, action.entry),
+                clauses({result_of(story, entry, state),
+                         is_first_run_missed && (report.reason || entry.is<verbs::Start, verbs::Thaw>())
+                             ? miss_reason(view, action.entry)
+                             : Message{},
+                         control_remark(story.index, action.entry), reassignment_remark(story.index, action.entry),
+                         periodic ? Message{"story.every", {{"period", entry.when.period}}} : Message{}}));
   line.is_entry = true;
   line.entry = entry.id;
   line.is_reaction = action.is_reaction || entry.is<verbs::Note>();
-}
-
-Message entry_label(const Entry& entry) {
-  return {entry.id.empty() ? "story.entry.unnamed" : "story.entry.named",
-          {{"id", entry.id}, {"verb", verb_name(entry)}, {"line", entry.place.line}}};
 }
 
 // An entry that fails at once has no effect, and therefore no ActionFact.
@@ -180,24 +181,6 @@ void narrate_failed_entries(Narration& story) {
   }
 }
 
-Message why_not_due(const View& view, std::size_t number) {
-  const std::vector<Entry>& entries = view.scenario().timeline;
-  const When& when = entries[number].when;
-  if (entries[number].is<verbs::Wait>())
-    return {"story.never-met", {{"condition", entries[number].get<verbs::Wait>().condition.text}}};
-  if (when.kind == When::Kind::condition)
-    return {"story.never-met",
-            {{"condition", when.condition}, present_if(when.lasting > Duration{}, {"span", when.lasting})}};
-  if (when.kind != When::Kind::previous || number == 0) return {};
-  std::size_t previous = number - 1;
-  // A wait that never began is not the reason.
-  while (previous > 0 && entries[previous].is<verbs::Wait>() && entries[previous].when.kind == When::Kind::previous &&
-         view.timeline().entries[previous].status == EntryStatus::waiting)
-    --previous;
-  const bool began = view.timeline().entries[previous].applied_at != kNever || entries[previous].is<verbs::Wait>();
-  return began ? Message{"story.never-finished", {{"entry", entry_label(entries[previous])}}} : Message{};
-}
-
 void narrate_omissions(Narration& story) {
   const View& view = story.index.view;
   std::vector<Message> omitted, reasons;
@@ -212,11 +195,14 @@ void narrate_omissions(Narration& story) {
       if (const WrittenCondition* awaited = entry.action().awaited_condition())
         reasons.push_back({"story.never-met", {{"condition", awaited->text}}});
     }
-    if (state.applied_at != kNever || entry.is<verbs::Expect>()) continue;
+    const EntryReport report = entry_report(view, i);
+    if (state.applied_at != kNever || (started && verbs::waits_for_duration(entry))) continue;
+    const bool follows_omission =
+        entry.when.kind == When::Kind::previous && i > 0 && view.timeline().entries[i - 1].runs == 0;
+    if (!follows_omission && state.status != EntryStatus::failed) reasons.push_back(report.reason);
     // A wait that timed out is reported as a failure, and a wait that never began is not reported.
-    if (entry.is<verbs::Wait>() && (!started || verbs::waits_for_duration(entry))) continue;
-    omitted.push_back(entry_label(entry));
-    reasons.push_back(why_not_due(view, i));
+    if (entry.is<verbs::Wait>() ? started : !entry.is<verbs::Expect>())
+      omitted.push_back(entry_label(entry).set({"line", entry.place.line}));
   }
   if (!omitted.empty())
     story.add({view.now(), 0}, StoryKind::bad, {"story.never-happened", {{"entries", omitted}}},

@@ -8,6 +8,8 @@
 #include "sim/commands/sweep/sweep_text.hpp"
 #include "sim/commands/sweep/text_table.hpp"
 #include "sim/common/text/number_format.hpp"
+#include "sim/present/terminal/warnings_text.hpp"
+#include "sim/record/result/warnings/warnings.hpp"
 #include "sim/run/simulation/focus_limits.hpp"
 #include "sim/run/simulation/gc_roots.hpp"
 
@@ -69,6 +71,15 @@ void warn_of_memory(const Scenario& scenario, const Terminal& terminal) {
                << "\n";
 }
 
+std::string predicted_warning_lines(const std::vector<ScenarioPtr>& variants) {
+  std::vector<Result> runs(variants.size());
+  for (std::size_t i = 0; i < variants.size(); ++i) {
+    runs[i].variant = variants[i]->variant;
+    runs[i].warnings = predicted_warnings(*variants[i]);
+  }
+  return warning_lines(shown_warnings(runs));
+}
+
 }  // namespace
 
 int check_command(const std::vector<std::string>& names, const std::vector<std::string>& sets,
@@ -86,6 +97,7 @@ int check_command(const std::vector<std::string>& names, const std::vector<std::
       if (!grid) continue;
       terminal.err << invalid_cells_text(grid->definition, terminal);
     }
+    if (!needs_axes) terminal.err << predicted_warning_lines(variants);
     terminal.out << printable_line(requests[i].file) << ": ok";
     if (variants.size() > 1) terminal.out << ", " << variants.size() << " variants";
     if (grid) terminal.out << ", a sweep of " << counted(grid->definition.runs(), "run");

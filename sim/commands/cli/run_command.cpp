@@ -27,6 +27,7 @@
 #include "sim/present/terminal/progress.hpp"
 #include "sim/present/terminal/shell_text.hpp"
 #include "sim/present/terminal/summary_text.hpp"
+#include "sim/present/terminal/warnings_text.hpp"
 #include "sim/record/result/coverage.hpp"
 #include "sim/run/simulation/focus_limits.hpp"
 #include "sim/run/world/observers.hpp"
@@ -66,6 +67,9 @@ class Runner {
     if (options_.after_load) options_.after_load();
     if (options_.all) options_.story = options_.figures = "all";
     if (options_.seeds && (options_.story == "all" || options_.figures == "all")) tell(say("run.single-run-options"));
+    if (const auto type = std::filesystem::path{options_.out}.extension();
+        type == ".png" || type == ".svg" || type == ".pdf" || type == ".html")
+      tell(say("warning.picture", {{"name", options_.out}, {"page", type == ".html"}}));
     if (!options_.out.empty()) output_.emplace(options_, files, texts);
     if (!options_.report.empty()) page_ = page_output(options_.report);
     try {
@@ -369,6 +373,7 @@ class Runner {
         terminal_.out << summary_text(results, summary_options(*scenarios.front(), results));
       terminal_.out.flush();
     }
+    if (options_.quiet) terminal_.err << warning_lines(shown_warnings(results));
     keep(results);
   }
 
@@ -435,7 +440,7 @@ class Runner {
   void tell_seeds(const Scenario& scenario, std::vector<Result>& results) {
     if (!options_.json) {
       separate();
-      terminal_.out << seeds_text(results, text_options({}));
+      terminal_.out << seeds_text(results, text_options({}), !options_.quiet);
       if (const std::string hint = warm_start_text(results, text_options({}));
           !hint.empty() && !std::exchange(has_named_warm_start_, true))
         terminal_.out << hint;
@@ -454,6 +459,7 @@ class Runner {
         }
       terminal_.out.flush();
     }
+    if (options_.quiet) terminal_.err << warning_lines(shown_warnings(results));
     keep(results);
   }
 

@@ -40,7 +40,7 @@ int report_sweep(const RunStore& store, SweepDirectory* directory, const SweepOu
       terminal.out << "\n  The results are in " << printable_line(output.directory) << ". To draw them:\n"
                    << command_lines("kafkasim plot " + shell_word(output.directory), terminal);
   }
-  terminal.err << unfinished_runs_text(sweep, summary, scenario);
+  terminal.err << run_diagnostics_text(sweep, summary, scenario);
   return summary.exit_status();
 }
 

@@ -25,6 +25,7 @@
 #include "sim/common/util/output_error.hpp"
 #include "sim/common/util/parallel.hpp"
 #include "sim/present/terminal/progress.hpp"
+#include "sim/present/terminal/warnings_text.hpp"
 #include "sim/record/result/coverage.hpp"
 #include "sim/record/result/reasons.hpp"
 #include "sim/record/result/start_up.hpp"
@@ -62,6 +63,7 @@ class WhyCommand {
     if (subject.asked.kind == SymptomKind::controller) client_.clear();  // it concerns all clients
     const ProgressLine line{progress_};
     if (!run_all()) return std::nullopt;
+    terminal_.err << warning_lines(shown_warnings(results_));
     check_client();
     for (const Result& result : results_)
       if (subject.asked.expectation > 0 && result.has_unjudged()) throw OutputError{say("why.unjudged")};

@@ -20,10 +20,12 @@
 #include "sim/record/openmetrics/metrics_recorder.hpp"
 #include "sim/record/recorder/fact_recorder.hpp"
 #include "sim/record/recorder/flow/flow_recorder.hpp"
+#include "sim/record/recorder/initial_notes.hpp"
 #include "sim/record/recorder/series.hpp"
 #include "sim/record/replay/page_recorder.hpp"
 #include "sim/record/replay/record_picture.hpp"
 #include "sim/record/result/coverage.hpp"
+#include "sim/record/result/warnings/warnings.hpp"
 #include "sim/record/trace/trace_log.hpp"
 #include "sim/run/history/history.hpp"
 #include "sim/run/history/pause_parts.hpp"
@@ -196,6 +198,7 @@ std::optional<Result> run_recorded(std::shared_ptr<const Scenario> scenario, con
   std::optional<SeriesRecorder> series;
   const bool with_trace = watch.folder && watch.files.trace;
   if (with_trace) observers.add(trace.emplace(*watch.folder / "events.ndjson.zst"));
+  if (trace) note_initial_state(simulation.world(), *trace);
   std::optional<MetricsRecorder> metrics;
   if (with_trace && !scenario->topics.empty()) observers.add(metrics.emplace(simulation.world()));
   std::optional<PageRecorder> page;
@@ -236,6 +239,7 @@ std::optional<Result> run_recorded(std::shared_ptr<const Scenario> scenario, con
   const Verdict verdict = judge(view);
   Result result = make_result(simulation, verdict, evaluate_expectations(view, verdict), lag);
   add_coverage(simulation, std::move(stop), result);
+  add_warnings(view, verdict, result);
   const Facts facts = recorder ? recorder->finish(simulation.world()) : Facts{};
   if (watch.story) {
     const FactIndex index{view, facts, verdict};

@@ -51,6 +51,11 @@ std::string record_line(const RunRecord& record, const SweepDefinition& sweep) {
   }
   json.end_object();
   if (record.warm_start_helps) json.field("warm_start_helps", true);
+  if (!record.warnings.empty()) {
+    json.key("warnings").begin_object();
+    for (const auto& [key, text] : record.warnings) json.field(key, text);
+    json.end_object();
+  }
   if (!record.error.empty()) {
     json.field("error", record.error);
     json.key("replay").string("kafkasim run " + shell_word(sweep.file) + set_options(sweep.sets) +
@@ -77,6 +82,7 @@ std::optional<RunRecord> read_run_record(const JsonValue& line, const SweepDefin
     if (const std::string text = values[metric.name].text(); !text.empty() && text != "null")
       record.values[metric.name] = std::strtod(text.c_str(), nullptr);
   record.warm_start_helps = line["warm_start_helps"].text() == "true";
+  for (const std::string& key : line["warnings"].keys()) record.warnings[key] = line["warnings"][key].string();
   record.error = line["error"].string();
   return record;
 }

@@ -26,6 +26,7 @@ struct RunRecord {
   std::map<std::string, double> values{};                    // by metric; without those that have no value
   std::string error{};                                       // why the run did not finish
   bool warm_start_helps = false;                             // `start: warm` would leave out the start-up of a group
+  std::map<std::string, std::string> warnings{};             // the texts, by RunWarning::key()
 
   std::optional<double> value(const std::string& metric) const;
 };

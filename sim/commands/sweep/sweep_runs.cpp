@@ -11,6 +11,7 @@
 #include "sim/common/util/parallel.hpp"
 #include "sim/common/util/run_limits.hpp"
 #include "sim/present/terminal/progress.hpp"
+#include "sim/record/result/warnings/warnings.hpp"
 #include "sim/run/expect/compiled.hpp"
 #include "sim/run/expect/evaluate.hpp"
 #include "sim/run/expect/type_check.hpp"
@@ -135,6 +136,7 @@ void record_outcome(const Simulation& simulation, RunRecord& record) {
     record.expectations.emplace_back(outcome.text, outcome.holds);
     if (!outcome.holds) record.status = RunStatus::failed;
   }
+  for (const RunWarning& warning : run_warnings(view, verdict, {})) record.warnings[warning.key()] = warning.text();
   if (!record.expectations.empty()) record.values[kFailedMetric] = record.status == RunStatus::failed ? 100 : 0;
   Diagnostics ignored;
   const std::vector<Shown> shown = evaluate_shown(view, verdict);

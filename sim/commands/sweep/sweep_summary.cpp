@@ -56,6 +56,8 @@ void count_outcome(const RunRecord& record, SweepSummary& summary) {
   RunsWithStatus& runs = summary.statuses[record.status];
   if (runs.count++ == 0) runs.first = record;
   summary.warm_start_helps = summary.warm_start_helps || record.warm_start_helps;
+  for (const auto& [key, text] : record.warnings)
+    if (RunsWithStatus& warned = summary.warnings[key]; warned.count++ == 0) warned.first = record;
   std::set<std::string> failed;
   for (const auto& [text, holds] : record.expectations)
     if (!holds && failed.insert(text).second) ++summary.failures[text];

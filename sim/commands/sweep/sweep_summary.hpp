@@ -33,6 +33,7 @@ struct SweepSummary {
   std::vector<CellSummary> cells;  // the valid ones
   std::map<RunStatus, RunsWithStatus> statuses;
   std::map<std::string, std::size_t> failures;  // from an expectation to the number of runs in which it failed
+  std::map<std::string, RunsWithStatus> warnings;  // by their keys in RunRecord
   bool warm_start_helps = false;                // in at least one run
 
   /// As for `run`: the most serious outcome of any run decides.

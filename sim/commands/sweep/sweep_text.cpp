@@ -218,9 +218,12 @@ std::string statistics_text(const SweepDefinition& sweep, const SweepSummary& su
   return text;
 }
 
-std::string unfinished_runs_text(const SweepDefinition& sweep, const SweepSummary& summary,
+std::string run_diagnostics_text(const SweepDefinition& sweep, const SweepSummary& summary,
                                  const std::string& scenario) {
   std::string text;
+  for (const auto& [key, runs] : summary.warnings)
+    text += "kafkasim: warning in " + counted(runs.count, "run") + ": " + printable_line(runs.first.warnings.at(key)) +
+            "\n  replay: kafkasim run " + scenario + sweep.run_options(runs.first.cell, runs.first.seed) + "\n";
   for (const auto& [status, runs] : summary.statuses)
     if (status == RunStatus::stalled || status == RunStatus::broken)
       text += std::string{status == RunStatus::broken ? "kafkasim: internal error in " : "kafkasim: error in "} +

@@ -19,8 +19,8 @@ std::string invalid_cells_text(const SweepDefinition& sweep, const Terminal& ter
 std::string statistics_text(const SweepDefinition& sweep, const SweepSummary& summary, const std::string& scenario,
                             const Terminal& terminal);
 
-/// The runs that did not finish, with the command that repeats the first of each kind. It is empty if there are none.
-std::string unfinished_runs_text(const SweepDefinition& sweep, const SweepSummary& summary,
+/// The warnings and the runs that did not finish, with the command that repeats the first run of each kind.
+std::string run_diagnostics_text(const SweepDefinition& sweep, const SweepSummary& summary,
                                  const std::string& scenario);
 
 /// A command that can be pasted into a shell, wrapped and indented.

@@ -62,5 +62,6 @@ std::span<const Template> quota_templates();
 std::span<const Template> control_templates();
 std::span<const Template> security_templates();
 std::span<const Template> operation_templates();
+std::span<const Template> warning_templates();
 
 }  // namespace kafkasim::sim

@@ -110,7 +110,7 @@ std::span<const Template> story_templates() {
       {"story.never-happened", "never happened: {entries}"},
       {"story.entry-fails", "{entry} fails and has no effect"},
       {"story.entry.named", "'{id}'"},
-      {"story.entry.unnamed", "{verb} in line {line}"},
+      {"story.entry.unnamed", "'{verb}'[ in line {line}]"},
       {"story.entry.restart", "the restart of {hosts}"},
       {"story.traffic-ends", "the traffic ends, and the simulator restarts or resumes {hosts#machine}"},
 
@@ -137,7 +137,7 @@ std::span<const Template> story_templates() {
       {"story.after", "after {span}"},
       {"story.stays-offline", "the log directory stays offline until the broker restarts"},
       {"story.never-met", "the condition {condition} was never met[ for {span}]"},
-      {"story.never-finished", "{entry} never finished"},
+      {"story.never-finished", "{entry} did not finish before the traffic ended"},
 
       // Brokers.
       {"story.log-dir-offline", "{broker} can no longer write to its log directory[ {number}]"},

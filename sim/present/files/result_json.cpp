@@ -128,7 +128,15 @@ void write_expectations(JsonWriter& json, const Result& result) {
                  {"at_s", in_seconds(one.at)},
                  {"verb", one.verb},
                  {"struck", one.hosts},
-                 {"got", text_or_null(one.got)}});
+                 {"got", text_or_null(one.got)},
+                 {"outcome", name(one.outcome)}});
+  });
+  json.key("warnings").list(result.warnings, [&](const RunWarning& warning) {
+    json.begin_object();
+    json.fields(
+        {{"line", warning.place.line}, {"text", warning.text()}, {"suggestion", text_or_null(warning.suggestion)}});
+    write_message(json, "message", warning.problem);
+    json.end_object();
   });
   json.key("shown").begin_object();
   for (const ShownValue& one : result.shown)

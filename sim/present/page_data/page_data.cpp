@@ -190,6 +190,9 @@ void write_run(JsonWriter& json, const Result& result) {
                               {"max", after.max_lag},
                               {"max_backlog", after.max_backlog}});
   json.end_object();
+  std::vector<std::string> warnings;
+  for (const RunWarning& warning : result.warnings) warnings.push_back(warning.text());
+  if (!warnings.empty()) json.field("warnings", warnings);
   if (const Message hint = warm_start_hint(result)) json.field("warm_start_hint", hint.text());
   if (!result.effects.empty()) write_effects(json, result);
 }

@@ -5,4 +5,4 @@ kafkasim_module(terminal
     command_text.cpp drill_setup.cpp drill_text.cpp metric_rows.cpp outside_rows.cpp progress.cpp row_builder.cpp
     seeds_text.cpp shell_text.cpp shown_rows.cpp summary_alerts.cpp summary_assignment.cpp summary_charts.cpp
     anki_cards.cpp record_boxes.cpp summary_story.cpp
-    client_tables.cpp summary_table.cpp summary_text.cpp table_layout.cpp)
+    client_tables.cpp summary_table.cpp summary_text.cpp table_layout.cpp warnings_text.cpp)

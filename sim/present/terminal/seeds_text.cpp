@@ -10,6 +10,7 @@
 #include "sim/present/terminal/shown_rows.hpp"
 #include "sim/present/terminal/style.hpp"
 #include "sim/present/terminal/table_layout.hpp"
+#include "sim/present/terminal/warnings_text.hpp"
 #include "sim/record/result/coverage.hpp"
 
 namespace kafkasim::sim {
@@ -101,7 +102,7 @@ std::string failures_text(const std::vector<Result>& results, const TextOptions&
 
 }  // namespace
 
-std::string seeds_text(const std::vector<Result>& results, const TextOptions& options) {
+std::string seeds_text(const std::vector<Result>& results, const TextOptions& options, bool with_warnings) {
   const Style style{options.coloured};
   std::size_t failed = 0;
   for (const Result& result : results) failed += result.holds() ? 0 : 1;
@@ -111,6 +112,7 @@ std::string seeds_text(const std::vector<Result>& results, const TextOptions& op
        wrap(printable(first.scenario + (first.variant.empty() ? "" : " [" + first.variant + "]")), options.columns))
     text += style(Colour::bold, line) + "\n";
   text += seeds_table_text(results, options) + "\n";
+  if (with_warnings) text += warnings_text(shown_warnings(results), options);
   const std::string seeds = std::to_string(results.front().seed) + ".." + std::to_string(results.back().seed);
   // One run stands for all in what `--focus` has left out.
   const Result* example = &results.front();

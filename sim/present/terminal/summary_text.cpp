@@ -9,6 +9,7 @@
 #include "sim/present/terminal/coverage_text.hpp"
 #include "sim/present/terminal/outside_rows.hpp"
 #include "sim/present/terminal/style.hpp"
+#include "sim/present/terminal/warnings_text.hpp"
 #include "sim/record/result/coverage.hpp"
 #include "sim/record/result/reasons.hpp"
 #include "sim/record/result/start_up.hpp"
@@ -205,13 +206,15 @@ std::string closing(const std::vector<Result>& variants, const TextOptions& opti
       std::any_of(variants.begin(), variants.end(), [](const Result& result) { return result.has_unjudged(); });
   const bool is_partial =
       std::any_of(variants.begin(), variants.end(), [](const Result& result) { return result.is_partial(); });
-  const std::string verdict = say(is_partial                           ? "summary.checks.partial"
-                                  : held + failed == 0 && has_unjudged ? "summary.checks.none-judged"
-                                  : held + failed == 0                 ? "summary.checks.none"
-                                  : failed == 0 && has_unjudged        ? "summary.checks.some-judged"
-                                  : failed == 0                        ? "summary.checks.passed"
-                                                                       : "summary.checks.failed",
-                                  {{"failed", failed}, {"count", held + failed}});
+  const std::size_t warnings = shown_warnings(variants).size();
+  std::string verdict = say(is_partial                           ? "summary.checks.partial"
+                            : held + failed == 0 && has_unjudged ? "summary.checks.none-judged"
+                            : held + failed == 0                 ? "summary.checks.none"
+                            : failed == 0 && has_unjudged        ? "summary.checks.some-judged"
+                            : failed == 0                        ? "summary.checks.passed"
+                                                                 : "summary.checks.failed",
+                            {{"failed", failed}, {"count", held + failed}});
+  if (warnings > 0) verdict += ", " + say("warning.count", {{"count", warnings}});
   std::string prints, text;
   std::uint64_t events = 0;
   Duration simulated{}, skipped{};
@@ -226,7 +229,10 @@ std::string closing(const std::vector<Result>& variants, const TextOptions& opti
   if (variants.size() > 1) totals.set({"runs", variants.size()});
   if (skipped >= 1min) totals.set({"skipped", Duration{skipped / 1min * 1min}});
   const std::string run = totals.text();
-  text = "  " + style(failed > 0 ? Colour::red : is_partial || has_unjudged ? Colour::yellow : Colour::green, verdict);
+  text = "  " + style(failed > 0                                   ? Colour::red
+                      : is_partial || has_unjudged || warnings > 0 ? Colour::yellow
+                                                                   : Colour::green,
+                      verdict);
   if (2 + width(verdict) + 3 + width(run) <= options.columns)
     text += "   " + style(Colour::dim, run) + "\n";
   else
@@ -338,7 +344,7 @@ std::string summary_text(const std::vector<Result>& results, const TextOptions& 
         table_text(variants, options), charts_text(variants, options), load_text(variants, options),
         shows_assignment(variants.front(), options) ? assignment_table_text(variants, options) : "",
         result_text(variants, options), options.lesson ? "" : expectations_text(variants, options),
-        coverage_text(variants, options),
+        warnings_text(shown_warnings(variants), options), coverage_text(variants, options),
         pending(variants, options) + warm_start_text(variants, options) + closing(variants, options),
         options.lesson ? paragraph(say("summary.answer", {{"text", variants.front().about}}), options) : ""})
     text += after_empty_line(part);

@@ -26,7 +26,7 @@ std::string summary_text(const std::vector<Result>& variants, const TextOptions&
 std::string quiet_text(const Result& result, const TextOptions& options);
 
 /// The measurements over all seeds, and the expectations that fail. seeds_text.cpp defines it.
-std::string seeds_text(const std::vector<Result>& results, const TextOptions& options);
+std::string seeds_text(const std::vector<Result>& results, const TextOptions& options, bool with_warnings = true);
 
 /// Commands to try, below each other; what has no room beside `label` goes on in the next row, to be pasted as it is.
 std::string commands_text(const Message& label, const std::vector<SuggestedCommand>& commands,

@@ -5,6 +5,7 @@
 #include "sim/common/text/csv.hpp"
 #include "sim/common/text/number_format.hpp"
 #include "sim/record/recorder/labels.hpp"
+#include "sim/run/timeline/entry_effects.hpp"
 #include "sim/run/world/timeline.hpp"
 #include "sim/run/world/view.hpp"
 #include "sim/run/world/world.hpp"
@@ -43,6 +44,8 @@ std::string fault_row(const View& view, std::size_t index, const FaultSeries::Ap
   const std::string& got = view.timeline().entries[index].got;
   if (entry.verb().admin_request && entry.when.kind != When::Kind::every && !got.empty() && got != "ok")
     label = {label.full + " (" + got + ")", label.brief + " (fails)"};
+  else if (changed_nothing(view, index))
+    label = {label.full + " (no effect)", label.brief + " (no effect)"};
   return csv_field(entry.id) + "," + verb_name(entry) + "," + csv_field(names) + "," + fault_time(application.start) +
          "," + fault_time(application.end) + "," + (entry.verb().fault ? "1" : "0") + "," + csv_field(label.full) +
          "," + csv_field(label.brief);

@@ -11,6 +11,7 @@
 #include "sim/record/result/outside_figures.hpp"
 #include "sim/record/result/share_figures.hpp"
 #include "sim/record/result/start_up.hpp"
+#include "sim/record/result/warnings/entry_report.hpp"
 #include "sim/run/check/divergence.hpp"
 #include "sim/run/check/failover.hpp"
 #include "sim/run/check/outages.hpp"
@@ -108,6 +109,7 @@ class Filler {
       const Entry& entry = view_.scenario().timeline[i];
       const EntryState& state = view_.timeline().entries[i];
       EntryResult one{entry.id, std::nullopt, std::string{entry.verb().name}, {}, state.got};
+      one.outcome = entry_report(view_, i).outcome;
       if (state.applied_at != kNever) one.at = state.applied_at;
       for (const HostIndex host : state.hosts) one.hosts.push_back(view_.host(host).name);
       result_.timeline.push_back(std::move(one));

@@ -18,6 +18,7 @@
 #include "sim/record/result/finding.hpp"
 #include "sim/record/result/problem.hpp"
 #include "sim/record/result/story_line.hpp"
+#include "sim/record/result/warnings/run_warning.hpp"
 #include "sim/run/check/verdict.hpp"
 #include "sim/run/expect/evaluate.hpp"
 #include "sim/run/history/latency_split.hpp"
@@ -92,6 +93,7 @@ struct EntryResult {
   std::string verb;
   std::vector<std::string> hosts;
   std::string got;  // "" = nothing was answered
+  EntryOutcome outcome = EntryOutcome::applied;
 };
 
 struct RecordFigures : Figures<figure_table::kProducer> {
@@ -302,6 +304,7 @@ struct Result {
   std::vector<ShownValue> shown;
   std::vector<AskedResult> asked;  // not in the document
   std::vector<EntryResult> timeline;
+  std::vector<RunWarning> warnings;
   Named<RecordFigures> records;
   RecordFigures total;
   Named<DeliveryFigures> delivery;

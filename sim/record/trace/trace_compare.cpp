@@ -113,7 +113,10 @@ TraceComparison compare_traces(const std::filesystem::path& left, const std::fil
   TraceComparison result;
   std::vector<std::uint64_t> causes{0};  // [number of an event]
   while (true) {
-    const bool more_a = a.next(), more_b = b.next();
+    bool more_a = a.next(), more_b = b.next();
+    // A trace of version 0.6.0 lacks the initial state of a warm start.
+    if (more_a && a.id() == 0 && b.id() == 1) more_a = a.next();
+    if (more_b && b.id() == 0 && a.id() == 1) more_b = b.next();
     if (!more_a && !more_b) return result;
     if (more_a != more_b || a.line() != b.line()) break;
     if (a.id() == 0) continue;

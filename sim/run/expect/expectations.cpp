@@ -90,12 +90,13 @@ std::vector<Outcome> evaluate_expectations(const View& view, const Verdict& verd
     if (entry.is<verbs::Expect>() && state.status == EntryStatus::waiting)
       for (const ExpectLine& line : entry.get<verbs::Expect>().lines)
         outcomes.push_back({line.text, false, "never evaluated", line.place});
-    if (entry.gets.empty() || state.applied_at == kNever) continue;
+    if (entry.gets.empty()) continue;
     if (const bool same = same_result(state.got, entry.gets); !same || state.unanswered > 0)
       outcomes.push_back({.text = "gets: " + entry.gets,
-                          .value = same                ? "some calls did not return"
-                                   : state.got.empty() ? "no result"
-                                                       : state.got,
+                          .value = state.applied_at == kNever ? "never evaluated"
+                                   : same                     ? "some calls did not return"
+                                   : state.got.empty()        ? "no result"
+                                                              : state.got,
                           .place = entry.place,
                           .gets = i});
   }

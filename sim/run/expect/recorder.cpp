@@ -15,6 +15,12 @@ struct WatchList {
   std::set<std::pair<std::size_t, bool>> entries;  // that lines name, as in record_before_entry()
 };
 
+bool is_cluster_state(const Name& metric) {
+  static constexpr std::string_view kStates[] = {"isr",    "offline", "under_replicated", "under_min_isr", "leader",
+                                                 "fenced", "alive"};
+  return std::count(std::begin(kStates), std::end(kStates), metric.name) > 0;
+}
+
 MetricHistory watch_metrics(const std::vector<Condition>& lines) {
   MetricHistory history;
   auto watched = std::make_shared<WatchList>();
@@ -25,7 +31,9 @@ MetricHistory watch_metrics(const std::vector<Condition>& lines) {
     if (!line.scope.to.empty() && !line.to.time) watched->entries.emplace(line.to.entry, line.to.end);
     each_name(line.test, line.scope.kind != TimeScope::Kind::plain, [&](const Term& node, bool over_time) {
       const Measure measure = node.name.name->measure;
-      if (!over_time || measure == Measure::final || measure == Measure::statistic) return;
+      if ((!over_time && !is_cluster_state(*node.name.name)) || measure == Measure::final ||
+          measure == Measure::statistic)
+        return;
       if (!watched->index.try_emplace(node.key, watched->names.size()).second) return;
       watched->names.push_back(node.name);
       history.domains |= node.name.name->domains;

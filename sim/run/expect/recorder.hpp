@@ -10,6 +10,12 @@
 
 namespace kafkasim::sim {
 
+struct Name;
+
+/// Whether the metric is a state that the settle phase repairs. Such a state changes rarely. Its past is also recorded
+/// for a line without a time scope, so that a warning can tell what the repair has hidden.
+bool is_cluster_state(const Name& metric);
+
 struct World;
 
 /// Returns an empty history that watches the metrics whose past these lines need.

@@ -48,6 +48,11 @@ void keep_disk(World& world, Host& host) {
 }
 
 void end_process(World& world, Host& host) {
+  for (std::size_t i = 0; i < world.timeline.entries.size() && world.phase == Phase::traffic; ++i)
+    if (EntryState& entry = world.timeline.entries[i];
+        entry.active && world.scenario().timeline[i].verb().ends_with_process &&
+        std::count(entry.hosts.begin(), entry.hosts.end(), host.index) > 0)
+      entry.interrupt(host.index, world.now());
   keep_disk(world, host);
   ++host.generation;
   host.state = ProcessState::down;

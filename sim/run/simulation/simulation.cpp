@@ -20,6 +20,7 @@
 #include "sim/run/simulation/history_gc.hpp"
 #include "sim/run/simulation/idle_skip.hpp"
 #include "sim/run/simulation/settled.hpp"
+#include "sim/run/timeline/entry_effects.hpp"
 #include "sim/run/timeline/timeline_runner.hpp"
 #include "sim/run/workload/drivers.hpp"
 #include "sim/run/workload/poll_schedule.hpp"
@@ -248,6 +249,7 @@ void Simulation::end_step(std::uint16_t step) {
   if (step == kDurationOver) {
     if (world_.phase != Phase::traffic) return;
     apply_at_the_end(world_);
+    record_traffic_end(world_);
     stop_traffic(world_);
     if (world_.scenario().settle == Duration{}) {
       end_run(world_);

@@ -7,6 +7,7 @@
 #include "sim/run/expect/recorder.hpp"
 #include "sim/run/host/life_cycle.hpp"
 #include "sim/run/kernel/event_kind.hpp"
+#include "sim/run/timeline/entry_effects.hpp"
 #include "sim/run/timeline/timeline_runner.hpp"
 #include "sim/run/timeline/verb_actions.hpp"
 #include "sim/run/world/view.hpp"
@@ -105,12 +106,13 @@ bool act(World& world, std::size_t index) {
     if (entry.verb().undoable) take_hold(world, state);
   }
   state.active = true;
-  return apply_action(world, index);
+  return apply_and_record(world, index);
 }
 
 void end_entry(World& world, std::size_t index) {
   EntryState& state = world.timeline.entries[index];
   if (!state.active) return;
+  close_miss(world, index);
   state.active = false;
   if (state.ended == kNever) {
     record_before_entry(world.metric_history, View{world}, index, true);
@@ -153,6 +155,8 @@ void note_undone(World& world, const std::vector<HostIndex>& hosts, Recovery rec
     const bool undone = recovery == Recovery::thawed ? verb.is<verbs::Freeze>() : verb.stops_process;
     EntryState& state = world.timeline.entries[i];
     if (!undone || !state.active) continue;
+    for (const FaultOn& fault : state.in_force)
+      if (world.phase == Phase::traffic && contains(hosts, fault.host)) state.interrupt(fault.host, world.now());
     const auto freed = std::erase_if(state.in_force, [&](const FaultOn& one) { return contains(hosts, one.host); });
     if (freed > 0 && state.in_force.empty()) end_entry(world, i);
   }

@@ -64,25 +64,30 @@ bool verbs::Thaw::apply(World& world, std::size_t index) {
 
 namespace {
 
-// Whether a fault that is in force on the host satisfies `test`.
+// Whether a fault that is in force on the host satisfies `test`. That fault then prolongs the one that ends.
 template <class Test>
-bool has_fault(const World& world, HostIndex host, Test&& test) {
+bool is_prolonged(World& world, HostIndex host, Test&& test) {
   for (std::size_t i = 0; i < world.timeline.entries.size(); ++i)
     for (const FaultOn& fault : world.timeline.entries[i].in_force)
-      if (fault.host == host && test(world.scenario().timeline[i], fault)) return true;
+      if (fault.host == host && test(world.scenario().timeline[i], fault)) {
+        world.timeline.entries[i].prolongs = true;
+        return true;
+      }
   return false;
 }
 
 }  // namespace
 
-void verbs::ProcessStop::revert(World& world, std::size_t /*index*/, const std::vector<FaultOn>& ended) {
+void verbs::ProcessStop::revert(World& world, std::size_t index, const std::vector<FaultOn>& ended) {
   // A process stays down while another stop is in force that ended it or that was applied while it was down.
   const auto stopped = [&world](const Entry& entry, const FaultOn& fault) {
     return entry.verb().stops_process && fault.generation + 1 >= world.hosts[fault.host].generation;
   };
   for (const FaultOn& fault : ended)
-    if (Host& host = world.hosts[fault.host]; host.in_cluster && !has_fault(world, fault.host, stopped))
+    if (Host& host = world.hosts[fault.host]; host.in_cluster && !is_prolonged(world, fault.host, stopped)) {
+      world.timeline.entries[index].prolongs |= host.state == ProcessState::down;
       start_process(world, host);
+    }
 }
 
 void verbs::Freeze::revert(World& world, std::size_t /*index*/, const std::vector<FaultOn>& ended) {
@@ -90,7 +95,7 @@ void verbs::Freeze::revert(World& world, std::size_t /*index*/, const std::vecto
     return entry.is<verbs::Freeze>() && fault.generation == world.hosts[fault.host].generation;
   };
   for (const FaultOn& fault : ended)
-    if (!has_fault(world, fault.host, frozen)) thaw(world, world.hosts[fault.host]);
+    if (!is_prolonged(world, fault.host, frozen)) thaw(world, world.hosts[fault.host]);
 }
 
 }  // namespace kafkasim::sim

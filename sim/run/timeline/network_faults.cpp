@@ -170,7 +170,8 @@ bool verbs::Degrade::apply(World& world, std::size_t index) const {
   world.network.restore(index);  // a repetition replaces the entry's previous effect
   Machines peers = resolve_targets(world, index, {}, to).to;
   const bool own_link = to.empty();
-  const EntryState& state = world.timeline.entries[index];
+  EntryState& state = world.timeline.entries[index];
+  state.receivers.clear();
   if (own_link)
     for (const Host& host : world.hosts) peers.push_back(host.index);
   LinkQuality quality;
@@ -180,6 +181,7 @@ bool verbs::Degrade::apply(World& world, std::size_t index) const {
   quality.bandwidth_bits = bandwidth_bits;
   std::map<std::pair<HostIndex, bool>, std::uint32_t> own;
   each_way(direction, state.hosts, peers, [&](HostIndex sender, HostIndex receiver, bool outwards) {
+    state.receivers.push_back(receiver);
     std::uint32_t queue = 0;
     if (quality.bandwidth_bits > 0 && own_link) {
       std::uint32_t& shared = own[{outwards ? sender : receiver, outwards}];

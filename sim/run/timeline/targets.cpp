@@ -14,8 +14,10 @@ struct Resolver {
   std::size_t index;                      // of the entry
   const std::vector<HostIndex>& already;  // found by other targets of the entry
   std::vector<HostIndex> found;
+  std::size_t matches = 0;  // also counts those that `found` has already
 
   void add(HostIndex host) {
+    ++matches;
     if (world.hosts[host].role == Role::outside && !affects_links()) return;  // its process is not simulated
     if (std::find(found.begin(), found.end(), host) == found.end()) found.push_back(host);
   }
@@ -239,10 +241,15 @@ struct Resolver {
 std::vector<HostIndex> resolve(World& world, const std::vector<Target>& targets, std::size_t entry,
                                const std::vector<HostIndex>& named) {
   Resolver resolver{world, entry, named, {}};
-  for (const Target& target : targets)
-    if (target.kind != TargetKind::others) resolver.one(target);
-  for (const Target& target : targets)
-    if (target.kind == TargetKind::others) resolver.one(target);
+  EntryMiss& miss = world.timeline.entries[entry].miss;
+  for (const bool others : {false, true})
+    for (const Target& target : targets) {
+      if ((target.kind == TargetKind::others) != others) continue;
+      resolver.matches = 0;
+      resolver.one(target);
+      if (resolver.matches == 0 && !others && miss.obstacle == EntryObstacle::none)
+        miss = {.obstacle = EntryObstacle::no_target, .at = world.now(), .target = target.text};
+    }
   return resolver.found;
 }
 

@@ -81,7 +81,17 @@ std::vector<TopicPartition> seeked(World& world, const ConsumerDriver& driver,
   return partitions;
 }
 
+// A call waits for the end of a poll(), so only the call itself shows whether it finds a partition.
+void note_missing_assignment(World& world, const ConsumerDriver& driver) {
+  EntryState& entry = world.timeline.entries[driver.calling.value()];
+  if (entry.runs != 1 || !consumer_of(world, driver).assignment().empty()) return;
+  if (entry.miss.obstacle == EntryObstacle::none) entry.miss = {EntryObstacle::no_partition, world.now()};
+  if (entry.miss.obstacle == EntryObstacle::no_partition) entry.miss.hosts.push_back(driver.host);
+  if (entry.miss.hosts.size() == entry.hosts.size()) entry.idle_runs = 1;
+}
+
 void seek_call(World& world, ConsumerDriver& driver, const SeekTarget& call) {
+  note_missing_assignment(world, driver);
   const std::vector<TopicPartition> partitions = seeked(world, driver, call.partitions);
   if (call.to == SeekTarget::To::time && call.offsets.empty()) {
     const std::int32_t number = driver.next_call++;
@@ -108,6 +118,7 @@ void seek_call(World& world, ConsumerDriver& driver, const SeekTarget& call) {
 
 void pause_call(World& world, ConsumerDriver& driver, const verbs::FlowControl& call, bool paused) {
   bool assigned = true;
+  if (paused) note_missing_assignment(world, driver);
   for (const TopicPartition tp : seeked(world, driver, call.partitions))
     assigned = consumer_of(world, driver).pause(tp, paused) && assigned;
   goes_on(world, driver, assigned ? std::string_view{} : not_assigned(world, driver));

@@ -28,6 +28,37 @@ struct FaultOn {
   FIELDS(host, generation, since, until)
 };
 
+/// Why an entry could not act on some of its targets.
+enum class EntryObstacle : std::uint8_t {
+  none,
+  no_target,
+  down,
+  starting,
+  running,
+  frozen,
+  not_frozen,
+  no_partition,  // the consumer has none
+  no_record,     // the consumer receives none
+  not_paused,
+  no_replica,
+  no_data,   // that the entry could remove
+  finished,  // the producer sends no more records
+  no_link,
+  no_fault,  // that the entry could end
+  same_value
+};
+
+struct EntryMiss {
+  EntryObstacle obstacle = EntryObstacle::none;
+  Instant at = kNever;
+  std::vector<HostIndex> hosts{};
+  std::string target{};  // as written, if it selected no machine
+  /// Set while the fault can still get an effect: it does if the activity of `hosts` changes before the fault ends.
+  std::optional<std::int64_t> activity{};
+  friend bool operator==(const EntryMiss&, const EntryMiss&) = default;
+  FIELDS(obstacle, at, hosts, target, activity)
+};
+
 struct EntryState {
   StreamId rng_stream = 0;
   EntryStatus status = EntryStatus::waiting;
@@ -41,7 +72,7 @@ struct EntryState {
       stopping;                     // shutdown, restart: processes it waits for, by generation
   std::vector<HostIndex> to_start;  // restart: stopped processes that it starts when their `down` is over
   std::vector<HostIndex> senders;   // of a hold or drop that names them
-  std::vector<HostIndex> receivers;
+  std::vector<HostIndex> receivers;  // also the far ends of the links of a `degrade`
   bool catching = false;            // such a one is in force
   std::int64_t caught = 0;          // messages it has caught
   std::int64_t rejections_left = 0;  // of `reject`, which counts the others in `caught`
@@ -56,11 +87,25 @@ struct EntryState {
   bool awaited = true;              // a run without a duration goes on for it
   bool active = false;              // a fault that can still be undone
   std::string got;                  // answer of a call, exception or error code; "ok"
+  std::int64_t runs = 0;            // more than 1 only with `every`
+  std::int64_t idle_runs = 0;       // the runs that changed nothing
+  EntryMiss miss;                   // the first one
+  bool prolongs = false;            // it has decided when a process starts or resumes
+  bool outlasts_traffic = false;    // it was active when the traffic ended
+  std::vector<std::pair<HostIndex, Instant>> interruptions;  // of its first run, on single hosts
+
+  /// Something else ends its effect on this host now.
+  void interrupt(HostIndex host, Instant now) {
+    if (runs != 1 || now >= until) return;
+    for (const auto& earlier : interruptions)
+      if (earlier.first == host) return;
+    interruptions.emplace_back(host, now);
+  }
 
   friend bool operator==(const EntryState&, const EntryState&) = default;
   FIELDS(rng_stream, status, applied_at, ended, hosts, in_force, until, cuts, stopping, to_start, senders, receivers,
          catching, caught, rejections_left, held, restarted, starting, unanswered, unmade, deadline, holding_since,
-         again, awaited, active, got)
+         again, awaited, active, got, runs, idle_runs, miss, prolongs, outlasts_traffic, interruptions)
 };
 
 /// A line of a timeline `expect`, judged when it was due.
@@ -83,9 +128,11 @@ struct Timeline {
   Instant latest_at = kNever;         // kNever: none has
   Instant imminent_crash = kEarliest;  // `replication.delay` applies until this crash
   bool over = false;                  // every entry has run; what the last one did may still show
+  Instant traffic_end = kNever;
+  std::vector<std::int64_t> backlogs;  // of each group at that time
 
   friend bool operator==(const Timeline&, const Timeline&) = default;
-  FIELDS(entries, checks, unfinished, catching, latest, latest_at, imminent_crash, over)
+  FIELDS(entries, checks, unfinished, catching, latest, latest_at, imminent_crash, over, traffic_end, backlogs)
 };
 
 }  // namespace kafkasim::sim

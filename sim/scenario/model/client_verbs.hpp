@@ -102,6 +102,7 @@ struct Sleep final : Action {
                               .weight = 90,
                               .words = {"stops calling poll()", "stop calling poll()"},
                               .fault = true,
+                              .ends_with_process = true,
                               .allowed_on_pipelines = true};
   static constexpr Option kKeys[] = {
       {"timeline/*/sleep", ValueKind::targets, "",
@@ -120,7 +121,8 @@ struct Rate final : Action {
                               .weight = 85,
                               .words = {"changes its rate", "change their rate", "returns to its previous rate",
                                         "return to their previous rate"},
-                              .undoable = true};
+                              .undoable = true,
+                              .ends_with_process = true};
   static constexpr Option kKeys[] = {
       {"timeline/*/rate", ValueKind::targets, "",
        "Changes the send rate of a producer. A producer that restarts returns to the rate in its definition.",

@@ -179,6 +179,7 @@ struct Freeze final : Action {
                               .words = {"is frozen", "are frozen", "resumes", "resume"},
                               .fault = true,
                               .undoable = true,
+                              .ends_with_process = true,
                               .time_sensitive = true,
                               .allowed_on_queues = true,
                               .allowed_on_queue_clients = true};

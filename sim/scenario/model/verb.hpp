@@ -35,6 +35,7 @@ struct Verb {
   bool fault = false;           // plots and reports mark it as a fault
   bool undoable = false;        // `for` and `undo` end its effect; the type has revert()
   bool stops_process = false;   // the process stays down until it is started
+  bool ends_with_process = false;  // the next process of the target does not have its effect
   bool blocks_links = false;    // it drops all packets on some links
   bool can_lose_data = false;   // it destroys log data without a note, so the recorder compares the logs
   bool time_sensitive = false;  // `why` searches for the times at which it causes the problem

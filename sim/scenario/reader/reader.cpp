@@ -147,7 +147,6 @@ Scenario read_scenario(Context& context, const Node& root, const LoadOptions& op
   read_presentation(context, root, scenario);
   complete_mirror(context, scenario);
   check_timeline(context, scenario.timeline, scenario.duration);
-  warn_of_idle_producers(context, scenario.producers, scenario.duration);
   warn_of_failing_keys(context, scenario);
   warn_of_missing_client_rack(context, scenario);
   warn_of_many_partitions(context, scenario);
@@ -166,6 +165,11 @@ std::string folder_of(const std::string& path) {
 /// Lays one variant's paths over the tree.
 void apply_variant(Diagnostics& diagnostics, Node& root, const Field& variant) {
   for (const Field& setting : variant.value.fields) {
+    if (setting.key == "expect" && root.find("expect") != nullptr && !setting.value.items.empty())
+      diagnostics.warning(setting.place,
+                          "this list replaces the top-level 'expect', which is not checked for the variant " +
+                              in_quotes(variant.key) + "; to check both, add the item '" + variant.key +
+                              ": [CONDITIONS]' to the top-level list instead");
     // A saved scenario has no values for the settings that are not modelled.
     if (setting.value.kind == Node::Kind::nothing && !is_unmodelled_key(setting.key))
       diagnostics.error(setting.place, "'" + setting.key + "' has no value");

@@ -91,14 +91,8 @@ void read_timeline(Context& context, const Node* node, const std::vector<GroupSp
 /// Rules between entries: an instant after the end, circles of `after`.
 void check_timeline(Context& context, const std::vector<Entry>& timeline, const std::optional<Duration>& duration);
 
-/// What runs and hardly can be meant. `instants`: earliest and latest of each entry, as far as the file fixes them.
-void warn_of_entries(Context& context, const std::vector<Entry>& timeline,
-                     const std::vector<std::optional<DurationRange>>& instants,
-                     const std::optional<Duration>& duration);
-
-/// Producers that start when the run is over.
-void warn_of_idle_producers(Context& context, const std::vector<ProducerSpec>& producers,
-                            const std::optional<Duration>& duration);
+/// Warns about entries that have an effect, but probably not the intended one.
+void warn_of_entries(Context& context, const std::vector<Entry>& timeline);
 
 /// One target as written; false (and reported) when it is none.
 bool read_target(Context& context, const Node& node, Target& target);

@@ -92,7 +92,7 @@ void check_timeline(Context& context, const std::vector<Entry>& timeline, const 
     if (!starts[i] && timeline[i].when.kind == When::Kind::after)
       context.error(timeline[i].place,
                     "this entry waits for itself: 'after: " + timeline[i].when.id + "' forms a cycle");
-  warn_of_entries(context, timeline, instants, duration);
+  warn_of_entries(context, timeline);
 }
 
 }  // namespace kafkasim::sim

@@ -1,32 +1,15 @@
 // Warnings about scenarios that are valid but probably do not do what their author intends.
 #include <algorithm>
-#include <map>
 
 #include "sim/scenario/literals/number_parser.hpp"
 #include "sim/scenario/model/client_verbs.hpp"
 #include "sim/scenario/model/network_verbs.hpp"
-#include "sim/scenario/model/process_verbs.hpp"
 #include "sim/scenario/sections/section_readers.hpp"
 #include "sim/scenario/yaml/diagnostics.hpp"
 
 namespace kafkasim::sim {
 
 namespace {
-
-using Instants = std::vector<std::optional<DurationRange>>;
-
-/// Whether both sides of a `cut` name the same machine.
-bool is_cut_from_itself(const Entry& entry) {
-  const auto* cut = entry.get_if<verbs::Cut>();
-  return cut != nullptr && entry.targets.size() == 1 && cut->from.size() == 1 &&
-         entry.targets.front().text == cut->from.front().text;
-}
-
-bool is_recovery_of_active_controller(const Entry& entry) {
-  return (entry.is<verbs::Start>() || entry.is<verbs::Thaw>()) &&
-         std::any_of(entry.targets.begin(), entry.targets.end(),
-                     [](const Target& target) { return target.kind == TargetKind::controller && target.number == 0; });
-}
 
 /// A partition that names no controller leaves it connected to all sides, so it fences no broker.
 bool leaves_controller_out(const Entry& entry) {
@@ -42,31 +25,6 @@ bool leaves_controller_out(const Entry& entry) {
     sides_with_brokers += std::all_of(side.begin(), side.end(), is_client) ? 0 : 1;
   }
   return sides_with_brokers > 1;
-}
-
-/// Warns if an entry stops a broker that an earlier entry has stopped and that cannot have started again.
-void warn_of_repeated_stops(Context& context, const std::vector<Entry>& timeline, const Instants& instants) {
-  struct Stop {
-    Duration from{};
-    Duration until{};
-    int line = 0;
-  };
-  std::map<std::string, Stop> stopped;
-  for (std::size_t i = 0; i < timeline.size(); ++i) {
-    const Entry& entry = timeline[i];
-    if (entry.is<verbs::Start, verbs::Restart, verbs::Undo>()) stopped.clear();
-    if (!entry.verb().stops_process || !instants[i] || entry.when.kind == When::Kind::every) continue;
-    for (const Target& target : entry.targets) {
-      if (target.kind != TargetKind::broker) continue;
-      const auto before = stopped.find(target.text);
-      if (before != stopped.end() && instants[i]->low > before->second.from && instants[i]->high < before->second.until)
-        context.warning(entry.place, in_quotes(target.text) + " is already down at that time (see line " +
-                                         std::to_string(before->second.line) + ")");
-      if (entry.is<verbs::Shutdown>()) continue;  // a shutdown takes time, so a crash can follow it
-      const Duration until = entry.lasts ? instants[i]->low + entry.lasts->low : Duration::max();
-      stopped[target.text] = {instants[i]->high, until, entry.place.line};
-    }
-  }
 }
 
 /// The record keys that producers write to some topics or to a queue.
@@ -157,37 +115,17 @@ void warn_of_missing_client_rack(Context& context, const Scenario& scenario) {
   }
 }
 
-void warn_of_idle_producers(Context& context, const std::vector<ProducerSpec>& producers,
-                            const std::optional<Duration>& duration) {
-  for (const ProducerSpec& producer : producers)
-    if (duration && !producer.manual_start && producer.start.low >= *duration)
-      context.warning(producer.place,
-                      in_quotes(producer.name) + " does not start before the end of the run, so it sends nothing");
-}
-
-void warn_of_entries(Context& context, const std::vector<Entry>& timeline, const Instants& instants,
-                     const std::optional<Duration>& duration) {
+void warn_of_entries(Context& context, const std::vector<Entry>& timeline) {
   for (std::size_t i = 0; i < timeline.size(); ++i) {
     const Entry& entry = timeline[i];
-    if (is_cut_from_itself(entry))
-      context.no_effect(entry.place,
-                        "this entry has no effect: " + in_quotes(entry.targets.front().text) + " is on both sides");
-    if (is_recovery_of_active_controller(entry) && context.controllers != 1)
-      context.warning(entry.place,
-                      "'controller' means the active controller, which changes after a failure; give the fault an id "
-                      "and write that id here");
     if (context.dedicated_controllers && leaves_controller_out(entry))
       context.warning(
           entry.place,
           "the controller is not on any side of this network partition, so it still reaches every broker and elects no "
           "new leader; add 'controller' to one side, or to all sides if you mean this");
-    if (!entry.verb().fault) continue;
     if (i == 0 && entry.verb().stops_process && entry.when.kind == When::Kind::previous)
       context.warning(entry.place, "this entry has no time, so it happens at 0s; write at: 10s, or at: 0s");
-    if (duration && instants[i] && instants[i]->low == *duration)
-      context.warning(entry.place, "this entry happens at the very end of the run, too late to have an effect");
   }
-  warn_of_repeated_stops(context, timeline, instants);
 }
 
 }  // namespace kafkasim::sim

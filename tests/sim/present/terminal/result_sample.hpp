@@ -18,7 +18,8 @@ inline Result sample_result() {
   result.expectations = {{"lost(checkout) == 0", false, "4004", kStart + 41s, "crash.yaml:20", 20},
                          {"leader(orders-0) == 2", true, "2", kStart + 12s, "crash.yaml:18", 18},
                          {"acked(checkout) > 0", true, "60000", kStart + 41s, "crash.yaml:21", 21}};
-  result.timeline = {{"kill", kStart + 10s, "crash", {"broker 1"}, ""}, {"", std::nullopt, "start", {}, ""}};
+  result.timeline = {{"kill", kStart + 10s, "crash", {"broker 1"}, ""},
+                     {"", std::nullopt, "start", {}, "", EntryOutcome::never_ran}};
   RecordFigures records;
   records.set("sent", 60'000);
   records.set("acked", 60'000);

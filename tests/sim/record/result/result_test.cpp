@@ -23,9 +23,10 @@ TEST_CASE("the result document, whole", "[report]") {
     {"text": "acked(checkout) > 0", "holds": true, "value": "60000", "at_s": 41.000000000}
   ],
   "timeline": [
-    {"id": "kill", "at_s": 10.000000000, "verb": "crash", "struck": ["broker 1"], "got": null},
-    {"id": null, "at_s": null, "verb": "start", "struck": [], "got": null}
+    {"id": "kill", "at_s": 10.000000000, "verb": "crash", "struck": ["broker 1"], "got": null, "outcome": "applied"},
+    {"id": null, "at_s": null, "verb": "start", "struck": [], "got": null, "outcome": "never_ran"}
   ],
+  "warnings": [],
   "shown": {
     "slowest answer": "8.6 s",
     "batches(checkout)": 1200

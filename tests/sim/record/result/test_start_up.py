@@ -1,6 +1,7 @@
 """The separation of a group's start-up in each command. The program must be on the PATH."""
 
 import json
+import re
 import subprocess
 from pathlib import Path
 from typing import Any
@@ -95,3 +96,21 @@ def test_a_sweep_continues_after_a_failed_warm_start() -> None:
     variants = "variants: { fails: { consumers.g.config.auto.offset.reset: none }, works: {} }"
     assert "start: warm" in kafkasim("sweep", LATEST + WARM + variants, "--seeds", "1..1", "--out", "out", status=2)
     assert [run["status"] for run in sweep_runs()] == ["stalled", "passed"]
+
+
+def test_a_warm_group_keeps_its_first_offsets_through_a_power_loss() -> None:
+    scenario = LATEST + WARM + "timeline: [{ at: 0s, power_loss: all brokers, for: 1s }]\n"
+    scenario += "expect: [skipped(g) == 0, delivered(g) == 600]\n"
+    kafkasim("run", scenario, "--seeds", "1..3")
+
+
+def test_the_trace_of_a_warm_run_begins_with_its_state() -> None:
+    kafkasim("run", LATEST + WARM, "--set", "duration=1s", "-o", "out")
+    first = json.loads(subprocess.check_output(["zstd", "-dc", "out/events.ndjson.zst"]).splitlines()[0])
+    notes = [note["note"] for note in first["notes"]]
+    assert (first["id"], notes.count("PartitionsAssigned"), notes.count("OffsetsCommitted")) == (0, 3, 3)
+
+
+def test_a_stop_in_the_warm_up_has_no_negative_time() -> None:
+    text = kafkasim("run", LATEST + WARM, "--max-events", "100", status=4)
+    assert "warm-up" in text and not re.search(r" -\d", text)

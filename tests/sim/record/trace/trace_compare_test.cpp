@@ -87,7 +87,8 @@ TEST_CASE("a note makes a difference; so does what was noted before the first ev
   CHECK(found.parting->right == noted);
   CHECK(found.parting->right_causes.empty());
   const std::string beginning = R"({"id":0,"t":0,"kind":"beginning","notes":[{"note":"A"}]})";
-  const TraceComparison early = traces.compare({beginning, plain}, {plain});
+  CHECK(!traces.compare({beginning, plain}, {plain}).parting);  // a trace of 0.6.0 lacks the state of a warm start
+  const TraceComparison early = traces.compare({beginning, plain}, {R"({"id":0,"t":0,"kind":"beginning"})", plain});
   CHECK(early.same == 0);
   CHECK(early.parting->left == beginning);
 }

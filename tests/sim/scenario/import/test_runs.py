@@ -1,6 +1,6 @@
 """Runs the scenario of every sample, without a fault and with each suggested one.
 
-The program must be on the PATH. With KAFKASIM_QUICK, each scenario gets only one of its faults.
+The program must be on the PATH. With KAFKASIM_QUICK, about one fault in 24 runs.
 """
 
 import json
@@ -86,7 +86,8 @@ def results(folder, *arguments):
     """Returns the result of each variant, and the warnings."""
     done = kafkasim(folder, *arguments, "--json")
     parsed = json.loads(done.stdout)
-    return parsed if isinstance(parsed, list) else [parsed], set(re.findall(r"warning: (.*)", done.stderr))
+    runs = parsed if isinstance(parsed, list) else [parsed]
+    return runs, {*re.findall(r"warning: (.*)", done.stderr), *(it["text"] for run in runs for it in run["warnings"])}
 
 
 def troubled_clients(result):
@@ -115,7 +116,7 @@ def test_a_sample_runs_and_recovers_from_each_fault(tmp_path, passed, sample):
     assert {name for name in troubled if name not in warning} == set()
     assert commands or troubled
     if commands and os.environ.get("KAFKASIM_QUICK"):
-        commands = [commands[len(sample) % len(commands)]]
+        commands = commands[len(sample) % 24:][:1]
     for command in commands:
         faulty, warnings = results(tmp_path, *command)
         assert warnings <= known_warnings

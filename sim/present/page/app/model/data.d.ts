@@ -233,6 +233,7 @@ interface Run {
     max_backlog: number
   }
   > ;
+  warnings?: string[];
   warm_start_hint?: string;
   closeups: Closeup[];
 }

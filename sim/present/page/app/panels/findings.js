@@ -52,6 +52,7 @@ export function listProblems(root, run) {
     if (cause) linkToCause(make(item, "button", "why", "why?"), run, cause, timeToShow(run, cause));
     for (const line of details) make(item, "div", "", keepUnitsAttached(line));
   }
+  for (const text of run.warnings ?? []) make(root, "p", "run-warning", keepUnitsAttached(`Warning: ${text}`));
   if (run.warm_start_hint) make(root, "p", "small", run.warm_start_hint);
 }
 

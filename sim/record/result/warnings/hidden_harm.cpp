@@ -1,0 +1,376 @@
+// Warnings about expectations that pass although the run has the harm that they seem to rule out.
+//
+// Each rule rewrites an expectation into a form that its author may have meant. The warning is given if that form fails
+// in this run, and if no other expectation shows that the author knows of the harm.
+#include <algorithm>
+#include <map>
+#include <optional>
+
+#include "sim/record/result/warnings/entry_report.hpp"
+#include "sim/record/result/warnings/warnings.hpp"
+#include "sim/run/expect/compiled.hpp"
+#include "sim/run/expect/recorder.hpp"
+#include "sim/run/expect/time_scopes.hpp"
+#include "sim/run/history/history.hpp"
+#include "sim/run/world/host.hpp"
+#include "sim/run/world/timeline.hpp"
+
+namespace kafkasim::sim {
+namespace {
+
+using ScopeKind = TimeScope::Kind;
+
+// A metric that is easily taken for another one. In `meant`, A stands for the same arguments, S for the same statistic,
+// R for each producer and G for each group that shares a topic with the metric's subject.
+struct RelatedMetric {
+  std::string_view written, meant, difference;
+  std::string_view bound = {};  // empty: as written
+};
+
+constexpr RelatedMetric kRelatedMetrics[] = {
+    {"lost", "skipped(G)", "warning.only.log"},
+    {"lost", "never_processed(G)", "warning.only.log"},
+    {"lost", "lost_unacked(A)", "warning.only.acknowledged", " <= failed()"},
+    {"lost", "before_start(G)", "warning.only.log"},
+    {"duplicated", "processed_again(G)", "warning.only.log"},
+    {"reordered", "out_of_key_order(G)", "warning.only.partition-log"},
+    {"out_of_order", "out_of_key_order(G)", "warning.only.delivery-order"},
+    {"processed_out_of_order", "out_of_key_order(G)", "warning.only.offsets"},
+    {"skipped", "never_processed(A)", "warning.only.undelivered"},
+    {"skipped", "before_start(G)", "warning.only.after-start"},
+    {"never_processed", "skipped(A)", "warning.only.delivered"},
+    {"redelivered", "duplicated(R)", "warning.only.same-offset"},
+    {"processed_again", "duplicated(R)", "warning.only.same-offset"},
+    {"failed", "not_taken(A)", "warning.only.reported"},
+    {"latency", "failed(R)", "warning.only.acknowledged", " == 0"},
+    {"latency", "first_delivery(G, S)", "warning.only.produce-latency"},
+    {"end_to_end", "time_to_processed(A)", "warning.only.until-poll"},
+    {"first_delivery", "time_to_processed(A)", "warning.only.until-poll"},
+    {"gap", "partition_gap(A)", "warning.only.all-partitions"},
+    {"rebalance_pause", "partition_pause(A)", "warning.only.until-assignment"},
+    {"unavailable", "dead(A)", "warning.only.outstanding"},
+};
+
+// An expectation on one metric of a row shows that its author knows of the harm that the others measure.
+constexpr std::string_view kSameHarm[] = {
+    " lag backlog unread position_lag stable_lag time_lag first_delivery end_to_end time_to_processed ",
+    " processed_again redelivered effects ",
+    " failed lost_unacked exceptions not_taken indeterminate ",
+    " out_of_key_order out_of_order processed_out_of_order split_keys ",
+    " offline dead unavailable gap partition_gap ",
+};
+
+bool is_listed(std::string_view list, std::string_view metric) {
+  return list.find(" " + std::string{metric} + " ") != std::string_view::npos;
+}
+
+std::string_view harm_of(std::string_view metric) {
+  for (const std::string_view row : kSameHarm)
+    if (is_listed(row, metric)) return row;
+  return metric;
+}
+
+const Term* first_metric(const Term& term) {
+  const Term* first = nullptr;
+  each_name(term, false, [&first](const Term& node, bool) { first = first == nullptr ? &node : first; });
+  return first;
+}
+
+// Empty unless the metric is about one group or one producer.
+std::string client_of(const Term& metric) {
+  const Subject& subject = metric.name.subject;
+  return subject.producers.size() == 1 ? subject.producers.front() : subject.group;
+}
+
+// Whether the line holds only while its left side is low.
+bool is_upper_bound(const CompiledLine& line) {
+  const Test& test = line.test;
+  if (test.negated != (line.scope.kind == ScopeKind::never))
+    return test.op == Operator::greater || test.op == Operator::greater_equal || test.op == Operator::truth;
+  return test.op == Operator::less || test.op == Operator::less_equal ||
+         (test.op == Operator::equal && test.right.kind == Expression::Kind::literal &&
+          (test.right.value.is_number() || test.right.value.kind == Value::Kind::boolean) &&
+          test.right.value.number == 0);
+}
+
+// A time as a condition writes it, rounded up.
+std::string time_literal(Instant at) {
+  const Duration time = at - kStart;
+  return time % 1s == Duration{} ? std::to_string(time / 1s) + "s" : std::to_string((time + 1ms - 1ns) / 1ms) + "ms";
+}
+
+class HarmFinder {
+ public:
+  HarmFinder(const View& view, const Verdict& verdict, const Named<LagFigures>& lag)
+      : view_{view}, verdict_{verdict}, lag_{lag}, traffic_end_{std::min(view.timeline().traffic_end, view.now())} {
+    for (std::size_t i = 0; i < view.scenario().timeline.size() && !repaired_; ++i) repaired_ = is_repaired(view, i);
+    for (const ExpectLine& item : view.scenario().expect) {
+      const auto line = item.any.empty() ? compiled(item.text, item.place) : nullptr;
+      const Term* metric = line ? first_metric(line->test.left) : nullptr;
+      if (metric == nullptr) continue;
+      const Outcome outcome = evaluate_line(*line, view, &verdict);
+      if (outcome.holds) passed_.push_back(line);
+      const bool expects_harm = !is_upper_bound(*line) && !is_cluster_state(*metric->name.name);
+      checked_[harm_of(metric->name.name->name)].push_back(
+          {client_of(*metric), !outcome.holds || expects_harm || line->scope.kind == ScopeKind::ever,
+           outcome.measured});
+    }
+  }
+
+  void add_to(std::vector<RunWarning>& warnings) {
+    for (const auto& line : passed_) {
+      line_ = line.get();
+      metric_ = first_metric(line->test.left);
+      parts_ = parts_of_condition(line->text);
+      found_.reset();
+      apply_rules();
+      if (found_) warnings.push_back(std::move(*found_));
+    }
+  }
+
+ private:
+  // What an expectation has seen.
+  struct Checked {
+    std::string client;
+    bool shows_harm = false;
+    Value value;
+  };
+
+  void apply_rules() {
+    const ScopeKind scope = line_->scope.kind;
+    if (is_cluster_state(*metric_->name.name) && scope == ScopeKind::plain) return check_cluster_state();
+    if (metric_ != &line_->test.left || !is_upper_bound(*line_) || line_->test.negated) return;
+    if (scope == ScopeKind::after || scope == ScopeKind::during || scope == ScopeKind::from_to) return check_range();
+    if (scope != ScopeKind::plain && scope != ScopeKind::always && scope != ScopeKind::never) return;
+    if (scope == ScopeKind::plain) check_lag();
+    check_records_exist();
+    check_related_metrics();
+    check_keyless_order();
+    check_waiting_records();
+  }
+
+  // --- The rules. The first form that fails gives the warning. ---
+
+  void check_cluster_state() {
+    const std::string_view function = line_->test.left.function;
+    if (!function.empty() && function != "count") return;
+    if (repaired_) try_form(line_->text + " at " + time_literal(traffic_end_), {"warning.only.after-repair"});
+    const Operator op = line_->test.op;
+    if (is_one_of(" offline under_min_isr ")
+            ? is_upper_bound(*line_)
+            : !function.empty() && (op == Operator::greater || op == Operator::greater_equal))
+      try_form(line_->text + " always", {"warning.only.at-the-end"});
+  }
+
+  void check_range() {
+    const std::string test = parts_.left + parts_.bound, onwards = test + " after " + line_->scope.id;
+    if (is_one_of(" lost lost_unacked duplicated reordered failed_in_log "))
+      try_form(test, {"warning.only.results-in-range"});
+    if (line_->scope.kind == ScopeKind::after) return;
+    if (is_one_of(" latency end_to_end first_delivery time_to_processed ")) {
+      if (const std::optional<Duration> latency = latency_beyond_range())
+        try_form(onwards, {"warning.only.finished-in-range", {{"time", *latency}}});
+    } else if (line_->scope.kind == ScopeKind::during &&
+               is_one_of(" failed redelivered processed_again skipped out_of_order out_of_key_order ")) {
+      try_form(onwards, {"warning.only.until-end", {{"id", line_->scope.id}}});
+    }
+  }
+
+  // The latency of a record that had waited longer than the line allows when the range ended. Such a record finishes
+  // within its latency minus that limit, so each step narrows the time after the range until its slowest record is one.
+  std::optional<Duration> latency_beyond_range() const {
+    const Value& limit = line_->test.right.value;
+    Subject slowest = metric_->name.subject;
+    if (limit.kind != Value::Kind::duration || slowest.number) return std::nullopt;
+    slowest.word = "max";
+    const Instant end = TimeScopes{view_}.interval_of(*line_).to;
+    constexpr int kMaxSteps = 64;
+    Duration window = view_.now() - end;
+    for (int step = 0; step < kMaxSteps && window > Duration{}; ++step) {
+      const Duration latency{metric_->name.name->within({view_, slowest, &verdict_}, end, end + window).number};
+      if (latency - Duration{limit.number} >= window) return latency;
+      window = latency - Duration{limit.number};
+    }
+    return std::nullopt;
+  }
+
+  // The past of these metrics is not recorded, so their peaks come from the summary's figures. A limit of 0 can only
+  // mean that the group catches up, which is doubtful if it has the records of more than a second left.
+  void check_lag() {
+    const std::string& group = metric_->name.subject.group;
+    if (!is_one_of(" lag backlog unread position_lag stable_lag time_lag ") || view_.group_spec(group) == nullptr ||
+        view_.now() == traffic_end_)
+      return;
+    const std::int64_t backlog = view_.timeline().backlogs.at(static_cast<std::size_t>(view_.group(group).value()));
+    const LagFigures* lag = find_figures(lag_, group);
+    const bool is_whole_group = metric_->name.subject.topic.empty();
+    const Message after_traffic{"warning.only.after-traffic", {{"time", time_literal(traffic_end_)}}};
+    const std::string peak = "max(" + parts_.left + ")" + parts_.bound;
+    if (line_->test.op == Operator::equal) {
+      const std::int64_t per_second = records_of(group) / std::max<std::int64_t>(1, (traffic_end_ - kStart) / 1s);
+      if (is_whole_group && view_.scenario().duration && backlog > per_second + 1)
+        propose(line_->text + " at " + time_literal(traffic_end_),
+                {"warning.only.after-backlog", {{"count", backlog}}});
+    } else if (lag != nullptr && is_whole_group && is_one_of(" lag backlog ")) {
+      const Value highest = Value::integer(is_one_of(" lag ") ? lag->max : lag->max_backlog);
+      if (!holds_for(*line_, highest)) propose(peak, after_traffic, to_text(highest));
+    } else if (lag == nullptr ||
+               !holds_for(*line_,
+                          is_one_of(" time_lag ")
+                              ? Value::duration(view_.history().group(group)->time_to_processed.histogram().max())
+                              : Value::integer(std::max(lag->max, lag->max_backlog)))) {
+      propose(peak, after_traffic);
+    }
+  }
+
+  void check_records_exist() {
+    if (is_one_of(" lost ") && arguments().empty())
+      for (const SenderSpec& sender : view_.scenario().senders)
+        try_form("lost(" + sender.name + ")" + parts_.bound, {"warning.only.topics"});
+    if (is_one_of(" lost duplicated reordered ") && view_.scenario().senders.empty())
+      try_form("acked(" + arguments() + ") > 0", {"warning.only.nothing-acknowledged"});
+    if (is_one_of(" skipped never_processed redelivered processed_again out_of_order out_of_key_order "))
+      try_form("delivered(" + metric_->name.subject.group + ") > 0", {"warning.only.nothing-delivered"});
+  }
+
+  void check_related_metrics() {
+    for (const RelatedMetric& row : kRelatedMetrics) {
+      if (row.written != metric_->name.name->name) continue;
+      const std::size_t open = row.meant.find('(') + 1;
+      const std::string rest = (row.meant.ends_with("S)") ? ", " + metric_->name.subject.word : "") + ")" +
+                               (row.bound.empty() ? parts_.bound : std::string{row.bound});
+      // A total at the end covers `always` and `never` too, and needs no recorded past.
+      const char* const negation = row.bound.empty() && line_->scope.kind == ScopeKind::never ? "not " : "";
+      // In a cold start, each group misses the first records, and the summary explains that.
+      if (row.meant.starts_with("before_start") && !view_.scenario().starts_warm) continue;
+      for (const std::string& subject : subjects(row.meant[open]))
+        try_form(negation + std::string{row.meant.substr(0, open)}.append(subject).append(rest), {row.difference});
+    }
+  }
+
+  // The order across partitions is measured only on request, so this warning has no value.
+  void check_keyless_order() {
+    if (!is_one_of(" reordered out_of_order ") || !metric_->name.name->signature.ends_with('?') ||
+        metric_->name.subject.partition >= 0)
+      return;
+    for (const auto& other : passed_)
+      if (first_metric(other->test.left)->name.name->signature.ends_with("producer")) return;
+    for (const std::string& name : subjects('G')) {
+      const GroupHistory& group = *view_.history().group(name);
+      std::size_t read = 0;
+      for (const auto& [tp, partition] : group.partitions) read += partition.delivered > 0 ? 1 : 0;
+      if (!group.has_keys && group.processed > 0 && read > 1)
+        propose("out_of_order(" + name + ", producer)" + parts_.bound + parts_.scope,
+                {"warning.only.each-partition", {{"group", name}, {"count", read}}});
+    }
+  }
+
+  // Records that still wait when the traffic ends would fail later, unless the simulator repaired the fault.
+  void check_waiting_records() {
+    if (!repaired_ || !is_one_of(" failed exceptions ") || !metric_->name.subject.group.empty()) return;
+    for (const std::string& producer : subjects('R'))
+      for (const auto& [tp, outages] : view_.history().producer(view_.find(producer)->index)->gap_by_partition)
+        for (const GapMeter::Window& outage : outages.windows(view_.now()))
+          if (outage.begin + 1s < traffic_end_ && outage.end > traffic_end_)
+            try_form("partition_gap(" + producer + ") < 1s", {"warning.only.still-waiting"});
+  }
+
+  // --- The trial of a form. ---
+
+  void try_form(const std::string& form, const Message& difference) {
+    const auto line = found_ ? nullptr : compiled(form, {});
+    if (!line) return;
+    const Outcome outcome = evaluate_line(*line, view_, &verdict_);
+    const bool is_other_metric = first_metric(line->test.left)->name.name != metric_->name.name;
+    // The summary calls no wait under a second a problem.
+    const bool is_slight = outcome.measured.kind == Value::Kind::duration && Duration{outcome.measured.number} < 1s;
+    if (!outcome.holds && !(is_other_metric && (is_slight || outcome.measured.is_none())))
+      propose(form, difference, outcome.value);
+  }
+
+  void propose(const std::string& form, Message difference, const std::string& value = {}) {
+    const auto line = found_ ? nullptr : compiled(form, {});
+    if (!line) return;
+    const Term& metric = *first_metric(line->test.left);
+    const std::string client = client_of(metric);
+    for (const Checked& other : checked_[harm_of(metric.name.name->name)]) {
+      if (!client.empty() && !other.client.empty() && client != other.client) continue;
+      const bool is_comparable = other.value.kind == line->test.right.value.kind && other.value.number > 0;
+      if (other.shows_harm || (is_comparable && is_upper_bound(*line) && !holds_for(*line, other.value))) return;
+    }
+    found_ = {line_->place,
+              {"warning.expectation",
+               {{"text", line_->text}, {"difference", difference.set({"metric", metric_->name.name->name})}}},
+              {"warning.advice.form", {{"form", form}, {"value", value}}},
+              form};
+  }
+
+  // Whether the line's comparison accepts this value as its left side.
+  bool holds_for(CompiledLine line, const Value& value) const {
+    line.test.left = {};
+    line.test.left.value = value;
+    line.test.negated = line.test.negated != (line.scope.kind == ScopeKind::never);
+    line.scope = {};
+    return evaluate_line(line, view_, &verdict_).holds;
+  }
+
+  std::shared_ptr<const CompiledLine> compiled(const std::string& text, const Place& place) const {
+    std::vector<Diagnostic> unused;
+    return compile_condition(text, place, view_.scenario(), unused, false).line();
+  }
+
+  // --- The current line. ---
+
+  bool is_one_of(std::string_view metrics) const { return is_listed(metrics, metric_->name.name->name); }
+
+  std::string arguments() const {
+    const std::size_t open = metric_->key.find('(') + 1;
+    return metric_->key.substr(open, metric_->key.size() - open - 1);
+  }
+
+  std::int64_t records_of(const std::string& group) const { return view_.history().group(group)->delivered; }
+
+  // What a letter of RelatedMetric::meant stands for.
+  std::vector<std::string> subjects(char letter) const {
+    const Subject& subject = metric_->name.subject;
+    if (letter == 'A') return {arguments()};
+    const GroupSpec* own = view_.group_spec(subject.group);
+    if (letter == 'G' && own != nullptr) return {own->name};
+    std::vector<std::string> producers, topics, groups;
+    for (const ProducerSpec& producer : view_.scenario().producers)
+      for (const std::string& topic : producer.topics)
+        if ((subject.topic.empty() || subject.topic == topic) &&
+            (own != nullptr ? std::count(own->topics.begin(), own->topics.end(), topic) > 0
+                            : std::count(subject.producers.begin(), subject.producers.end(), producer.name) > 0 ||
+                                  subject.producers.empty())) {
+          producers.push_back(producer.name);
+          topics.push_back(topic);
+        }
+    for (const GroupSpec& group : view_.scenario().consumers)
+      if (std::find_first_of(topics.begin(), topics.end(), group.topics.begin(), group.topics.end()) != topics.end())
+        groups.push_back(group.name);
+    return letter == 'G' ? groups : producers;
+  }
+
+  const View& view_;
+  const Verdict& verdict_;
+  const Named<LagFigures>& lag_;
+  Instant traffic_end_;
+  bool repaired_ = false;  // the settle phase has ended a fault
+  std::vector<std::shared_ptr<const CompiledLine>> passed_;
+  std::map<std::string_view, std::vector<Checked>> checked_;  // by harm_of()
+
+  const CompiledLine* line_ = nullptr;
+  const Term* metric_ = nullptr;
+  ConditionParts parts_;
+  std::optional<RunWarning> found_;
+};
+
+}  // namespace
+
+void warn_of_hidden_harm(const View& view, const Verdict& verdict, const Named<LagFigures>& lag,
+                         std::vector<RunWarning>& warnings) {
+  HarmFinder{view, verdict, lag}.add_to(warnings);
+}
+
+}  // namespace kafkasim::sim

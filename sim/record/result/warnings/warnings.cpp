@@ -1,0 +1,169 @@
+#include "sim/record/result/warnings/warnings.hpp"
+
+#include <algorithm>
+#include <map>
+#include <set>
+
+#include "core/base/stable_order.hpp"
+#include "sim/record/result/coverage.hpp"
+#include "sim/record/result/warnings/entry_report.hpp"
+#include "sim/run/history/history.hpp"
+#include "sim/run/world/host.hpp"
+#include "sim/run/world/queue_state.hpp"
+#include "sim/run/world/timeline.hpp"
+#include "sim/run/world/view.hpp"
+#include "sim/scenario/model/client_verbs.hpp"
+#include "sim/scenario/model/process_verbs.hpp"
+
+namespace kafkasim::sim {
+namespace {
+
+RunWarning entry_warning(const Entry& entry, const EntryReport& report) {
+  return {entry.place, outcome_message(entry, report.outcome, report.reason), report.advice};
+}
+
+// The steps of a script that follow one that never ran share its warning.
+void warn_of_outcomes(const View& view, bool is_stopped, std::vector<RunWarning>& warnings) {
+  const std::vector<Entry>& entries = view.scenario().timeline;
+  for (std::size_t i = 0; i < entries.size(); ++i) {
+    const EntryReport report = entry_report(view, i);
+    const bool never_ran = report.outcome == EntryOutcome::never_ran;
+    if (!report.reason || (is_stopped && (never_ran || report.outcome == EntryOutcome::shortened))) continue;
+    warnings.push_back(entry_warning(entries[i], report));
+    if (view.outside() != nullptr && report.outcome == EntryOutcome::shortened)
+      warnings.back().advice = {};  // the applications end the traffic
+    const std::size_t first = i;
+    while (never_ran && i + 1 < entries.size() && entries[i + 1].when.kind == When::Kind::previous &&
+           view.timeline().entries[i + 1].runs == 0)
+      ++i;
+    if (i > first) warnings.back().advice = {"warning.rest-of-script", {{"count", i - first}}};
+  }
+}
+
+std::string without_instance(const std::string& name) { return name.substr(0, name.find('/')); }
+
+// Why the file lets a producer, or the sender of a queue, send nothing. It is empty if the file does not show that.
+template <class Spec>
+Message silence_of(const Scenario& scenario, const Spec& producer) {
+  const auto is_target_of = [&](auto has_verb) {
+    for (const Entry& entry : scenario.timeline)
+      for (const Target& target : entry.targets)
+        if (has_verb(entry) && (target.kind == TargetKind::client
+                                    ? target.name == producer.name || target.name == without_instance(producer.name)
+                                    : target.kind != TargetKind::broker))
+          return true;
+    return false;
+  };
+  if (producer.rate.kind == RateSpec::Kind::none &&
+      !is_target_of([](const Entry& entry) { return entry.is<verbs::Send, verbs::Rate>(); }))
+    return {"warning.no-rate"};
+  if (scenario.duration && !producer.manual_start && producer.start.low >= *scenario.duration &&
+      !is_target_of([](const Entry& entry) { return entry.get_if<verbs::ProcessStart>() != nullptr; }))
+    return {"warning.late-start"};
+  return {};
+}
+
+template <class Spec>
+void warn_of_producer(const Scenario& scenario, const Spec& producer, std::optional<std::int64_t> sent,
+                      std::vector<RunWarning>& warnings) {
+  if (!warnings.empty() && warnings.back().place == producer.place) return;  // another instance has the warning
+  const MessageArgument name{"producer", producer.name};
+  if (sent > 0) {
+    if (sent < producer.count)
+      warnings.push_back(
+          {producer.place, {"warning.producer.count", {name, {"sent", *sent}, {"count", *producer.count}}}});
+  } else if (const Message reason = silence_of(scenario, producer); reason || sent) {
+    warnings.push_back(
+        {producer.place,
+         {"warning.producer.silent", {name, {"reason", reason}}},
+         reason && producer.rate.kind == RateSpec::Kind::none ? Message{"warning.advice.rate"} : Message{}});
+  }
+}
+
+// Without a view, only the file decides. A producer inside a consumer sends only what that consumer passes on.
+void warn_of_producers(const Scenario& scenario, const View* view, std::vector<RunWarning>& warnings) {
+  for (const ProducerSpec& producer : scenario.producers) {
+    if (!producer.member.empty()) continue;
+    std::optional<std::int64_t> sent;
+    if (const Host* host = view == nullptr ? nullptr : view->find(producer.name))
+      if (const ProducerHistory* history = view->history().producer(host->index)) sent = history->counts.sent;
+    warn_of_producer(scenario, producer, sent, warnings);
+  }
+  for (std::size_t i = 0; i < scenario.senders.size(); ++i)
+    warn_of_producer(scenario, scenario.senders[i],
+                     view == nullptr ? std::nullopt : std::optional{view->queues().senders[i].sent}, warnings);
+}
+
+// A scenario without any producer is about the membership of its groups.
+void warn_of_unwritten_topics(const View& view, std::vector<RunWarning>& warnings) {
+  std::set<std::string> written;
+  for (const ProducerSpec& producer : view.scenario().producers)
+    written.insert(producer.topics.begin(), producer.topics.end());
+  if (written.empty() || view.outside() != nullptr) return;
+  for (const TopicSpec& topic : view.scenario().topics)
+    if (topic.preload) written.insert(topic.name);
+  for (const Entry& entry : view.scenario().timeline)
+    if (const auto* send = entry.get_if<verbs::SendRecords>(); send != nullptr && send->topic)
+      written.insert(*send->topic);
+  for (const GroupSpec& group : view.scenario().consumers)
+    if (!group.topics.empty() && view.history().group(group.name)->delivered == 0 &&
+        std::none_of(group.topics.begin(), group.topics.end(),
+                     [&](const auto& topic) { return written.contains(topic); }))
+      warnings.push_back(
+          {group.place, {"warning.group.no-producer", {{"group", group.name}, {"topics", group.topics}}}});
+}
+
+std::vector<RunWarning> in_file_order(std::vector<RunWarning> warnings) {
+  stable_order(warnings, [](const RunWarning& a, const RunWarning& b) { return a.place.line < b.place.line; });
+  return warnings;
+}
+
+}  // namespace
+
+std::string RunWarning::text() const { return problem.sentence() + (advice ? " " + advice.sentence() : ""); }
+
+std::string RunWarning::key() const {
+  return std::to_string(place.line) + ":" + std::to_string(place.column) + " " + std::string{problem.id()} +
+         (place.line == 0 ? problem.key() : "");
+}
+
+std::vector<RunWarning> run_warnings(const View& view, const Verdict& verdict, const Named<LagFigures>& lag) {
+  std::vector<RunWarning> warnings;
+  warn_of_producers(view.scenario(), &view, warnings);
+  warn_of_unwritten_topics(view, warnings);
+  warn_of_outcomes(view, false, warnings);
+  warn_of_forms(view.scenario(), warnings);
+  warn_of_hidden_harm(view, verdict, lag, warnings);
+  return in_file_order(std::move(warnings));
+}
+
+void add_warnings(const View& view, const Verdict& verdict, Result& result) {
+  if (!result.is_partial() && (!result.coverage || result.coverage->pauses.empty())) {
+    result.warnings = run_warnings(view, verdict, result.lag);
+    return;
+  }
+  if (!result.is_partial()) warn_of_producers(view.scenario(), nullptr, result.warnings);
+  warn_of_outcomes(view, result.is_partial(), result.warnings);
+  warn_of_forms(view.scenario(), result.warnings);
+}
+
+std::vector<RunWarning> predicted_warnings(const Scenario& scenario) {
+  std::vector<RunWarning> warnings;
+  warn_of_producers(scenario, nullptr, warnings);
+  std::map<std::string, Instant> earliest;  // by id
+  const Instant end = scenario.duration ? kStart + *scenario.duration : kNever;
+  for (const Entry& entry : scenario.timeline) {
+    const bool follows = entry.when.kind == When::Kind::after && earliest.contains(entry.when.id);
+    if (entry.when.kind != When::Kind::at && !follows) continue;
+    const Instant at = earliest[entry.id] = later(follows ? earliest.at(entry.when.id) : kStart, entry.when.at.low);
+    if (entry.lasts && later(at, entry.lasts->low) > end)
+      warnings.push_back(entry_warning(entry, cut_short(at, later(at, entry.lasts->low), end)));
+    else if (at == end && entry.verb().fault)
+      warnings.push_back(entry_warning(
+          entry, {EntryOutcome::shortened, {"warning.at-the-end", {{"end", end}}}, {"warning.advice.longer"}}));
+  }
+  warn_of_forms(scenario, warnings);
+  return in_file_order(std::move(warnings));
+}
+
+}  // namespace kafkasim::sim

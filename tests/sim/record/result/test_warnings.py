@@ -1,0 +1,224 @@
+"""The outcomes of timeline entries, and the warnings of a run in each command. The program must be on the PATH."""
+
+import json
+import re
+import subprocess
+from pathlib import Path
+
+import pytest
+
+DEFAULTS = {
+    "name": "test",
+    "start": "warm",
+    "duration": "30s",
+    "topics": "{ t: { assignment: [[1, 2, 3]] } }",
+    "producers": "{ p: { topic: t, rate: 10/s, config: { acks: 1 } } }",
+    "consumers": "{ g: { topics: [t] } }",
+}
+TWO_PARTITIONS = {"topics": "{ t: { assignment: [[1, 2, 3], [2, 3, 1]] } }",
+                  "producers": "{ p: { topic: t, rate: 10/s, partition: round_robin, config: { acks: 1 } } }"}
+ONE_REPLICA = {"topics": "{ t: { assignment: [[1]] } }"}
+IDLE_MEMBER = {"consumers": "{ g: { topics: [t], members: 2, static: true } }"}
+
+
+@pytest.fixture(autouse=True)
+def own_directory(tmp_path, monkeypatch):
+    monkeypatch.chdir(tmp_path)
+
+
+def write(timeline="", expect=(), **keys):
+    """Semicolons separate the entries of the timeline."""
+    text = "".join(f"{key}: {value}\n" for key, value in (DEFAULTS | keys).items())
+    if timeline:
+        text += "timeline:\n" + "".join(f"  - {{ {entry} }}\n" for entry in timeline.split(";"))
+    if expect:
+        text += f"expect: {json.dumps(expect)}\n"
+    Path("s.yaml").write_text(text)
+
+
+def kafkasim(command, *words, status=0):
+    done = subprocess.run(["kafkasim", command, "s.yaml", *words], capture_output=True, text=True, timeout=120)
+    assert done.returncode == status, done.stderr + done.stdout[:1000]
+    return done
+
+
+def run(*words, status=0):
+    return json.loads(kafkasim("run", "--json", *words, status=status).stdout)
+
+
+def ids(value):
+    """The message ids in a part of the result, without their first word."""
+    return re.findall(r'"id": "\w+\.([^"]+)"', json.dumps(value))
+
+
+# The timeline, the outcome of its last entry, the reason in the run's only warning, and other keys.
+OUTCOMES = [
+    ("at: 2s, crash: broker 1, for: 5s", "applied", None, {}),
+    ("at: 2s, crash: broker 1, for: 28s", "applied", None, {}),
+    ("at: 2s, crash: broker 1; at: 15s, start: all brokers", "applied", None, {}),
+    ("id: f, at: 2s, freeze: leader of t-0; at: 15s, thaw: f", "applied", None, {}),
+    ("every: 10s, freeze: broker 3, for: 1s", "applied", None, {}),
+    ("at: 2s, crash: g, for: 3s; at: 3s, slow: g, process: 5ms", "applied", None, {}),
+    ("at: 2s, drop: Produce request, count: 1, for: 1min", "applied", None, {}),
+    ("at: 2s, delete_group: g, gets: NON_EMPTY_GROUP", "applied", None, {}),
+    ("at: 2s, crash: broker 1, for: 5s; at: 3s, crash: broker 1, for: 9s", "applied", "already-down", {}),
+    ("at: 2s, freeze: broker 1, for: 2s; at: 3s, freeze: broker 1, for: 2s", "applied", "frozen", {}),
+    ("at: 2s, crash: broker 1; at: 3s, crash: [broker 1, broker 2]", "applied", "already-down", {}),
+    ("at: 2s, crash: leader of t-0; at: 15s, restart: leader of t-0", "applied", "other-machine", {}),
+    ("every: 5s until 10s, crash: broker 1", "applied", "idle-runs", {}),
+    ("at: 2s, crash: g/2", "applied", "no-partition", IDLE_MEMBER),
+    ("at: 2s, crash: [broker 3, followers of t-0]", "applied", "empty-target", ONE_REPLICA),
+    ("at: 2s, crash: leader of t-0; at: 15s, start: leader of t-0", "no_target", "empty-target", ONE_REPLICA),
+    ("at: 2s, freeze: followers of t-0, for: 3s", "no_target", "empty-target", ONE_REPLICA),
+    ("at: 2s, cut: broker 1, from: followers of t-0", "no_target", "empty-target", ONE_REPLICA),
+    ("at: 2s, degrade: broker 1, to: followers of t-0, latency: 1s", "no_target", "empty-target", ONE_REPLICA),
+    ("at: 2s, freeze: leader of t-0; at: 15s, thaw: leader of t-0", "no_effect", "not-frozen", {}),
+    ("at: 2s, crash: leader of t-0; at: 4s, crash: leader of t-0", "no_effect", "already-down", {}),
+    ("at: 2s, crash: controller; at: 9s, start: controller", "no_effect", "already-running",
+     {"cluster": "{ controllers: 3 }"}),
+    ("at: 2s, crash: broker 1; at: 4s, freeze: broker 1", "no_effect", "not-running", {}),
+    ("at: 2s, crash: broker 1; at: 4s, slow_disk: broker 1, by: 9x", "no_effect", "not-running", {}),
+    ("at: 2s, crash: broker 1; at: 4s, heal: all", "no_effect", "no-fault", {}),
+    ("at: 2s, cut: broker 1, from: leader of t-0", "no_effect", "no-link", {}),
+    ("at: 2s, hold: JoinGroup request, for: 5s", "no_effect", "no-message", {}),
+    ("at: 2s, slow: g/2, process: 1s, for: 5s", "no_effect", "no-record", IDLE_MEMBER),
+    ("at: 2s, pause: g/2", "no_effect", "nothing-assigned", IDLE_MEMBER),
+    ("at: 2s, resume: g", "no_effect", "not-paused", {}),
+    ("at: 2s, rate: p, to: 10/s", "applied", "same-value", {}),
+    ("at: 2s, crash: p, for: 2s; at: 3s, rate: p, to: 99/s", "no_effect", "not-running", {}),
+    ("at: 3s, rate: p, to: 99/s", "no_effect", "finished", {"producers": "{ p: { topic: t, rate: 9/s, count: 5 } }"}),
+    ("at: 3s, start: p", "no_effect", "starting", {"producers": "{ p: { topic: t, rate: 9/s, start: 9s } }"}),
+    ("at: 2s, seek: g/2, to: beginning", "no_effect", "no-partition", IDLE_MEMBER),
+    ("at: 2s, crash: broker 3, for: 3s; lose_data: broker 3, to: 9999", "no_effect", "no-data", {}),
+    ("at: 2s, fail_disk: broker 2, dir: t-0", "no_effect", "no-replica", ONE_REPLICA),
+    ("at: 2s, delete_group: g", "no_effect", "result", {}),
+    ("at: 24s, isolate: broker 1, for: 30s", "shortened", "cut-short", {}),
+    ("at: 24s, isolate: broker 1", "shortened", "repaired", {}),
+    ("at: 2s, freeze: g", "shortened", "repaired", {}),
+    ("at: 30s, crash: p", "shortened", "at-the-end", {}),
+    ("at: 4s, heal: all; at: 2s, isolate: broker 3, for: 9s", "shortened", "ended-early", {}),
+    ("at: 20s, restart: broker 1, down: 20s", "shortened", "unfinished", {}),
+    ("at: 2s, restart: all brokers, one_by_one: true, between: 20s", "shortened", "not-restarted", {}),
+    ("every: 7s until 60s, send: p, records: 1", "shortened", "repeats", {}),
+    ("at: 2s, crash: p; at: 3s, send: p, records: 1", "shortened", "unfinished", {}),
+    ("at: 3s, crash: p, for: 1s; at: 2s, freeze: p, for: 9s", "shortened", "interrupted", {}),
+    ("at: 3s, restart: p; at: 2s, rate: p, to: 20/s", "shortened", "interrupted", {}),
+    ("at: 3s, start: broker 2; at: 2s, crash: followers of t-0, for: 9s", "shortened", "interrupted", {}),
+    ("wait: 60s", "shortened", "unfinished", {}),
+    ("when: lag(g) > 1000, crash: broker 1", "never_ran", "never-met", {}),
+    ("when: lag(g) > 1000, crash: broker 1; wait: 1s; start: broker 1", "never_ran", "never-met", {}),
+]
+
+
+@pytest.mark.parametrize(("timeline", "outcome", "reason", "keys"), OUTCOMES)
+def test_an_entry_has_one_outcome(timeline, outcome, reason, keys):
+    write(timeline, **keys)
+    result = run()
+    assert result["timeline"][-1]["outcome"] == outcome
+    assert [reason in ids(warning) for warning in result["warnings"]] == ([True] if reason else [])
+    if outcome in ("no_target", "no_effect"):
+        assert reason in ids(result["story"])
+        write(timeline.rpartition(";")[0], **keys)
+        without = run()
+        assert (without["records"], without["delivery"]) == (result["records"], result["delivery"])
+
+
+def test_a_check_of_a_call_that_never_ran_fails():
+    write("wait: 60s; send: p, records: 1, gets: ok")
+    assert [(check["holds"], check["at_s"]) for check in run(status=1)["expectations"]] == [(False, None)]
+
+
+@pytest.mark.parametrize(("producer", "reason", "is_predicted"), [
+    ("topic: t", "no-rate", True),
+    ("topic: t, rate: 1/s, start: 40s", "late-start", True),
+    ("topic: t, rate: 1/s, start: manual", "producer.silent", False),
+    ("topic: t, rate: 1/s, count: 100", "producer.count", False),
+    ("topic: u, rate: 1/s", "group.no-producer", False),
+])
+def test_missing_records_get_a_warning(producer, reason, is_predicted):
+    write(producers=f"{{ p: {{ {producer} }} }}", topics="{ t: {}, u: {} }")
+    [warning] = run()["warnings"]
+    assert reason in ids(warning)
+    assert (warning["text"] in kafkasim("check").stderr) == is_predicted
+
+
+LOSS = "at: 8s, freeze: followers of t-0, for: 3s; id: f, at: 10s, crash: broker 1"
+FREEZE = "id: f, at: 10s, freeze: broker 1, for: 6s"
+SLOW = "at: 5s, slow: g, process: 200ms"
+TWO_DOWN = "at: 5s, crash: [broker 2, broker 3]"
+
+# The timeline, an expectation that passes, the suggested form, and other keys.
+HIDDEN_HARM = [
+    (LOSS, "lost(p) == 0 after f", "lost(p) == 0", {}),
+    (LOSS, "lost()<1 during f", "lost() <1", {}),
+    (FREEZE, "latency(p, max) < 100ms during f", "latency(p, max) < 100ms after f", TWO_PARTITIONS),
+    (FREEZE, "first_delivery(g, p99) < 1s from 5s to 15s", "first_delivery(g, p99) < 1s after 5s", {}),
+    (FREEZE, "latency(p, p50) < 100ms always", "latency(p, max) < 100ms", {}),
+    (FREEZE, "latency(p, p99) > 1s always", "latency(p, min) > 1s", {}),
+    (FREEZE, "gap(p) < 1s", "partition_gap(p) < 1s", TWO_PARTITIONS),
+    (TWO_DOWN, "count(isr(t)) >= 2 always", "count(isr(t-0)) >= 2 always", TWO_PARTITIONS),
+    (TWO_DOWN, "count(isr(t-0)) == 3", "count(isr(t-0)) == 3 at 30s", {}),
+    (TWO_DOWN + ", for: 12s", "count(isr(t-0)) >= 2", "count(isr(t-0)) >= 2 always", {}),
+    ("at: 5s, crash: broker 1", "failed() == 0", "partition_gap(p) < 1s", ONE_REPLICA),
+    ("at: 0s, acl: topic t, deny: write", "lost(p) == 0", "acked(p) > 0", {}),
+    (SLOW, "lag(g) < 100", "max(lag(g)) < 100", {}),
+    (SLOW, "lag(g) == 0", "lag(g) == 0 at 30s", {}),
+    (SLOW, "latency(p, p99) < 1s", "first_delivery(g, p99) < 1s", {}),
+    (SLOW, "out_of_order(g, key) == 0", "out_of_order(g, producer) == 0", TWO_PARTITIONS),
+    (SLOW, "reordered() == 0", "out_of_order(g, producer) == 0", TWO_PARTITIONS),
+    ("", "lost() == 0", "before_start(g) == 0", {"consumers": "{ g: { topics: [t], start: 9s } }"}),
+    ("at: 9s, crash: g, for: 1s", "duplicated() == 0", "processed_again(g) == 0", {}),
+    ("at: 5s, pause: g; at: 9s, seek: g, to: end; resume: g", "lost() == 0", "skipped(g) == 0", {}),
+]
+
+
+@pytest.mark.parametrize(("timeline", "line", "suggestion", "keys"), HIDDEN_HARM)
+def test_the_suggested_form_sees_the_harm(timeline, line, suggestion, keys):
+    write(timeline, [line], **keys)
+    assert [warning["suggestion"] for warning in run()["warnings"]] == [suggestion]
+    write(timeline, [suggestion], **keys)
+    assert run(status=1)["warnings"] == []
+
+
+@pytest.mark.parametrize(("timeline", "lines"), [
+    ("", ["lost() == 0", "duplicated() == 0", "reordered() == 0", "lag(g) == 0", "lag(g) < 100", "not offline(t-0)"]),
+    (LOSS, ["lost(p) == 0 after f", "lost(p) > 0"]),
+    ("", ["time_lag(g) < 1h", "lag(g, t-0) < 1000", "first_delivery(g, max) < 1s"]),
+    (LOSS, ["lost(p) == 0 before 5s"]),
+    (FREEZE, ["latency(p, max) < 100ms from 2s to 9s", "gap(p) < 7s always"]),
+    (SLOW, ["lag(g) == 0", "max(lag(g)) > 100"]),
+    (TWO_DOWN + ", for: 12s", ["count(isr(t-0)) == 3"]),
+])
+def test_an_expectation_that_hides_nothing_gets_no_warning(timeline, lines):
+    write(timeline, lines)
+    assert run()["warnings"] == []
+
+
+@pytest.mark.parametrize(("command", "stream"), [
+    ("run", "stdout"),
+    ("run --seeds 2", "stdout"),
+    ("run --focus", "stdout"),
+    ("run --quiet", "stderr"),
+    ("run --quiet --seeds 2", "stderr"),
+    ("check", "stderr"),
+    ("why", "stderr"),
+    ("report -o r.html", "stderr"),
+    ("sweep --seeds 2 --vary producers.p.rate=1/s,2/s -o out", "stderr"),
+])
+def test_each_form_of_output_has_the_warning_once(command, stream):
+    write("at: 29s, freeze: broker 3, for: 5s")
+    [warning] = run()["warnings"]
+    done = kafkasim(*command.split())
+    counts = {name: " ".join(getattr(done, name).split()).count(warning["text"]) for name in ("stdout", "stderr")}
+    assert counts == {"stdout": 0, "stderr": 0} | {stream: 1}
+
+
+def test_the_report_has_the_warning_and_a_picture_name_gets_one():
+    write("at: 2s, thaw: broker 1")
+    assert "plot" in kafkasim("run", "-o", "out.png").stderr
+    assert json.loads(Path("out.png/page.json").read_text())["warnings"] == [run()["warnings"][0]["text"]]
+
+
+def test_a_variant_that_replaces_the_expectations_gets_a_warning():
+    write(expect=["lost() == 9"], variants="{ a: { expect: [lost() == 0] } }")
+    assert "s.yaml:7:" in kafkasim("check").stderr
