@@ -72,6 +72,7 @@ struct ImportedTopic {
   std::vector<std::vector<int>> assignment;  // for each partition, the real node ids of its replicas
   ClusterReference cluster;
   std::string place;  // for messages; may be empty
+  bool may_have_more_partitions = false;  // only the logs of single members show `partitions`
 };
 
 struct ImportedAcl {

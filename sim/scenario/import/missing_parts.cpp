@@ -20,6 +20,14 @@ class PartCompleter {
 
   void complete() {
     std::erase_if(imported_.topics, [&](ImportedTopic& topic) { return !can_create(topic); });
+    for (ImportedTopic& topic : imported_.topics) {
+      if (!topic.may_have_more_partitions ||
+          parse_count(topic.partitions, 10'000) >= parse_count(value_in(plan_.config, "num.partitions"), 10'000))
+        continue;
+      topic.partitions = value_in(plan_.config, "num.partitions");
+      remark("The topic " + topic.name +
+             " gets the brokers' num.partitions instead, because a member logs only its own partitions.");
+    }
     add_missing();
   }
 

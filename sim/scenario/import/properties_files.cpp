@@ -113,8 +113,11 @@ bool read_clients(const Properties& properties, const std::string& source, const
                   ImportedConfig& imported) {
   const auto native =
       count_names(properties, [](const auto& it) { return is_librdkafka_setting(it) && !is_java_setting(it); });
-  const auto java =
-      count_names(properties, [](const auto& it) { return is_java_setting(it) && !is_librdkafka_setting(it); });
+  // The Python client of librdkafka also takes serializers.
+  const auto java = count_names(properties, [&](const auto& it) {
+    return is_java_setting(it) && !is_librdkafka_setting(it) &&
+           !(pasted::has(hints, "rdkafka") && it.ends_with("serializer"));
+  });
   const bool librdkafka = native > java || (java == 0 && hints.find("rdkafka") != std::string::npos);
   imported.remark("The clients of " + source + " are assumed to use " +
                   (librdkafka ? "librdkafka." : "the Java library."));

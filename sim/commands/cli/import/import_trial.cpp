@@ -25,7 +25,8 @@ void check_min_isr(const Scenario& scenario, ImportTrial& trial) {
   const auto check = [&](const std::string& topic, int replicas, const char* setting, int min_isr) {
     if (replicas < min_isr)
       add_trial_problem("Topic " + topic + " has " + with_count(replicas, "replica") + ", but " + setting + " is " +
-                            std::to_string(min_isr) + ". Each write with acks=all fails (NOT_ENOUGH_REPLICAS).",
+                            std::to_string(min_isr) +
+                            ". Each write to that topic with acks=all fails (NOT_ENOUGH_REPLICAS).",
                         trial);
   };
   for (const TopicSpec& topic : scenario.topics)

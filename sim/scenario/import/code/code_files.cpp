@@ -30,6 +30,9 @@ bool is_server_entry(const MapEntry& entry) {
 }
 
 bool configures_client(const ConfigMap& map) {
+  if (map.role == "producer" &&
+      std::any_of(map.entries.begin(), map.entries.end(), [](const MapEntry& entry) { return entry.key == "acks"; }))
+    return true;  // JavaScript needs no quotes for this key
   const auto others = map.role.empty() ? std::count_if(map.entries.begin(), map.entries.end(), is_server_entry) : 0;
   return map.role != "admin" && std::count_if(map.entries.begin(), map.entries.end(), is_client_entry) > others;
 }
@@ -41,6 +44,7 @@ std::vector<Property> properties_of(const ConfigMap& map, ImportedConfig& import
   for (const int line : map.unknown_merges) warn(line, "the settings that this line adds are not known");
   std::vector<Property> properties;
   for (const MapEntry& entry : map.entries) {
+    if (entry.key.ends_with("_cb")) continue;  // a callback
     // Messages show the keys, and any other key may be a secret.
     if (!is_client_setting(entry.key) &&
         !(pasted::has(entry.key, ".") && pasted::consists_of(entry.key, pasted::kSettingLetters))) {

@@ -1,6 +1,7 @@
 #include "sim/scenario/import/code/config_maps.hpp"
 
 #include <map>
+#include <set>
 
 #include "sim/scenario/import/compose/text.hpp"
 #include "sim/scenario/import/pasted/cursor.hpp"
@@ -64,12 +65,30 @@ class MapFinder {
   }
 
   std::size_t map_at_brace() {
-    if (at(-2).text == "update" && at(-3).is(".")) return map_of(at(-4).text);
+    if (at(-2).text == "update" && at(-3).is(".")) return changed_map(-4);
     // node-rdkafka takes the topic-level settings as a second argument. Python and Go nest them.
     if (brackets_.back().is_call && at(-1).is(",") && at(-2).is("}")) return closed_map_;
     if (brackets_.back().is_call && at(-1).is(",") && variables_.contains(at(-2).text)) return map_of(at(-2).text);
     if (at(at(-1).is(":") ? -2 : -5).text == "default.topic.config") return brackets_.back().map;
+    if (at(-1).is("|")) return copy_of(-2);
     return add_map(variable_, at(-1).is(":") ? role_in(at(-2).text) : role_);
+  }
+
+  std::size_t copy_of(int variable) {
+    const std::size_t map = add_map("", role_);
+    merge(variable, map);
+    if (!variable_.empty()) variables_[variable_] = map;
+    return map;
+  }
+
+  // A client has the settings that its map had when it was created. Later changes go to a copy.
+  std::size_t changed_map(int variable) {
+    const std::size_t known = map_of(at(variable).text);
+    if (!constructed_.contains(known) || maps_[known].entries.size() > kMostMergedEntries) return known;
+    const std::size_t map = add_map(at(variable).text, "");
+    maps_[map].entries = maps_[known].entries;
+    maps_[map].is_merged = true;  // it is no client unless a constructor takes it
+    return map;
   }
 
   void read_word() {
@@ -78,10 +97,13 @@ class MapFinder {
     // The last word of `conf: dict =` is a type.
     if (is_assigned) variable_ = at(-1).is(":") && at(-1).line == at(0).line ? at(-2).text : word;
     if (at(1).is("[") && at(2).type == Type::string && at(3).is("]") && at(4).is("=") && !at(5).is("="))
-      add_entry(map_of(word), 2, 5);
-    if (at(1).is(".") && at(2).text == "SetKey" && at(5).is(",")) add_entry(map_of(word), 4, 6);
-    if (at(1).is(".") && at(2).text == "update" && at(4).type == Type::word) merge(4, map_of(word));
-    if (at(-1).is("*.") && at(-2).is("*.") && !brackets_.back().is_call) merge(0, brackets_.back().map);
+      add_entry(changed_map(0), 2, 5);
+    if (at(1).is(".") && at(2).text == "SetKey" && at(5).is(",")) add_entry(changed_map(0), 4, 6);
+    if (at(1).is(".") && at(2).text == "update" && at(4).type == Type::word) merge(4, changed_map(0));
+    if (at(1).is(".") && at(2).text == "copy" && variables_.contains(word)) copy_of(0);
+    if (word == "createWriteStream" || word == "createReadStream") read_constructor_arguments();
+    if (at(-1).is("*.") && at(-2).is("*.") && !brackets_.back().is_call)
+      merge(word == "self" || word == "this" ? 2 : 0, brackets_.back().map);
     if (const std::string role = role_in(word); !role.empty()) {
       role_ = role;
       if (at(1).is("(")) read_constructor_arguments();
@@ -92,13 +114,14 @@ class MapFinder {
     int first = 2;
     while (at(first).is("&*")) ++first;
     if (at(first + 1).is(".")) first += 2;  // self.conf
-    if (!variables_.contains(at(first).text)) return;
+    if (!variables_.contains(at(first).text) || at(first + 1).is("|")) return;
     std::size_t map = map_of(at(first).text);
     if (!maps_[map].role.empty() && maps_[map].role != role_) {  // several kinds of client share the map
       map = add_map("", role_);
       merge(first, map);
     }
     maps_[map].role = role_;
+    constructed_.insert(map);
     if (!at(first + 1).is(",") || !variables_.contains(at(first + 2).text)) return;
     merge(first + 2, map);
     maps_[map_of(at(first + 2).text)].role.clear();
@@ -107,7 +130,8 @@ class MapFinder {
   void merge(int variable, std::size_t target) {
     const std::size_t source = map_of(at(variable).text);
     const std::vector<MapEntry> entries = maps_[source].entries;
-    if (source == target || entries.empty() || entries.size() > kMostMergedEntries || at(variable + 1).is(".[("))
+    const bool is_expression = at(variable + 1).is(".[(") && at(variable + 2).text != "copy";
+    if (source == target || entries.empty() || entries.size() > kMostMergedEntries || is_expression)
       return maps_[target].unknown_merges.push_back(at(variable).line);
     maps_[source].is_merged = true;
     maps_[target].entries.insert(maps_[target].entries.end(), entries.begin(), entries.end());
@@ -143,6 +167,7 @@ class MapFinder {
   std::vector<ConfigMap> maps_{ConfigMap{}};  // the first one has the entries outside all braces
   std::vector<Bracket> brackets_ = {Bracket{0, false}};
   std::map<std::string, std::size_t, std::less<>> variables_;
+  std::set<std::size_t> constructed_;  // the maps that a constructor has taken
   std::size_t closed_map_ = 0;
   std::string variable_, role_;  // that the current statement has named
 };

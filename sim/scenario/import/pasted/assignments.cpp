@@ -1,4 +1,6 @@
 // Reads the partitions that Java consumers, Spring's listener containers, librdkafka and kcat log in a rebalance.
+#include <algorithm>
+
 #include "sim/scenario/import/cluster_plan.hpp"
 #include "sim/scenario/import/pasted/pasted_text.hpp"
 
@@ -76,8 +78,9 @@ bool read_partitions(std::string_view text, Statement& statement) {
     for (std::string_view rest = text; has(rest, label); rest = after(rest, label), ++lists)
       read_partition_list(after(rest, label), statement);
     has_list = has_list || lists > 0;
-    if (label == kMemberAssignment && has(text, "Finished assignment"))
-      statement.fields["members"] = std::to_string(lists);
+    if (label != kMemberAssignment || !has(text, "Finished assignment")) continue;
+    statement.fields["members"] = std::to_string(lists);
+    if (!has(text, ")}")) statement.problem = "the assignment is incomplete; check the members and the partition count";
   }
   return has_list && (!statement.value.empty() || statement.problem.empty());
 }
@@ -93,6 +96,9 @@ std::optional<Statement> logged_assignment(std::string_view text) {
   if (!read_partitions(text, statement) && !is_heading) return std::nullopt;
   statement.name = logged_group(text);
   statement.fields["client"] = value_after(text, "clientId=", ",]");
+  // Spring names the thread of each consumer, as in "[ntainer#0-1-C-1]".
+  if (const std::string_view thread = before(text, "-C-1]"); thread != text)
+    statement.fields["client"] = thread.substr(thread.rfind('[') + 1);
   if (has_any(text, "[thrd:|% Group ")) statement.fields["library"] = "rdkafka";
   if (is_heading || has(text, "COOPERATIVE"))
     statement.fields["assignor"] = has_any(text, "local epoch|MembershipManager") ? "uniform" : "cooperative-sticky";
@@ -104,11 +110,18 @@ void collect_assignment(const Statement& statement, const std::string& group_nam
   Group unknown;
   Group& group = group_name.empty() || group_name == "null" ? unknown : found.groups[group_name];
   const auto field = [&](const char* name) { return value_in(statement.fields, name); };
-  note_assignment(statement.value, group, found);
+  const bool is_of_whole_group = !field("members").empty();
+  Text of_member;
+  note_assignment(statement.value, group, is_of_whole_group ? found : of_member);
+  for (const auto& [name, topic] : of_member.topics) {
+    int& known = found.topics[name].partitions_of_members;
+    known = std::max(known, topic.partitions_seen);
+  }
+  if (is_of_whole_group) group.logged_clients.clear();
   if (!field("client").empty()) group.logged_clients.insert(origin + " " + field("client"));
   if (!field("library").empty()) group.client_ids.insert(field("library"));
   if (!field("assignor").empty()) group.likely_assignor = field("assignor");
-  if (!field("members").empty()) group.assigned_members = id_in(field("members"));
+  if (is_of_whole_group) group.assigned_members = id_in(field("members"));
 }
 
 }  // namespace kafkasim::sim::pasted

@@ -123,7 +123,8 @@ class ClientImport {
   // Returns 0 if the text shows no more than `client` has. Only the tools and the group's leader know all members.
   int count_members(const ImportedClient& client, const Group& group) {
     if (const int listed = std::max(group.member_count, static_cast<int>(group.members.size()))) return listed;
-    if (group.assigned_members > 0) return group.assigned_members;
+    if (group.assigned_members > 0)
+      return std::max(group.assigned_members, static_cast<int>(group.logged_clients.size()));
     if (std::ssize(group.logged_clients) <= client.instances) return 0;
     imported_.remark(kConcurrentClients);
     return static_cast<int>(group.logged_clients.size());

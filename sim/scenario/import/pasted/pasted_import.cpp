@@ -159,9 +159,11 @@ class ClusterImport {
     ImportedTopic& topic = topic_named(name);
     apply(Section::topic, found.config, topic.config);
     if (!found.partitions.empty()) topic.partitions = found.partitions;
-    const int seen =
+    const int listed =
         std::max(found.partitions_seen, found.assignment.empty() ? 0 : found.assignment.rbegin()->first + 1);
+    const int seen = std::max(listed, found.partitions_of_members);
     if (found.partitions.empty() && seen > std::max(id_in(topic.partitions), 0)) {
+      topic.may_have_more_partitions = listed == 0 && topic.partitions.empty();
       topic.partitions = std::to_string(seen);
       imported_.remark("A topic without a partition count is assumed to end with the last listed partition.");
     }

@@ -22,7 +22,8 @@ struct Topic {
   std::string partitions, replicas;  // empty if no line states them
   std::map<int, std::vector<int>> assignment;
   Config config;
-  int partitions_seen = 0;  // in the tables and logs of groups
+  int partitions_seen = 0;        // in the assignments of whole groups
+  int partitions_of_members = 0;  // in the logs of single members, which can lack the last partitions
   bool has_shrunk_isr = false;
   bool has_observers = false;  // of Confluent Platform; they are not in `assignment`
 };
@@ -37,7 +38,7 @@ struct Group {
   int member_count = 0;                  // of --state
   int table = 0;                         // the table that `members` comes from
   std::string assignor;                  // its short name, such as "range"
-  std::set<std::string> logged_clients;  // those that have logged an assignment
+  std::set<std::string> logged_clients;  // those that have logged an assignment since the leader's last one
   int assigned_members = 0;              // in the last assignment that the group's leader has logged
   std::string likely_assignor;           // the usual one for the rebalance protocol in the log
   bool has_offsets = false, has_lag = false, is_static = false;

@@ -34,6 +34,12 @@ LOGS = {
     "group leader": (
         JAVA + "Finished assignment for group at generation 2: "
         "{c-1-a=Assignment(partitions=[t-0]), c-1-b=Assignment(partitions=[t-2, t-3], userDataSize=4)}", TWO, set()),
+    "member after the leader's line": (
+        f"{JAVA}Finished assignment: {{a=Assignment(partitions=[t-3])}}\n{ADDED.replace('c-1', 'c-2')}t-3", TWO, set()),
+    "shortened leader's line": (JAVA + "Finished assignment: {a=Assignment(partitions=[t-3]), b=As", FOUR, {1}),
+    "member with few partitions": (fenced("num.partitions=4", ADDED + "t-1"), FOUR, set()),
+    "Spring's threads": (
+        "".join(f"INFO 1 --- [r#0-{n}-C-1] Container : g: partitions assigned: [t-{n}]\n" for n in (0, 3)), TWO, set()),
     "cooperative": (f"{JAVA}Updating assignment with{CHANGES}", FOUR | {"consumers/g/config": COOPERATIVE}, set()),
     "consumer protocol": (
         f"{JAVA}Reconciling assignment with local epoch 1\n\tMember:   Ab_1{CHANGES}",
@@ -44,7 +50,7 @@ LOGS = {
         f'{NATIVE}Group "g": new assignment of 2 partition(s)\n{NATIVE}List with 2 partition(s):\n'
         f"{NATIVE} t [0] offset STORED\n{NATIVE} t [3] offset STORED", FOUR | LIBRDKAFKA, set()),
     "kcat's group": ("% Group g rebalanced (memberid rdkafka-a): assigned: t [0], t [3]", FOUR | LIBRDKAFKA, set()),
-    "log beside a file": (fenced(STRIMZI, ADDED + "t-3"), FOUR | FOUR_BROKERS, set()),
+    "log beside a file": (fenced(STRIMZI, ADDED + "t-8"), {"topics/t/partitions": 9} | FOUR_BROKERS, set()),
 }
 
 
@@ -102,7 +108,18 @@ ONE_CLIENT = LIBRDKAFKA | {"consumers/g/config": TIMEOUT}
 TWO_CLIENTS = LIBRDKAFKA | {
     "consumers/g/config": TIMEOUT | {"auto.offset.reset": "earliest", "enable.auto.commit": False},
     "producers": {"producer": {"topic": "events", "rate": "100/s", "client": "librdkafka", "config": {"acks": 1}}}}
+BASE = "base = {'session.timeout.ms': 20000}\n"
+ONE_PRODUCER = {"producers": TWO_CLIENTS["producers"]}
 CODE = {
+    "copy": (BASE + "c = base.copy()\nc['group.id'] = 'g'\nConsumer(c)", ONE_CLIENT, set()),
+    "union": (BASE + "Consumer(base | {'group.id': 'g'})", ONE_CLIENT, set()),
+    "attribute": (f"self.{BASE}Consumer({{**self.base, 'group.id': 'g'}})", ONE_CLIENT, set()),
+    "serializer": ("SerializingProducer({'acks': 1, 'key.serializer': s})", ONE_PRODUCER, set()),
+    "change after a constructor": (
+        "c = {'bootstrap.servers': 'a'}\nProducer(c)\nc['group.id'] = 'g'\nConsumer(c)",
+        LIBRDKAFKA | {"producers/producer/client": "librdkafka"}, set()),
+    "stream": ("a = {'metadata.broker.list': 'a'};\nb = {acks: 1};\nKafka.Producer.createWriteStream(a, b);",
+               ONE_PRODUCER, set()),
     "Python": (PYTHON, TWO_CLIENTS, set()),
     "Go": (GO, TWO_CLIENTS, set()),
     "JavaScript": (JAVASCRIPT, TWO_CLIENTS, set()),
