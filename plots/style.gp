@@ -34,5 +34,4 @@ colour(i) = palette[int(i)]
 set border 3 lw 1.5 lc rgb '#444444'
 set tics nomirror out scale 0.6 textcolor rgb '#222222'
 set style fill solid 1.0 noborder
-set key noautotitle  # an SVG file would otherwise have each plot command as a title
 unset key

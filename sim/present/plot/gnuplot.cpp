@@ -52,6 +52,17 @@ std::string without_markup(std::string text) {
   return text;
 }
 
+// gnuplot titles each line of an SVG file with its plot command, which a browser shows as a tooltip.
+std::string without_titles(std::string_view svg) {
+  constexpr std::string_view kOpen = "<title>", kClose = "</title>";
+  std::string kept;
+  for (std::size_t end = svg.find(kClose); end != std::string_view::npos; end = svg.find(kClose)) {
+    kept += svg.substr(0, svg.substr(0, end).rfind(kOpen));
+    svg.remove_prefix(end + kClose.size());
+  }
+  return kept.append(svg);
+}
+
 bool is_complete_image(const fs::path& image, const std::string& format) {
   std::error_code error;
   if (!fs::is_regular_file(image, error)) return false;
@@ -79,6 +90,7 @@ void draw(const Plot& plot, const std::string& format, const Glyphs& glyphs, con
   if (status == kNotFound) throw OutputError{"gnuplot is not installed, or not on the PATH"};
   const std::string file_name = plot.name + "." + format;
   if (status != 0 || !is_complete_image(work / "picture", format)) throw_plot_error(file_name, work);
+  if (format == "svg") write_file(work / "picture", without_titles(read_file(work / "picture")));
   fs::rename(work / "picture", file);
 }
 

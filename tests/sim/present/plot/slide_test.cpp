@@ -273,6 +273,7 @@ TEST_CASE("plot -o writes the format of the extension, and keeps the old picture
     REQUIRE(drawn.code == 0);
     CHECK(read_file(crash().folder.path(name)).starts_with(start));
   }
+  CHECK(read_file(crash().folder.path("a.svg")).find("<title>") == std::string::npos);
 }
 
 TEST_CASE("report accepts a scenario", "[plot][soak]") {
