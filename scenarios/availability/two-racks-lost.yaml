@@ -32,7 +32,7 @@ expect:
   - unread(g) == 0
   - under_replicated() == 0
   - gap(p) between 6.9s and 11s before second
-  - acked(p) > 0 from second.end to first.end
+  - acked(p) >= 1 from second.end to first.end
 plots: [latency, waiting]
 ask:
   - question: >-

@@ -28,7 +28,7 @@ variants:
 expect:
   - kafka-0-10: [lost(checkout) > 200, diverged(orders) > 0]
   - kafka-0-11: [lost(checkout) == 0, unavailable(orders-0) > 15s]
-  - min-isr-2: [lost(checkout) == 0, "errors(checkout, NOT_ENOUGH_REPLICAS) > 0"]
+  - min-isr-2: [lost(checkout) == 0, failed(checkout) > 0, "errors(checkout, NOT_ENOUGH_REPLICAS) > 0"]
 plots: [latency, lost]
 ask:
   - question: >-

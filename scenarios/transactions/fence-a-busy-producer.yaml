@@ -26,6 +26,7 @@ variants:
 expect:
   - version-1: elapsed(fence, client_state(p) == FATAL_ERROR) < 2s
   - version-1: transaction_epoch(p) == 2
+  - version-1: exceptions(p) > 0
   - version-2: exceptions(p, InvalidProducerEpochException) > 0
   - skipped(careful) == 0
   - aborted_reads(careful) == 0

@@ -26,6 +26,7 @@ expect:
   - one-id: exceptions(second, TimeoutException) == 1  # initTransactions(), after max.block.ms
   - one-id: failed(first) > 100
   - one-id-version-1: client_state(first) == FATAL_ERROR
+  - one-id-version-1: exceptions(first) > 0
   - one-id-version-1: last(acked(first)) between 18s and 22s
   - one-id-version-1: acked(second) > 7900
   - an-id-each: exceptions() == 0

@@ -30,7 +30,8 @@ std::string key(const std::string& file, const Scenario& scenario) {
 }
 
 // It covers every figure of the result, also the peaks and percentiles, but no explanation and no program version.
-std::string document_hash(const Result& result) {
+std::string document_hash(Result result) {
+  result.warnings.clear();
   const std::string document = result_document({result});
   Fingerprint hash;
   hash.absorb(std::string_view{document}.substr(document.find("\"fingerprint\"")));

@@ -11,6 +11,7 @@
 #include "sim/commands/state/described_group.hpp"
 #include "sim/common/text/number_format.hpp"
 #include "sim/present/terminal/record_boxes.hpp"
+#include "sim/present/terminal/warnings_text.hpp"
 #include "sim/run/simulation/focus_limits.hpp"
 #include "sim/run/simulation/simulation.hpp"
 #include "sim/run/world/observers.hpp"
@@ -54,7 +55,9 @@ int describe_group(const WhyOptions& options, const ScenarioPtr& scenario, Insta
 // The analysis needs the whole run. If that run stops at a limit, the state is still shown, without findings.
 std::vector<Finding> findings_at(const ScenarioPtr& scenario, Instant at, const Terminal& terminal) {
   try {
-    std::vector<Finding> findings = run_recorded(scenario, RunWatch{})->findings;
+    Result result = *run_recorded(scenario, RunWatch{});
+    terminal.err << warning_lines(shown_warnings({&result, 1}));
+    std::vector<Finding> findings = std::move(result.findings);
     std::erase_if(findings,
                   [at](const Finding& finding) { return finding.weight <= 0 || at < finding.from || at > finding.to; });
     // A percentile describes the whole run. It says little about a time at which something else happens.

@@ -20,6 +20,7 @@ std::span<const Template> outside_templates() {
       {"serve.runs-again", "the process of {host} runs again"},
       {"serve.failed", "{entry} has failed: {result}"},
       {"serve.result", "the result of {entry} is {result}"},
+      {"serve.no-effect", "{entry} (no effect)"},
       {"serve.no-target", "no machine matches the target"},
       {"serve.applied", "{entry}, at {at}[; the result is {result}]"},
       {"serve.fenced", "the controller fences broker {broker}"},

@@ -45,7 +45,7 @@ std::string fault_row(const View& view, std::size_t index, const FaultSeries::Ap
   if (entry.verb().admin_request && entry.when.kind != When::Kind::every && !got.empty() && got != "ok")
     label = {label.full + " (" + got + ")", label.brief + " (fails)"};
   else if (changed_nothing(view, index))
-    label = {label.full + " (no effect)", label.brief + " (no effect)"};
+    label = {verb_name(entry) + " has no effect", "no effect"};
   return csv_field(entry.id) + "," + verb_name(entry) + "," + csv_field(names) + "," + fault_time(application.start) +
          "," + fault_time(application.end) + "," + (entry.verb().fault ? "1" : "0") + "," + csv_field(label.full) +
          "," + csv_field(label.brief);

@@ -162,14 +162,25 @@ std::string folder_of(const std::string& path) {
   return slash == std::string::npos ? std::string{} : path.substr(0, slash);
 }
 
+/// Warns about the conditions that a variant's own `expect` leaves unchecked.
+void warn_of_unchecked(Diagnostics& diagnostics, const Node& root, const Field& variant, const Field& setting) {
+  if (root.find("expect") != nullptr && (setting.value.is_text() || !setting.value.items.empty()))
+    diagnostics.warning(setting.place, "this replaces the top-level 'expect', which is not checked for the variant " +
+                                           in_quotes(variant.key) + "; to check both, add the item '" + variant.key +
+                                           ": [CONDITIONS]' to the top-level list instead");
+  const auto check_keys = [&](const Node& item) {
+    for (const Field& field : item.fields)
+      if (field.key != "any" && field.key != variant.key)
+        diagnostics.warning(field.place, in_quotes(field.key) + " is not checked; write a list of conditions");
+  };
+  check_keys(setting.value);
+  for (const Node& item : setting.value.items) check_keys(item);
+}
+
 /// Lays one variant's paths over the tree.
 void apply_variant(Diagnostics& diagnostics, Node& root, const Field& variant) {
   for (const Field& setting : variant.value.fields) {
-    if (setting.key == "expect" && root.find("expect") != nullptr && !setting.value.items.empty())
-      diagnostics.warning(setting.place,
-                          "this list replaces the top-level 'expect', which is not checked for the variant " +
-                              in_quotes(variant.key) + "; to check both, add the item '" + variant.key +
-                              ": [CONDITIONS]' to the top-level list instead");
+    if (setting.key == "expect") warn_of_unchecked(diagnostics, root, variant, setting);
     // A saved scenario has no values for the settings that are not modelled.
     if (setting.value.kind == Node::Kind::nothing && !is_unmodelled_key(setting.key))
       diagnostics.error(setting.place, "'" + setting.key + "' has no value");

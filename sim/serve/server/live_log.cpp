@@ -18,7 +18,11 @@ Message LiveLog::entry_message(const World& world, std::size_t entry) {
   if (written.verb().name != "partition")  // one list would not show its sides
     for (const HostIndex host : state.hosts) hosts.push_back(world.hosts[host].name);
   if (state.hosts.empty() && !written.targets.empty()) hosts.push_back(say("serve.no-target"));
-  return {"serve.entry", {{"verb", written.verb().name}, {"hosts", hosts}}};
+  const Message message{"serve.entry", {{"verb", written.verb().name}, {"hosts", hosts}}};
+  // Other entries can still get an effect later.
+  const bool is_idle = state.idle_runs > 0 && !written.verb().undoable && !state.miss.activity &&
+                       state.miss.obstacle != EntryObstacle::no_target && state.idle_runs == state.runs;
+  return is_idle ? Message{"serve.no-effect", {{"entry", message}}} : message;
 }
 
 void LiveLog::follow_timeline(const World& world) {

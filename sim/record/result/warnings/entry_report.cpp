@@ -188,7 +188,7 @@ class EntryJudge {
         return {"warning.idle-runs",
                 {{"count", state_.idle_runs}, {"runs", state_.runs}, {"at", miss.at}, {"reason", reason}}};
       if (miss.hosts.empty() || miss.hosts.size() == state_.hosts.size() ||
-          state_.hosts.size() <= entry_.targets.size())
+          (state_.hosts.size() <= entry_.targets.size() && miss.obstacle != EntryObstacle::no_partition))
         return {"warning.at", {{"at", miss.at}, {"reason", reason}}};
     }
     if (const std::optional<std::size_t> fault = fault_with_same_target())

@@ -121,6 +121,18 @@ void warn_of_lines(const Scenario& scenario, const std::vector<ExpectLine>& line
   }
 }
 
+// `always` in an entry reads like "from then on", but it covers the time before the entry.
+void warn_of_early_check(const Scenario& scenario, const Entry& entry, const ExpectLine& line,
+                         std::vector<RunWarning>& warnings) {
+  if (!line.any.empty() || entry.when.kind == When::Kind::every ||
+      (entry.when.kind == When::Kind::previous && !scenario.duration) ||
+      (entry.when.kind == When::Kind::at && entry.when.at.low == scenario.duration))
+    return;
+  const std::string scope = parts_of_condition(line.text).scope;
+  if (scope == " always" || scope == " never")
+    warnings.push_back({line.place, {"warning.form.until-entry", {{"text", line.text}}}, {"warning.advice.top-level"}});
+}
+
 }  // namespace
 
 ConditionParts parts_of_condition(const std::string& text) {
@@ -151,7 +163,10 @@ void warn_of_forms(const Scenario& scenario, std::vector<RunWarning>& warnings) 
       warn_of_form(scenario, entry.when.condition, entry.when.condition_place, warnings);
     if (const WrittenCondition* awaited = entry.action().awaited_condition())
       warn_of_form(scenario, awaited->text, awaited->place, warnings);
-    if (const auto* expect = entry.get_if<verbs::Expect>()) warn_of_lines(scenario, expect->lines, warnings);
+    const auto* expect = entry.get_if<verbs::Expect>();
+    if (expect == nullptr) continue;
+    warn_of_lines(scenario, expect->lines, warnings);
+    for (const ExpectLine& line : expect->lines) warn_of_early_check(scenario, entry, line, warnings);
   }
   warn_of_lines(scenario, scenario.expect, warnings);
 }

@@ -30,7 +30,7 @@ struct RelatedMetric {
 constexpr RelatedMetric kRelatedMetrics[] = {
     {"lost", "skipped(G)", "warning.only.log"},
     {"lost", "never_processed(G)", "warning.only.log"},
-    {"lost", "lost_unacked(A)", "warning.only.acknowledged", " <= failed()"},
+    {"lost", "lost_unacked(A)", "warning.only.acknowledged"},
     {"lost", "before_start(G)", "warning.only.log"},
     {"duplicated", "processed_again(G)", "warning.only.log"},
     {"reordered", "out_of_key_order(G)", "warning.only.partition-log"},
@@ -59,6 +59,9 @@ constexpr std::string_view kSameHarm[] = {
     " out_of_key_order out_of_order processed_out_of_order split_keys ",
     " offline dead unavailable gap partition_gap ",
 };
+
+// A high value of these is no harm.
+constexpr std::string_view kProgressMetrics = " throughput acked delivered processed ";
 
 bool is_listed(std::string_view list, std::string_view metric) {
   return list.find(" " + std::string{metric} + " ") != std::string_view::npos;
@@ -93,6 +96,11 @@ bool is_upper_bound(const CompiledLine& line) {
           test.right.value.number == 0);
 }
 
+// `before` is left out, because it selects the healthy part of a run on purpose.
+bool is_range(ScopeKind scope) {
+  return scope == ScopeKind::after || scope == ScopeKind::during || scope == ScopeKind::from_to;
+}
+
 // A time as a condition writes it, rounded up.
 std::string time_literal(Instant at) {
   const Duration time = at - kStart;
@@ -110,10 +118,11 @@ class HarmFinder {
       if (metric == nullptr) continue;
       const Outcome outcome = evaluate_line(*line, view, &verdict);
       if (outcome.holds) passed_.push_back(line);
-      const bool expects_harm = !is_upper_bound(*line) && !is_cluster_state(*metric->name.name);
+      const bool expects_harm = !is_upper_bound(*line) && !is_cluster_state(*metric->name.name) &&
+                                !is_listed(kProgressMetrics, metric->name.name->name);
       checked_[harm_of(metric->name.name->name)].push_back(
-          {client_of(*metric), !outcome.holds || expects_harm || line->scope.kind == ScopeKind::ever,
-           outcome.measured});
+          {client_of(*metric), !outcome.holds || expects_harm || line->scope.kind == ScopeKind::ever, outcome.measured,
+           is_range(line->scope.kind) && metric->name.name->measure == Measure::statistic});
     }
   }
 
@@ -134,13 +143,15 @@ class HarmFinder {
     std::string client;
     bool shows_harm = false;
     Value value;
+    bool is_of_range = false;  // a statistic of a part of the run
   };
 
   void apply_rules() {
     const ScopeKind scope = line_->scope.kind;
     if (is_cluster_state(*metric_->name.name) && scope == ScopeKind::plain) return check_cluster_state();
+    if (is_one_of(kProgressMetrics) && metric_ == &line_->test.left && !is_upper_bound(*line_)) return check_progress();
     if (metric_ != &line_->test.left || !is_upper_bound(*line_) || line_->test.negated) return;
-    if (scope == ScopeKind::after || scope == ScopeKind::during || scope == ScopeKind::from_to) return check_range();
+    if (is_range(scope) || scope == ScopeKind::before) return check_range();
     if (scope != ScopeKind::plain && scope != ScopeKind::always && scope != ScopeKind::never) return;
     if (scope == ScopeKind::plain) check_lag();
     check_records_exist();
@@ -162,17 +173,59 @@ class HarmFinder {
       try_form(line_->text + " always", {"warning.only.at-the-end"});
   }
 
+  void check_progress() {
+    const Term& right = line_->test.right;
+    if (is_range(line_->scope.kind) && (is_one_of(" throughput ") || right.value == Value::integer(0))) check_average();
+    if (line_->scope.kind == ScopeKind::plain && is_one_of(" delivered processed ") &&
+        right.kind == Expression::Kind::name && is_listed(" sent acked ", right.name.name->name))
+      check_final_backlog();
+  }
+
+  // The line says that a group catches up. That is doubtful if it has the records of more than a second left.
+  void check_final_backlog() {
+    const Subject& subject = metric_->name.subject;
+    if (view_.group_spec(subject.group) == nullptr || !subject.topic.empty() || !view_.scenario().duration ||
+        view_.now() == traffic_end_)
+      return;
+    const std::int64_t backlog =
+        view_.timeline().backlogs.at(static_cast<std::size_t>(view_.group(subject.group).value()));
+    const std::int64_t per_second =
+        view_.history().group(subject.group)->delivered / std::max<std::int64_t>(1, (traffic_end_ - kStart) / 1s);
+    if (backlog > per_second + 1)
+      propose((is_one_of(kProgressMetrics) ? "backlog(" + subject.group + ") <= " + std::to_string(per_second + 1)
+                                           : line_->text) +
+                  " at " + time_literal(traffic_end_),
+              {"warning.only.after-backlog", {{"count", backlog}}});
+  }
+
+  // A state must hold throughout a range, but a rate or a count need not. This looks for a second without any record.
+  void check_average() {
+    const RunInterval range = TimeScopes{view_}.interval_of(*line_);
+    const auto check = [&](const GapMeter& gaps) {
+      for (const GapMeter::Window& gap : gaps.windows(view_.now())) {
+        const Instant from = kStart + (std::max(gap.begin, range.from) - kStart + 100ms) / 100ms * Duration{100ms};
+        if (from + 1s > std::min({gap.end, range.to, traffic_end_})) continue;
+        return try_form(parts_.left + parts_.bound + " from " + time_literal(from) + " to " + time_literal(from + 1s),
+                        {"warning.only.average"});
+      }
+    };
+    if (const GroupHistory* group = view_.history().group(metric_->name.subject.group)) check(group->gap);
+    for (const std::string& producer : subjects('R')) check(view_.history().producer(view_.find(producer)->index)->gap);
+  }
+
   void check_range() {
-    const std::string test = parts_.left + parts_.bound, onwards = test + " after " + line_->scope.id;
-    if (is_one_of(" lost lost_unacked duplicated reordered failed_in_log "))
+    const bool has_start = is_range(line_->scope.kind);
+    const std::string test = parts_.left + parts_.bound,
+                      onwards = has_start ? test + " after " + line_->scope.id : test;
+    if (has_start && is_one_of(" lost lost_unacked duplicated reordered failed_in_log "))
       try_form(test, {"warning.only.results-in-range"});
     if (line_->scope.kind == ScopeKind::after) return;
     if (is_one_of(" latency end_to_end first_delivery time_to_processed ")) {
       if (const std::optional<Duration> latency = latency_beyond_range())
         try_form(onwards, {"warning.only.finished-in-range", {{"time", *latency}}});
-    } else if (line_->scope.kind == ScopeKind::during &&
-               is_one_of(" failed redelivered processed_again skipped out_of_order out_of_key_order ")) {
-      try_form(onwards, {"warning.only.until-end", {{"id", line_->scope.id}}});
+    } else if (has_start &&
+               is_one_of(" failed exceptions redelivered processed_again skipped out_of_order out_of_key_order ")) {
+      try_form(onwards, {"warning.only.until-end"});
     }
   }
 
@@ -194,23 +247,18 @@ class HarmFinder {
     return std::nullopt;
   }
 
-  // The past of these metrics is not recorded, so their peaks come from the summary's figures. A limit of 0 can only
-  // mean that the group catches up, which is doubtful if it has the records of more than a second left.
+  // The past of these metrics is not recorded, so their peaks come from the summary's figures.
   void check_lag() {
     const std::string& group = metric_->name.subject.group;
     if (!is_one_of(" lag backlog unread position_lag stable_lag time_lag ") || view_.group_spec(group) == nullptr ||
         view_.now() == traffic_end_)
       return;
-    const std::int64_t backlog = view_.timeline().backlogs.at(static_cast<std::size_t>(view_.group(group).value()));
     const LagFigures* lag = find_figures(lag_, group);
     const bool is_whole_group = metric_->name.subject.topic.empty();
     const Message after_traffic{"warning.only.after-traffic", {{"time", time_literal(traffic_end_)}}};
     const std::string peak = "max(" + parts_.left + ")" + parts_.bound;
     if (line_->test.op == Operator::equal) {
-      const std::int64_t per_second = records_of(group) / std::max<std::int64_t>(1, (traffic_end_ - kStart) / 1s);
-      if (is_whole_group && view_.scenario().duration && backlog > per_second + 1)
-        propose(line_->text + " at " + time_literal(traffic_end_),
-                {"warning.only.after-backlog", {{"count", backlog}}});
+      check_final_backlog();
     } else if (lag != nullptr && is_whole_group && is_one_of(" lag backlog ")) {
       const Value highest = Value::integer(is_one_of(" lag ") ? lag->max : lag->max_backlog);
       if (!holds_for(*line_, highest)) propose(peak, after_traffic, to_text(highest));
@@ -294,6 +342,7 @@ class HarmFinder {
     const Term& metric = *first_metric(line->test.left);
     const std::string client = client_of(metric);
     for (const Checked& other : checked_[harm_of(metric.name.name->name)]) {
+      if (other.is_of_range && line_->scope.kind != ScopeKind::plain) continue;  // each range must see its own harm
       if (!client.empty() && !other.client.empty() && client != other.client) continue;
       const bool is_comparable = other.value.kind == line->test.right.value.kind && other.value.number > 0;
       if (other.shows_harm || (is_comparable && is_upper_bound(*line) && !holds_for(*line, other.value))) return;
@@ -327,8 +376,6 @@ class HarmFinder {
     const std::size_t open = metric_->key.find('(') + 1;
     return metric_->key.substr(open, metric_->key.size() - open - 1);
   }
-
-  std::int64_t records_of(const std::string& group) const { return view_.history().group(group)->delivered; }
 
   // What a letter of RelatedMetric::meant stands for.
   std::vector<std::string> subjects(char letter) const {

@@ -13,6 +13,7 @@
 #include "sim/run/world/timeline.hpp"
 #include "sim/run/world/view.hpp"
 #include "sim/scenario/model/client_verbs.hpp"
+#include "sim/scenario/model/control_verbs.hpp"
 #include "sim/scenario/model/process_verbs.hpp"
 
 namespace kafkasim::sim {
@@ -29,6 +30,8 @@ void warn_of_outcomes(const View& view, bool is_stopped, std::vector<RunWarning>
     const EntryReport report = entry_report(view, i);
     const bool never_ran = report.outcome == EntryOutcome::never_ran;
     if (!report.reason || (is_stopped && (never_ran || report.outcome == EntryOutcome::shortened))) continue;
+    if (verbs::waits_for_condition(entries[i]) && report.outcome == EntryOutcome::no_effect)
+      continue;  // it fails the run
     warnings.push_back(entry_warning(entries[i], report));
     if (view.outside() != nullptr && report.outcome == EntryOutcome::shortened)
       warnings.back().advice = {};  // the applications end the traffic

@@ -65,6 +65,7 @@ OUTCOMES = [
     ("at: 2s, freeze: broker 1, for: 2s; at: 3s, freeze: broker 1, for: 2s", "applied", "frozen", {}),
     ("at: 2s, crash: broker 1; at: 3s, crash: [broker 1, broker 2]", "applied", "already-down", {}),
     ("at: 2s, crash: leader of t-0; at: 15s, restart: leader of t-0", "applied", "other-machine", {}),
+    ("at: 2s, expect: lag(g) < 100 always", "applied", "form.until-entry", {}),
     ("every: 5s until 10s, crash: broker 1", "applied", "idle-runs", {}),
     ("at: 2s, crash: g/2", "applied", "no-partition", IDLE_MEMBER),
     ("at: 2s, crash: [broker 3, followers of t-0]", "applied", "empty-target", ONE_REPLICA),
@@ -145,6 +146,8 @@ def test_missing_records_get_a_warning(producer, reason, is_predicted):
 LOSS = "at: 8s, freeze: followers of t-0, for: 3s; id: f, at: 10s, crash: broker 1"
 FREEZE = "id: f, at: 10s, freeze: broker 1, for: 6s"
 SLOW = "at: 5s, slow: g, process: 200ms"
+IMPATIENT = {
+    "producers": "{ p: { topic: t, rate: 10/s, config: { request.timeout.ms: 1000, delivery.timeout.ms: 3000 } } }"}
 TWO_DOWN = "at: 5s, crash: [broker 2, broker 3]"
 
 # The timeline, an expectation that passes, the suggested form, and other keys.
@@ -155,6 +158,12 @@ HIDDEN_HARM = [
     (FREEZE, "first_delivery(g, p99) < 1s from 5s to 15s", "first_delivery(g, p99) < 1s after 5s", {}),
     (FREEZE, "latency(p, p50) < 100ms always", "latency(p, max) < 100ms", {}),
     (FREEZE, "latency(p, p99) > 1s always", "latency(p, min) > 1s", {}),
+    (FREEZE, "throughput(g) >= 9/s from 5s to 25s", "throughput(g) >= 9/s from 10100ms to 11100ms", {}),
+    (FREEZE, "failed() == 0 from 9s to 12s", "failed() == 0 after 9s", IMPATIENT),
+    ("at: 5s, crash: broker 1, for: 9s", "lost() == 0", "lost_unacked() == 0", IMPATIENT),
+    (FREEZE, "acked() > 0 after 5s", "acked() > 0 from 10100ms to 11100ms", {}),
+    (FREEZE, "latency(p, p99) < 50ms before 15s", "latency(p, p99) < 50ms", {}),
+    (SLOW, "delivered(g) >= acked()", "backlog(g) <= 11 at 30s", {}),
     (FREEZE, "gap(p) < 1s", "partition_gap(p) < 1s", TWO_PARTITIONS),
     (TWO_DOWN, "count(isr(t)) >= 2 always", "count(isr(t-0)) >= 2 always", TWO_PARTITIONS),
     (TWO_DOWN, "count(isr(t-0)) == 3", "count(isr(t-0)) == 3 at 30s", {}),
@@ -201,6 +210,7 @@ def test_an_expectation_that_hides_nothing_gets_no_warning(timeline, lines):
     ("run --quiet", "stderr"),
     ("run --quiet --seeds 2", "stderr"),
     ("check", "stderr"),
+    ("state --at 1s", "stderr"),
     ("why", "stderr"),
     ("report -o r.html", "stderr"),
     ("sweep --seeds 2 --vary producers.p.rate=1/s,2/s -o out", "stderr"),
@@ -222,3 +232,8 @@ def test_the_report_has_the_warning_and_a_picture_name_gets_one():
 def test_a_variant_that_replaces_the_expectations_gets_a_warning():
     write(expect=["lost() == 9"], variants="{ a: { expect: [lost() == 0] } }")
     assert "s.yaml:7:" in kafkasim("check").stderr
+
+
+def test_an_unread_expectation_of_a_variant_gets_a_warning():
+    write(variants="{ a: {}, b: { expect: { ordered: true } } }")
+    assert "'ordered'" in kafkasim("check").stderr
