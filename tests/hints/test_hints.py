@@ -23,7 +23,7 @@ PLAIN = {"cluster": "", "topic": "", "producer": "", "group": "", "entry": "note
 OTHER_WORDS = [
     ("top", "<assertions>: [lost() == 0]", "expect"),
     ("top", "expect: [<data_loss>() == 0]", "lost"),
-    ("top", "expect: [<write_outage>(p) < 1s]", "partition_gap"),
+    ("top", "expect: [<write_outage>(p) == 0s]", "partition_gap"),
     ("top", "expect: [<missed>(g) == 0]", "skipped"),
     ("top", "variants: { fast: { <acks>: 1 } }", "producers.p.config.acks"),
     ("top", "variants: { fast: { <producers.p.linger_ms>: 1 } }", "producers.p.config.linger.ms"),

@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "sim/common/text/csv.hpp"
+#include "sim/common/text/message.hpp"
 #include "sim/common/text/number_format.hpp"
 #include "sim/record/recorder/labels.hpp"
 #include "sim/run/timeline/entry_effects.hpp"
