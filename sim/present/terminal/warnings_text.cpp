@@ -15,17 +15,18 @@ std::vector<ShownWarning> shown_warnings(std::span<const Result> runs) {
     std::vector<std::string> variants{};  // one for each run
   };
   const bool are_seeds = runs.size() > 1 && runs.front().variant == runs.back().variant;
-  std::vector<Occurrences> all;
+  std::vector<Occurrences> distinct;
   std::map<std::string, std::size_t> by_key;
   for (const Result& run : runs)
     for (const RunWarning& warning : run.warnings) {
-      const auto [known, is_new] = by_key.try_emplace(warning.key() + (are_seeds ? "" : warning.text()), all.size());
-      if (is_new) all.push_back({&warning, run.seed});
-      all[known->second].variants.push_back(run.variant);
+      const auto [known, is_new] =
+          by_key.try_emplace(warning.key() + (are_seeds ? "" : warning.text()), distinct.size());
+      if (is_new) distinct.push_back({&warning, run.seed});
+      distinct[known->second].variants.push_back(run.variant);
     }
   std::vector<ShownWarning> shown;
-  shown.reserve(all.size());
-  for (const auto& [warning, seed, variants] : all) {
+  shown.reserve(distinct.size());
+  for (const auto& [warning, seed, variants] : distinct) {
     Message line{"warning.line", {{"text", warning->text()}}};
     if (are_seeds)
       line.set({"variants", variants.front()})

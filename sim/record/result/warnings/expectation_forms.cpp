@@ -92,9 +92,9 @@ void warn_of_form(const Scenario& scenario, const std::string& text, const Place
   const Subject& subject = left.name.subject;
   const ConditionParts parts = parts_of_condition(text);
   if (lacks_keys(scenario, left.name)) {
-    const std::string all = subject.group.empty() ? "reordered()" : "out_of_order(" + subject.group + ", producer)";
+    const std::string keyless = subject.group.empty() ? "reordered()" : "out_of_order(" + subject.group + ", producer)";
     return warn({"warning.form.no-keys", {{"metric", left.key}}}, "warning.advice.keys",
-                all + parts.bound + parts.scope);
+                keyless + parts.bound + parts.scope);
   }
   const TimeScope::Kind scope = condition.line()->scope.kind;
   if (left.name.name->measure != Measure::statistic ||

@@ -5,9 +5,9 @@ duration: 50s
 cluster: { brokers: 1 }
 topics: { t: {} }
 producers: { p: { topic: t, rate: 10/s } }
-consumers:
-  continues: { topics: [t] }
-  rewinds: { topics: [t] }
+consumers:  # their sessions outlast the freeze, so they keep their positions
+  continues: { topics: [t], config: { session.timeout.ms: 60000 } }
+  rewinds: { topics: [t], config: { session.timeout.ms: 60000 } }
 timeline:
   - { at: 0.95s, power_loss: broker 1, for: 20s }
   - { at: 0.95s, freeze: [continues, rewinds], for: 40s }
