@@ -2,7 +2,7 @@
 kafkasim_module(result
   DEPENDS recorder simulation
   HOT cause.cpp finding.cpp
-  SOURCES event_sentences.cpp problem.cpp
+  SOURCES event_sentences.cpp incident.cpp problem.cpp
     alert_figures.cpp bottleneck.cpp coverage.cpp figure_reader.cpp outside_figures.cpp reasons.cpp
     result.cpp share_figures.cpp start_up.cpp symptom_kind.cpp
     warnings/entry_report.cpp warnings/expectation_forms.cpp warnings/hidden_harm.cpp warnings/warnings.cpp)

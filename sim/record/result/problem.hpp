@@ -32,6 +32,7 @@ struct Problem {
   std::vector<ProblemPart> parts{};  // the largest first
   std::int64_t unexplained = 0;
   Message statement{};
+  std::vector<Message> remarks{};  // sentences on all parts together
   bool of_start_up = false;  // only the start-up of a group has caused it
   /// Larger is worse, also between runs. It weighs the size as well as the kind.
   std::int64_t rank = 0;

@@ -31,6 +31,7 @@ namespace kafkasim::sim {
 class Simulation;
 struct Coverage;
 struct Flows;
+struct Incident;
 struct MonitoringFigures;
 struct OutsideFigures;
 
@@ -116,6 +117,7 @@ struct DeliveryFigures : Figures<figure_table::kGroup> {
   bool share = false;  // of a share group
   // Not in the document:
   bool has_several_partitions = false;
+  bool is_scripted = false;    // it polls only when the timeline says so
   Duration waited{};           // the longest that records of a partition lay there and none came
   std::int64_t abandoned = 0;  // of given_up: not processed in a later delivery
 };
@@ -338,6 +340,8 @@ struct Result {
   std::vector<StoryLine> story;
   std::vector<Finding> findings;  // known with the story
   std::vector<Problem> problems;  // the same; the worst one first
+  std::vector<Incident> incidents;  // the same; in the order of time
+  Duration shortest_incident = 1s;  // each wait of this length is in an incident; not in the document
   // The statements that the checker has removed from the findings, with its reasons; not in the document.
   std::vector<std::string> failed_claims;
   // These two are empty for one dedicated KRaft controller.

@@ -25,6 +25,7 @@
 #include "sim/run/history/burrow_window.hpp"
 #include "sim/run/history/compression_work.hpp"
 #include "sim/run/history/dated_count.hpp"
+#include "sim/run/history/delay_meter.hpp"
 #include "sim/run/history/deliveries/delivered_partition.hpp"
 #include "sim/run/history/deliveries/key_order.hpp"
 #include "sim/run/history/deliveries/record_latency.hpp"
@@ -182,6 +183,7 @@ struct GroupHistory {
   std::vector<Delivery> deliveries;  // kept if somebody asks for values or first offsets
   LatencyHistogram end_to_end;       // of each delivery
   RecordLatency first_delivery, time_to_processed;
+  DelayMeter late_deliveries;  // of first deliveries
   ReceivedRecords numbered;  // the records with IdScheme::number, in all partitions
   KeyOrder key_order;
   DatedCount out_of_key_order;  // it has the right dates only if the history keeps the deliveries
@@ -246,7 +248,8 @@ struct GroupHistory {
          exceptions, rebalances, ownerless_since, owned, frozen_since, last_owner, members, gap_by_partition, state,
          takeovers, behind, committed, commits, standing, began, reads_since, failed_over, last_delivery, work, done,
          acted_on, inputs, jumps, latest_done, bytes_between_racks, epoch, size, consumer_protocol, assigning,
-         first_delivery, time_to_processed, numbered, key_order, out_of_key_order, has_keys, replaced_from)
+         first_delivery, time_to_processed, numbered, key_order, out_of_key_order, has_keys, replaced_from,
+         late_deliveries)
 };
 
 /// A time in which no process served a partition; at first the controller does not know it.

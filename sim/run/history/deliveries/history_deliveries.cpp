@@ -39,7 +39,8 @@ IntervalSet offsets_with_ids(const RecordSpan& span, const IntervalSet& ids) {
 }
 
 // `next` has the member, the partition and the times at which the records have reached the step.
-void add_latencies(RecordLatency& latency, const RecordSpan& span, TimedRecords next, bool keeps_times) {
+void add_latencies(RecordLatency& latency, const RecordSpan& span, TimedRecords next, bool keeps_times,
+                   DelayMeter* late = nullptr) {
   if (span.runs == nullptr) return;
   next.producer = span.producer;
   next.offset = Offset{span.offset};
@@ -49,6 +50,7 @@ void add_latencies(RecordLatency& latency, const RecordSpan& span, TimedRecords 
     next.sent = run.handed_over;
     next.send_spacing = run.spacing;
     latency.add(next, keeps_times);
+    if (late != nullptr) late->arrived(next.partition, next.sent, next.reached);
     next = next.record(run.count);
   });
 }
@@ -251,7 +253,8 @@ void History::deliver(GroupHistory& group, HostIndex member, const PolledRecords
     IntervalSet& delivered = group.records_like(at, span.id).delivered;
     each_gap(delivered, span.id, span.end_id(), [&](RecordId from, RecordId to) {
       add_latencies(group.first_delivery, span.part(from, to),
-                    {.member = member, .partition = range.partition, .reached = now}, keep_deliveries_);
+                    {.member = member, .partition = range.partition, .reached = now}, keep_deliveries_,
+                    &group.late_deliveries);
     });
     delivered.insert(span.id, span.end_id());
     if (span.runs != nullptr)
