@@ -114,6 +114,19 @@ std::optional<std::string> default_value(const std::string& path, ClientKind kin
   return std::string{option->fallback};
 }
 
+// A producer derives the defaults of acks and enable.idempotence from its other settings. Returns the value that it
+// then uses, or nullopt for any other path.
+std::optional<std::string> derived_default(const Scenario& scenario, std::string_view path) {
+  const std::optional<SettingPath> parts = setting_path(path);
+  if (!parts || (parts->top != "producers" && parts->top != "pipelines")) return std::nullopt;
+  for (const ProducerSpec& producer : scenario.producers) {
+    if (producer.name.substr(0, producer.name.find('/')) != parts->name) continue;
+    if (parts->setting == "enable.idempotence") return producer.config.enable_idempotence ? "true" : "false";
+    if (parts->setting == "acks" && producer.config.acks == Acks::all) return "all";
+  }
+  return std::nullopt;
+}
+
 // Members inherit the keys of their group, so this maps "consumers.g.members.2.process" to "consumers.g.process".
 std::string group_level_path(std::string path) {
   const std::size_t members = path.find(".members.");
@@ -245,6 +258,8 @@ void describe_variants(std::vector<Scenario>& scenarios, const std::vector<Node>
         values.emplace_back();
       else if (path == "cluster.zookeeper" && scenarios[i].cluster.zookeeper == 0)
         values.emplace_back("none");
+      else if (const std::optional<std::string> derived = derived_default(scenarios[i], path))
+        values.push_back(derived);
       else
         values.push_back(
             default_value(group_level_path(path), library_of(owning_node(tree, path)), scenarios[i].release));
@@ -278,6 +293,8 @@ void describe_clients(Scenario& scenario, const Node& tree, const std::string& s
       if (node == nullptr) node = under_alias(&client.value, path);
       if (node != nullptr)
         values.push_back(node_text(*node));
+      else if (const auto derived = derived_default(scenario, section + "." + client.key + "." + path))
+        values.push_back(derived);
       else
         values.push_back(goes_with(client.value, path) && !is_foreign_setting(&client.value, path)
                              ? default_value(section + ".*." + path, library_of(&client.value), scenario.release)
