@@ -35,7 +35,7 @@ expect:
 show:
   - failed sales, with Kafka: failed(shop)
   - failed sales, with direct calls: failed(till)
-  - max consumer lag of the email service: max(lag(email))
+  - max committed lag of the email service: max(lag(email))
   - orders that the email service never received: unread(email)
 ask:
   - question: >-

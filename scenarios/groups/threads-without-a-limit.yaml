@@ -44,7 +44,7 @@ ask:
       poll(), so that the consumer stays in its group. The backlog then stays in the log and shows as consumer lag.
 show:
   - max records in the consumer's memory: max(in_hand(billing))
-  - max consumer lag: max(lag(billing))
+  - max committed lag: max(lag(billing))
 plots:
   - "Records in the consumer's memory: in_hand(billing)"
   - lag

@@ -28,13 +28,13 @@ expect:
   - lag(stuck) between 230 and 250
   - max(lag(bulk)) > 5000
 show:
-  - max consumer lag, group bulk (stable): max(lag(bulk))
+  - max committed lag, group bulk (stable): max(lag(bulk))
   - Burrow status, group bulk: burrow(bulk)
-  - max consumer lag, group stuck (growing): max(lag(stuck))
+  - max committed lag, group stuck (growing): max(lag(stuck))
   - Burrow status, group stuck: burrow(stuck)
 plots:
-  - "Stable consumer lag, group bulk: lag(bulk)"
-  - "Growing consumer lag, group stuck: lag(stuck)"
+  - "Stable committed lag, group bulk: lag(bulk)"
+  - "Growing committed lag, group stuck: lag(stuck)"
 ask:
   - question: >-
       A consumer has been stuck for four minutes. Its topic receives one order per second, and the alert fires at a lag

@@ -30,8 +30,8 @@ expect:
   - max(lag(refunds)) < 200
   - elapsed(stop, firing(RefundsBehind)) between 18s and 32s
 show:
-  - max consumer lag, healthy consumer: max(lag(billing))
-  - max consumer lag, stopped consumer: max(lag(refunds))
+  - max committed lag, healthy consumer: max(lag(billing))
+  - max committed lag, stopped consumer: max(lag(refunds))
   - p99 end-to-end latency, healthy consumer: end_to_end(billing, p99)
   - p99 end-to-end latency, stopped consumer: end_to_end(refunds, p99)
   - time above the threshold, healthy consumer: total(lag(billing) > 1000)

@@ -33,8 +33,8 @@ expect:
 show:
   - consumers for 12 partitions: members(g)
   - partitions of the busiest consumer: count(assignment(g/1))
-  - backlog of the first partition (busiest consumer): position_lag(g, t-0)
-  - backlog of the last partition (least busy consumer): position_lag(g, t-11)
+  - unread in the first partition (busiest consumer): position_lag(g, t-0)
+  - unread in the last partition (least busy consumer): position_lag(g, t-11)
 plots:
   - "Backlog of a partition, busiest consumer: position_lag(g, t-0)"
   - "Backlog of a partition, least busy consumer: position_lag(g, t-11)"

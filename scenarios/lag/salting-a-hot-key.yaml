@@ -26,7 +26,7 @@ expect:
   - salted: ["partition_share(web, clicks-1) between 21% and 24%", "position_lag(stats) < 200"]
   - salted: out_of_order(stats, key) > 1000
 show:
-  - backlog after 30 s, records: position_lag(stats)
+  - unread after 30 s: position_lag(stats)
   - share of partition 1: partition_share(web, clicks-1)
   - records out of order for their key: out_of_order(stats, key)
 plots:

@@ -35,7 +35,7 @@ expect:
   - quota: blocked(checkout, max) between 1s and 3s
   - quota: not_taken(checkout) between 9100 and 10000  # 150/s for 70 s, minus the buffer
 show:
-  - consumer lag at the end: lag(billing)
+  - committed lag at the end: lag(billing)
   - longest time that send() blocked: blocked(checkout, max)
   - records not sent because send() blocked: not_taken(checkout)
 plots: [waiting]

@@ -44,7 +44,7 @@ ask:
       Stop the producers, and let the consumers catch up. Then add the partitions and start the producers again.
       Consumers need auto.offset.reset=earliest, so that they do not skip the first records of the new partitions.
 show:
-  - backlog when the partitions are added: backlog(billing) at growth
+  - unprocessed when the partitions are added: backlog(billing) at growth
   - records delivered out of key order: out_of_order(billing, key)
 plots:
   - backlog

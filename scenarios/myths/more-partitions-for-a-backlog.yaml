@@ -23,8 +23,8 @@ variants:
   six: {}
   three: { timeline.grow.at: 119s }
 show:
-  - backlog at 10 s, before partitions are added: unread(billing) at 10s
-  - backlog 20 s later: unread(billing) at later
+  - unread at 10 s, before partitions are added: unread(billing) at 10s
+  - unread 20 s later: unread(billing) at later
 plots:
   - Backlog: unread(billing)
   - Records delivered out of key order: out_of_order(billing, key)

@@ -43,7 +43,7 @@ def four_groups(browser: Browser, summary: str) -> Facts:
         yield "four colours", len(set(styles(browser, curves))) == 4
         yield "equal weights", len(set(styles(browser, curves, "strokeWidth"))) == 1
     for selector, count in ((f"{LATENCY} .legend", 4), (f"{WAITING} figcaption", 1)):
-        peaks = re.findall(r"(?:max|within|consumer lag) ([\d,.]+(?: m?s)?)", browser.text(selector))
+        peaks = re.findall(r"(?:max|within|committed lag) ([\d,.]+(?: m?s)?)", browser.text(selector))
         yield f"the summary has {peaks}", len(peaks) == count and all(peak in summary for peak in peaks)
     time = browser.text(CLOCK)
     press(browser, ".tracks .chip:nth-child(2)")

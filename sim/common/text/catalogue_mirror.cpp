@@ -20,7 +20,7 @@ std::span<const Template> mirror_templates() {
        "group {group} skips {count} replicated {count?record|records} of {partitions#partition} in the second cluster"},
       {"finding.failover.skipped-local",
        "group {group} skips {count:record} that producers wrote to {partitions#partition} in the second cluster"},
-      {"finding.failover.lag", "group {group} has a consumer lag of {count:record} in the second cluster[ at {at}]"},
+      {"finding.failover.lag", "group {group} has a committed lag of {count:record} in the second cluster[ at {at}]"},
       {"failover.not-replicated",
        "the mirror had not replicated them: its last fetch was at {at}, and the latency between the clusters is "
        "{latency}"},

@@ -322,7 +322,7 @@ std::span<const Template> rule_templates() {
       {"rule.committed-too-low",
        "a commit names the next record to read. A commit of the last processed offset repeats that record, and leaves "
        "a "
-       "consumer lag of 1"},
+       "committed lag of 1"},
       {"rule.killed-before-the-next-commit",
        "a commit after processing gives at-least-once delivery. The next consumer repeats everything since the last "
        "commit"},
@@ -346,8 +346,8 @@ std::span<const Template> rule_templates() {
       {"rule.nothing-committed",
        "without a committed offset, auto.offset.reset decides where each new consumer starts"},
       {"rule.not-yet-committed",
-       "consumer lag is the log end offset minus the committed offset. It includes records that were consumed and not "
-       "yet committed"},
+       "the committed lag, which Kafka's tools call consumer lag, is the log end offset minus the committed offset. "
+       "It includes records that were consumed and not yet committed"},
       {"rule.transaction-markers",
        "a transaction marker takes an offset. A commit of the last record's offset + 1 therefore leaves a lag of 1"},
       {"rule.told-to-go-forward", "a group never reads the records that it moves past"},

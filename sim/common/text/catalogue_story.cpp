@@ -240,14 +240,14 @@ std::span<const Template> story_templates() {
       {"story.position-truncated", "{member} moves its position in {partition} back to offset {offset}"},
       {"story.log-truncated-below", "the log was truncated below its position"},
       {"story.starts-at-earliest",
-       "group {group} starts at the earliest offset of {partitions#partition}, with a backlog of {backlog:record}"},
+       "group {group} starts at the earliest offset of {partitions#partition}, with {backlog:record} unprocessed"},
       {"story.offset-reset", "group {group} resets its position in {partitions#partition}"},
       {"story.reset-no-offset", "no committed offset; auto.offset.reset = {policy}"},
       {"story.reset-out-of-range", "its offset was out of range; auto.offset.reset = {policy}"},
       {"story.unpaused", "{member} consumes {partitions#partition} again without a call of resume()"},
       {"story.pause-not-kept", "a rebalance revoked and reassigned the partitions, which clears pause()"},
       {"story.caught-up", "[{kind} ]group {group} has caught up"},
-      {"story.backlog-peak", "its backlog peaked at {records:record} at {at}"},
+      {"story.backlog-peak", "its unprocessed records peaked at {records} at {at}"},
       {"story.caught-up-after-pause", "{member} has caught up on {partition}, {span} after its consumption stopped"},
       {"story.recovery.notice", "{span} until the consumer began to join"},
       {"story.recovery.detection", "{span} until the group reacted"},
@@ -265,7 +265,7 @@ std::span<const Template> story_templates() {
       {"story.produce-delay",
        "records of {client} have no acknowledgement from {partitions#partition} up to {time} after send()"},
       {"story.consume-delay",
-       "records of {partitions#partition} are still in the backlog of [{kind} ]group {group} up to {time} after "
+       "records of {partitions#partition} are still unprocessed by [{kind} ]group {group} up to {time} after "
        "send()"},
       {"story.request-timeout",
        "{clients#client} {clients?times out and disconnects|time out and disconnect} from {broker}[, the last at "

@@ -91,12 +91,12 @@ std::string figure_of(const PlotRow& row, const DataLine& line, const RunData& r
 
 std::vector<std::string> figure_notes(std::vector<std::string> figures, double width) {
   // Several groups share the name of their figure.
-  constexpr std::string_view kMaxLagWords = ": max consumer lag ";
+  constexpr std::string_view kMaxLagWords = ": max committed lag ";
   if (figures.size() > 1 && std::all_of(figures.begin(), figures.end(), [kMaxLagWords](const std::string& figure) {
         return figure.find(kMaxLagWords) != std::string::npos;
       })) {
     for (std::string& figure : figures) figure.replace(figure.rfind(kMaxLagWords), kMaxLagWords.size(), " ");
-    figures.front().insert(0, "max consumer lag of ");
+    figures.front().insert(0, "max committed lag of ");
   }
   if (figures.size() > 1 && std::all_of(figures.begin(), figures.end(),
                                         [](const std::string& figure) { return figure.ends_with(kAtTheEnd); })) {

@@ -299,7 +299,7 @@ class PlotGrid {
         draw_waiting_areas(*line.flow, runs_[line.run], scale(), panel, row_legend);
       if (line.flow != nullptr && !owner.empty() && row.shape == Shape::waiting)
         draw_lag_line(*line.flow, runs_[line.run], panel.curves.back().colour, panel, row_legend);
-      if (row.shape == Shape::waiting || line.quantity == "consumer lag")
+      if (row.shape == Shape::waiting || line.quantity == "committed lag")
         for (const FlowData& flow : runs_[line.run].flows)
           if (flow.name == line.client) label_lag_gaps(flow, lines.size() == 1, scale(), panel);
       if (row.shape == Shape::send_time && line.flow != nullptr &&

@@ -76,7 +76,7 @@ constexpr SummaryMetric kSummaryMetrics[] = {
     {"produce latency p99", "s", "latency", "produce", "p99_ms", false, Hue::latency, 1e-3},
     {"median produce latency", "s", "latency", "produce", "p50_ms", false, Hue::latency, 1e-3},
     {"end-to-end latency p99", "s", "latency", "end_to_end", "p99_ms", false, Hue::latency, 1e-3, "p99_ms"},
-    {"max consumer lag", "records", "lag", nullptr, "max", false, Hue::in_log, 1, "max_lag"},
+    {"max committed lag", "records", "lag", nullptr, "max", false, Hue::in_log, 1, "max_lag"},
     {"acknowledged", "records", "records", nullptr, "acked", true},
     {"delivered", "records", "delivery", nullptr, "delivered", true},
 };

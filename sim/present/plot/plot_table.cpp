@@ -19,8 +19,8 @@ struct SeriesColumns {
   int colour = 0;
 };
 
-constexpr SeriesColumns kLag{"consumer lag", &RunData::lag, "", Palette::dark_grey};
-constexpr SeriesColumns kBacklog{"backlog (not yet processed)", &RunData::backlog, "", Hue::in_log};
+constexpr SeriesColumns kLag{"committed lag", &RunData::lag, "", Palette::dark_grey};
+constexpr SeriesColumns kBacklog{"unprocessed records", &RunData::backlog, "", Hue::in_log};
 constexpr SeriesColumns kAcknowledged{"acknowledged", &RunData::records, " acked", Hue::recovery};
 constexpr SeriesColumns kLost{"lost", &RunData::records, " lost", Hue::lost};
 constexpr SeriesColumns kLostCopies{"lost in a queue", &RunData::records, " lost_copies", Hue::lost};
@@ -49,8 +49,8 @@ struct PlotDefinition {
 const std::vector<PlotDefinition>& plot_table() {
   constexpr ColumnUse always = ColumnUse::always, if_any = ColumnUse::if_any, secondary = ColumnUse::secondary;
   static const std::vector<PlotDefinition> table{
-      {"lag", "Consumer lag", Shape::level, {{kLag, always}, {kBacklog, secondary}}},
-      {"backlog", "Backlog (records not yet processed)", Shape::level, {{kBacklog, always}}},
+      {"lag", "Committed lag", Shape::level, {{kLag, always}, {kBacklog, secondary}}},
+      {"backlog", "Unprocessed records in the log", Shape::level, {{kBacklog, always}}},
       {"end-to-end",
        "End-to-end latency by delivery time",
        Shape::latency,
@@ -140,7 +140,7 @@ void replace_missing_lag(PlotRow& row) {
   for (const DataLine& line : row.lines)
     if (!line.secondary) with_lag.emplace(line.run, line.client);
   for (DataLine& line : row.lines) line.secondary = line.secondary && with_lag.contains({line.run, line.client});
-  if (with_lag.empty()) row.title = "Backlog";
+  if (with_lag.empty()) row.title = "Unprocessed records";
 }
 
 // With several quantities and clients, most combinations are 0 in every run and say nothing.
@@ -234,10 +234,10 @@ PlotRow offsets_row(const std::vector<RunData>& runs, const SlideOptions& option
 
 // A column of RunData::lag is named "GROUP PARTITION".
 PlotRow partition_lag_row(const std::vector<RunData>& runs, const SlideOptions& options) {
-  PlotRow row{.title = "Consumer lag of each partition", .shape = Shape::level, .by_partition = true};
+  PlotRow row{.title = "Committed lag of each partition", .shape = Shape::level, .by_partition = true};
   for (std::size_t r = 0; r < runs.size(); ++r) {
     for (const Mark& mark : runs[r].marks)
-      if (mark.verb.find("partitions") != std::string::npos) row.title = "Consumer lag of each initial partition";
+      if (mark.verb.find("partitions") != std::string::npos) row.title = "Committed lag of each initial partition";
     const bool has_groups = clients_with_column(runs[r].lag, "").size() > 1;
     for (const std::string& column : runs[r].lag.names)
       if (const std::size_t blank = column.find(' ');

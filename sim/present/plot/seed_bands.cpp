@@ -45,7 +45,7 @@ std::string range_figure(const std::vector<const DataLine*>& seeds, const PlotRo
   std::string text;
   if (low <= high) {
     text = (shape == Shape::total     ? ""
-            : shape == Shape::waiting ? "max consumer lag "
+            : shape == Shape::waiting ? "max committed lag "
                                       : "max ") +
            value_text(low, unit);
     if (value_text(low, unit) != value_text(high, unit)) text += " to " + value_text(high, unit);
@@ -116,7 +116,7 @@ std::vector<RunData> combine_seeds(const std::vector<RunData>& runs, std::vector
     std::vector<DataLine> medians;
     for (std::size_t i = row.lines.size(); row.shape == Shape::waiting && i-- > 0;)
       if (const DataLine& line = row.lines[i]; !std::isnan(line.flow->max_lag) && !runs[line.run].lag.rows.empty())
-        row.lines.push_back({line.run, line.client, "consumer lag", runs[line.run].points(&RunData::lag, line.client),
+        row.lines.push_back({line.run, line.client, "committed lag", runs[line.run].points(&RunData::lag, line.client),
                              Palette::dark_grey, true});
     for (DataLine& line : row.lines) line.run = variant_of[line.run];
     for (const DataLine& line : row.lines) {

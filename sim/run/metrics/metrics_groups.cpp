@@ -335,15 +335,15 @@ constexpr Name kGroupsNames[] = {
      "no replica has a log.",
      lag_metric<LagKind::unread>},
     {"backlog", "G, tp?", Measure::state, Dimension::count, kReading,
-     "The number of records in the log that the group still has to process: the `unread` records, and those that "
+     "The unprocessed records in the log: the `unread` records, and those that "
      "poll() has returned and a member has not finished. While a partition has no owner with a position, it counts "
      "from the committed offset. For a share group, it is the records that were never processed and are neither "
      "acknowledged nor archived.",
      lag_metric<LagKind::backlog>, nullptr, Past::none, nullptr, processings},
     {"lag", "G, tp?", Measure::state, Dimension::count, kReading,
-     "The consumer lag: the high watermark minus the committed offset, at least 0, summed over the partitions. "
-     "Partitions without a committed offset or a running leader are left out. It is `none` if that leaves no "
-     "partition.",
+     "The committed lag, which Kafka's tools call consumer lag: the high watermark minus the committed offset, at "
+     "least 0, summed over the partitions. Partitions without a committed offset or a running leader are left out. It "
+     "is `none` if that leaves no partition.",
      lag_metric<LagKind::committed>},
     {"stable_lag", "G, tp?", Measure::state, Dimension::count, kReading,
      "The same as `lag`, but measured from the last stable offset. It is the part of the consumer lag that a "

@@ -61,12 +61,12 @@ std::string waiting_figure(const FlowData& flow, const RunData& run, bool is_com
     if (point.x >= options.from.value_or(0) && point.x <= options.to.value_or(HUGE_VAL))
       drawn = std::fmax(drawn, point.y);
   if (options.from || options.to) peak = drawn;
-  if (has_lag && drawn < peak) return "max consumer lag " + value_text(peak, "") + " or more";  // it was a partial sum
+  if (has_lag && drawn < peak) return "max committed lag " + value_text(peak, "") + " or more";  // a partial sum
   // The start-up of another run may not be separate, and its figure then includes it.
   if (drawn > peak && is_compared)
-    return (has_lag ? "max consumer lag " : "max backlog ") + value_text(drawn, "") + " (" + value_text(peak, "") +
-           " after start-up)";
-  return (has_lag ? "max consumer lag " : "max backlog ") + value_text(peak, "") +
+    return (has_lag ? "max committed lag " : "max unprocessed ") + value_text(drawn, "") + " (" +
+           value_text(peak, "") + " after start-up)";
+  return (has_lag ? "max committed lag " : "max unprocessed ") + value_text(peak, "") +
          (drawn > peak ? " after start-up" : "");
 }
 

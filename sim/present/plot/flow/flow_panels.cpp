@@ -143,7 +143,7 @@ void draw_lag_line(const FlowData& flow, const RunData& run, int colour, Panel& 
     if (area.colour == Hue::failed) panel.curves.push_back({Stroke::medium, Palette::white, drawn});
   panel.curves.push_back({Stroke::hairline, colour, drawn});
   add_once({Stroke::hairline, Palette::dark_grey,
-            drawn.size() < lag.size() ? "consumer lag (its peaks)" : "consumer lag (falls at each commit)"},
+            drawn.size() < lag.size() ? "committed lag (its peaks)" : "committed lag (falls at each commit)"},
            legend);
 }
 

@@ -132,10 +132,10 @@ export function drawWaitingChart(frame, clients) {
   const peak = (/** @type {FlowClient} */ client) => client.max_lag ?? mostWaiting(client), [worst] = clients.slice().sort((a, b) => peak(b) - peak(a));
   const most = maxOf(runs.flatMap(other => counterparts(other, clients).flatMap(client => [mostWaiting(client), ...single ? lagLines(other, client).flat().map(point => point[1]) : []])));
   const y = d3.scaleLinear().domain([0, 1.1 * Math.max(5, most)]).range([HEIGHT, 4]);
-  const title = !run.flow ? "Backlog in the log" : worst.kind === "group" ? "Sent, but not processed" : "Sent, but not acknowledged" + (clients.some(client => client.waiting.some(sample => sample[5])) ? ", or lost" : "");
+  const title = !run.flow ? "Unprocessed in the log" : worst.kind === "group" ? "Sent, but not processed" : "Sent, but not acknowledged" + (clients.some(client => client.waiting.some(sample => sample[5])) ? ", or lost" : "");
   const chart = new LineChart(frame, { id: "waiting", title: heading(run, title, worst, describeWaiting(run, worst)), startUp: startUpEnd(clients), y, ticks: y.ticks(3), format: formatCount });
   if (!single) {
-    drawClients(chart, clients, worst.kind === "group" ? "the unprocessed records, not the consumer lag" : "the total of a producer", client => [client.waiting.map(sample => [sample[0], totalWaiting(sample)])]);
+    drawClients(chart, clients, worst.kind === "group" ? "the unprocessed records, not the committed lag" : "the total of a producer", client => [client.waiting.map(sample => [sample[0], totalWaiting(sample)])]);
     return;
   }
   PLACES.forEach(([style, label], place) => {
@@ -147,7 +147,7 @@ export function drawWaitingChart(frame, clients) {
   const lag = lagLines(run, worst);
   if (!lag.length) return;
   chart.draw("curve consumer-lag", lag);
-  chart.addKey("curve consumer-lag", run.groups[worst.name]?.share ? "consumer lag" : "consumer lag (falls at each commit)");
+  chart.addKey("curve consumer-lag", run.groups[worst.name]?.share ? "share group lag" : "committed lag (falls at each commit)");
   const unlabelled = new Set();
   for (const [from, to, reason] of worst.lag_gaps ?? [])
     if (to > range[0] && from < range[1] && !chart.annotate("lag unknown: " + reason, from, to, 16)) unlabelled.add(reason);

@@ -133,5 +133,5 @@ export function describeWaiting(run, client) {
   if (client.kind === "producer") return `max ${formatCount(mostWaiting(client))}`;
   if (client.max_lag === undefined) return "";
   const endsUnknown = client.lag_gaps?.some(([, to]) => to >= run.end);
-  return (client.max_lag === null ? `consumer lag unknown, max backlog ${formatCount(client.max_backlog ?? 0)}` : `max consumer lag ${formatCount(client.max_lag)}${endsUnknown ? " or more" : ""}`) + afterStartUp(client);
+  return (client.max_lag === null ? `committed lag unknown, max unprocessed ${formatCount(client.max_backlog ?? 0)}` : `max committed lag ${formatCount(client.max_lag)}${endsUnknown ? " or more" : ""}`) + afterStartUp(client);
 }

@@ -104,7 +104,7 @@ export class FlowStrips {
     const most = maxOf([5, ...this.compared.map(mostWaiting)]);
     const y = d3.scaleLinear().domain([0, most]).nice();
     const hasLoss = clients.some(client => client.marks.some(mark => mark.kind === "lost"));
-    const meaning = !run.flow ? "backlog in the log" : this.showsGroups ? "records not processed yet"
+    const meaning = !run.flow ? "unprocessed in the log" : this.showsGroups ? "records not processed yet"
       : hasLoss ? "not acknowledged, or lost" : "sent, but not acknowledged";
     const strip = this.addStrip(this.showsGroups ? "Lag" : "Records", meaning, formatCount(y.domain()[1]));
     if (clients.length === 1) this.drawPlaces(strip, y);
