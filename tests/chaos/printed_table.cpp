@@ -5,6 +5,7 @@
 
 #include "sim/common/text/number_format.hpp"
 #include "sim/present/terminal/summary_text.hpp"
+#include "sim/record/result/measurements.hpp"
 #include "tests/chaos/properties.hpp"
 
 namespace kafkasim::chaos {
@@ -30,7 +31,7 @@ constexpr PrintedFigure kPrintedFigures[] = {
     {"split_keys", "split-keys"},
     {"outage", "gap"},
     {"max_latency", "produce-latency", false, "max"},
-    {"median_latency", "produce-latency", false, "p50"},
+    {"median_latency", "produce-latency", false, "median"},
     {"never_processed", "never-processed"},
     {"given_up", "given-up"},
     {"skipped", "skipped"},
@@ -45,7 +46,7 @@ constexpr PrintedFigure kPrintedFigures[] = {
     {"unread", "unread", false},
     {"pause", "pause"},
     {"max_end_to_end", "end-to-end", false, "max"},
-    {"median_end_to_end", "end-to-end", false, "p50"},
+    {"median_end_to_end", "end-to-end", false, "median"},
     {"delivery_gap", "delivery-gap", false},
     {"blocked", "blocked", false},
     {"twice", "effect-twice"},
@@ -88,6 +89,18 @@ struct PrintedSummary {
     }
   }
 
+  // The table names the clients of a row only if they differ, so the measurements say whose rows these are.
+  void assign_cells(const sim::Result& result) {
+    for (const sim::Measurement& row : sim::measurements_of(result)) {
+      const std::string label = row.label().text();
+      const std::string client = row.role == sim::ClientRole::group_producers
+                                     ? sim::say("summary.client.group-producers", {{"name", row.client}})
+                                     : row.client;
+      for (const std::string& name : {client, sim::say("summary.client.each"), std::string{}})
+        if (const auto cell = by_name_[name].find(label); cell != by_name_[name].end()) cells[row.client].insert(*cell);
+    }
+  }
+
   std::map<std::string, std::map<std::string, std::string>> cells;  // by client and label
   std::string entries;                                              // the section Result, without blanks
   std::vector<std::string> wide_lines;
@@ -95,36 +108,21 @@ struct PrintedSummary {
 
  private:
   void read_table_line(const std::string& line) {
-    const std::size_t indent = line.find_first_not_of(' ');
-    const std::vector<std::string> fields = printed_parts(line, "  ");
-    is_folded = is_folded || line.find(sim::say("summary.note.unfold")) != std::string::npos;
-    if (indent == 2 || indent > 7) return read_heading(line, fields, indent == 2);
-    if (indent != 4 && indent != 5) return;  // a note, or a part of a time
-    label_ = (indent == 4 ? "" : label_ + " ") + fields[0];
-    std::vector<std::string> labels = printed_parts(label_, " / ");
-    if (labels[0].ends_with("p50"))
-      for (std::size_t i = 1; i < labels.size(); ++i) labels[i].insert(0, labels[0], 0, labels[0].size() - 3);
-    for (std::size_t column = 0; column < clients_.size() && column + 1 < fields.size(); ++column) {
-      const std::vector<std::string> values = printed_parts(fields[column + 1], " / ");
-      for (std::size_t i = 0; i < std::min(labels.size(), values.size()); ++i)
-        cells[clients_[column]][labels[i]] = values[i];
-    }
+    std::vector<std::string> fields = printed_parts(line, "  ");
+    if (line[0] != ' ') return;
+    if (line[2] != ' ') fields.erase(fields.begin());  // the name of a section, or a line below the table
+    if (!fields.empty()) label_ += (label_.empty() ? "" : " ") + fields[0];
+    if (fields.size() < 2) return;
+    const std::size_t open = label_.ends_with(')') ? label_.rfind(" (") : std::string::npos;
+    const std::string names = open == std::string::npos ? "" : label_.substr(open + 2, label_.size() - open - 3);
+    is_folded = is_folded || names.find(" of ") != std::string::npos;
+    for (const std::string& name : names.empty() ? std::vector{names} : printed_parts(names, ", "))
+      by_name_[name][label_.substr(0, open)] = fields[1];
+    label_.clear();
   }
 
-  // The first part of a long name is in the line above, and ends in the same column.
-  void read_heading(const std::string& line, const std::vector<std::string>& fields, bool has_subject) {
-    clients_.clear();
-    for (std::size_t i = 0, end = 0; i < fields.size(); ++i) {
-      end = line.find(fields[i], end) + fields[i].size();
-      const std::string upper = end <= above_.size() ? above_.substr(0, end) : "";
-      if (i > 0 || !has_subject) clients_.push_back(upper.substr(upper.rfind(' ') + 1) + fields[i]);
-    }
-    if (clients_.empty()) clients_ = {line.substr(line.rfind(' ') + 1)};
-    above_ = has_subject ? "" : line;
-  }
-
-  std::vector<std::string> clients_;
-  std::string label_, above_;
+  std::map<std::string, std::map<std::string, std::string>> by_name_;  // by the name in parentheses, and by label
+  std::string label_;                                                  // it can have several lines
 };
 
 class PrintedTableCheck {
@@ -135,6 +133,7 @@ class PrintedTableCheck {
     PrintedSummary summary{sim::summary_text({result_}, {.columns = kPrintedColumns, .all_figures = all_figures})};
     require(summary.wide_lines.empty(), "too wide: " + sim::joined(summary.wide_lines));
     if (summary.is_folded && !all_figures) return run(true);
+    summary.assign_cells(result_);
     fixed_rows_are_there(summary);
     for (const sim::Problem& problem : result_.problems) total_is_in_the_table(summary, problem);
     for (auto& [client, row] : summary.cells)
@@ -161,9 +160,10 @@ class PrintedTableCheck {
     const auto has_rows = [&](const std::string& name, std::initializer_list<const char*> ids) {
       const std::string client = name.substr(0, name.find('/'));
       for (const char* id : ids) {
-        bool found = true;
-        for (const char* statistic : {"p50", "p99", "max"})
-          found = found && summary.cells[client].contains(printed_label(id, statistic));
+        bool found = summary.cells[client].contains(printed_label(id, "median"));
+        if (std::string_view{id} == "end-to-end")
+          for (const char* statistic : {"p99", "max"})
+            found = found && summary.cells[client].contains(printed_label(id, statistic));
         require(found, client + " lacks the row " + id);
       }
     };
@@ -171,8 +171,9 @@ class PrintedTableCheck {
       if (figures["sent"] > 0)
         has_rows(name, {"acked", "failed", "lost", "duplicated", "reordered", "gap", "produce-latency"});
     for (const auto& [name, figures] : result_.delivery) {
-      has_rows(name, {"delivered", "redelivered", "max-lag", "final-lag", "end-to-end"});
-      if (!figures.share) has_rows(name, {"rebalances", "pause"});
+      has_rows(name, {"redelivered", "max-backlog", figures.share ? "share-lag" : "max-lag"});
+      if (sim::find_figures(result_.start_ups, name)->latency.count > 0) has_rows(name, {"end-to-end"});
+      if (!figures.share) has_rows(name, {"rebalances"});
     }
     for (const auto& [name, figures] : result_.effects)
       has_rows(name, {"effect-once", "effect-twice", "effect-missing"});
@@ -194,7 +195,9 @@ class PrintedTableCheck {
         cell = summary.cells[problem.client][printed_label(figure.label, figure.statistic)];
     const std::string total =
         is_time(problem.kind) ? sim::short_duration(Duration{problem.total}) : sim::grouped(problem.total);
-    require(cell == total, "the table has '" + cell + "': " + statement);
+    // Clients share a row if their times are short and nearly equal.
+    const bool is_shared = cell.starts_with('~') && Duration{problem.total} < 1s;
+    require(cell == total || is_shared, "the table has '" + cell + "': " + statement);
   }
 
   // Result names only the worst clients of a problem, so the others must have their entry with --metrics all.

@@ -1,19 +1,75 @@
-"""Reads the printed tables of a summary, or of a run with --seeds."""
+"""Reads the table at the end of a summary, or of a run with --seeds."""
 import re
+from typing import NamedTuple
+
+SECTIONS = ("Scenario", "Durability", "Order", "Pauses", "Lag", "Latency", "Other")
 
 
-def measurements(text: str) -> dict[tuple[str, str], str]:
-    """{(column, label): value}. A table with a single column has the name of its client as that column."""
-    cells: dict[tuple[str, str], str] = {}
-    columns: list[str] = []
-    for line in text.split("\nMeasurements\n")[-1].split("\nResult\n")[0].splitlines():
-        first, *values = re.split(r"  +", line.strip())
+class Cell(NamedTuple):
+    section: str
+    label: str
+    clients: str  # the text in parentheses after the label, if any
+    column: str  # empty for a single run
+    text: str
+
+    def is_of(self, client: str) -> bool:
+        return self.clients in ("", "each") or client in self.clients.replace("'s producers", "").split(", ")
+
+
+def table_lines(text: str) -> list[str]:
+    """The lines from the heading to the last row."""
+    lines = text[text.index("\nMeasurements") + 1:].splitlines()
+    is_below = re.compile(rf"  (?!{'|'.join(SECTIONS)})\S")
+    return lines[:next((i for i, line in enumerate(lines) if is_below.match(line)), len(lines))]
+
+
+def with_joined_headings(lines: list[str]) -> list[str]:
+    """Joins the two lines of wrapped headings. Both parts of a heading end in the same column."""
+    joined: list[str] = []
+    for line in lines:
+        if joined and joined[-1].startswith("Measurements") and not re.match(r"  \S", line):
+            upper = {part.end(): part[1] for part in re.finditer(r"  (\S+)", joined[-1])}
+            names = [upper.get(part.end(), "") + part[0] for part in re.finditer(r"\S+", line)]
+            joined[-1] = "  ".join(["Measurements", *names])
+        else:
+            joined.append(line)
+    return joined
+
+
+def cells(text: str) -> list[Cell]:
+    """The cells in the printed order."""
+    found: list[Cell] = []
+    columns, section, label = [""], "", ""
+    rows = "\n".join(with_joined_headings(table_lines(text)))
+    for line in re.sub(r"  +\([^)]*\bseeds\b[^)]*\)$", "", rows, flags=re.MULTILINE).splitlines():
+        fields = re.split(r"  +", line.strip())
+        if line.startswith("Measurements"):
+            columns = fields[1:] or [""]
+            continue
         if re.match(r"  \S", line):
-            columns = values or [first.split()[-1]]
-        elif re.match(r"    \S", line):
-            labels = first.split(" / ")
-            if labels[0].endswith("p50"):
-                labels[1:] = [labels[0].removesuffix("p50") + statistic for statistic in labels[1:]]
-            for column, value in zip(columns, values, strict=False):
-                cells |= {(column, label): part for label, part in zip(labels, value.split(" / "), strict=False)}
-    return cells
+            section = fields.pop(0)
+        label = " ".join([label, *fields[:1]]).strip()
+        if len(fields) < 2:
+            continue
+        named = re.fullmatch(r"(.*) \((.*)\)", label) if section != "Scenario" else None
+        name, clients = named.groups() if named else (label, "")
+        found += [Cell(section, name, clients, *pair) for pair in zip(columns, fields[1:], strict=True)]
+        label = ""
+    return found
+
+
+def printed_value(table: list[Cell], label: str, client: str = "", column: str = "") -> str | None:
+    """The text of a cell, or None if the table lacks the row."""
+    return next((cell.text for cell in table if (cell.label, cell.column) == (label, column) and cell.is_of(client)),
+                None)
+
+
+def number(text: str) -> tuple[float, float]:
+    """The value of a printed count or duration, and one unit of its last digit. A duration is in seconds."""
+    seconds = {"ns": 1e-9, "us": 1e-6, "ms": 1e-3, "s": 1, "min": 60, "h": 3600, "d": 86400}
+    total = unit = 0.0
+    for digits, name in re.findall(r"([\d,.]+) ?([a-z]*)", text):
+        scale = seconds.get(name, 1)
+        total += float(digits.replace(",", "")) * scale
+        unit = scale * 10 ** -len(digits.partition(".")[2]) if name else 0
+    return total, unit

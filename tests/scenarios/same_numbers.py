@@ -17,10 +17,9 @@ import sys
 import tempfile
 
 import yaml
-from printed_table import measurements
+from printed_table import cells, number, printed_value
 
 ROOT = pathlib.Path(__file__).resolve().parents[2]
-SECONDS = {"ns": 1e-9, "us": 1e-6, "ms": 1e-3, "s": 1, "min": 60, "h": 3600, "d": 86400}
 PAGE_TIME = 1.1e-5  # the report's data has times in steps of 10 us
 PEAKS_IN_MESSAGES = {  # by message id: the figure, its key in result.json and the argument of the message
     "finding.max-lag": [("lag", "max", "count"), ("backlog", "max_backlog", "part")],
@@ -49,19 +48,9 @@ def value_at(curve, time):
     return values[i - 1] + (values[i] - values[i - 1]) * (time - times[i - 1]) / (times[i] - times[i - 1])
 
 
-def printed(text):
-    """The value of a printed count or duration, and one unit of its last digit."""
-    total = unit = 0
-    for digits, name in re.findall(r"([\d,.]+) ?([a-z]*)", text):
-        scale = SECONDS.get(name, 1)
-        total += float(digits.replace(",", "")) * scale
-        unit = scale * 10 ** -len(digits.partition(".")[2]) if name else 0
-    return total, unit
-
-
 class Run:
     def __init__(self, folder, summary):
-        self.folder, self.summary = folder, measurements(summary)
+        self.folder, self.summary = folder, cells(summary)
         self.result = json.loads((folder / "result.json").read_text())
         self.page = json.loads((folder / "page.json").read_text())
         self.shown = {label: one["value"] for label, one in self.result.get("shown_values", {}).items()}
@@ -84,9 +73,10 @@ class Run:
 
     def in_summary(self, figure, client, label, reference):
         """The reference covers the whole run, so a row with the start-up takes precedence."""
-        text = self.summary.get((client, f"{label} with start-up"), self.summary.get((client, label), "-"))
-        if text != "-":
-            self.same(figure, f"summary, {label} of {client}", reference, *printed(text))
+        text = (printed_value(self.summary, f"{label}, with start-up", client)
+                or printed_value(self.summary, label, client))
+        if text not in (None, "-"):
+            self.same(figure, f"summary, {label} of {client}", reference, *number(text))
 
     def scraped_lag(self):
         """{group: {time: [lag of each partition]}}"""
@@ -103,7 +93,9 @@ def compare_lag(run):
     if "mirror" in run.result:
         scraped.clear()  # a group may have left the first cluster, which is the one that is scraped
     for group, lag in run.result["lag"].items():
-        run.in_summary("lag", group, "max consumer lag", lag["max"])
+        run.in_summary("lag", group, "committed lag, peak", lag["max"])
+        later = run.result.get("after_start_up", {}).get(group, lag)
+        run.in_summary("backlog", group, "unprocessed in the log, peak", later["max_backlog"])
         run.same("lag", f"max(lag({group}))", lag["max"], run.shown.get(f"max(lag({group}))"))
         run.same("lag", f"lag({group})", lag["at_end"], run.shown.get(f"lag({group})"))
         run.same("lag", f"report, {group}", lag["max"], run.page["lag"][group]["max"])
@@ -126,7 +118,8 @@ def compare_lag(run):
 def compare_counts(run):
     for producer, of in run.page["producers"].items():
         counts = run.result["records"][producer]
-        for figure, label in (("acked", "acknowledged"), ("lost", "lost"), ("duplicated", "duplicated")):
+        for figure, label in (("acked", "records acknowledged"), ("lost", "acknowledged, then lost"),
+                              ("duplicated", "duplicates in the log")):
             run.in_summary(figure, producer, label, counts[figure])
             run.same(figure, f"{figure}({producer})", counts[figure], run.shown.get(f"{figure}({producer})"))
             run.same(figure, f"report, {producer}", counts[figure], of["counts"][figure])
@@ -141,9 +134,10 @@ def compare_counts(run):
         sent_again = counts["sent"] - sum(counts[key] for key in ("in_log", "removed", "lost", "lost_unacked"))
         run.check("lost", f"classes of {producer}", 0 <= sent_again <= counts["failed_in_log"], counts)
     for group, of in run.page["delivery"].items():
-        for figure in ("delivered", "redelivered", "skipped"):
+        for figure, label in (("delivered", "records delivered"), ("redelivered", "redeliveries"),
+                              ("skipped", "skipped, never delivered")):
             count = run.result["delivery"][group][figure]
-            run.in_summary(figure, group, figure, count)
+            run.in_summary(figure, group, label, count)
             run.same(figure, f"report, {group}", count, of[figure])
             run.same(figure, f"records.csv, {group}", count, run.series["records"][f"{group} {figure}"][-1])
 
@@ -172,11 +166,11 @@ def compare_outages(run):
         run.not_above("outage", f"windows of {name}", partition["unavailable_s"], windows, 1e-8)
     for producer in run.page["producers"]:
         gap = run.shown.get(f"gap({producer})")
-        if gap is not None and (text := run.summary.get((producer, "longest write outage"))):
-            outage, unit = printed(text)  # of the producer, or of its worst partition
+        if gap is not None and (text := printed_value(run.summary, "write outage, longest", producer)):
+            outage, unit = number(text)  # of the producer, or of its worst partition
             run.not_above("outage", f"summary, {producer}", outage, [gap], unit)
             if len(run.result["partitions"]) == 1:
-                run.in_summary("outage", producer, "longest write outage", gap)
+                run.in_summary("outage", producer, "write outage, longest", gap)
     for cause in run.page["causes"]:
         amounts = [one["amount"] for one in run.result["findings"] if one["text"] == cause["headline"]]
         if cause["harm"] == "outage" and amounts:
@@ -192,26 +186,24 @@ def compare_pauses(run):
     for group, of in run.result["groups"].items():
         longest = peak(pause["end_s"] - pause["start_s"] for pause in of["pauses"])
         metric = run.shown.get(f"partition_pause({group})")
-        run.in_summary("pause", group, "longest partition pause", metric)
+        run.in_summary("pause", group, "partition pause, longest", metric)
         run.same("pause", f"report, {group}", metric, run.page["delivery"][group].get("pause"), PAGE_TIME)
         if metric is not None:
             run.not_above("pause", f"rebalances of {group}", metric, [longest], 1e-8)
         since = (run.result.get("after_start_up", {}).get(group) or {}).get("from_s", 0)
         whole = peak(float(row["end_s"]) - float(row["start_s"]) for row in rows
                      if row["group"] == group and float(row["start_s"]) >= since)
-        run.in_summary("pause", group, "longest pause including catch-up", whole)
+        run.in_summary("pause", group, "pause and catch-up, longest", whole)
 
 
 def compare_latency(run):
-    for kind, label in (("produce", "produce"), ("first_delivery", "end-to-end")):
+    for kind, label in (("produce", "send to ack"), ("first_delivery", "send to delivery")):
         for client, of in run.result["latency"][kind].items():
             path = run.folder / "latency" / f"{kind}.{client}.hgrm"
             if of["count"] == 0 or not path.exists():
                 continue
-            is_separate = kind == "first_delivery" and (client, "latency with start-up max") in run.summary
-            row = "latency with start-up" if is_separate else f"{label} latency"
-            for statistic in ("p50", "p99", "max"):
-                run.in_summary("latency", client, f"{row} {statistic}", of[f"{statistic}_ms"] / 1000)
+            for statistic, key in (("median", "p50_ms"), ("p99", "p99_ms"), ("max", "max_ms")):
+                run.in_summary("latency", client, f"{label}, {statistic}", of[key] / 1000)
             longest, count = re.search(r"Max += +(\S+), Total count += +(\d+)", path.read_text()).groups()
             run.same("latency", f"maximum in {path.name}", of["max_ms"], float(longest), 0.001)
             run.same("latency", f"count in {path.name}", of["count"], int(count))

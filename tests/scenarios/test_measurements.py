@@ -1,6 +1,7 @@
-"""The section Measurements with variants, many clients and --seeds. The program must be on the PATH."""
+"""The table that ends the summary, with variants, many clients and --seeds. The program must be on the PATH."""
 
 import contextlib
+import json
 import os
 import re
 import subprocess
@@ -8,7 +9,7 @@ import termios
 from pathlib import Path
 
 import pytest
-from printed_table import measurements
+from printed_table import cells, number, printed_value, table_lines
 
 STEADY = """name: measurements
 duration: 30s
@@ -16,10 +17,19 @@ topics: { t: { partitions: 8 } }
 producers: { p: { topic: t, rate: 50/s, key: uniform(200) } }
 consumers: { g: { topics: [t], members: 3, process: 15ms, config: { auto.offset.reset: earliest } } }
 """
-FIXED = ["acknowledged", "failed", "lost", "duplicated", "reordered", "longest write outage", "produce latency p50",
-         "produce latency p99", "produce latency max", "delivered", "redelivered", "rebalances",
-         "longest partition pause", "max consumer lag", "lag at end of load", "end-to-end latency p50",
-         "end-to-end latency p99", "end-to-end latency max"]
+FIXED = ["records acknowledged", "acknowledged, then lost", "sends that failed", "written out of order",
+         "duplicates in the log", "redeliveries", "write outage, longest", "rebalances", "unprocessed in the log, peak",
+         "committed lag, peak", "send to ack, median", "send to delivery, median", "send to delivery, p99",
+         "send to delivery, max"]
+WARM = "name: faults\nstart: warm\nduration: 30s\n"
+CLIENTS = WARM + """topics: { t: { assignment: [[1, 2, 3]] } }
+producers:
+  fast: { topic: t, rate: 20/s, config: { acks: 1 } }
+  safe: { topic: t, rate: 20/s }
+  plain: { topic: t, rate: 20/s, config: { enable.idempotence: false } }
+consumers: { early: { topics: [t] }, late: { topics: [t], start: 25s, config: { auto.offset.reset: earliest } } }
+"""
+LEADER_CRASH = "timeline: [{ at: 8s, freeze: followers of t-0, for: 3s }, { at: 10s, crash: leader of t-0 }]\n"
 
 
 @pytest.fixture(autouse=True)
@@ -27,12 +37,14 @@ def own_directory(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.chdir(tmp_path)
 
 
-def run(scenario: str, *words: str) -> str:
-    """Returns the output on a terminal with 80 columns."""
-    Path("s.yaml").write_text(scenario)
+def run(scenario: str, *words: str, status: int = 0) -> str:
+    """Returns the output on a terminal with 80 columns. `scenario` is a text or the name of a lesson."""
+    if "\n" in scenario:
+        Path("s.yaml").write_text(scenario)
+        scenario = "s.yaml"
     screen, terminal = os.openpty()
     termios.tcsetwinsize(terminal, (24, 80))
-    with subprocess.Popen(["kafkasim", "run", "s.yaml", *words], env=os.environ | {"NO_COLOR": "1"},
+    with subprocess.Popen(["kafkasim", "run", scenario, *words], env=os.environ | {"NO_COLOR": "1"},
                           stdout=terminal) as process:
         os.close(terminal)
         output = b""
@@ -40,12 +52,16 @@ def run(scenario: str, *words: str) -> str:
             while chunk := os.read(screen, 4096):
                 output += chunk
     os.close(screen)
-    assert process.returncode == 0
+    assert process.returncode == status
     return output.decode().replace("\r", "")
 
 
 def fixed_rows(text: str, column: str) -> list[str]:
-    return [label for name, label in measurements(text) if name == column and label in FIXED]
+    return [cell.label for cell in cells(text) if cell.column == column and cell.label in FIXED]
+
+
+def last_screen(text: str) -> str:
+    return "\n".join(text.splitlines()[-24:])
 
 
 @pytest.mark.parametrize("count", [2, 3, 5, 8])
@@ -57,30 +73,128 @@ def test_each_variant_has_the_fixed_rows_in_80_columns(count: int) -> None:
         assert fixed_rows(text, f"linger{i}") == FIXED
 
 
+def test_the_first_lesson_ends_with_its_answer_and_the_table_on_one_screen() -> None:
+    text = run("acks-and-a-leader-crash")
+    screen = last_screen(text)
+    assert "Answer: " in screen
+    assert [cell.label for cell in cells(screen) if cell.column == "acks-1"] == FIXED
+    assert screen.splitlines()[-2] == table_lines(screen)[-1]
+    assert screen.splitlines()[-1].startswith("  next: kafkasim ")
+
+
+@pytest.mark.parametrize("words", [[], ["--seeds", "1..2"]])
+def test_a_failed_expectation_and_a_warning_are_named_below_the_table(words: list[str]) -> None:
+    text = run(STEADY + "expect: [acked(p) == 0]\ntimeline: [{ at: 1s, start: broker 1 }]\n", *words, status=1)
+    assert re.search("failed.*1 warning", text.split(table_lines(text)[-1])[1])
+
+
+@pytest.mark.parametrize(("scenario", "words"), [
+    (CLIENTS + LEADER_CRASH, []),
+    (CLIENTS + LEADER_CRASH, ["--metrics", "all"]),
+    (CLIENTS + "timeline: [{ at: 8s, freeze: followers of t-0, for: 3s }]\nshow: [acked(fast)]\n", []),
+    (STEADY + "timeline: [{ at: 12s, crash: g/1 }]\nvariants: { a: {}, b: { consumers.g.commit: before } }\n", []),
+    ("one-crash-three-promises", []),
+    ("kafka-as-a-queue", []),
+    ("the-power-fails", []),
+])
+def test_each_printed_row_is_in_the_json(scenario: str, words: list[str]) -> None:
+    results = json.loads(run(scenario, "--json"))
+    runs = {result["variant"]: result for result in results} if isinstance(results, list) else {"": results}
+    table = cells(run(scenario, *words))
+    assert table
+    for cell in table:
+        rows = [row for row in runs[cell.column]["measurements"] if cell.is_of(row["client"]) and
+                (row["section"], row["label"]) == (cell.section.lower(), cell.label) and row["value"] is not None]
+        if cell.text == "-" or cell.section == "Scenario":
+            assert bool(rows) == (cell.text != "-"), cell
+            continue
+        printed, unit = number(cell.text)
+        tolerance = unit + (printed / 10 if cell.text.startswith("~") else 0)
+        assert rows, cell
+        assert all(abs(row["value"] - printed) <= tolerance for row in rows), (cell, rows)
+
+
+def test_the_records_at_risk_are_printed_only_without_a_loss_and_are_always_in_the_json() -> None:
+    scenario = CLIENTS + LEADER_CRASH + "show: [at_risk(fast)]\n"
+    result = json.loads(run(scenario, "--json"))
+    values = {(row["name"], row["client"]): row["value"] for row in result["measurements"]}
+    assert values["at_risk", "fast"] == result["shown"]["at_risk(fast)"] > 0
+    assert printed_value(cells(run(scenario)), "at risk, peak", "fast") is None
+    spared = CLIENTS + "timeline: [{ at: 8s, freeze: followers of t-0, for: 3s }]\n"
+    assert int(printed_value(cells(run(spared)), "at risk, peak", "fast") or 0) >= 3 * 20 - 1
+
+
+@pytest.mark.parametrize("resend", ["ignore", "resend"])
+def test_delivered_and_lost_counts_the_lost_records_that_each_group_had_received(resend: str) -> None:
+    scenario = CLIENTS.replace("rate: 20/s", f"rate: 20/s, on.failure: {resend}")
+    result = json.loads(run(scenario + "timeline: [{ at: 10s, power_loss: all brokers, for: 5s }]\n", "--json"))
+    early, total = result["delivery"]["early"], result["records"]["total"]
+    assert 0 < early["delivered_and_lost"] <= total["lost"]
+    assert early["delivered_and_lost"] == result["latency"]["first_delivery"]["early"]["count"] + early["skipped"] - (
+        total["in_log"])
+    assert result["delivery"]["late"]["delivered_and_lost"] == 0
+    unreplicated = json.loads(run(scenario + LEADER_CRASH, "--json"))
+    assert unreplicated["records"]["total"]["lost"] > 0 == unreplicated["delivery"]["early"]["delivered_and_lost"]
+
+
+def test_only_clients_that_differ_get_their_own_rows() -> None:
+    table = cells(run(CLIENTS + LEADER_CRASH))
+    clients = {label: [cell.clients for cell in table if cell.label == label] for label in FIXED}
+    assert clients["acknowledged, then lost"] == ["fast", "safe, plain"]
+    assert clients["records acknowledged"] == ["each"]
+    assert clients["sends that failed"] == [""]
+
+
+def test_the_heading_has_the_idempotence_that_a_producer_uses() -> None:
+    used = dict(re.findall(r"^  (\w+) +acks=\w+, enable.idempotence=(\w+)", run(CLIENTS), re.MULTILINE))
+    assert used == {"fast": "false", "safe": "true", "plain": "false"}
+
+
+def test_owners_that_wait_for_the_high_watermark_have_no_pause() -> None:
+    result = json.loads(run(WARM + """topics: { t: { assignment: [[2, 3, 1]] } }
+producers: { app: { topic: t, rate: 20/s } }
+consumers: { push: { topics: [t] }, notify: { topics: [t] } }
+timeline: [{ at: 5s, isolate: broker 1, for: 4s }]
+""", "--json"))
+    assert [row["value"] for row in result["measurements"] if row["name"] == "pause"] == [0, 0]
+
+
 def test_each_variant_leaves_out_its_own_start_up() -> None:
-    cells = measurements(run(STEADY + """variants:
+    table = cells(run(STEADY + """variants:
   separate: { consumers.g.config.group.protocol: consumer }
   mixed: { consumers.g.process: 100ms }
 """, "--metrics", "all"))
-    assert cells["separate", "longest partition pause"] == "0 s"
-    assert cells["separate", "longest partition pause with start-up"] != "0 s"
+    assert printed_value(table, "partition pause, longest", column="separate") in ("0 s", None)
+    assert printed_value(table, "partition pause, longest, with start-up", column="separate") not in ("0 s", None)
 
 
 def test_many_clients_fold_into_the_total_and_the_worst() -> None:
     scenario = "name: many\nduration: 2s\ntopics: { t: {} }\nproducers:\n" + "".join(
         f"  p{i}: {{ topic: t, rate: 10/s, config: {{ linger.ms: {900 if i == 4 else 0} }} }}\n" for i in range(9))
-    folded, cells = run(scenario), measurements(run(scenario, "--metrics", "all"))
-    assert int(measurements(folded)["total", "acknowledged"]) == sum(int(cells[f"p{i}", "acknowledged"])
-                                                                     for i in range(9))
-    assert re.search(rf"produce latency max +{cells['p4', 'produce latency max']} +p4\n", folded)
+    folded = {cell.label: cell for cell in cells(run(scenario))}
+    table = cells(run(scenario, "--metrics", "all"))
+    assert int(folded["records acknowledged"].text) == sum(
+        int(printed_value(table, "records acknowledged", f"p{i}") or 0) for i in range(9))
+    assert folded["send to ack, max"].text == printed_value(table, "send to ack, max", "p4")
+    assert folded["send to ack, max"].clients.endswith("p4")
 
 
 def test_seeds_have_the_rows_of_their_runs() -> None:
     scenario = STEADY.replace("process:", "commit: before, process:") + "timeline: [{ at: 8s, crash: g/1 }]\n"
-    runs = [measurements(run(scenario, "--seed", str(seed))) for seed in range(1, 10)]
+    runs = [cells(run(scenario, "--seed", str(seed))) for seed in range(1, 10)]
     text = run(scenario, "--seeds", "1..9")
     assert fixed_rows(text, "median") == FIXED
-    pauses = sorted((cells["g", "longest partition pause"] for cells in runs), key=lambda pause: float(pause[:-2]))
-    assert [measurements(text)[column, "longest partition pause"] for column in ("min", "median", "max")] == pauses[::4]
-    most = max(int(cells.get(("g", "never processed"), "0")) for cells in runs)
-    assert measurements(text)["max", "never processed"] == str(most)
+    label = "partition pause, longest"
+    pauses = sorted((printed_value(table, label) or "" for table in runs), key=number)
+    assert [printed_value(cells(text), label, column=column) for column in ("min", "median", "max")] == pauses[::4]
+    most = max(int(printed_value(table, "never processed") or 0) for table in runs)
+    assert printed_value(cells(text), "never processed", column="max") == str(most)
+
+
+def test_the_seeds_of_all_variants_end_with_one_table_of_ranges() -> None:
+    scenario = STEADY + "variants: { a: {}, b: { consumers.g.members: 4 } }\n"
+    label = "committed lag, peak"
+    lags = sorted(int(printed_value(cells(run(scenario, "--seed", str(seed))), label, column="b") or 0)
+                  for seed in (1, 2, 3))
+    table = cells(last_screen(run(scenario, "--seeds", "1..3")))
+    assert printed_value(table, label, column="b") == f"{lags[0]} to {lags[2]}"

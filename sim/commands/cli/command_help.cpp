@@ -46,9 +46,9 @@ std::span<const CommandText> command_texts() {
   static const std::vector<CommandText> kCommands = {
       {"run",
        "Run scenarios and print a summary",
-       "Runs each variant of each scenario. The summary has three sections. Timeline has the faults and the reactions "
-       "of the cluster. Measurements has one column for each variant. Result lists the problems, the worst one first, "
-       "and the expectations follow.",
+       "Runs each variant of each scenario. Timeline has the faults and the reactions of the cluster. Result lists "
+       "the problems, the worst one first, and the expectations follow. The summary ends with a table of durability, "
+       "order, pauses, lag and latency, which has one column for each variant.",
        {{"Run a lesson", "kafkasim run acks-and-a-leader-crash"},
         {"Run one variant with a changed setting",
          "kafkasim run acks-and-a-leader-crash --variant acks-1 --set producers.checkout.rate=500/s"},
@@ -157,9 +157,10 @@ std::span<const CommandText> command_texts() {
       {"plot",
        "Draw consumer lag, latency and other plots",
        "With `-o`, it draws one picture for a slide, with the faults shaded. It has the plots that the scenario names. "
-       "Otherwise it has the latency by send time, the waiting records with the consumer lag, and any lost, failed, "
-       "skipped or duplicated records. Without `-o`, it writes all plots of a result directory into that directory as "
-       "SVG and PNG files, and prints their names, the overview first. For the directory of a sweep, it draws curves "
+       "Otherwise it has the latency by send time, the unprocessed records with the committed lag, and any lost, "
+       "failed, skipped or duplicated records. Without `-o`, it writes all plots of a result directory into that "
+       "directory as SVG and PNG files, and prints their names, the overview first. "
+       "For the directory of a sweep, it draws curves "
        "with confidence bands, latency over throughput, heat maps and paired differences. It needs gnuplot.",
        {{"Draw consumer lag and end-to-end latency of a lesson", "kafkasim plot slow-consumer-and-drain -o lag.png"},
         {"Draw the lost records for each acks", "kafkasim plot acks-and-a-leader-crash --plot durability -o lost.pdf"},

@@ -4,6 +4,7 @@
 #include <iterator>
 #include <memory>
 #include <ostream>
+#include <span>
 #include <sstream>
 
 #include "core/base/invariant.hpp"
@@ -50,6 +51,11 @@ struct Seeded {
   std::unique_ptr<Result> result;    // null: stopped
   std::string log;
 };
+
+// The output ends with one line. It has the most useful command, and names the others that take the same arguments.
+SuggestedCommand with_alternatives(std::string command, const std::string& others) {
+  return {std::move(command), {"summary.next.also", {{"commands", others}}}};
+}
 
 class Runner {
  public:
@@ -159,11 +165,10 @@ class Runner {
   std::string what_next() const {
     const std::string directory = shell_word(options_.out);
     const std::optional<std::string> why = options_.files.size() == 1 ? what_to_ask(results_) : std::nullopt;
-    std::vector<SuggestedCommand> commands{{"kafkasim report " + directory, {"run.next.report"}},
-                                           {"kafkasim plot " + directory},
-                                           {"kafkasim run " + directory, {"run.next.repeat"}}};
-    if (why) commands.push_back({"kafkasim why " + directory + *why, {"run.next.why"}});
-    return commands_text({"summary.next"}, commands, text_options({}));
+    return commands_text({"summary.next"},
+                         {why ? with_alternatives("kafkasim why " + directory + *why, "report, plot")
+                              : with_alternatives("kafkasim report " + directory, "plot")},
+                         text_options({}));
   }
 
   // Behind `why FILE`: the first expectation that failed, else nothing when any harm was done; none: all is well.
@@ -247,16 +252,12 @@ class Runner {
 
   // The answer of a lesson describes the lesson as it is shipped, so a changed or failed run does not end with it.
   TextOptions summary_options(const Scenario& scenario, const std::vector<Result>& results) const {
-    TextOptions text = text_options(next(scenario, results));
+    TextOptions text = text_options({});
     text.lesson = !options_.all && !options_.focus && options_.sets.empty() && !scenario.question.empty() &&
                   !scenario.about.empty() &&
                   std::all_of(results.begin(), results.end(), [](const Result& one) { return one.holds(); }) &&
                   is_shipped_scenario(scenario.file);
-    if (!text.lesson || output_) return text;
-    const std::string same = shell_word(short_name(scenario.file)) + variant_words() +
-                             (options_.seed ? " --seed " + std::to_string(scenario.seed) : "");
-    text.next = {{"kafkasim run " + same + " --all", {"summary.next.all"}},
-                 what_to_ask(results) ? text.next.back() : SuggestedCommand{"kafkasim plot " + same + " -o plot.png"}};
+    text.next = next(scenario, results, text.lesson);
     return text;
   }
 
@@ -269,7 +270,7 @@ class Runner {
              {"run.next.why"}}};
   }
 
-  std::vector<SuggestedCommand> next(const Scenario& scenario, const std::vector<Result>& results) const {
+  std::vector<SuggestedCommand> next(const Scenario& scenario, const std::vector<Result>& results, bool lesson) const {
     if (output_) return {};  // told once, when everything is in place
     if (options_.focus)
       return {{"kafkasim run " + shell_word(short_name(scenario.file)) + set_options(options_.sets) + variant_words() +
@@ -280,14 +281,10 @@ class Runner {
     std::string same = set_options(options_.sets);
     if (options_.seed || !holds) same += " --seed " + std::to_string(scenario.seed);
     const std::string file = shell_word(short_name(scenario.file));
-    const std::string again = "kafkasim run " + file + same + variant_words();
-    std::vector<SuggestedCommand> commands{{"kafkasim plot " + file + same + variant_words() + " -o plot.png"}};
-    if (holds && !options_.seed) commands.push_back({again + " --seeds 1..20", {"run.next.seeds"}});
-    // Where something is expected in vain its reason comes first.
+    const std::string again = lesson ? "run --all" : "run --seeds 1..20";
     if (const auto asked = what_to_ask(results))
-      commands.insert(holds ? commands.end() : commands.begin(),
-                      {"kafkasim why " + file + *asked + same, {"run.next.why"}});
-    return commands;
+      return {with_alternatives("kafkasim why " + file + *asked + same, "plot, " + again)};
+    return {with_alternatives("kafkasim plot " + file + same + variant_words() + " -o plot.png", again)};
   }
 
   void separate() {
@@ -418,7 +415,8 @@ class Runner {
       runs[i].log.clear();
       told = i + 1;
       if (output_) output_->mark_finished(folder(scenarios[i / seeds], first + i % seeds));
-      if (results.size() == seeds) tell_seeds(*scenarios[i / seeds], results);
+      if (results.size() == seeds) tell_seeds(results);
+      if (told == runs.size()) tell_seeds_table(*scenarios.front(), std::span{results_}.last(told), seeds);
       progress_.show_runs(told, runs.size(), failed, under_way());
       return true;
     };
@@ -437,30 +435,33 @@ class Runner {
     }
   }
 
-  void tell_seeds(const Scenario& scenario, std::vector<Result>& results) {
+  void tell_seeds(std::vector<Result>& results) {
     if (!options_.json) {
       separate();
       terminal_.out << seeds_text(results, text_options({}), !options_.quiet);
       if (const std::string hint = warm_start_text(results, text_options({}));
           !hint.empty() && !std::exchange(has_named_warm_start_, true))
         terminal_.out << hint;
-      for (const Result& result : results)
-        if (!result.holds()) {
-          terminal_.out << commands_text({"run.next.replay-label"},
-                                         {{replay_command(short_name(scenario.file), result.seed, options_.sets) +
-                                           variant_words() + (options_.focus ? " --focus" : "")}},
-                                         text_options({}));
-          if (const auto asked = what_to_ask({result}))
-            terminal_.out << commands_text({"run.next.why-label"},
-                                           {{"kafkasim why " + shell_word(short_name(scenario.file)) + *asked +
-                                             set_options(options_.sets) + " --seed " + std::to_string(result.seed)}},
-                                           text_options({}));
-          break;
-        }
       terminal_.out.flush();
     }
     if (options_.quiet) terminal_.err << warning_lines(shown_warnings(results));
     keep(results);
+  }
+
+  // `runs` has all seeds of each variant of a file.
+  void tell_seeds_table(const Scenario& scenario, std::span<const Result> runs, std::size_t seeds) {
+    if (options_.json) return;
+    terminal_.out << "\n" << seeds_ending(runs, seeds, text_options({}));
+    for (const Result& result : runs) {
+      if (result.holds()) continue;
+      const std::string command = replay_command(short_name(scenario.file), result.seed, options_.sets) +
+                                  variant_words() + (options_.focus ? " --focus" : "");
+      terminal_.out << commands_text(
+          {"run.next.replay-label"},
+          {what_to_ask({result}) ? with_alternatives(command, "why") : SuggestedCommand{command}}, text_options({}));
+      break;
+    }
+    terminal_.out.flush();
   }
 
   RunOptions options_;

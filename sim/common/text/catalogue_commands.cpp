@@ -6,12 +6,8 @@ namespace {
 
 constexpr Template kCommandTemplates[] = {
     // run: the suggested commands and their remarks.
-    {"run.next.report", "HTML report"},
-    {"run.next.repeat", "repeats this run"},
-    {"run.next.seeds", "other seeds can give other results"},
     {"run.next.why", "explains the cause"},
     {"run.next.replay-label", "replay:"},
-    {"run.next.why-label", "why:"},
 
     // shrink: notices and errors.
     {"shrink.progress.original", "running the original scenario"},

@@ -10,6 +10,7 @@
 #include "sim/present/files/message_json.hpp"
 #include "sim/record/result/alert_figures.hpp"
 #include "sim/record/result/coverage.hpp"
+#include "sim/record/result/measurements.hpp"
 #include "sim/record/result/outside_figures.hpp"
 #include "sim/record/result/reasons.hpp"
 #include "sim/record/result/result.hpp"
@@ -84,17 +85,41 @@ void typed_value(JsonWriter& json, const Value& value) {
   }
 }
 
+const char* json_unit(Dimension dimension) {
+  return dimension == Dimension::duration ? "s"
+         : dimension == Dimension::size   ? "B"
+         : dimension == Dimension::share  ? "%"
+         : dimension == Dimension::rate   ? "records/s"
+                                          : "";
+}
+
+// It has each row with a value, because the table can print a 0 beside the value of another run.
+void write_measurements(JsonWriter& json, const Result& result) {
+  const std::vector<Measurement> rows = measurements_of(result);
+  json.key("measurements").list(rows, [&](const Measurement& row) {
+    if (row.type->kind == RowKind::note || (row.value.is_none() && row.level == RowLevel::hidden)) return;
+    json.begin_object(true);
+    json.fields({{"section", name(row.type->section)},
+                 {"name", row.name()},
+                 {"label", row.label().text()},
+                 {"role", text_or_null(name(row.role))},
+                 {"client", text_or_null(row.client)}});
+    typed_value(json.key("value"), row.value);
+    json.field("unit", text_or_null(json_unit(row.dimension())));
+    json.end_object();
+  });
+  json.key("measurement_notes").list(rows, [&](const Measurement& row) {
+    if (row.type->kind == RowKind::note)
+      json.record({{"name", row.name()}, {"client", text_or_null(row.client)}, {"text", row.label().text()}});
+  });
+}
+
 void shown_values(JsonWriter& json, const Result& result) {
   json.key("shown_values").begin_object();
   for (const ShownValue& shown : result.shown) {
     json.key(shown.label).begin_object(true);
     typed_value(json.key("value"), shown.measured);
-    const char* const unit = shown.dimension == Dimension::duration ? "s"
-                             : shown.dimension == Dimension::size   ? "B"
-                             : shown.dimension == Dimension::share  ? "%"
-                             : shown.dimension == Dimension::rate   ? "records/s"
-                                                                    : "";
-    json.fields({{"unit", text_or_null(unit)}, {"expression", shown.expression}});
+    json.fields({{"unit", text_or_null(json_unit(shown.dimension))}, {"expression", shown.expression}});
     json.end_object();
   }
   json.end_object();
@@ -429,6 +454,7 @@ void write(JsonWriter& json, const Result& result) {
   if (result.coverage) write_coverage(json, *result.coverage);
   write_expectations(json, result);
   write_key_events(json, result);
+  write_measurements(json, result);
   json.key("records").begin_object();
   for (const auto& [name, figures] : result.records) write_records(json.key(name), figures);
   write_records(json.key("total"), result.total);

@@ -2,7 +2,7 @@
 kafkasim_module(terminal
   DEPENDS replay result
   SOURCES coverage_text.cpp summary_result.cpp
-    command_text.cpp drill_setup.cpp drill_text.cpp metric_rows.cpp outside_rows.cpp progress.cpp row_builder.cpp
-    seeds_text.cpp shell_text.cpp shown_rows.cpp summary_alerts.cpp summary_assignment.cpp summary_charts.cpp
+    command_text.cpp drill_setup.cpp drill_text.cpp progress.cpp
+    seeds_text.cpp shell_text.cpp summary_alerts.cpp summary_assignment.cpp summary_charts.cpp
     anki_cards.cpp record_boxes.cpp summary_story.cpp
-    client_tables.cpp summary_table.cpp summary_text.cpp table_layout.cpp warnings_text.cpp)
+    summary_text.cpp table_cells.cpp table_lines.cpp table_layout.cpp warnings_text.cpp)

@@ -1,14 +1,12 @@
-// The output of --seeds: the rows of the summary over all seeds, and the expectations that fail.
+// The output of --seeds: the expectations of each variant, and then one table for all of them.
 #include <algorithm>
 #include <map>
 #include <utility>
 
-#include "core/base/stable_order.hpp"
 #include "sim/common/text/number_format.hpp"
-#include "sim/present/terminal/client_tables.hpp"
 #include "sim/present/terminal/coverage_text.hpp"
-#include "sim/present/terminal/shown_rows.hpp"
 #include "sim/present/terminal/style.hpp"
+#include "sim/present/terminal/table_cells.hpp"
 #include "sim/present/terminal/table_layout.hpp"
 #include "sim/present/terminal/warnings_text.hpp"
 #include "sim/record/result/coverage.hpp"
@@ -16,66 +14,26 @@
 namespace kafkasim::sim {
 namespace {
 
-// Replaces the cells of the seeds by their minimum, median and maximum. Words and lists give the most common one.
-void summarize_seeds(MetricRow& row, const std::vector<Result>& results) {
-  const std::size_t seeds = row.values.size();
-  const auto note_if_some = [&](std::size_t count, const Message& what) {
-    if (count > 0 && count < seeds)
-      row.note = {"summary.seeds.some", {{"what", what}, {"count", count}, {"seeds", seeds}}};
-  };
-  std::vector<std::size_t> numbers;
-  std::map<std::string, std::size_t> frequency;
-  std::size_t affected = 0, most_common = 0;
-  for (std::size_t i = 0; i < seeds; ++i) {
-    if (row.values[i].is_number()) numbers.push_back(i);
-    affected += row.values[i].number >= (row.kind == RowKind::time ? Duration{1s}.count() : 1) ? 1 : 0;
-    if (const std::size_t count = ++frequency[row.cells[i]]; count > frequency[row.cells[most_common]]) most_common = i;
-  }
-  row.paired_label = {};
-  if (row.kind == RowKind::remark) {
-    note_if_some(affected, row.label);
-    if (row.note) row.label = row.note;
-  } else if (numbers.empty()) {
-    note_if_some(frequency[row.cells[most_common]], {});
-    row.cells = {"", row.cells[most_common], ""};
-  } else {
-    bool comparable = false;
-    stable_order(numbers, [&](std::size_t a, std::size_t b) { return less(row.values[a], row.values[b], comparable); });
-    row.cells = {row.cells[numbers.front()], row.cells[numbers[(numbers.size() - 1) / 2]], row.cells[numbers.back()]};
-    if (row.kind == RowKind::problem || row.kind == RowKind::count) note_if_some(affected, {});
-    if (row.kind == RowKind::problem && affected > 0 && affected < seeds)
-      row.note.set({"worst", std::to_string(results.at(numbers.back()).seed)});
-    if (row.kind == RowKind::time) note_if_some(affected, {"summary.seeds.long-wait"});
-    note_if_some(numbers.size(), {"summary.seeds.measured"});
-  }
-}
-
 // Shows how near the expectations come to their limits.
-SummaryTable expectation_table(const std::vector<Result>& results) {
-  SummaryTable table{{"summary.subject.expectations"}};
+std::string expectation_table_text(const std::vector<Result>& results, const TextOptions& options) {
+  const VariantColumns columns{results, results.size()};
+  PrintedTable table{say("summary.expectations"), columns.headings()};
   for (const ExpectationResult& line : results.front().expectations) {
-    MetricRow row{{"summary.row.shown", {{"label", line.text}}}, RowKind::shown, false};
+    std::vector<TableCell> cells;
+    bool is_zero = true;
     for (const Result& result : results)
       for (const ExpectationResult& check : result.expectations)
         if (check.line == line.line && check.text == line.text && check.measured.is_number()) {
-          add_shown_value({"", to_text(check.measured), check.measured, check.dimension}, row);
-          row.visible = row.visible || check.measured.number != 0;
+          cells.push_back(shown_cell({"", to_text(check.measured), check.measured, check.dimension}));
+          is_zero = is_zero && check.measured.number == 0;
           break;
         }
-    if (row.values.size() == results.size()) table.rows.push_back(std::move(row));
+    if (is_zero || cells.size() < results.size()) continue;
+    const ReducedCells reduced = columns.reduce(RowKind::shown, cells);
+    table.lines.push_back(
+        {TableSection::scenario, RowKind::shown, printable_line(line.text), columns.texts(reduced), reduced.notes});
   }
-  return table;
-}
-
-std::string seeds_table_text(const std::vector<Result>& results, const TextOptions& options) {
-  std::vector<SummaryTable> tables = summary_tables(results, options.all_figures);
-  if (!options.all_figures) tables = with_folded_clients(tables);
-  tables.push_back(expectation_table(results));
-  for (SummaryTable& table : tables) {
-    table.columns = {say("summary.seeds.min"), say("summary.seeds.median"), say("summary.seeds.max")};
-    for (MetricRow& row : table.rows) summarize_seeds(row, results);
-  }
-  return tables_text(std::move(tables), options);
+  return table.lines.empty() ? "" : layout_text(table, options);
 }
 
 // Each expectation that fails for some seed, as it does for the first such seed, and for how many more.
@@ -111,7 +69,7 @@ std::string seeds_text(const std::vector<Result>& results, const TextOptions& op
   for (const std::string& line :
        wrap(printable(first.scenario + (first.variant.empty() ? "" : " [" + first.variant + "]")), options.columns))
     text += style(Colour::bold, line) + "\n";
-  text += seeds_table_text(results, options) + "\n";
+  text += expectation_table_text(results, options);
   if (with_warnings) text += warnings_text(shown_warnings(results), options);
   const std::string seeds = std::to_string(results.front().seed) + ".." + std::to_string(results.back().seed);
   // One run stands for all in what `--focus` has left out.
@@ -139,6 +97,23 @@ std::string seeds_text(const std::vector<Result>& results, const TextOptions& op
   if (listed < failed) which.set({"more", failed - listed});
   for (const std::string& row : wrap(which.text(), options.columns - 2)) text += "  " + style(Colour::red, row) + "\n";
   return text + failures_text(results, options);
+}
+
+std::string seeds_ending(std::span<const Result> runs, std::size_t seeds, const TextOptions& options) {
+  std::size_t failed = 0, warnings = 0;
+  bool has_unjudged = false;
+  for (const Result& result : runs) {
+    failed += result.holds() ? 0 : 1;
+    has_unjudged = has_unjudged || result.has_unjudged();
+  }
+  for (std::size_t first = 0; first < runs.size(); first += seeds)
+    warnings += shown_warnings(runs.subspan(first, seeds)).size();
+  std::string verdict = failed > 0     ? say("summary.seeds.failed-runs", {{"count", failed}, {"runs", runs.size()}})
+                        : has_unjudged ? say("summary.seeds.no-verdict")
+                                       : "";
+  if (warnings > 0) verdict += (verdict.empty() ? "" : ", ") + say("warning.count", {{"count", warnings}});
+  return measurements_text(runs, seeds, options) +
+         (verdict.empty() ? "" : attention_text(verdict, failed > 0 ? Colour::red : Colour::yellow, options));
 }
 
 }  // namespace kafkasim::sim

@@ -1,4 +1,5 @@
-// Draws consumer lag and end-to-end latency as one row of characters for each variant, with the faults below.
+// Draws the end-to-end latency, or else the committed lag, as one row of characters for each variant, with the faults
+// below.
 #include <algorithm>
 #include <array>
 #include <tuple>
@@ -134,13 +135,20 @@ class TextCharts {
   Duration end_{};
 };
 
+bool has_incident(const Result& result) {
+  return std::any_of(result.problems.begin(), result.problems.end(), [](const Problem& problem) {
+    return is_time(problem.kind) && !problem.of_start_up && Duration{problem.total} >= 1s;
+  });
+}
+
 }  // namespace
 
 std::string charts_text(const std::vector<Result>& variants, const TextOptions& options) {
   constexpr std::size_t kMaxVariants = 4;
-  if (variants.size() > kMaxVariants) return "";
+  if (variants.size() > kMaxVariants || std::none_of(variants.begin(), variants.end(), has_incident)) return "";
   const TextCharts charts{variants, options};
-  const std::string text = charts.chart(false) + charts.chart(true);
+  std::string text = charts.chart(true);
+  if (text.empty()) text = charts.chart(false);
   return text.empty() ? text : text + charts.axis();
 }
 

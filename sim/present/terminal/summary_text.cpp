@@ -7,10 +7,10 @@
 #include "core/base/stable_order.hpp"
 #include "sim/common/text/number_format.hpp"
 #include "sim/present/terminal/coverage_text.hpp"
-#include "sim/present/terminal/outside_rows.hpp"
 #include "sim/present/terminal/style.hpp"
 #include "sim/present/terminal/warnings_text.hpp"
 #include "sim/record/result/coverage.hpp"
+#include "sim/record/result/measurements.hpp"
 #include "sim/record/result/reasons.hpp"
 #include "sim/record/result/start_up.hpp"
 
@@ -194,8 +194,15 @@ std::string pending(const std::vector<Result>& variants, const TextOptions& opti
   return text;
 }
 
-std::string closing(const std::vector<Result>& variants, const TextOptions& options) {
-  const Style style{options.coloured};
+struct ChecksVerdict {
+  std::string text;
+  Colour colour;
+
+  /// Whether an expectation has failed or is not judged, or a run has a warning.
+  bool needs_attention() const { return colour != Colour::green; }
+};
+
+ChecksVerdict checks_verdict(const std::vector<Result>& variants) {
   std::size_t held = 0, failed = 0;
   for (const auto& [key, line] : lines_of(variants)) {
     const bool holds = std::all_of(line.by_variant.begin(), line.by_variant.end(),
@@ -215,6 +222,13 @@ std::string closing(const std::vector<Result>& variants, const TextOptions& opti
                                                                  : "summary.checks.failed",
                             {{"failed", failed}, {"count", held + failed}});
   if (warnings > 0) verdict += ", " + say("warning.count", {{"count", warnings}});
+  const bool is_open = is_partial || has_unjudged || warnings > 0;
+  return {verdict, failed > 0 ? Colour::red : is_open ? Colour::yellow : Colour::green};
+}
+
+// The fingerprints and the size of the runs. A verdict that needs attention is below the table instead.
+std::string totals_text(const std::vector<Result>& variants, const ChecksVerdict& verdict, const TextOptions& options) {
+  const Style style{options.coloured};
   std::string prints, text;
   std::uint64_t events = 0;
   Duration simulated{}, skipped{};
@@ -229,16 +243,25 @@ std::string closing(const std::vector<Result>& variants, const TextOptions& opti
   if (variants.size() > 1) totals.set({"runs", variants.size()});
   if (skipped >= 1min) totals.set({"skipped", Duration{skipped / 1min * 1min}});
   const std::string run = totals.text();
-  text = "  " + style(failed > 0                                   ? Colour::red
-                      : is_partial || has_unjudged || warnings > 0 ? Colour::yellow
-                                                                   : Colour::green,
-                      verdict);
-  if (2 + width(verdict) + 3 + width(run) <= options.columns)
-    text += "   " + style(Colour::dim, run) + "\n";
-  else
-    for (std::size_t i = 0; const std::string& part : wrap(run, options.columns - 2))
-      text += (i++ == 0 ? "\n  " : "  ") + style(Colour::dim, part) + "\n";
-  return text + commands_text({"summary.next"}, options.next, options);
+  if (!verdict.needs_attention()) {
+    text = "  " + style(verdict.colour, verdict.text);
+    if (2 + width(verdict.text) + 3 + width(run) <= options.columns)
+      return text + "   " + style(Colour::dim, run) + "\n";
+    text += '\n';
+  }
+  for (const std::string& part : wrap(run, options.columns - 2)) text += "  " + style(Colour::dim, part) + "\n";
+  return text;
+}
+
+// The harms of real applications, even if no expectation asks for them.
+std::string outside_problems(const Result& result) {
+  std::string text;
+  for (const Measurement& row : measurements_of(result))
+    if ((row.role == ClientRole::application || row.role == ClientRole::real_group) &&
+        row.type->kind == RowKind::problem && row.value.number > 0)
+      text +=
+          "  " + say("summary.quiet.problem", {{"of", row.client}, {"what", row.label()}, {"count", row.value.number}});
+  return text;
 }
 
 void join_lines(std::string& text) {
@@ -312,6 +335,13 @@ std::string warm_start_text(const std::vector<Result>& results, const TextOption
   return "";
 }
 
+std::string attention_text(const std::string& verdict, Colour colour, const TextOptions& options) {
+  std::string text;
+  for (const std::string& line : wrap(say("summary.checks.see-above", {{"verdict", verdict}}), options.columns - 2))
+    text += "  " + Style{options.coloured}(colour, line) + "\n";
+  return text;
+}
+
 std::string commands_text(const Message& label, const std::vector<SuggestedCommand>& commands,
                           const TextOptions& options) {
   std::string text, before = label.text() + " ";
@@ -338,17 +368,20 @@ std::string finding_paragraph(const Finding& finding, std::size_t indent, std::s
 std::string summary_text(const std::vector<Result>& results, const TextOptions& options) {
   std::vector<Result> variants;
   for (const Result& result : results) variants.push_back(shown_safely(result));
+  const ChecksVerdict verdict = checks_verdict(variants);
   std::string text = heading(variants, options);
   for (const std::string& part :
        {traits_text(variants, options), story_text(variants, options), alerts_text(variants, options),
-        table_text(variants, options), charts_text(variants, options), load_text(variants, options),
         shows_assignment(variants.front(), options) ? assignment_table_text(variants, options) : "",
-        result_text(variants, options), options.lesson ? "" : expectations_text(variants, options),
-        warnings_text(shown_warnings(variants), options), coverage_text(variants, options),
-        pending(variants, options) + warm_start_text(variants, options) + closing(variants, options),
-        options.lesson ? paragraph(say("summary.answer", {{"text", variants.front().about}}), options) : ""})
+        load_text(variants, options), charts_text(variants, options), result_text(variants, options),
+        options.lesson ? "" : expectations_text(variants, options), warnings_text(shown_warnings(variants), options),
+        coverage_text(variants, options),
+        pending(variants, options) + warm_start_text(variants, options) + totals_text(variants, verdict, options),
+        options.lesson ? paragraph(say("summary.answer", {{"text", variants.front().about}}), options) : "",
+        table_text(variants, options)})
     text += after_empty_line(part);
-  return text;
+  if (verdict.needs_attention()) text += attention_text(verdict.text, verdict.colour, options);
+  return text + commands_text({"summary.next"}, options.next, options);
 }
 
 std::string quiet_text(const Result& raw, const TextOptions& options) {

@@ -1,10 +1,12 @@
-// The verdict on the terminal: what happened, what it cost, which expectations held.
+// The summary of a run on the terminal. It ends with the table, because a terminal keeps the end on the screen.
 #pragma once
 
+#include <span>
 #include <string>
 #include <vector>
 
 #include "sim/present/terminal/command_text.hpp"
+#include "sim/present/terminal/style.hpp"
 #include "sim/record/result/result.hpp"
 
 namespace kafkasim::sim {
@@ -15,7 +17,7 @@ struct TextOptions {
   std::vector<SuggestedCommand> next{};
   bool whole_story = false;  // lesser events too
   bool all_figures = false;  // also the details, and each of many clients
-  bool lesson = false;       // the short form, which ends with the answer; only for a lesson whose checks all hold
+  bool lesson = false;       // the short form, which has the answer; only for a lesson whose checks all hold
   bool unicode = false;      // the charts may use block characters
 };
 
@@ -25,8 +27,10 @@ std::string summary_text(const std::vector<Result>& variants, const TextOptions&
 /// One line, then the expectations that fail, with the place where they stand.
 std::string quiet_text(const Result& result, const TextOptions& options);
 
-/// The measurements over all seeds, and the expectations that fail. seeds_text.cpp defines it.
+/// The expectations and the warnings of one variant over all seeds. seeds_text.cpp defines it.
 std::string seeds_text(const std::vector<Result>& results, const TextOptions& options, bool with_warnings = true);
+/// The table that follows seeds_text() of all variants. `runs` has `seeds` results for each variant in turn.
+std::string seeds_ending(std::span<const Result> runs, std::size_t seeds, const TextOptions& options);
 
 /// Commands to try, below each other; what has no room beside `label` goes on in the next row, to be pasted as it is.
 std::string commands_text(const Message& label, const std::vector<SuggestedCommand>& commands,
@@ -39,7 +43,7 @@ std::string finding_paragraph(const Finding& finding, std::size_t indent, std::s
 
 /// summary_story.cpp
 std::string story_text(const std::vector<Result>& variants, const TextOptions& options);
-/// summary_charts.cpp: consumer lag and end-to-end latency over time, if the results have their series.
+/// summary_charts.cpp: one chart, if a run has an incident and the results have their series.
 std::string charts_text(const std::vector<Result>& variants, const TextOptions& options);
 /// summary_alerts.cpp
 std::string alerts_text(const std::vector<Result>& variants, const TextOptions& options);
@@ -47,9 +51,11 @@ std::string alerts_text(const std::vector<Result>& variants, const TextOptions& 
 std::string assignment_table_text(const std::vector<Result>& variants, const TextOptions& options);
 /// summary_result.cpp
 std::string result_text(const std::vector<Result>& variants, const TextOptions& options);
-/// summary_table.cpp
+/// table_layout.cpp
 std::string table_text(const std::vector<Result>& variants, const TextOptions& options);
 
+/// The line below the table that points to a failed expectation or a warning.
+std::string attention_text(const std::string& verdict, Colour colour, const TextOptions& options);
 /// The expectations of one run, with their values.
 std::string run_expectations_text(Result result, const TextOptions& options);
 /// Shortens a name at its start, because the names of variants often differ only at their end.

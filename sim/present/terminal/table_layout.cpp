@@ -9,26 +9,7 @@
 namespace kafkasim::sim {
 namespace {
 
-constexpr std::size_t kMinLabelWidth = 28;  // the fixed rows of producers and groups fit, with their indent
-
-// Joins each sequence of paired rows that has at most `longest` rows.
-std::vector<MetricRow> with_paired_rows(const std::vector<MetricRow>& rows, std::size_t longest) {
-  std::vector<MetricRow> lines;
-  for (std::size_t first = 0, end = 0; first < rows.size(); first = end) {
-    for (++end; end < rows.size() && rows[end].paired_label;) ++end;
-    for (std::size_t i = first; i < end; ++i) {
-      if (i == first || end - first > longest || rows[first].kind == RowKind::remark) {
-        lines.push_back(rows[i]);
-        continue;
-      }
-      MetricRow& line = lines.back();
-      line.label = {"summary.row.pair", {{"first", line.label}, {"second", rows[i].paired_label}}};
-      for (std::size_t column = 0; column < line.cells.size(); ++column)
-        line.cells[column] += " / " + rows[i].cells[column];
-    }
-  }
-  return lines;
-}
+constexpr std::size_t kSectionWidth = 12, kCellGap = 2, kMinLabelWidth = 22, kMaxLabelWidth = 56;
 
 // Where a heading breaks into two lines: after the separator that is nearest to its middle. It is 0 without one.
 std::size_t heading_break(const std::string& heading) {
@@ -40,74 +21,59 @@ std::size_t heading_break(const std::string& heading) {
   return best;
 }
 
+std::string section_title(TableSection section) {
+  static constexpr const char* kTitles[] = {
+      "summary.section.scenario", "summary.section.durability", "summary.section.order", "summary.section.pauses",
+      "summary.section.lag",      "summary.section.latency",    "summary.section.other"};
+  return say(kTitles[static_cast<std::size_t>(section)]);
+}
+
 struct TableShape {
-  std::size_t paired;  // the most rows on one line
-  std::size_t gap;     // between columns
+  bool has_section_column;
   bool wraps_headings;
 };
 
-// Tables that share the widths of their columns.
 class TableLayout {
  public:
-  TableLayout(std::vector<SummaryTable> tables, TableShape shape, const TextOptions& options)
-      : tables_{std::move(tables)}, shape_{shape}, room_{options.columns}, style_{options.coloured} {
-    for (SummaryTable& table : tables_) {
-      table.rows = with_paired_rows(table.rows, shape.paired);
-      measure(table);
+  TableLayout(const PrintedTable& table, TableShape shape, const TextOptions& options)
+      : table_{table},
+        has_sections_{table.lines.back().section != TableSection::scenario},
+        margin_{!has_sections_ ? 2 : 2 + (shape.has_section_column ? kSectionWidth : 2)},
+        room_{options.columns},
+        style_{options.coloured},
+        widths_(table.columns.size()) {
+    for (std::size_t i = 0; i < widths_.size(); ++i) {
+      const std::size_t at = shape.wraps_headings ? heading_break(table.columns[i]) : 0;
+      widths_[i] = std::max(width(table.columns[i].substr(0, at)), width(table.columns[i].substr(at)));
+      for (const TableLine& line : table.lines) widths_[i] = std::max(widths_[i], width(line.cells[i]));
+      widths_[i] = std::min(widths_[i], room_ - std::min(room_ / 2, margin_ + kMinLabelWidth + kCellGap));
     }
+    for (const TableLine& line : table.lines) left_ = std::max(left_, indent_of(line) + width(line.label));
   }
-
-  bool fits(std::size_t label) const { return label + width_of(0, widths_.size()) <= room_; }
-  /// Paired rows are easy to read only if their labels do not wrap, and three values only in a single column.
-  bool is_readable() const { return fits(min_label_) && (shape_.paired < 3 || widths_.size() == 1); }
 
   std::string print() {
     std::size_t blocks = 1;
     const auto block_size = [&] { return (widths_.size() + blocks - 1) / blocks; };
-    while (block_size() > 1 && min_label_ + widest_block(block_size()) > room_) ++blocks;
-    label_ = std::min(label_, room_ - widest_block(block_size()));
-    for (const SummaryTable& table : tables_) {
-      const std::size_t columns = std::max<std::size_t>(1, table.columns.size());
-      for (std::size_t first = 0; first < columns; first += block_size()) {
-        const std::size_t end = std::min(columns, first + block_size());
-        print_heading(table, first, end);
-        for (const MetricRow& row : table.rows)
-          if (row.kind != RowKind::remark)
-            print_row(row, indent_of(table, row), first, end);
-          else if (end == columns)
-            print_note(row.label);
-      }
+    const std::size_t min_left = std::min(left_, margin_ + kMinLabelWidth);
+    while (block_size() > 1 && min_left + widest_block(block_size()) > room_) ++blocks;
+    left_ =
+        std::min({std::max(left_, width(table_.title)), margin_ + kMaxLabelWidth, room_ - widest_block(block_size())});
+    for (first_ = 0; first_ < widths_.size(); first_ = end_) {
+      end_ = std::min(widths_.size(), first_ + block_size());
+      print_heading();
+      for (std::size_t i = 0; i < table_.lines.size(); ++i)
+        print_row(table_.lines[i], has_sections_ && (i == 0 || table_.lines[i - 1].section != table_.lines[i].section));
     }
+    for (const std::string& note : table_.notes) print_note(note, 2);
     return std::move(text_);
   }
 
  private:
-  static std::size_t indent_of(const SummaryTable& table, const MetricRow& row) {
-    return !table.subject ? 2 : row.kind == RowKind::part ? 6 : 4;
-  }
-
-  void measure(const SummaryTable& table) {
-    const auto widen = [&](std::size_t column, const std::string& text) {
-      widths_.resize(std::max(widths_.size(), column + 1));
-      widths_[column] = std::max(widths_[column], std::min(width(text), room_ / 2));
-    };
-    for (std::size_t i = 0; i < table.columns.size(); ++i) {
-      const std::size_t at = shape_.wraps_headings ? heading_break(table.columns[i]) : 0;
-      widen(i, table.columns[i].substr(0, at));
-      widen(i, table.columns[i].substr(at));
-    }
-    for (const MetricRow& row : table.rows) {
-      if (row.kind == RowKind::remark) continue;
-      const std::size_t label = indent_of(table, row) + width(printable_line(row.label.text()));
-      label_ = std::max(label_, label);
-      min_label_ = std::max(min_label_, row.label.id() == "summary.row.pair" ? label : std::min(label, kMinLabelWidth));
-      for (std::size_t i = 0; i < row.cells.size(); ++i) widen(i, row.cells[i]);
-    }
-  }
+  std::size_t indent_of(const TableLine& line) const { return margin_ + (line.kind == RowKind::part ? 2 : 0); }
 
   std::size_t width_of(std::size_t first, std::size_t end) const {
     std::size_t sum = 0;
-    for (std::size_t i = first; i < std::min(end, widths_.size()); ++i) sum += shape_.gap + widths_[i];
+    for (std::size_t i = first; i < std::min(end, widths_.size()); ++i) sum += kCellGap + widths_[i];
     return sum;
   }
 
@@ -118,7 +84,7 @@ class TableLayout {
   }
 
   std::string cell(const std::string& text, std::size_t column) const {
-    return pad_left(cut_short(text, widths_[column]), shape_.gap + widths_[column]);
+    return pad_left(cut_short(text, widths_[column]), kCellGap + widths_[column]);
   }
 
   void print_line(std::string line, Colour colour = Colour::plain) {
@@ -126,75 +92,95 @@ class TableLayout {
     if (!line.empty()) text_ += style_(colour, line) + "\n";
   }
 
-  void print_heading(const SummaryTable& table, std::size_t first, std::size_t end) {
-    const Message subject =
-        first == 0 ? table.subject : Message{"summary.subject.continued", {{"subject", table.subject}}};
-    std::string left = "  " + cut_short(printable_line(subject.text()), room_ - 2), upper, lower;
-    for (std::size_t i = first; i < std::min(end, table.columns.size()); ++i) {
-      const std::string& heading = table.columns[i];
+  void print_heading() {
+    std::string title = first_ == 0 ? table_.title : say("summary.continued", {{"title", table_.title}}), upper, lower;
+    for (std::size_t i = first_; i < end_; ++i) {
+      const std::string& heading = table_.columns[i];
       const std::size_t at = width(heading) > widths_[i] ? heading_break(heading) : 0;
       upper += cell(heading.substr(0, at), i);
       lower += cell(heading.substr(at), i);
     }
-    if (!text_.empty() && widths_.size() > 1) text_ += '\n';
-    if (width(left) > label_) print_line(std::exchange(left, ""), Colour::bold);
-    print_line(std::string(label_, ' ') + upper, Colour::bold);
-    print_line(pad_right(left, label_) + lower, Colour::bold);
+    if (width(title) > left_) print_line(std::exchange(title, ""), Colour::bold);
+    if (upper.find_first_not_of(' ') != std::string::npos)
+      print_line(pad_right(std::exchange(title, ""), left_) + upper, Colour::bold);
+    print_line(pad_right(title, left_) + lower, Colour::bold);
   }
 
   // The values follow the last line of the label.
-  void print_row(const MetricRow& row, std::size_t indent, std::size_t first, std::size_t end) {
-    const std::string label = printable_line(row.label.text());
-    std::string line = std::string(indent, ' ') + label;
-    if (width(line) > label_) {
-      line.clear();
-      for (const std::string& part : wrap(label, label_ - indent - 1))
-        print_line(std::exchange(line, std::string(indent + (line.empty() ? 0 : 1), ' ') + part));
+  void print_row(const TableLine& row, bool begins_section) {
+    const std::size_t indent = indent_of(row);
+    std::string margin = begins_section ? "  " + section_title(row.section) : "", line;
+    if (margin_ < kSectionWidth) print_line(std::exchange(margin, ""));
+    if (indent + width(row.label) <= left_) {
+      line = pad_right(margin, indent) + row.label;
+    } else {
+      for (const std::string& part : wrap(row.label, std::max(left_, indent + 2) - indent - 1))
+        print_line(std::exchange(line, pad_right(line.empty() ? margin : "", indent + (line.empty() ? 0 : 1)) + part));
     }
-    line = pad_right(line, label_);
-    for (std::size_t i = first; i < end; ++i) {
-      const bool is_harm = row.kind == RowKind::problem && row.cells[i].find_first_not_of("0-/ ") != std::string::npos;
+    line = pad_right(line, left_);
+    for (std::size_t i = first_; i < end_; ++i) {
+      const bool is_harm = row.kind == RowKind::problem && row.cells[i] != "0" && row.cells[i] != "-";
       line += style_(is_harm ? Colour::red : Colour::plain, cell(row.cells[i], i));
     }
-    const std::string note = row.note && first == 0 ? "  (" + row.note.text() + ")" : "";
-    const bool is_beside = label_ + width_of(first, end) + width(note) <= room_;
-    print_line(line + style_(Colour::dim, is_beside ? note : ""));
-    if (!is_beside) print_note(row.note);
+    std::string note;
+    if (end_ == widths_.size())
+      for (const std::string& part : row.notes) note += (note.empty() ? "" : "; ") + part;
+    const bool is_beside = !note.empty() && left_ + width_of(first_, end_) + width(note) + 4 <= room_;
+    print_line(line + style_(Colour::dim, is_beside ? "  (" + note + ")" : ""));
+    if (!note.empty() && !is_beside) print_note(note, indent + 2);
   }
 
-  void print_note(const Message& note) {
-    for (const std::string& line : wrap("(" + note.text() + ")", room_ - 6)) print_line("      " + line, Colour::dim);
+  void print_note(const std::string& note, std::size_t indent) {
+    for (const std::string& line : wrap("(" + note + ")", room_ - indent))
+      print_line(std::string(indent, ' ') + line, Colour::dim);
   }
 
-  std::vector<SummaryTable> tables_;
-  TableShape shape_;
-  std::size_t room_, label_ = 0, min_label_ = 0;
+  const PrintedTable& table_;
+  bool has_sections_;
+  std::size_t margin_, room_, left_ = 0;  // `left_` is the width of the margin and the labels
+  std::size_t first_ = 0, end_ = 0;       // the columns of the current block
   Style style_;
-  std::vector<std::size_t> widths_{0};
+  std::vector<std::size_t> widths_;
   std::string text_;
 };
 
-TableLayout best_table_layout(const std::vector<SummaryTable>& tables, const TextOptions& options) {
-  static constexpr TableShape kShapes[] = {{3, 3, false}, {2, 4, false}, {1, 3, false}, {1, 2, false}};
-  for (const TableShape shape : kShapes)
-    if (TableLayout layout{tables, shape, options}; layout.is_readable()) return layout;
-  return {tables, {1, 2, true}, options};
+// Removes the lines of `show` if their texts, such as lists, would widen the columns of all other lines.
+std::vector<TableLine> take_wide_shown_lines(std::vector<TableLine>& lines) {
+  std::size_t widest_shown = 0, widest_other = 12;
+  for (const TableLine& line : lines)
+    for (const std::string& text : line.cells) {
+      std::size_t& widest = line.kind == RowKind::shown ? widest_shown : widest_other;
+      widest = std::max(widest, width(text));
+    }
+  std::vector<TableLine> shown, others;
+  for (TableLine& line : lines)
+    (line.kind == RowKind::shown && widest_shown > widest_other ? shown : others).push_back(std::move(line));
+  lines = std::move(others);
+  return shown;
 }
 
 }  // namespace
 
-std::string tables_text(std::vector<SummaryTable> tables, const TextOptions& options) {
-  const auto is_value = [](const MetricRow& row) { return row.kind != RowKind::remark; };
-  for (SummaryTable& table : tables) std::erase_if(table.rows, [](const MetricRow& row) { return !row.visible; });
-  std::erase_if(
-      tables, [&](const SummaryTable& table) { return std::none_of(table.rows.begin(), table.rows.end(), is_value); });
-  // Adjacent tables with the same number of columns share a layout, except for `show`, whose texts have any length.
-  std::string text;
-  for (auto first = tables.begin(), end = first; first != tables.end(); first = end) {
-    for (++end; end != tables.end() && first->subject && end->columns.size() == first->columns.size();) ++end;
-    text += (text.empty() ? "" : "\n") + best_table_layout({first, end}, options).print();
-  }
-  return text;
+std::string layout_text(const PrintedTable& table, const TextOptions& options) {
+  if (table.lines.empty())
+    return Style{options.coloured}(Colour::bold, table.title) + "\n  " + say("summary.no-measurements") + "\n";
+  static constexpr TableShape kShapes[] = {{true, false}, {true, true}, {false, false}, {false, true}};
+  const auto lines = [](const std::string& text) { return std::count(text.begin(), text.end(), '\n'); };
+  std::string best;
+  for (const TableShape shape : kShapes)
+    if (std::string text = TableLayout{table, shape, options}.print(); best.empty() || lines(text) < lines(best))
+      best = std::move(text);
+  return best;
+}
+
+std::string measurements_text(std::span<const Result> runs, std::size_t seeds, const TextOptions& options) {
+  PrintedTable table = measurement_table(runs, seeds, options.all_figures);
+  const PrintedTable shown{say("summary.shown"), table.columns, take_wide_shown_lines(table.lines)};
+  return (shown.lines.empty() ? "" : layout_text(shown, options)) + layout_text(table, options);
+}
+
+std::string table_text(const std::vector<Result>& variants, const TextOptions& options) {
+  return measurements_text(variants, 1, options);
 }
 
 }  // namespace kafkasim::sim

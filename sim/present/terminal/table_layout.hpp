@@ -1,16 +1,20 @@
-// Fits tables of measurements into the width of the terminal.
+// Fits a table of measurements into the width of the terminal.
 #pragma once
 
+#include <cstddef>
+#include <span>
 #include <string>
-#include <vector>
 
-#include "sim/present/terminal/metric_rows.hpp"
 #include "sim/present/terminal/summary_text.hpp"
+#include "sim/present/terminal/table_lines.hpp"
 
 namespace kafkasim::sim {
 
-/// Prints the visible rows. If the columns do not fit, it splits the paired rows and wraps the long labels. It then
-/// wraps the headings, and finally continues each table in further blocks.
-std::string tables_text(std::vector<SummaryTable> tables, const TextOptions& options);
+/// Uses the shape that needs the fewest lines. It can wrap labels and headings, give each section a line of its own,
+/// and continue the columns in further blocks. It never leaves out a line.
+std::string layout_text(const PrintedTable& table, const TextOptions& options);
+
+/// The table of these runs, which has `seeds` results for each variant in turn.
+std::string measurements_text(std::span<const Result> runs, std::size_t seeds, const TextOptions& options);
 
 }  // namespace kafkasim::sim

@@ -5,4 +5,5 @@ kafkasim_module(result
   SOURCES event_sentences.cpp incident.cpp problem.cpp
     alert_figures.cpp bottleneck.cpp coverage.cpp figure_reader.cpp outside_figures.cpp reasons.cpp
     result.cpp share_figures.cpp start_up.cpp symptom_kind.cpp
+    lost_deliveries.cpp measurement_list.cpp measurement_rows.cpp measurements.cpp
     warnings/entry_report.cpp warnings/expectation_forms.cpp warnings/hidden_harm.cpp warnings/warnings.cpp)

@@ -31,26 +31,11 @@ struct FigureMetric {
   std::string_view word{};  // its argument after the subject
 };
 
-enum class InSummary : std::uint8_t {
-  if_not_zero,
-  fixed,   // also if it is 0
-  paired,  // fixed, and on the line of the fixed figure before it if there is room
-};
-
-/// How the summary shows a figure.
-struct FigureDisplay {
-  const char* label = nullptr;  // a message id; without one, the summary has no row
-  InSummary presence = InSummary::if_not_zero;
-  const char* note = nullptr;  // a message id
-  bool may_be_unknown = false;  // an unknown value is "-" instead of 0
-};
-
 struct FigureRow {
   std::string_view key;  // in result.json and in the code
   FigureMetric metric;
   FigureUnit unit = FigureUnit::count;
   InJson json = InJson::always;
-  FigureDisplay display{};
 };
 
 /// The row of `Table` with a key. A key that the table lacks does not compile.

@@ -9,6 +9,7 @@
 #include "sim/record/result/coverage.hpp"
 #include "sim/record/result/figure_reader.hpp"
 #include "sim/record/result/incident.hpp"
+#include "sim/record/result/lost_deliveries.hpp"
 #include "sim/record/result/outside_figures.hpp"
 #include "sim/record/result/share_figures.hpp"
 #include "sim/record/result/start_up.hpp"
@@ -175,6 +176,7 @@ class Filler {
       DeliveryFigures delivery;
       (spec.share() ? share_groups : groups).read(view_, verdict_, subject, delivery.values);
       if (!history->has_keys) delivery.values[DeliveryFigures::Key{"out_of_key_order"}.row].reset();
+      delivery.set("delivered_and_lost", delivered_and_lost(view_.history(), verdict_, *history));
       delivery.has_several_partitions = history->partitions.size() > 1;
       delivery.is_scripted = spec.prototype.manual;
       delivery.abandoned = history->abandoned();

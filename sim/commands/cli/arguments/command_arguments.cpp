@@ -218,7 +218,7 @@ void describe_run(CLI::App& run, Arguments& arguments) {
       "With `all`, the timeline also shows routine events and each finding.")
       ->check(CLI::IsMember({"short", "all"}));
   add(run, "--metrics,--figures", "few|all", options.figures,
-      "With `all`, the measurements also show details, such as the parts of the latency.")
+      "With `all`, the table also shows details, such as the parts of the latency, and each of many clients.")
       ->check(CLI::IsMember({"few", "all"}));
   run.add_flag("--all", options.all, "Show all events, metrics and expectations.");
   CLI::Option* json = run.add_flag("--json", options.json, "Print the content of result.json instead of the summary.");

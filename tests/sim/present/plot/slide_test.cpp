@@ -284,15 +284,15 @@ TEST_CASE("report accepts a scenario", "[plot][soak]") {
   CHECK(read_file(folder.path("page.html")).find("</html>") != std::string::npos);
 }
 
-TEST_CASE("a lesson ends with its answer, unless it was changed", "[cli]") {
+TEST_CASE("a lesson has its answer above the table, unless it was changed", "[cli]") {
   const auto summary = [](std::vector<std::string> options) {
     options.insert(options.begin(), {"run", "where-a-consumer-goes-on"});
     return testing::run_cli(options).out;
   };
   const std::string text = summary({});
-  CHECK(text.find("\nTimeline") < text.find("\nMeasurements"));
-  CHECK(text.find("\nMeasurements") < text.find("\nResult"));
-  CHECK(text.rfind("\n\n") == text.find("\n\n  Answer: "));
+  CHECK(text.find("\nTimeline") < text.find("\nResult"));
+  CHECK(text.find("\nResult") < text.find("\n  Answer: "));
+  CHECK(text.find("\n  Answer: ") < text.find("\nMeasurements"));
   CHECK(text.find(" == ") == std::string::npos);
   CHECK(summary({"--all"}).find(" == ") != std::string::npos);
   CHECK(summary({"--set", "cluster.brokers=4"}).find("Answer: ") == std::string::npos);

@@ -2,13 +2,26 @@
 
 #include "sim/analysis/story/story.hpp"
 #include "sim/common/text/number_format.hpp"
-#include "sim/present/terminal/metric_rows.hpp"
+#include "sim/present/terminal/table_lines.hpp"
 #include "sim/record/recorder/flow/flow.hpp"
 #include "tests/sim/present/terminal/result_sample.hpp"
 #include "tests/support/catch.hpp"
 #include "tests/support/snapshot.hpp"
 
 namespace kafkasim::sim {
+
+namespace {
+
+// The cells of the lines with these labels.
+std::vector<std::vector<std::string>> cells_of_rows(const PrintedTable& table, std::initializer_list<const char*> ids) {
+  std::vector<std::vector<std::string>> cells;
+  for (const TableLine& line : table.lines)
+    for (const char* id : ids)
+      if (line.label == say(id)) cells.push_back(line.cells);
+  return cells;
+}
+
+}  // namespace
 
 TEST_CASE("the verdict of one run", "[report]") {
   TextOptions options;
@@ -38,16 +51,14 @@ TEST_CASE("variants stand side by side, their story is told once", "[report]") {
   testing::check_snapshot("summary-variants", summary_text({safe, fast}, {}));
 }
 
-TEST_CASE("a group without a committed offset has no consumer lag", "[report]") {
+TEST_CASE("a group without a committed offset has no committed lag", "[report]") {
   Result uncommitted = sample_result(), caught_up = sample_result();
   uncommitted.lag.front().second = caught_up.lag.front().second = {};
   caught_up.lag.front().second.measured = true;
-  std::vector<std::vector<std::string>> cells;
-  for (const SummaryTable& table : summary_tables({sample_result(), uncommitted, caught_up}, false))
-    for (const MetricRow& row : table.rows)
-      if (row.visible && (row.label.id() == "summary.row.max-lag" || row.label.id() == "summary.note.no-commit"))
-        cells.push_back(row.cells);
-  CHECK(cells == std::vector<std::vector<std::string>>{{"17,180", "-", "0"}, {"0", "1", "0"}});
+  uncommitted.variant = "uncommitted";
+  const PrintedTable table = measurement_table(std::vector{sample_result(), uncommitted, caught_up}, 1, false);
+  CHECK(cells_of_rows(table, {"summary.row.max-lag"}) == std::vector<std::vector<std::string>>{{"17,180", "-", "0"}});
+  CHECK(table.notes == std::vector{"uncommitted: " + say("summary.note.no-commit")});
 }
 
 TEST_CASE("the summary shows the compression ratio, and says when it assumed the payload", "[report]") {
@@ -56,11 +67,8 @@ TEST_CASE("the summary shows the compression ratio, and says when it assumed the
   given.records.front().second.compressed_bytes = 250;
   Result assumed = given;
   assumed.records.front().second.assumes_payload = true;
-  std::vector<std::vector<std::string>> cells;
-  for (const SummaryTable& table : summary_tables({sample_result(), given, assumed}, false))
-    for (const MetricRow& row : table.rows)
-      if (row.label.id() == "summary.row.compression-ratio" || row.label.id() == "summary.row.assumed-payload")
-        cells.push_back(row.cells);
+  const auto cells = cells_of_rows(measurement_table(std::vector{sample_result(), given, assumed}, 1, true),
+                                   {"summary.row.compression-ratio", "summary.row.assumed-payload"});
   CHECK(cells == std::vector<std::vector<std::string>>{{"-", "25 %", "25 %"}, {"-", "-", "json"}});
 }
 
@@ -74,12 +82,13 @@ TEST_CASE("long names leave measures and values whole", "[report]") {
   Result result = sample_result();
   const std::string name = "payment-service-europe-production";
   result.records = {{name, result.records.front().second}, {"checkout", result.records.front().second}};
+  result.records.back().second.set("lost", 0);
   TextOptions options;
   options.columns = 60;
   const std::string text = summary_text({result}, options);
   INFO(text);
   CHECK(text.find("europe-production") != std::string::npos);
-  CHECK(text.find("    lost ") != std::string::npos);
+  CHECK(text.find(" 4,004\n") != std::string::npos);
   CHECK(text.find("...") == std::string::npos);
 }
 
@@ -102,7 +111,7 @@ TEST_CASE("many seeds: spread, and the first that fails", "[report]") {
   bad.shown.back().value = "1300";
   good.shown.push_back({"who leads", "2", Value::word("2")});
   bad.shown.push_back(good.shown.back());
-  testing::check_snapshot("seeds", seeds_text({good, bad}, {}));
+  testing::check_snapshot("seeds", seeds_text({good, bad}, {}) + seeds_ending(std::vector{good, bad}, 2, {}));
   CHECK(seeds_text({good, good}, {}).ends_with(say("summary.seeds.no-checks", {{"seeds", "1..1"}}) + "\n"));
 }
 
@@ -136,7 +145,7 @@ TEST_CASE("many seeds: a rare harm has the number of its seeds", "[report]") {
   runs[1].seed = 7;
   runs[1].records.front().second.set("lost", 5'000);
   const std::string note = say("summary.seeds.some", {{"count", 3}, {"seeds", 20}, {"worst", "7"}});
-  CHECK(seeds_text(runs, {.columns = 200}).find("5,000  (" + note) != std::string::npos);
+  CHECK(seeds_ending(runs, runs.size(), {.columns = 200}).find("5,000  (" + note) != std::string::npos);
 }
 
 TEST_CASE("many seeds: each expectation that fails somewhere, and how near the others came", "[report]") {
@@ -172,7 +181,7 @@ TEST_CASE("no row is wider than the terminal, and commands can be pasted", "[rep
         kafkasim why crash.yaml 1   (the reason)
         kafkasim why 'a scenario with a long name.yaml'
 )"));
-  text += seeds_text({result, result}, options);
+  text += seeds_text({result, result}, options) + seeds_ending(std::vector{result, result}, 2, options);
   for (std::size_t at = 0, end = 0; at < text.size(); at = end + 1) {
     end = text.find('\n', at);
     CHECK(width(text.substr(at, end - at)) <= 60);
@@ -225,6 +234,8 @@ TEST_CASE("a text chart rises with the lag, and marks the fault at its time", "[
     flows->clients[0].lag.push_back(second < 30 ? 0 : 700);
   }
   result.flows = flows;
+  CHECK(charts_text({result}, {}) == "");  // the run has no incident
+  result.problems.push_back({"pause", SymptomKind::pause, "g", Duration{30s}.count()});
   const std::string text = charts_text({result}, {});
   CHECK(text.find(std::string(30, '_') + std::string(30, '#')) != std::string::npos);
   CHECK(text.find(" " + std::string(30, '-') + "^" + std::string(29, '-')) != std::string::npos);

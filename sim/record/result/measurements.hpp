@@ -1,0 +1,42 @@
+// The rows of the table that ends the summary, for one run. The terminal and result.json only write them.
+#pragma once
+
+#include <cstdint>
+#include <string>
+#include <vector>
+
+#include "sim/common/text/message.hpp"
+#include "sim/record/result/measurement_rows.hpp"
+#include "sim/record/result/result.hpp"
+
+namespace kafkasim::sim {
+
+enum class RowLevel : std::uint8_t {
+  table,
+  details,  // with --metrics all
+  hidden,   // it is printed only beside the value of another run
+};
+
+struct Measurement {
+  const MeasurementType* type = nullptr;
+  ClientRole role = ClientRole::none;
+  std::string client{};  // with all its instances
+  Value value{};         // none if it was not measured
+  RowLevel level = RowLevel::hidden;
+  std::string qualifier{};            // tells apart the rows of one type, such as the parts of a latency
+  Message own_label{};                // replaces the label of the type
+  const ShownValue* shown = nullptr;  // the line of `show` in the Result
+
+  std::string name() const;
+  Message label() const;
+  Dimension dimension() const;
+};
+
+/// The rows in the order of the table. Each harm that is not 0 has the level `table`, and so has each figure that is
+/// the total of a problem.
+std::vector<Measurement> measurements_of(const Result& result);
+
+/// Adds `value` to `total`, or keeps the higher one; see adds_up().
+void combine_values(RowKind kind, const Value& value, Value& total);
+
+}  // namespace kafkasim::sim
