@@ -20,7 +20,7 @@ void add_second_leader(sim::World& world) {
 }
 
 void add_false_clause(sim::Result& result) {
-  first_loss(result).explanation.reasons.push_back(
+  first_loss(result).explanation.steps.push_back(
       {"impairment.crashed", {{"host", "broker 3"}, {"at", kStart}, {"time", Duration{}}}});
 }
 

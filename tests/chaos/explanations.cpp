@@ -72,7 +72,7 @@ std::string identity(const Finding& finding) {
 
 std::string described(const Finding& finding) {
   return identity(finding) + " at " + sim::instant_text(finding.from) + ": " + finding.symptom.text() + " (" +
-         sim::reason_sentences(finding.explanation.reasons) + ")";
+         sim::reason_text(finding.explanation.reason()) + ")";
 }
 
 // The number of records with the finding's problem at its client, as `why` states it for this run.
@@ -134,7 +134,7 @@ class Properties {
     for (const std::string& claim : result.failed_claims) require("claims", false, claim);
     for (const std::string& number : sim::wrong_numbers(result)) require("numbers", false, number);
     for (const Finding& finding : result.findings) {
-      check_.compared.insert(check_.compared.end(), finding.explanation.reasons.size(), "claims");
+      check_.compared.insert(check_.compared.end(), finding.explanation.steps.size(), "claims");
       if (finding.weight == 0) continue;
       ++check_.findings;
       if (finding.explanation.cause == sim::Cause::unknown) check_.unknown.push_back(described(finding));
@@ -189,7 +189,7 @@ class Properties {
     for (const Finding& finding : result.findings) {
       const bool of_records = finding.kind == SymptomKind::lost || finding.kind == SymptomKind::duplicated ||
                               finding.kind == SymptomKind::reordered;
-      if (!of_records || finding.entries.empty() || finding.weight == 0 || !finding.explanation.observations.empty())
+      if (!of_records || finding.entries.empty() || finding.weight == 0 || finding.explanation.has_observations())
         continue;
       for (const std::size_t entry : finding.entries) {
         const auto [run, added] = runs.try_emplace(entry);

@@ -9,6 +9,7 @@
 #include "sim/analysis/causes/operations/security.hpp"
 #include "sim/analysis/causes/operations/store_counts.hpp"
 #include "sim/analysis/causes/share_groups.hpp"
+#include "sim/analysis/causes/step_order.hpp"
 #include "sim/common/text/catalogue.hpp"
 #include "sim/record/result/alert_figures.hpp"
 #include "sim/record/result/reasons.hpp"
@@ -57,7 +58,7 @@ std::set<std::size_t> repeated_stops(const FactIndex& index, const Explanation& 
 std::size_t deciding_entry(const FactIndex& index, const Finding& finding, const Impairment& fault) {
   const bool of_records = finding.kind == SymptomKind::lost || finding.kind == SymptomKind::duplicated ||
                           finding.kind == SymptomKind::reordered;
-  if (of_records && ends_process(fault.kind) && finding.explanation.observations.empty()) return *fault.entry;
+  if (of_records && ends_process(fault.kind) && !finding.explanation.has_observations()) return *fault.entry;
   const Instant until = std::min(fault.end.at, std::max(finding.to, finding.stamp.at));
   const std::vector<EntryState>& states = index.view.timeline().entries;
   const std::vector<Entry>& entries = index.view.scenario().timeline;
@@ -92,8 +93,10 @@ void fill_in_names(const FactIndex& index, Finding& finding) {
   finding.symptom.set({"partitions", finding.partition_names});
   finding.symptom.set({"until", finding.to - std::max(finding.from, finding.stamp.at) >= 1s ? finding.to : kNever});
   name_share_groups(index, finding.symptom);
-  for (Message& reason : finding.explanation.reasons) name_share_groups(index, reason);
-  for (Observation& state : finding.explanation.observations) name_share_groups(index, state.clause);
+  for (FindingStep& step : finding.explanation.steps) {
+    name_share_groups(index, step.clause);
+    for (const HostIndex host : step.hosts) step.host_names.push_back(index.name(host));
+  }
 }
 
 Duration overlap(const Finding& a, const Finding& b) { return std::min(a.to, b.to) - std::max(a.from, b.from); }
@@ -107,7 +110,7 @@ bool is_same_wait(const Finding& shown, const Finding& other, const std::vector<
       (shown.kind == SymptomKind::blocked) != (other.kind == SymptomKind::blocked))
     return false;
   // The outages of several partitions are one effect, whatever their states are, unless a fault lies between them.
-  if (shown.symptom.id() == other.symptom.id() && shown.number > 0) {
+  if (shown.type() == other.type() && shown.number > 0) {
     const auto faults_until = [&](const Finding& finding) {
       return std::upper_bound(faults.begin(), faults.end(), finding.stamp.at);
     };
@@ -135,7 +138,9 @@ std::vector<StoryLine> analyze(const FactIndex& index, Result& result) {
   for (Finding& finding : analyzer.findings) {
     finding.explanation.evidence.erase(0);
     for (const std::size_t stop : repeated_stops(index, finding.explanation))
-      std::erase(finding.explanation.reasons, index.describe(stop));
+      std::erase_if(finding.explanation.steps,
+                    [&](const FindingStep& step) { return step.clause == index.describe(stop); });
+    complete_steps(index.facts, finding);
     fill_in_names(index, finding);
   }
   stable_order(analyzer.findings, [](const Finding& a, const Finding& b) { return a.stamp.at < b.stamp.at; });
@@ -143,6 +148,7 @@ std::vector<StoryLine> analyze(const FactIndex& index, Result& result) {
   add_alert_figures(index.view, result);  // again, because the findings have the delivery outages
   result.controller_outages = controller_outages(analyzer);
   for (Finding& finding : result.controller_outages) {
+    complete_steps(index.facts, finding);
     fill_in_names(index, finding);
     result.longest_controller_outage = std::max(result.longest_controller_outage, Duration{finding.amount});
   }

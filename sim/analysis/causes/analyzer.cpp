@@ -19,6 +19,24 @@ std::size_t enclosing_fault(const Facts& facts, std::size_t id) {
   return id;
 }
 
+// Records share a history only if the same machines took part in each step. The exception is one machine that stands
+// for another partition, such as its leader or its consumer.
+bool has_same_machines(const Finding& earlier, const Finding& added) {
+  const std::vector<FindingStep>&known = earlier.explanation.steps, &steps = added.explanation.steps;
+  const bool has_other_partitions =
+      std::find_first_of(added.partitions.begin(), added.partitions.end(), earlier.partitions.begin(),
+                         earlier.partitions.end()) == added.partitions.end();
+  const std::vector<HostIndex>* own = nullptr;
+  for (std::size_t i = 0; i < std::min(known.size(), steps.size()); ++i) {
+    if (known[i].hosts == steps[i].hosts || known[i].clause == steps[i].clause || steps[i].is_observed()) continue;
+    if (!has_other_partitions || steps[i].hosts.size() != 1 || known[i].hosts.size() > earlier.partitions.size() ||
+        (own != nullptr && *own != steps[i].hosts))
+      return false;
+    own = &steps[i].hosts;
+  }
+  return true;
+}
+
 }  // namespace
 
 Analyzer::Analyzer(const FactIndex& fact_index, const Result& metrics)
@@ -62,9 +80,9 @@ std::size_t Analyzer::phase_at(Instant at) const {
   return static_cast<std::size_t>(std::upper_bound(phases_.begin(), phases_.end(), at) - phases_.begin());
 }
 
-const Message& Analyzer::clause_of(const Wait& state) const {
-  const auto [known, is_new] = clauses_.try_emplace(state);
-  if (is_new) known->second = index.describe(state);
+const FindingStep& Analyzer::step_of(const Wait& state) const {
+  const auto [known, is_new] = state_steps_.try_emplace(state);
+  if (is_new) known->second = index.state_step(state);
   return known->second;
 }
 
@@ -91,7 +109,7 @@ void Analyzer::add(Finding finding) {
     const bool near =
         finding.from <= later(earlier.to, kMergeWindow) && earlier.from <= later(finding.to, kMergeWindow);
     if (earlier.kind != finding.kind || earlier.client != finding.client || !(earlier.symptom == finding.symptom) ||
-        !near || !earlier.explanation.absorb(finding.explanation))
+        !near || !has_same_machines(earlier, finding) || !earlier.explanation.absorb(finding.explanation))
       continue;
     earlier.amount += finding.amount;
     earlier.part += finding.part;
@@ -106,10 +124,12 @@ void Analyzer::add(Finding finding) {
   findings.push_back(std::move(finding));
 }
 
-void Analyzer::cite(Explanation& explanation, Message clause, Stamp stamp) {
-  if (stamp.event != 0) explanation.evidence.insert(stamp.event);
-  if (clause && std::find(explanation.reasons.begin(), explanation.reasons.end(), clause) == explanation.reasons.end())
-    explanation.reasons.push_back(std::move(clause));
+void Analyzer::cite(Explanation& explanation, FindingStep step, Stamp evidence) {
+  if (!step.stamp.known()) step.stamp = evidence;
+  if (step.stamp.known() && step.is(StepKind::fact)) step.kind = StepKind::event;
+  for (const std::uint64_t event : {evidence.event, step.stamp.event})
+    if (event != 0) explanation.evidence.insert(event);
+  explanation.add(std::move(step));
 }
 
 void Analyzer::cite(Explanation& explanation, ImpairmentId impairment) const {
@@ -122,9 +142,7 @@ void Analyzer::cite(Explanation& explanation, ImpairmentId impairment) const {
       impairment = id;
   if (impairment) impairment = enclosing_fault(facts, *impairment);
   if (!impairment || !explanation.impairments.insert(*impairment).second) return;
-  Explanation fault;
-  cite(fault, index.describe(impairment), facts.impairments[*impairment].begin);
-  explanation.append(fault);
+  cite(explanation, index.fault_step(impairment));
 }
 
 void Analyzer::cite_damage(Explanation& explanation, const FailureFact& failure) const {
@@ -134,18 +152,12 @@ void Analyzer::cite_damage(Explanation& explanation, const FailureFact& failure)
 
 void Analyzer::cite_decision(Explanation& explanation, DecisionId decision) const {
   if (!decision) return;
-  const DecisionFact& fact = facts.decisions[*decision];
-  const Message described = index.describe_decision(decision);
-  const MessageArgument* parts = described.find("parts");
-  for (const Message& clause : parts == nullptr ? std::vector{described} : parts->messages)
-    cite(explanation, clause, fact.stamp);
-  cite(explanation, fact.impairment);
+  for (FindingStep& step : index.decision_steps(*decision)) cite(explanation, std::move(step));
+  cite(explanation, facts.decisions[*decision].impairment);
 }
 
 void Analyzer::cite_decision_alone(Explanation& explanation, std::size_t decision) const {
-  const Message described = index.describe_decision(decision);
-  const MessageArgument* parts = described.find("parts");
-  cite(explanation, parts == nullptr ? described : parts->messages.front(), facts.decisions[decision].stamp);
+  cite(explanation, index.decision_steps(decision).front());
 }
 
 const std::vector<const WaitRoot*>& Analyzer::roots(WaitKind kind, std::int32_t owner) const {

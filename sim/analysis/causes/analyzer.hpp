@@ -30,12 +30,12 @@ class Analyzer {
   std::vector<Finding> findings;
 
   /// Adds a finding, unless its amount is 0. A finding that counts records is merged into an earlier one that has the
-  /// same explanation and is at most 5 s away.
+  /// same history and is at most 5 s away.
   void add(Finding finding);
   /// Whether an expectation on this metric of the client fails.
   bool fails_check_of(std::string_view metric, const std::string& client) const;
 
-  /// The cite functions add a clause and its evidence to an explanation. They ignore an empty id, and add no clause
+  /// The cite functions add a step and its evidence to an explanation. They ignore an empty id, and add no clause
   /// twice.
   void cite(Explanation& explanation, ImpairmentId impairment) const;
   void cite_decision(Explanation& explanation, DecisionId decision) const;
@@ -43,7 +43,8 @@ class Analyzer {
   void cite_decision_alone(Explanation& explanation, std::size_t decision) const;
   /// Explains a poll() that threw because of a damaged log.
   void cite_damage(Explanation& explanation, const FailureFact& failure) const;
-  static void cite(Explanation& explanation, Message clause, Stamp stamp = {});
+  /// `evidence` is also the time of a step that has none.
+  static void cite(Explanation& explanation, FindingStep step, Stamp evidence = {});
 
   /// The roots of a kind. `owner` is a HostIndex, or an index into Scenario::consumers if the kind is `consume` or
   /// `rebalance`.
@@ -62,11 +63,11 @@ class Analyzer {
   std::size_t phase_at(Instant at) const;
   /// The start of the first phase that begins at this time or later, or kNever.
   Instant next_phase(Instant at) const;
-  /// FactIndex::describe() with a cache, because thousands of chains can have the same state.
-  const Message& clause_of(const Wait& state) const;
+  /// FactIndex::state_step() with a cache, because thousands of chains can have the same state.
+  const FindingStep& step_of(const Wait& state) const;
 
  private:
-  mutable std::map<Wait, Message> clauses_;
+  mutable std::map<Wait, FindingStep> state_steps_;
   std::vector<Instant> phases_;
   std::map<std::pair<WaitKind, std::int32_t>, std::vector<const WaitRoot*>> roots_;
   std::vector<std::vector<std::size_t>> decisions_;
@@ -82,7 +83,7 @@ Explanation explain_chain(const Analyzer& analyzer, const WaitChain& chain, Inst
 /// load.cpp: applies the thought experiments and the measured bottleneck to a chain that ends in no fault.
 void explain_load(const Analyzer& analyzer, const WaitChain& chain, Explanation& explanation);
 /// Describes the record that made members of this member's group crash or close. Empty if there was none.
-Message failing_record(const Analyzer& analyzer, HostIndex member);
+FindingStep failing_record(const Analyzer& analyzer, HostIndex member);
 /// throughput.cpp: the time in which the backlog grew that a group, or one of its members, had between two times. It
 /// begins and ends at points of WaitFacts::progress, and not before `earliest`.
 Span growth_of_backlog(const WaitFacts& waits, std::int32_t group, std::optional<HostIndex> member, Span during,

@@ -15,9 +15,9 @@ std::int64_t stored_again(const Analyzer& analyzer, HostIndex producer, TopicPar
   return std::max<std::int64_t>(0, counts.at(tp).removed - (final == classes.end() ? 0 : final->second.removed));
 }
 
-std::string_view deletion_symptom(Decision decision) {
-  if (decision == Decision::deleted_by_request) return "finding.deleted";
-  return decision == Decision::topic_deleted ? "finding.topic-deleted" : "finding.removed";
+FindingType deletion_symptom(Decision decision) {
+  if (decision == Decision::deleted_by_request) return FindingType::deleted;
+  return decision == Decision::topic_deleted ? FindingType::topic_deleted : FindingType::removed;
 }
 
 // A log is cleaned again and again, so all deletions for one producer, topic and cause are one finding.
@@ -70,14 +70,18 @@ void find_compaction(Analyzer& analyzer, TopicPartition tp, const CompactionFact
   for (const auto& [producer, records] : compaction.records) {
     Finding finding{.kind = SymptomKind::removed,
                     .client = analyzer.index.host_fact(producer).name,
-                    .symptom = {"finding.compacted", {{"client", analyzer.index.name(producer)}}},
+                    .symptom = {FindingType::compacted, {{"client", analyzer.index.name(producer)}}},
                     .amount = compacted_in_final_log(analyzer, producer, tp),
                     .stamp = compaction.stamp,
                     .to = compaction.last,
                     .partitions = {tp},
                     .explanation = {.cause = Cause::compacted, .partition = tp}};
     if (compaction.superseded > 0) Analyzer::cite(finding.explanation, {"reason.superseded"});
-    if (compaction.keyless > 0) Analyzer::cite(finding.explanation, {"decision.compacted_keyless"});
+    if (compaction.keyless > 0) {
+      FindingStep keyless{StepKind::decision, {"decision.compacted_keyless"}};
+      keyless.decision = Decision::compacted_keyless;
+      Analyzer::cite(finding.explanation, keyless);
+    }
     if (compaction.aborted > 0) Analyzer::cite(finding.explanation, {"reason.aborted-records"});
     if (compaction.tombstones > 0) Analyzer::cite(finding.explanation, {"reason.old-tombstones"});
     analyzer.add(std::move(finding));
@@ -103,7 +107,7 @@ void find_uncleaned(Analyzer& analyzer, TopicPartition tp, const UncleanedFact& 
   static_assert(std::size(kReasons) == static_cast<std::size_t>(UncleanedFact::Reason::damaged_log) + 1);
   Finding finding{.kind = SymptomKind::retained,
                   .client = analyzer.index.view.names().topic(tp.topic),
-                  .symptom = {uncleaned.compaction ? "finding.not-compacted" : "finding.not-deleted"},
+                  .symptom = {uncleaned.compaction ? FindingType::not_compacted : FindingType::not_deleted},
                   .amount = uncleaned.records,
                   .stamp = {analyzer.facts.end.at, 0},
                   .partitions = {tp},

@@ -13,7 +13,7 @@ namespace {
 // Names the design of the application that lets it finish a higher offset first, if it has one.
 void explain_by_application(const GroupSpec& group, const GroupHistory& history, Explanation& explanation) {
   const WorkerSpec& workers = group.prototype.workers;
-  if (action_finding(group, history, WorkAct::sent_on, SymptomKind::reordered, "finding.given-up").amount > 0) {
+  if (action_finding(group, history, WorkAct::sent_on, SymptomKind::reordered, FindingType::given_up).amount > 0) {
     explanation.cause = Cause::tried_again_later;
     Analyzer::cite(explanation, {"reason.retry-topic"});
   } else if (workers.threads > 1 && workers.order == WorkerSpec::Order::none) {
@@ -79,11 +79,11 @@ std::vector<const Finding*> reordered_in_logs(const Analyzer& analyzer, const Gr
 void find_key_order(Analyzer& analyzer, const GroupSpec& group, const GroupHistory& history) {
   using enum WorkAct;
   for (const WorkAct act : {after_other_topic, after_other_partition, after_lower_offset, after_higher_offset}) {
-    Finding finding = action_finding(group, history, act, SymptomKind::reordered, "finding.out-of-key-order");
+    Finding finding = action_finding(group, history, act, SymptomKind::reordered, FindingType::out_of_key_order);
     if (finding.amount == 0) continue;
     Explanation& explanation = finding.explanation;
     if (act == after_other_topic) {
-      explanation = {.cause = Cause::order_only_within_a_partition, .reasons = {{"reason.key-in-topics"}}};
+      explanation = {.cause = Cause::order_only_within_a_partition, .steps = {{"reason.key-in-topics"}}};
     } else if (act == after_other_partition) {
       explain_by_split_keys(analyzer, history, finding);
     } else if (act == after_higher_offset) {
@@ -94,7 +94,7 @@ void find_key_order(Analyzer& analyzer, const GroupSpec& group, const GroupHisto
       const Explanation& first = stored.front()->explanation;
       const auto agrees = [&](const Finding* other) { return other->explanation.cause == first.cause; };
       if (std::all_of(stored.begin(), stored.end(), agrees)) explanation = {.cause = first.cause, .host = first.host};
-      Analyzer::cite(explanation, {"reason.stored-out-of-order"});
+      Analyzer::cite(explanation, {StepKind::outcome, {"reason.stored-out-of-order"}});
     }
     analyzer.add(std::move(finding));
   }
@@ -115,7 +115,7 @@ void find_delivery_order(Analyzer& analyzer, const GroupSpec& group, const Group
   }
   Finding finding{.kind = SymptomKind::reordered,
                   .client = group.name,
-                  .symptom = {by_key ? "finding.key-order" : "finding.producer-order", {{"group", group.name}}},
+                  .symptom = {by_key ? FindingType::key_order : FindingType::producer_order, {{"group", group.name}}},
                   .weight = by_key ? 92 : 45};
   for (const auto& [at, records] : dates) finding.amount += records;
   if (finding.amount <= history.redelivered) return;  // a redelivered record comes after later ones, too
@@ -135,7 +135,7 @@ void find_delivery_order(Analyzer& analyzer, const GroupSpec& group, const Group
     finding.explanation.cause = Cause::order_only_within_a_partition;
     Analyzer::cite(finding.explanation, {"reason.several-partitions", {{"partitions", history.partitions.size()}}});
   } else if (const auto stored = reordered_in_logs(analyzer, history); !stored.empty()) {
-    Analyzer::cite(finding.explanation, {"reason.stored-out-of-order"});
+    Analyzer::cite(finding.explanation, {StepKind::outcome, {"reason.stored-out-of-order"}});
     finding.explanation.append(stored.front()->explanation);
     finding.weight = 0;
   }
@@ -146,7 +146,7 @@ void find_delivery_order(Analyzer& analyzer, const GroupSpec& group, const Group
 
 void find_consumer_order(Analyzer& analyzer, const GroupSpec& group, const GroupHistory& history) {
   Finding by_offset =
-      action_finding(group, history, WorkAct::overtaken, SymptomKind::reordered, "finding.processed-out-of-order");
+      action_finding(group, history, WorkAct::overtaken, SymptomKind::reordered, FindingType::processed_out_of_order);
   explain_by_application(group, history, by_offset.explanation);
   const bool is_covered = history.out_of_key_order.total() <= by_offset.amount;
   analyzer.add(std::move(by_offset));

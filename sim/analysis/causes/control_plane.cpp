@@ -22,16 +22,17 @@ std::vector<OutageStep> steps_of(const Analyzer& analyzer, const ControlOutage& 
     const Cause cause = single ? Cause::controller_down : control_cause(block.wait.kind);
     if (steps.empty() || steps.back().explanation.cause != cause) {
       steps.push_back({.explanation = {.cause = cause}, .span = {begin.at, begin.at}});
-      if (!single) Analyzer::cite(steps.back().explanation, analyzer.index.describe(block.wait), begin);
+      if (!single)
+        Analyzer::cite(steps.back().explanation, analyzer.index.state_step(block.wait).observe({{begin.at, begin.at}}),
+                       begin);
     }
     const Instant until = i + 1 < outage.phases.size() ? outage.phases[i + 1].begin.at : end;
     steps.back().span.end = until;
     // A later phase of the same kind can have other numbers, such as fewer voters.
-    Explanation& step = steps.back().explanation;
-    if (!single && step.observations.empty()) step.observations.push_back({step.reasons.front(), {{begin.at, until}}});
-    if (!single && step.observations.front().clause == analyzer.index.describe(block.wait) &&
-        step.observations.front().times.front().end == begin.at)
-      step.observations.front().times.front().end = until;
+    if (FindingStep* state = single ? nullptr : steps.back().explanation.steps.data();
+        state != nullptr && state->clause == analyzer.step_of(block.wait).clause &&
+        state->times.front().end == begin.at)
+      state->times.front().end = until;
     for (const HostIndex host : block.missing)
       if (const ImpairmentId fault = analyzer.index.control_fault(host, begin.at); fault && cited.insert(*fault).second)
         analyzer.cite(steps.back().explanation, fault);
@@ -80,15 +81,16 @@ std::vector<Finding> controller_outages(const Analyzer& analyzer) {
     const Duration length = outage.length(analyzer.facts.end.at);
     const Instant end = outage.begin().at + length;
     if (length <= Duration{}) continue;
-    findings.push_back({.kind = SymptomKind::controller,
-                        .client = {},
-                        .symptom = {outage.end.known() ? "finding.no-controller" : "finding.no-controller-to-end"},
-                        .amount = length.count(),
-                        .stamp = outage.begin(),
-                        .from = outage.begin().at,
-                        .to = end,
-                        .explanation = explain_outage(analyzer, outage, end),
-                        .weight = 50});
+    findings.push_back(
+        {.kind = SymptomKind::controller,
+         .client = {},
+         .symptom = {outage.end.known() ? FindingType::no_controller : FindingType::no_controller_to_end},
+         .amount = length.count(),
+         .stamp = outage.begin(),
+         .from = outage.begin().at,
+         .to = end,
+         .explanation = explain_outage(analyzer, outage, end),
+         .weight = 50});
   }
   return findings;
 }

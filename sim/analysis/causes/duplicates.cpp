@@ -67,9 +67,9 @@ class DuplicateAnalysis {
 
   void find() {
     const bool only_duplicates = verdict_.all.reordered.total() <= verdict_.all.duplicated.total();
-    collect(SymptomKind::duplicated, &RecordVerdict::duplicated, "finding.duplicated", 88);
-    collect(SymptomKind::reordered, &RecordVerdict::reordered, "finding.reordered", only_duplicates ? 0 : 88);
-    collect(SymptomKind::uncertain, &RecordVerdict::uncertain, "finding.failed-in-log", 89);
+    collect(SymptomKind::duplicated, &RecordVerdict::duplicated, FindingType::duplicated, 88);
+    collect(SymptomKind::reordered, &RecordVerdict::reordered, FindingType::reordered, only_duplicates ? 0 : 88);
+    collect(SymptomKind::uncertain, &RecordVerdict::uncertain, FindingType::failed_in_log, 89);
   }
 
  private:
@@ -81,7 +81,7 @@ class DuplicateAnalysis {
   }
 
   // Batches with the same history within a few seconds are explained once.
-  void collect(SymptomKind kind, DatedCount RecordVerdict::*metric, std::string_view id, int weight) {
+  void collect(SymptomKind kind, DatedCount RecordVerdict::* metric, FindingType type, int weight) {
     constexpr Duration kMergeWindow = 5s;
     for (const auto& [tp, records] : verdict_.by_partition) {
       std::map<std::tuple<bool, bool, bool, ErrorCode, ErrorCode, ImpairmentId>, Finding> open;
@@ -100,7 +100,7 @@ class DuplicateAnalysis {
         if (finding.amount == 0) {
           finding = {.kind = kind,
                      .client = analyzer_.index.host_fact(producer_).name,
-                     .symptom = {id, {{"client", analyzer_.index.name(producer_)}}},
+                     .symptom = {type, {{"client", analyzer_.index.name(producer_)}}},
                      .stamp = {date, 0},
                      .from = date,
                      .partitions = {tp},
@@ -108,7 +108,7 @@ class DuplicateAnalysis {
           // The last record of a second copy is out of order only if a later batch precedes it.
           const DatedCount::Dates& copies = records.duplicated.dates();
           const bool repeats = kind == SymptomKind::reordered && copies.contains(date) && count < copies.at(date);
-          if (repeats) Analyzer::cite(finding.explanation, {"copy.repeats-older-records"});
+          if (repeats) Analyzer::cite(finding.explanation, {StepKind::outcome, {"copy.repeats-older-records"}});
           if (found != end) explain(finding, batch, repeats || kind == SymptomKind::duplicated);
         }
         finding.amount += count;
@@ -134,7 +134,8 @@ class DuplicateAnalysis {
       explanation.cause = !failed      ? Cause::sent_again_by_the_application
                           : duplicated ? Cause::reported_failed_yet_stored
                                        : Cause::given_up_and_sent_again;
-      Analyzer::cite(explanation, {"copy.resent", {{"exception", reported_name(config.client.kind, batch.failure)}}});
+      Analyzer::cite(explanation, {StepKind::outcome,
+                                   {"copy.resent", {{"exception", reported_name(config.client.kind, batch.failure)}}}});
       const auto failure =
           std::find_if(analyzer_.findings.rbegin(), analyzer_.findings.rend(), [&](const Finding& earlier) {
             return earlier.kind == SymptomKind::failed && earlier.client == finding.client &&
@@ -148,17 +149,36 @@ class DuplicateAnalysis {
       explanation.cause = duplicated                      ? Cause::retry_after_lost_answer
                           : config.client.is_librdkafka() ? Cause::retry_overtaken
                                                           : Cause::several_in_flight_without_idempotence;
-    if (batch.appended_late())
-      Analyzer::cite(explanation, {"copy.late-request", {{"at", batch.trail->appends.back().stamp.at}}},
-                     batch.trail->appends.back().stamp);
-    else if (duplicated && !batch.trail->appends.empty())
-      Analyzer::cite(explanation,
-                     {"copy.appended-before", {{"broker", analyzer_.index.name(batch.trail->appends.front().broker)}}},
-                     batch.trail->appends.front().stamp);
-    cite_attempt(explanation, batch, duplicated ? "copy.retried" : "copy.overtaken");
+    if (!batch.appended_late() && duplicated && !batch.trail->appends.empty())
+      cite_first_append(explanation, batch.trail->appends.front());
+    cite_attempt(explanation, batch, !duplicated);
+    if (const BatchTrail::Attempt* attempt = batch.failed_attempt())
+      cite_retry(explanation, duplicated ? "copy.retried" : "copy.overtaken", *attempt);
+    if (batch.appended_late()) {
+      const Message late{"copy.late-request", {{"at", batch.trail->appends.back().stamp.at}}};
+      Analyzer::cite(explanation, late, batch.trail->appends.back().stamp);
+      explanation.emphasize(late);
+    }
     if (!idempotent)
       Analyzer::cite(explanation,
-                     {config.client.is_librdkafka() ? "copy.not-idempotent.librdkafka" : "copy.not-idempotent"});
+                     {StepKind::outcome,
+                      {config.client.is_librdkafka() ? "copy.not-idempotent.librdkafka" : "copy.not-idempotent"}});
+  }
+
+  void cite_first_append(Explanation& explanation, const BatchTrail::Append& append) const {
+    const Message clause{"copy.appended-before", {{"broker", analyzer_.index.name(append.broker)}}};
+    Analyzer::cite(explanation, {StepKind::unanswered_append, clause, append.stamp, {append.broker}});
+  }
+
+  // The producer learns of the failure after the rejection, the fault or the wait, so the caller cites those first.
+  static void cite_retry(Explanation& explanation, std::string_view id, const BatchTrail::Attempt& attempt) {
+    const Message clause{id, {{"error", name(attempt.error)}}};
+    Analyzer::cite(explanation, clause);
+    explanation.evidence.insert(attempt.sent.event);
+    if (explanation.find(StepKind::unanswered_append) == nullptr)
+      explanation.emphasize(clause);
+    else
+      explanation.emphasize(clause, FindingStep::Emphasis::detail);
   }
 
   // A real client can put the records of a failed attempt into another batch.
@@ -173,19 +193,15 @@ class DuplicateAnalysis {
     Explanation& explanation = finding.explanation;
     if (!sent.idempotent)
       explanation.cause = duplicated ? Cause::retry_after_lost_answer : Cause::several_in_flight_without_idempotence;
-    if (duplicated && !batch.trail->appends.empty())
-      Analyzer::cite(explanation,
-                     {"copy.appended-before", {{"broker", analyzer_.index.name(batch.trail->appends.front().broker)}}},
-                     batch.trail->appends.front().stamp);
-    Analyzer::cite(explanation,
-                   {attempt->error == ErrorCode::NETWORK_EXCEPTION ? "copy.real.unanswered" : "copy.real.rejected",
-                    {{"error", name(attempt->error)}}},
-                   attempt->sent);
-    if (attempt->is_injected) Analyzer::cite(explanation, {"reason.real.injected"});
+    if (duplicated && !batch.trail->appends.empty()) cite_first_append(explanation, batch.trail->appends.front());
     analyzer_.cite_decision(explanation, attempt->rejection);
     analyzer_.cite(explanation, attempt->impairment);
-    if (!duplicated) Analyzer::cite(explanation, {"copy.real.overtaken"});
-    if (!sent.idempotent) Analyzer::cite(explanation, {"copy.real.not-idempotent"});
+    cite_retry(explanation,
+               attempt->error == ErrorCode::NETWORK_EXCEPTION ? "copy.real.unanswered" : "copy.real.rejected",
+               *attempt);
+    if (attempt->is_injected) Analyzer::cite(explanation, {"reason.real.injected"});
+    if (!duplicated) Analyzer::cite(explanation, {StepKind::outcome, {"copy.real.overtaken"}});
+    if (!sent.idempotent) Analyzer::cite(explanation, {StepKind::outcome, {"copy.real.not-idempotent"}});
   }
 
   void explain_uncertain(Explanation& explanation, const SentBatch& batch) const {
@@ -204,23 +220,23 @@ class DuplicateAnalysis {
                                         : "copy.not-acknowledged",
                     {{"broker", broker}, {"at", append.stamp.at}, {"failed", batch.trail->done.at}}},
                    append.stamp);
-    if (throttle != nullptr) Analyzer::cite(explanation, analyzer_.index.describe(*throttle));
+    if (throttle != nullptr) Analyzer::cite(explanation, analyzer_.index.state_step(*throttle));
     // A request can stay in flight after its batch has expired. A fault in that time did not cause the failure.
     const BatchTrail::Attempt* attempt = batch.failed_attempt();
     if (attempt != nullptr && attempt->impairment &&
         analyzer_.facts.impairments[*attempt->impairment].begin.at > batch.trail->done.at)
       return;
-    cite_attempt(explanation, batch, "");
+    cite_attempt(explanation, batch, false);
   }
 
   // Cites the reason why an attempt failed: a fault, a rejection, or the wait of the batch.
-  void cite_attempt(Explanation& explanation, const SentBatch& batch, std::string_view id) const {
+  void cite_attempt(Explanation& explanation, const SentBatch& batch, bool is_overtaken) const {
     const BatchTrail::Attempt* attempt = batch.failed_attempt();
     if (attempt == nullptr) return;
-    if (!id.empty()) Analyzer::cite(explanation, {id, {{"error", name(attempt->error)}}}, attempt->sent);
+
     analyzer_.cite_decision(explanation, attempt->rejection);
     // Any failed attempt can reorder records, so a fault is no proven cause if the broker already had an outage.
-    if (id == "copy.overtaken" && attempt->impairment) {
+    if (is_overtaken && attempt->impairment) {
       const Instant before = analyzer_.facts.impairments[*attempt->impairment].begin.at - 1ns;
       if (analyzer_.index.outage_of(attempt->broker, before, before)) return;
     }

@@ -10,6 +10,7 @@
 #include "sim/record/facts/control_facts.hpp"
 #include "sim/record/facts/facts.hpp"
 #include "sim/record/result/cause.hpp"
+#include "sim/record/result/step.hpp"
 #include "sim/run/world/view.hpp"
 
 namespace kafkasim::sim {
@@ -76,13 +77,16 @@ class FactIndex {
   /// Whether the host runs a producer or a consumer of librdkafka.
   bool uses_librdkafka(HostIndex host) const;
 
-  /// A clause in the past tense: "broker 1 crashed at 10 s". Empty for no impairment.
+  /// A step in the past tense: "broker 1 crashed at 10 s". Empty for no impairment.
+  FindingStep fault_step(ImpairmentId impairment) const;
+  /// A step in the past tense with the setting that decided, followed by the decision's impairment or activity: "the
+  /// session of consumer g/1 expired (session.timeout.ms = 45 s)", "consumer g/1 froze at 10 s".
+  std::vector<FindingStep> decision_steps(std::size_t decision) const;
+  /// A step in the past tense. Empty for a state that only leads to others.
+  FindingStep state_step(const Wait& wait) const;
+  /// The clauses of these steps. They are empty for no impairment and no decision.
   Message describe(ImpairmentId impairment) const;
-  /// A clause in the past tense with the setting that decided, followed by the decision's impairment or activity: "the
-  /// session of consumer g/1 expired (session.timeout.ms = 45 s); consumer g/1 froze at 10 s". Empty for no decision.
   Message describe_decision(DecisionId decision) const;
-  /// A clause in the past tense. Empty for a state that only leads to others.
-  Message describe(const Wait& wait) const;
   /// A clause that states min.insync.replicas. `effective` is the value that the broker applied: Kafka caps the setting
   /// at the number of replicas. If the cap applied, the clause also has the configured value.
   Message describe_min_isr(TopicPartition tp, std::int64_t effective) const;
@@ -91,6 +95,7 @@ class FactIndex {
   std::uint64_t causing_event(DecisionId decision) const;
 
  private:
+  Message decision_clause(const DecisionFact& fact) const;
   bool is_deferred(const Impairment& fault, Instant at) const;
 
   IdMap<BrokerId, HostIndex> brokers_;

@@ -9,6 +9,7 @@
 #include "sim/analysis/causes/operations/quotas.hpp"
 #include "sim/analysis/causes/slow_records.hpp"
 #include "sim/common/text/catalogue.hpp"
+#include "sim/record/result/finding.hpp"
 #include "sim/run/history/history.hpp"
 #include "sim/scenario/model/mirror_verbs.hpp"
 #include "sim/scenario/model/scenario.hpp"
@@ -67,6 +68,14 @@ std::vector<HostIndex> peers_of(const Facts& facts, const Impairment& impairment
       (peers.size() > kMaxPeers && !only_control_plane && !is_partial(facts, impairment, peers)))
     return {};
   return {peers.begin(), peers.end()};
+}
+
+StepKind step_kind_of(WaitKind kind) {
+  using enum WaitKind;
+  if (kind == no_leader || kind == min_isr || kind == failover) return StepKind::recorded_state;
+  const bool is_minor = kind == reconnect_backoff || kind == retry_backoff || kind == replica_fetch_wait ||
+                        kind == request_queue || kind == reconciliation;
+  return is_minor ? StepKind::minor_state : StepKind::state;
 }
 
 // Some kinds of wait have several templates.
@@ -185,12 +194,16 @@ Message FactIndex::describe(ImpairmentId impairment) const {
   return message;
 }
 
-Message FactIndex::describe_decision(DecisionId decision) const {
-  if (!decision) return {};
-  const DecisionFact& fact = facts.decisions[*decision];
+FindingStep FactIndex::fault_step(ImpairmentId impairment) const {
+  if (!impairment) return {};
+  const Impairment& fault = facts.impairments[*impairment];
+  FindingStep step{StepKind::fault, describe(impairment), fault.begin, {fault.host}};
+  step.fault = impairment;
+  return step;
+}
+
+Message FactIndex::decision_clause(const DecisionFact& fact) const {
   const Decided& decided = fact.decided;
-  if (fact.other && host_fact(*fact.other).kind == HostFact::Kind::admin)
-    return {"reason.fenced-by-admin", {{"at", fact.stamp.at}}};
   std::string subject = fact.subject ? name(*fact.subject) : "";
   if (subject.empty() && decided.broker.known()) subject = name(host_of(decided.broker));
   if (subject.empty()) subject = say("name.member");
@@ -211,17 +224,35 @@ Message FactIndex::describe_decision(DecisionId decision) const {
         .set({"present", release_name(series_with_number(decided.observed))});
   if (decided.decision == Decision::not_enough_replicas)
     message.set({"minimum", describe_min_isr(decided.partition, decided.limit)});
-  if (fact.activity && fact.activity->kind == WaitKind::processing)
-    if (const Message slow = slow_activity(*this, fact.activity->host, fact.activity_since, fact.stamp.at))
-      return clauses({message, slow});
-  if (fact.impairment) return clauses({message, describe(fact.impairment)});
-  if (!fact.activity) return message;
-  return clauses(
-      {message, {"decision.activity", {{"activity", describe(*fact.activity)}, {"since", fact.activity_since}}}});
+  return message;
 }
 
-Message FactIndex::describe(const Wait& wait) const {
-  if (wait.kind == WaitKind::impaired) return describe(static_cast<std::size_t>(wait.impairment));
+std::vector<FindingStep> FactIndex::decision_steps(std::size_t decision) const {
+  const DecisionFact& fact = facts.decisions[decision];
+  const HostIndex subject = fact.subject.value_or(fact.host);
+  const bool by_admin = fact.other && host_fact(*fact.other).kind == HostFact::Kind::admin;
+  FindingStep step{StepKind::decision,
+                   by_admin ? Message{"reason.fenced-by-admin", {{"at", fact.stamp.at}}} : decision_clause(fact),
+                   fact.stamp,
+                   {subject}};
+  step.decision = fact.decided.decision;
+  if (by_admin) return {step};
+  if (fact.activity && fact.activity->kind == WaitKind::processing)
+    if (const FindingStep slow = slow_activity(*this, fact.activity->host, fact.activity_since, fact.stamp.at))
+      return {step, slow};
+  if (fact.impairment) return {step, fault_step(fact.impairment)};
+  if (!fact.activity) return {step};
+  const Message activity{"decision.activity",
+                         {{"activity", state_step(*fact.activity).clause}, {"since", fact.activity_since}}};
+  return {step, {StepKind::activity, activity, {fact.activity_since, 0}, {subject}}};
+}
+
+Message FactIndex::describe_decision(DecisionId decision) const {
+  return decision ? Explanation{.steps = decision_steps(*decision)}.reason() : Message{};
+}
+
+FindingStep FactIndex::state_step(const Wait& wait) const {
+  if (wait.kind == WaitKind::impaired) return fault_step(static_cast<std::size_t>(wait.impairment));
   std::string id = template_of(*this, wait);
   const bool librdkafka =
       uses_librdkafka(wait.host) || (wait.group >= 0 && group_spec(wait.group).prototype.config.client.is_librdkafka());
@@ -246,7 +277,11 @@ Message FactIndex::describe(const Wait& wait) const {
         .set({"percentage", request_percentage(wait.limit)});
   if (wait.kind == WaitKind::fresh_session) message.set({"since", kStart + Duration{wait.observed}});
   if (wait.kind == WaitKind::min_isr) message.set({"minimum", describe_min_isr(wait.partition, wait.limit)});
-  return message;
+  FindingStep step{step_kind_of(wait.kind), message};
+  step.state = wait.kind;
+  if (message.find("host") != nullptr) step.hosts.push_back(wait.host);
+  if (message.find("peer") != nullptr) step.hosts.push_back(wait.peer);
+  return step;
 }
 
 }  // namespace kafkasim::sim

@@ -83,7 +83,7 @@ class FailureAnalysis {
     // Negative codes stand for exceptions that the client makes itself. So can a rebalance.
     if (failure_.broker_error > ErrorCode::NONE && failure_.broker_error != ErrorCode::REBALANCE_IN_PROGRESS &&
         !in_symptom)
-      Analyzer::cite(explanation_, {"reason.answer", {{"error", name(failure_.broker_error)}}});
+      Analyzer::cite(explanation_, {"reason.answer", {{"error", name(failure_.broker_error)}}}, {failure_.stamp.at, 0});
   }
 
   void explain_timeout() {
@@ -142,7 +142,7 @@ class FailureAnalysis {
       explain_fencing();
     if (has_error(ErrorCode::TRANSACTION_ABORTED)) {
       explanation_.cause = Cause::transaction_aborted;
-      Analyzer::cite(explanation_, {"reason.aborted-before-sending"});
+      Analyzer::cite(explanation_, {StepKind::aborted, {"reason.aborted-before-sending"}});
     }
     if (has_error(ErrorCode::REBALANCE_IN_PROGRESS) ||
         failure_.exception == exception_name(ErrorCode::REBALANCE_IN_PROGRESS)) {
@@ -168,7 +168,7 @@ class FailureAnalysis {
     if (explanation_.cause == Cause::unknown) explain_newer_generation();
     explanation_.append(explain_lost_group(analyzer_, failure_));
     if (explanation_.cause == Cause::unknown && failure_.permanent) explanation_.cause = Cause::fatal_client_error;
-    if (failure_.permanent && explanation_.reasons.empty()) explanation_.cause = Cause::unknown;
+    if (failure_.permanent && explanation_.steps.empty()) explanation_.cause = Cause::unknown;
     analyzer_.cite(explanation_, failure_.impairment);
   }
 
@@ -181,8 +181,9 @@ class FailureAnalysis {
       if (rebalance.begin <= failure_.stamp && later(rebalance.end.at, 1s) >= failure_.since) latest = &rebalance;
     if (latest == nullptr) return;
     explanation_.cause = Cause::generation_outdated;
-    explanation_.lead = "reason.newer-generation";
-    Analyzer::cite(explanation_, {explanation_.lead, {{"at", latest->begin.at}}}, latest->begin);
+    const Message clause{"reason.newer-generation", {{"at", latest->begin.at}}};
+    Analyzer::cite(explanation_, clause, latest->begin);
+    explanation_.emphasize(clause);
   }
 
   // A broker that has started again cannot use its replicas before a controller works.
@@ -288,19 +289,19 @@ class FailureAnalysis {
 };
 
 Finding failure_finding(const Analyzer& analyzer, const FailureFact& failure) {
-  static constexpr std::string_view kSymptoms[] = {"finding.batch-failed", "finding.send-threw",
-                                                   "finding.never-sent",   "finding.rejected",
-                                                   "finding.call-threw",   "finding.commit-failed"};
+  static constexpr FindingType kSymptoms[] = {FindingType::batch_failed, FindingType::send_threw,
+                                              FindingType::never_sent,   FindingType::rejected,
+                                              FindingType::call_threw,   FindingType::commit_failed};
   const HostFact& host_fact = analyzer.index.host_fact(failure.host);
   const bool split = failure.source == FailureSource::retried && failure.broker_error == ErrorCode::MESSAGE_TOO_LARGE;
-  std::string_view symptom = split ? "finding.batch-split" : kSymptoms[static_cast<std::size_t>(failure.source)];
+  FindingType symptom = split ? FindingType::batch_split : kSymptoms[static_cast<std::size_t>(failure.source)];
   const bool late = failure.source == FailureSource::commit && failure.broker_error == ErrorCode::INVALID_RECORD_STATE;
-  if (late) symptom = "finding.share.late-acknowledgement";
+  if (late) symptom = FindingType::share_late_acknowledgement;
   if (failure.source == FailureSource::send &&
       analyzer.index.variant_of(failure.host, failure.stamp.at) == kLibrdkafkaVariant) {
     // Records that have waited for their topic fail in the delivery report.
     const bool reported_later = failure.since < failure.stamp.at - 1ms;
-    symptom = reported_later ? "finding.batch-failed" : "finding.produce-failed";
+    symptom = reported_later ? FindingType::batch_failed : FindingType::produce_failed;
   }
   Finding finding{.kind = failure.drops_records() ? SymptomKind::failed : SymptomKind::errors,
                   .client = host_fact.kind == HostFact::Kind::consumer ? analyzer.index.group_spec(host_fact.spec).name
@@ -332,7 +333,7 @@ void find_not_sent(Analyzer& analyzer, HostIndex producer, std::int64_t records)
   const Instant end = analyzer.facts.end.at;
   Finding finding{.kind = SymptomKind::failed,
                   .client = name,
-                  .symptom = {"finding.not-sent", {{"client", analyzer.index.name(producer)}}},
+                  .symptom = {FindingType::not_sent, {{"client", analyzer.index.name(producer)}}},
                   .amount = records,
                   .from = kStart,
                   .to = end};
@@ -348,8 +349,10 @@ void find_not_sent(Analyzer& analyzer, HostIndex producer, std::int64_t records)
     if (longest == nullptr || root->backlog.size() > longest->backlog.size()) longest = root;
   Explanation explanation;
   if (fatal != analyzer.facts.failures.rend()) {
-    Analyzer::cite(explanation, {"reason.stopped-after", {{"exception", fatal->exception}, {"at", fatal->stamp.at}}},
-                   fatal->stamp);
+    Analyzer::cite(
+        explanation,
+        {StepKind::outcome, {"reason.stopped-after", {{"exception", fatal->exception}, {"at", fatal->stamp.at}}}},
+        fatal->stamp);
     explanation.append(FailureAnalysis{analyzer, *fatal}.explain());
   } else if (longest == nullptr) {
     analyzer.cite(explanation, analyzer.index.outage_of(producer, kStart, analyzer.facts.end.at));
@@ -358,8 +361,8 @@ void find_not_sent(Analyzer& analyzer, HostIndex producer, std::int64_t records)
     else if (analyzer.index.view.registry() != nullptr &&
              analyzer.index.producer_spec(producer).on_failure == OnSendFailure::resend) {
       explanation = explain_schema_failure(analyzer, producer, finding.stamp.at);
-      if (!explanation.reasons.empty())
-        explanation.reasons.insert(explanation.reasons.begin(), Message{"reason.paused-before-resend"});
+      if (!explanation.steps.empty())
+        explanation.steps.insert(explanation.steps.begin(), Message{"reason.paused-before-resend"});
     }
   } else {
     const auto call = static_cast<BlockingCall>(analyzer.wait(longest->wait).limit);
@@ -397,7 +400,9 @@ Explanation explain_lost_group(const Analyzer& analyzer, const FailureFact& fail
   const TopicPartition tp = analyzer.facts.groups[static_cast<std::size_t>(member.spec)].offsets_partition;
   for (const LogLoss& loss : analyzer.index.partition_facts(tp).losses) {
     if (failure.stamp < loss.stamp || !loss.impairment) continue;
-    Analyzer::cite(explanation, {"reason.group-lost", {{"partition", analyzer.index.name(tp)}}}, loss.stamp);
+    Analyzer::cite(explanation,
+                   {StepKind::without_copy, {"reason.group-lost", {{"partition", analyzer.index.name(tp)}}}},
+                   loss.stamp);
     analyzer.cite(explanation, loss.impairment);
   }
   return explanation;

@@ -67,7 +67,7 @@ void add_lines(const Analyzer& analyzer, const std::string& client, const std::v
       if (2 * longest >= delay.length()) partitions.push_back(tp);
     // The checker has not seen these clauses, so the line has only the state in which the samples found the records.
     Explanation waited = explain_waits(analyzer, {delay.longest});
-    std::erase_if(waited.reasons, [&](const Message& clause) { return waited.observation_of(clause) == nullptr; });
+    std::erase_if(waited.steps, [](const FindingStep& step) { return !step.is_observed(); });
     lines.push_back(
         {.at = delay.longest.from,
          .kind = StoryKind::bad,

@@ -62,8 +62,8 @@ std::int64_t preloaded_records(const Analyzer& analyzer, std::int32_t group) {
 
 // The group did not cause a backlog that was preloaded. `explanation` tells at most why that backlog lasted.
 void blame_preload(std::int64_t records, bool lasted, Explanation& explanation) {
-  if (!lasted || explanation.reasons.empty()) explanation = {.cause = Cause::reader_came_late};
-  explanation.reasons.insert(explanation.reasons.begin(), Message{"reason.preloaded", {{"records", records}}});
+  if (!lasted || explanation.steps.empty()) explanation = {.cause = Cause::reader_came_late};
+  explanation.steps.insert(explanation.steps.begin(), Message{"reason.preloaded", {{"records", records}}});
 }
 
 using BacklogTotals = std::map<std::uint32_t, std::pair<std::int64_t, Duration>>;  // by sample: records, oldest age
@@ -137,16 +137,16 @@ void find_peak_lag(Analyzer& analyzer, std::int32_t group, const LagFigures& lag
   finding.stamp = {lag.max_backlog_at, 0};
   const bool measured = lag_covers(lag, age);
   finding.amount = finding.part = records;
-  finding.symptom = {"finding.max-backlog", {{"group", name}}};
-  if (measured) finding.symptom = {"finding.max-lag", {{"group", name}, {"count", lag.max}}};
+  finding.symptom = {FindingType::max_backlog, {{"group", name}}};
+  if (measured) finding.symptom = {FindingType::max_lag, {{"group", name}, {"count", lag.max}}};
   const auto report_consumer_lag = [&](Span span) {
-    finding.symptom = {"finding.peak-lag", {{"group", name}}};
+    finding.symptom = {FindingType::peak_lag, {{"group", name}}};
     finding.amount = lag.max;
     finding.from = span.begin;
     finding.stamp.at = finding.to = span.end;
   };
   if (lag.max > 4 * records && !analyzer.index.group_spec(group).share()) {
-    finding.explanation = {.cause = Cause::not_yet_committed, .reasons = {{"reason.between-commits"}}};
+    finding.explanation = {.cause = Cause::not_yet_committed, .steps = {{"reason.between-commits"}}};
     report_consumer_lag({lag.max_at, lag.max_at});
   }
   const Instant end = analyzer.facts.end.at;
@@ -185,7 +185,8 @@ Explanation explain_uncommitted(const Analyzer& analyzer, std::int32_t group, co
     return explanation;
   }
   const Instant last = sum.last_commit == kStart ? kNever : sum.last_commit;  // a warm start commits before time 0
-  Analyzer::cite(explanation, {"reason.uncommitted", {{"records", sum.uncommitted}, {"last", last}}});
+  Analyzer::cite(explanation,
+                 {StepKind::uncommitted, {"reason.uncommitted", {{"records", sum.uncommitted}, {"last", last}}}});
   // A failed commit or a blocked member is a better explanation than the commit interval.
   const std::string& name = analyzer.index.group_spec(group).name;
   const Instant since = sum.last_commit == kNever ? kStart : sum.last_commit;
@@ -246,9 +247,9 @@ void find_final_lag(Analyzer& analyzer, std::int32_t group, Finding::Scope scope
   finding.to = at;
   finding.amount = share ? lag : std::max(lag, sum.unread);
   finding.part = sum.unread;
-  finding.symptom = {share              ? "finding.share.lag"
-                     : lag < sum.unread ? "finding.unread"
-                                        : "finding.lag",
+  finding.symptom = {share              ? FindingType::share_lag
+                     : lag < sum.unread ? FindingType::unread
+                                        : FindingType::lag,
                      {{"group", name}, {"at", at}}};
   analyzer.add(std::move(finding));
 }

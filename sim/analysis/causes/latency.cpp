@@ -95,15 +95,17 @@ class DelayedRecords {
     finding.to = window.to;
     finding.explanation = std::move(explanation);
     const TopicPartition tp = analyzer_.wait(window.root->wait).partition;
-    if (finding.explanation.reasons.empty()) {
+    if (finding.explanation.steps.empty()) {
       if (!finding.only_for.empty()) explain_redelivery(finding, tp);
       return;
     }
     if (explain_by_earlier_outage(finding, window) || window.from > wait.sent_by) return;
-    finding.explanation.reasons.insert(
-        finding.explanation.reasons.begin(),
-        Message{"reason.delayed-record",
-                {{"partition", analyzer_.index.name(tp)}, {"at", window.from}, {"time", window.to - window.from}}});
+    finding.explanation.steps.insert(
+        finding.explanation.steps.begin(),
+        FindingStep{StepKind::delayed_record,
+                    {"reason.delayed-record",
+                     {{"partition", analyzer_.index.name(tp)}, {"at", window.from}, {"time", window.to - window.from}}},
+                    {window.from, 0}});
   }
 
  private:
@@ -131,7 +133,7 @@ class DelayedRecords {
       if (other.kind != SymptomKind::duplicated || other.client != finding.client || other.to < finding.from ||
           other.from > finding.to || std::count(other.partitions.begin(), other.partitions.end(), tp) == 0)
         continue;
-      finding.explanation.reasons = {{"reason.redelivered-age"}};
+      finding.explanation.steps = {{"reason.redelivered-age"}};
       return finding.explanation.append(other.explanation);
     }
   }
@@ -156,9 +158,9 @@ class DelayedRecords {
         continue;
       finding.from = outage.from;
       finding.explanation = outage.explanation;
-      finding.explanation.lead = "reason.behind-backlog";
-      finding.explanation.reasons.insert(finding.explanation.reasons.begin(),
-                                         Message{finding.explanation.lead, {{"from", outage.from}, {"to", outage.to}}});
+      const Message behind{"reason.behind-backlog", {{"from", outage.from}, {"to", outage.to}}};
+      finding.explanation.steps.insert(finding.explanation.steps.begin(), FindingStep{StepKind::delay, behind});
+      finding.explanation.emphasize(behind);
       return true;
     }
     return false;
@@ -177,8 +179,8 @@ class DelayedRecords {
     // Much younger records do not explain this latency.
     if (oldest_ >= latency_ / 4) finding.explanation = explain_brief_waits(analyzer_, slices);
     // A batch lingers only once, so linger.ms cannot explain a much longer wait.
-    for (const Message& clause : finding.explanation.reasons)
-      if (clause.id() == "wait.linger" && 3 * Duration{clause.find("time")->number} < latency_)
+    for (const FindingStep& step : finding.explanation.steps)
+      if (step.state == WaitKind::linger && 3 * Duration{step.clause.find("time")->number} < latency_)
         return void(finding.explanation = {});
   }
 
@@ -217,12 +219,12 @@ void list_delayed_partitions(const Analyzer& analyzer, const std::vector<const W
 }
 
 // The clause on the limit that kept ready batches in a producer, if the samples or its settings show one.
-Message in_flight_clause(const Analyzer& analyzer, HostIndex producer) {
+FindingStep in_flight_clause(const Analyzer& analyzer, HostIndex producer) {
   for (const Wait& wait : analyzer.facts.waits.waits)
-    if (wait.kind == WaitKind::in_flight_limit && wait.host == producer) return analyzer.index.describe(wait);
+    if (wait.kind == WaitKind::in_flight_limit && wait.host == producer) return analyzer.index.state_step(wait);
   const ProducerConfig& config = analyzer.index.producer_spec(producer).config;
   if (!config.client.is_librdkafka() || !config.enable_idempotence) return {};
-  return analyzer.index.describe(Wait{.kind = WaitKind::in_flight_limit, .host = producer});
+  return analyzer.index.state_step(Wait{.kind = WaitKind::in_flight_limit, .host = producer});
 }
 
 // The parts of the produce latency are measured exactly. They decide where the samples show only ordinary transport,
@@ -242,7 +244,7 @@ void explain_by_parts(const Analyzer& analyzer, HostIndex producer, Duration lat
   // The oldest record of a batch lingers longest, and may be the only one that does.
   if (explanation.cause == Cause::linger_for_a_full_batch && travels &&
       size((*parts)[static_cast<std::size_t>(LatencyPart::client_queue)]) * 5 < latency)
-    explanation = {.cause = Cause::far_away, .reasons = {{"split.network", {{"time", network.mean}}}}};
+    explanation = {.cause = Cause::far_away, .steps = {{"split.network", {{"time", network.mean}}}}};
   if (explanation.cause != Cause::unknown && explanation.cause != Cause::far_away && !replicates) return;
   const LatencyFigures* longest = nullptr;
   for (const LatencyFigures& part : *parts)
@@ -262,7 +264,7 @@ void explain_by_parts(const Analyzer& analyzer, HostIndex producer, Duration lat
   const bool verifies = part == LatencyPart::replication && !spec.transactional_id.empty();
   Explanation measured{
       .cause = verifies ? Cause::unknown : kCauses[static_cast<std::size_t>(part)],
-      .reasons = {{verifies ? "split.verification" : "split." + std::string{name(part)}, {{"time", longest->mean}}}}};
+      .steps = {{verifies ? "split.verification" : "split." + std::string{name(part)}, {{"time", longest->mean}}}}};
   // A broker serves the requests of a connection one at a time, so each one also waits for the replication of the
   // others.
   if (const Duration replication = (*parts)[static_cast<std::size_t>(LatencyPart::replication)].mean;
@@ -273,10 +275,10 @@ void explain_by_parts(const Analyzer& analyzer, HostIndex producer, Duration lat
   }
   if (part == LatencyPart::client_queue) {
     const bool lingers = size(*longest) <= spec.config.linger + spec.config.linger / 4 + 1ms;
-    const Message limit = lingers
-                              ? analyzer.index.describe(Wait{
-                                    .kind = WaitKind::linger, .host = producer, .limit = spec.config.linger.count()})
-                              : in_flight_clause(analyzer, producer);
+    const FindingStep limit =
+        lingers ? analyzer.index.state_step(
+                      Wait{.kind = WaitKind::linger, .host = producer, .limit = spec.config.linger.count()})
+                : in_flight_clause(analyzer, producer);
     Analyzer::cite(measured, limit);
     if (limit) measured.cause = lingers ? Cause::linger_for_a_full_batch : Cause::one_round_trip_at_a_time;
   }
@@ -306,11 +308,12 @@ void cite_sticky_skew(const Analyzer& analyzer, HostIndex producer, Explanation&
         2 * counts.acked * partitions < 3 * history.counts.acked)
       continue;
     explanation.cause = Cause::sticky_partitioner_skew;
-    explanation.lead = "reason.sticky-skew";
-    return Analyzer::cite(explanation, {explanation.lead,
-                                        {{"percent", counts.acked * 100 / history.counts.acked},
-                                         {"partition", analyzer.index.name(tp)},
-                                         {"partitions", partitions}}});
+    const Message skew{"reason.sticky-skew",
+                       {{"percent", counts.acked * 100 / history.counts.acked},
+                        {"partition", analyzer.index.name(tp)},
+                        {"partitions", partitions}}};
+    Analyzer::cite(explanation, skew);
+    return explanation.emphasize(skew);
   }
 }
 
@@ -343,8 +346,7 @@ void explain_behind_failed_records(const Analyzer& analyzer, HostIndex producer,
   const Duration latency{finding.amount};
   const Finding* found = nullptr;
   for (const Finding& outage : analyzer.findings) {
-    if (outage.client != finding.client || outage.symptom.id() != "finding.write-outage" ||
-        outage.amount < finding.amount)
+    if (outage.client != finding.client || outage.type() != FindingType::write_outage || outage.amount < finding.amount)
       continue;
     if (found != nullptr && std::chrono::abs(found->to - outage.to) > latency / 10) return;  // it can be in either one
     found = &outage;
@@ -413,7 +415,7 @@ void explain_by_late_request(const Analyzer& analyzer, std::int32_t group, Findi
       explanation = explain_waiting_time(
           analyzer, analyzer.windows(WaitKind::produce, stop.host, stop.partitions, way.begin, stop.stamp.at));
       if (const Instant healed = healing_before_arrival(analyzer, stop.host, append.broker, way); healed < way.end)
-        Analyzer::cite(explanation, {"reason.resent-by-tcp", {{"at", healed}}});
+        Analyzer::cite(explanation, {StepKind::delay, {"reason.resent-by-tcp", {{"at", healed}}}});
       return Analyzer::cite(explanation,
                             {"reason.late-request",
                              {{"host", analyzer.index.name(stop.host)},
@@ -430,8 +432,8 @@ void cite_queued_requests(const Analyzer& analyzer, Finding& finding) {
   const SplitFigures* parts = find_figures(analyzer.result.latency_split, finding.client);
   if (parts == nullptr) return;
   const Duration queued = (*parts)[static_cast<std::size_t>(LatencyPart::broker_queue)].max;
-  for (const Observation& state : finding.explanation.observations)
-    if (state.clause.id() == "wait.follower" && !state.continuous && queued.count() >= finding.amount / 5 * 2)
+  for (const FindingStep& state : finding.explanation.steps)
+    if (state.state == WaitKind::follower && !state.continuous && queued.count() >= finding.amount / 5 * 2)
       return Analyzer::cite(finding.explanation, {"reason.queued-requests", {{"time", queued}}});
 }
 
@@ -462,7 +464,7 @@ void explain_by_acquisition(const Analyzer& analyzer, std::int32_t group, Findin
 // The samples follow the oldest record. If that one is aborted, they miss the records that waited behind it.
 void explain_by_open_transaction(const Analyzer& analyzer, Finding& finding) {
   for (const Finding& stall : analyzer.findings) {
-    if (stall.client != finding.client || stall.symptom.id() != "finding.consumer-stall" ||
+    if (stall.client != finding.client || stall.type() != FindingType::consumer_stall ||
         stall.explanation.cause != Cause::open_transaction ||
         std::abs(stall.amount - finding.amount) > finding.amount / 10)
       continue;
@@ -476,15 +478,15 @@ void explain_by_open_transaction(const Analyzer& analyzer, Finding& finding) {
 // Adds the facts about the slowest record that the samples cannot show.
 void complete_maximum(const Analyzer& analyzer, WaitKind kind, std::int32_t owner, Finding& finding) {
   if (kind == WaitKind::produce) {
-    if (finding.explanation.reasons.empty())
+    if (finding.explanation.steps.empty())
       explain_behind_failed_records(analyzer, static_cast<HostIndex>(owner), finding);
     return cite_queued_requests(analyzer, finding);
   }
   explain_by_late_request(analyzer, owner, finding);
-  if (!finding.explanation.reasons.empty()) return;
+  if (!finding.explanation.steps.empty()) return;
   if (analyzer.index.group_spec(owner).share()) return explain_by_acquisition(analyzer, owner, finding);
   if (!finding.only_for.empty()) explain_by_stale_read(analyzer, owner, finding);
-  if (finding.explanation.reasons.empty()) explain_by_open_transaction(analyzer, finding);
+  if (finding.explanation.steps.empty()) explain_by_open_transaction(analyzer, finding);
 }
 
 // `first` is null for a producer, and for the latency of all deliveries to a group.
@@ -493,7 +495,7 @@ void add_latency(Analyzer& analyzer, const std::string& client, const std::strin
                  const RecordLatency* first = nullptr) {
   using enum Finding::Scope;
   const bool produce = wait_kind == WaitKind::produce, of_all_deliveries = !produce && first == nullptr;
-  const auto find = [&](SymptomKind kind, Finding::Scope scope, Duration value, std::string_view id, Duration notable,
+  const auto find = [&](SymptomKind kind, Finding::Scope scope, Duration value, FindingType type, Duration notable,
                         Instant since = kStart) {
     // After its failover, a group does not wait for the records of the first cluster.
     const MovedClient* moved = produce ? nullptr : moved_client(analyzer.index.view, client);
@@ -507,7 +509,7 @@ void add_latency(Analyzer& analyzer, const std::string& client, const std::strin
       records.follow(*slowest, owner);
     Finding finding{.kind = kind,
                     .client = client,
-                    .symptom = {id, {{"client", label}, {"since", since == kStart ? kNever : since}}},
+                    .symptom = {type, {{"client", label}, {"since", since == kStart ? kNever : since}}},
                     .amount = value.count(),
                     .from = since,
                     .to = since,
@@ -531,15 +533,15 @@ void add_latency(Analyzer& analyzer, const std::string& client, const std::strin
   };
   if (latency.count() == 0) return;
   find(SymptomKind::latency, median, latency.percentile(50, 100),
-       produce ? "finding.produce-median" : "finding.end-to-end-median", produce ? 20ms : 100ms);
+       produce ? FindingType::produce_median : FindingType::end_to_end_median, produce ? 20ms : 100ms);
   find(SymptomKind::latency, p99, latency.percentile(99, 100),
-       produce ? "finding.produce-p99" : "finding.end-to-end-p99", produce ? 100ms : Duration::max());
-  find(SymptomKind::outage, maximum, latency.max(), produce ? "finding.produce-max" : "finding.end-to-end-max",
+       produce ? FindingType::produce_p99 : FindingType::end_to_end_p99, produce ? 100ms : Duration::max());
+  find(SymptomKind::outage, maximum, latency.max(), produce ? FindingType::produce_max : FindingType::end_to_end_max,
        Duration::max());
   const StartUpFigures* start_up = first == nullptr ? nullptr : find_figures(analyzer.result.start_ups, client);
   if (start_up != nullptr && start_up->latency.max < latency.max() &&
       start_up->latency.max >= StartUpFigures::kNoticeable)
-    find(SymptomKind::outage, maximum, start_up->latency.max, "finding.end-to-end-max", Duration::max(),
+    find(SymptomKind::outage, maximum, start_up->latency.max, FindingType::end_to_end_max, Duration::max(),
          start_up->end + 1ns);
 }
 

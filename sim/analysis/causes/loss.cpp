@@ -24,12 +24,18 @@ struct LostBatch {
   std::vector<const LogLoss*> copies{};              // how each copy ended
   Offset last{};                                     // its last offset
   LeaderEpoch epoch{};                               // of its append
+  Stamp appended{};                                  // unknown if the batch has no trail
   bool diverged = false;                             // a follower had another record at that offset
+
+  // With acks=0, a request can wait in the socket of a broker until that broker is no longer the leader.
+  bool is_appended_late() const {
+    return successor != nullptr && successor->broker != ack->broker && appended.known() && successor->stamp < appended;
+  }
 
   auto key() const {
     const bool arrived = undelivered == nullptr;
     const ImpairmentId fault = arrived ? ImpairmentId{} : undelivered->impairment;
-    return std::tuple{ack, arrived, fault, successor, copies, diverged, mistaken != nullptr};
+    return std::tuple{ack, arrived, fault, successor, copies, diverged, mistaken != nullptr, is_appended_late()};
   }
 };
 
@@ -69,6 +75,7 @@ LostBatch follow_batch(const Analyzer& analyzer, HostIndex producer, PayloadId i
   if (trail != facts.trails.end() && !trail->second.appends.empty()) {
     offset = trail->second.appends.back().offset;
     epoch = trail->second.appends.back().epoch;
+    batch.appended = trail->second.appends.back().stamp;
   } else if (has_trail && trail->second.mistaken.stamp.known()) {
     batch.mistaken = &trail->second.mistaken;
     return batch;
@@ -151,6 +158,22 @@ class LossAnalysis {
  private:
   std::string broker() const { return analyzer_.index.name(ack_.broker); }
 
+  // Cites a step of the acknowledging broker.
+  void cite_broker(StepKind kind, std::string_view id, Stamp stamp = {}) {
+    Analyzer::cite(explanation_, {kind, {id, {{"broker", broker()}}}, stamp, {ack_.broker}});
+  }
+
+  void cite_only_replica() {
+    Analyzer::cite(explanation_,
+                   {StepKind::without_copy, {"reason.one-replica", {{"partition", analyzer_.index.name(tp_)}}}});
+  }
+
+  // Replicas with the same fate share a step.
+  void cite_replica(const FindingStep& step) {
+    explanation_.evidence.insert(step.stamp.event);
+    if (!explanation_.steps.back().absorb(step)) explanation_.add(step);
+  }
+
   void cite_acknowledgement() {
     const bool alone = ack_.acks == -1 && ack_.isr == 1;
     const std::string_view id = ack_.acks == 0   ? "loss.acks-0"
@@ -159,20 +182,24 @@ class LossAnalysis {
                                                  : "loss.acks-all";
     Analyzer::cite(
         explanation_,
-        {id,
-         {{"broker", broker()}, {"isr", ack_.isr}, {"minimum", analyzer_.index.describe_min_isr(tp_, ack_.min_isr)}}},
+        {StepKind::acknowledged,
+         {id,
+          {{"broker", broker()}, {"isr", ack_.isr}, {"minimum", analyzer_.index.describe_min_isr(tp_, ack_.min_isr)}}},
+         {acked_, 0},
+         {ack_.broker}},
         ack_.first);
   }
 
   // Cites the append that acks=0 does not imply, and the truncations after the election.
   void cite_copies() {
     if (batch_.successor == nullptr) return;
-    if (ack_.acks == 0) Analyzer::cite(explanation_, {"loss.appended", {{"broker", broker()}}});
+    if (ack_.acks == 0)
+      cite_broker(StepKind::appended, "loss.appended", {batch_.appended.known() ? batch_.appended.at : acked_, 0});
     for (const LogLoss* copy : batch_.copies) {
       if (copy->kind != LogLoss::Kind::truncated || copy->stamp < batch_.successor->stamp) continue;
       const Message clause{"loss.truncated-as-follower",
                            {{"broker", analyzer_.index.name(copy->broker)}, {"at", copy->stamp.at}}};
-      Analyzer::cite(explanation_, explanation_.reasons.back().absorb(clause) ? Message{} : clause, copy->stamp);
+      cite_replica({StepKind::event, clause, copy->stamp, {copy->broker}});
     }
   }
 
@@ -222,8 +249,8 @@ class LossAnalysis {
 
   // The outage during which the broker missed the election. A controlled shutdown waits for the controller, so it is no
   // cause if an earlier outage was still in force.
-  ImpairmentId former_leader_outage(Instant elected) const {
-    const ImpairmentId outage = analyzer_.index.outage_of(ack_.broker, elected - 1ns, acked_);
+  ImpairmentId former_leader_outage(Instant elected, Instant accepted) const {
+    const ImpairmentId outage = analyzer_.index.outage_of(ack_.broker, elected - 1ns, accepted);
     if (!outage || analyzer_.facts.impairments[*outage].kind != ImpairmentKind::shut_down) return outage;
     const Instant begin = analyzer_.facts.impairments[*outage].begin.at;
     const ImpairmentId earlier = analyzer_.index.outage_of(ack_.broker, elected - 1ns, begin - 1ns);
@@ -233,7 +260,7 @@ class LossAnalysis {
   Explanation explain_reused_sequence() {
     explanation_.cause = Cause::sequence_reused;
     Analyzer::cite(explanation_, {"loss.reused-sequence"}, batch_.mistaken->stamp);
-    Analyzer::cite(explanation_, {"loss.taken-for-retry", {{"broker", broker()}}}, batch_.mistaken->stamp);
+    cite_broker(StepKind::event, "loss.taken-for-retry", batch_.mistaken->stamp);
     return explanation_;
   }
 
@@ -243,7 +270,7 @@ class LossAnalysis {
     Analyzer::cite(explanation_, {"loss.attempt-failed", {{"error", name(attempt.error)}}}, attempt.sent);
     analyzer_.cite_decision(explanation_, attempt.rejection);
     analyzer_.cite(explanation_, attempt.impairment);
-    Analyzer::cite(explanation_, {"loss.implicit-acknowledgement", {{"broker", broker()}}}, ack_.first);
+    cite_broker(StepKind::outcome, "loss.implicit-acknowledgement", ack_.first);
     return explanation_;
   }
 
@@ -252,16 +279,18 @@ class LossAnalysis {
     for (const LogLoss* copy : batch_.copies)
       if (batch_.successor != nullptr && copy->broker == batch_.successor->broker) lost.successor_copy = copy;
     if (!explain_loss_by_older_rule(analyzer_, lost, explanation_)) return false;
-    if (!batch_.diverged) cite_successor("loss.led-without");
+    if (!batch_.diverged) cite_successor(StepKind::without_copy, "loss.led-without");
     return true;
   }
 
   void explain_never_appended() {
     explanation_.cause = Cause::acked_by_the_socket;
-    Analyzer::cite(explanation_,
-                   {ack_.stale ? "loss.sent-to-former-leader" : "loss.never-appended", {{"broker", broker()}}});
+    if (ack_.stale)
+      cite_broker(StepKind::fact, "loss.sent-to-former-leader");
+    else
+      cite_broker(StepKind::never_appended, "loss.never-appended");
     if (!ack_.stale && ack_.isr == 0 && !batch_.undelivered->impairment && began_term(acked_, acked_ + 1s))
-      Analyzer::cite(explanation_, {"loss.not-leader-yet", {{"broker", broker()}}});
+      cite_broker(StepKind::premise, "loss.not-leader-yet");
     analyzer_.cite_decision(explanation_, analyzer_.index.topic_deletion(tp_, acked_));
     analyzer_.cite(explanation_, batch_.undelivered->impairment);
     analyzer_.cite_decision(explanation_, batch_.undelivered->rejection);
@@ -306,16 +335,20 @@ class LossAnalysis {
     for (const LogLoss* copy : batch_.copies)
       if (copy->kind == LogLoss::Kind::power_lost && !was_ineligible(*copy)) unflushed.push_back(copy->broker);
     if (!unflushed.empty())
-      Analyzer::cite(explanation_, {"loss.not-flushed", {{"brokers", analyzer_.index.names(unflushed)}}});
+      Analyzer::cite(explanation_, {StepKind::not_flushed,
+                                    {"loss.not-flushed", {{"brokers", analyzer_.index.names(unflushed)}}},
+                                    {},
+                                    unflushed});
     cite_faults();
     if (leader_loss.kind == LogLoss::Kind::damaged) {
       explanation_.cause = Cause::log_damaged;
-      if (partition == nullptr || partition->replicas.size() > 1) return cite_successor("loss.led-without");
-      return Analyzer::cite(explanation_, {"reason.one-replica", {{"partition", analyzer_.index.name(tp_)}}});
+      if (partition == nullptr || partition->replicas.size() > 1)
+        return cite_successor(StepKind::without_copy, "loss.led-without");
+      return cite_only_replica();
     }
     if (partition != nullptr && partition->replicas.size() == 1) {
       explanation_.cause = Cause::only_one_copy;
-      Analyzer::cite(explanation_, {"reason.one-replica", {{"partition", analyzer_.index.name(tp_)}}});
+      cite_only_replica();
       return;
     }
     const bool last_in_sync =
@@ -329,14 +362,26 @@ class LossAnalysis {
     else
       explanation_.cause = Cause::never_flushed_anywhere;
     if (explanation_.cause == Cause::last_replica_standing)
-      Analyzer::cite(explanation_, {"loss.last-in-sync", {{"broker", analyzer_.index.names(unflushed)}}});
-    cite_successor("loss.led-without");
+      Analyzer::cite(
+          explanation_,
+          {StepKind::premise, {"loss.last-in-sync", {{"broker", analyzer_.index.names(unflushed)}}}, {}, unflushed});
+    cite_successor(StepKind::without_copy, "loss.led-without");
   }
 
   // A reassignment kept only replicas that were down, and that were in the ISR without having the records.
   void explain_removed_copies() {
     explanation_.cause = ack_.acks == 0 ? Cause::acked_by_the_socket : Cause::acked_by_leader_alone;
     cite_faults();
+  }
+
+  void explain_former_leader(Instant elected, Instant accepted) {
+    explanation_.cause = ack_.acks == 0 ? Cause::acked_by_the_socket : Cause::zombie_leader;
+    const Message clause{"loss.former-leader",
+                         {{"broker", broker()},
+                          {"leader", analyzer_.index.name(batch_.successor->broker)},
+                          {"at", elected <= accepted ? elected : kNever}}};
+    Analyzer::cite(explanation_, {StepKind::former_leader, clause, {accepted, 0}, {ack_.broker}});
+    analyzer_.cite(explanation_, former_leader_outage(elected, accepted));
   }
 
   void explain_never_replicated() {
@@ -346,26 +391,22 @@ class LossAnalysis {
       if (election == nullptr && change.change.after.leader_epoch == successor.epoch) election = &change;
     const Instant elected = election != nullptr ? election->stamp.at : successor.stamp.at;
     if (election != nullptr) explanation_.evidence.insert(election->stamp.event);
-    if (ack_.acks == 0 ? elected < acked_ && successor.broker != ack_.broker : ack_.stale) {
-      explanation_.cause = ack_.acks == 0 ? Cause::acked_by_the_socket : Cause::zombie_leader;
-      Analyzer::cite(explanation_, {"loss.former-leader",
-                                    {{"broker", broker()},
-                                     {"leader", analyzer_.index.name(successor.broker)},
-                                     {"at", elected <= acked_ ? elected : kNever}}});
-      return analyzer_.cite(explanation_, former_leader_outage(elected));
-    }
+    const Instant accepted = batch_.is_appended_late() ? batch_.appended.at : acked_;
+    if (ack_.acks == 0 ? elected < accepted && successor.broker != ack_.broker : ack_.stale)
+      return explain_former_leader(elected, accepted);
     analyzer_.cite(explanation_, leader_outage(elected));
     if (election != nullptr && election->change.unclean) {
       const bool requested = std::any_of(election->decisions.begin(), election->decisions.end(), [&](std::size_t id) {
         return analyzer_.facts.decisions[id].decided.decision == Decision::requested_election;
       });
       explanation_.cause = requested ? Cause::unclean_election_by_hand : Cause::unclean_election;
-      return cite_successor(requested ? "loss.requested-unclean-election" : "loss.unclean-election");
+      return cite_successor(StepKind::unclean_election,
+                            requested ? "loss.requested-unclean-election" : "loss.unclean-election");
     }
     if (ack_.acks != -1)
       explanation_.cause = ack_.acks == 0 ? Cause::acked_by_the_socket : Cause::acked_by_leader_alone;
     if (ack_.acks == -1 && ack_.isr == 1) explanation_.cause = Cause::isr_shrunk_to_one;
-    cite_successor("loss.not-replicated");
+    cite_successor(StepKind::not_replicated, "loss.not-replicated");
     // The successor may have been kept from fetching when the records were written, unless the leader had failed.
     const ImpairmentId of_leader = analyzer_.index.outage_of(ack_.broker, acked_, acked_);
     if (of_leader && of_leader == leader_outage(elected)) return;
@@ -373,22 +414,29 @@ class LossAnalysis {
     analyzer_.cite(explanation_, fault && !of_leader ? fault : blocked_fetches(successor.broker, elected));
   }
 
-  // A fault that blocked the follower's fetches from before the acknowledgement until the leader failed.
+  // A fault that blocked the follower's fetches from before the acknowledgement until the leader failed, or else one
+  // that slowed them. Without a fault, a follower has a record within milliseconds.
   ImpairmentId blocked_fetches(HostIndex follower, Instant elected) const {
     const std::vector<Impairment>& faults = analyzer_.facts.impairments;
     const ImpairmentId failure = leader_outage(elected);
+    const Instant failed = failure ? faults[*failure].begin.at : elected;
+    constexpr Duration kUsualFetch = 20ms;
+    const auto has_link = [](const Impairment& fault, HostIndex from, HostIndex to) {
+      return std::count(fault.links.begin(), fault.links.end(), std::pair{from, to}) > 0;
+    };
     const auto blocks_them = [&](const Impairment& fault) {
-      const auto blocks = [&](HostIndex from, HostIndex to) {
-        return std::count(fault.links.begin(), fault.links.end(), std::pair{from, to}) > 0;
-      };
-      const bool requests = blocks(follower, ack_.broker), responses = blocks(ack_.broker, follower);
+      const bool requests = has_link(fault, follower, ack_.broker), responses = has_link(fault, ack_.broker, follower);
       if (fault.kind != ImpairmentKind::messages_held)
         return fault.kind == ImpairmentKind::partitioned && (requests || responses);
       const std::string& type = analyzer_.index.view.scenario().timeline[*fault.entry].get_if<verbs::Hold>()->type;
       return type.starts_with("Fetch") && (type.ends_with("request") ? requests : responses);
     };
     for (std::size_t id = 0; id < faults.size() && faults[id].begin.at <= acked_; ++id)
-      if (faults[id].end.at >= (failure ? faults[*failure].begin.at : elected) && blocks_them(faults[id])) return id;
+      if (faults[id].end.at >= failed && blocks_them(faults[id])) return id;
+    for (std::size_t id = 0; id < faults.size() && faults[id].begin.at <= acked_ && failed - acked_ > kUsualFetch; ++id)
+      if (faults[id].end.at >= failed && slows_messages(faults[id].kind) &&
+          (has_link(faults[id], follower, ack_.broker) || has_link(faults[id], ack_.broker, follower)))
+        return id;
     return std::nullopt;
   }
 
@@ -399,11 +447,13 @@ class LossAnalysis {
       if (!copy->impairment || was_ineligible(*copy)) continue;
       Explanation fault;
       analyzer_.cite(fault, copy->impairment);
-      if (explanation_.reasons.back().absorb(fault.reasons.front())) fault.reasons.clear();
-      explanation_.append(fault);
+      cite_replica(fault.steps.front());
+      explanation_.impairments.insert(fault.impairments.begin(), fault.impairments.end());
     }
     if (!removed.empty())
-      Analyzer::cite(explanation_, {"loss.replicas-removed", {{"brokers", analyzer_.index.names(removed)}}});
+      Analyzer::cite(
+          explanation_,
+          {StepKind::fact, {"loss.replicas-removed", {{"brokers", analyzer_.index.names(removed)}}}, {}, removed});
   }
 
   // The time of the controller's decision. A restarted broker can act as the leader of its old epoch without one.
@@ -418,11 +468,13 @@ class LossAnalysis {
     return kNever;
   }
 
-  void cite_successor(std::string_view id) {
+  void cite_successor(StepKind kind, std::string_view id) {
     if (batch_.successor == nullptr) return;
     Analyzer::cite(explanation_,
-                   {id, {{"leader", analyzer_.index.name(batch_.successor->broker)}, {"at", elected_at()}}},
-                   batch_.successor->stamp);
+                   {kind,
+                    {id, {{"leader", analyzer_.index.name(batch_.successor->broker)}, {"at", elected_at()}}},
+                    {std::min(elected_at(), batch_.successor->stamp.at), batch_.successor->stamp.event},
+                    {batch_.successor->broker}});
     for (const LogLoss* copy : batch_.copies) explanation_.evidence.insert(copy->stamp.event);
   }
 
@@ -443,7 +495,7 @@ void cite_muted_connection(const FactIndex& index, HostIndex producer, const Bat
   const Wait* throttle =
       throttle_between(index, producer, attempt.broker, std::max(attempt.sent.at, until - 1s), until);
   if (throttle == nullptr) return;
-  Analyzer::cite(explanation, index.describe(*throttle));
+  Analyzer::cite(explanation, index.state_step(*throttle));
   if (attempt.impairment) {  // the records are lost only at that time
     finding.stamp = std::max(finding.stamp, index.facts.impairments[*attempt.impairment].begin);
     return;
@@ -455,7 +507,7 @@ void cite_muted_connection(const FactIndex& index, HostIndex producer, const Bat
 Finding loss_finding(const Analyzer& analyzer, HostIndex producer, const Payload& payload, const LostBatch& batch) {
   Finding finding{.kind = SymptomKind::lost,
                   .client = analyzer.index.host_fact(producer).name,
-                  .symptom = {"finding.lost", {{"client", analyzer.index.name(producer)}}},
+                  .symptom = {FindingType::lost, {{"client", analyzer.index.name(producer)}}},
                   .stamp = {payload.done, 0},
                   .from = payload.done,
                   .partitions = {payload.partition},

@@ -87,7 +87,8 @@ bool explain_truncated_copy(const Analyzer& analyzer, const LostOffset& lost, Ex
                     {"offset", copy.from.value()},
                     {"at", copy.stamp.at}}};
   };
-  if (rules.truncation_by_epoch && copy.to_high_watermark) Analyzer::cite(explanation, clause("loss.epoch-unknown"));
+  if (rules.truncation_by_epoch && copy.to_high_watermark)
+    Analyzer::cite(explanation, clause("loss.epoch-unknown"), copy.stamp);
   Analyzer::cite(explanation,
                  clause(copy.to_high_watermark ? "loss.truncated-to-high-watermark" : "loss.truncated-to-epoch-end"),
                  copy.stamp);
@@ -109,16 +110,19 @@ bool explain_isr_join(const Analyzer& analyzer, const LostOffset& lost, const Pa
   if (!below_epoch_start && !outdated) return false;
   explanation.cause = below_epoch_start ? Cause::joined_isr_below_epoch_start : Cause::outdated_isr_expansion;
   if (!below_epoch_start) analyzer.cite(explanation, lost.successor_copy->impairment);
-  Analyzer::cite(
-      explanation,
-      {"loss.joined-without", {{"broker", analyzer.index.name(lost.successor->broker)}, {"at", join.stamp.at}}},
-      join.stamp);
+  Analyzer::cite(explanation, {StepKind::without_copy,
+                               {"loss.joined-without",
+                                {{"broker", analyzer.index.name(lost.successor->broker)}, {"at", join.stamp.at}}},
+                               join.stamp,
+                               {lost.successor->broker}});
   if (below_epoch_start)
     Analyzer::cite(explanation,
-                   {"loss.below-epoch-start",
-                    {{"offset", join.joined_log_end.value()},
-                     {"leader", analyzer.index.name(term->broker)},
-                     {"start", term->log_end.value()}}},
+                   {StepKind::fact,
+                    {"loss.below-epoch-start",
+                     {{"offset", join.joined_log_end.value()},
+                      {"leader", analyzer.index.name(term->broker)},
+                      {"start", term->log_end.value()}}},
+                    join.stamp},
                    term->stamp);
   return true;
 }
@@ -188,7 +192,7 @@ void find_divergences(Analyzer& analyzer) {
     if (client.empty()) continue;
     Finding finding{.kind = SymptomKind::diverged,
                     .client = std::move(client),
-                    .symptom = Message{"finding.diverged"},
+                    .symptom = {FindingType::diverged},
                     .amount = diverged_offsets(followers),
                     .stamp = analyzer.facts.end,
                     .partitions = {tp},

@@ -36,7 +36,7 @@ Explanation explain_own_split(const Analyzer& analyzer, HostIndex host, const Pr
 void find_own_split(Analyzer& analyzer, HostIndex host, const ProducerVerdict& verdict) {
   Finding finding{.kind = SymptomKind::split,
                   .client = analyzer.index.producer_spec(host).name,
-                  .symptom = {"finding.spread-keys", {{"client", analyzer.index.name(host)}}},
+                  .symptom = {FindingType::spread_keys, {{"client", analyzer.index.name(host)}}},
                   .amount = verdict.split_keys,
                   .stamp = {verdict.split_dates.dates().begin()->first, 0},
                   .to = verdict.split_dates.dates().rbegin()->first,
@@ -70,13 +70,14 @@ void find_split_keys(Analyzer& analyzer) {
     const ProducerSpec& producer = analyzer.index.producer_spec(host);
     if (core::key_hash_of(producer.config) == core::KeyHash::murmur2) continue;
     const ProducerSpec& other = *other_partitioner(analyzer.index.view.scenario(), producer);
-    Finding finding{.kind = SymptomKind::split,
-                    .client = producer.name,
-                    .symptom = {"finding.split-keys", {{"client", analyzer.index.name(host)}, {"other", other.name}}},
-                    .amount = keys.total(),
-                    .stamp = {keys.dates().begin()->first, 0},
-                    .to = keys.dates().rbegin()->first,
-                    .weight = 91};
+    Finding finding{
+        .kind = SymptomKind::split,
+        .client = producer.name,
+        .symptom = {FindingType::split_keys, {{"client", analyzer.index.name(host)}, {"other", other.name}}},
+        .amount = keys.total(),
+        .stamp = {keys.dates().begin()->first, 0},
+        .to = keys.dates().rbegin()->first,
+        .weight = 91};
     finding.explanation.cause = Cause::partitioners_differ;
     finding.explanation.host = host;
     Analyzer::cite(finding.explanation, {"reason.partitioners-differ",

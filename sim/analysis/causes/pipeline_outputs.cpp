@@ -36,13 +36,12 @@ class EffectAnalysis {
     if (verdict.unfounded > 0)
       analyzer_.add({.kind = SymptomKind::duplicated,
                      .client = pipeline_.name,
-                     .symptom = {"finding.from-aborted", {{"pipeline", pipeline_.name}}},
+                     .symptom = {FindingType::from_aborted, {{"pipeline", pipeline_.name}}},
                      .amount = verdict.unfounded,
                      .stamp = {verdict.unfounded_from, 0},
-                     .explanation = member_.config.read_committed
-                                        ? Explanation{}
-                                        : Explanation{.cause = Cause::aborted_input_was_read,
-                                                      .reasons = {{"reason.read-uncommitted"}}},
+                     .explanation = member_.config.read_committed ? Explanation{}
+                                                                  : Explanation{.cause = Cause::aborted_input_was_read,
+                                                                                .steps = {{"reason.read-uncommitted"}}},
                      .weight = 97});
     std::vector<AffectedRanges> by_fault;
     for (const AffectedInputs& inputs : verdict.affected) {
@@ -76,13 +75,13 @@ class EffectAnalysis {
     const bool duplicated = affected.outputs > 0;
     AffectedInputFigures figures{
         affected.records, affected.outputs, {}, analyzer_.index.describe(affected.fault).text(), kNever};
-    Finding finding{
-        .kind = duplicated ? SymptomKind::duplicated : SymptomKind::skipped,
-        .client = pipeline_.name,
-        .symptom = {duplicated ? "finding.output-twice" : "finding.output-missing", {{"pipeline", pipeline_.name}}},
-        .amount = affected.records,
-        .stamp = {std::min(affected.ranges.front().until, analyzer_.facts.end.at), 0},
-        .weight = 97};
+    Finding finding{.kind = duplicated ? SymptomKind::duplicated : SymptomKind::skipped,
+                    .client = pipeline_.name,
+                    .symptom = {duplicated ? FindingType::output_twice : FindingType::output_missing,
+                                {{"pipeline", pipeline_.name}}},
+                    .amount = affected.records,
+                    .stamp = {std::min(affected.ranges.front().until, analyzer_.facts.end.at), 0},
+                    .weight = 97};
     std::vector<Message> places;
     for (const AffectedInputs& range : affected.ranges) {
       places.push_back({range.records == 1 ? "place.offset" : "place.offsets",
@@ -133,7 +132,8 @@ class EffectAnalysis {
     }
     const bool moved = has_property(redelivery->explanation.cause, CauseProperty::moves_position);
     if (moved || pipeline_.mode != DeliveryMode::at_least_once) return redelivery->explanation;
-    Explanation explanation{.cause = Cause::output_before_offsets, .reasons = {{"reason.output-first"}}};
+    Explanation explanation{.cause = Cause::output_before_offsets,
+                            .steps = {{StepKind::premise, {"reason.output-first"}}}};
     explanation.append(redelivery->explanation);
     return explanation;
   }
@@ -146,18 +146,19 @@ class EffectAnalysis {
         if (const Finding* skip = related(kind, inputs, true)) return skip->explanation;
       const auto other = [&](const MemberSpec& member) { return member.pipeline.to != pipeline_.to; };
       if (std::any_of(group_.members.begin(), group_.members.end(), other))
-        return {.reasons = {{"reason.shared-group", {{"group", group_.name}}}}};
+        return {.steps = {{"reason.shared-group", {{"group", group_.name}}}}};
       return {};
     }
     if (affected.fault && member_.deduplicate != Deduplicate::none)
-      return {.cause = Cause::dual_write, .reasons = {{"reason.deduplicated"}}};
+      return {.cause = Cause::dual_write, .steps = {{StepKind::output_pending, {"reason.deduplicated"}}}};
     if (pipeline_.mode == DeliveryMode::at_most_once && affected.fault)
-      return {.cause = Cause::offsets_before_output, .reasons = {{"reason.offsets-first"}}};
+      return {.cause = Cause::offsets_before_output, .steps = {{StepKind::output_pending, {"reason.offsets-first"}}}};
     const HostIndex producer = analyzer_.index.host_fact(*inputs.by).instance.value_or(*inputs.by);
     const Finding* failure = related(SymptomKind::failed, inputs, false);
     if (pipeline_.transactional() && !pipeline_.seeks_back &&
         (failure != nullptr || !analyzer_.index.producer_facts(producer).aborts.empty())) {
-      Explanation explanation{.cause = Cause::went_on_after_an_abort, .reasons = {{"reason.no-seek-after-abort"}}};
+      Explanation explanation{.cause = Cause::went_on_after_an_abort,
+                              .steps = {{StepKind::outcome, {"reason.no-seek-after-abort"}}}};
       if (failure != nullptr) explanation.append(failure->explanation);
       return explanation;
     }

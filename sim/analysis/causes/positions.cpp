@@ -17,7 +17,7 @@ class PositionAnalysis {
 
   void find() {
     if (position_.redelivered > 0) {
-      Finding finding = make_finding(SymptomKind::duplicated, "finding.redelivered", position_.redelivered, 85);
+      Finding finding = make_finding(SymptomKind::duplicated, FindingType::redelivered, position_.redelivered, 85);
       finding.part = position_.processed;
       explain_redelivery(finding.explanation);
       analyzer_.add(std::move(finding));
@@ -25,8 +25,8 @@ class PositionAnalysis {
     if (position_.deleted > 0) {
       const bool starts = position_.first && position_.source != PositionSource::out_of_range && !seeks_past_start();
       Finding finding =
-          starts ? make_finding(SymptomKind::passed, "finding.deleted-before-start", position_.deleted, 75)
-                 : make_finding(SymptomKind::skipped, "finding.skipped", position_.deleted + position_.skipped, 91);
+          starts ? make_finding(SymptomKind::passed, FindingType::deleted_before_start, position_.deleted, 75)
+                 : make_finding(SymptomKind::skipped, FindingType::skipped, position_.deleted + position_.skipped, 91);
       explain_deleted(finding);
       analyzer_.add(std::move(finding));
       if (!starts) return;
@@ -34,9 +34,9 @@ class PositionAnalysis {
     if (position_.skipped > 0) {
       const PartitionFact* added = added_after_start();
       const bool starts = position_.first && position_.source == PositionSource::never_committed && added == nullptr;
-      Finding finding = starts ? make_finding(SymptomKind::passed, "finding.started-at-end", position_.skipped,
+      Finding finding = starts ? make_finding(SymptomKind::passed, FindingType::started_at_end, position_.skipped,
                                               position_.stamp.at > kStart + 10s ? 88 : 60)
-                               : make_finding(SymptomKind::skipped, "finding.skipped", position_.skipped, 88);
+                               : make_finding(SymptomKind::skipped, FindingType::skipped, position_.skipped, 88);
       if (added != nullptr && position_.first && !position_.topic_deletion)
         Analyzer::cite(finding.explanation, {"position.new-partition", {{"at", added->stamp.at}}}, added->stamp);
       explain_source(finding.explanation, Cause::told_to_go_forward);
@@ -49,10 +49,10 @@ class PositionAnalysis {
   }
 
  private:
-  Finding make_finding(SymptomKind kind, std::string_view id, std::int64_t records, int weight) const {
+  Finding make_finding(SymptomKind kind, FindingType type, std::int64_t records, int weight) const {
     return {.kind = kind,
             .client = group_.name,
-            .symptom = {id, {{"group", group_.name}}},
+            .symptom = {type, {{"group", group_.name}}},
             .amount = records,
             .stamp = position_.stamp,
             .partitions = {position_.partition},
@@ -81,21 +81,23 @@ class PositionAnalysis {
       PositionSource source;
       Cause cause;
       std::string_view id;
+      StepKind kind = StepKind::fact;
     };
-    const Row rows[] = {{PositionSource::lowered_commit, Cause::commit_moved_back, ""},
-                        {PositionSource::admin_reset, moved, "position.admin-reset"},
-                        {PositionSource::seek, moved, "position.seek"},
-                        {PositionSource::seek_after_failure,
-                         group_.prototype.failure.given ? Cause::failing_record : moved, "position.seek-after-failure"},
-                        {PositionSource::own_offsets, moved, "position.own-offsets"},
-                        {PositionSource::truncation, Cause::offset_out_of_range,
-                         position_.topic_deletion ? "position.of-deleted-topic" : "position.truncated"},
-                        {PositionSource::out_of_range, Cause::offset_out_of_range, "position.out-of-range"},
-                        {PositionSource::never_committed, Cause::nothing_committed, "position.never-committed"},
-                        {PositionSource::offsets_expired, Cause::commits_expired, ""},
-                        {PositionSource::offsets_deleted, Cause::commits_gone, ""},
-                        {PositionSource::offsets_lost, Cause::commits_lost, "position.offsets-lost"},
-                        {PositionSource::deleted_topic, Cause::topic_recreated, "position.of-deleted-topic"}};
+    const Row rows[] = {
+        {PositionSource::lowered_commit, Cause::commit_moved_back, ""},
+        {PositionSource::admin_reset, moved, "position.admin-reset", StepKind::admin_reset},
+        {PositionSource::seek, moved, "position.seek"},
+        {PositionSource::seek_after_failure, group_.prototype.failure.given ? Cause::failing_record : moved,
+         "position.seek-after-failure"},
+        {PositionSource::own_offsets, moved, "position.own-offsets"},
+        {PositionSource::truncation, Cause::offset_out_of_range,
+         position_.topic_deletion ? "position.of-deleted-topic" : "position.truncated"},
+        {PositionSource::out_of_range, Cause::offset_out_of_range, "position.out-of-range"},
+        {PositionSource::never_committed, Cause::nothing_committed, "position.never-committed", StepKind::resumed},
+        {PositionSource::offsets_expired, Cause::commits_expired, ""},
+        {PositionSource::offsets_deleted, Cause::commits_gone, ""},
+        {PositionSource::offsets_lost, Cause::commits_lost, "position.offsets-lost", StepKind::without_copy},
+        {PositionSource::deleted_topic, Cause::topic_recreated, "position.of-deleted-topic"}};
     if (position_.source == PositionSource::undetected_truncation ||
         position_.source == PositionSource::truncation_in_epoch)
       return explain_undetected_truncation(explanation);
@@ -110,10 +112,11 @@ class PositionAnalysis {
       if (explanation.cause == Cause::unknown) explanation.cause = row.cause;
       if (row.id.empty())
         analyzer_.cite_decision(explanation, position_.decision);
-      else if (row.id == "position.truncated" && analyzer_.index.partition_facts(position_.partition).losses.empty())
+      else if (row.source == PositionSource::truncation && !position_.topic_deletion &&
+               analyzer_.index.partition_facts(position_.partition).losses.empty())
         cite_shorter_leader(explanation, position_.to.value() + 1);  // the former leader has kept its longer log
       else
-        Analyzer::cite(explanation, {row.id});
+        Analyzer::cite(explanation, {row.kind, {row.id}});
     }
     if (position_.source == PositionSource::offsets_lost) cite_lost_offsets(explanation);
     if (position_.source == PositionSource::never_committed && group_.prototype.commit == CommitMode::none &&
@@ -167,7 +170,9 @@ class PositionAnalysis {
     if (position_.previous) explain_handover(explanation, *position_.previous);
     if (before_first_commit) return explain_source(explanation, Cause::told_to_read_again);
     const bool is_of_warm_start = position_.last_commit == kStart;  // its real time is before 0
-    Analyzer::cite(explanation, {"position.committed", {{"last", is_of_warm_start ? kNever : position_.last_commit}}});
+    Analyzer::cite(explanation, {StepKind::resumed,
+                                 {"position.committed", {{"last", is_of_warm_start ? kNever : position_.last_commit}}},
+                                 {position_.stamp.at, 0}});
   }
 
   // Whether the timeline committed an offset whose record the group had processed by then.
@@ -230,10 +235,13 @@ class PositionAnalysis {
       analyzer_.cite(explanation, previous.impairment);
       if (by_record) Analyzer::cite(explanation, failing_record(analyzer_, previous.member));
       if (end.kind == ImpairmentKind::shut_down && closed_after_rejoining(previous, end.begin))
-        Analyzer::cite(explanation, {"position.closed-in-rebalance"});
+        Analyzer::cite(explanation, {StepKind::commit_blocked, {"position.closed-in-rebalance"}});
     } else {
       explanation.cause = Cause::rebalance_before_the_next_commit;
-      Analyzer::cite(explanation, {"position.revoked", {{"member", analyzer_.index.name(previous.member)}}});
+      Analyzer::cite(explanation, {StepKind::event,
+                                   {"position.revoked", {{"member", analyzer_.index.name(previous.member)}}},
+                                   previous.stamp,
+                                   {previous.member}});
     }
   }
 
@@ -243,10 +251,10 @@ class PositionAnalysis {
       if (deletion.stamp <= position_.stamp) latest = &deletion;
     if (latest != nullptr) {
       Analyzer::cite(finding.explanation,
-                     finding.amount > position_.deleted
-                         ? Message{"position.partly-deleted", {{"count", position_.deleted}}}
-                         : Message{"position.deleted-unread"},
-                     latest->stamp);
+                     {StepKind::deleted,
+                      {finding.amount > position_.deleted ? "position.partly-deleted" : "position.deleted-unread",
+                       {{"count", position_.deleted}}},
+                      latest->stamp});
       finding.explanation.append(explain_deletion(analyzer_, *latest));
     }
     if (finding.explanation.cause == Cause::retention_by_size_or_age)
@@ -254,7 +262,9 @@ class PositionAnalysis {
                                                                       : Cause::retention_faster_than_reader;
     if (finding.kind == SymptomKind::skipped) explain_source(finding.explanation, Cause::told_to_go_forward);
     finding.part = finding.amount - position_.deleted;
-    if (finding.part > 0) Analyzer::cite(finding.explanation, {"position.rest-in-log", {{"count", finding.part}}});
+    if (finding.part > 0)
+      Analyzer::cite(finding.explanation,
+                     {StepKind::still_in_log, {"position.rest-in-log", {{"count", finding.part}}}});
   }
 
   Analyzer& analyzer_;
@@ -272,23 +282,24 @@ void find_positions(Analyzer& analyzer) {
     for (const StaleReadFact& read : analyzer.facts.groups[i].stale_reads) {
       Finding finding{.kind = SymptomKind::duplicated,
                       .client = group.name,
-                      .symptom = {"finding.stale-read", {{"member", analyzer.index.name(read.member)}}},
+                      .symptom = {FindingType::stale_read, {{"member", analyzer.index.name(read.member)}}},
                       .amount = read.redelivered,
                       .stamp = read.stamp,
                       .explanation = {.cause = cause_of(analyzer.facts, read.removal), .host = read.member},
                       .weight = 87};
-      if (!read.removal) finding.symptom = {"finding.shared-partition", {{"member", analyzer.index.name(read.member)}}};
+      if (!read.removal)
+        finding.symptom = {FindingType::shared_partition, {{"member", analyzer.index.name(read.member)}}};
       if (!read.removal && !group.assign.empty())
-        finding.explanation = {.cause = Cause::assigned_twice, .reasons = {{"reason.assigned-twice"}}};
+        finding.explanation = {.cause = Cause::assigned_twice, .steps = {{"reason.assigned-twice"}}};
       analyzer.cite_decision(finding.explanation, read.removal);
       analyzer.add(std::move(finding));
     }
   }
   // A merged finding has the counts of all its partitions.
   for (Finding& finding : analyzer.findings)
-    for (Message& clause : finding.explanation.reasons) {
-      if (clause.id() == "position.partly-deleted") clause.set({"count", finding.amount - finding.part});
-      if (clause.id() == "position.rest-in-log") clause.set({"count", finding.part});
+    for (FindingStep& step : finding.explanation.steps) {
+      if (step.is(StepKind::deleted)) step.clause.set({"count", finding.amount - finding.part});
+      if (step.is(StepKind::still_in_log)) step.clause.set({"count", finding.part});
     }
 }
 

@@ -55,7 +55,7 @@ void find_unprocessed(Analyzer& analyzer, const GroupSpec& group, const GroupHis
   for (const Unworked& records : history.unworked()) {
     Finding finding{.kind = SymptomKind::skipped,
                     .client = group.name,
-                    .symptom = {"finding.never-processed", {{"group", group.name}}},
+                    .symptom = {FindingType::never_processed, {{"group", group.name}}},
                     .amount = records.records,
                     .stamp = {records.at, 0},
                     .partitions = {records.partition},
@@ -64,15 +64,17 @@ void find_unprocessed(Analyzer& analyzer, const GroupSpec& group, const GroupHis
     const ConsumerConfig& config = analyzer.index.view.consumer_driver(records.member)->member.config;
     const bool automatic = config.enable_auto_commit && !group.used_by_timeline;
     if (is_passed_by_jump(history, records)) {
-      finding.explanation = {.reasons = {{"position.passed-unprocessed"}}};
+      finding.explanation = {.steps = {{"position.passed-unprocessed"}}};
       analyzer.add(std::move(finding));
       continue;
     }
     if (automatic && config.client.is_librdkafka() && config.librdkafka.enable_auto_offset_store) {
       finding.explanation.cause = Cause::offset_stored_before_processing;
-      Analyzer::cite(finding.explanation, describe_stored_commit(analyzer.index, history, records));
+      Analyzer::cite(finding.explanation,
+                     {StepKind::committed_early, describe_stored_commit(analyzer.index, history, records)});
     } else {
-      Analyzer::cite(finding.explanation, {automatic ? "reason.auto-commit" : "reason.committed-first"});
+      Analyzer::cite(finding.explanation,
+                     {StepKind::committed_early, {automatic ? "reason.auto-commit" : "reason.committed-first"}});
     }
     analyzer.cite(finding.explanation, analyzer.index.outage_of(records.member, records.at - 1ns, records.at));
     analyzer.add(std::move(finding));
@@ -80,7 +82,7 @@ void find_unprocessed(Analyzer& analyzer, const GroupSpec& group, const GroupHis
 }
 
 void find_skipped_after_retries(Analyzer& analyzer, const GroupSpec& group, const GroupHistory& history) {
-  Finding finding = action_finding(group, history, WorkAct::given_up, SymptomKind::skipped, "finding.given-up");
+  Finding finding = action_finding(group, history, WorkAct::given_up, SymptomKind::skipped, FindingType::given_up);
   const bool repeated = finding.amount > finding.part;
   finding.explanation.cause = Cause::given_up_by_the_application;
   const FailureSpec& failure = group.prototype.failure;
@@ -110,7 +112,7 @@ Finding late_processing_finding(const FactIndex& index, const GroupSpec& group, 
                                 Duration delivery) {
   Finding finding{.kind = SymptomKind::latency,
                   .client = group.name,
-                  .symptom = {"finding.processed-late", {{"group", group.name}}},
+                  .symptom = {FindingType::processed_late, {{"group", group.name}}},
                   .amount = record.latency().count(),
                   .stamp = {record.reached, 0},
                   .from = record.sent,
@@ -119,12 +121,12 @@ Finding late_processing_finding(const FactIndex& index, const GroupSpec& group, 
                   .explanation = {.host = record.member},
                   .weight = 0};
   const std::string name = index.host_fact(record.producer).name + "#" + std::to_string(record.number);
-  finding.explanation.reasons = {{"reason.processed-late",
-                                  {{"record", name},
-                                   {"partition", index.name(record.partition)},
-                                   {"sent", record.sent},
-                                   {"host", index.name(record.member)},
-                                   {"at", record.reached}}}};
+  finding.explanation.steps = {{"reason.processed-late",
+                                {{"record", name},
+                                 {"partition", index.name(record.partition)},
+                                 {"sent", record.sent},
+                                 {"host", index.name(record.member)},
+                                 {"at", record.reached}}}};
   if (record.latency() <= delivery + delivery / 2) return finding;
   finding.explanation.cause = Cause::waited_after_delivery;
   Analyzer::cite(finding.explanation, {"reason.delivered-sooner", {{"time", delivery}}});
@@ -162,16 +164,15 @@ void find_aborted_reads(Analyzer& analyzer, const GroupSpec& group, const GroupH
     const bool read_committed = group.prototype.reads_committed();
     Finding finding{.kind = SymptomKind::aborted,
                     .client = group.name,
-                    .symptom = {"finding.aborted-read", {{"group", group.name}}},
+                    .symptom = {FindingType::aborted_read, {{"group", group.name}}},
                     .amount = delivered.aborted.total(),
                     .stamp = {delivered.aborted.dates().begin()->first, 0},
                     .to = delivered.aborted.dates().rbegin()->first,
                     .partitions = {tp},
                     .weight = read_committed ? 95 : 70};
     if (!read_committed)
-      finding.explanation = {
-          .cause = Cause::aborted_input_was_read,
-          .reasons = {{group.share() ? "reason.read-uncommitted.share" : "reason.read-uncommitted"}}};
+      finding.explanation = {.cause = Cause::aborted_input_was_read,
+                             .steps = {{group.share() ? "reason.read-uncommitted.share" : "reason.read-uncommitted"}}};
     for (const MissedMarkerFact& replica : analyzer.facts.missed_markers)
       if (read_committed && replica.partition == tp) {
         finding.explanation.cause = Cause::missed_abort_marker;
@@ -185,9 +186,9 @@ void find_aborted_reads(Analyzer& analyzer, const GroupSpec& group, const GroupH
 }  // namespace
 
 Finding action_finding(const GroupSpec& group, const GroupHistory& history, WorkAct act, SymptomKind kind,
-                       std::string_view id) {
+                       FindingType type) {
   Finding finding{
-      .kind = kind, .client = group.name, .symptom = {id, {{"group", group.name}}}, .to = kStart, .weight = 92};
+      .kind = kind, .client = group.name, .symptom = {type, {{"group", group.name}}}, .to = kStart, .weight = 92};
   for (const auto& [key, incident] : history.work) {
     if (key.first != act) continue;
     finding.amount += incident.records;

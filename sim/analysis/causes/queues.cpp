@@ -30,11 +30,11 @@ class QueueAnalysis {
     return nullptr;
   }
 
-  Finding sender_finding(const QueueSender& sender, SymptomKind kind, std::string_view id, std::int64_t messages,
+  Finding sender_finding(const QueueSender& sender, SymptomKind kind, FindingType type, std::int64_t messages,
                          Stamp stamp) const {
     return {.kind = kind,
             .client = analyzer_.index.host_fact(sender.host).name,
-            .symptom = {id, {{"client", analyzer_.index.name(sender.host)}}},
+            .symptom = {type, {{"client", analyzer_.index.name(sender.host)}}},
             .amount = messages,
             .stamp = stamp,
             .weight = kind == SymptomKind::lost ? 98 : 92};
@@ -46,20 +46,23 @@ class QueueAnalysis {
     const QueueSpec& queue = scenario_.queues[event->server];
     const bool redis = queue.kind == QueueKind::redis;
     Finding finding =
-        sender_finding(sender, SymptomKind::lost, "finding.messages-lost", sender.lost, {event->at, event->event});
+        sender_finding(sender, SymptomKind::lost, FindingType::messages_lost, sender.lost, {event->at, event->event});
     finding.explanation = {.cause = redis ? Cause::queue_saved_later : Cause::queue_not_flushed,
                            .host = queues_.servers[event->server].host};
     const bool snapshots = redis && queue.persistence == queue::RedisPersistence::snapshots;
     Analyzer::cite(finding.explanation,
-                   {snapshots ? "queue.after-snapshot" : "queue.not-flushed",
-                    {{"queue", queue.name}, {"at", event->snapshot_at > kStart ? event->snapshot_at : kNever}}});
+                   {StepKind::queue_loss,
+                    {snapshots ? "queue.after-snapshot" : "queue.not-flushed",
+                     {{"queue", queue.name}, {"at", event->snapshot_at > kStart ? event->snapshot_at : kNever}}},
+                    {},
+                    {queues_.servers[event->server].host}});
     analyzer_.cite(finding.explanation,
                    analyzer_.index.outage_of(*finding.explanation.host, event->at - 1ns, event->at));
     analyzer_.add(std::move(finding));
   }
 
   void find_failed(const QueueSender& sender) {
-    Finding finding = sender_finding(sender, SymptomKind::failed, "finding.messages-failed", sender.failed,
+    Finding finding = sender_finding(sender, SymptomKind::failed, FindingType::messages_failed, sender.failed,
                                      {sender.failed_at, sender.failed_event});
     for (const std::size_t server : sender.queues)
       if (finding.explanation.cause == Cause::unknown) explain_failure(finding.explanation, sender, server);
@@ -124,27 +127,29 @@ class QueueAnalysis {
         cite_slow_work(analyzer_.index, slow, redelivery);
     } else if (left != nullptr) {
       redelivery.cause = Cause::unconfirmed_in_hand;
-      Analyzer::cite(redelivery, {"queue.unacknowledged",
-                                  {{"consumer", analyzer_.index.name(left->host)}, {"messages", left->count}}});
+      Analyzer::cite(redelivery, {StepKind::released,
+                                  {"queue.unacknowledged",
+                                   {{"consumer", analyzer_.index.name(left->host)}, {"messages", left->count}}},
+                                  {left->at, 0},
+                                  {left->host}});
       analyzer_.cite(redelivery, analyzer_.index.outage_of(left->host, left->at - 1ns, left->at));
     }
-    const auto add = [&](SymptomKind kind, std::string_view id, Explanation explanation) {
+    const auto add = [&](SymptomKind kind, FindingType type, Explanation explanation) {
       analyzer_.add({.kind = kind,
                      .client = name,
-                     .symptom = {id, {{"group", name}}},
+                     .symptom = {type, {{"group", name}}},
                      .amount = amount(analyzer_.result, kind, name),
                      .stamp = stamp,
                      .explanation = std::move(explanation)});
     };
-    add(SymptomKind::duplicated, "finding.messages-again", redelivery);
-    const Explanation parallel{.cause = Cause::taken_by_whoever_is_free,
-                               .reasons = {{"queue.parallel", {{"queue", queue.name}}}},
-                               .host = host};
-    add(SymptomKind::reordered, "finding.messages-out-of-order",
+    add(SymptomKind::duplicated, FindingType::messages_again, redelivery);
+    const Explanation parallel{
+        .cause = Cause::taken_by_whoever_is_free, .steps = {{"queue.parallel", {{"queue", queue.name}}}}, .host = host};
+    add(SymptomKind::reordered, FindingType::messages_out_of_order,
         group.overtaken > group.redelivered || event == nullptr ? parallel : redelivery);
     const bool pending = left != nullptr && queue.kind == QueueKind::redis;
     if (pending) redelivery.cause = Cause::pending_until_claimed;
-    add(SymptomKind::lag, "finding.messages-unread", pending ? redelivery : explain_backlog(name));
+    add(SymptomKind::lag, FindingType::messages_unread, pending ? redelivery : explain_backlog(name));
   }
 
   Analyzer& analyzer_;

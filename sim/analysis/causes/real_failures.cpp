@@ -12,7 +12,7 @@ Finding unstored_finding(const Analyzer& analyzer, HostIndex application, TopicP
                          const BatchTrail::Attempt& last) {
   Finding finding{.kind = SymptomKind::failed,
                   .client = analyzer.index.host_fact(application).name,
-                  .symptom = {"finding.real.unstored", {{"client", analyzer.index.name(application)}}},
+                  .symptom = {FindingType::real_unstored, {{"client", analyzer.index.name(application)}}},
                   .stamp = last.sent,
                   .from = last.sent.at,
                   .partitions = {tp},
@@ -106,15 +106,15 @@ void find_real_latency(Analyzer& analyzer, HostIndex application) {
   using enum Finding::Scope;
   const LatencyHistogram& latency = analyzer.index.view.history().producer(application)->latency;
   if (latency.count() == 0) return;
-  const auto explain = [&](SymptomKind kind, Finding::Scope scope, const char* id, Duration value, bool is_notable) {
+  const auto explain = [&](SymptomKind kind, Finding::Scope scope, FindingType type, Duration value, bool is_notable) {
     explain_latency(analyzer, application,
-                    {.kind = kind, .client = {}, .symptom = {id}, .weight = is_notable ? 84 : 0, .scope = scope},
+                    {.kind = kind, .client = {}, .symptom = {type}, .weight = is_notable ? 84 : 0, .scope = scope},
                     value);
   };
   const Duration usual = latency.percentile(50, 100);
-  explain(SymptomKind::latency, median, "finding.produce-median", usual, usual >= 20ms);
-  explain(SymptomKind::latency, p99, "finding.produce-p99", latency.percentile(99, 100), false);
-  explain(SymptomKind::outage, maximum, "finding.produce-max", latency.max(), latency.max() >= 100ms + 2 * usual);
+  explain(SymptomKind::latency, median, FindingType::produce_median, usual, usual >= 20ms);
+  explain(SymptomKind::latency, p99, FindingType::produce_p99, latency.percentile(99, 100), false);
+  explain(SymptomKind::outage, maximum, FindingType::produce_max, latency.max(), latency.max() >= 100ms + 2 * usual);
 }
 
 }  // namespace

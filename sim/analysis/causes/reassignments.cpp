@@ -164,14 +164,14 @@ void find_reassignments(Analyzer& analyzer) {
     if (const Decided& decided = facts.decisions[id].decided;
         decided.decision == Decision::leader_throttled || decided.decision == Decision::follower_throttled)
       reports[decided.partition].push_back(id);
-  std::map<std::tuple<TopicId, Cause, std::string_view>, Finding> findings;
+  std::map<std::tuple<TopicId, Cause, FindingType>, Finding> findings;
   for (const auto& [tp, partition] : facts.partitions)
     for (const Move& move : moves_of(facts, tp, partition)) {
       const Instant end = std::min(move.end, facts.end.at);
       if (end - move.begin.at < 5s) continue;
-      const std::string_view symptom = move.completed       ? "finding.reassignment-long"
-                                       : move.end == kNever ? "finding.reassignment-incomplete"
-                                                            : "finding.reassignment-abandoned";
+      const FindingType symptom = move.completed       ? FindingType::reassignment_long
+                                  : move.end == kNever ? FindingType::reassignment_incomplete
+                                                       : FindingType::reassignment_abandoned;
       Explanation explanation = explain_move(analyzer, move, reports[tp]);
       Finding& finding = findings[{tp.topic, explanation.cause, symptom}];
       finding.partitions.push_back(tp);

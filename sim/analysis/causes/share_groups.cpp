@@ -36,8 +36,7 @@ std::optional<HostIndex> host_named(const FactIndex& index, const std::string& n
 }
 
 void cite_fault(const FactIndex& index, Explanation& explanation, ImpairmentId fault) {
-  if (fault && explanation.impairments.insert(*fault).second)
-    Analyzer::cite(explanation, index.describe(fault), index.facts.impairments[*fault].begin);
+  if (fault && explanation.impairments.insert(*fault).second) Analyzer::cite(explanation, index.fault_step(fault));
 }
 
 // The latest fault of this kind on a host that was in force between two times.
@@ -81,7 +80,7 @@ const Wait* state_wait(const FactIndex& index, HostIndex member, TopicPartition 
 void cite_lock_holder(const FactIndex& index, Explanation& explanation, const ShareIncident& incident, HostIndex member,
                       Duration lock) {
   const Instant at = incident.first.at, from = at - lock, just_before = at - 1s;
-  const std::size_t known = explanation.reasons.size();
+  const std::size_t known = explanation.steps.size();
   // A fault is no cause if the member's work outlasts the lock anyway.
   const SlowWork slow = slow_work(index, {member}, from, at);
   const bool outlasts = slow.attempts > 0 && slow.longest->time >= lock;
@@ -101,16 +100,17 @@ void cite_lock_holder(const FactIndex& index, Explanation& explanation, const Sh
   for (const ImpairmentKind kind : {ImpairmentKind::sleeping, ImpairmentKind::slow_processing})
     cite_if_in_force(fault_between(index, kind, member, from, at));
   const Duration per_record = mean_time(index.view.consumer_driver(member)->member.process);
-  if (explanation.reasons.size() == known && per_record > Duration{} && incident.offsets.size() > lock / per_record)
-    Analyzer::cite(explanation,
-                   {"reason.share.too-many-records", {{"member", index.name(member)}, {"time", per_record}}});
-  if (explanation.reasons.size() == known)
+  if (explanation.steps.size() == known && per_record > Duration{} && incident.offsets.size() > lock / per_record)
+    Analyzer::cite(
+        explanation,
+        {StepKind::premise, {"reason.share.too-many-records", {{"member", index.name(member)}, {"time", per_record}}}});
+  if (explanation.steps.size() == known)
     if (const Wait* wait = state_wait(index, member, explanation.partition, at - lock / 2, just_before))
-      Analyzer::cite(explanation, index.describe(*wait));
+      Analyzer::cite(explanation, index.state_step(*wait));
   const Wait* throttle = throttle_between(index, member, incident.first.host, from, at);
   if (throttle == nullptr) return;
-  if (explanation.reasons.size() == known) explanation.cause = Cause::quota_exceeded;
-  Analyzer::cite(explanation, index.describe(*throttle));
+  if (explanation.steps.size() == known) explanation.cause = Cause::quota_exceeded;
+  Analyzer::cite(explanation, index.state_step(*throttle));
   Analyzer::cite(explanation, {"quota.share-fetch"});
 }
 
@@ -142,11 +142,11 @@ class ShareAnalysis {
   }
 
  private:
-  Finding make_finding(SymptomKind kind, std::string_view id, TopicPartition tp, std::int64_t records, Stamp stamp,
+  Finding make_finding(SymptomKind kind, FindingType type, TopicPartition tp, std::int64_t records, Stamp stamp,
                        int weight) const {
     return {.kind = kind,
             .client = group_.name,
-            .symptom = {id, {{"group", group_.name}}},
+            .symptom = {type, {{"group", group_.name}}},
             .amount = records,
             .stamp = stamp,
             .partitions = {tp},
@@ -171,11 +171,11 @@ class ShareAnalysis {
   Finding incident_finding(TopicPartition tp, const ShareIncident& incident, std::int64_t archived) const {
     const Stamp stamp = stamp_of(incident.first);
     Finding finding =
-        make_finding(SymptomKind::duplicated, "finding.share.redelivered", tp, incident.redelivered, stamp, 91);
+        make_finding(SymptomKind::duplicated, FindingType::share_redelivered, tp, incident.redelivered, stamp, 91);
     if (incident.archived && incident.cause)
-      finding = make_finding(SymptomKind::skipped, "finding.share.archived", tp, archived, stamp, 95);
+      finding = make_finding(SymptomKind::skipped, FindingType::share_archived, tp, archived, stamp, 95);
     else if (incident.archived)
-      finding = make_finding(SymptomKind::skipped, "finding.skipped", tp, incident.offsets.size(), stamp, 96);
+      finding = make_finding(SymptomKind::skipped, FindingType::skipped, tp, incident.offsets.size(), stamp, 96);
     if (finding.amount == 0) return finding;
     finding.part = incident.processed;
     finding.to = incident.archived ? incident.last : incident.redelivered_at;
@@ -190,26 +190,27 @@ class ShareAnalysis {
 
   void find_skipped(TopicPartition tp, const SharePartitionHistory& partition, std::vector<Finding>& found) const {
     const ShareOffsetReset reset = group_.prototype.share_group.auto_offset_reset;
-    Finding& passed = found.emplace_back(make_finding(SymptomKind::passed, "finding.started-at-end", tp,
+    Finding& passed = found.emplace_back(make_finding(SymptomKind::passed, FindingType::started_at_end, tp,
                                                       partition.began, stamp_of(partition.started), 84));
     if (reset == ShareOffsetReset::earliest)
       passed.explanation = {
-          .cause = Cause::share_records_deleted, .reasons = {{"reason.share.deleted"}}, .partition = tp};
+          .cause = Cause::share_records_deleted, .steps = {{"reason.share.deleted"}}, .partition = tp};
     else
-      passed.explanation = {.cause = Cause::share_offset_reset,
-                            .reasons = {{"reason.share.reset",
-                                         {{"policy", reset == ShareOffsetReset::latest ? "latest" : "by_duration"}}}},
-                            .partition = tp};
+      passed.explanation = {
+          .cause = Cause::share_offset_reset,
+          .steps = {{"reason.share.reset", {{"policy", reset == ShareOffsetReset::latest ? "latest" : "by_duration"}}}},
+          .partition = tp};
     for (const auto& [at, records] : partition.deleted.dates())
-      found.emplace_back(make_finding(SymptomKind::skipped, "finding.skipped", tp, records, {at, 0}, 96)).explanation =
-          {.cause = Cause::share_records_deleted, .reasons = {{"reason.share.deleted"}}, .partition = tp};
+      found.emplace_back(make_finding(SymptomKind::skipped, FindingType::skipped, tp, records, {at, 0}, 96))
+          .explanation = {.cause = Cause::share_records_deleted, .steps = {{"reason.share.deleted"}}, .partition = tp};
     for (const Unworked& records : accepted_unprocessed(deliveries_, tp, partition)) {
       Explanation& explanation = found
-                                     .emplace_back(make_finding(SymptomKind::skipped, "finding.never-processed", tp,
+                                     .emplace_back(make_finding(SymptomKind::skipped, FindingType::never_processed, tp,
                                                                 records.records, {records.at, 0}, 96))
                                      .explanation;
       explanation = {.cause = Cause::share_accepted_before_processing,
-                     .reasons = {{"reason.share.accepted-first", {{"member", index_.name(records.member)}}}},
+                     .steps = {{StepKind::committed_early,
+                                {"reason.share.accepted-first", {{"member", index_.name(records.member)}}}}},
                      .host = records.member};
       cite_fault(index_, explanation, index_.outage_of(records.member, records.at - 1ns, records.at));
     }
@@ -217,10 +218,11 @@ class ShareAnalysis {
 
   Finding reused_offsets_finding(TopicPartition tp) const {
     Finding finding =
-        make_finding(SymptomKind::skipped, "finding.skipped", tp,
+        make_finding(SymptomKind::skipped, FindingType::skipped, tp,
                      records_at_reused_offsets(index_.view, group_.name, tp), {index_.facts.end.at, 0}, 96);
-    finding.explanation = {
-        .cause = Cause::share_offsets_reused, .reasons = {{"reason.share.offsets-reused"}}, .partition = tp};
+    finding.explanation = {.cause = Cause::share_offsets_reused,
+                           .steps = {{StepKind::outcome, {"reason.share.offsets-reused"}}},
+                           .partition = tp};
     for (const Finding& loss : analyzer_.findings) {
       if (loss.kind != SymptomKind::lost ||
           std::find(loss.partitions.begin(), loss.partitions.end(), tp) == loss.partitions.end())
@@ -238,7 +240,7 @@ class ShareAnalysis {
     if (history_.delivered.size() > 1)
       Analyzer::cite(finding.explanation, {"reason.share.parallel", {{"members", history_.delivered.size()}}});
     if (deliveries_.redelivered > 0) Analyzer::cite(finding.explanation, {"reason.share.redelivery-order"});
-    if (!finding.explanation.reasons.empty()) finding.explanation.cause = Cause::share_no_order;
+    if (!finding.explanation.steps.empty()) finding.explanation.cause = Cause::share_no_order;
   }
 
   // A member cannot acknowledge a record that it no longer holds.
@@ -295,6 +297,7 @@ Explanation explain_incident(const FactIndex& index, const GroupSpec& group, Top
   const Duration lock = group.prototype.share_group.record_lock_duration.value_or(defaults.record_lock_duration);
   const std::int32_t limit = group.prototype.share_group.delivery_count_limit.value_or(defaults.delivery_count_limit);
   const MessageArgument single{"single", incident.offsets.size()};
+  const bool by_application = cause == ShareCause::released || cause == ShareCause::rejected;
   explanation.host = member;
   explanation.cause = cause == ShareCause::lock_expired ? Cause::share_lock_expired
                       : cause == ShareCause::released   ? Cause::share_record_released
@@ -302,12 +305,15 @@ Explanation explain_incident(const FactIndex& index, const GroupSpec& group, Top
                                                         : Cause::share_session_ended;
   if (incident.archived && cause != ShareCause::rejected && incident.delivery_count >= limit) {
     explanation.cause = Cause::share_delivery_limit;
-    Analyzer::cite(explanation, {"reason.share.delivery-limit", {{"limit", limit}}});
+    Analyzer::cite(explanation, {StepKind::outcome, {"reason.share.delivery-limit", {{"limit", limit}}}});
   }
-  Analyzer::cite(explanation, {reason_id(cause), {{"member", index.name(*member)}, broker, single, {"lock", lock}}},
-                 stamp_of(incident.first));
-  if (cause == ShareCause::released || cause == ShareCause::rejected) {
-    if (group.prototype.failure.given) Analyzer::cite(explanation, {"reason.share.processing-failed", {single}});
+  Analyzer::cite(explanation, {by_application ? StepKind::event : StepKind::released,
+                               {reason_id(cause), {{"member", index.name(*member)}, broker, single, {"lock", lock}}},
+                               stamp_of(incident.first),
+                               {*member}});
+  if (by_application) {
+    if (group.prototype.failure.given)
+      Analyzer::cite(explanation, {StepKind::premise, {"reason.share.processing-failed", {single}}});
     return explanation;
   }
   if (cause == ShareCause::lock_expired)
@@ -357,10 +363,10 @@ void explain_share_throughput(const Analyzer& analyzer, std::int32_t group, Expl
   }
   const auto rate = [span](std::int64_t records) { return Rate{records * 1'000'000 / (span / 1ms)}; };
   explanation.cause = Cause::share_group_too_slow;
-  explanation.reasons.push_back(
+  explanation.steps.push_back(
       {"reason.share.rates",
        {{"consumed", rate(completed)}, {"written", rate(written)}, {"from", growth.begin}, {"to", growth.end}}});
-  explanation.detail = explanation.reasons.back().id();
+  explanation.emphasize(explanation.steps.back().clause, FindingStep::Emphasis::detail);
 }
 
 void name_share_groups(const FactIndex& index, Message& message) {

@@ -89,25 +89,26 @@ Message describe_record(const FactIndex& index, const RecordIdentity& record) {
           {{"offset", record.offset.value()}, {"partition", index.name(record.partition)}, {"key", key}}};
 }
 
-Message describe_slow_work(const FactIndex& index, const SlowWork& work) {
+static FindingStep slow_work_step(const FactIndex& index, const SlowWork& work) {
   const bool is_message = !work.longest->record.partition.topic.known();
   const std::string_view singular = is_message ? "slow.one-message" : "slow.one-record";
   const std::string_view plural = is_message ? "slow.messages" : "slow.records";
-  return {work.records == 1 ? singular : plural,
-          {{"host", index.name(work.consumer)},
-           {"record", describe_record(index, work.longest->record)},
-           {"records", work.records},
-           {"key", work.key},
-           {"time", work.longest->time}}};
+  const Message clause{work.records == 1 ? singular : plural,
+                       {{"host", index.name(work.consumer)},
+                        {"record", describe_record(index, work.longest->record)},
+                        {"records", work.records},
+                        {"key", work.key},
+                        {"time", work.longest->time}}};
+  return {StepKind::slow_work, clause, {work.longest->begin, work.longest->event}, {work.consumer}};
 }
 
-Message slow_activity(const FactIndex& index, HostIndex consumer, Instant from, Instant to) {
+FindingStep slow_activity(const FactIndex& index, HostIndex consumer, Instant from, Instant to) {
   const SlowWork work = slow_work(index, {consumer}, from, to);
-  return work.attempts > 0 && 2 * work.time >= to - from ? describe_slow_work(index, work) : Message{};
+  return work.attempts > 0 && 2 * work.time >= to - from ? slow_work_step(index, work) : FindingStep{};
 }
 
 void cite_slow_work(const FactIndex& index, const SlowWork& work, Explanation& explanation) {
-  Analyzer::cite(explanation, describe_slow_work(index, work), {work.longest->begin, work.longest->event});
+  Analyzer::cite(explanation, slow_work_step(index, work));
 }
 
 void explain_by_slow_records(const Analyzer& analyzer, const std::vector<WaitWindow>& windows,
@@ -138,7 +139,7 @@ void explain_by_slow_records(const Analyzer& analyzer, const std::vector<WaitWin
   if (explanation.cause == Cause::slow_record) {
     // The chain of waits names only one record.
     if (work.records == 1) return;
-    if (explanation.reasons.size() == 1 && explanation.observations.empty()) explanation.reasons.clear();
+    if (explanation.steps.size() == 1 && !explanation.has_observations()) explanation.steps.clear();
     return cite_slow_work(analyzer.index, work, explanation);
   }
   // The delays of slow records add up only if the member does not catch up between them.
@@ -146,7 +147,7 @@ void explain_by_slow_records(const Analyzer& analyzer, const std::vector<WaitWin
   if (2 * std::min(work.excess, catches_up ? work.longest->time - work.longest->usual : work.excess) < delay) return;
   explanation = {.cause = Cause::slow_record, .host = explanation.host, .partition = work.longest->record.partition};
   cite_slow_work(analyzer.index, work, explanation);
-  Analyzer::cite(explanation, {"slow.backlog"});
+  Analyzer::cite(explanation, {StepKind::delay, {"slow.backlog"}});
 }
 
 const SlowAttempt* explain_blocked_commits(const Analyzer& analyzer, std::int32_t group, std::int64_t lag, Instant from,
@@ -174,7 +175,7 @@ const SlowAttempt* explain_blocked_commits(const Analyzer& analyzer, std::int32_
   explanation = {
       .cause = Cause::slow_record_blocks_commit, .host = work.consumer, .partition = work.longest->record.partition};
   cite_slow_work(analyzer.index, slow_work(analyzer.index, {work.consumer}, from, to), explanation);
-  Analyzer::cite(explanation, {"slow.commit-waits"});
+  Analyzer::cite(explanation, {StepKind::delay, {"slow.commit-waits"}});
   return work.longest;
 }
 

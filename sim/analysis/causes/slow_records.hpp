@@ -29,11 +29,9 @@ std::vector<HostIndex> slow_consumers(const FactIndex& index, const std::string&
 
 /// "offset 37 of orders-0 (key k3)", or for a queue "message 37 of producer shop (key k3)".
 Message describe_record(const FactIndex& index, const RecordIdentity& record);
-/// A clause in the past tense about `work`, which must have an attempt.
-Message describe_slow_work(const FactIndex& index, const SlowWork& work);
-/// The same clause if the consumer spent at least half of the period on slow records, and otherwise an empty message.
-Message slow_activity(const FactIndex& index, HostIndex consumer, Instant from, Instant to);
-/// Adds the clause and the evidence of `work`, which must have an attempt.
+/// The step of the consumer's slow work if it took at least half of the period, and otherwise an empty one.
+FindingStep slow_activity(const FactIndex& index, HostIndex consumer, Instant from, Instant to);
+/// Adds the step and the evidence of `work`, which must have an attempt.
 void cite_slow_work(const FactIndex& index, const SlowWork& work, Explanation& explanation);
 
 /// A consumer is still behind after a slow record. If `explanation` blames the speed of a member in these windows,

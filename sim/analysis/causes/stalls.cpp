@@ -58,7 +58,9 @@ void cite_changes(const Analyzer& analyzer, Explanation& explanation, std::int32
     if (std::exchange(triggered, true) || !rebalance.trigger) continue;
     const Message trigger = describe_trigger(analyzer, rebalance);
     Analyzer::cite(explanation,
-                   {"reason.rebalance-trigger", {{"at", rebalance.begin.at}, {"trigger", conjunction({trigger})}}});
+                   {StepKind::rebalance_trigger,
+                    {"reason.rebalance-trigger", {{"at", rebalance.begin.at}, {"trigger", conjunction({trigger})}}},
+                    rebalance.begin});
   }
 }
 
@@ -88,7 +90,8 @@ bool is_routine(Cause cause) {
 
 Explanation explain_failed_records(const Analyzer& analyzer, const FailureFact& failure, TopicPartition tp) {
   Explanation explanation{.cause = cause_of(analyzer.facts, failure.rejection), .partition = tp};
-  Analyzer::cite(explanation, {"reason.records-failed", {{"exception", failure.exception}}}, failure.stamp);
+  Analyzer::cite(explanation, {StepKind::delay, {"reason.records-failed", {{"exception", failure.exception}}}},
+                 failure.stamp);
   if (failure.rejection)
     analyzer.cite_decision(explanation, failure.rejection);
   else
@@ -108,7 +111,7 @@ void cite_failures(const Analyzer& analyzer, const OutageWindow& window, Explana
         std::count(failure.partitions.begin(), failure.partitions.end(), window.partition) == 0)
       continue;
     const bool spans = overlap > window.length() / 2;
-    if (explanation.reasons.empty() || (spans && config.retries == 0 && failure.rejection)) {
+    if (explanation.steps.empty() || (spans && config.retries == 0 && failure.rejection)) {
       explanation = explain_failed_records(analyzer, failure, window.partition);
       return;
     }
@@ -134,9 +137,9 @@ void cite_unwritable_partition(const Analyzer& analyzer, const OutageWindow& win
   const auto state_after = [&](const PartitionFact& fact) {
     const bool has_leader = fact.change.after.leader.known();
     const std::int64_t size = std::ssize(fact.change.after.isr);
-    if (!has_leader) return analyzer.clause_of({.kind = WaitKind::no_leader, .partition = window.partition});
-    if (!needs_isr || size >= fact.min_isr) return Message{};
-    return analyzer.clause_of(
+    if (!has_leader) return analyzer.step_of({.kind = WaitKind::no_leader, .partition = window.partition});
+    if (!needs_isr || size >= fact.min_isr) return FindingStep{};
+    return analyzer.step_of(
         {.kind = WaitKind::min_isr, .partition = window.partition, .limit = fact.min_isr, .observed = size});
   };
   const std::vector<PartitionFact>& changes = analyzer.index.partition_facts(window.partition).changes;
@@ -145,12 +148,12 @@ void cite_unwritable_partition(const Analyzer& analyzer, const OutageWindow& win
     // The change has no effect while the brokers serve clients without it.
     while (const OutdatedMetadata* outdated = outdated_at(analyzer.facts.outdated_metadata, begin.at))
       begin.at = outdated->to;
-    const Message state = state_after(changes[i]);
-    while (i < changes.size() && state_after(changes[i]) == state) ++i;
+    FindingStep state = state_after(changes[i]);
+    while (i < changes.size() && state_after(changes[i]).clause == state.clause) ++i;
     Instant end = i < changes.size() ? changes[i].stamp.at : analyzer.facts.end.at;
     // A broker can resume serving clients before it learns that it has lost this partition.
     for (const OutdatedMetadata& outdated : analyzer.facts.outdated_metadata) {
-      if (outdated.from <= begin.at || outdated.from >= end || state.id() != "wait.no_leader") continue;
+      if (outdated.from <= begin.at || outdated.from >= end || state.state != WaitKind::no_leader) continue;
       const PartitionRegistration* served = outdated.image.partition(window.partition);
       if (served != nullptr && served->leader.known()) end = outdated.from;
     }
@@ -159,11 +162,11 @@ void cite_unwritable_partition(const Analyzer& analyzer, const OutageWindow& win
         analyzer.index.topic_deletion(window.partition, end - 1ns))
       continue;
     bool is_cited = false;
-    for (const Message& reason : explanation.reasons)
-      for (const Message& clause : single_clauses(reason)) is_cited = is_cited || clause.text() == state.text();
+    for (const FindingStep& step : explanation.steps)
+      for (const Message& clause : single_clauses(step.clause))
+        is_cited = is_cited || clause.text() == state.clause.text();
     if (is_cited) continue;
-    Analyzer::cite(explanation, state, begin);
-    explanation.observations.push_back({state, {{begin.at, end}}});
+    Analyzer::cite(explanation, state.observe({{begin.at, end}}), begin);
   }
 }
 
@@ -177,7 +180,7 @@ void find_write_outages(Analyzer& analyzer) {
       cite_failures(analyzer, window, finding.explanation);
       cite_unwritable_partition(analyzer, window, finding.explanation);
       const bool open = window.end >= analyzer.facts.end.at;
-      finding.symptom = {open ? "finding.write-outage-to-end" : "finding.write-outage",
+      finding.symptom = {open ? FindingType::write_outage_to_end : FindingType::write_outage,
                          {{"client", analyzer.index.name(window.producer)}}};
       finding.number = ++number;
       if (is_routine(finding.explanation.cause)) finding.weight = 0;
@@ -210,7 +213,7 @@ void find_consumer_stalls(Analyzer& analyzer, std::int32_t group) {
     // The time before a group starts is no outage of the group.
     if (start > window.begin && start < window.end) window.begin = start;
     Finding finding = stall_finding(analyzer, SymptomKind::outage, name, WaitKind::consume, group, window);
-    finding.symptom = {"finding.consumer-stall", {{"group", name}}};
+    finding.symptom = {FindingType::consumer_stall, {{"group", name}}};
     finding.number = ++number;
     const bool busy = has_property(finding.explanation.cause, CauseProperty::consumer_busy);
     if (is_routine(finding.explanation.cause) || busy || finding.amount < Duration{3s}.count()) finding.weight = 0;
@@ -251,7 +254,7 @@ Finding pause_finding(const Analyzer& analyzer, std::int32_t group, const std::v
                       const OutageWindow& longest) {
   const std::string& name = analyzer.index.group_spec(group).name;
   Finding finding = stall_finding(analyzer, SymptomKind::pause, name, WaitKind::consume, group, longest);
-  finding.symptom = {"finding.pause", {{"group", name}}};
+  finding.symptom = {FindingType::pause, {{"group", name}}};
   if (finding.explanation.cause == Cause::client_cut_off)
     cite_expiry_of_owner(analyzer, group, longest, finding.explanation);
   const Duration tolerance = std::min<Duration>(longest.length() / 4, 1s);
@@ -307,7 +310,7 @@ void find_pauses(Analyzer& analyzer, std::int32_t group) {
     if (!long_rebalance || i == 0) continue;
     Finding finding =
         stall_finding(analyzer, SymptomKind::pause, name, WaitKind::rebalance, group, {0, {}, rebalance.begin, end});
-    finding.symptom = {"finding.long-rebalance", {{"group", name}}};
+    finding.symptom = {FindingType::long_rebalance, {{"group", name}}};
     finding.scope = Finding::Scope::maximum;
     analyzer.add(std::move(finding));
   }
@@ -373,13 +376,13 @@ void find_blocked_calls(Analyzer& analyzer, const WaitRoot& root) {
     finding.explanation = explain_waits(analyzer, {{&root, finding.from, end}});
     const std::string_view method =
         (analyzer.index.uses_librdkafka(call.host) ? kLibrdkafkaCalls : kCalls)[static_cast<std::size_t>(call.limit)];
-    finding.symptom = {method.empty() ? "finding.idle-in-transaction" : "finding.blocked",
+    finding.symptom = {method.empty() ? FindingType::idle_in_transaction : FindingType::blocked,
                        {{"client", analyzer.index.name(call.host)}, {"call", method}}};
     if (analyzer.index.uses_librdkafka(call.host) && static_cast<BlockingCall>(call.limit) == BlockingCall::send)
-      finding.symptom = {"finding.waits-for-queue", {{"client", analyzer.index.name(call.host)}}};
+      finding.symptom = {FindingType::waits_for_queue, {{"client", analyzer.index.name(call.host)}}};
     if (method.empty()) {
       finding.explanation.cause = Cause::application_stood_still;
-      if (finding.explanation.reasons.empty()) finding.explanation.reasons = {{"reason.no-call"}};
+      if (finding.explanation.steps.empty()) finding.explanation.steps = {{"reason.no-call"}};
     }
     finding.stamp = stall_stamp(analyzer, finding.explanation, finding.from, end);
     finding.weight = finding.explanation.cause == Cause::client_not_running ? 0 : last.age >= kLongStall ? 87 : 55;

@@ -109,22 +109,22 @@ void name_bottleneck(const FactIndex& index, const GroupLoad& load, std::int64_t
   if (const std::optional<Cause> cause = cause_of_skew(index, load, members)) {
     explanation.cause = *cause;
     explanation.partition = load.busiest_partition;
-    explanation.reasons.push_back({"reason.hot-partition",
-                                   {{"partition", index.name(load.busiest_partition)},
-                                    {"rate", load.rate(load.busiest)},
-                                    {"total", load.rate(load.written_to_all)}}});
+    explanation.steps.push_back({"reason.hot-partition",
+                                 {{"partition", index.name(load.busiest_partition)},
+                                  {"rate", load.rate(load.busiest)},
+                                  {"total", load.rate(load.written_to_all)}}});
   } else if (std::ssize(load.owners) >= load.partitions) {
     explanation.cause = Cause::too_few_partitions;
-    explanation.reasons.push_back({"reason.one-consumer-each", {{"partitions", load.partitions}}});
-    if (members > load.partitions) explanation.reasons.back().set({"idle", members - load.partitions});
+    explanation.steps.push_back({"reason.one-consumer-each", {{"partitions", load.partitions}}});
+    if (members > load.partitions) explanation.steps.back().clause.set({"idle", members - load.partitions});
   } else if (members > 1 && load.written_to_all * 50 <= load.consumed * members * 51 &&
              load.written * members * 10 > load.written_to_all * 11) {
     explanation.cause = Cause::uneven_assignment;
-    explanation.reasons.push_back({"reason.uneven",
-                                   {{"owned", load.owned.size()},
-                                    {"partitions", load.partitions},
-                                    {"members", members},
-                                    {"total", load.rate(load.written_to_all)}}});
+    explanation.steps.push_back({"reason.uneven",
+                                 {{"owned", load.owned.size()},
+                                  {"partitions", load.partitions},
+                                  {"members", members},
+                                  {"total", load.rate(load.written_to_all)}}});
   }
 }
 
@@ -187,19 +187,22 @@ void explain_throughput(const Analyzer& analyzer, Explanation& explanation, Inst
     explanation.cause = explanation.cause == Cause::reader_too_slow ? Cause::worked_through_first : Cause::not_polling;
     return;
   }
-  explanation.reasons.push_back({by_record || load.consumed >= 10 * per_poll ? "reason.rates" : "reason.inflow",
-                                 {{"member", analyzer.index.name(member)},
-                                  {"consumed", load.rate(load.consumed)},
-                                  {"written", load.rate(load.written)},
-                                  {"from", growth.begin},
-                                  {"to", growth.end}}});
-  explanation.detail = explanation.reasons.back().id();
+  explanation.steps.push_back({by_record || load.consumed >= 10 * per_poll ? "reason.rates" : "reason.inflow",
+                               {{"member", analyzer.index.name(member)},
+                                {"consumed", load.rate(load.consumed)},
+                                {"written", load.rate(load.written)},
+                                {"from", growth.begin},
+                                {"to", growth.end}}});
+  const Message rates = explanation.steps.back().clause;
+  explanation.emphasize(rates, FindingStep::Emphasis::detail);
   std::int64_t members = std::ssize(load.owners);
   for (const RebalanceFact& rebalance : analyzer.facts.groups[static_cast<std::size_t>(group)].rebalances)
     if (rebalance.end.at <= to) members = rebalance.members;
   if (explanation.cause == Cause::reader_too_slow) name_bottleneck(analyzer.index, load, members, explanation);
-  if (explanation.reasons.back().id() != explanation.detail)
-    explanation.lead = std::exchange(explanation.detail, explanation.reasons.back().id());
+  if (!explanation.steps.back().clause.has_template_of(rates)) {
+    explanation.emphasize(rates);
+    explanation.emphasize(explanation.steps.back().clause, FindingStep::Emphasis::detail);
+  }
   if (explanation.cause != Cause::reader_too_slow) return;
   for (const FailureFact& failure : analyzer.facts.failures)
     if (cause_of(analyzer.facts, failure.rejection) == Cause::group_is_full &&

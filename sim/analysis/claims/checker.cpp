@@ -11,43 +11,40 @@ namespace {
 // A broker or a client learns of a change a little after the controller or the coordinator has made it.
 constexpr Duration kPropagation = 250ms;
 
-// A cause that consists of one setting needs a clause that shows the setting at work.
-constexpr std::pair<Cause, std::string_view> kClausesOfCauses[] = {
-    {Cause::linger_for_a_full_batch, "wait.linger"},
-    {Cause::one_round_trip_at_a_time, "wait.in_flight_limit"},
-    {Cause::one_round_trip_at_a_time, "wait.idempotence-window"},
-    {Cause::initial_rebalance_delay, "wait.initial_delay"},
-    {Cause::initial_rebalance_delay, "failover.first-rebalance"},
-    {Cause::small_fetches, "wait.fetch_size"}};
+// A cause that consists of one setting needs a step that shows the setting at work.
+constexpr std::pair<Cause, WaitKind> kStatesOfCauses[] = {{Cause::linger_for_a_full_batch, WaitKind::linger},
+                                                          {Cause::one_round_trip_at_a_time, WaitKind::in_flight_limit},
+                                                          {Cause::initial_rebalance_delay, WaitKind::initial_delay},
+                                                          {Cause::small_fetches, WaitKind::fetch_size}};
 
 class ClaimChecker {
  public:
   ClaimChecker(const RunStates& run, const Finding& finding) : run_{run}, finding_{finding} {}
 
   // Returns why a clause with single names fails, or "" if it holds.
-  std::string objection(const Message& single, const Observation* state) const {
-    const std::vector<ClauseCondition>* conditions = conditions_of(single.id());
-    if (conditions == nullptr) return "it has no predicate";
-    const std::vector<Span> times = state == nullptr ? std::vector<Span>{} : state->times;
+  std::string objection(const Message& single, const FindingStep& step) const {
+    const std::vector<ClauseCondition> conditions = conditions_of(step);
+    if (conditions.empty()) return "it has no predicate";
+    const std::vector<Span>& times = step.times;
     Instant end = std::max(finding_.to, finding_.stamp.at);
     if (finding_.kind == SymptomKind::lost) end = later(end, kPropagation);  // with acks=0, the request is on its way
     if (!times.empty()) end = envelope(times).end;
     // A fault that begins after the first failure of a series cannot be the cause of that series.
     const bool is_series = finding_.kind == SymptomKind::failed || finding_.kind == SymptomKind::errors;
-    if (is_series && finding_.scope == Finding::Scope::incident && names_fault(single))
+    if (is_series && finding_.scope == Finding::Scope::incident && step.is_fault())
       end = std::min(end, std::max(finding_.from, finding_.stamp.at));
-    for (const ClauseCondition& condition : *conditions) {
+    for (const ClauseCondition& condition : conditions) {
       const auto holds = [&](Instant at) {
         return condition.predicate->holds({run_, finding_, single, condition.operand, at});
       };
       const bool is_true = !condition.predicate->is_state ? holds(end)
                            : times.empty()                ? holds_once(holds, {kStart, end})
-                           : !state->continuous
+                           : !step.continuous
                                ? holds_once(holds, {times.front().begin - kPropagation, end + kPropagation})
                                : holds_throughout(holds, times);
       if (!is_true) return std::string{condition.predicate->name} + " does not hold";
     }
-    if (is_recorded_state(single) && state != nullptr && state->continuous && is_time(finding_.kind) &&
+    if (step.is(StepKind::recorded_state) && step.is_observed() && step.continuous && is_time(finding_.kind) &&
         times.front().begin < finding_.to && finding_.from < end)
       return "";
     return times.empty() || concerns_a_record(times) ? "" : "no record of the finding waits then";
@@ -98,14 +95,11 @@ class ClaimChecker {
 };
 
 bool states_its_cause(const Explanation& explanation) {
-  bool needs_clause = false;
-  for (const auto& [cause, id] : kClausesOfCauses) {
-    if (cause != explanation.cause) continue;
-    needs_clause = true;
-    for (const Message& clause : explanation.reasons)
-      if (clause.id() == id) return true;
-  }
-  return !needs_clause && !explanation.reasons.empty();
+  const std::vector<FindingStep>& steps = explanation.steps;
+  for (const auto& row : kStatesOfCauses)
+    if (row.first == explanation.cause)
+      return std::any_of(steps.begin(), steps.end(), [&](const FindingStep& step) { return step.state == row.second; });
+  return !steps.empty();
 }
 
 void check_finding(const RunStates& run, Finding& finding, std::vector<std::string>& failures) {
@@ -114,11 +108,10 @@ void check_finding(const RunStates& run, Finding& finding, std::vector<std::stri
     failures.push_back(finding.symptom.text() + ": \"" + claim + "\": " + objection);
   };
   std::vector<Message> rejected;
-  for (const Message& clause : finding.explanation.reasons)
-    for (const Message& single : single_clauses(clause))
-      if (const std::string objection = checker.objection(single, finding.explanation.observation_of(clause));
-          !objection.empty()) {
-        fail(single.text(), std::string{single.id()} + ": " + objection);
+  for (const FindingStep& step : finding.explanation.steps)
+    for (const Message& single : single_clauses(step.clause))
+      if (const std::string objection = checker.objection(single, step); !objection.empty()) {
+        fail(single.text(), objection);
         rejected.push_back(single);
       }
   if (!rejected.empty())
@@ -132,11 +125,11 @@ void check_finding(const RunStates& run, Finding& finding, std::vector<std::stri
 // The figure of the result that a finding on latency or lag repeats.
 std::optional<std::int64_t> figure_of(const Finding& finding, const Result& result) {
   using enum Finding::Scope;
-  const std::string_view id = finding.symptom.id();
-  if (id == "finding.end-to-end-max" && finding.symptom.find("since") != nullptr)
+  const FindingType type = finding.type();
+  if (type == FindingType::end_to_end_max && finding.symptom.find("since") != nullptr)
     return find_figures(result.start_ups, finding.client)->latency.max.count();
-  if (const bool produce = id.starts_with("finding.produce-");
-      is_time(finding.kind) && (produce || id.starts_with("finding.end-to-end-"))) {
+  if (const bool produce = is_produce_latency(type);
+      is_time(finding.kind) && (produce || is_end_to_end_latency(type))) {
     const LatencyFigures& latency = produce ? *find_figures(result.produce_latency, finding.client)
                                     : !finding.only_for.empty()
                                         ? *find_figures(result.end_to_end_latency, finding.client)
@@ -144,8 +137,8 @@ std::optional<std::int64_t> figure_of(const Finding& finding, const Result& resu
     return (finding.scope == maximum ? latency.max : finding.scope == median ? latency.p50 : latency.p99).count();
   }
   const LagFigures* lag = find_figures(result.lag, finding.client);
-  if (finding.kind != SymptomKind::lag || lag == nullptr || id == "finding.unread") return std::nullopt;
-  const bool of_lag = id == "finding.peak-lag" || id == "finding.failover.lag";
+  if (finding.kind != SymptomKind::lag || lag == nullptr || type == FindingType::unread) return std::nullopt;
+  const bool of_lag = type == FindingType::peak_lag || type == FindingType::failover_lag;
   if (finding.scope == maximum) return of_lag ? lag->max : lag->max_backlog;
   return (finding.scope == end_of_run ? lag->at_end : lag->with_traffic).value_or(0);
 }

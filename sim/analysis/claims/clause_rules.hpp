@@ -13,7 +13,7 @@ struct ClauseCondition {
   std::string_view operand;
 };
 
-/// The conditions of the clause with this id. Null if it has none: such a clause must not be printed.
-const std::vector<ClauseCondition>* conditions_of(std::string_view id);
+/// A step without conditions must not be printed.
+std::vector<ClauseCondition> conditions_of(const FindingStep& step);
 
 }  // namespace kafkasim::sim

@@ -86,7 +86,7 @@ bool fault(In in) {
 
 // The failed commits of a consumer do not depend on a link of a producer.
 bool is_on_the_way(In in) {
-  if (in.finding.symptom.id() != "finding.commit-failed") return true;
+  if (in.finding.type() != FindingType::commit_failed) return true;
   const auto matters = [&](HostIndex host) { return in.run.facts.hosts[host].kind != HostFact::Kind::producer; };
   return any(in.run.facts.impairments, [&](const Impairment& item) {
     return item.kind == ImpairmentKind::partitioned && states_time(in, item.begin.at) &&
@@ -94,16 +94,14 @@ bool is_on_the_way(In in) {
   });
 }
 
-// The id of the clause is "decision.NAME" or "decision.NAME.VARIANT". A rule can name the decision itself.
+// The operand is the name of the decision.
 bool decided(In in) {
-  std::string_view wanted = in.operand.empty() ? in.clause.id().substr(in.clause.id().find('.') + 1) : in.operand;
-  wanted = wanted.substr(0, wanted.find('.'));
   const std::optional<HostIndex> subject = in.run.host(name_in(in, "subject")), host = in.run.host(name_in(in, "host"));
   const auto is = [&](std::optional<HostIndex> named, std::optional<HostIndex> actual) {
     return !named || !actual || in.run.facts.hosts[*named].process == in.run.facts.hosts[*actual].process;
   };
   return any(in.run.facts.decisions, [&](const DecisionFact& fact) {
-    return is(subject, fact.subject) && is(host, fact.host) && name(fact.decided.decision) == wanted &&
+    return is(subject, fact.subject) && is(host, fact.host) && name(fact.decided.decision) == in.operand &&
            states_time(in, fact.stamp.at);
   });
 }
@@ -231,8 +229,7 @@ bool uncleaned(In in) {
 bool mirror_could_read(In in) {
   const Instant last_fetch = at_nanoseconds(number_in(in, "at"));
   const Duration round_trip = 2 * Duration{number_in(in, "latency")};
-  const bool full =
-      any(in.finding.explanation.reasons, [](const Message& item) { return item.id() == "failover.fetch-limit"; });
+  const bool full = in.finding.explanation.find(StepKind::fetch_limit) != nullptr;
   return full || in.finding.from >= last_fetch - 2 * round_trip - 1s;
 }
 

@@ -1,4 +1,4 @@
 # Makes the ranked list of problems from the figures and the findings of a run.
 kafkasim_module(problems
   DEPENDS result
-  SOURCES problem_kinds.cpp problem_ranks.cpp problems.cpp record_history.cpp wait_states.cpp)
+  SOURCES problem_kinds.cpp problem_ranks.cpp problems.cpp record_parts.cpp wait_states.cpp)

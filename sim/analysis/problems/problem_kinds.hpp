@@ -1,12 +1,14 @@
 // The kinds of problem that a figure measures.
 #pragma once
 
+#include <array>
 #include <cstdint>
 #include <span>
 #include <string>
 #include <string_view>
 #include <vector>
 
+#include "sim/record/result/finding_type.hpp"
 #include "sim/record/result/symptom_kind.hpp"
 
 namespace kafkasim::sim {
@@ -24,8 +26,8 @@ struct ProblemRank {
 struct ProblemKind {
   std::string_view metric;  // its statement is the message "problem.METRIC"
   SymptomKind kind;
-  /// The ids of its findings, without "finding." and each between blanks. Empty for all other findings of `kind`.
-  std::string_view findings;
+  /// The types of its findings. Without any, it has all other findings of `kind`.
+  std::array<FindingType, 5> findings;
   std::int64_t rank;  // of one record; for a time, the rank of each second
 };
 

@@ -34,8 +34,7 @@ std::int64_t ProblemRanks::harmful_records(const Problem& problem) {
   if (problem.metric != "indeterminate") in_flight = 0;
   std::int64_t aborted = 0;  // the abort of their transaction would have discarded them anyway
   for (const ProblemPart& part : problem.parts)
-    if (!part.findings.empty() && !result_.findings[part.findings[0]].explanation.reasons.empty() &&
-        result_.findings[part.findings[0]].explanation.reasons.back().id() == "reason.aborted-before-sending")
+    if (!part.findings.empty() && result_.findings[part.findings[0]].explanation.find(StepKind::aborted) != nullptr)
       aborted += part.amount;
   const std::int64_t count = std::min(problem.total - in_flight - aborted, outcome->second);
   if (problem.metric == "not_taken") outcome->second -= count;
@@ -66,8 +65,9 @@ std::int64_t ProblemRanks::unmeasured(const Problem& problem) const {
     case skipped:
       return ProblemRank::kMissing + problem.total;
     case reordered:  // Kafka does not guarantee the order of a producer's records across partitions
-      return problem.statement.id() == "finding.producer-order" ? 5 * kRankOfSecond + share(kRankOfSecond)
-                                                                : 30 * kRankOfSecond + share(ProblemRank::kAllRecords);
+      return result_.findings[problem.parts[0].findings[0]].type() == FindingType::producer_order
+                 ? 5 * kRankOfSecond + share(kRankOfSecond)
+                 : 30 * kRankOfSecond + share(ProblemRank::kAllRecords);
     case lag:  // half of the time in which the records were sent, and less than any unread record
       return ProblemRank::kMinor + std::min(share(result_.simulated / 2ms), 19 * kRankOfSecond);
     case controller:

@@ -8,6 +8,7 @@
 #include "core/base/stable_order.hpp"
 #include "sim/analysis/problems/problem_kinds.hpp"
 #include "sim/analysis/problems/problem_ranks.hpp"
+#include "sim/record/result/record_history.hpp"
 #include "sim/record/result/result.hpp"
 #include "sim/record/result/start_up.hpp"
 
@@ -25,8 +26,8 @@ bool claims_finding(const ProblemKind& kind, const Finding& finding) {
     return false;
   if (const MessageArgument* call = finding.symptom.find("call"); call != nullptr && kind.metric == "blocked")
     return call->names.front() == "send()";
-  const std::string id{finding.symptom.id().substr(std::string_view{"finding."}.size())};
-  return kind.findings.empty() || kind.findings.find(" " + id + " ") != std::string_view::npos;
+  return kind.findings.front() == FindingType::none ||
+         std::count(kind.findings.begin(), kind.findings.end(), finding.type()) > 0;
 }
 
 // Findings with the same history share a part. No part takes more than the figure has left.
@@ -117,8 +118,8 @@ class ProblemList {
       std::erase_if(own, [&](std::size_t index) { return is_start_up_effect(result_, result_.findings[index]); });
     if (kind.metric == "unread")  // uncommitted offsets explain consumer lag, but no unread record
       std::erase_if(own, [&](std::size_t index) {
-        const std::vector<Message>& reasons = result_.findings[index].explanation.reasons;
-        return !reasons.empty() && reasons.front().id() == "reason.uncommitted";
+        const FindingStep* lead = result_.findings[index].explanation.find(FindingStep::Emphasis::lead);
+        return lead != nullptr && lead->is(StepKind::uncommitted);
       });
     Problem problem{kind.metric, kind.kind, figure.client, figure.total};
     if (!is_notable(problem, own)) return;
@@ -158,7 +159,7 @@ class ProblemList {
   // A group that goes back has a backlog. Without a cause of its own, that adds nothing to the redeliveries.
   bool repeats_redeliveries(const Finding& finding) const {
     const DeliveryFigures* group = find_figures(result_.delivery, finding.client);
-    return finding.kind == SymptomKind::lag && finding.explanation.reasons.empty() && group != nullptr &&
+    return finding.kind == SymptomKind::lag && finding.explanation.steps.empty() && group != nullptr &&
            2 * (*group)["redelivered"] >= finding.amount;
   }
 
@@ -223,7 +224,7 @@ class ProblemList {
       const bool is_delay = finding.kind == SymptomKind::lag || (is_time(finding.kind) && !blocks_long);
       // An error that the producer retries is only a step of its wait.
       const bool repeats_wait =
-          is_delay ? repeats_a_wait(client, finding) : finding.symptom.id() == "finding.rejected" && !problems_.empty();
+          is_delay ? repeats_a_wait(client, finding) : finding.type() == FindingType::rejected && !problems_.empty();
       if ((finding.weight > 0 || client.empty()) && !repeats_wait && !repeats_redeliveries(finding))
         by_statement
             [Message{finding.symptom}.set({"partitions", "-"}).set({"client", "-"}).set({"until", kNever}).key()]

@@ -10,9 +10,7 @@ namespace kafkasim::sim {
 /// The result must have its checked findings. The worst problem comes first.
 std::vector<Problem> list_problems(const Result& result);
 
-/// Defined in record_history.cpp: the sentences below lost, failed, skipped, repeated or reordered records.
-std::vector<Message> record_history(const Finding& finding);
-/// Defined in record_history.cpp: adds what only the whole problem shows. That is a last sentence that all parts share,
+/// Defined in record_parts.cpp: adds what only the whole problem shows. That is a last sentence that all parts share,
 /// or a last part without findings.
 void complete_record_parts(const Result& result, Problem& problem);
 /// Defined in wait_states.cpp: the states that were observed during a wait, in the order of time.

@@ -9,10 +9,6 @@
 namespace kafkasim::sim {
 namespace {
 
-// These states add nothing to another state of the same time.
-constexpr std::string_view kMinorStates[] = {"wait.reconnect_backoff", "wait.retry_backoff",  "wait.replica_fetch_wait",
-                                             "wait.request_queue",     "wait.reconciliation", "reason.not-rejoined"};
-
 // The parts of `spans` that are outside `others`.
 std::vector<Span> spans_outside(std::vector<Span> spans, const std::vector<Span>& others) {
   for (const Span& other : others)
@@ -30,53 +26,47 @@ Duration length_of_spans(const std::vector<Span>& spans) {
 }
 
 // Whether `other` says more exactly what the state waited for.
-bool is_refined_by(const Message& state, const Message& other) {
-  if (state.id() == "wait.rejoin") return other.id() == "wait.heartbeat";
+bool is_refined_by(const FindingStep& state, const FindingStep& other) {
+  if (state.state == WaitKind::rejoin) return other.state == WaitKind::heartbeat;
   // A healthy follower waits for the disk of another broker.
-  return state.id() == "wait.follower" && other.id() == "wait.disk" && state.find("cut") == nullptr &&
-         Message{state}.set({"condition", ""}).text() == state.text() &&
-         state.find("peer")->names != other.find("host")->names;
+  return state.state == WaitKind::follower && other.state == WaitKind::disk && state.clause.find("cut") == nullptr &&
+         state.clause.find("condition") == nullptr && state.hosts != other.hosts;
 }
 
 // A disk comes before the states that begin at about the same time, because they wait for it.
-Instant place_of_state(const Observation& state) {
-  return state.times[0].begin - (state.clause.id() == "wait.disk" ? 50ms : 0ms);
+Instant place_of_state(const FindingStep& state) {
+  return state.times[0].begin - (state.state == WaitKind::disk ? 50ms : 0ms);
 }
 
 // Whether a state says something beside the longer ones that are shown already.
-bool adds_to_states(const Observation& state, const std::vector<Observation>& shown, const Finding& finding) {
-  const std::string_view id = state.clause.id();
+bool adds_to_states(const FindingStep& state, const std::vector<FindingStep>& shown, const Finding& finding) {
   const Duration length = length_of_spans(state.times);
-  if (id == "wait.network" && id != finding.explanation.lead && finding.kind != SymptomKind::latency &&
+  if (state.state == WaitKind::network && !state.leads() && finding.kind != SymptomKind::latency &&
       Duration{state.clause.find("time")->number} < 2ms)
     return false;  // the usual latency of a local network
   const auto is_covered = [&](const std::vector<Span>& rest) { return length_of_spans(rest) < length / 4; };
-  for (const Observation& other : finding.explanation.observations)
-    if (is_refined_by(state.clause, other.clause) && (other.continuous || id == "wait.rejoin") &&
+  for (const FindingStep& other : finding.explanation.steps)
+    if (is_refined_by(state, other) && (other.continuous || state.state == WaitKind::rejoin) &&
         is_covered(spans_outside(state.times, other.times)))
       return false;
   std::vector<Span> alone = state.times;
-  for (const Observation& other : shown) {
-    if (other.clause.id() == id && is_covered(spans_outside(state.times, other.times))) return false;
+  for (const FindingStep& other : shown) {
+    if (other.clause.has_template_of(state.clause) && is_covered(spans_outside(state.times, other.times))) return false;
     if (other.continuous) alone = spans_outside(alone, other.times);
   }
-  if (!is_covered(alone) || id == finding.explanation.lead || (id == "wait.disk" && state.continuous) ||
-      is_recorded_state(state.clause))
+  if (!is_covered(alone) || state.leads() || (state.state == WaitKind::disk && state.continuous) ||
+      state.is(StepKind::recorded_state))
     return true;
-  return state.continuous && length >= (finding.to - finding.from) / 4 &&
-         std::count(std::begin(kMinorStates), std::end(kMinorStates), id) == 0;
+  return state.continuous && length >= (finding.to - finding.from) / 4 && !state.is(StepKind::minor_state);
 }
 
 // The parts of one wait that are longer than a fifth of it and have no state.
 std::vector<Span> unobserved_spans(const Finding& finding) {
   const Explanation& explanation = finding.explanation;
-  if (!is_time(finding.kind) || finding.kind == SymptomKind::latency || explanation.observations.empty()) return {};
-  for (const Message& clause : explanation.reasons)  // these facts describe a part of the wait, but have no interval
-    if (clause.id().starts_with("slow.") || clause.id() == "reason.records-failed" ||
-        clause.id() == "reason.behind-backlog" || clause.id() == "reason.resent-by-tcp")
-      return {};
+  if (!is_time(finding.kind) || finding.kind == SymptomKind::latency || !explanation.has_observations()) return {};
+  if (explanation.find(StepKind::delay) != nullptr || explanation.find(StepKind::slow_work) != nullptr) return {};
   std::vector<Span> spans{{finding.from, finding.to}};
-  for (const Observation& state : explanation.observations) spans = spans_outside(spans, state.times);
+  for (const FindingStep& state : explanation.steps) spans = spans_outside(spans, state.times);
   std::erase_if(spans, [&](const Span& span) { return span.end - span.begin <= (finding.to - finding.from) / 5; });
   return spans;
 }
@@ -84,45 +74,39 @@ std::vector<Span> unobserved_spans(const Finding& finding) {
 }  // namespace
 
 std::vector<Message> wait_states(const Finding& finding) {
-  std::vector<Observation> states = finding.explanation.observations, kept;
-  stable_order(states, [](const Observation& a, const Observation& b) {
+  std::vector<FindingStep> states = finding.explanation.steps, kept;
+  std::erase_if(states, [](const FindingStep& step) { return !step.is_observed(); });
+  stable_order(states, [](const FindingStep& a, const FindingStep& b) {
     return std::pair{a.continuous, length_of_spans(a.times)} > std::pair{b.continuous, length_of_spans(b.times)};
   });
   // The usual latency of a link does not explain a long wait.
-  for (Observation& state : states)
-    if (const Duration length = length_of_spans(state.times); state.clause.id() == "wait.network" && state.continuous &&
+  for (FindingStep& state : states)
+    if (const Duration length = length_of_spans(state.times); state.state == WaitKind::network && state.continuous &&
                                                               finding.scope == Finding::Scope::maximum && length > 5s &&
                                                               Duration{state.clause.find("time")->number} < 1ms)
-      state.clause = {"observed.nothing"};
-  for (const Observation& state : states)
+      state = FindingStep{StepKind::state, {"observed.nothing"}}.observe(state.times);
+  for (const FindingStep& state : states)
     if (adds_to_states(state, kept, finding)) kept.push_back(state);
   if (std::vector<Span> spans = unobserved_spans(finding); !spans.empty())
-    kept.push_back({{"observed.nothing"}, spans.size() > 2 ? std::vector{envelope(spans)} : spans, spans.size() <= 2});
-  stable_order(kept, [](const Observation& a, const Observation& b) { return place_of_state(a) < place_of_state(b); });
-  Explanation shown{.observations = kept};
-  for (const Observation& state : kept) shown.reasons.push_back(state.clause);
-  for (const Message& clause : finding.explanation.reasons) {
+    kept.push_back(FindingStep{StepKind::state, {"observed.nothing"}}.observe(
+        spans.size() > 2 ? std::vector{envelope(spans)} : spans, spans.size() <= 2));
+  stable_order(kept, [](const FindingStep& a, const FindingStep& b) { return place_of_state(a) < place_of_state(b); });
+  for (const FindingStep& step : finding.explanation.steps) {
+    const Message& clause = step.clause;
     // A fault among these sentences would be read as the cause. The timeline has the faults and the rebalances.
-    if (finding.explanation.observation_of(clause) != nullptr || names_fault(clause) ||
-        clause.id() == "reason.healed" || clause.id() == "reason.rebalance-trigger" ||
-        clause.id() == "decision.rejoin_after_revoking")
+    if (step.is_observed() || step.is_fault() || step.is(StepKind::fault_end) || step.is(StepKind::rebalance_trigger) ||
+        step.decision == Decision::rejoin_after_revoking)
       continue;
-    if (clause.id() != "reason.delayed-record") {
-      const bool has_left =
-          clause.id().starts_with("decision.poll_interval_exceeded") && clause.find("left") != nullptr;
-      shown.reasons.push_back(
-          has_left ? Message{"observed.left", {*clause.find("host"), *clause.find("left"), *clause.find("time")}}
-                   : clause);
+    if (!step.is(StepKind::delayed_record)) {
+      kept.emplace_back(clause.find("left") != nullptr ? clause.with_template("observed.left") : clause);
       continue;
     }
     const bool is_slowest =
         finding.scope == Finding::Scope::maximum && clause.find("time")->number >= finding.amount / 20 * 19;
-    shown.reasons.insert(
-        shown.reasons.begin(),
-        is_slowest ? Message{"observed.slowest", {*clause.find("partition"), *clause.find("at")}} : clause);
+    kept.emplace(kept.begin(), is_slowest ? clause.with_template("observed.slowest") : clause);
   }
   // The outage of a single controller has no state other than its fault.
-  return timed_reasons(shown.reasons.empty() && finding.kind == SymptomKind::controller ? finding.explanation : shown);
+  return timed_reasons(kept.empty() && finding.kind == SymptomKind::controller ? finding.explanation.steps : kept);
 }
 
 }  // namespace kafkasim::sim

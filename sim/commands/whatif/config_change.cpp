@@ -24,14 +24,6 @@
 namespace kafkasim::sim {
 namespace {
 
-// Whether a clause, or a clause inside it, says that a consumer was processing a slow record.
-bool names_slow_record(const Message& clause) {
-  if (clause.id() == "slow.one-record" || clause.id() == "slow.records") return true;
-  return std::any_of(clause.arguments().begin(), clause.arguments().end(), [](const MessageArgument& argument) {
-    return std::any_of(argument.messages.begin(), argument.messages.end(), names_slow_record);
-  });
-}
-
 const Entry* move_with_lowest_throttle(const Scenario& scenario) {
   const Entry* lowest = nullptr;
   std::int64_t rate = kUnlimited;
@@ -122,7 +114,7 @@ class Placeholders {
     capacity_ = scenario.cluster.disk.capacity_bytes.value_or(0);
     deciding_broker_ = finding.deciding_broker.value();
     consumer_protocol_ = finding.variant == kConsumerProtocolVariant;
-    slow_record_ = names_slow_record(finding.explanation.reason());
+    slow_record_ = finding.explanation.find(StepKind::slow_work) != nullptr;
   }
 
   std::string value(std::string_view placeholder) const {

@@ -126,12 +126,12 @@ Explanation cause_of_setting(const Remedy& remedy, const Scenario& scenario) {
   if (!path) return {};  // the change is to a timeline entry
   const std::size_t sign = set.find('=');
   return {.cause = Cause::setting_of_its_own,
-          .reasons = {{"reason.own-setting",
-                       {{"setting", path->setting},
-                        {"owner", path->name.empty() ? path->owner : path->name},
-                        {"value", effective_value(set.substr(0, sign), scenario)},
-                        {"default", set.substr(sign + 1)},
-                        {"meaning", setting_doc(section_at(*path, scenario), path->setting)}}}}};
+          .steps = {{"reason.own-setting",
+                     {{"setting", path->setting},
+                      {"owner", path->name.empty() ? path->owner : path->name},
+                      {"value", effective_value(set.substr(0, sign), scenario)},
+                      {"default", set.substr(sign + 1)},
+                      {"meaning", setting_doc(section_at(*path, scenario), path->setting)}}}}};
 }
 
 }  // namespace kafkasim::sim

@@ -16,7 +16,7 @@ namespace {
 struct MetricRow {
   SymptomKind kind;
   std::string_view expression;
-  std::string_view finding{};  // the id of the only finding that the row applies to
+  FindingType finding{};  // the only type that the row applies to
 };
 
 // The rows of a kind are in the order of preference. One that does not fit the client is left out.
@@ -29,22 +29,22 @@ constexpr MetricRow kMetricRows[] = {
     {SymptomKind::removed, "removed({c})"},
     {SymptomKind::passed, "before_start({c})"},
     {SymptomKind::passed, "deleted_before_start({c})"},
-    {SymptomKind::skipped, "undercounted({c})", "finding.undercounted"},
+    {SymptomKind::skipped, "undercounted({c})", FindingType::undercounted},
     {SymptomKind::skipped, "effects({c}, missing)"},
     {SymptomKind::skipped, "skipped({c})"},
     {SymptomKind::skipped, "never_processed({c})"},
     {SymptomKind::skipped, "given_up({c})"},
     {SymptomKind::skipped, "not_mirrored()"},
-    {SymptomKind::reordered, "out_of_order({c}, key)", "finding.key-order"},
-    {SymptomKind::reordered, "out_of_order({c}, producer)", "finding.producer-order"},
-    {SymptomKind::reordered, "out_of_key_order({c})", "finding.out-of-key-order"},
+    {SymptomKind::reordered, "out_of_order({c}, key)", FindingType::key_order},
+    {SymptomKind::reordered, "out_of_order({c}, producer)", FindingType::producer_order},
+    {SymptomKind::reordered, "out_of_key_order({c})", FindingType::out_of_key_order},
     {SymptomKind::reordered, "reordered({c})"},
     {SymptomKind::reordered, "processed_out_of_order({c})"},
     {SymptomKind::reordered, "out_of_order({c})"},
     {SymptomKind::uncertain, "failed_in_log({c})"},
-    {SymptomKind::duplicated, "overcounted({c})", "finding.overcounted"},
+    {SymptomKind::duplicated, "overcounted({c})", FindingType::overcounted},
     {SymptomKind::duplicated, "effects({c}, twice)"},
-    {SymptomKind::duplicated, "aborted_reads({c}-group)", "finding.from-aborted"},
+    {SymptomKind::duplicated, "aborted_reads({c}-group)", FindingType::from_aborted},
     {SymptomKind::duplicated, "duplicated({c})"},
     {SymptomKind::duplicated, "redelivered({c})"},
     {SymptomKind::duplicated, "processed_again({c})"},
@@ -58,24 +58,24 @@ constexpr MetricRow kMetricRows[] = {
     {SymptomKind::split, "split_keys({c})"},
     {SymptomKind::diverged, "diverged()"},
 
-    {SymptomKind::outage, "latency({c}, max)", "finding.produce-max"},
-    {SymptomKind::outage, "first_delivery({c}, max)", "finding.end-to-end-max"},
+    {SymptomKind::outage, "latency({c}, max)", FindingType::produce_max},
+    {SymptomKind::outage, "first_delivery({c}, max)", FindingType::end_to_end_max},
     {SymptomKind::outage, "partition_gap({c})"},
     {SymptomKind::outage, "gap({c})"},
     {SymptomKind::outage, "failover_time({c})"},
-    {SymptomKind::pause, "longest(state({c}) != Stable)", "finding.long-rebalance"},
+    {SymptomKind::pause, "longest(state({c}) != Stable)", FindingType::long_rebalance},
     {SymptomKind::pause, "partition_pause({c})"},
-    {SymptomKind::lag, "max(lag({c}))", "finding.peak-lag"},
-    {SymptomKind::lag, "max(backlog({c}))", "finding.max-lag"},
-    {SymptomKind::lag, "max(backlog({c}))", "finding.max-backlog"},
-    {SymptomKind::lag, "unread({c}){end}", "finding.unread"},
+    {SymptomKind::lag, "max(lag({c}))", FindingType::peak_lag},
+    {SymptomKind::lag, "max(backlog({c}))", FindingType::max_lag},
+    {SymptomKind::lag, "max(backlog({c}))", FindingType::max_backlog},
+    {SymptomKind::lag, "unread({c}){end}", FindingType::unread},
     {SymptomKind::lag, "lag({c}){end}"},
     {SymptomKind::lag, "unread({c})"},
-    {SymptomKind::latency, "time_to_processed({c}, max)", "finding.processed-late"},
-    {SymptomKind::latency, "latency({c}, p50)", "finding.produce-median"},
-    {SymptomKind::latency, "latency({c}, max)", "finding.produce-max"},
-    {SymptomKind::latency, "first_delivery({c}, p50)", "finding.end-to-end-median"},
-    {SymptomKind::latency, "first_delivery({c}, max)", "finding.end-to-end-max"},
+    {SymptomKind::latency, "time_to_processed({c}, max)", FindingType::processed_late},
+    {SymptomKind::latency, "latency({c}, p50)", FindingType::produce_median},
+    {SymptomKind::latency, "latency({c}, max)", FindingType::produce_max},
+    {SymptomKind::latency, "first_delivery({c}, p50)", FindingType::end_to_end_median},
+    {SymptomKind::latency, "first_delivery({c}, max)", FindingType::end_to_end_max},
     {SymptomKind::latency, "latency({c}, p99)"},
     {SymptomKind::latency, "first_delivery({c}, p99)"},
     {SymptomKind::blocked, "blocked({c}, max)"},
@@ -157,7 +157,7 @@ std::vector<std::string> candidates(const Scenario& scenario, const Result& resu
       is_valid(silence, scenario))
     found.push_back(silence);
   for (const MetricRow& row : kMetricRows) {
-    if (row.kind != symptom.kind || (!row.finding.empty() && row.finding != finding.symptom.id())) continue;
+    if (row.kind != symptom.kind || (row.finding != FindingType::none && row.finding != finding.type())) continue;
     const std::string whole = expression_of(row, symptom, finding), scoped = whole + scope;
     if (whole.empty()) continue;
     if ((from >= kStart + 1ms || symptom.number > 0) && is_valid(scoped, scenario))

@@ -74,13 +74,13 @@ void keep_one_order(std::vector<const Finding*>& findings, const ExpectationResu
   const auto is_measured = [&](const Finding* finding) {
     return expected != nullptr && finding->amount == expected->measured.number;
   };
-  const auto by_producer = [](const Finding* finding) { return finding->symptom.id() == "finding.producer-order"; };
+  const auto by_producer = [](const Finding* finding) { return finding->type() == FindingType::producer_order; };
   const bool any_measured = std::any_of(findings.begin(), findings.end(), is_measured);
   if (any_measured) std::erase_if(findings, std::not_fn(is_measured));
   const bool prefers_key = !any_measured || expected->text.find("key)") != std::string::npos;
   if (prefers_key && !std::all_of(findings.begin(), findings.end(), by_producer)) std::erase_if(findings, by_producer);
   // So do the order of delivery and the order of processing.
-  const auto by_key = [](const Finding* finding) { return finding->symptom.id() == "finding.key-order"; };
+  const auto by_key = [](const Finding* finding) { return finding->type() == FindingType::key_order; };
   const bool asks_for_delivery = expected != nullptr && expected->text.find("key)") != std::string::npos;
   const auto is_other = [&](const Finding* finding) { return by_key(finding) != asks_for_delivery; };
   if (!std::all_of(findings.begin(), findings.end(), is_other)) std::erase_if(findings, is_other);

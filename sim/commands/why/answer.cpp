@@ -75,7 +75,7 @@ std::vector<Finding> overlapping_waits(const Result& result, const Finding& find
 }  // namespace
 
 std::array<std::string, 2> Answer::cause_paragraphs() const {
-  const std::string reasons = reason_sentences(timed_reasons(finding.explanation));
+  const std::string reasons = reason_sentences(finding_reasons(finding));
   if (finding.explanation.cause != Cause::unknown) {
     const Message rule = rule_of(finding.explanation.cause, finding.variant);
     return {reasons, rule ? Message{"why.rule", {{"rule", rule}}}.sentence() : ""};
@@ -127,7 +127,7 @@ Answer explain(const Result& result, Symptom symptom) {
   answer.headline = headline_of(result, symptom, finding, answer.amount);
   if (const ExpectationResult* expected = expectation_of(result, symptom)) {
     if (const StoryLine* request = rejected_request(result, *expected))
-      answer.finding.explanation.reasons = rejection_reasons(result, *request);
+      for (const Message& reason : rejection_reasons(result, *request)) answer.finding.explanation.add(reason);
     answer.headline = {"why.check-failed", {{"check", expected->text}, {"value", expectation_value(result, symptom)}}};
   }
   const bool known = finding != nullptr && finding->explanation.cause != Cause::unknown;

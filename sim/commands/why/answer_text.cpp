@@ -139,7 +139,7 @@ std::string cause_text(const Answer& answer, std::size_t columns) {
   };
   const Finding& finding = answer.finding;
   const auto [reasons, rule] = answer.cause_is_open
-                                   ? std::array{reason_sentences(timed_reasons(finding.explanation)), std::string{}}
+                                   ? std::array{reason_sentences(finding_reasons(finding)), std::string{}}
                                    : answer.cause_paragraphs();
   add((finding.symptom && !(finding.symptom == answer.headline) ? finding.symptom.sentence() + " " : "") + reasons);
   if (answer.throughput) add(answer.throughput.text());
@@ -159,8 +159,8 @@ std::string late_cause_text(const Answer& answer, std::size_t columns) {
   const auto [reasons, conclusion] = answer.cause_paragraphs();
   std::string text = "\n";
   if (explanation.cause != Cause::unknown)
-    text += paragraph(reason_sentences({explanation.reasons.back()}), 2, columns);
-  if (explanation.reasons.empty()) text += paragraph(reasons, 2, columns);
+    text += paragraph(reason_sentences({explanation.steps.back().clause}), 2, columns);
+  if (explanation.steps.empty()) text += paragraph(reasons, 2, columns);
   return conclusion.empty() ? text : text + paragraph(conclusion, 2, columns);
 }
 

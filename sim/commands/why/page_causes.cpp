@@ -131,7 +131,7 @@ std::pair<std::string, std::string> page_causes(const Scenario& scenario, const 
     Finding finding = result.findings[i];
     // The message of unread records names the start itself.
     if (finding.kind != SymptomKind::passed && is_start_up_effect(result, finding))
-      finding.symptom = Message{"summary.during-start-up", {{"what", finding.symptom}}};
+      finding.symptom.reword({"summary.during-start-up", {{"what", finding.symptom}}});
     write_finding(findings, finding);
   }
   findings.end_array();

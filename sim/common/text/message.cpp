@@ -145,6 +145,21 @@ const MessageArgument* Message::find(std::string_view name) const {
   return nullptr;
 }
 
+std::vector<Message> Message::parts() const {
+  return id_ == "clauses" ? find("parts")->messages : std::vector<Message>(id_.empty() ? 0 : 1, *this);
+}
+
+Message Message::with_template(std::string_view id) const {
+  Message other{id};
+  for (const MessageArgument& argument : arguments_) other.set(argument);
+  return other;
+}
+
+Message Message::reworded(std::string_view context, std::string_view variant) const {
+  const std::string id = variant_id(std::string{context} + "." + std::string{id_}, variant);
+  return find_template(id) == nullptr ? *this : with_template(id);
+}
+
 Message& Message::set(MessageArgument argument) {
   INVARIANT(!id_.empty(), "only a message with an id has arguments");
   if (!template_uses(template_, argument.name)) return *this;
@@ -204,14 +219,10 @@ std::string say(std::string_view id, std::initializer_list<MessageArgument> argu
   return Message{id, arguments}.text();
 }
 
-Message clauses(std::vector<Message> parts) {
+Message clauses(const std::vector<Message>& parts) {
   std::vector<Message> flat;
-  for (Message& part : parts) {
-    if (part.id() == "clauses")
-      for (const Message& inner : part.find("parts")->messages) flat.push_back(inner);
-    else if (part)
-      flat.push_back(std::move(part));
-  }
+  for (const Message& part : parts)
+    for (Message& inner : part.parts()) flat.push_back(std::move(inner));
   if (flat.size() <= 1) return flat.empty() ? Message{} : flat.front();
   return {"clauses", {{"parts", std::move(flat)}}};
 }

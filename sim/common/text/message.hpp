@@ -67,7 +67,15 @@ class Message {
   explicit operator bool() const { return !id_.empty(); }
   bool operator==(const Message& other) const;
 
+  /// Only for output. Code that must recognize a message reads the typed data that it was made from.
   std::string_view id() const { return id_; }
+  bool has_template_of(const Message& other) const { return id_.data() == other.id_.data(); }
+  /// The clauses that clauses() has joined, or else the message itself. There are none if it is empty.
+  std::vector<Message> parts() const;
+  /// The same arguments in another template.
+  Message with_template(std::string_view id) const;
+  /// The same arguments in the template "CONTEXT.ID" or "CONTEXT.ID.VARIANT", if the catalogue has it.
+  Message reworded(std::string_view context, std::string_view variant = {}) const;
   /// The arguments that are present and that the template uses.
   const std::vector<MessageArgument>& arguments() const { return arguments_; }
   /// Returns null if the argument is absent.
@@ -94,7 +102,7 @@ class Message {
 std::string say(std::string_view id, std::initializer_list<MessageArgument> arguments = {});
 
 /// Joins clauses into one message. Empty clauses are omitted, and a single clause is returned unchanged.
-Message clauses(std::vector<Message> parts);
+Message clauses(const std::vector<Message>& parts);
 
 /// "2,000/s", "1.5/s", "20/min".
 std::string rate_text(Rate rate);

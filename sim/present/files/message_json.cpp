@@ -35,13 +35,15 @@ void write_message_value(JsonWriter& json, const Message& message) {
 
 // The clauses of a wait that has several phases are grouped: a state, the facts that follow it, and its length.
 Message reason_by_steps(const Explanation& explanation) {
-  std::vector<std::pair<const Observation*, std::vector<Message>>> steps;
-  for (const Message& clause : explanation.reasons) {
-    const Observation* state = explanation.observation_of(clause);
+  std::vector<std::pair<const FindingStep*, std::vector<Message>>> steps;
+  std::size_t states = 0;
+  for (const FindingStep& step : explanation.steps) {
+    const FindingStep* state = step.is_observed() ? &step : nullptr;
+    states += step.is_observed() ? 1U : 0U;
     if (steps.empty() || state != nullptr) steps.emplace_back(state, std::vector<Message>{});
-    steps.back().second.push_back(clause);
+    steps.back().second.push_back(step.clause);
   }
-  if (explanation.observations.size() < 2) return explanation.reason();
+  if (states < 2) return explanation.reason();
   std::vector<Message> parts;
   Instant previous_end = kNever;
   for (const auto& [state, members] : steps) {
@@ -54,7 +56,17 @@ Message reason_by_steps(const Explanation& explanation) {
                      {"reason", parts.back()}}};
     previous_end = span.end;
   }
-  return clauses(std::move(parts));
+  return clauses(parts);
+}
+
+void write_step(JsonWriter& json, const FindingStep& step) {
+  json.begin_object(true);
+  json.fields({{"kind", name(step.kind)},
+               {"at_s", JsonText{step.stamp.known() ? seconds_text(step.stamp.at - kStart) : "null"}},
+               {"event", JsonText{step.stamp.event != 0 ? std::to_string(step.stamp.event) : "null"}},
+               {"hosts", step.host_names},
+               {"text", step.clause.text()}});
+  json.end_object();
 }
 
 }  // namespace
@@ -62,10 +74,10 @@ Message reason_by_steps(const Explanation& explanation) {
 Message without_intervals(const Message& reason) {
   if (const MessageArgument* state = reason.find("state"); state != nullptr && reason.id().starts_with("observed."))
     return state->messages.front();
-  if (reason.id() != "clauses") return reason;
-  std::vector<Message> parts;
-  for (const Message& part : reason.find("parts")->messages) parts.push_back(without_intervals(part));
-  return clauses(std::move(parts));
+  std::vector<Message> parts = reason.parts();
+  if (parts.size() > 1)
+    for (Message& part : parts) part = without_intervals(part);
+  return clauses(parts);
 }
 
 void write_message(JsonWriter& json, std::string_view key, const Message& message) {
@@ -105,6 +117,7 @@ void write_problem(JsonWriter& json, const Result& result, const Problem& proble
 void write_finding(JsonWriter& json, const Finding& finding) {
   json.begin_object(true);
   json.fields({{"harm", name(finding.kind)}, {"cause", id_of(finding.explanation.cause)}, {"of", finding.client}});
+  json.field("type", name(finding.type()));
   json.key("partitions").begin_array(true);
   for (const std::string& partition : finding.partition_names) json.string(partition);
   json.end_array();
@@ -112,11 +125,11 @@ void write_finding(JsonWriter& json, const Finding& finding) {
       {{"from", JsonText{seconds_text(finding.from - kStart)}}, {"to", JsonText{seconds_text(finding.to - kStart)}}});
   json.key("amount").raw(is_time(finding.kind) ? seconds_text(Duration{finding.amount})
                                                : std::to_string(finding.amount));
-  json.fields({{"text", finding.symptom.text()}, {"why", reason_sentences(timed_reasons(finding.explanation))}});
+  json.fields({{"text", finding.symptom.text()}, {"why", reason_sentences(timed_reasons(finding.explanation.steps))}});
   write_message(json, "message", finding.symptom);
   write_message(json, "reason", reason_by_steps(finding.explanation));
   json.key("observations").begin_array(true);
-  for (const Observation& state : finding.explanation.observations)
+  for (const FindingStep& state : finding.explanation.steps)
     for (const Span& span : state.times) {
       json.begin_object(true);
       json.fields({{"from_s", JsonText{seconds_text(span.begin - kStart)}},
@@ -126,6 +139,7 @@ void write_finding(JsonWriter& json, const Finding& finding) {
       json.end_object();
     }
   json.end_array();
+  json.key("steps").list(finding.explanation.steps, [&](const FindingStep& step) { write_step(json, step); }, true);
   json.key("evidence").begin_array(true);
   for (const std::uint64_t event : finding.explanation.evidence) json.raw(std::to_string(event));
   json.end_array();

@@ -71,6 +71,11 @@ constexpr bool blocks_messages(ImpairmentKind kind) {
   return is_host_outage(kind) || kind == ImpairmentKind::messages_held || kind == ImpairmentKind::messages_dropped;
 }
 
+/// Whether messages get through, but later than usual.
+constexpr bool slows_messages(ImpairmentKind kind) {
+  return kind == ImpairmentKind::slow_link || kind == ImpairmentKind::lossy_link || kind == ImpairmentKind::narrow_link;
+}
+
 /// One fault on one host. A fault that hits several hosts, or repeats, is several impairments. A producer
 /// inside a consumer's process has no impairments of the process: the consumer has them.
 struct Impairment {

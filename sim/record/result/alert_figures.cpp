@@ -17,8 +17,7 @@ bool is_delivery_outage(const Finding& finding) {
   const Cause cause = finding.explanation.cause;
   const bool starts = cause == Cause::reader_came_late || cause == Cause::initial_rebalance_delay ||
                       cause == Cause::share_assignment_delay;
-  return finding.symptom.id() == "finding.consumer-stall" && !starts &&
-         !has_property(cause, CauseProperty::consumer_busy);
+  return finding.type() == FindingType::consumer_stall && !starts && !has_property(cause, CauseProperty::consumer_busy);
 }
 
 // Sorted by their beginnings. They may overlap.

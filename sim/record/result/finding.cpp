@@ -1,38 +1,59 @@
 #include "sim/record/result/finding.hpp"
 
 #include <algorithm>
+#include <utility>
 
 namespace kafkasim::sim {
 
-Span envelope(const std::vector<Span>& spans) {
-  Span whole = spans.front();
-  for (const Span& span : spans) whole = {std::min(whole.begin, span.begin), std::max(whole.end, span.end)};
-  return whole;
+using Emphasis = FindingStep::Emphasis;
+
+Message Explanation::reason() const {
+  std::vector<Message> parts;
+  for (const FindingStep& step : steps) parts.push_back(step.clause);
+  return clauses(parts);
 }
 
-const Observation* Explanation::observation_of(const Message& clause) const {
-  for (const Observation& observation : observations)
-    if (observation.clause == clause) return &observation;
+const FindingStep* Explanation::find(StepKind kind) const {
+  for (const FindingStep& step : steps)
+    if (step.is(kind)) return &step;
   return nullptr;
 }
 
-void Explanation::append(const Explanation& deeper) {
-  if (reasons.empty()) {
-    lead = deeper.lead;
-    detail = deeper.detail;
-  } else if (detail.empty()) {
-    detail = deeper.lead;
+const FindingStep* Explanation::find(Emphasis emphasis) const {
+  for (const FindingStep& step : steps)
+    if (step.emphasis == emphasis) return &step;
+  return nullptr;
+}
+
+bool Explanation::has_observations() const {
+  return std::any_of(steps.begin(), steps.end(), [](const FindingStep& step) { return step.is_observed(); });
+}
+
+void Explanation::add(FindingStep step) {
+  if (!step) return;
+  for (FindingStep& known : steps) {
+    if (known.clause != step.clause) continue;
+    if (step.is_observed() && !known.is_observed()) known.observe(std::move(step.times), step.continuous);
+    return;
   }
-  for (const Observation& observation : deeper.observations)
-    if (observation_of(observation.clause) == nullptr) observations.push_back(observation);
+  steps.push_back(std::move(step));
+}
+
+void Explanation::emphasize(const Message& clause, Emphasis emphasis) {
+  for (FindingStep& step : steps)
+    if (step.clause.has_template_of(clause))
+      step.emphasis = emphasis;
+    else if (step.emphasis == emphasis)
+      step.emphasis = Emphasis::none;
+}
+
+void Explanation::append(const Explanation& deeper) {
+  const bool keeps_emphasis = steps.empty(), takes_detail = find(Emphasis::detail) == nullptr;
+  for (FindingStep step : deeper.steps) {
+    if (!keeps_emphasis) step.emphasis = step.leads() && takes_detail ? Emphasis::detail : Emphasis::none;
+    add(std::move(step));
+  }
   lesser_causes.insert(lesser_causes.end(), deeper.lesser_causes.begin(), deeper.lesser_causes.end());
-  for (const Message& clause : deeper.reasons)
-    if (std::find(reasons.begin(), reasons.end(), clause) == reasons.end()) reasons.push_back(clause);
-  // The clause on a failed restart contains the one on the outage before it.
-  std::vector<Message> outages;
-  for (const Message& clause : reasons)
-    if (clause.id() == "impairment.restart-failed") outages.push_back(clause.find("cause")->messages.front());
-  for (const Message& outage : outages) std::erase(reasons, outage);
   evidence.insert(deeper.evidence.begin(), deeper.evidence.end());
   impairments.insert(deeper.impairments.begin(), deeper.impairments.end());
   if (cause == Cause::unknown) cause = deeper.cause;
@@ -41,25 +62,19 @@ void Explanation::append(const Explanation& deeper) {
 }
 
 bool Explanation::absorb(const Explanation& other) {
-  if (cause != other.cause || reasons.size() != other.reasons.size()) return false;
-  std::vector<Message> merged = reasons;
-  for (std::size_t i = 0; i < merged.size(); ++i)
-    if (!merged[i].absorb(other.reasons[i])) return false;
-  std::vector<Observation> states;
+  if (cause != other.cause || steps.size() != other.steps.size()) return false;
+  std::vector<FindingStep> merged = steps;
   for (std::size_t i = 0; i < merged.size(); ++i) {
-    const Observation *own = observation_of(reasons[i]), *added = other.observation_of(other.reasons[i]);
-    if (own == nullptr) continue;
-    Observation& state = states.emplace_back(*own);
-    state.clause = merged[i];
-    if (added == nullptr || merged[i] == reasons[i]) continue;
+    const FindingStep &own = steps[i], &added = other.steps[i];
+    if (!merged[i].absorb(added)) return false;
+    if (!own.is_observed() || !added.is_observed() || merged[i].clause == own.clause) continue;
     // The clause has more names now, so it keeps only the time in which it holds for all of them.
-    const Span first = own->times.front(), second = added->times.front();
+    const Span first = own.times.front(), second = added.times.front();
     const Span common{std::max(first.begin, second.begin), std::min(first.end, second.end)};
-    state.continuous = own->continuous && added->continuous && common.begin < common.end;
-    state.times = {state.continuous ? common : envelope({envelope(own->times), envelope(added->times)})};
+    const bool continuous = own.continuous && added.continuous && common.begin < common.end;
+    merged[i].observe({continuous ? common : envelope({envelope(own.times), envelope(added.times)})}, continuous);
   }
-  reasons = std::move(merged);
-  observations = std::move(states);
+  steps = std::move(merged);
   evidence.insert(other.evidence.begin(), other.evidence.end());
   impairments.insert(other.impairments.begin(), other.impairments.end());
   return true;

@@ -9,43 +9,37 @@
 #include "core/base/ids.hpp"
 #include "sim/record/facts/impairment.hpp"
 #include "sim/record/result/cause.hpp"
+#include "sim/record/result/finding_type.hpp"
+#include "sim/record/result/step.hpp"
 #include "sim/record/result/symptom_kind.hpp"
 
 namespace kafkasim::sim {
 
-struct Span {
-  Instant begin{};
-  Instant end{};
-};
-
-/// The time from the earliest begin to the latest end. `spans` is not empty.
-Span envelope(const std::vector<Span>& spans);
-
-/// A state that held during a wait. It is no claim that the state caused the wait.
-struct Observation {
-  Message clause;  // as in Explanation::reasons
-  std::vector<Span> times;
-  bool continuous = true;  // it held throughout `times`; otherwise it held at some times in their one span
-};
-
-/// The clauses of a finding. Each one states a recorded fact, so they are true even if the cause is unknown. The
-/// history of the records proves the cause of a loss, a duplicate or a wrong order. The cause of a wait only classifies
-/// its states.
+/// The steps of a finding. Each one states a recorded fact, so they are true even if the cause is unknown. The history
+/// of the records proves the cause of a loss, a duplicate or a wrong order. The cause of a wait only classifies its
+/// states.
 struct Explanation {
   Cause cause = Cause::unknown;
-  std::vector<Message> reasons{};       // from the symptom to its root
+  std::vector<FindingStep> steps{};     // as a rule cites them; in a Result, in the order of time
   std::set<std::uint64_t> evidence{};   // events in the trace
   std::set<std::size_t> impairments{};  // in Facts::impairments: the faults that it lists
   std::optional<HostIndex> host{};      // the producer, member, broker or queue whose behaviour decided
   TopicPartition partition{};           // where it was decided
-  std::vector<Observation> observations{};  // the times of the reasons that are states
-  std::string_view lead{}, detail{};    // the ids of the clauses that say most; empty if the first two do
   std::vector<Cause> lesser_causes{};   // of the shorter steps of a wait
 
-  Message reason() const { return clauses(reasons); }
-  /// Null if the clause has no times.
-  const Observation* observation_of(const Message& clause) const;
-  /// Adds the clauses and the evidence of `deeper`, and takes its cause if this one has none.
+  /// The clauses of all steps.
+  Message reason() const;
+  /// These two return the first such step, or null.
+  const FindingStep* find(StepKind kind) const;
+  const FindingStep* find(FindingStep::Emphasis emphasis) const;
+  /// Whether a step has the times of a state.
+  bool has_observations() const;
+
+  /// Adds a step, unless it is empty or another one has its clause.
+  void add(FindingStep step);
+  /// Gives the emphasis to the steps that are worded like the clause, and takes it from all others.
+  void emphasize(const Message& clause, FindingStep::Emphasis emphasis = FindingStep::Emphasis::lead);
+  /// Adds the steps and the evidence of `deeper`, and takes its cause if this one has none.
   void append(const Explanation& deeper);
   /// Merges an explanation that differs only in names. Returns false, and changes nothing, otherwise.
   bool absorb(const Explanation& other);
@@ -57,7 +51,7 @@ struct Finding {
 
   SymptomKind kind = SymptomKind::lost;
   std::string client;                  // a producer, group, pipeline, sender or the consumers of a queue
-  Message symptom;                     // describes the problem, without its cause
+  FindingStatement symptom;            // describes the problem, without its cause
   std::int64_t amount = 0;             // records, calls or nanoseconds
   Stamp stamp{};                       // where the story shows it
   Instant from = kNever, to = kNever;  // the period of the problem
@@ -77,6 +71,13 @@ struct Finding {
   BrokerId deciding_broker{};                     // known if Explanation::host is a broker
   std::string_view variant{};                     // of the rule's wording: see variant_id()
   std::set<std::size_t> entries{};                // the timeline entries that injected the impairments
+
+  FindingType type() const { return symptom.type(); }
 };
+
+/// Whether the steps of such a finding tell what happened to records. The others describe a wait or an error.
+inline bool has_record_history(SymptomKind kind) {
+  return !is_time(kind) && kind != SymptomKind::lag && kind != SymptomKind::errors;
+}
 
 }  // namespace kafkasim::sim

@@ -2,6 +2,8 @@
 
 #include <algorithm>
 
+#include "sim/record/result/record_history.hpp"
+
 namespace kafkasim::sim {
 namespace {
 
@@ -13,7 +15,7 @@ Message without_names(const Message& clause, const std::function<bool(const Mess
   return singles.empty() ? Message{} : singles.front();
 }
 
-Message with_times(const Observation& state) {
+Message with_times(const FindingStep& state) {
   const Span whole = envelope(state.times), first = state.times.front();
   if (instant_text(whole.begin) == instant_text(whole.end))
     return {"observed.instant", {{"at", whole.begin}, {"state", state.clause}}};
@@ -23,21 +25,7 @@ Message with_times(const Observation& state) {
   return message;
 }
 
-// A state does not repeat the interval of the state before it.
-std::vector<Message> with_times(const Explanation& explanation, const std::vector<Message>& reasons) {
-  std::vector<Message> timed;
-  std::string previous;
-  for (const Message& clause : reasons) {
-    const Observation* state = explanation.observation_of(clause);
-    timed.push_back(state == nullptr ? clause : with_times(*state));
-    std::string times = state == nullptr ? "" : Message{timed.back()}.set({"state", "-"}).text();
-    if (state != nullptr && times == previous) timed.back() = {"observed.meanwhile", {{"state", clause}}};
-    previous = std::move(times);
-  }
-  return timed;
-}
-
-Duration time_outside(const Observation& state, Span other) {
+Duration time_outside(const FindingStep& state, Span other) {
   Duration time{};
   for (const Span& span : state.times)
     time +=
@@ -46,11 +34,11 @@ Duration time_outside(const Observation& state, Span other) {
 }
 
 // The state that covers most of the rest of the wait, if that is notable.
-const Observation* other_phase(const Explanation& explanation, const Observation& lead) {
+const FindingStep* other_phase(const Explanation& explanation, const FindingStep& lead) {
   const Span known = envelope(lead.times);
-  const Observation* best = nullptr;
+  const FindingStep* best = nullptr;
   Duration longest = (known.end - known.begin) / 4;
-  for (const Observation& state : explanation.observations)
+  for (const FindingStep& state : explanation.steps)
     if (const Duration time = time_outside(state, known); state.continuous && time > longest) {
       best = &state;
       longest = time;
@@ -58,34 +46,40 @@ const Observation* other_phase(const Explanation& explanation, const Observation
   return best;
 }
 
+// Faults with the same clause count as one.
+Message faults_of(const Explanation& explanation) {
+  std::vector<Message> faults;
+  for (const FindingStep& step : explanation.steps) {
+    const auto takes_it = [&](Message& fault) {
+      return fault.text() == step.clause.text() || fault.absorb(step.clause);
+    };
+    if (step.is_fault() && std::none_of(faults.begin(), faults.end(), takes_it)) faults.push_back(step.clause);
+  }
+  return conjunction(faults);
+}
+
+// The step with this emphasis, or else the first one. Faults and `taken` do not count.
+const FindingStep* brief_step(const Explanation& explanation, FindingStep::Emphasis emphasis,
+                              const FindingStep* taken) {
+  const FindingStep* first = nullptr;
+  for (const FindingStep& step : explanation.steps) {
+    if (step.is_fault() || step.is(StepKind::delayed_record) || &step == taken) continue;
+    if (step.emphasis == emphasis) return &step;
+    if (first == nullptr) first = &step;
+  }
+  return first;
+}
+
 }  // namespace
 
 Message conjunction(const std::vector<Message>& parts) {
-  const Message flat = clauses(parts);
-  if (flat.id() != "clauses") return flat;
   Message whole;
-  for (const Message& part : flat.find("parts")->messages)
+  for (const Message& part : clauses(parts).parts())
     whole = whole ? Message{"reason.and", {{"first", whole}, {"second", part}}} : part;
   return whole;
 }
 
 bool names_fault(const Message& clause) { return clause.id().starts_with("impairment."); }
-
-bool is_state(const Message& clause) {
-  static constexpr std::string_view kOthers[] = {"reason.not-rejoined",
-                                                 "reason.not-joined",
-                                                 "reason.request",
-                                                 "reason.recently-caught-up",
-                                                 "reason.controller-unavailable",
-                                                 "reason.offline-not-reported",
-                                                 "reason.transaction-not-ended"};
-  return clause.id().starts_with("wait.") || std::count(std::begin(kOthers), std::end(kOthers), clause.id()) > 0;
-}
-
-bool is_recorded_state(const Message& clause) {
-  return clause.id() == "wait.no_leader" || clause.id() == "wait.min_isr" || clause.id() == "wait.unreachable" ||
-         (clause.id().starts_with("wait.failover") && clause.find("idle") == nullptr);
-}
 
 std::string_view condition_of(ImpairmentKind kind) {
   using enum ImpairmentKind;
@@ -103,71 +97,65 @@ std::vector<Message> single_clauses(const Message& clause) {
 }
 
 void remove_clauses(Explanation& explanation, const std::function<bool(const Message&)>& unwanted) {
-  const auto has_clause = [&explanation](std::string_view id) {
-    return std::any_of(explanation.reasons.begin(), explanation.reasons.end(),
-                       [id](const Message& clause) { return clause.id() == id; });
-  };
-  if (explanation.reasons.empty()) return;
-  const std::string_view lead = has_clause(explanation.lead) ? explanation.lead : explanation.reasons.front().id();
-  for (Message& reason : explanation.reasons) reason = without_names(reason, unwanted);
-  for (Observation& state : explanation.observations) state.clause = without_names(state.clause, unwanted);
-  std::erase(explanation.reasons, Message{});
-  std::erase_if(explanation.observations, [](const Observation& state) { return !state.clause; });
-  if (!has_clause(lead)) explanation.cause = Cause::unknown;
+  const bool had_lead = explanation.find(FindingStep::Emphasis::lead) != nullptr;
+  for (FindingStep& step : explanation.steps) {
+    for (const Message& single : single_clauses(step.clause))
+      for (const MessageArgument& argument : single.arguments())
+        if (unwanted(single) && argument.names.size() == 1 && step.clause.find(argument.name)->names.size() > 1)
+          std::erase(step.host_names, argument.names.front());
+    step.clause = without_names(step.clause, unwanted);
+  }
+  std::erase_if(explanation.steps, [](const FindingStep& step) { return !step; });
+  if (had_lead && explanation.find(FindingStep::Emphasis::lead) == nullptr) explanation.cause = Cause::unknown;
 }
 
-std::vector<Message> timed_reasons(const Explanation& explanation) {
-  return with_times(explanation, explanation.reasons);
+// A state does not repeat the interval of the state before it, and faults of one time share a clause.
+std::vector<Message> timed_reasons(const std::vector<FindingStep>& steps) {
+  std::vector<Message> timed;
+  std::string previous;
+  for (const FindingStep& step : steps) {
+    if (step.is_fault() && !timed.empty() && timed.back().absorb(step.clause)) continue;
+    timed.push_back(step.is_observed() ? with_times(step) : step.clause);
+    std::string times = step.is_observed() ? Message{timed.back()}.set({"state", "-"}).text() : "";
+    if (step.is_observed() && times == previous) timed.back() = {"observed.meanwhile", {{"state", step.clause}}};
+    previous = std::move(times);
+  }
+  return timed;
+}
+
+std::vector<Message> finding_reasons(const Finding& finding) {
+  std::vector<Message> history = has_record_history(finding.kind) ? record_history(finding) : std::vector<Message>{};
+  return history.empty() ? timed_reasons(finding.explanation.steps) : history;
 }
 
 Message brief_reason(const Explanation& explanation) {
-  std::vector<Message> faults, others;
-  for (const Message& clause : explanation.reasons) {
-    const auto takes_it = [&](Message& fault) { return fault.text() == clause.text() || fault.absorb(clause); };
-    if (names_fault(clause) && std::none_of(faults.begin(), faults.end(), takes_it)) faults.push_back(clause);
-    if (!names_fault(clause) && clause.id() != "reason.delayed-record") others.push_back(clause);
-  }
-  if (others.empty()) return conjunction(faults);
-  // Takes the clause with this id, or else the first one.
-  const auto take = [&others](std::string_view id) {
-    auto found = std::find_if(others.begin(), others.end(), [id](const Message& clause) { return clause.id() == id; });
-    if (found == others.end()) found = others.begin();
-    Message taken = std::move(*found);
-    others.erase(found);
-    return taken;
-  };
-  const bool faults_first = names_fault(explanation.reasons.front()) && explanation.lead.empty();
-  std::vector<Message> shown{take(explanation.lead)};
+  using enum FindingStep::Emphasis;
+  const Message faults = faults_of(explanation);
+  const FindingStep* chosen = explanation.find(lead);
+  const bool faults_first = chosen != nullptr && chosen->is_fault();
+  const FindingStep* first = brief_step(explanation, faults_first ? detail : lead, nullptr);
+  if (first == nullptr) return faults;
   // A fault beside the states of a wait would be read as its cause.
-  if (!faults.empty() && explanation.observations.empty())
-    return faults_first ? clauses({conjunction(faults), shown.front()}) : clauses({shown.front(), conjunction(faults)});
-  const Observation* lead = explanation.observation_of(shown.front());
-  if (const Observation* other = lead == nullptr ? nullptr : other_phase(explanation, *lead))
-    shown.push_back(other->clause);
-  else if (!others.empty())
-    shown.push_back(take(explanation.detail));
+  if (faults && !explanation.has_observations())
+    return faults_first ? clauses({faults, first->clause}) : clauses({first->clause, faults});
   // The times of one record would be read as those of the statistic.
-  if (explanation.reasons.front().id() == "reason.delayed-record" && lead != nullptr)
-    return {"observed.of-record", {{"state", lead->clause}}};
-  if (const Observation* second = explanation.observation_of(shown.back());
-      lead != nullptr && second != nullptr && second->times.front().begin + 1s < lead->times.front().begin)
-    std::swap(shown.front(), shown.back());
-  return clauses(with_times(explanation, shown));
+  if (explanation.steps.front().is(StepKind::delayed_record) && first->is_observed())
+    return {"observed.of-record", {{"state", first->clause}}};
+  const FindingStep* second = first->is_observed() ? other_phase(explanation, *first) : nullptr;
+  if (second == nullptr) second = brief_step(explanation, detail, first);
+  if (second == nullptr) return clauses(timed_reasons({*first}));
+  if (first->is_observed() && second->is_observed() && second->times.front().begin + 1s < first->times.front().begin)
+    std::swap(first, second);
+  return clauses(timed_reasons({*first, *second}));
 }
 
 std::string reason_text(const Message& reason) {
-  return reason.id() == "clauses" ? reason_sentences(reason.find("parts")->messages) : reason.text();
+  return reason.parts().size() > 1 ? reason_sentences({reason}) : reason.text();
 }
 
 std::string reason_sentences(const std::vector<Message>& reasons) {
-  std::vector<Message> sentences;
-  for (const Message& reason : reasons) {
-    const MessageArgument* parts = reason.id() == "clauses" ? reason.find("parts") : nullptr;
-    for (const Message& clause : parts == nullptr ? std::vector{reason} : parts->messages)
-      if (!names_fault(clause) || sentences.empty() || !sentences.back().absorb(clause)) sentences.push_back(clause);
-  }
   std::string text;
-  for (const Message& sentence : sentences) text += (text.empty() ? "" : " ") + sentence.sentence();
+  for (const Message& sentence : clauses(reasons).parts()) text += (text.empty() ? "" : " ") + sentence.sentence();
   return text;
 }
 

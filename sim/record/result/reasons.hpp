@@ -12,14 +12,8 @@ namespace kafkasim::sim {
 /// One clause that joins the others with "and".
 Message conjunction(const std::vector<Message>& parts);
 
-/// Whether the clause names a fault.
+/// Whether a clause of a key event names a fault.
 bool names_fault(const Message& clause);
-
-/// Whether the clause states something that lasts, and not an event or a constant fact.
-bool is_state(const Message& clause);
-
-/// Whether recorded events give the exact interval of the state. That interval can reach beyond the wait.
-bool is_recorded_state(const Message& clause);
 
 /// The word for a process with this fault: "down" or "frozen". It is empty for any other fault.
 std::string_view condition_of(ImpairmentKind kind);
@@ -30,8 +24,11 @@ std::vector<Message> single_clauses(const Message& clause);
 /// Removes the single clauses that `unwanted` accepts. The cause becomes unknown if its own clause is among them.
 void remove_clauses(Explanation& explanation, const std::function<bool(const Message&)>& unwanted);
 
-/// The reasons, in which each state has its times.
-std::vector<Message> timed_reasons(const Explanation& explanation);
+/// The clauses of the steps, in which each state has its times.
+std::vector<Message> timed_reasons(const std::vector<FindingStep>& steps);
+
+/// The history of the finding's records, or else all its steps with their times.
+std::vector<Message> finding_reasons(const Finding& finding);
 
 /// The reason for the summary: the leading clause, and one more. That is another state of a wait, or else the faults.
 Message brief_reason(const Explanation& explanation);

@@ -73,7 +73,7 @@ void explain_by_compression(const Analyzer& analyzer, Finding& finding) {
     const auto name_cause = [&, client = host](Cause cause, Message reason) {
       explanation.cause = cause;
       explanation.host = client;
-      explanation.reasons = {std::move(reason)};
+      explanation.steps = {std::move(reason)};
     };
     if (const auto busy = codec_overload(work, finding); busy && may_hide_a_codec(finding))
       return name_cause(

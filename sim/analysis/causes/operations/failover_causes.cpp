@@ -41,7 +41,7 @@ bool filled_last_fetch(const MirroredPartition& partition, const MirrorSpec& spe
 // A mirror reads only below the high watermark. The ISR at the time of its last fetch tells why that stayed behind.
 Explanation explain_unreadable(const Analyzer& analyzer, TopicPartition tp, Instant at) {
   const FactIndex& index = analyzer.index;
-  Explanation explanation{.reasons = {{"failover.above-high-watermark", {{"partition", index.name(tp)}}}},
+  Explanation explanation{.steps = {{"failover.above-high-watermark", {{"partition", index.name(tp)}}}},
                           .partition = tp};
   const PartitionRegistration* partition = index.registration(tp, at);
   const auto topic = index.view.metadata().topics.find(tp.topic);
@@ -54,8 +54,8 @@ Explanation explain_unreadable(const Analyzer& analyzer, TopicPartition tp, Inst
   if (too_few) {
     explanation.cause = Cause::min_isr_not_met;
     const Wait state{.kind = WaitKind::min_isr, .partition = tp, .limit = minimum, .observed = std::ssize(isr)};
-    Analyzer::cite(explanation, index.describe(state));
-    explanation.lead = explanation.reasons.back().id();
+    Analyzer::cite(explanation, index.state_step(state));
+    explanation.emphasize(explanation.steps.back().clause);
   }
   for (const BrokerId broker : partition->replicas) {
     const bool in_sync = std::count(isr.begin(), isr.end(), broker) > 0;
@@ -82,7 +82,9 @@ Explanation explain_unreplicated(const Analyzer& analyzer, TopicPartition tp, In
     Analyzer::cite(explanation, {"failover.not-replicated", {{"at", partition.last_fetch}, {"latency", spec.latency}}});
   else
     Analyzer::cite(explanation, {"failover.never-fetched"});
-  if (behind) Analyzer::cite(explanation, {"failover.fetch-limit", {{"bytes", Bytes{spec.fetch_bytes}}}});
+  if (behind)
+    Analyzer::cite(explanation,
+                   {StepKind::fetch_limit, {"failover.fetch-limit", {{"bytes", Bytes{spec.fetch_bytes}}}}});
   const ImpairmentId source =
       partition.leader ? analyzer.index.outage_of(*partition.leader, partition.last_fetch, next_fetch) : ImpairmentId{};
   const ImpairmentId own = mirror_fault(analyzer, partition.leader, partition.last_fetch, next_fetch);
@@ -104,7 +106,7 @@ void find_unreplicated(Analyzer& analyzer) {
           if (finding.amount == 0)
             finding = {.kind = SymptomKind::lost,
                        .client = name,
-                       .symptom = {"finding.failover.lost", {{"client", index.name(producer)}}},
+                       .symptom = {FindingType::failover_lost, {{"client", index.name(producer)}}},
                        .stamp = failover_stamp(analyzer, failover_for(*index.view.mirror(), name)),
                        .from = payload.done,
                        .partitions = {payload.partition},
@@ -133,7 +135,7 @@ void find_not_mirrored(Analyzer& analyzer, TopicPartition tp) {
     if (finding.amount == 0)
       finding = {.kind = compacted ? SymptomKind::passed : SymptomKind::skipped,
                  .client = std::string{kMirrorName},
-                 .symptom = {"finding.not-mirrored"},
+                 .symptom = {FindingType::not_mirrored},
                  .stamp = stamp,
                  .partitions = {tp},
                  .explanation = std::move(explanation),
@@ -149,7 +151,7 @@ void find_not_mirrored(Analyzer& analyzer, TopicPartition tp) {
   const Stamp end{analyzer.facts.end.at, 0};
   add(counts.deleted.size(), end, {}, {});
   add(counts.compacted, facts.compaction ? facts.compaction->stamp : end,
-      {.cause = Cause::compacted, .reasons = {{"failover.compacted"}}}, {});
+      {.cause = Cause::compacted, .steps = {{"failover.compacted"}}}, {});
   for (auto& [key, finding] : findings) analyzer.add(std::move(finding));
 }
 
@@ -159,7 +161,7 @@ void find_mirror_duplicates(Analyzer& analyzer) {
       for (const auto& [date, count] : records.mirror_duplicates.dates())
         analyzer.add({.kind = SymptomKind::duplicated,
                       .client = analyzer.index.host_fact(host).name,
-                      .symptom = {"finding.failover.duplicated", {{"client", analyzer.index.name(host)}}},
+                      .symptom = {FindingType::failover_duplicated, {{"client", analyzer.index.name(host)}}},
                       .amount = count,
                       .stamp = {date, 0},
                       .partitions = {tp},
@@ -172,10 +174,9 @@ void replace_produce_latency_causes(Analyzer& analyzer) {
   constexpr Duration kLongestEstimate = 10ms;  // of a produce latency in the second cluster
   for (Finding& finding : analyzer.findings) {
     const MovedClient* client = moved_client(analyzer.index.view, finding.client);
-    if (client == nullptr || !finding.symptom.id().starts_with("finding.produce-") ||
-        Duration{finding.amount} > kLongestEstimate)
+    if (client == nullptr || !is_produce_latency(finding.type()) || Duration{finding.amount} > kLongestEstimate)
       continue;
-    finding.explanation = {.reasons = {{"failover.producer-latency", {{"at", client->at}}}}};
+    finding.explanation = {.steps = {{"failover.producer-latency", {{"at", client->at}}}}};
     finding.weight = 0;
   }
 }
@@ -196,26 +197,26 @@ class ResumedGroupAnalysis {
       for (const auto& [tp, resumed] : client_.partitions) {
         if (resumed.redelivered[cause] == 0) continue;
         const auto reason = static_cast<Redelivery>(cause);
-        add(SymptomKind::duplicated, "finding.failover.redelivered", tp, resumed.redelivered[cause],
+        add(SymptomKind::duplicated, FindingType::failover_redelivered, tp, resumed.redelivered[cause],
             redeliveries[{reason, tp}] = explain_redelivery(reason, tp, resumed));
       }
     replace_latency_causes(redeliveries);
     for (const auto& [tp, resumed] : client_.partitions)
-      add(SymptomKind::skipped, "finding.failover.skipped", tp,
+      add(SymptomKind::skipped, FindingType::failover_skipped, tp,
           skipped_in_remote_topic(analyzer_.index.view, group_.name, tp), explain_start(resumed));
     const bool chosen = client_.offsets == FailoverOffsets::latest;
     for (const auto& [tp, resumed] : client_.partitions)
-      add(SymptomKind::skipped, "finding.failover.skipped-local", tp, resumed.local_start,
+      add(SymptomKind::skipped, FindingType::failover_skipped_local, tp, resumed.local_start,
           chosen ? explain_start(resumed)
-                 : Explanation{.cause = Cause::failover_without_offsets, .reasons = {{"failover.local-topic"}}});
+                 : Explanation{.cause = Cause::failover_without_offsets, .steps = {{"failover.local-topic"}}});
   }
 
  private:
-  void add(SymptomKind kind, std::string_view id, TopicPartition tp, std::int64_t amount, Explanation explanation) {
+  void add(SymptomKind kind, FindingType type, TopicPartition tp, std::int64_t amount, Explanation explanation) {
     explanation.evidence.insert(failover_stamp(analyzer_, client_).event);
     analyzer_.add({.kind = kind,
                    .client = group_.name,
-                   .symptom = {id, {{"group", group_.name}}},
+                   .symptom = {type, {{"group", group_.name}}},
                    .amount = amount,
                    .stamp = {client_.resumed, 0},
                    .partitions = {tp},
@@ -247,7 +248,7 @@ class ResumedGroupAnalysis {
     const bool notable = grows && scope == Finding::Scope::maximum && at - client_.resumed >= 5s;
     analyzer_.add({.kind = SymptomKind::lag,
                    .client = group_.name,
-                   .symptom = {"finding.failover.lag", {{"group", group_.name}, {"at", at}}},
+                   .symptom = {FindingType::failover_lag, {{"group", group_.name}, {"at", at}}},
                    .amount = lag,
                    .stamp = {at, 0},
                    .explanation = std::move(explanation),
@@ -258,7 +259,7 @@ class ResumedGroupAnalysis {
   // The key events already show the failover and its redeliveries, so they omit these findings.
   void replace_latency_causes(const FailoverDelays::Redeliveries& redeliveries) {
     for (Finding& finding : analyzer_.findings) {
-      if (finding.client != group_.name || !finding.symptom.id().starts_with("finding.end-to-end-")) continue;
+      if (finding.client != group_.name || !is_end_to_end_latency(finding.type())) continue;
       delays_.explain_latency(finding, redeliveries);
       finding.explanation.evidence.insert(failover_stamp(analyzer_, client_).event);
       finding.weight = 0;
@@ -269,7 +270,7 @@ class ResumedGroupAnalysis {
   Explanation explain_start(const ResumedPartition& resumed) const {
     if (client_.offsets == FailoverOffsets::earliest || client_.offsets == FailoverOffsets::latest)
       return {.cause = Cause::failover_to_an_end_of_the_log,
-              .reasons = {{client_.offsets == FailoverOffsets::latest ? "failover.latest" : "failover.earliest"}}};
+              .steps = {{client_.offsets == FailoverOffsets::latest ? "failover.latest" : "failover.earliest"}}};
     const bool same = client_.offsets == FailoverOffsets::same;
     Explanation explanation{.cause = same && resumed.committed >= 0 ? Cause::offsets_differ_between_clusters
                                                                     : Cause::failover_without_offsets};
@@ -294,10 +295,10 @@ class ResumedGroupAnalysis {
   Explanation explain_redelivery(Redelivery cause, TopicPartition tp, const ResumedPartition& resumed) const {
     if (cause == Redelivery::start_offset) return explain_start(resumed);
     if (cause == Redelivery::uncommitted)
-      return {.cause = Cause::failover_before_the_next_commit, .reasons = {{"failover.uncommitted"}}};
+      return {.cause = Cause::failover_before_the_next_commit, .steps = {{"failover.uncommitted"}}};
     if (cause == Redelivery::translation)
       return {.cause = Cause::offset_translation_rounds_down,
-              .reasons = {{"failover.translation", {{"lag", spec_.offset_lag_max}}}}};
+              .steps = {{"failover.translation", {{"lag", spec_.offset_lag_max}}}}};
     if (cause == Redelivery::mirror_duplicate) {
       const std::vector<TargetRun>& runs = analyzer_.index.view.mirror()->partitions.at(tp).remote.runs;
       const auto first = std::find_if(runs.begin(), runs.end(), [&](const TargetRun& run) {

@@ -153,21 +153,26 @@ class FailoverDelays::LatencyParts {
       case Step::redelivery:
         return explain_redelivery(part);
       case Step::producer:
-        return {.reasons = {{part.transfer->remote ? "failover.waited-for-ack" : "failover.estimate"}}};
+        return {.steps = {{part.transfer->remote ? "failover.waited-for-ack" : "failover.estimate"}}};
       case Step::mirror:
         return delays_.explain_mirror_wait(*part.transfer);
       case Step::failover:
         return explain_wait_for_failover(part);
       case Step::start:
-        return {.cause = Cause::reader_came_late, .reasons = {{"failover.not-started"}}};
+        return {.cause = Cause::reader_came_late, .steps = {{"failover.not-started"}}};
       case Step::rebalance:
-        return {.cause = Cause::initial_rebalance_delay,
-                .reasons = {{"failover.first-rebalance", {{"time", rebalance_delay()}}}}};
+        return explain_first_rebalance();
       case Step::backlog:
         return delays_.explain_backlog(part.transfer->member, part.until);
       default:
-        return {.reasons = {{"failover.estimate"}}};
+        return {.steps = {{"failover.estimate"}}};
     }
+  }
+
+  Explanation explain_first_rebalance() const {
+    FindingStep step{StepKind::state, {"failover.first-rebalance", {{"time", rebalance_delay()}}}};
+    step.state = WaitKind::initial_delay;
+    return {.cause = Cause::initial_rebalance_delay, .steps = {step}};
   }
 
   Explanation explain_redelivery(const Part& part) const {
@@ -178,7 +183,7 @@ class FailoverDelays::LatencyParts {
     if (offset >= resumed.committed) reason = Redelivery::uncommitted;
     if (resumed.checkpoint && offset < resumed.checkpoint->offsets.source) reason = Redelivery::translation;
     if (transfer.run->duplicate) reason = Redelivery::mirror_duplicate;
-    Explanation explanation{.reasons = {{"failover.redelivered-age"}}};
+    Explanation explanation{.steps = {{"failover.redelivered-age"}}};
     if (const auto found = redeliveries_.find({reason, transfer.partition}); found != redeliveries_.end())
       explanation.append(found->second);
     return explanation;
@@ -190,7 +195,7 @@ class FailoverDelays::LatencyParts {
     const Explanation waited = explain_waits(
         analyzer_, analyzer_.windows(WaitKind::consume, group, {part.transfer->partition}, part.from, part.until));
     Explanation explanation{.cause = Cause::backlog_after_failover,
-                            .reasons = {{"failover.waited", {{"at", client_.at}}}}};
+                            .steps = {{"failover.waited", {{"at", client_.at}}}}};
     for (const std::size_t fault : waited.impairments)
       if (analyzer_.facts.impairments[fault].begin.at < client_.at) analyzer_.cite(explanation, fault);
     if (!waited.impairments.empty() || waited.cause == Cause::unknown) return explanation;
@@ -274,7 +279,7 @@ Explanation FailoverDelays::explain_mirror_wait(const Transfer& transfer) const 
   if (follows_full_fetch(index.view.mirror()->partitions.at(transfer.partition).remote, *transfer.run, spec))
     Analyzer::cite(explanation, {"failover.full-fetches", {{"bytes", Bytes{spec.fetch_bytes}}}});
   // The record may also have waited for the high watermark, which the mirror does not record.
-  if (explanation.reasons.size() == 1) explanation.cause = Cause::unknown;
+  if (explanation.steps.size() == 1) explanation.cause = Cause::unknown;
   return explanation;
 }
 
@@ -292,7 +297,7 @@ Explanation FailoverDelays::explain_backlog(HostIndex member, Instant at) const 
     if (emptied < arrivals[i]->readable) first = i;
     emptied = std::max(emptied, arrivals[i]->delivered);
   }
-  if (emptied < at) return {.reasons = {{"failover.estimate"}}};
+  if (emptied < at) return {.steps = {{"failover.estimate"}}};
   const Instant from = arrivals[first]->readable;
   const Transfer *first_late = nullptr, *first_duplicate = nullptr;
   std::int64_t initial = 0, duplicates = 0, late = 0, fresh = 0;
@@ -327,27 +332,27 @@ Explanation FailoverDelays::explain_backlog(HostIndex member, Instant at) const 
     explanation.cause = !by_record                                          ? Cause::few_records_per_poll
                         : client_.hosts.size() >= client_.partitions.size() ? Cause::too_few_partitions
                                                                             : Cause::reader_too_slow;
-    explanation.reasons = {speed, {"failover.inflow", {{"count", fresh}, {"from", from}, {"to", until}}}};
+    explanation.steps = {speed, {"failover.inflow", {{"count", fresh}, {"from", from}, {"to", until}}}};
     if (explanation.cause == Cause::too_few_partitions)
-      explanation.reasons.push_back({"reason.one-consumer-each", {{"partitions", client_.partitions.size()}}});
+      explanation.steps.push_back({"reason.one-consumer-each", {{"partitions", client_.partitions.size()}}});
     return explanation;
   }
   if (initial > 0 && initial >= std::max(duplicates, late)) {
     explanation.cause = Cause::backlog_after_failover;
-    explanation.reasons = {{"failover.backlog", {host, {"count", initial}, {"at", client_.resumed}}}};
+    explanation.steps = {{"failover.backlog", {host, {"count", initial}, {"at", client_.resumed}}}};
   } else if (duplicates > late) {
     explanation.append(explain_mirror_duplicates(analyzer_, first_duplicate->readable));
   } else if (first_late != nullptr) {
-    explanation.reasons = {{"failover.caught-up", {{"count", late}, {"at", first_late->readable}}}};
+    explanation.steps = {{"failover.caught-up", {{"count", late}, {"at", first_late->readable}}}};
     explanation.append(explain_mirror_wait(*first_late));
   } else if (arrivals[first]->delivered - from > kMovedPollInterval && full_poll > Duration{}) {
     explanation.cause = spec.poll_every < full_poll ? Cause::worked_through_first : Cause::not_polling;
   } else {
-    explanation.reasons = {{"failover.estimate"}};
+    explanation.steps = {{"failover.estimate"}};
     return explanation;
   }
-  if (full_poll > Duration{} && at > from) explanation.reasons.push_back(speed);
-  if (explanation.reasons.empty()) explanation.reasons = {speed};
+  if (full_poll > Duration{} && at > from) explanation.steps.push_back(speed);
+  if (explanation.steps.empty()) explanation.steps = {speed};
   return explanation;
 }
 
@@ -357,7 +362,7 @@ Explanation FailoverDelays::explain_lag(Instant at) const {
     if (transfer.readable <= at && transfer.delivered >= at) unread[transfer.member] += transfer.count;
   const auto most =
       std::max_element(unread.begin(), unread.end(), [](const auto& a, const auto& b) { return a.second < b.second; });
-  return most == unread.end() ? Explanation{.reasons = {{"failover.estimate"}}} : explain_backlog(most->first, at);
+  return most == unread.end() ? Explanation{.steps = {{"failover.estimate"}}} : explain_backlog(most->first, at);
 }
 
 void FailoverDelays::explain_latency(Finding& finding, const Redeliveries& redeliveries) const {
@@ -381,15 +386,15 @@ void FailoverDelays::explain_latency(Finding& finding, const Redeliveries& redel
                           to = std::max(to, transfer.delivered);
                         });
   if (in_first >= in_second) {
-    finding.explanation.reasons.insert(finding.explanation.reasons.begin(),
-                                       Message{"failover.latency-before", {{"at", client_.at}}});
+    finding.explanation.steps.insert(finding.explanation.steps.begin(),
+                                     Message{"failover.latency-before", {{"at", client_.at}}});
     return;
   }
   finding.from = from;
   finding.to = to;
   finding.explanation = parts.explain();
-  finding.explanation.reasons.insert(finding.explanation.reasons.begin(),
-                                     Message{"failover.latency-after", {{"at", client_.at}}});
+  finding.explanation.steps.insert(finding.explanation.steps.begin(),
+                                   Message{"failover.latency-after", {{"at", client_.at}}});
 }
 
 }  // namespace kafkasim::sim

@@ -105,7 +105,7 @@ void find_schema_failures(Analyzer& analyzer) {
                                               : ErrorCode::SERIALIZATION_FAILED;
     Finding finding{.kind = sends ? SymptomKind::failed : SymptomKind::errors,
                     .client = client_of_schema_event(analyzer.index, event),
-                    .symptom = {sends ? "finding.send-threw" : "finding.poll-threw-at",
+                    .symptom = {sends ? FindingType::send_threw : FindingType::poll_threw_at,
                                 {{"client", analyzer.index.name(event.host)},
                                  {"exception", exception_name(error)},
                                  {"partition", analyzer.index.name(event.partition)},

@@ -94,7 +94,7 @@ bool rejects_lost_records(const FactIndex& index, const Finding& finding, const 
   constexpr Duration kLongestTransit = 500ms;
   const Explanation& explanation = finding.explanation;
   if (finding.kind != SymptomKind::lost || explanation.cause != Cause::acked_by_the_socket) return false;
-  if (explanation.reasons.back().id() != "loss.never-appended") return false;  // the loss has another reason
+  if (!explanation.steps.back().is(StepKind::never_appended)) return false;  // the loss has another reason
   return (failure.reauthentication || failure.without_response) && explanation.host == failure.server &&
          is_client_of(index, finding, failure.client) && blocks_partitions(index, finding, failure) &&
          finding.from <= failure.first && std::max(finding.to, failure.first) - finding.from <= kLongestTransit;
@@ -127,7 +127,7 @@ bool rejection_explains(const Analyzer& analyzer, const Finding& finding, const 
   if (finding.kind != SymptomKind::failed && severity_of(finding.kind) != SymptomSeverity::delay) return false;
   if (finding.from == kNever || finding.to == kNever) return false;
   // A denied record fails at once, so it adds nothing to the latency of a producer.
-  const bool is_latency = finding.kind == SymptomKind::latency || finding.symptom.id() == "finding.produce-max";
+  const bool is_latency = finding.kind == SymptomKind::latency || finding.type() == FindingType::produce_max;
   if (is_latency && failure.denial && index.host_fact(failure.client).kind == HostFact::Kind::producer) return false;
   // The application of a consumer has ended because of the exception.
   for (const std::size_t id : finding.explanation.impairments)

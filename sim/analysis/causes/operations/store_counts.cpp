@@ -31,7 +31,7 @@ class CountAnalysis {
   Finding find() const {
     Finding finding{.kind = kind_,
                     .client = pipeline_.name,
-                    .symptom = {kind_ == SymptomKind::duplicated ? "finding.overcounted" : "finding.undercounted",
+                    .symptom = {kind_ == SymptomKind::duplicated ? FindingType::overcounted : FindingType::undercounted,
                                 {{"pipeline", pipeline_.name}}},
                     .amount = wrong_counts(view_, pipeline_.name, kind_).value_or(0),
                     .stamp = {analyzer_.facts.end.at, 0},
@@ -71,10 +71,8 @@ class CountAnalysis {
     const Cause cause = finding.explanation.cause;
     const bool moved = has_property(cause, CauseProperty::moves_position);
     // An abort undoes the updates of the records that are then redelivered, also if the instance seeks back to them.
-    const std::vector<Message>& reasons = finding.explanation.reasons;
-    const bool own_seek = cause == Cause::told_to_read_again &&
-                          std::none_of(reasons.begin(), reasons.end(),
-                                       [](const Message& reason) { return reason.id() == "position.admin-reset"; });
+    const bool own_seek =
+        cause == Cause::told_to_read_again && finding.explanation.find(StepKind::admin_reset) == nullptr;
     if (pipeline_.transactional() && (!moved || own_seek)) return {};
     if (moved || pipeline_.mode != DeliveryMode::at_least_once) return {&finding, cause, "store.counted-again"};
     return {&finding, Cause::output_before_offsets, "store.changelog-first"};
@@ -99,7 +97,7 @@ class CountAnalysis {
     for (const CountSuspect& suspect : suspects) records += suspect.finding->amount;
     const auto differs = [&](const CountSuspect& suspect) { return suspect.cause != suspects.front().cause; };
     if (records < amount || suspects.empty() || std::any_of(suspects.begin(), suspects.end(), differs)) return {};
-    Explanation explanation{.cause = suspects.front().cause, .reasons = {{suspects.front().clause}}};
+    Explanation explanation{.cause = suspects.front().cause, .steps = {{suspects.front().clause}}};
     for (const CountSuspect& suspect : suspects)
       if (records - suspect.finding->amount < amount) explanation.append(suspect.finding->explanation);
     explanation.cause = suspects.front().cause;

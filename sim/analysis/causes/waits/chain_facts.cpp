@@ -131,12 +131,13 @@ Explanation unrecoverable_error(const ChainFacts& facts) {
     if (!failure.permanent || failure.host != last.host || failure.stamp.at > facts.at) continue;
     const ImpairmentId stop = analyzer.index.outage_of(last.host, failure.stamp.at, facts.at);
     if (stop && ends_process(analyzer.facts.impairments[*stop].kind)) continue;
-    Explanation explanation{.cause = Cause::fatal_client_error, .host = last.host, .lead = "reason.fatal-error"};
+    Explanation explanation{.cause = Cause::fatal_client_error, .host = last.host};
     Analyzer::cite(
         explanation,
-        {explanation.lead,
+        {"reason.fatal-error",
          {{"host", analyzer.index.name(last.host)}, {"exception", failure.exception}, {"at", failure.stamp.at}}},
         failure.stamp);
+    explanation.emphasize(explanation.steps.front().clause);
     explanation.append(explain_lost_group(analyzer, failure));
     return explanation;
   }
@@ -164,9 +165,9 @@ Explanation reason_for_exit(const Analyzer& analyzer, const Impairment& exit) {
   for (auto failure = analyzer.facts.failures.rbegin(); failure != analyzer.facts.failures.rend(); ++failure)
     if (failure->host == exit.host && failure->fatal && failure->stamp.at <= exit.begin.at)
       return uncaught_exception(analyzer, *failure, exit.begin.at);
-  const Message record = failing_record(analyzer, exit.host);
+  const FindingStep record = failing_record(analyzer, exit.host);
   if (!record) return {};
-  return {.cause = Cause::ended_by_a_record, .reasons = {record}, .host = exit.host};
+  return {.cause = Cause::ended_by_a_record, .steps = {record}, .host = exit.host};
 }
 
 }  // namespace
@@ -306,18 +307,18 @@ DecisionId ChainFacts::decision(HostIndex host, std::initializer_list<Decision> 
   return std::nullopt;
 }
 
-Message failing_record(const Analyzer& analyzer, HostIndex member) {
+FindingStep failing_record(const Analyzer& analyzer, HostIndex member) {
   const HostFact& host_fact = analyzer.index.host_fact(analyzer.index.host_fact(member).process);
   if (host_fact.kind != HostFact::Kind::consumer) return {};
   Message record;
   for (const auto& [key, incident] :
        analyzer.index.view.history().group(analyzer.index.group_spec(host_fact.spec).name)->work) {
     if (key.first != WorkAct::crashed && key.first != WorkAct::closed) continue;
-    if (record || incident.distinct > 1) return {"reason.failing-record"};
+    if (record || incident.distinct > 1) return {StepKind::premise, {"reason.failing-record"}};
     record = {"reason.failing-offset",
               {{"offset", incident.offset.value()}, {"partition", analyzer.index.name(key.second)}}};
   }
-  return record;
+  return {StepKind::premise, record};
 }
 
 }  // namespace kafkasim::sim

@@ -71,8 +71,9 @@ bool alters_settings(const FactIndex& index);
 Explanation wall_clock_of(const ChainFacts& facts);
 /// wait_clauses.cpp: the states of the chain, followed by its facts. The cause is unknown.
 Explanation clauses_of(const ChainFacts& facts);
-/// wait_clauses.cpp: the interval around `at` in which a clause of the chain was true. is_recorded_state() must hold
-/// for the clause. The result is empty if the recorded events do not show that state at `at`.
-std::optional<Span> recorded_span(const Analyzer& analyzer, const WaitChain& chain, const Message& clause, Instant at);
+/// wait_clauses.cpp: the interval around `at` in which a StepKind::recorded_state of the chain was true.
+/// The result is empty if the recorded events do not show that state at `at`.
+std::optional<Span> recorded_span(const Analyzer& analyzer, const WaitChain& chain, const FindingStep& step,
+                                  Instant at);
 
 }  // namespace kafkasim::sim

@@ -133,10 +133,10 @@ class StateDetails {
   }
 
   void add_large_polls() {
-    found_.lead = "reason.share.large-polls";
-    Analyzer::cite(
-        found_,
-        {found_.lead, {{"records", wait_.observed}, {"members", (wait_.limit + wait_.observed - 1) / wait_.observed}}});
+    Analyzer::cite(found_,
+                   {"reason.share.large-polls",
+                    {{"records", wait_.observed}, {"members", (wait_.limit + wait_.observed - 1) / wait_.observed}}});
+    found_.emphasize(found_.steps.back().clause);
   }
 
   // A reassignment that is in progress on either end of a saturated link.
@@ -200,7 +200,7 @@ class StateDetails {
       analyzer_.cite_decision_alone(found_, id);
       const DecisionId leave = facts_.decision(wait_.host, {Decision::member_left}, fact.stamp.at, fact.stamp.at + 1s);
       if (leave && fact.decided.decision == Decision::poll_interval_exceeded)
-        found_.reasons.back().set({"left", analyzer_.facts.decisions[*leave].stamp.at});
+        found_.steps.back().clause.set({"left", analyzer_.facts.decisions[*leave].stamp.at});
       return;
     }
   }
@@ -251,7 +251,7 @@ Explanation wall_clock_of(const ChainFacts& facts) {
   if (clocks.empty()) return {};
   const auto own =
       std::find_if(clocks.rbegin(), clocks.rend(), [&](std::size_t id) { return broker_of(id) == partition->leader; });
-  Explanation explanation{.cause = Cause::assignment_waits_for_wall_clock, .reasons = {{"reason.wall-clock"}}};
+  Explanation explanation{.cause = Cause::assignment_waits_for_wall_clock, .steps = {{"reason.wall-clock"}}};
   facts.analyzer.cite(explanation, own == clocks.rend() ? clocks.back() : *own);
   return explanation;
 }

@@ -175,16 +175,18 @@ Explanation classified(Chain chain) {
 
 // The clause of the chain's state leads, or else the deepest state. The detail is the deepest of the other clauses.
 void choose_lead_and_detail(Explanation& explanation) {
-  std::vector<std::string_view> ids;
-  for (const Message& clause : explanation.reasons)
-    if (!names_fault(clause) && clause.id() != "reason.healed") ids.push_back(clause.id());
-  if (ids.empty()) return;
-  if (std::count(ids.begin(), ids.end(), explanation.lead) == 0) {
-    const auto deepest = std::find_if(explanation.reasons.rbegin(), explanation.reasons.rend(), is_state);
-    explanation.lead = deepest == explanation.reasons.rend() ? ids.back() : deepest->id();
-  }
-  std::erase(ids, explanation.lead);
-  if (std::count(ids.begin(), ids.end(), explanation.detail) == 0) explanation.detail = ids.empty() ? "" : ids.back();
+  using enum FindingStep::Emphasis;
+  const auto deepest = [&](bool only_states) -> const FindingStep* {
+    for (auto step = explanation.steps.rbegin(); step != explanation.steps.rend(); ++step)
+      if (!step->is_fault() && !step->is(StepKind::fault_end) && !step->leads() && (step->is_state() || !only_states))
+        return &*step;
+    return nullptr;
+  };
+  for (const bool only_states : {true, false})
+    if (const FindingStep* step = deepest(only_states); step != nullptr && explanation.find(lead) == nullptr)
+      explanation.emphasize(step->clause);
+  if (const FindingStep* step = deepest(false); step != nullptr && explanation.find(detail) == nullptr)
+    explanation.emphasize(step->clause, detail);
 }
 
 }  // namespace wait_causes

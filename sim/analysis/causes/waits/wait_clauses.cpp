@@ -34,11 +34,13 @@ std::string_view condition_at(const FactIndex& index, HostIndex host, Instant at
 }
 
 // A leader that does not serve. The clause says whether it was down or frozen, or which hosts could not reach it.
-Message failed_leader(const Analyzer& analyzer, const Wait& wait, Instant at) {
+FindingStep failed_leader(const Analyzer& analyzer, const Wait& wait, Instant at) {
   const FactIndex& index = analyzer.index;
-  Message clause = analyzer.clause_of(wait);
-  if (const std::string_view condition = condition_at(index, wait.host, at); !condition.empty())
-    return clause.set({"condition", condition});
+  FindingStep step = analyzer.step_of(wait);
+  if (const std::string_view condition = condition_at(index, wait.host, at); !condition.empty()) {
+    step.clause.set({"condition", condition});
+    return step;
+  }
   std::vector<Message> cut;
   const auto add = [&](const std::vector<HostIndex>& hosts, std::string_view every, std::string_view some) {
     std::size_t count = 0;
@@ -53,21 +55,29 @@ Message failed_leader(const Analyzer& analyzer, const Wait& wait, Instant at) {
     if (host.kind == HostFact::Kind::producer || host.kind == HostFact::Kind::consumer) clients.push_back(host.process);
   add(followers, "observed.followers", "observed.some-followers");
   add(clients, "observed.clients", "observed.some-clients");
-  return cut.empty() ? clause.set({"idle", Message{"observed.not-serving"}}) : clause.set({"cut", cut});
+  step.clause.set({"cut", cut});
+  if (!cut.empty()) return step;
+  step.kind = StepKind::state;  // no event says when it serves again
+  step.clause.set({"idle", Message{"observed.not-serving"}});
+  return step;
 }
 
 // A follower in the leader's ISR. The controller may have removed it already.
-Message awaited_follower(const ChainFacts& facts, const Wait& wait) {
+FindingStep awaited_follower(const ChainFacts& facts, const Wait& wait) {
   const FactIndex& index = facts.analyzer.index;
   const PartitionRegistration* partition = index.served_registration(wait.partition, facts.at);
   if (partition != nullptr && !index.partition_facts(wait.partition).changes.empty() &&
       std::count(partition->isr.begin(), partition->isr.end(), index.host_fact(wait.peer).broker) == 0)
-    return {"wait.removed-follower", {{"partition", index.name(wait.partition)}, {"peer", index.name(wait.peer)}}};
-  Message clause = facts.analyzer.clause_of(wait);
+    return {StepKind::state,
+            {"wait.removed-follower", {{"partition", index.name(wait.partition)}, {"peer", index.name(wait.peer)}}},
+            {},
+            {wait.peer}};
+  FindingStep step = facts.analyzer.step_of(wait);
   const std::string_view condition = condition_at(index, wait.peer, facts.at);
   if (condition.empty() && is_link_cut(index, wait.host, wait.peer, facts.at))
-    return clause.set({"cut", Message{"observed.leader"}});
-  return clause.set({"condition", condition});
+    step.clause.set({"cut", Message{"observed.leader"}});
+  step.clause.set({"condition", condition});
+  return step;
 }
 
 bool is_rebalancing_at(const GroupFacts& group, Instant at) {
@@ -84,39 +94,46 @@ bool ends_with_transaction_timeout(const ChainFacts& facts, HostIndex producer) 
 }
 
 // Some states have other words in some chains.
-Message state_clause(const ChainFacts& facts, Wait wait) {
+FindingStep state_clause(const ChainFacts& facts, Wait wait) {
   const FactIndex& index = facts.analyzer.index;
   const auto has = [&](WaitKind kind) { return facts.find(kind) != nullptr; };
   if (wait.kind == WaitKind::failover && has_unreported_disk_fault(facts))
-    return {"reason.offline-not-reported",
-            {{"partition", index.name(wait.partition)}, {"broker", index.name(wait.host)}}};
+    return {
+        StepKind::state,
+        {"reason.offline-not-reported", {{"partition", index.name(wait.partition)}, {"broker", index.name(wait.host)}}},
+        {},
+        {wait.host}};
   if (wait.kind == WaitKind::failover) return failed_leader(facts.analyzer, wait, facts.at);
-  if (wait.kind == WaitKind::controller && has(WaitKind::failover)) return {"reason.controller-unavailable"};
+  if (wait.kind == WaitKind::controller && has(WaitKind::failover))
+    return {StepKind::state, {"reason.controller-unavailable"}};
   if (wait.kind == WaitKind::follower && has(WaitKind::min_isr))
-    return {"reason.not-rejoined", {{"broker", index.name(wait.peer)}}};
-  if (wait.kind == WaitKind::follower && !facts.throttle.reasons.empty())
-    return {"reason.recently-caught-up",
-            {{"partition", index.name(wait.partition)}, {"broker", index.name(wait.peer)}}};
+    return {StepKind::minor_state, {"reason.not-rejoined", {{"broker", index.name(wait.peer)}}}, {}, {wait.peer}};
+  if (wait.kind == WaitKind::follower && !facts.throttle.steps.empty())
+    return {
+        StepKind::state,
+        {"reason.recently-caught-up", {{"partition", index.name(wait.partition)}, {"broker", index.name(wait.peer)}}},
+        {},
+        {wait.peer}};
   if (wait.kind == WaitKind::follower && wait.observed == 0) return awaited_follower(facts, wait);
   // Without a rebalance, the coordinator does not wait for the member.
   if (wait.kind == WaitKind::revocation &&
       !is_rebalancing_at(index.facts.groups[static_cast<std::size_t>(wait.group)], facts.at))
-    return {"wait.own-revocation", {{"host", index.name(wait.host)}}};
+    return {StepKind::state, {"wait.own-revocation", {{"host", index.name(wait.host)}}}, {}, {wait.host}};
   if (wait.kind == WaitKind::rejoin && !wait.consumer_protocol && !has(WaitKind::rebalance))
-    return {"reason.not-joined", {{"host", index.name(wait.host)}}};
+    return {StepKind::state, {"reason.not-joined", {{"host", index.name(wait.host)}}}, {}, {wait.host}};
   // The coordinator ends a transaction without its producer.
   if (wait.kind == WaitKind::coordinator && has(WaitKind::transaction) && !has(WaitKind::call))
-    return {"reason.transaction-not-ended", {{"partition", index.name(wait.partition)}}};
+    return {StepKind::state, {"reason.transaction-not-ended", {{"partition", index.name(wait.partition)}}}};
   if (wait.kind == WaitKind::transaction && facts.fault == nullptr && !facts.abandoned &&
       !ends_with_transaction_timeout(facts, wait.host))
     wait.limit = 0;  // its producer ends it, not the timeout
-  return facts.analyzer.clause_of(wait);
+  return facts.analyzer.step_of(wait);
 }
 
 bool is_worth_citing(const ChainFacts& facts, const Wait& wait) {
   constexpr Duration kLocal = 2ms;
   const auto has = [&](WaitKind kind) { return facts.find(kind) != nullptr; };
-  if (is_fetcher_pause(wait)) return facts.throttle.reasons.empty();
+  if (is_fetcher_pause(wait)) return facts.throttle.steps.empty();
   if (wait.kind == WaitKind::controller) return facts.lacks_controller() && facts.control_state() == nullptr;
   if (wait.kind == WaitKind::processing) return !has(WaitKind::call);  // it is blocked in a call of its producer
   if (wait.kind == WaitKind::metadata) return !has(WaitKind::no_leader) && !has(WaitKind::failover);
@@ -124,23 +141,32 @@ bool is_worth_citing(const ChainFacts& facts, const Wait& wait) {
 }
 
 // The state that stands for the fault at the end of the chain. `is_alone` says that the chain has no other clause.
-Message state_of_fault(const ChainFacts& facts, bool is_alone) {
+FindingStep state_of_fault(const ChainFacts& facts, bool is_alone) {
   const FactIndex& index = facts.analyzer.index;
   const Wait& last = facts.analyzer.wait(facts.chain[facts.chain.size() - 2]);
   const bool is_cut = facts.fault->kind == ImpairmentKind::partitioned;
   if (last.kind == WaitKind::request && is_cut && !index.host_fact(last.host).is_server() &&
       !facts.is_state(WaitKind::stale_leader))
-    return {"wait.unreachable", {{"cut", index.name(last.host)}, {"peer", index.name(last.peer)}}};
+    return {StepKind::recorded_state,
+            {"wait.unreachable", {{"cut", index.name(last.host)}, {"peer", index.name(last.peer)}}},
+            {},
+            {last.host, last.peer}};
   if (!is_alone) return {};
   const std::string host = index.name(facts.fault->host);
   if (facts.has_client_fault() && facts.fault->kind == ImpairmentKind::frozen)
-    return {"wait.stopped-client", {{"host", host}, {"condition", condition_of(facts.fault->kind)}}};
+    return {StepKind::state,
+            {"wait.stopped-client", {{"host", host}, {"condition", condition_of(facts.fault->kind)}}},
+            {},
+            {facts.fault->host}};
   if (facts.has_client_fault() && facts.fault->kind == ImpairmentKind::shut_down)
-    return {"wait.closing-client", {{"host", host}}};
+    return {StepKind::state, {"wait.closing-client", {{"host", host}}}, {}, {facts.fault->host}};
   if (const Wait* request = facts.find(WaitKind::request); request != nullptr && blocks_messages(facts.fault_kind()))
-    return {"reason.request", {{"host", index.name(request->host)}, {"peer", index.name(request->peer)}}};
+    return {StepKind::state,
+            {"reason.request", {{"host", index.name(request->host)}, {"peer", index.name(request->peer)}}},
+            {},
+            {request->host, request->peer}};
   if (!is_cut || !last.partition.topic.known()) return {};
-  return {"wait.unreachable-leader", {{"partition", index.name(last.partition)}}};
+  return {StepKind::state, {"wait.unreachable-leader", {{"partition", index.name(last.partition)}}}};
 }
 
 // The host and the partition of the state, and its clause as the lead.
@@ -151,22 +177,25 @@ void locate(const ChainFacts& facts, Explanation& explanation) {
   if (&state == facts.control_state())
     for (const WaitId id : facts.chain)
       if (const TopicPartition tp = facts.analyzer.wait(id).partition; tp.topic.known()) explanation.partition = tp;
-  explanation.lead = state_clause(facts, state).id();
+  const Message own = state_clause(facts, state).clause;
+  explanation.emphasize(own);
   // The group waits for a busy member.
   if (!facts.is_busy() || (!facts.reconciles() && facts.find(WaitKind::rebalance) == nullptr)) return;
   const Wait* rejoin = facts.find(WaitKind::rejoin);
-  if (const Wait* member = rejoin != nullptr ? rejoin : facts.find(WaitKind::revocation))
-    explanation.detail = std::exchange(explanation.lead, state_clause(facts, *member).id());
+  if (const Wait* member = rejoin != nullptr ? rejoin : facts.find(WaitKind::revocation)) {
+    explanation.emphasize(own, FindingStep::Emphasis::detail);
+    explanation.emphasize(state_clause(facts, *member).clause);
+  }
 }
 
 }  // namespace
 
-std::optional<Span> recorded_span(const Analyzer& analyzer, const WaitChain& chain, const Message& clause, Instant at) {
-  if (clause.id() == "wait.min_isr" && alters_settings(analyzer.index)) return std::nullopt;  // it names the minimum
-  const Wait* wait = clause.id() == "wait.unreachable" ? &analyzer.wait(chain[chain.size() - 2]) : nullptr;
+std::optional<Span> recorded_span(const Analyzer& analyzer, const WaitChain& chain, const FindingStep& step,
+                                  Instant at) {
+  if (step.state == WaitKind::min_isr && alters_settings(analyzer.index)) return std::nullopt;  // it names the minimum
+  const Wait* wait = step.state ? nullptr : &analyzer.wait(chain[chain.size() - 2]);  // a request over a cut link
   for (const WaitId id : chain)
-    if (analyzer.facts.partitions.contains(analyzer.wait(id).partition) &&
-        analyzer.clause_of(analyzer.wait(id)).id() == clause.id())
+    if (analyzer.facts.partitions.contains(analyzer.wait(id).partition) && analyzer.wait(id).kind == step.state)
       wait = &analyzer.wait(id);
   if (wait == nullptr) return std::nullopt;
   const auto holds = [&](Instant time) {
@@ -176,7 +205,7 @@ std::optional<Span> recorded_span(const Analyzer& analyzer, const WaitChain& cha
     if (!state->leader.known()) return wait->kind == WaitKind::no_leader;
     if (wait->kind == WaitKind::min_isr) return std::ssize(state->isr) == wait->observed;
     return wait->kind == WaitKind::failover && analyzer.index.host_of(state->leader) == wait->host &&
-           failed_leader(analyzer, *wait, time) == clause;
+           failed_leader(analyzer, *wait, time).clause == step.clause;
   };
   if (!holds(at)) return std::nullopt;
   std::vector<Instant> changes{kStart, kNever};
@@ -198,8 +227,7 @@ Explanation clauses_of(const ChainFacts& facts) {
   Explanation explanation;
   for (const WaitId id : facts.chain) {
     const Wait& wait = analyzer.wait(id);
-    if (wait.kind == WaitKind::impaired)
-      Analyzer::cite(explanation, state_of_fault(facts, explanation.reasons.empty()));
+    if (wait.kind == WaitKind::impaired) Analyzer::cite(explanation, state_of_fault(facts, explanation.steps.empty()));
     if (wait.kind == WaitKind::impaired)
       analyzer.cite(explanation, static_cast<std::size_t>(wait.impairment));
     else if (const SlowWork slow = facts.slow_record_of(wait); slow.attempts > 0)
@@ -216,7 +244,7 @@ Explanation clauses_of(const ChainFacts& facts) {
     explanation.append(*more);
   if (const Impairment* fault = facts.fault;
       fault != nullptr && facts.find(WaitKind::retransmission) != nullptr && fault->end.at <= facts.at)
-    Analyzer::cite(explanation, {"reason.healed", {{"at", fault->end.at}}}, fault->end);
+    Analyzer::cite(explanation, {StepKind::fault_end, {"reason.healed", {{"at", fault->end.at}}}}, fault->end);
   explanation.cause = Cause::unknown;
   return explanation;
 }

@@ -54,28 +54,29 @@ class WaitDescription {
   }
 
   Explanation describe(ListedFaults faults) {
-    std::vector<const Step*> shown = shown_steps();
+    std::vector<const Phase*> shown = shown_steps();
     if (shown.empty()) return {};
-    const Step* main = shown.front();
+    const Phase* main = shown.front();
     if (one_wait_)
-      stable_order(shown, [](const Step* a, const Step* b) {
+      stable_order(shown, [](const Phase* a, const Phase* b) {
         return a->slices[a->slices.size() / 2] < b->slices[b->slices.size() / 2];
       });
     const Explanation& deciding = chains_[main->chain].explanation;
     Explanation explanation{.cause = decides(*main) ? deciding.cause : Cause::unknown,
                             .host = deciding.host,
-                            .partition = deciding.partition,
-                            .lead = deciding.lead,
-                            .detail = deciding.detail};
-    for (const Step* step : shown) {
+                            .partition = deciding.partition};
+    for (const Phase* step : shown) {
       add_step(*step, step == main || faults == ListedFaults::all, explanation);
       if (cause_of_step(*step) != deciding.cause) explanation.lesser_causes.push_back(cause_of_step(*step));
     }
     // A recorded state can be spread over several steps that are too short to be shown.
     for (std::size_t id = 0; faults == ListedFaults::all && id < clauses_.size(); ++id)
-      if (!clauses_[id].described && is_recorded_state(clauses_[id].message) &&
+      if (!clauses_[id].described && clauses_[id].step.is(StepKind::recorded_state) &&
           reaches(time_in(clauses_[id].slices), kShownPercent, total_))
         add_state(id, {}, explanation);
+    for (FindingStep& step : explanation.steps) step.emphasis = FindingStep::Emphasis::none;
+    for (const FindingStep& step : deciding.steps)
+      if (step.emphasis != FindingStep::Emphasis::none) explanation.emphasize(step.clause, step.emphasis);
     return explanation;
   }
 
@@ -102,21 +103,21 @@ class WaitDescription {
   };
   // A distinct clause, and the slices in which some chain has it.
   struct Clause {
-    Message message;
+    FindingStep step;
     std::vector<std::size_t> slices{};
     bool described = false;
     const WaitChain* chain = nullptr;  // in known_: one that has the clause
   };
   // The slices whose deciding chains have the same origin and cause.
-  struct Step {
+  struct Phase {
     std::size_t chain = 0;  // the one that decided for the longest time
     Duration time{};
     std::vector<std::size_t> slices{};
   };
 
   Instant time_of(std::size_t slice) const { return analyzer_.facts.waits.samples[slices_[slice].sample].at; }
-  Cause cause_of_step(const Step& step) const { return chains_[step.chain].explanation.cause; }
-  bool has_clauses(const Step& step) const { return !chains_[step.chain].clauses.empty(); }
+  Cause cause_of_step(const Phase& step) const { return chains_[step.chain].explanation.cause; }
+  bool has_clauses(const Phase& step) const { return !chains_[step.chain].clauses.empty(); }
 
   template <class Indices>
   Duration time_in(const Indices& slices) const {
@@ -141,23 +142,23 @@ class WaitDescription {
     }
   }
 
-  std::size_t add_clause(const Message& message) {
+  std::size_t add_clause(const FindingStep& step) {
     std::uint32_t hash = 0;
-    for (const MessageArgument& argument : message.arguments())
+    for (const MessageArgument& argument : step.clause.arguments())
       for (const std::string& name : argument.names)
         for (const char c : name) hash = 31 * hash + static_cast<unsigned char>(c);
     std::vector<std::size_t>& candidates = clauses_by_hash_[hash];
     for (const std::size_t i : candidates)
-      if (clauses_[i].message == message) return i;
-    clauses_.push_back({message});
+      if (clauses_[i].step.clause == step.clause) return i;
+    clauses_.push_back({step});
     return candidates.emplace_back(clauses_.size() - 1);
   }
 
   std::size_t add_chain(Explanation explanation) {
     std::vector<std::size_t> indices;
     std::uint32_t hash = 0;
-    for (const Message& message : explanation.reasons)
-      hash = 8191 * hash + static_cast<std::uint32_t>(indices.emplace_back(add_clause(message)));
+    for (const FindingStep& step : explanation.steps)
+      hash = 8191 * hash + static_cast<std::uint32_t>(indices.emplace_back(add_clause(step)));
     std::vector<std::size_t>& candidates = chains_by_hash_[hash];
     for (const std::size_t i : candidates)
       if (chains_[i].explanation.cause == explanation.cause && chains_[i].clauses == indices) return i;
@@ -198,42 +199,42 @@ class WaitDescription {
 
   void form_steps() {
     std::vector<Duration> decided(chains_.size());
-    std::map<std::tuple<std::size_t, Cause, bool>, Step> steps;
+    std::map<std::tuple<std::size_t, Cause, bool>, Phase> steps;
     for (std::size_t i = 0; i < slices_.size(); ++i) {
       const std::size_t id = slices_[i].chains.front();
       const Chain& chain = chains_[id];
-      Step& step =
-          steps.try_emplace({chain.origin, chain.explanation.cause, chain.clauses.empty()}, Step{id}).first->second;
+      Phase& step =
+          steps.try_emplace({chain.origin, chain.explanation.cause, chain.clauses.empty()}, Phase{id}).first->second;
       step.time += slices_[i].time;
       step.slices.push_back(i);
       decided[id] += slices_[i].time;
       if (decided[id] > decided[step.chain]) step.chain = id;
     }
     for (auto& [key, step] : steps) steps_.push_back(std::move(step));
-    stable_order(steps_, [](const Step& a, const Step& b) { return a.time > b.time; });
+    stable_order(steps_, [](const Phase& a, const Phase& b) { return a.time > b.time; });
   }
 
   Duration time_of_cause(Cause cause) const {
     Duration time{};
-    for (const Step& step : steps_)
+    for (const Phase& step : steps_)
       if (has_clauses(step) && cause_of_step(step) == cause) time += step.time;
     return time;
   }
 
   // Whether the step's cause has a notable part of the wait, also beside the time that has no clauses.
-  bool decides(const Step& main) const {
+  bool decides(const Phase& main) const {
     Duration undescribed{};
-    for (const Step& step : steps_)
+    for (const Phase& step : steps_)
       if (!has_clauses(step)) undescribed += step.time;
     const Duration time = time_of_cause(cause_of_step(main));
     return reaches(time, kCausePercent, total_) && 2 * time >= undescribed;
   }
 
   // The longest step of the cause that took the most time, and then the other notable steps.
-  std::vector<const Step*> shown_steps() const {
-    const Step* main = nullptr;
+  std::vector<const Phase*> shown_steps() const {
+    const Phase* main = nullptr;
     std::pair<bool, Duration> best{};
-    for (const Step& step : steps_) {
+    for (const Phase& step : steps_) {
       const Duration time = time_of_cause(cause_of_step(step));
       const std::pair rank{cause_of_step(step) != Cause::unknown && reaches(time, kCausePercent, total_), time};
       if (!has_clauses(step) || rank <= best || !reaches(time, kShownPercent, total_)) continue;
@@ -241,8 +242,8 @@ class WaitDescription {
       best = rank;
     }
     if (main == nullptr) return {};
-    std::vector<const Step*> shown{main};
-    for (const Step& step : steps_)
+    std::vector<const Phase*> shown{main};
+    for (const Phase& step : steps_)
       if (&step != main && shown.size() < (one_wait_ ? 4U : 2U) && has_clauses(step) &&
           reaches(step.time, one_wait_ ? kShownPercent : kCausePercent, total_))
         shown.push_back(&step);
@@ -250,7 +251,7 @@ class WaitDescription {
   }
 
   // Adds the notable clauses of a step. Those of its longest chain come first.
-  void add_step(const Step& step, bool with_faults, Explanation& explanation) {
+  void add_step(const Phase& step, bool with_faults, Explanation& explanation) {
     struct Presence {
       std::size_t chain = 0;  // the first one that has the clause
       std::set<std::size_t> slices{};
@@ -266,24 +267,26 @@ class WaitDescription {
           if (added) order.push_back(clause);
         }
     for (const std::size_t id : order) {
-      const Message& clause = clauses_[id].message;
-      if (clauses_[id].described || (!with_faults && (names_fault(clause) || clause.id() == "reason.healed"))) continue;
+      const FindingStep& own = clauses_[id].step;
+      if (clauses_[id].described || (!with_faults && (own.is_fault() || own.is(StepKind::fault_end)))) continue;
       // Healthy hosts or partitions that take turns count together.
       std::vector<std::size_t> similar;
       std::set<std::size_t> slices;
       for (const auto& [other, presence] : presences) {
-        if (clauses_[other].described || !Message{clause}.absorb(clauses_[other].message)) continue;
+        if (clauses_[other].described || !Message{own.clause}.absorb(clauses_[other].step.clause)) continue;
         slices.insert(presence.slices.begin(), presence.slices.end());
         if (other != id && reaches(time_in(presence.slices), kNamedPercent, step.time)) similar.push_back(other);
       }
       const Explanation& source = chains_[presences.at(id).chain].explanation;
-      const bool leads = presences.at(id).chain == step.chain && clause.id() == source.lead;
-      const Duration time = time_in(is_state(clause) ? slices : presences.at(id).slices);
+      const FindingStep* lead = source.find(FindingStep::Emphasis::lead);
+      const bool leads =
+          presences.at(id).chain == step.chain && lead != nullptr && own.clause.has_template_of(lead->clause);
+      const Duration time = time_in(own.is_state() ? slices : presences.at(id).slices);
       if (!leads && !reaches(time, one_wait_ ? kShownPercent : kCausePercent, total_) &&
           !reaches(time, kParallelPercent, step.time))
         continue;
       // Each batch has its own retries. The times that matter are those of the ISR.
-      if (is_state(clause) && (clause.id() != "wait.rejected" || source.lead != "wait.min_isr"))
+      if (own.is_state() && (own.state != WaitKind::rejected || lead == nullptr || lead->state != WaitKind::min_isr))
         add_state(id, similar, explanation);
       else
         add_fact(id, source, explanation);
@@ -293,44 +296,36 @@ class WaitDescription {
   }
 
   void add_fact(std::size_t id, const Explanation& source, Explanation& explanation) {
-    const Message& clause = clauses_[id].message;
+    const FindingStep& fact = clauses_[id].step;
     clauses_[id].described = true;
     explanation.evidence.insert(source.evidence.begin(), source.evidence.end());
-    if (names_fault(clause)) explanation.impairments.insert(source.impairments.begin(), source.impairments.end());
-    const auto takes_it = [&](Message& earlier) {
-      return explanation.observation_of(earlier) == nullptr && earlier.absorb(clause);
-    };
-    if (std::none_of(explanation.reasons.begin(), explanation.reasons.end(), takes_it))
-      explanation.reasons.push_back(clause);
+    if (fact.is_fault()) explanation.impairments.insert(source.impairments.begin(), source.impairments.end());
+    const auto takes_it = [&](FindingStep& earlier) { return !earlier.is_observed() && earlier.absorb(fact); };
+    if (std::none_of(explanation.steps.begin(), explanation.steps.end(), takes_it)) explanation.steps.push_back(fact);
   }
 
   // A clause names several hosts or partitions if their states have the same intervals, or if none has an interval.
   void add_state(std::size_t id, const std::vector<std::size_t>& similar, Explanation& explanation) {
-    Observation state = observe(id);
+    FindingStep state = observe(id);
     for (const std::size_t other_id : similar) {
-      const Observation other = observe(other_id);
+      const FindingStep other = observe(other_id);
       const std::optional<std::vector<Span>> common = common_times(state.times, other.times);
-      if (state.continuous != other.continuous || (state.continuous && !common) || !state.clause.absorb(other.clause))
-        continue;
+      if (state.continuous != other.continuous || (state.continuous && !common) || !state.absorb(other)) continue;
       clauses_[other_id].described = true;
-      state.times =
-          state.continuous ? *common : std::vector{envelope(std::vector{state.times.front(), other.times.front()})};
+      state.observe(state.continuous ? *common : std::vector{envelope({state.times.front(), other.times.front()})},
+                    state.continuous);
     }
     for (Clause& other : clauses_)
       if (&other == &clauses_[id] || (!reaches(time_in(other.slices), kShownPercent, total_) &&
-                                      Message{clauses_[id].message}.absorb(other.message)))
+                                      Message{clauses_[id].step.clause}.absorb(other.step.clause)))
         other.described = true;
-    for (Observation& earlier : explanation.observations) {  // of another step
+    for (FindingStep& earlier : explanation.steps) {  // of another phase
       const std::optional<std::vector<Span>> common = common_times(earlier.times, state.times);
-      const auto reason = std::find(explanation.reasons.begin(), explanation.reasons.end(), earlier.clause);
-      if (!earlier.continuous || !state.continuous || !common || !is_recorded_state(state.clause) ||
-          !reason->absorb(state.clause))
-        continue;
-      earlier = {*reason, *common};
-      return;
+      if (earlier.continuous && state.continuous && common && state.is(StepKind::recorded_state) &&
+          earlier.absorb(state))
+        return void(earlier.observe(*common));
     }
-    explanation.reasons.push_back(state.clause);
-    explanation.observations.push_back(std::move(state));
+    explanation.steps.push_back(std::move(state));
   }
 
   // The intervals of a state according to the recorded events. There are none if the samples disagree with these
@@ -341,7 +336,7 @@ class WaitDescription {
     const Duration whole = time_in(clause.slices);
     for (const std::size_t slice : clause.slices) {
       if (!times.empty() && time_of(slice) <= times.back().end) continue;
-      if (const auto span = recorded_span(analyzer_, *clause.chain, clause.message, time_of(slice) - 1ns))
+      if (const auto span = recorded_span(analyzer_, *clause.chain, clause.step, time_of(slice) - 1ns))
         times.push_back(*span);
       else if (reaches(disputed += slices_[slice].time, kNamedPercent, whole))
         return {};
@@ -355,7 +350,7 @@ class WaitDescription {
     const Instant begin = slices_[slice].held.begin;
     for (const WaitId id : *clause.chain) {
       const Wait& wait = analyzer_.wait(id);
-      if (wait.kind != WaitKind::stale_leader || analyzer_.clause_of(wait) != clause.message) continue;
+      if (wait.kind != WaitKind::stale_leader || analyzer_.step_of(wait).clause != clause.step.clause) continue;
       const BrokerId former = analyzer_.index.host_fact(wait.peer).broker;
       for (const PartitionFact& fact : analyzer_.index.partition_facts(wait.partition).changes)
         if (fact.change.before.leader == former && fact.change.after.leader != former && fact.stamp.at < begin &&
@@ -366,14 +361,15 @@ class WaitDescription {
   }
 
   // The two longest intervals of a state, or else the time from its first sample to its last one.
-  Observation observe(std::size_t id) const {
+  FindingStep observe(std::size_t id) const {
     // A steady state stays one interval across a short step, such as a poll() or a reconnect. That step is one sample,
     // or lasts for at most kShortStep.
     constexpr Duration kShortStep = 250ms;
     constexpr std::size_t kSteadySamples = 10, kMostIntervals = 2;
-    if (one_wait_ && is_recorded_state(clauses_[id].message))
+    FindingStep state = clauses_[id].step;
+    if (one_wait_ && clauses_[id].step.is(StepKind::recorded_state))
       if (std::vector<Span> times = recorded_times(clauses_[id]); !times.empty() && times.size() <= kMostIntervals)
-        return {clauses_[id].message, std::move(times)};
+        return state.observe(std::move(times));
     const std::vector<std::size_t>& slices = clauses_[id].slices;
     std::vector<std::vector<std::size_t>> runs;
     for (const std::size_t slice : slices) {
@@ -391,15 +387,15 @@ class WaitDescription {
     runs.resize(std::min(runs.size(), kMostIntervals));
     Duration covered{};
     for (const std::vector<std::size_t>& run : runs) covered += time_in(run);
-    Observation state{clauses_[id].message, {}, one_wait_ && reaches(covered, kParallelPercent, time_in(slices))};
-    if (state.continuous && !runs.empty()) {
+    std::vector<Span> times;
+    if (one_wait_ && reaches(covered, kParallelPercent, time_in(slices)) && !runs.empty()) {
       std::sort(runs.begin(), runs.end());
       for (const std::vector<std::size_t>& run : runs)
-        state.times.push_back({begin_of(clauses_[id], run.front()), slices_[run.back()].held.end});
-      return state;
+        times.push_back({begin_of(clauses_[id], run.front()), slices_[run.back()].held.end});
+      return state.observe(std::move(times));
     }
-    for (const std::size_t slice : slices) state.times.push_back({time_of(slice), time_of(slice)});
-    return {state.clause, {envelope(state.times)}, false};
+    for (const std::size_t slice : slices) times.push_back({time_of(slice), time_of(slice)});
+    return state.observe({envelope(times)}, false);
   }
 
   const Analyzer& analyzer_;
@@ -410,7 +406,7 @@ class WaitDescription {
   IdMap<std::uint32_t, std::vector<std::size_t>> chains_by_hash_, clauses_by_hash_;
   std::vector<Origin> origins_;
   std::vector<Slice> slices_;
-  std::vector<Step> steps_;  // the longest one first
+  std::vector<Phase> steps_;  // the longest one first
   Duration total_{};
   Instant end_ = kStart;  // of the last sample
 };

@@ -112,13 +112,12 @@ class FrameText {
 
   // Keeps the main states of a wait that hold at the time of the frame.
   void add_states(const Finding& finding) {
-    for (const Observation& state : finding.explanation.observations) {
-      if (state.clause.id() != finding.explanation.lead && !is_recorded_state(state.clause)) continue;
+    for (const FindingStep& state : finding.explanation.steps) {
+      if (!state.leads() && !state.is(StepKind::recorded_state)) continue;
       for (const Span& span : state.times) {
         if (frame_.at < span.begin || frame_.at >= span.end) continue;
         waiting_clients_.push_back(finding.client);
-        states_.push_back(
-            timed_reasons({.reasons = {state.clause}, .observations = {{state.clause, {span}, state.continuous}}})[0]);
+        states_.push_back(timed_reasons({FindingStep{state}.observe({span}, state.continuous)})[0]);
       }
     }
   }

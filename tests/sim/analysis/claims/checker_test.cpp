@@ -75,13 +75,12 @@ TEST_CASE("the checker removes a false clause and keeps the true ones", "[analys
   for (const Row& row : rows) {
     INFO(row.kind);
     Result result = run_with([&](Finding& finding) {
-      finding.explanation.reasons.push_back(row.clause);
-      if (!row.times.empty()) finding.explanation.observations.push_back({row.clause, row.times});
+      FindingStep step{row.times.empty() ? StepKind::fault : StepKind::state, row.clause};
+      finding.explanation.steps.push_back(row.times.empty() ? step : step.observe(row.times));
     });
     CHECK(result.failed_claims.size() == (row.holds ? 0 : 1));
-    std::vector<Message> expected = failover_outage(plain).explanation.reasons;
-    if (row.holds) expected.push_back(row.clause);
-    CHECK(failover_outage(result).explanation.reasons == expected);
+    const Message expected = clauses({failover_outage(plain).explanation.reason(), row.holds ? row.clause : Message{}});
+    CHECK(failover_outage(result).explanation.reason() == expected);
   }
 }
 
@@ -90,11 +89,11 @@ TEST_CASE("the checker removes a name that does not belong", "[analysis]") {
   Result result = run_with([&](Finding& finding) {
     Message both = in_isr("broker 3");
     REQUIRE(both.absorb(in_isr("broker 4")));
-    finding.explanation.reasons.push_back(both);
-    finding.explanation.observations.push_back({both, times});
+    finding.explanation.steps.push_back(FindingStep{StepKind::state, both}.observe(times));
   });
   CHECK(result.failed_claims.size() == 1);
-  CHECK(failover_outage(result).explanation.reasons.back().find("peer")->names == std::vector<std::string>{"broker 3"});
+  CHECK(failover_outage(result).explanation.steps.back().clause.find("peer")->names ==
+        std::vector<std::string>{"broker 3"});
 }
 
 TEST_CASE("a cause that no clause states becomes unknown", "[analysis]") {

@@ -153,8 +153,8 @@ TEST_CASE("the longest part of a real producer's latency is named with its fault
     const auto slowest = std::find_if(result.findings.begin(), result.findings.end(),
                                       [](const Finding& finding) { return finding.scope == Finding::Scope::maximum; });
     REQUIRE(slowest != result.findings.end());
-    CHECK(slowest->explanation.reasons.front().id() == row.part);
-    CHECK(slowest->explanation.reasons.back().id() == row.impairment);
+    CHECK(slowest->explanation.find(FindingStep::Emphasis::lead)->clause.id() == row.part);
+    CHECK(slowest->explanation.find(StepKind::fault)->clause.id() == row.impairment);
     CHECK(result.failed_claims.empty());
   }
 }
@@ -290,7 +290,7 @@ TEST_CASE("a duplicate is explained by the attempt that was appended", "[serve]"
     script.produce(batch_of({"a", "b"}));
     std::set<std::string_view> reasons;
     for (const Finding& finding : script.verdict().findings)
-      for (const Message& reason : finding.explanation.reasons) reasons.insert(reason.id());
+      for (const FindingStep& step : finding.explanation.steps) reasons.insert(step.clause.id());
     CHECK(reasons.contains("copy.real.unanswered"));
     CHECK(!reasons.contains("copy.real.rejected"));
   }

@@ -1,0 +1,76 @@
+// Adds the sentences on records that only a whole problem can have.
+#include <utility>
+
+#include "sim/analysis/problems/problems.hpp"
+#include "sim/record/result/result.hpp"
+
+namespace kafkasim::sim {
+namespace {
+
+// Some figures count records that are no symptom of their own. The definition of the figure explains them.
+std::string_view history_of_remainder(const Result& result, const Problem& problem) {
+  std::int64_t resent = 0, in_flight = 0;
+  for (const auto& [name, figures] : result.records) {
+    if (!matches_client(name, problem.client) || figures.outside) continue;
+    resent += figures["failed_in_log"] - figures.uncertain;
+    in_flight += problem.parts.empty() ? figures["indeterminate"] : figures.under_way;
+  }
+  if (problem.metric == "failed_in_log" && resent == problem.unexplained) return "history.stored-by-resend";
+  if (problem.metric == "indeterminate" && in_flight > 0) return "history.in-flight";
+  const DeliveryFigures* group = find_figures(result.delivery, problem.client);
+  if (group == nullptr) return "";
+  if (problem.metric == "given_up" && problem.total - group->abandoned == problem.unexplained)
+    return "history.skipped-and-processed";
+  return problem.metric == "processed_again" && (*group)["redelivered"] == 0 ? "history.several-offsets" : "";
+}
+
+// How many indeterminate records are in the log. Empty if the figures do not determine that.
+Message indeterminate_in_log(const Result& result, const Problem& problem) {
+  std::int64_t count = 0, total = 0;
+  for (const auto& [name, figures] : result.records) {
+    if (!matches_client(name, problem.client)) continue;
+    if (figures.outside || figures["removed"] > 0) return {};
+    count += figures["sent"] - figures["acked"] - figures["lost_unacked"] - figures["failed_in_log"];
+    total += figures["indeterminate"];
+  }
+  if (total != problem.total || count < 0 || count > total) return {};
+  return {"history.indeterminate-in-log", {{"count", count}, {"total", total}}};
+}
+
+}  // namespace
+
+void complete_record_parts(const Result& result, Problem& problem) {
+  const bool has_remainder = problem.unexplained > 0;
+  if (has_remainder) {
+    if (const std::string_view id = history_of_remainder(result, problem); !id.empty())
+      problem.parts.push_back(
+          {std::exchange(problem.unexplained, 0), {}, {Message{id}}, {kStart, kStart + result.simulated}});
+  }
+  if (problem.metric == "indeterminate")
+    if (const Message stored = indeterminate_in_log(result, problem))
+      for (ProblemPart& part : problem.parts) part.reasons.push_back(stored);
+  if (has_remainder) return;
+  std::int64_t records = 0, count = 0;
+  for (const ProblemPart& part : problem.parts)
+    for (const std::size_t index : part.findings) {
+      const Finding& finding = result.findings[index];
+      if (finding.type() != FindingType::redelivered && finding.type() != FindingType::share_redelivered &&
+          finding.explanation.find(StepKind::deleted) == nullptr)
+        return;
+      records += finding.amount;
+      count += finding.part;
+    }
+  if (count == 0 || records != problem.total) return;
+  // A removed member can finish records after their redelivery. Only the table's figure includes those.
+  if (const DeliveryFigures* group = find_figures(result.delivery, problem.client);
+      problem.kind == SymptomKind::duplicated && group != nullptr && count < records &&
+      (*group)["processed_again"] > count)
+    return;
+  const Message total{problem.kind != SymptomKind::duplicated ? "history.still-in-log"
+                      : count == records                      ? "history.all-processed"
+                                                              : "history.processed",
+                      {{"count", count}, {"total", records}}};
+  for (ProblemPart& part : problem.parts) part.reasons.push_back(total);
+}
+
+}  // namespace kafkasim::sim

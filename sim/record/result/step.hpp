@@ -1,0 +1,99 @@
+// A step of an explanation. Code reads its typed fields, and only prints its clause.
+#pragma once
+
+#include <cstdint>
+#include <initializer_list>
+#include <optional>
+#include <string>
+#include <string_view>
+#include <vector>
+
+#include "core/base/ids.hpp"
+#include "core/base/special_members.hpp"
+#include "core/protocol/decision.hpp"
+#include "sim/common/text/message.hpp"
+#include "sim/record/facts/impairment.hpp"
+#include "sim/record/facts/waits.hpp"
+
+namespace kafkasim::sim {
+
+struct Span {
+  Instant begin{};
+  Instant end{};
+};
+
+/// The time from the earliest begin to the latest end. `spans` is not empty.
+Span envelope(const std::vector<Span>& spans);
+
+/// What a step states. The names are part of the JSON output.
+enum class StepKind : std::uint8_t {
+#define KAFKASIM_STEP(name) name,
+#include "sim/record/result/step_kinds.inc"
+#undef KAFKASIM_STEP
+};
+
+std::string_view name(StepKind kind);
+
+/// What a fault did to the records of a finding. Another step proves it.
+enum class FaultEffect : std::uint8_t {
+  none,               // no step proves an effect
+  led_to_step,        // the other step says what followed
+  before_flush,       // the broker had the records only in its page cache
+  before_append,      // the broker never appended them
+  follower_stopped,   // the next leader did not run
+  fetches_blocked,    // the next leader could not reach the leader
+  fetches_delayed,    // its link to the leader was slow
+  before_fetch,       // the leader failed before the next one had fetched them
+  before_response,    // the broker failed between the append and its response
+  before_processing,  // the consumer failed between the commit and the processing
+  before_output,      // the pipeline failed between the commit and its output
+  before_commit,      // the consumer failed between the delivery and the commit
+  isolated,           // the producer could not reach the broker until the records expired
+};
+
+struct FindingStep {
+  /// A brief reason has the leading step and the detail.
+  enum class Emphasis : std::uint8_t { none, lead, detail };
+
+  FindingStep();
+  /// These two make a fact.
+  FindingStep(std::string_view id, std::initializer_list<MessageArgument> arguments = {});
+  FindingStep(Message fact);
+  FindingStep(StepKind step_kind, Message wording, Stamp time = {}, std::vector<HostIndex> machines = {});
+  SPECIAL_MEMBERS(FindingStep);
+
+  StepKind kind = StepKind::fact;
+  Message clause;
+  Stamp stamp;                          // of the event, or the begin of the state; unknown if the step has no own time
+  std::vector<HostIndex> hosts;         // the machines that it is about
+  std::vector<std::string> host_names;  // the same, for code that has only the result
+  Emphasis emphasis = Emphasis::none;
+
+  ImpairmentId fault;  // of a fault: itself; of another step: the fault that has led to it
+  FaultEffect effect = FaultEffect::none;
+  StepKind proof = StepKind::fault;  // the kind of the step that proves `effect`
+
+  Decision decision = Decision::none;
+
+  std::optional<WaitKind> state;  // empty if the clause describes a combination of waits
+  /// When the state held during a wait. That is no claim that the state caused the wait.
+  std::vector<Span> times;
+  bool continuous = true;  // it held throughout `times`; otherwise it held at some times in their one span
+
+  explicit operator bool() const { return static_cast<bool>(clause); }
+  bool is(StepKind other) const { return kind == other; }
+  bool is_fault() const { return kind == StepKind::fault; }
+  /// Whether it states something that lasts, and not an event or a constant fact.
+  bool is_state() const { return is(StepKind::state) || is(StepKind::minor_state) || is(StepKind::recorded_state); }
+  bool is_observed() const { return !times.empty(); }
+  bool leads() const { return emphasis == Emphasis::lead; }
+  bool is_about(HostIndex host) const;
+
+  /// Sets the times of a state, which must not be empty.
+  FindingStep& observe(std::vector<Span> spans, bool throughout = true);
+  /// Merges a step whose clause differs at most in the names of one argument. Returns false, and changes nothing,
+  /// otherwise. The times of a state stay.
+  bool absorb(const FindingStep& other);
+};
+
+}  // namespace kafkasim::sim
