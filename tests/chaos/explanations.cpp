@@ -17,6 +17,7 @@
 #include "sim/scenario/reader/reader.hpp"
 #include "tests/chaos/affected_records.hpp"
 #include "tests/chaos/corruptions.hpp"
+#include "tests/chaos/incident_property.hpp"
 #include "tests/chaos/printed_table.hpp"
 #include "tests/chaos/properties.hpp"
 #include "tests/chaos/timeline_property.hpp"
@@ -60,6 +61,7 @@ std::optional<Result> analyzed(const ScenarioPtr& scenario, sim::EventObserver* 
   constexpr std::uint64_t kLongestRun = 3'000'000;  // events
   sim::RunWatch watch;
   watch.observer = observer;
+  watch.charts = observer != nullptr;  // check_incidents() reads the flows
   if (corruption().findings != nullptr) watch.edit_findings = corruption().findings;
   watch.go_on = [](std::uint64_t events, Instant /*now*/) { return events < kLongestRun; };
   return sim::run_recorded(scenario, watch);
@@ -107,6 +109,7 @@ std::string metrics_of(Result result) {
   result.story.clear();
   result.findings.clear();
   result.problems.clear();
+  result.incidents.clear();
   return sim::result_document({result});
 }
 
@@ -254,6 +257,7 @@ ExplanationCheck check_explanations(const std::string& file, Reruns reruns) {
       Properties properties{check};
       properties.evidence_is_in_the_trace(*result, trace);
       check_printed_table(*result, check);
+      check_incidents(*result, check);
       properties.claims_hold(*result);
       properties.why_finds_story_problems(*result);
       properties.story_shows_why_problems(*result);

@@ -5,6 +5,7 @@
 
 #include "sim/common/text/number_format.hpp"
 #include "sim/present/terminal/summary_text.hpp"
+#include "sim/record/result/incident.hpp"
 #include "sim/record/result/measurements.hpp"
 #include "tests/chaos/properties.hpp"
 
@@ -200,9 +201,19 @@ class PrintedTableCheck {
     require(cell == total || is_shared, "the table has '" + cell + "': " + statement);
   }
 
+  // The property `incidents` checks that Result prints these figures, and that no longer wait is missing.
+  bool is_in_incident(const std::string& client, std::string_view metric, const std::string& cell) const {
+    for (const sim::Incident& incident : result_.incidents)
+      for (const sim::IncidentFigure& figure : incident.figures)
+        if (figure.client == client && metric_of(figure.measure) == metric && sim::short_duration(figure.time) == cell)
+          return true;
+    return metric == "outage" && result_.shortest_incident > 1s;
+  }
+
   // Result names only the worst clients of a problem, so the others must have their entry with --metrics all.
   bool has_entry(const PrintedSummary& summary, const std::string& client, std::string_view metric,
                  const std::string& cell) const {
+    if (is_in_incident(client, metric, cell)) return true;
     bool has_worse_client = false;
     for (const sim::Problem& problem : result_.problems) {
       if (problem.metric != metric) continue;

@@ -12,6 +12,7 @@
 #include "sim/analysis/causes/step_order.hpp"
 #include "sim/common/text/catalogue.hpp"
 #include "sim/record/result/alert_figures.hpp"
+#include "sim/record/result/incident.hpp"
 #include "sim/record/result/reasons.hpp"
 #include "sim/run/history/history.hpp"
 #include "sim/run/world/timeline.hpp"
@@ -99,6 +100,15 @@ void fill_in_names(const FactIndex& index, Finding& finding) {
   }
 }
 
+void complete_finding(const FactIndex& index, Finding& finding) {
+  finding.explanation.evidence.erase(0);
+  for (const std::size_t stop : repeated_stops(index, finding.explanation))
+    std::erase_if(finding.explanation.steps,
+                  [&](const FindingStep& step) { return step.clause == index.describe(stop); });
+  complete_steps(index.facts, finding);
+  fill_in_names(index, finding);
+}
+
 Duration overlap(const Finding& a, const Finding& b) { return std::min(a.to, b.to) - std::max(a.from, b.from); }
 
 // Whether two findings show one wait of a client: in several partitions, or measured in several ways.
@@ -135,14 +145,10 @@ std::vector<StoryLine> analyze(const FactIndex& index, Result& result) {
   find_pipeline_problems(analyzer, result);
   find_wrong_counts(analyzer);
   std::vector<StoryLine> delays = delays_after_faults(analyzer);
-  for (Finding& finding : analyzer.findings) {
-    finding.explanation.evidence.erase(0);
-    for (const std::size_t stop : repeated_stops(index, finding.explanation))
-      std::erase_if(finding.explanation.steps,
-                    [&](const FindingStep& step) { return step.clause == index.describe(stop); });
-    complete_steps(index.facts, finding);
-    fill_in_names(index, finding);
-  }
+  find_incidents(analyzer, result);
+  for (Finding& finding : analyzer.findings) complete_finding(index, finding);
+  for (Incident& incident : result.incidents)
+    for (ExplainedWait& wait : incident.waits) complete_finding(index, wait.finding);
   stable_order(analyzer.findings, [](const Finding& a, const Finding& b) { return a.stamp.at < b.stamp.at; });
   result.findings = std::move(analyzer.findings);
   add_alert_figures(index.view, result);  // again, because the findings have the delivery outages

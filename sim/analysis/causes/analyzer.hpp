@@ -104,6 +104,9 @@ std::vector<Instant> fault_times(const FactIndex& index);
 /// fault_delays.cpp: it uses the findings.
 std::vector<StoryLine> delays_after_faults(const Analyzer& analyzer);
 
+/// incidents.cpp: fills `result.incidents`. It copies the findings on their waits, and makes those that no rule has.
+void find_incidents(const Analyzer& analyzer, Result& result);
+
 /// control_plane.cpp: adds the changes of the active controller between two times to the evidence.
 void cite_control_changes(const Analyzer& analyzer, Explanation& explanation, Instant from, Instant to);
 /// One finding for each time without a working controller.

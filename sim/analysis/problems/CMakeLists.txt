@@ -1,4 +1,5 @@
 # Makes the ranked list of problems from the figures and the findings of a run.
 kafkasim_module(problems
   DEPENDS result
-  SOURCES problem_kinds.cpp problem_ranks.cpp problems.cpp record_parts.cpp wait_states.cpp)
+  SOURCES incident_sentences.cpp
+    problem_kinds.cpp problem_ranks.cpp problems.cpp record_parts.cpp wait_states.cpp)

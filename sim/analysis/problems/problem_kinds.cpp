@@ -8,52 +8,56 @@
 namespace kafkasim::sim {
 namespace {
 
-constexpr std::int64_t kRankSecond = ProblemRank::kSecond, kRankMissing = ProblemRank::kMissing;
-
 constexpr ProblemKind kProblemKinds[] = {
-    {"lost", SymptomKind::lost, {}, ProblemRank::kLost},
-    {"not_taken", SymptomKind::failed, {FindingType::not_sent}, kRankMissing},
-    {"indeterminate", SymptomKind::failed, {FindingType::never_sent, FindingType::real_unstored}, kRankMissing},
-    {"failed", SymptomKind::failed, {}, kRankMissing},
-    {"failed_in_log", SymptomKind::uncertain, {}, 5 * kRankSecond},
-    {"duplicated", SymptomKind::duplicated, {}, 35 * kRankSecond},
-    {"reordered", SymptomKind::reordered, {}, 34 * kRankSecond},
-    {"split_keys", SymptomKind::split, {}, 5 * kRankSecond},
-    {"outage", SymptomKind::outage, {FindingType::write_outage, FindingType::write_outage_to_end}, 1000},
-    {"blocked", SymptomKind::blocked, {FindingType::waits_for_queue}, 500},
-    {"max_latency", SymptomKind::outage, {FindingType::produce_max}, 700},
-    {"median_latency", SymptomKind::latency, {FindingType::produce_median}, 700},
+    {"lost", SymptomKind::lost, {}, ProblemClass::lost},
+    {"not_taken", SymptomKind::failed, {FindingType::not_sent}, ProblemClass::missing},
+    {"indeterminate",
+     SymptomKind::failed,
+     {FindingType::never_sent, FindingType::real_unstored},
+     ProblemClass::missing},
+    {"failed", SymptomKind::failed, {}, ProblemClass::missing},
+    {"failed_in_log", SymptomKind::uncertain, {}, ProblemClass::expected},
+    {"duplicated", SymptomKind::duplicated, {}, ProblemClass::wrong_data},
+    {"reordered", SymptomKind::reordered, {}, ProblemClass::wrong_data},
+    {"split_keys", SymptomKind::split, {}, ProblemClass::expected},
+    {"outage",
+     SymptomKind::outage,
+     {FindingType::write_outage, FindingType::write_outage_to_end},
+     ProblemClass::short_wait},
+    {"blocked", SymptomKind::blocked, {FindingType::waits_for_queue}, ProblemClass::short_wait},
+    {"max_latency", SymptomKind::outage, {FindingType::produce_max}, ProblemClass::short_wait},
+    {"median_latency", SymptomKind::latency, {FindingType::produce_median}, ProblemClass::short_wait},
     {"never_processed",
      SymptomKind::skipped,
      {FindingType::never_processed, FindingType::share_archived},
-     kRankMissing},
-    {"given_up", SymptomKind::skipped, {FindingType::given_up}, kRankMissing},
-    {"skipped", SymptomKind::skipped, {}, kRankMissing},
-    {"before_start", SymptomKind::passed, {FindingType::started_at_end}, 2 * kRankSecond},
-    {"deleted_before_start", SymptomKind::passed, {}, 2 * kRankSecond},
-    {"redelivered", SymptomKind::duplicated, {}, 5 * kRankSecond},
-    {"processed_again", SymptomKind::duplicated, {}, 5 * kRankSecond},
+     ProblemClass::missing},
+    {"given_up", SymptomKind::skipped, {FindingType::given_up}, ProblemClass::missing},
+    {"skipped", SymptomKind::skipped, {}, ProblemClass::missing},
+    {"before_start", SymptomKind::passed, {FindingType::started_at_end}, ProblemClass::expected},
+    {"deleted_before_start", SymptomKind::passed, {}, ProblemClass::expected},
+    {"redelivered", SymptomKind::duplicated, {}, ProblemClass::expected},
+    {"processed_again", SymptomKind::duplicated, {}, ProblemClass::expected},
     {"processed_out_of_order",
      SymptomKind::reordered,
      {FindingType::processed_out_of_order, FindingType::messages_out_of_order},
-     34 * kRankSecond},
-    {"out_of_key_order", SymptomKind::reordered, {FindingType::out_of_key_order}, 33 * kRankSecond},
-    {"aborted_reads", SymptomKind::aborted, {}, 30 * kRankSecond},
+     ProblemClass::wrong_data},
+    {"out_of_key_order", SymptomKind::reordered, {FindingType::out_of_key_order}, ProblemClass::wrong_data},
+    {"aborted_reads", SymptomKind::aborted, {}, ProblemClass::wrong_data},
     {"unread",
      SymptomKind::lag,
      {FindingType::unread, FindingType::lag, FindingType::share_lag, FindingType::messages_unread,
       FindingType::failover_lag},
-     20 * kRankSecond},
-    {"pause", SymptomKind::pause, {FindingType::pause}, 1000},
-    {"max_end_to_end", SymptomKind::outage, {FindingType::end_to_end_max}, 600},
-    {"median_end_to_end", SymptomKind::latency, {FindingType::end_to_end_median}, 600},
-    {"delivery_gap", SymptomKind::outage, {FindingType::consumer_stall}, 600},
-    {"max_time_to_processed", SymptomKind::latency, {FindingType::processed_late}, 100},
-    {"twice", SymptomKind::duplicated, {FindingType::output_twice}, 120 * kRankSecond},
-    {"unfounded", SymptomKind::duplicated, {FindingType::from_aborted}, 120 * kRankSecond},
-    {"missing", SymptomKind::skipped, {FindingType::output_missing}, kRankMissing},
-    {"overcounted", SymptomKind::duplicated, {FindingType::overcounted}, 110 * kRankSecond},
-    {"undercounted", SymptomKind::skipped, {FindingType::undercounted}, 110 * kRankSecond},
+     ProblemClass::unread},
+    {"pause", SymptomKind::pause, {FindingType::pause}, ProblemClass::short_wait},
+    {"max_end_to_end", SymptomKind::outage, {FindingType::end_to_end_max}, ProblemClass::short_wait},
+    {"median_end_to_end", SymptomKind::latency, {FindingType::end_to_end_median}, ProblemClass::short_wait},
+    {"delivery_gap", SymptomKind::outage, {FindingType::consumer_stall}, ProblemClass::short_wait},
+    {"max_time_to_processed", SymptomKind::latency, {FindingType::processed_late}, ProblemClass::short_wait},
+    {"twice", SymptomKind::duplicated, {FindingType::output_twice}, ProblemClass::wrong_data},
+    {"unfounded", SymptomKind::duplicated, {FindingType::from_aborted}, ProblemClass::wrong_data},
+    {"missing", SymptomKind::skipped, {FindingType::output_missing}, ProblemClass::missing},
+    {"overcounted", SymptomKind::duplicated, {FindingType::overcounted}, ProblemClass::wrong_data},
+    {"undercounted", SymptomKind::skipped, {FindingType::undercounted}, ProblemClass::wrong_data},
 };
 
 class ProblemFigures {
@@ -62,18 +66,18 @@ class ProblemFigures {
 
   std::vector<ProblemFigure> collect() {
     for (const auto& [name, figures] : result_.effects) {
-      begin(name, "problem.of-pipeline", figures["once"] + figures["twice"] + figures["missing"]);
+      begin(name, "problem.of-pipeline");
       add_rows(figures.kRows, figures.values);
     }
     for (const auto& [name, figures] : result_.records) add_producer(name, figures);
     for (const auto& [name, figures] : result_.delivery) add_group(name, figures);
     for (const auto& [name, figures] : result_.senders) {
-      begin(name, "problem.of-producer", figures["sent"]);
+      begin(name, "problem.of-producer");
       add("lost", figures["lost"]);
       add("failed", figures["failed"]);
     }
     for (const auto& [name, figures] : result_.receivers) {
-      begin(name, "problem.of-receivers", figures["delivered"] + figures["unread"]);
+      begin(name, "problem.of-receivers");
       add("processed_again", figures["processed_again"] == figures["redelivered"] ? 0 : figures["processed_again"]);
       add("redelivered", figures["redelivered"]);
       add("processed_out_of_order", figures.keyed ? figures["processed_out_of_order"] : 0);
@@ -84,10 +88,10 @@ class ProblemFigures {
 
  private:
   // The instances of a client follow each other, and share their figures.
-  void begin(const std::string& name, std::string_view subject, std::int64_t records) {
+  void begin(const std::string& name, std::string_view subject) {
     const std::string client = name.substr(0, name.find('/'));
     if (client != next_.client || subject != next_.subject.id()) first_ = figures_.size();
-    next_ = {nullptr, client, Message{subject, {{"name", client}}}, 0, records};
+    next_ = {nullptr, client, Message{subject, {{"name", client}}}};
   }
 
   ProblemFigure& add(std::string_view metric, std::int64_t value) {
@@ -98,7 +102,6 @@ class ProblemFigures {
     while (i < figures_.size() && figures_[i].kind != kind) ++i;
     if (i == figures_.size()) figures_.push_back({kind, next_.client, next_.subject});
     figures_[i].total = is_time(kind->kind) ? std::max(figures_[i].total, value) : figures_[i].total + value;
-    figures_[i].records += next_.records;
     return figures_[i];
   }
 
@@ -110,11 +113,9 @@ class ProblemFigures {
   }
 
   void add_producer(const std::string& name, const RecordFigures& figures) {
-    begin(name,
-          figures.outside             ? "problem.of-application"
-          : name.ends_with("/sender") ? "problem.of-senders"
-                                      : "problem.of-producer",
-          figures["sent"] + figures["not_taken"]);
+    begin(name, figures.outside             ? "problem.of-application"
+                : name.ends_with("/sender") ? "problem.of-senders"
+                                            : "problem.of-producer");
     add_rows(figures.kRows, figures.values);
     if (const LatencyFigures* latency = find_figures(result_.produce_latency, name);
         latency != nullptr && !figures.outside) {
@@ -124,8 +125,7 @@ class ProblemFigures {
   }
 
   void add_group(const std::string& name, DeliveryFigures figures) {
-    begin(name, figures.share ? "problem.of-share-group" : "problem.of-group",
-          figures["delivered"] + figures["skipped"] + figures["unread"] + figures["before_start"]);
+    begin(name, figures.share ? "problem.of-share-group" : "problem.of-group");
     if (figures["redelivered"] > 0) figures.set("processed_again", 0);  // the redeliveries include these records
     if (figures["out_of_key_order"] <= figures["processed_out_of_order"]) figures.set("out_of_key_order", 0);
     add_rows(figures.kRows, figures.values);

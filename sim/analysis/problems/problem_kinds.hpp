@@ -13,22 +13,31 @@
 
 namespace kafkasim::sim {
 
-/// Ranks are milliseconds of an outage that is about as bad. Missing records are worse than any wait.
-struct ProblemRank {
-  static constexpr std::int64_t kSecond = 1000, kMissing = 1'000'000'000'000, kLost = 2 * kMissing;
-  static constexpr std::int64_t kAllRecords = 100 * kSecond;  // a count adds its share of this to the rank of its kind
-  static constexpr std::int64_t kDiverged = 3 * kMissing;
-  static constexpr std::int64_t kRepaired =
-      kSecond / 4;                           // records without lasting harm, such as a failure before a resend
-  static constexpr std::int64_t kMinor = 3;  // only log cleanup and the effects of a start-up rank lower
+/// The classes of problems, the least serious first. A problem of a later class comes before any of an earlier one.
+/// Within a class, the larger count or the longer time comes first. A wait other than a write outage or a pause counts
+/// with two thirds of its time, so that it follows the outage or the pause that it includes.
+enum class ProblemClass : std::uint8_t {
+  start_up,    // only the start-up of a group has caused it
+  cleanup,     // retention and compaction
+  harmless,    // no record is late, missing or wrong in the end, as after a failure and a resend
+  short_wait,  // below kLongWait
+  expected,    // what an application must expect, such as redeliveries and failed sends that are in the log
+  long_wait,   // a short wait becomes one at kLongWait
+  shown,       // an expected effect whose metric the scenario has under `show`
+  unread,      // records that are still unread at the end
+  wrong_data,  // duplicates in the log or in an output, a wrong order, a wrong count
+  missing,     // records that are never stored or never processed, and applications that stop
+  lost,        // acknowledged records that are in no log
+  diverged,    // replicas with different records
 };
+inline constexpr Duration kLongWait = 5s;
 
 struct ProblemKind {
   std::string_view metric;  // its statement is the message "problem.METRIC"
   SymptomKind kind;
   /// The types of its findings. Without any, it has all other findings of `kind`.
   std::array<FindingType, 5> findings;
-  std::int64_t rank;  // of one record; for a time, the rank of each second
+  ProblemClass problem_class;
 };
 
 std::span<const ProblemKind> problem_kinds();
@@ -39,7 +48,6 @@ struct ProblemFigure {
   std::string client;
   Message subject;           // such as "producer checkout"
   std::int64_t total = 0;    // it may be 0
-  std::int64_t records = 0;  // the client's records, of which `total` counts some
   Message qualifier{};       // such as "after start-up"
 };
 

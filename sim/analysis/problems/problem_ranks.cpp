@@ -9,12 +9,44 @@ namespace {
 
 std::string outcome_key(SymptomKind kind, const std::string& client) { return std::string{name(kind)} + " " + client; }
 
-// The share of `rank` that `count` has in `records`.
-std::int64_t share_of_rank(std::int64_t rank, std::int64_t count, std::int64_t records) {
-  return rank * count / std::max<std::int64_t>({1, count, records});
+std::int64_t rank_of_wait(std::string_view metric, Duration wait) {
+  if (metric != "outage" && metric != "pause") wait = wait / 3 * 2;
+  return rank_in_class(wait >= kLongWait ? ProblemClass::long_wait : ProblemClass::short_wait, wait / 1ms);
+}
+
+// The class of a finding that no figure measures, and that is no wait of a client.
+ProblemClass class_of_finding(const Finding& finding) {
+  if (finding.symptom.find("fatal") != nullptr) return ProblemClass::missing;
+  switch (finding.kind) {
+    case SymptomKind::diverged:
+      return ProblemClass::diverged;
+    case SymptomKind::lost:
+      return ProblemClass::lost;
+    case SymptomKind::skipped:
+      return ProblemClass::missing;
+    case SymptomKind::reordered:  // Kafka does not guarantee the order of a producer's records across partitions
+      return finding.type() == FindingType::producer_order ? ProblemClass::expected : ProblemClass::wrong_data;
+    case SymptomKind::removed:
+    case SymptomKind::retained:
+      return ProblemClass::cleanup;
+    default:
+      return ProblemClass::harmless;
+  }
 }
 
 }  // namespace
+
+std::int64_t rank_in_class(ProblemClass problem_class, std::int64_t size) {
+  constexpr std::int64_t kSizes = 1'000'000'000'000;  // the report needs ranks that a double can hold
+  return static_cast<std::int64_t>(problem_class) * kSizes + std::min(size, kSizes - 1);
+}
+
+std::int64_t incident_rank(const Incident& incident) {
+  std::int64_t rank = rank_in_class(ProblemClass::start_up, 0);
+  for (const IncidentFigure& figure : incident.figures)
+    if (!incident.of_start_up) rank = std::max(rank, rank_of_wait(metric_of(figure.measure), figure.time));
+  return rank;
+}
 
 ProblemRanks::ProblemRanks(const Result& result) : result_{result} {
   using enum SymptomKind;
@@ -41,46 +73,28 @@ std::int64_t ProblemRanks::harmful_records(const Problem& problem) {
   return count;
 }
 
-std::int64_t ProblemRanks::measured(const ProblemFigure& figure, const Problem& problem) {
-  const std::int64_t rank = figure.kind->rank;
-  if (problem.of_start_up && problem.metric != "deleted_before_start") return 0;  // a warm start does not prevent that
-  if (is_time(problem.kind)) return ProblemRank::kMinor + problem.total / 1'000'000 * rank / 1000;
+std::int64_t ProblemRanks::measured(const ProblemKind& kind, const Problem& problem) {
+  if (problem.of_start_up && problem.metric != "deleted_before_start")  // a warm start does not prevent that
+    return rank_in_class(ProblemClass::start_up, 0);
+  if (is_time(problem.kind)) return rank_of_wait(problem.metric, Duration{problem.total});
   const std::int64_t count = harmful_records(problem);
-  if (count <= 0) return ProblemRank::kRepaired + share_of_rank(ProblemRank::kRepaired, problem.total, figure.records);
-  return rank +
-         (rank >= ProblemRank::kMissing ? count : share_of_rank(ProblemRank::kAllRecords, count, figure.records));
+  if (count <= 0) return rank_in_class(ProblemClass::harmless, problem.total);
+  const bool is_shown = kind.problem_class == ProblemClass::expected &&
+                        std::any_of(result_.shown.begin(), result_.shown.end(), [&](const ShownValue& shown) {
+                          return shown.expression.starts_with(std::string{problem.metric} + "(");
+                        });
+  return rank_in_class(is_shown ? ProblemClass::shown : kind.problem_class, count);
 }
 
-std::int64_t ProblemRanks::unmeasured(const Problem& problem) const {
-  using enum SymptomKind;
-  constexpr std::int64_t kRankOfSecond = ProblemRank::kSecond;
-  const auto share = [&](std::int64_t rank) { return share_of_rank(rank, problem.total, result_.total["sent"]); };
-  if (problem.of_start_up) return 0;
-  if (problem.statement.find("fatal") != nullptr) return ProblemRank::kMissing;  // the application stops
-  switch (problem.kind) {
-    case diverged:
-      return ProblemRank::kDiverged + problem.total;
-    case lost:
-      return ProblemRank::kLost + problem.total;
-    case skipped:
-      return ProblemRank::kMissing + problem.total;
-    case reordered:  // Kafka does not guarantee the order of a producer's records across partitions
-      return result_.findings[problem.parts[0].findings[0]].type() == FindingType::producer_order
-                 ? 5 * kRankOfSecond + share(kRankOfSecond)
-                 : 30 * kRankOfSecond + share(ProblemRank::kAllRecords);
-    case lag:  // half of the time in which the records were sent, and less than any unread record
-      return ProblemRank::kMinor + std::min(share(result_.simulated / 2ms), 19 * kRankOfSecond);
-    case controller:
-    case reassignment:  // if clients wait meanwhile, that is a problem of its own
-      return ProblemRank::kMinor + problem.total / 10'000'000;
-    case removed:  // cleanup is normal operation
-      return 1;
-    case retained:
-      return 2;
-    default:
-      return ProblemRank::kMinor +
-             (is_time(problem.kind) ? problem.total / 2'000'000 : std::min(problem.total, ProblemRank::kRepaired / 2));
-  }
+std::int64_t ProblemRanks::unmeasured(const Problem& problem, const Finding& largest) {
+  if (problem.of_start_up) return rank_in_class(ProblemClass::start_up, 0);
+  // If clients wait during a controller outage or a reassignment, that is a problem of its own.
+  if (problem.kind == SymptomKind::controller || problem.kind == SymptomKind::reassignment)
+    return rank_in_class(ProblemClass::harmless, problem.total / 1'000'000);
+  if (is_time(problem.kind)) return rank_of_wait(problem.metric, Duration{problem.total});
+  // The size of a backlog is no time, so it ranks like the shortest wait.
+  if (problem.kind == SymptomKind::lag) return rank_of_wait(problem.metric, 1s);
+  return rank_in_class(class_of_finding(largest), problem.total);
 }
 
 }  // namespace kafkasim::sim

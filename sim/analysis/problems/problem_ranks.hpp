@@ -1,21 +1,30 @@
-// Computes Problem::rank.
+// Orders problems and incidents: first by their ProblemClass, and within a class by their size.
 #pragma once
 
+#include <cstdint>
 #include <map>
 #include <string>
 
 #include "sim/analysis/problems/problem_kinds.hpp"
+#include "sim/record/result/incident.hpp"
 #include "sim/record/result/problem.hpp"
 
 namespace kafkasim::sim {
+
+/// One number for the class and the size, which is a count or milliseconds. It depends on nothing else, so it also
+/// compares variants.
+std::int64_t rank_in_class(ProblemClass problem_class, std::int64_t size);
+/// An incident has the rank of its worst wait.
+std::int64_t incident_rank(const Incident& incident);
 
 class ProblemRanks {
  public:
   explicit ProblemRanks(const Result& result);
 
   /// The problem must have its parts. The calls follow the order of problem_figures().
-  std::int64_t measured(const ProblemFigure& figure, const Problem& problem);
-  std::int64_t unmeasured(const Problem& problem) const;
+  std::int64_t measured(const ProblemKind& kind, const Problem& problem);
+  /// `largest` is the main finding of the problem.
+  static std::int64_t unmeasured(const Problem& problem, const Finding& largest);
 
  private:
   std::int64_t harmful_records(const Problem& problem);

@@ -5,6 +5,7 @@
 #include <set>
 #include <utility>
 
+#include "core/base/invariant.hpp"
 #include "core/base/stable_order.hpp"
 #include "sim/analysis/problems/problem_kinds.hpp"
 #include "sim/analysis/problems/problem_ranks.hpp"
@@ -73,6 +74,27 @@ void add_episodes(const std::vector<Finding>& findings, const std::vector<std::s
   }
 }
 
+// Whether the scenario shows a latency, has a question on one, or expects another one. An expectation that passes is
+// no question, because it must not change the problems.
+bool asks_about_latency(const Result& result) {
+  std::string texts;
+  for (const ShownValue& shown : result.shown) texts += shown.expression;
+  for (const ExpectationResult& expectation : result.expectations) texts += expectation.holds ? "" : expectation.text;
+  for (const AskedResult& question : result.asked)
+    for (const AnswerResult& answer : question.answers)
+      for (const auto& [expression, value] : answer.figures) texts += expression;
+  for (const char* metric : {"latency(", "end_to_end(", "first_delivery(", "time_to_processed("})
+    if (texts.find(metric) != std::string::npos) return true;
+  return false;
+}
+
+void check_parts(const Problem& problem) {
+  std::int64_t sum = problem.unexplained;
+  for (const ProblemPart& part : problem.parts) sum += part.amount;
+  INVARIANT(!problem.is_sum || (sum == problem.total && problem.unexplained >= 0), "the parts of a problem add up");
+  INVARIANT(static_cast<bool>(problem.statement), "a problem has a statement");
+}
+
 class ProblemList {
  public:
   explicit ProblemList(const Result& result) : result_{result} {
@@ -99,6 +121,7 @@ class ProblemList {
     };
     if (std::any_of(problems_.begin(), problems_.end(), is_harm)) std::erase_if(problems_, is_slight);
     stable_order(problems_, [](const Problem& a, const Problem& b) { return a.rank > b.rank; });
+    for (const Problem& problem : problems_) check_parts(problem);
     return std::move(problems_);
   }
 
@@ -135,13 +158,12 @@ class ProblemList {
                           {"time", Duration{figure.total}},
                           {"qualifier", figure.qualifier},
                           {"partitions", partitions_of(problem)}}};
-    problem.rank = ranks_.measured(figure, problem);
+    problem.rank = ranks_.measured(kind, problem);
     if (problem.metric == "split_keys" && own.empty()) refer_to_other_partitioner(problem);
     if (problem.metric == "pause") add_later_pauses(problem);
-    if (problem.metric == "max_end_to_end") refer_to_write_outage(problem);
+    if (problem.metric == "lost") add_receivers_of_lost_records(problem);
     // The time to the end of processing has no states, so it replaces no other entry.
     if (is_time(kind.kind) && kind.metric != "max_time_to_processed") waits_[figure.client].push_back(problems_.size());
-    if (problem.metric == "outage") outages_.push_back(problems_.size());
     problems_.push_back(std::move(problem));
   }
 
@@ -177,34 +199,48 @@ class ProblemList {
           other != nullptr && other->names.front() == problem.client && finding.amount == problem.unexplained) {
         problem.parts.push_back(
             {std::exchange(problem.unexplained, 0), {}, {finding.symptom}, {finding.from, finding.to}});
-        problem.rank = ProblemRank::kMinor;
+        problem.rank = rank_in_class(ProblemClass::harmless, 0);
       }
   }
 
-  // The entry of the write outage has the states already.
-  void refer_to_write_outage(Problem& delay) const {
-    if (delay.parts.empty()) return;
-    ProblemPart& part = delay.parts.front();
-    const std::vector<TopicPartition>& partitions = result_.findings[part.findings.front()].partitions;
-    for (const std::size_t listed : outages_)
-      for (const ProblemPart& episode : problems_[listed].parts)
-        for (const std::size_t index : episode.findings) {
-          const Finding& outage = result_.findings[index];
-          const Duration overlap = std::min(outage.to, part.span.end) - std::max(outage.from, part.span.begin);
-          if (5 * overlap.count() < 4 * delay.total || part.span.end > later(outage.to, 2s) ||
-              outage.partitions.empty() ||
-              std::count(partitions.begin(), partitions.end(), outage.partitions.front()) == 0)
-            continue;
-          part.reasons = {Message{"problem.during-outage", {{"client", problems_[listed].client}}}};
-          return;
-        }
+  // A group can have received records before the cluster lost them. Its figure covers all producers.
+  void add_receivers_of_lost_records(Problem& problem) const {
+    if (result_.outside || find_figures(result_.senders, problem.client) != nullptr) return;
+    const bool is_only_loss = problem.total == result_.total["lost"];
+    bool has_consumer = false;
+    for (const auto& [group, figures] : result_.delivery) {
+      has_consumer = has_consumer || figures["delivered"] > 0;
+      if (const std::int64_t count = figures["delivered_and_lost"]; count > 0)
+        problem.remarks.push_back({!is_only_loss            ? "problem.lost-received-of-all"
+                                   : count == problem.total ? "problem.lost-all-received"
+                                                            : "problem.lost-received",
+                                   {{"group", group}, {"count", count}}});
+    }
+    if (has_consumer && problem.remarks.empty() && !result_.mirror)
+      problem.remarks.push_back({"problem.lost-unreceived", {{"count", problem.total}}});
+  }
+
+  // The timeline decides when such a group polls, so its waits and its backlog are no harm.
+  bool is_scripted(const std::string& client) const {
+    const DeliveryFigures* group = find_figures(result_.delivery, client);
+    return group != nullptr && group->is_scripted;
+  }
+
+  // Whether the wait is what the settings and the links of the whole run make of each record, and nobody asks about it.
+  bool is_usual_latency(const Finding& finding) const {
+    const Cause cause = finding.explanation.cause;
+    const bool is_usual = cause == Cause::linger_for_a_full_batch || cause == Cause::fetch_waits_for_bytes ||
+                          cause == Cause::far_away || cause == Cause::isr_waits_for_the_slowest;
+    return is_usual && Duration{finding.amount} < result_.shortest_incident &&
+           finding.explanation.impairments.empty() && !asks_about_latency_;
   }
 
   bool is_notable(const Problem& problem, const std::vector<std::size_t>& own) {
     if (result_.cut_off &&
         (problem.metric == "unread" || (problem.metric == "indeterminate" && own.empty())))  // records are in flight
       return problem.total * (result_.simulated / 1s) > result_.total["sent"];
-    if (!is_time(problem.kind)) return true;
+    if (!is_time(problem.kind)) return problem.metric != "unread" || !is_scripted(problem.client);
+    if (is_scripted(problem.client) || (!own.empty() && is_usual_latency(result_.findings[own.front()]))) return false;
     if (problem.metric == "delivery_gap" && is_start_up_wait(result_, problem.client, Duration{problem.total}))
       return false;
     const bool is_unusual = !own.empty() && result_.findings[own.front()].weight > 0;
@@ -222,6 +258,7 @@ class ProblemList {
       const Finding& finding = findings[index];
       const bool blocks_long = finding.kind == SymptomKind::blocked && finding.amount >= 5 * kNotableWait;
       const bool is_delay = finding.kind == SymptomKind::lag || (is_time(finding.kind) && !blocks_long);
+      if (is_delay && (is_scripted(client) || (is_time(finding.kind) && is_usual_latency(finding)))) continue;
       // An error that the producer retries is only a step of its wait.
       const bool repeats_wait =
           is_delay ? repeats_a_wait(client, finding) : finding.type() == FindingType::rejected && !problems_.empty();
@@ -236,19 +273,19 @@ class ProblemList {
           .metric = "", .kind = largest.kind, .client = client, .total = largest.amount, .statement = largest.symptom};
       add_episodes(findings, similar, problem);
       problem.of_start_up = is_start_up_effect(result_, largest);
-      problem.rank = ranks_.unmeasured(problem);
+      problem.rank = ProblemRanks::unmeasured(problem, largest);
       problems_.push_back(std::move(problem));
     }
   }
 
-  // "in orders-0" or "in 2 of 6 partitions". It is empty unless the findings cover the problem.
+  // "orders-0" or "2 of 6 partitions affected". It is empty unless the findings cover the problem. The incidents count
+  // the partitions of a wait, because its findings leave out those that waited much less.
   Message partitions_of(const Problem& problem) {
     std::set<std::string> partitions, topics;
     for (const ProblemPart& part : problem.parts) {
-      if (!problem.is_sum && !is_concurrent(problem, part)) continue;
       for (const std::size_t index : part.findings)
-        if (const Finding& finding = result_.findings[index]; problem.is_sum || 4 * finding.amount >= part.amount)
-          partitions.insert(finding.partition_names.begin(), finding.partition_names.end());
+        partitions.insert(result_.findings[index].partition_names.begin(),
+                          result_.findings[index].partition_names.end());
       if (part.findings.empty()) return {};
     }
     std::int64_t of = 0;
@@ -257,19 +294,16 @@ class ProblemList {
         of += topic_sizes_[topic];
     if (partitions.empty() || problem.unexplained > 0 || of < std::ssize(partitions)) return {};
     if (of == 1) return {"problem.in-partition", {{"partition", *partitions.begin()}}};
-    // The findings of a wait leave out the partitions that waited much less.
-    const bool is_complete = problem.is_sum || of == std::ssize(partitions);
-    const Message worst = problem.is_sum || partitions.size() == 1 ? Message{} : Message{"problem.worst-partition"};
-    return {is_complete ? "problem.in-partitions" : "problem.in-partitions-or-more",
-            {{"count", partitions.size()}, {"of", of}, {"worst", worst}}};
+    if (!problem.is_sum) return {"problem.worst-partition"};
+    return {"problem.in-partitions", {{"count", partitions.size()}, {"of", of}}};
   }
 
   const Result& result_;
+  const bool asks_about_latency_ = asks_about_latency(result_);
   ProblemRanks ranks_{result_};
   std::map<std::string, std::vector<std::size_t>> unclaimed_;  // findings by client, the largest first
   std::map<std::string, std::int64_t> topic_sizes_;
   std::map<std::string, std::vector<std::size_t>> waits_;  // in `problems_`, by client
-  std::vector<std::size_t> outages_;                       // the write outages among them
   std::vector<Problem> problems_;
 };
 

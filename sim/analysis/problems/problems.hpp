@@ -9,6 +9,9 @@ namespace kafkasim::sim {
 
 /// The result must have its checked findings. The worst problem comes first.
 std::vector<Problem> list_problems(const Result& result);
+/// Defined in incident_sentences.cpp: gives the incidents their events, sentences, problems and ranks. The result must
+/// have its problems and its story.
+void complete_incidents(Result& result);
 
 /// Defined in record_parts.cpp: adds what only the whole problem shows. That is a last sentence that all parts share,
 /// or a last part without findings.

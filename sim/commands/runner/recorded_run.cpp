@@ -249,6 +249,7 @@ std::optional<Result> run_recorded(std::shared_ptr<const Scenario> scenario, con
     result.problems = list_problems(result);
     for (StoryLine& line : finding_lines(index, result.findings)) lines.push_back(std::move(line));
     result.story = narrate(index, result, std::move(lines));
+    complete_incidents(result);
   }
   add_labels(*scenario, result);
   if (series) series->finish(simulation.world(), verdict);

@@ -3,6 +3,7 @@
 #include "sim/common/text/number_format.hpp"
 #include "sim/common/util/json_writer.hpp"
 #include "sim/record/result/finding.hpp"
+#include "sim/record/result/incident.hpp"
 #include "sim/record/result/problem.hpp"
 #include "sim/record/result/reasons.hpp"
 
@@ -110,6 +111,40 @@ void write_problem(JsonWriter& json, const Result& result, const Problem& proble
                        part.findings.empty() ? Cause::unknown
                                              : findings_of(result, problem)[part.findings.front()].explanation.cause))},
          {"text", reason_sentences(part.reasons)}});
+  });
+  json.end_object();
+}
+
+void write_incident(JsonWriter& json, const Incident& incident) {
+  const auto time = [](Instant at) { return JsonText{seconds_text(at - kStart)}; };
+  json.begin_object();
+  json.fields(
+      {{"from_s", time(incident.span.begin)}, {"to_s", time(incident.span.end)}, {"start_up", incident.of_start_up}});
+  json.key("events").list(incident.events, [&](const IncidentEvent& event) {
+    json.record({{"at_s", time(event.at)}, {"text", event.message.text()}});
+  });
+  json.key("figures").list(incident.figures, [&](const IncidentFigure& figure) {
+    json.begin_object(true);
+    json.fields({{"metric", metric_of(figure.measure)},
+                 {"client", figure.client},
+                 {"longest_s", JsonText{seconds_text(figure.time)}},
+                 {"from_s", time(figure.longest.begin)},
+                 {"to_s", time(figure.longest.end)},
+                 {"open", figure.is_open},
+                 {"episodes", figure.episodes},
+                 {"all_partitions", figure.all_partitions}});
+    json.key("partitions").list(figure.partitions, [&](const PartitionWait& wait) {
+      json.record({{"partition", wait.partition}, {"from_s", time(wait.span.begin)}, {"to_s", time(wait.span.end)}});
+    });
+    json.end_object();
+  });
+  json.key("waits").list(incident.waits, [&](const ExplainedWait& wait) {
+    json.record({{"metric", metric_of(wait.measure)},
+                 {"of", wait.finding.client},
+                 {"from_s", time(wait.span.begin)},
+                 {"to_s", time(wait.span.end)},
+                 {"cause", JsonScalar::or_null(id_of(wait.finding.explanation.cause))},
+                 {"text", reason_sentences(wait.sentences)}});
   });
   json.end_object();
 }

@@ -8,6 +8,7 @@ namespace kafkasim::sim {
 class JsonWriter;
 class Message;
 struct Finding;
+struct Incident;
 struct Problem;
 struct Result;
 
@@ -22,5 +23,7 @@ Message without_intervals(const Message& reason);
 void write_finding(JsonWriter& json, const Finding& finding);
 /// Writes a problem of the result as a JSON object.
 void write_problem(JsonWriter& json, const Result& result, const Problem& problem);
+/// Writes an incident as a JSON object.
+void write_incident(JsonWriter& json, const Incident& incident);
 
 }  // namespace kafkasim::sim

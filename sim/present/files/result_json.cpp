@@ -10,6 +10,7 @@
 #include "sim/present/files/message_json.hpp"
 #include "sim/record/result/alert_figures.hpp"
 #include "sim/record/result/coverage.hpp"
+#include "sim/record/result/incident.hpp"
 #include "sim/record/result/measurements.hpp"
 #include "sim/record/result/outside_figures.hpp"
 #include "sim/record/result/reasons.hpp"
@@ -212,6 +213,7 @@ void write_key_events(JsonWriter& json, const Result& result) {
     if (finding.weight > 0) write_finding(json, finding);
   });
   json.key("problems").list(result.problems, [&](const Problem& problem) { write_problem(json, result, problem); });
+  json.key("incidents").list(result.incidents, [&](const Incident& incident) { write_incident(json, incident); });
 }
 
 void write_outside(JsonWriter& json, const OutsideFigures& figures) {

@@ -8,6 +8,7 @@
 #include "sim/present/terminal/style.hpp"
 #include "sim/present/terminal/summary_text.hpp"
 #include "sim/record/recorder/flow/flow.hpp"
+#include "sim/record/result/incident.hpp"
 
 namespace kafkasim::sim {
 namespace {
@@ -134,12 +135,6 @@ class TextCharts {
   std::size_t left_ = 6, cells_ = 0;
   Duration end_{};
 };
-
-bool has_incident(const Result& result) {
-  return std::any_of(result.problems.begin(), result.problems.end(), [](const Problem& problem) {
-    return is_time(problem.kind) && !problem.of_start_up && Duration{problem.total} >= 1s;
-  });
-}
 
 }  // namespace
 

@@ -1,10 +1,11 @@
-// The section Result of the summary: an entry for each problem, the worst one first.
+// The section Result of the summary: an entry for each incident and for each other problem, the worst one first.
 #include <algorithm>
 #include <cstdlib>
 #include <map>
 
 #include "core/base/stable_order.hpp"
 #include "sim/common/text/number_format.hpp"
+#include "sim/present/terminal/incident_entries.hpp"
 #include "sim/present/terminal/style.hpp"
 #include "sim/present/terminal/summary_text.hpp"
 
@@ -29,13 +30,24 @@ std::string sharing_key(const Problem& problem, const std::vector<std::string>& 
   return key;
 }
 
+// For each problem of the result, whether the entry of an incident has it.
+std::vector<bool> problems_in_incidents(const Result& result) {
+  std::vector<bool> included(result.problems.size());
+  for (const Incident& incident : result.incidents)
+    for (const std::vector<std::size_t>* problems : {&incident.measured_problems, &incident.explained_problems})
+      for (const std::size_t problem : *problems) included[problem] = true;
+  return included;
+}
+
 std::vector<ResultEntry> result_entries(const std::vector<Result>& variants, const TextOptions& options) {
   constexpr std::size_t kMaxClients = 4;  // with the same kind of problem
   std::vector<ResultEntry> entries;
   std::map<std::string, std::size_t> by_key;
   for (const Result& result : variants) {
     std::map<std::string, std::vector<std::size_t>> by_kind;
+    const std::vector<bool> included = problems_in_incidents(result);
     for (const Problem& problem : result.problems) {
+      if (included[static_cast<std::size_t>(&problem - result.problems.data())]) continue;
       std::vector<std::size_t>& similar = by_kind[std::string{problem.statement.id()}];
       if (similar.size() == kMaxClients && !options.all_figures) {
         std::vector<std::string>& others = entries[similar.back()].other_clients;
@@ -60,7 +72,8 @@ std::vector<ResultEntry> result_entries(const std::vector<Result>& variants, con
   const auto is_short_latency = [](const ResultEntry& entry) {
     return is_slight(*entry.problem) && is_time(entry.problem->kind);
   };
-  if (variants.size() > 1 && !std::all_of(entries.begin(), entries.end(), is_short_latency))
+  if (variants.size() > 1 && (std::any_of(variants.begin(), variants.end(), has_incident) ||
+                              !std::all_of(entries.begin(), entries.end(), is_short_latency)))
     std::erase_if(entries, is_short_latency);
   stable_order(entries, [](const ResultEntry& a, const ResultEntry& b) { return a.problem->rank > b.problem->rank; });
   return entries;
@@ -89,49 +102,124 @@ std::vector<std::string> measured_order(const std::vector<Result>& variants, con
   return sentences;
 }
 
-}  // namespace
+// Whether a wait of a second or more can have no entry, because the settings or the start-up explain it.
+bool has_usual_long_waits(const Result& result) {
+  return result.shortest_incident > 1s || !result.incidents.empty() ||
+         std::any_of(result.delivery.begin(), result.delivery.end(),
+                     [](const auto& group) { return group.second.is_scripted; });
+}
 
-std::string result_text(const std::vector<Result>& variants, const TextOptions& options) {
-  const Style style{options.coloured};
-  std::string text = style(Colour::bold, say("problem.heading")) + "\n";
+class ResultSection {
+ public:
+  ResultSection(const std::vector<Result>& variants, const TextOptions& options)
+      : variants_{variants}, options_{options}, entries_{result_entries(variants, options)} {}
+
+  std::string text() {
+    text_ = style_(Colour::bold, say("problem.heading")) + "\n";
+    std::vector<IncidentEntry> incidents = incident_entries(variants_);
+    stable_order(incidents, [](const IncidentEntry& a, const IncidentEntry& b) { return a.rank > b.rank; });
+    auto incident = incidents.begin();
+    const auto add_incidents_above = [&](std::int64_t rank) {
+      for (; incident != incidents.end() && incident->rank > rank; ++incident, previous_ = nullptr)
+        for (const ResultLine& line : incident_lines(variants_, *incident, options_))
+          add(line, line.is_statement ? Colour::red : Colour::plain);
+    };
+    for (const ResultEntry& entry : entries_) {
+      add_incidents_above(entry.problem->rank);
+      add_problem(entry);
+    }
+    add_incidents_above(-1);
+    add_unharmed();
+    add_start_ups();
+    return std::move(text_);
+  }
+
+ private:
   // The further rows of a line are indented more than its first one.
-  const auto add = [&](const std::string& words, std::size_t indent, Colour colour) {
-    for (std::size_t i = 0; const std::string& row : wrap(printable_line(words), options.columns - indent - 2))
-      text += std::string(indent + (i++ > 0 && indent > 2 ? 2 : 0), ' ') + style(colour, row) + "\n";
-  };
-  const auto prefix = [&](const std::vector<std::string>& names) {
-    return names.size() == variants.size() ? "" : say("problem.variants", {{"variants", names}}) + " ";
-  };
-  const std::vector<ResultEntry> entries = result_entries(variants, options);
-  for (const ResultEntry& entry : entries) {
+  void add(const ResultLine& line, Colour colour) {
+    const std::size_t indent = line.indent + width(line.cells);
+    if (line.text.empty())
+      text_ += std::string(line.indent, ' ') + style_(Colour::dim, line.cells.substr(0, line.cells.size() - 2)) + "\n";
+    std::string start = std::string(line.indent, ' ') + line.cells;
+    const std::size_t room = options_.columns - std::min(options_.columns / 4 * 3, indent + 2);
+    for (const std::string& row :
+         line.text.empty() ? std::vector<std::string>{} : wrap(printable_line(line.text), room))
+      text_ += std::exchange(start, std::string(indent + (indent > 2 ? 2 : 0), ' ')) + style_(colour, row) + "\n";
+  }
+
+  std::string prefix(const std::vector<std::string>& names) const {
+    return names.size() == variants_.size() ? "" : say("problem.variants", {{"variants", names}}) + " ";
+  }
+
+  void add_problem(const ResultEntry& entry) {
     Message statement = entry.problem->statement;
     if (entry.times_differ) statement.set({"time", entry.times});
     if (entry.problem->of_start_up && entry.problem->kind != SymptomKind::passed)
       statement = {"summary.during-start-up", {{"what", statement}}};
-    add((entry.times_differ ? "" : prefix(entry.variants)) + statement.sentence(), 2, Colour::red);
-    if (&entry != entries.data() && entry.details.size() > 1 && entry.details == std::prev(&entry)->details) {
-      add(say("problem.same-details"), 4, Colour::plain);
+    add({(entry.times_differ ? "" : prefix(entry.variants)) + statement.sentence(), 2}, Colour::red);
+    if (previous_ != nullptr && entry.details.size() > 1 && entry.details == previous_->details) {
+      add({say("problem.same-details")}, Colour::plain);
     } else {
       for (const std::string& line : entry.details) {
         const std::size_t nesting = line.starts_with("  ") ? 2 : 0;
-        add(line.substr(nesting), 4 + nesting, Colour::plain);
+        add({line.substr(nesting), 4 + nesting}, Colour::plain);
       }
     }
-    if (entry.details_differ) add(say("problem.details-of", {{"variant", entry.variants.front()}}), 4, Colour::dim);
+    if (entry.details_differ) add({say("problem.details-of", {{"variant", entry.variants.front()}})}, Colour::dim);
     if (!entry.other_clients.empty())
-      add(say("problem.more-clients", {{"count", entry.other_clients.size()}, {"clients", entry.other_clients}}), 2,
+      add({say("problem.more-clients", {{"count", entry.other_clients.size()}, {"clients", entry.other_clients}}), 2},
           Colour::red);
+    previous_ = &entry;
   }
-  std::vector<std::string> unharmed;
-  for (const Result& result : variants)
-    if (std::none_of(entries.begin(), entries.end(), [&](const ResultEntry& entry) {
-          return std::count(entry.variants.begin(), entry.variants.end(), result.variant) > 0;
-        }))
+
+  void add_unharmed() {
+    std::vector<std::string> unharmed;
+    bool has_long_waits = false;
+    for (const Result& result : variants_) {
+      if (has_incident(result) || std::any_of(entries_.begin(), entries_.end(), [&](const ResultEntry& entry) {
+            return std::count(entry.variants.begin(), entry.variants.end(), result.variant) > 0;
+          }))
+        continue;
       unharmed.push_back(result.variant);
-  if (unharmed.empty()) return text;
-  add(prefix(unharmed) + say("problem.none"), 2, Colour::green);
-  for (const std::string& sentence : measured_order(variants, unharmed)) add(sentence, 4, Colour::green);
-  return text;
+      has_long_waits = has_long_waits || has_usual_long_waits(result);
+    }
+    if (unharmed.empty()) return;
+    add({prefix(unharmed) + say(has_long_waits ? "problem.none-of-records" : "problem.none"), 2}, Colour::green);
+    for (const std::string& sentence : measured_order(variants_, unharmed)) add({sentence}, Colour::green);
+  }
+
+  // One line has the longest wait of all start-ups that have no entry.
+  void add_start_ups() {
+    std::vector<std::string> names, groups;
+    Duration longest{};
+    for (const Result& result : variants_)
+      for (const Incident& incident : result.incidents) {
+        const std::string& group = incident.figures.front().client;
+        if (!incident.of_start_up ||
+            std::any_of(result.problems.begin(), result.problems.end(), [&](const Problem& other) {
+              return other.of_start_up && is_time(other.kind) && other.client == group;
+            }))
+          continue;
+        longest = std::max(longest, incident.longest_wait());
+        if (names.empty() || names.back() != result.variant) names.push_back(result.variant);
+        if (std::count(groups.begin(), groups.end(), group) == 0) groups.push_back(group);
+      }
+    if (!groups.empty())
+      add({prefix(names) + say("incident.start-up", {{"groups", groups}, {"time", longest}}), 2}, Colour::dim);
+  }
+
+  const std::vector<Result>& variants_;
+  const TextOptions& options_;
+  const Style style_{options_.coloured};
+  const std::vector<ResultEntry> entries_;
+  const ResultEntry* previous_ = nullptr;  // null after an incident
+  std::string text_;
+};
+
+}  // namespace
+
+std::string result_text(const std::vector<Result>& variants, const TextOptions& options) {
+  return ResultSection{variants, options}.text();
 }
 
 }  // namespace kafkasim::sim

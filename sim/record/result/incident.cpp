@@ -12,10 +12,21 @@ std::string_view metric_of(WaitMeasure measure) {
   return kMetrics[static_cast<std::size_t>(measure)];
 }
 
+Instant ExplainedWait::first_told() const {
+  for (const Message& sentence : sentences)
+    if (const std::optional<Span> times = times_of(sentence)) return std::max(span.begin, times->begin);
+  return span.begin;
+}
+
 Duration Incident::longest_wait() const {
   Duration longest{};
   for (const IncidentFigure& figure : figures) longest = std::max(longest, figure.time);
   return longest;
+}
+
+bool has_incident(const Result& result) {
+  return std::any_of(result.incidents.begin(), result.incidents.end(),
+                     [](const Incident& incident) { return !incident.of_start_up; });
 }
 
 Duration shared_time(Span a, Span b) { return std::min(a.end, b.end) - std::max(a.begin, b.begin); }

@@ -51,6 +51,9 @@ struct ExplainedWait {
   Finding finding{};
   /// In the order of time, and without the states that an earlier wait of the incident has.
   std::vector<Message> sentences{};
+
+  /// The begin of the first state in its sentences, but not before the wait begins.
+  Instant first_told() const;
 };
 
 /// A line of the timeline.
@@ -64,7 +67,7 @@ struct Incident {
   /// All its waits belong to the start-up of one group. Only such an incident can overlap another one.
   bool of_start_up = false;
   std::vector<IncidentFigure> figures{};  // producers first; those of one client follow each other
-  std::vector<ExplainedWait> waits{};     // in the order of the figures' clients
+  std::vector<ExplainedWait> waits{};     // in the order of their sentences
   /// The event before it, and the events with which further waits begin. They are no claim of a cause.
   std::vector<IncidentEvent> events{};
   /// In Result::problems: those whose total is one of its figures, and those that its sentences explain as well.
@@ -73,6 +76,9 @@ struct Incident {
 
   Duration longest_wait() const;
 };
+
+/// Whether the run has an incident other than a start-up.
+bool has_incident(const Result& result);
 
 /// The time that both spans cover. It is negative if they are apart.
 Duration shared_time(Span a, Span b);

@@ -67,8 +67,12 @@ const std::vector<Finding>& findings_of(const Result& result, const Problem& pro
 }
 
 std::vector<std::string> problem_details(const Problem& problem) {
-  if (problem.is_sum) return record_details(problem);
   std::vector<std::string> lines;
+  if (problem.is_sum) {
+    lines = record_details(problem);
+    if (!problem.remarks.empty()) lines.push_back(reason_sentences(problem.remarks));
+    return lines;
+  }
   if (problem.parts.empty() || problem.parts[0].reasons.empty()) lines.push_back(say("problem.no-cause"));
   std::set<std::string> told;  // an episode with the same kinds of states as an earlier one is left out
   std::int64_t more = 0;

@@ -42,6 +42,7 @@ TEST_CASE("the result document, whole", "[report]") {
   ],
   "findings": [],
   "problems": [],
+  "incidents": [],
   "records": {
     "checkout": {
       "sent": 60000,
