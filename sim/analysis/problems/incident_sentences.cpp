@@ -87,6 +87,11 @@ class IncidentEvents {
       const Duration limit = line->kind == StoryKind::fault ? kFaultBeforeBegin : kActionBeforeBegin;
       return begin - line->at > limit && !is_cited(incident, *line);
     });
+    // A fault says more than another entry of the same time, such as a `send`.
+    for (const StoryLine* fault : std::vector{before})
+      std::erase_if(before, [&](const StoryLine* line) {
+        return fault->kind == StoryKind::fault && line->kind != StoryKind::fault && line->at == fault->at;
+      });
     if (before.empty()) before = between(others_, std::max(taken_, begin - kEventAfterBegin), later(begin, 100ms));
     // If the findings cite none of these events, the last one stands for them.
     const bool has_cited =
