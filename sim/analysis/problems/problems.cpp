@@ -116,6 +116,11 @@ class ProblemList {
       if (Duration{result_.controller_outages[i].amount} == result_.longest_controller_outage) outages.push_back(i);
     if (result_.longest_controller_outage.count() > kNotableWait)
       add_unmeasured(result_.controller_outages, "", outages);
+    std::erase_if(problems_, [&](const Problem& problem) {
+      return follows_from_script(problem) && (problem.parts.empty() || problem.parts.front().reasons.empty());
+    });
+    for (Problem& problem : problems_)
+      if (follows_from_script(problem)) problem.rank = std::min(problem.rank, rank_in_class(ProblemClass::harmless, 0));
     const auto is_harm = [](const Problem& problem) {
       return !is_slight(problem) && problem.kind != SymptomKind::removed;
     };
@@ -221,9 +226,9 @@ class ProblemList {
   }
 
   // The timeline decides when such a group polls, so its waits and its backlog are no harm.
-  bool is_scripted(const std::string& client) const {
-    const DeliveryFigures* group = find_figures(result_.delivery, client);
-    return group != nullptr && group->is_scripted;
+  bool follows_from_script(const Problem& problem) const {
+    const DeliveryFigures* group = find_figures(result_.delivery, problem.client);
+    return group != nullptr && group->is_scripted && (is_time(problem.kind) || problem.kind == SymptomKind::lag);
   }
 
   // Whether the wait is what the settings and the links of the whole run make of each record, and nobody asks about it.
@@ -239,8 +244,8 @@ class ProblemList {
     if (result_.cut_off &&
         (problem.metric == "unread" || (problem.metric == "indeterminate" && own.empty())))  // records are in flight
       return problem.total * (result_.simulated / 1s) > result_.total["sent"];
-    if (!is_time(problem.kind)) return problem.metric != "unread" || !is_scripted(problem.client);
-    if (is_scripted(problem.client) || (!own.empty() && is_usual_latency(result_.findings[own.front()]))) return false;
+    if (!is_time(problem.kind)) return true;
+    if (!own.empty() && is_usual_latency(result_.findings[own.front()])) return false;
     if (problem.metric == "delivery_gap" && is_start_up_wait(result_, problem.client, Duration{problem.total}))
       return false;
     const bool is_unusual = !own.empty() && result_.findings[own.front()].weight > 0;
@@ -258,7 +263,7 @@ class ProblemList {
       const Finding& finding = findings[index];
       const bool blocks_long = finding.kind == SymptomKind::blocked && finding.amount >= 5 * kNotableWait;
       const bool is_delay = finding.kind == SymptomKind::lag || (is_time(finding.kind) && !blocks_long);
-      if (is_delay && (is_scripted(client) || (is_time(finding.kind) && is_usual_latency(finding)))) continue;
+      if (is_time(finding.kind) && is_usual_latency(finding)) continue;
       // An error that the producer retries is only a step of its wait.
       const bool repeats_wait =
           is_delay ? repeats_a_wait(client, finding) : finding.type() == FindingType::rejected && !problems_.empty();

@@ -162,7 +162,8 @@ class IncidentGrid {
     if (group != nullptr && (group->is_scripted || (*group)["delivered"] == 0)) return "-";
     for (const Incident* incident : entry_.by_variant[variant])
       for (const IncidentFigure& figure : incident->figures)
-        if (is_latency && figure.subject == like.subject && !figure.is_minor && (figure.is_open || figure.measure != WaitMeasure::pause))
+        if (is_latency && figure.subject == like.subject && !figure.is_minor &&
+            (figure.is_open || figure.measure != WaitMeasure::pause))
           return "-";
     return say("incident.brief", {{"time", result.shortest_incident}});
   }

@@ -117,7 +117,7 @@ TEST_CASE("a long pause comes before redeliveries, and a short one after them", 
   CHECK(rank_in_class(ProblemClass::missing, 1) > rank_in_class(ProblemClass::long_wait, Duration::max() / 1ms));
 }
 
-TEST_CASE("the backlog of a scripted consumer is no problem", "[incidents]") {
+TEST_CASE("shown redeliveries come before a long pause and the backlog of a scripted consumer", "[incidents]") {
   const Result result =
       results_of(test::read_text(test::source_path("scenarios/groups/offsets-in-a-database.yaml")))[0];
   CHECK(result.problems.at(0).metric == "redelivered");
