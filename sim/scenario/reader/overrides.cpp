@@ -1,9 +1,12 @@
 #include "sim/scenario/reader/overrides.hpp"
 
 #include <algorithm>
+#include <optional>
 #include <sstream>
+#include <vector>
 
 #include "sim/scenario/reader/config_files.hpp"
+#include "sim/scenario/schema/kafka_settings.hpp"
 #include "sim/scenario/schema/key_search.hpp"
 #include "sim/scenario/schema/option_table.hpp"
 #include "sim/scenario/yaml/diagnostics.hpp"
@@ -18,6 +21,8 @@ struct Step {
   Node* node;
   std::string pattern;  // of the option table
   std::string shown;
+  std::vector<Node*> parents{};  // from the root to the parent of `node`
+  std::string_view setting{};    // the last key, if it is the name of a Kafka setting
 };
 
 Node& child(Node& map, std::string_view key, const Place& place) {
@@ -171,16 +176,16 @@ bool step_into_map(Diagnostics& diagnostics, Step& step, std::string_view& rest,
   return true;
 }
 
-}  // namespace
-
-void set_path(Diagnostics& diagnostics, Node& root, std::string_view path, const Node& value, const Place& place) {
+/// Follows a path, and adds the keys that the tree lacks. Returns nothing after an error.
+std::optional<Step> follow_path(Diagnostics& diagnostics, Node& root, std::string_view path, const Place& place) {
   if (path.starts_with("variants") || path.empty()) {
     diagnostics.error(place, path.empty() ? "the path is empty" : "variants cannot be set by a path");
-    return;
+    return std::nullopt;
   }
   Step step{&root, "", ""};
   std::string_view rest = path;
   while (!rest.empty()) {
+    step.parents.push_back(step.node);
     const Option* option = find_option(step.pattern);
     const bool settings =
         option != nullptr && (option->kind == ValueKind::config || option->path.ends_with("/restart/config") ||
@@ -190,12 +195,58 @@ void set_path(Diagnostics& diagnostics, Node& root, std::string_view path, const
     if (settings || table) {  // the rest is one setting's name, record key or schema version
       if (step.node->kind == Node::Kind::nothing) step.node->kind = Node::Kind::map;
       step.node = &child(*step.node, rest, place);
+      if (settings) step.setting = rest;
       break;
     }
     const bool timeline = step.pattern == "timeline" && step.node->is_list();
     if (timeline ? !step_into_entry(diagnostics, step, rest, place) : !step_into_map(diagnostics, step, rest, place))
-      return;
+      return std::nullopt;
   }
+  return step;
+}
+
+void erase_child(Node& parent, const Node* node) {
+  for (auto field = parent.fields.begin(); field != parent.fields.end(); ++field)
+    if (&field->value == node) return void(parent.fields.erase(field));
+  for (auto item = parent.items.begin(); item != parent.items.end(); ++item)
+    if (&*item == node) return void(parent.items.erase(item));
+}
+
+bool is_modelled_setting(std::string_view name) {
+  for (const Section section : {Section::broker, Section::topic, Section::producer, Section::consumer, Section::group,
+                                Section::librdkafka_producer, Section::librdkafka_consumer})
+    if (is_modelled(section, name)) return true;
+  return false;
+}
+
+/// Removes the keys that are null in `value`, which belongs at `path`. A setting that is unknown or not modelled stays
+/// without a value, so that the reader reports it.
+void remove_null_keys(Diagnostics& diagnostics, Node& root, const std::string& path, const Node& value,
+                      const Place& place) {
+  for (const Field& field : value.fields)
+    if (!is_unmodelled_key(field.key))  // a saved run has no values for these
+      remove_null_keys(diagnostics, root, path + "." + field.key, field.value, place);
+  if (value.kind != Node::Kind::nothing) return;
+  const std::optional<Step> step = follow_path(diagnostics, root, path, place);
+  if (!step) return;
+  *step->node = value;
+  if (!step->setting.empty() && !is_modelled_setting(step->setting)) return;
+  const Node* removed = step->node;
+  for (std::size_t depth = step->parents.size(); depth-- > 0;) {
+    Node& parent = *step->parents[depth];
+    erase_child(parent, removed);
+    // A map that exists only because the path leads through it is removed too.
+    if (!parent.fields.empty() || parent.place.file != place.file) return;
+    removed = &parent;
+  }
+}
+
+}  // namespace
+
+void set_path(Diagnostics& diagnostics, Node& root, std::string_view path, const Node& value, const Place& place) {
+  const std::optional<Step> found = follow_path(diagnostics, root, path, place);
+  if (!found) return;
+  const Step& step = *found;
   const bool whole_timeline = step.pattern == "timeline" && step.node->is_list() && value.is_map();
   if (whole_timeline)
     for (const Field& field : value.fields)
@@ -227,7 +278,8 @@ void apply_set(Diagnostics& diagnostics, Node& root, const std::string& setting,
   if (inner.has_errors()) return;
   const std::string_view path = std::string_view(setting).substr(0, equals);
   expand_config_file(diagnostics, path, value, folder);
-  set_path(diagnostics, root, path, value, place);
+  if (value.kind != Node::Kind::nothing) set_path(diagnostics, root, path, value, place);
+  remove_null_keys(diagnostics, root, std::string{path}, value, place);
 }
 
 }  // namespace kafkasim::sim

@@ -95,6 +95,25 @@ TEST_CASE("values of --set are read like those of a file", "[scenario]") {
   CHECK(said("producers.p.rate=[{ for: 1s, rate: 5/s }]").empty());
 }
 
+TEST_CASE("the value null in --set removes a key", "[scenario]") {
+  const auto plain = [](const std::string& set) {
+    INFO(set);
+    REQUIRE(said(set) == "");
+    return load({set}).scenarios.at(0);
+  };
+  CHECK(plain("producers.p.config.linger.ms=null").producers[0].config.linger == Duration{5ms});
+  CHECK(plain("timeline.kill=null").timeline.empty());
+  const Scenario merged = plain("topics.t={ partitions: null, replication.factor: 2 }");
+  CHECK(merged.topics[0].partitions == 1);
+  CHECK(merged.topics[0].replication_factor == 2);
+  CHECK(merged.topics[0].config.min_insync_replicas == 2);
+  // The scenario has neither the key nor its map.
+  CHECK_FALSE(plain("producers.p.transaction.every=null").producers[0].transaction);
+  CHECK_FALSE(plain("producers.p.transaction={ every: null }").producers[0].transaction);
+  for (const char* typo : {"producers.p.rates=null", "producers.p={ rates: null }", "producers.p.config.ack=null"})
+    CHECK_THAT(said(typo), Catch::Contains("error"));
+}
+
 TEST_CASE("mistakes in --set name the setting", "[scenario]") {
   CHECK(said("producers.p.config.acks") ==
         "--set producers.p.config.acks: error: write PATH=VALUE, such as producers.checkout.config.acks=1\n");
