@@ -10,6 +10,7 @@ kafkasim_unit_tests(sim
   commands/cli/run_limits_test.cpp commands/cli/state_command_test.cpp commands/explore/exploration_test.cpp
   commands/search/search_test.cpp commands/shrink/shrink_test.cpp commands/state/described_group_test.cpp
   commands/sweep/statistics_test.cpp commands/sweep/sweep_command_test.cpp commands/sweepplot/sweep_pictures_test.cpp
+  commands/whatif/fix_table_test.cpp
   commands/whatif/prefix_snapshot_test.cpp commands/why/answer_test.cpp common/text/catalogue_test.cpp
   common/text/message_test.cpp common/text/number_format_test.cpp common/util/json_value_test.cpp
   common/util/json_writer_test.cpp common/util/parallel_test.cpp common/util/trace_file_test.cpp

@@ -9,6 +9,7 @@ import pytest
 
 HERE = pathlib.Path(__file__).resolve().parent
 WITH_FIX, WITHOUT_FIX = HERE / "cases/default-error-handler-no-fix.yaml", HERE / "cases/already-deduplicated.yaml"
+LONGER_WAIT = HERE / "cases/longer-poll-interval-lengthens-the-wait.yaml"
 WRAPPER = """#!{python}
 import json, os, subprocess, sys
 command = ["kafkasim", *sys.argv[1:]]
@@ -33,6 +34,8 @@ FAULTS = [
     (WITHOUT_FIX, "change['set'] = 'duration=never'", {"accepted"}),
     (WITHOUT_FIX, "change['outcome'] = 'saves'", {"fix"}),
     (WITHOUT_FIX, "answer['changes'] = []", {"fix"}),
+    (LONGER_WAIT, "", set()),
+    (LONGER_WAIT, "next(c for c in answer['changes'] if c['left'] == 0)['outcome'] = 'sometimes'", {"wait", "fix"}),
 ]
 
 

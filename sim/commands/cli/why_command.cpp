@@ -19,11 +19,13 @@
 #include "sim/commands/whatif/timeline_entries.hpp"
 #include "sim/commands/whatif/what_if_run.hpp"
 #include "sim/commands/why/answer.hpp"
+#include "sim/commands/why/keyless_order.hpp"
 #include "sim/commands/why/remedy_search.hpp"
 #include "sim/common/text/number_format.hpp"
 #include "sim/common/util/json_writer.hpp"
 #include "sim/common/util/output_error.hpp"
 #include "sim/common/util/parallel.hpp"
+#include "sim/present/files/message_json.hpp"
 #include "sim/present/terminal/progress.hpp"
 #include "sim/present/terminal/warnings_text.hpp"
 #include "sim/record/result/coverage.hpp"
@@ -104,8 +106,28 @@ class WhyCommand {
     json.begin_object();
     json.key("harm").null();
     if (!caveat().empty()) json.field("caveat", caveat());
+    if (const KeylessOrder order = order_advice(); order.note) {
+      json.key("advice").begin_object();
+      json.field("text", order.note.text());
+      write_message(json, "message", order.note);
+      json.field("set", order.sets.front());
+      if (order.sets.size() > 1) json.field("with", order.sets.back());
+      json.end_object();
+    }
     json.end_object();
     return json.take();
+  }
+
+  /// The paragraph that follows no_answer_text(), or "".
+  std::string advice_text() const {
+    const KeylessOrder order = order_advice();
+    if (!order.note) return "";
+    std::string text = "\n";
+    for (const std::string& line : wrap(order.note.text(), static_cast<std::size_t>(terminal_.columns) - 2))
+      text += "  " + line + "\n";
+    text += "    " + order.sets.front() + "\n";
+    if (order.sets.size() > 1) text += "    " + say("why.together-with", {{"set", order.sets.back()}}) + "\n";
+    return text;
   }
 
   /// The text to print if there is no answer.
@@ -135,6 +157,12 @@ class WhyCommand {
   }
 
  private:
+  KeylessOrder order_advice() const {
+    const bool asks_for_order =
+        options_.subject.empty() || read_subject(options_.subject).asked.kind == SymptomKind::reordered;
+    return asks_for_order ? keyless_order(*runs_.variants.front(), client_) : KeylessOrder{};
+  }
+
   // The requests of real consumers show what went wrong, but no chain of causes.
   std::string problems_in_journal() const {
     std::string text;
@@ -219,11 +247,13 @@ class WhyCommand {
     return finding != nullptr && select(result, *symptom_in(asked, result)).finding == finding;
   }
 
-  // Tells how to ask about a further problem. If no subject selects it, the note has the reasons of its largest part.
-  Message note_on(const Result& result, const Problem& problem) {
-    if (can_ask_for(result, problem))
-      return {"why.besides", {{"headline", problem.statement}, {"harm", subject_to_ask(problem)}}};
-    Message note{"why.besides-explained", {{"headline", problem.statement}}};
+  // Tells how to ask about a further problem. The note has the reasons of its largest part if no subject selects it,
+  // or if it is more serious than the explained symptom.
+  Message note_on(const Result& result, const Problem& problem, const Symptom& explained) {
+    const bool has_subject = can_ask_for(result, problem);
+    Message note{has_subject ? "why.besides" : "why.besides-explained", {{"headline", problem.statement}}};
+    if (has_subject) note.set({"harm", subject_to_ask(problem)});
+    if (has_subject && severity_of(problem.kind) >= severity_of(explained.kind)) return note;
     if (problem.parts.empty()) return note;
     const ProblemPart& largest = problem.parts.front();
     note.set({"reasons", reason_sentences(largest.reasons)});
@@ -240,8 +270,11 @@ class WhyCommand {
       throw OutputError{say("why.no-such-wait",
                             {{"harm", sim::name(symptom.kind)}, {"number", symptom.number}, {"of", symptom.client}})};
     if (options_.subject.empty() && (!symptom.expectation || !finding.symptom))
-      for (const Problem& problem : other_problems(before, symptom))
-        answer.other_problems.push_back({problem, note_on(before, problem)});
+      for (const Problem& problem : other_problems(before, symptom)) {
+        const Finding* largest = select(before, problem_symptom(before, problem)).finding;
+        answer.other_problems.push_back({problem, note_on(before, problem, symptom),
+                                         largest == nullptr ? Cause::unknown : largest->explanation.cause});
+      }
     if (record_)
       trace_record(*record_, answer);
     else if (finding.example >= 0)
@@ -421,7 +454,8 @@ int why_command(const WhyOptions& options, const Terminal& terminal) {
     if (!options.json && !command.caveat().empty())
       terminal.out << say("why.caveat", {{"caveat", command.caveat()}}) << "\n";
     if (!answer)
-      terminal.out << (options.json ? command.no_answer_json() : command.no_answer_text() + "\n");
+      terminal.out << (options.json ? command.no_answer_json()
+                                    : command.no_answer_text() + "\n" + command.advice_text());
     else
       command.finish(*answer);
     return exit_code::holds;

@@ -63,6 +63,12 @@ PlaceholderValues timeline_placeholders(const Scenario& scenario) {
   return values;
 }
 
+std::string first_group_of(const std::string& topic, const Scenario& scenario) {
+  for (const GroupSpec& group : scenario.consumers)
+    if (std::count(group.topics.begin(), group.topics.end(), topic) > 0) return group.name;
+  return "";
+}
+
 // The values of the fix table's placeholders in one scenario. An empty value means that the row does not apply.
 class Placeholders {
  public:
@@ -104,6 +110,7 @@ class Placeholders {
       if (entry.is<verbs::Elect>() && entry.get<verbs::Elect>().unclean) unclean_election_ = path_name(scenario, entry);
     values_ = timeline_placeholders(scenario);
     values_.merge(design_values(scenario, producer_, group_, topic_));
+    values_["reader"] = group_ != nullptr ? group_->name : first_group_of(topic, scenario);
     throttled_move_ = move_with_lowest_throttle(scenario);
     if (throttled_move_ != nullptr) throttled_move_name_ = path_name(scenario, *throttled_move_);
     if (const auto schemas = scenario.registry.topics.find(topic); schemas != scenario.registry.topics.end())
@@ -414,39 +421,48 @@ Applicability resolve_comparison(std::string& set, const Scenario& scenario) {
   return (relation == '<') == (current_number > proposed_number) ? Applicability::change : Applicability::none;
 }
 
+std::optional<ConfigChange> change_with(const FixRow& row, const Placeholders& placeholders, const Scenario& scenario) {
+  std::string set = for_library(expand(row.set, placeholders), scenario);
+  if (needs_newer_release(set, scenario) || !follow_timeline(set, scenario)) return std::nullopt;
+  const Applicability applicability = resolve_comparison(set, scenario);
+  if (applicability == Applicability::none) return std::nullopt;
+  const bool already_set = applicability == Applicability::already_set;
+  // A member can also be static through its own group.instance.id, which this key does not remove.
+  if (already_set && set.ends_with(".static=false")) return std::nullopt;
+  // That a change for the symptom is in force already says nothing about this run.
+  if (already_set && row.causes.front() == Cause::unknown) return std::nullopt;
+  const bool needs_brokers = set.ends_with("replication.factor=3") && scenario.cluster.brokers < 3;
+  std::string prerequisite =
+      needs_brokers ? "cluster.brokers=3" : for_library(expand(row.prerequisite, placeholders), scenario);
+  if (already_set || needs_newer_release(prerequisite, scenario) ||
+      resolve_comparison(prerequisite, scenario) != Applicability::change)
+    prerequisite.clear();
+  ConfigChange change{.set = set, .tradeoff = row.tradeoff, .already_set = already_set, .prerequisite = prerequisite};
+  add_known_risks(change, scenario);
+  change.set = pipeline_path(set, scenario);
+  change.prerequisite = pipeline_path(prerequisite, scenario);
+  if (change.set.empty()) return std::nullopt;
+  if (change.prerequisite.empty() && !already_set) change.conflicts = conflicting_keys(change.set, scenario);
+  return change;
+}
+
 }  // namespace
+
+std::optional<ConfigChange> change_of(const FixRow& row, const Finding& finding, const Symptom& symptom,
+                                      const Scenario& scenario) {
+  return change_with(row, Placeholders{finding, symptom, scenario}, scenario);
+}
 
 std::vector<ConfigChange> candidate_changes(const Finding& finding, const Symptom& symptom, const Scenario& scenario) {
   const Placeholders placeholders{finding, symptom, scenario};
   std::vector<ConfigChange> changes;
   for (const FixRow& row : rows_for(symptom.kind, finding.explanation.cause)) {
     if (row.needs_fault && finding.explanation.impairments.empty()) continue;
-    std::string set = for_library(expand(row.set, placeholders), scenario);
-    if (needs_newer_release(set, scenario) || !follow_timeline(set, scenario)) continue;
-    const Applicability applicability = resolve_comparison(set, scenario);
-    if (applicability == Applicability::none) continue;
-    const bool needs_brokers = set.ends_with("replication.factor=3") && scenario.cluster.brokers < 3;
-    std::string prerequisite =
-        needs_brokers ? "cluster.brokers=3" : for_library(expand(row.prerequisite, placeholders), scenario);
-    if (needs_newer_release(prerequisite, scenario) ||
-        resolve_comparison(prerequisite, scenario) != Applicability::change)
-      prerequisite.clear();
-    if (applicability == Applicability::already_set) prerequisite.clear();
-    // A member can also be static through its own group.instance.id, which this key does not remove.
-    if (applicability == Applicability::already_set && set.ends_with(".static=false")) continue;
-    // That a change for the symptom is in force already says nothing about this run.
-    if (applicability == Applicability::already_set && row.causes.front() == Cause::unknown) continue;
-    ConfigChange change{.set = set,
-                        .tradeoff = row.tradeoff,
-                        .already_set = applicability == Applicability::already_set,
-                        .prerequisite = prerequisite};
-    add_known_risks(change, scenario);
-    change.set = pipeline_path(set, scenario);
-    change.prerequisite = pipeline_path(prerequisite, scenario);
-    const bool known = std::any_of(changes.begin(), changes.end(), [&](const ConfigChange& other) {
-      return other.set == change.set && other.prerequisite == change.prerequisite;
-    });
-    if (!change.set.empty() && !known) changes.push_back(std::move(change));
+    std::optional<ConfigChange> change = change_with(row, placeholders, scenario);
+    const auto is_same = [&](const ConfigChange& other) {
+      return other.set == change->set && other.prerequisite == change->prerequisite;
+    };
+    if (change && std::none_of(changes.begin(), changes.end(), is_same)) changes.push_back(std::move(*change));
   }
   return changes;
 }

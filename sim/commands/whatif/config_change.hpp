@@ -1,15 +1,18 @@
 // Chooses the configuration changes that might prevent a symptom, from the rows of the fix table.
 #pragma once
 
+#include <optional>
 #include <string>
 #include <string_view>
 #include <utility>
 #include <vector>
 
+#include "sim/commands/whatif/conflicting_keys.hpp"
 #include "sim/commands/whatif/symptom.hpp"
 
 namespace kafkasim::sim {
 
+struct FixRow;
 struct Scenario;
 
 /// Orders the changes that help equally. `first` corrects the design, and `last` works around the cause.
@@ -24,7 +27,12 @@ struct ConfigChange {
   std::string prerequisite{};     // a second PATH=VALUE that allows `set` or makes it effective; usually empty
   std::vector<std::string_view> risks{};  // the ids of the general rules that name its risks
   ChangePriority priority = ChangePriority::usual;
+  ConflictingKeys conflicts{};  // only without a prerequisite; with_needed_removals() turns them into one
 };
+
+/// The change that one row of the fix table stands for. Returns nothing if the row does not apply.
+std::optional<ConfigChange> change_of(const FixRow& row, const Finding& finding, const Symptom& symptom,
+                                      const Scenario& scenario);
 
 /// The changes that fit the finding's cause or the symptom, the most promising first. Only a what-if run shows whether
 /// one helps.

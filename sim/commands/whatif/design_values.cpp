@@ -22,6 +22,7 @@ void add_design_values(const ProducerSpec& producer, const Scenario& scenario, P
   const std::string name = producer.name.substr(0, producer.name.find('/'));
   const PartitionChoice::Kind choice = producer.partition.kind;
   if (choice == PartitionChoice::Kind::fixed || choice == PartitionChoice::Kind::round_robin) values["unhashed"] = name;
+  if (producer.key.kind == KeySpec::Kind::none) values["no key"] = name;
   values["by key"] = "{ others: hash }";
   if (producer.transaction && is_tiny_transaction(producer.transaction->records)) values["tiny transactions"] = name;
   if (lacks_a_broker(producer.bootstrap, scenario)) values["p bootstrap"] = name;

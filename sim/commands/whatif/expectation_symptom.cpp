@@ -2,66 +2,26 @@
 #include <algorithm>
 
 #include "sim/analysis/causes/operations/store_counts.hpp"
+#include "sim/commands/whatif/metric_problems.hpp"
 #include "sim/commands/whatif/symptom.hpp"
 #include "sim/scenario/expression/expression.hpp"
 
 namespace kafkasim::sim {
 namespace {
 
-// The kinds of symptom that make a metric too high or too low. The first kind that occurred in the run is chosen.
-struct MetricSymptoms {
-  std::string_view metrics;  // names, each between two spaces
-  std::vector<SymptomKind> too_high, too_low{};
-};
-
-const std::vector<MetricSymptoms>& metric_symptoms() {
-  using enum SymptomKind;
-  static const std::vector<MetricSymptoms> kRows = {
-      {" lost ", {lost}},
-      {" failed lost_unacked not_taken indeterminate ", {failed, uncertain, outage}},
-      {" acked sent ", {duplicated}, {failed, uncertain, errors, outage, blocked}},
-      {" in_log log_end values ",
-       {duplicated, uncertain, retained, reordered},
-       {lost, failed, removed, reordered, outage}},
-      {" exceptions ", {failed, errors, uncertain}},
-      {" errors retries ", {errors, failed, outage}},
-      {" removed log_start ", {removed}, {retained}},
-      {" failed_in_log ", {uncertain}},
-      {" duplicated redelivered processed_again dead_lettered_again ", {duplicated}},
-      {" reordered out_of_order processed_out_of_order out_of_key_order ", {reordered, duplicated}},
-      {" overcounted ", {duplicated}},
-      {" undercounted ", {skipped}},
-      {" diverged ", {diverged}},
-      {" split_keys ", {split}},
-      {" skipped never_processed given_up ", {skipped, passed}},
-      {" aborted_reads ", {aborted}},
-      {" delivered processed ", {duplicated, aborted, retained}, {skipped, passed, lost, failed, lag, outage, errors}},
-      {" committed position ", {skipped}, {lag, errors}},
-      {" high_watermark ", {}, {outage, lost}},
-      {" lag stable_lag position_lag time_lag unread in_hand ", {lag}},
-      {" gap unavailable dead offline unnoticed open_transactions under_min_isr ", {outage, pause}},
-      {" blocked ", {blocked, outage}},
-      {" latency end_to_end first_delivery time_to_processed commit_wait ", {latency}},
-      {" rebalance_pause partition_pause rebalances paused_partition_seconds generation ", {pause}},
-      {" members ", {}, {errors, pause}},
-      {" controller_changes controller_epoch ", {controller}},
-      {" controller ", {controller}, {controller}},
-  };
-  return kRows;
-}
-
 // The first metric of an expression that measures a symptom, and whether it is inside max().
 struct MeasuredSymptom {
   const Expression* metric = nullptr;
-  const MetricSymptoms* kinds = nullptr;
+  const MetricProblems* kinds = nullptr;
   bool maximum = false;
 };
 
 MeasuredSymptom find_metric(const Expression& expression) {
   if (expression.kind == Expression::Kind::name) {
-    for (const MetricSymptoms& row : metric_symptoms())
-      if (row.metrics.find(" " + expression.text + " ") != std::string_view::npos) return {&expression, &row};
-    if (expression.text == "effects") return {&expression, nullptr};
+    std::vector<std::string_view> words;
+    for (const Argument& argument : expression.arguments)
+      if (!argument.words.empty()) words.emplace_back(argument.words.front());
+    if (const MetricProblems* row = problems_of_metric(expression.text, words)) return {&expression, row};
   }
   for (const Expression& child : expression.children)
     if (MeasuredSymptom found = find_metric(child); found.metric != nullptr) {
@@ -87,17 +47,8 @@ bool is_too_low(const Comparison& comparison, const Value& measured) {
          measured.number < comparison.right.value.number;
 }
 
-bool has_word(const Expression& metric, std::string_view word) {
-  return std::any_of(metric.arguments.begin(), metric.arguments.end(), [&](const Argument& argument) {
-    return !argument.words.empty() && argument.words.front() == word;
-  });
-}
-
 std::vector<SymptomKind> kinds_of(const MeasuredSymptom& measured, bool too_low) {
-  if (measured.kinds != nullptr) return too_low ? measured.kinds->too_low : measured.kinds->too_high;
-  if (has_word(*measured.metric, "once")) return {SymptomKind::skipped, SymptomKind::duplicated};
-  if (too_low) return {};
-  return {has_word(*measured.metric, "missing") ? SymptomKind::skipped : SymptomKind::duplicated};
+  return too_low ? measured.kinds->too_low : measured.kinds->too_high;
 }
 
 bool has_any(const Result& result, const std::vector<SymptomKind>& kinds, const std::string& client) {
@@ -183,7 +134,7 @@ Symptom expectation_symptom(const Result& result, std::size_t expectation) {
     return symptom;
   symptom.unrelated = false;
 
-  std::string client;
+  std::string client{measured.kinds->client};
   for (const std::string& known : clients_of(result))
     if (!measured.metric->arguments.empty() && !measured.metric->arguments.front().words.empty() &&
         matches_client(measured.metric->arguments.front().words.front(), known))
@@ -203,6 +154,7 @@ Symptom expectation_symptom(const Result& result, std::size_t expectation) {
 
   symptom.kind = kinds.front();
   symptom.client = client;
+  symptom.too_low = too_low;
   if (measured.metric->text == wrong_count_metric(symptom.kind)) {
     symptom.scope = Finding::Scope::end_of_run;
     return symptom;

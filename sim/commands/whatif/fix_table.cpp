@@ -228,7 +228,10 @@ std::span<const FixRow> cause_rows() {
       {{retry_after_lost_answer, several_in_flight_without_idempotence, reported_failed_yet_stored},
        "producers.{p}.config.retries=0"},
       {{reported_failed_yet_stored}, "producers.{p}.config.enable.idempotence={before kip91}"},
-      {{order_only_within_a_partition}, "producers.{keyless}.key=uniform(1000)"},
+      {{order_only_within_a_partition},
+       "producers.{no key}.key=uniform(1000)",
+       {},
+       "producers.{unhashed}.partition=null"},
       {{order_only_within_a_partition}, "topics.{t}.partitions=1"},
       {{order_only_within_a_partition, key_moved_by_new_partitions}, "consumers.{g}.config.max.poll.records<1"},
 
@@ -329,7 +332,16 @@ std::span<const FixRow> cause_rows() {
       {{zookeeper_unavailable}, "cluster.zookeeper={more servers}"},
       {{no_controller_majority, zookeeper_unavailable}, "topics.{t}.config.min.insync.replicas<1", kOneWillDo},
       {{no_controller_majority, zookeeper_unavailable, controller_session}, "producers.{p}.config.acks=1", kOneCopy},
-      {{leader_silent_not_reset, leader_silent}, "producers.{p}.config.request.timeout.ms<10000"},
+      {{leader_silent_not_reset, leader_silent, former_leader}, "producers.{p}.config.request.timeout.ms<10000"},
+      // A consumer gets the records sooner only if both clients leave the former leader.
+      {{leader_silent_not_reset},
+       "producers.{p}.config.request.timeout.ms<10000",
+       {},
+       "consumers.{reader}.config.request.timeout.ms<10000"},
+      {{former_leader},
+       "producers.{p}.config.request.timeout.ms<10000",
+       {},
+       "consumers.{reader}.config.metadata.max.age.ms<10000"},
       {{leader_dead_until_session_ends, controller_down, last_in_sync_replica_away},
        "producers.{p}.config.request.timeout.ms<5000"},
       {{follower_paused_at_a_new_leader}, "cluster.config.replica.fetch.backoff.ms<100"},
@@ -396,6 +408,10 @@ std::span<const FixRow> cause_rows() {
       {{static_member_away}, "consumers.{g}.static=false"},
       {{rebalance_before_the_next_commit, two_members_with_one_instance_id}, "consumers.{g}.commit=sync"},
       {{two_members_with_one_instance_id}, "consumers.{g}.members.2.config.group.instance.id={g}-2"},
+      {{two_members_with_one_instance_id},
+       "consumers.{several}.static=true",
+       {},
+       "consumers.{g}.config.group.instance.id=null"},
       {{reader_ended}, "consumers.{g}.on.error=retry"},
       {{failing_record, ended_by_a_record, given_up_by_the_application},
        "consumers.{g}.on.failure.then=dead_letter({unused})"},
@@ -513,6 +529,13 @@ constexpr std::string_view kSlowDesignRows[] = {
 };
 
 }  // namespace
+
+std::vector<FixRow> all_fix_rows() {
+  std::vector<FixRow> rows{cause_rows().begin(), cause_rows().end()};
+  for (const auto& [symptom, set] : kSymptomRows) rows.push_back({{}, set});
+  for (const std::string_view set : kSlowDesignRows) rows.push_back({{}, set});
+  return rows;
+}
 
 std::vector<FixRow> rows_for(SymptomKind kind, Cause cause) {
   std::vector<FixRow> rows;

@@ -15,6 +15,7 @@ namespace kafkasim::sim {
 /// is left out if the scenario has nothing for one of its placeholders:
 ///
 ///   {p} {t} {g} {pipe} {q} {r}  the producer, topic, group, pipeline, queue and the queue's consumers
+///   {reader}                    the group, or else the first group that reads the topic
 ///   {store} {standbys}          the group's pipeline, if it has a state store, and its instances minus one
 ///   {classic} {kip848}          the group, if the deciding member uses the classic protocol, or the consumer protocol
 ///   {size limit}                the broker's setting for the size of a group with that protocol
@@ -57,6 +58,7 @@ struct FixRow {
   bool needs_fault = false;         // it changes a failure timeout, which matters only if something fails
 };
 
+std::vector<FixRow> all_fix_rows();
 /// The rows for the cause, and then those for the kind of symptom, which have no cause.
 std::vector<FixRow> rows_for(SymptomKind kind, Cause cause);
 

@@ -2,6 +2,8 @@
 
 #include <array>
 #include <span>
+#include <string>
+#include <utility>
 
 #include "sim/commands/whatif/effective_settings.hpp"
 #include "sim/common/text/number_format.hpp"
@@ -122,15 +124,37 @@ const RiskRow* risk_row(std::span<const RiskRow> rows, const std::string& set, c
   return nullptr;
 }
 
+// A row of the fix table assumes the default, acks=all. No value of acks guarantees less than acks=0.
+bool replaces_acks_0(const std::string& set, const Scenario& scenario) {
+  const std::string path = set.substr(0, set.find('='));
+  return path.ends_with(".acks") && effective_value(path, scenario) == "0";
+}
+
+// These commits take the position of the polling thread, which is ahead of the records that workers have finished.
+bool commits_unfinished_work(const std::string& set, const Scenario& scenario) {
+  for (const GroupSpec& group : scenario.consumers)
+    for (const char* commit : {".on.revoked=commit", ".commit=auto", ".config.enable.auto.commit=true"}) {
+      if (set != "consumers." + group.name + commit) continue;
+      for (const MemberSpec& member : group.members)
+        if (member.workers.threads > 0) return true;
+    }
+  return false;
+}
+
 }  // namespace
 
 void add_known_risks(ConfigChange& change, const Scenario& scenario) {
-  if (const RiskRow* weakened = risk_row(kWeakenedGuarantees, change.set, scenario)) {
+  if (!change.tradeoff.empty() && replaces_acks_0(change.set, scenario)) {
+    change.risks.push_back(std::exchange(change.tradeoff, {}));
+  } else if (commits_unfinished_work(change.set, scenario)) {
+    change.tradeoff = "cost.unfinished-commit";
+  } else if (const RiskRow* weakened = risk_row(kWeakenedGuarantees, change.set, scenario)) {
     change.tradeoff = weakened->message;
   } else if (const RiskRow* row = risk_row(kRiskRows, change.set, scenario)) {
     change.risks.push_back(row->message);
     change.priority = row->priority;
   }
+  if (change.already_set) change.tradeoff = {};
   if (change.prerequisite.find("heartbeat.interval.ms=") != std::string::npos) return;  // it only fits the session
   const RiskRow* second = risk_row(kRiskRows, change.prerequisite, scenario);
   if (second != nullptr && (change.risks.empty() || change.risks.front() != second->message))

@@ -13,7 +13,7 @@ namespace kafkasim::sim {
 using SymptomAmount = std::pair<SymptomKind, std::int64_t>;
 
 struct MeasuredCosts {
-  std::vector<Message> statements;       // each measurement that gets clearly worse, where it grows most
+  std::vector<Message> statements;       // for each client, the worst measurement that gets clearly worse
   std::optional<SymptomAmount> serious;  // the first cost that is at least as serious as the symptom
 };
 

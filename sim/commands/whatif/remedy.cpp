@@ -224,25 +224,74 @@ class RemedyEvaluator {
     remedy.is_worse = is_clearly_worse(symptom_.kind, baseline_, remedy.remaining);
     remedy.raises_throughput = symptom_.kind == SymptomKind::latency && remedy.after.acked > 2 * remedy.before.acked;
     if (remedy.partly_reduced && leaves_pending(after->result)) remedy.outcome = Remedy::Outcome::postponed;
-    if (after->result.fingerprint == before_.fingerprint || !is_gone(baseline_, *after)) return remedy;
+    if (symptom_.expectation) judge_by_expectation(remedy, after->result);
+    const bool gone = after->result.fingerprint != before_.fingerprint && is_gone(baseline_, *after);
+    if (gone) judge_removal(remedy, after->result, costs);
+    if (gone || remedy.partly_reduced) judge_by_consumers(remedy, after->result, gone);
+    return remedy;
+  }
+
+  // The answer prints the values of the expectation, so they decide whether a change improves or worsens it.
+  void judge_by_expectation(Remedy& remedy, const Result& after) const {
+    const ExpectationResult *original = expectation_of(before_, symptom_), *changed = expectation_of(after, symptom_);
+    if (original == nullptr || changed == nullptr || !original->measured.is_number() ||
+        !changed->measured.is_number()) {
+      remedy.partly_reduced = remedy.is_worse = false;
+      return;
+    }
+    std::int64_t from = original->measured.number / original->measured.divisor;
+    std::int64_t to = changed->measured.number / changed->measured.divisor;
+    if (symptom_.too_low) std::swap(from, to);
+    const bool has_same_unit = is_time(symptom_.kind) == (original->measured.kind == Value::Kind::duration);
+    remedy.should_rise = symptom_.too_low;
+    remedy.partly_reduced = remedy.partly_reduced && to < from;
+    remedy.is_worse = has_same_unit ? is_clearly_worse(symptom_.kind, from, to) : noticeably_more(from, to);
+  }
+
+  // A wait is judged by what the consumers get, whichever metric the reruns compare.
+  void judge_by_consumers(Remedy& remedy, const Result& after, bool gone) const {
+    if (gone && symptom_.kind == SymptomKind::outage && find_figures(before_.delivery, symptom_.client) == nullptr)
+      remedy.remaining_wait = remaining_wait(before_, after, Duration{baseline_});
+    if (remedy.outcome == Remedy::Outcome::inconclusive || remedy.outcome == Remedy::Outcome::postponed) return;
+    remedy.longer_wait = lengthened_wait(before_, after);
+    if (!remedy.longer_wait) return;
+    remedy.remaining_wait.reset();
+    remedy.rebalance_gain = {};
+    remedy.partly_reduced = remedy.raises_throughput = false;
+    remedy.is_worse = true;
+    remedy.outcome = gone && symptom_.expectation ? Remedy::Outcome::other_symptom : Remedy::Outcome::no_help;
+    remedy.other_kind = SymptomKind::outage;
+    remedy.other_amount = remedy.longer_wait->after.count();
+  }
+
+  // Returns nothing if the symptom is no wait. A count of rebalances is none, and neither is a percentile.
+  std::optional<GroupWait> lengthened_wait(const Result& before, const Result& after) const {
+    const ExpectationResult* const expected = expectation_of(before_, symptom_);
+    const bool is_wait = symptom_.kind == SymptomKind::outage || symptom_.kind == SymptomKind::pause ||
+                         (symptom_.kind == SymptomKind::latency && symptom_.scope == Finding::Scope::maximum);
+    if (!is_wait || (expected != nullptr && expected->measured.kind != Value::Kind::duration)) return std::nullopt;
+    return longer_wait(before, after, symptom_.client);
+  }
+
+  // Sets the outcome of a change with which the metric no longer shows the symptom.
+  void judge_removal(Remedy& remedy, const Result& after, const MeasuredCosts& costs) const {
     remedy.outcome = Remedy::Outcome::prevents;
     const std::int64_t sent_before = records_sent(before_, symptom_.client);
-    if (records_sent(after->result, symptom_.client) < sent_before - sent_before / 10 ||
-        entries_applied(after->result) < entries_applied(before_))
+    if (records_sent(after, symptom_.client) < sent_before - sent_before / 10 ||
+        entries_applied(after) < entries_applied(before_))
       remedy.outcome = Remedy::Outcome::inconclusive;
-    else if (leaves_pending(after->result))
+    else if (leaves_pending(after))
       remedy.outcome = Remedy::Outcome::postponed;
     else if (severity_of(symptom_.kind) == SymptomSeverity::loss &&
-             received(after->result, symptom_.client) < received(before_, symptom_.client))
+             received(after, symptom_.client) < received(before_, symptom_.client))
       remedy.outcome = Remedy::Outcome::postponed;
-    else if (const auto other = costs.serious ? costs.serious : other_form(before_, after->result, change)) {
+    else if (const auto other = costs.serious ? costs.serious : other_form(before_, after, remedy.change)) {
       remedy.outcome = Remedy::Outcome::other_symptom;
       std::tie(remedy.other_kind, remedy.other_amount) = *other;
       remedy.other_is_new =
           costs.serious ||
           (is_time(other->first) && noticeably_more(amount(before_, other->first, symptom_.client), other->second));
     }
-    return remedy;
   }
 
   // An incremental rebalance stops fewer partitions, and static members avoid rebalances. The longest wait shows
@@ -278,7 +327,8 @@ class RemedyEvaluator {
 
   // Whether the run has a cost that outweighs the symptom, or still has the symptom in another form.
   bool keeps_a_problem(const Result& before, const Result& after, const ConfigChange& change) const {
-    return measured_costs(before, after, symptom_).serious || other_form(before, after, change);
+    return measured_costs(before, after, symptom_).serious || other_form(before, after, change) ||
+           lengthened_wait(before, after);
   }
 
   // The part of the symptom that its metric no longer counts.

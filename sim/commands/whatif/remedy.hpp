@@ -11,6 +11,7 @@
 #include <vector>
 
 #include "sim/commands/whatif/config_change.hpp"
+#include "sim/commands/whatif/consumer_wait.hpp"
 #include "sim/record/result/result.hpp"
 
 namespace kafkasim::sim {
@@ -48,11 +49,16 @@ struct Remedy {
   Duration extended_duration{};                       // the duration of the longer run, if one was needed
   bool is_unconfirmed = false;                        // it has helped in focused runs, and no whole run has tested it
   ProducerCost before, after;                         // without and with the change, with the original seed
-  std::vector<Message> costs{};                       // the measurements of the summary that get clearly worse
+  std::vector<Message> costs{};                       // for each client, the worst measurement that gets worse
   bool is_worse = false;                              // for no_help: the symptom clearly grows
   bool raises_throughput = false;  // for no_help: the latency remains, but at least twice the records are written
+  bool should_rise = false;        // the value of the symptom's expectation is too low
+  std::optional<GroupWait> longer_wait{};     // the metric improves, but a group waits longer for its records
+  std::optional<GroupWait> remaining_wait{};  // the outage of a producer is shorter, but a group still waits
   /// A gain that the longest wait does not show, or empty. The message lacks its argument `outcome`.
   Message rebalance_gain{};
+
+  bool helps_by_chance() const { return 2 * seeds_prevented < seeds_tested; }
 };
 
 /// The scenario that what-if runs start from, and the effort to spend on them.

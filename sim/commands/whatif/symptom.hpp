@@ -34,6 +34,7 @@ struct Symptom {
   bool of_call = false;                      // it is a `gets` check, which a result lists only if it fails
   /// The expectation failed because too little of the problem occurred. There is then nothing to prevent.
   bool expects_more = false;
+  bool too_low = false;                   // the value of the expectation must rise, as that of `acked` may
   bool unrelated = false;                 // the expectation's metric measures no known kind of symptom
   std::optional<Finding::Scope> scope{};  // set for lag, latency and wrong counts
   std::optional<Finding> finding{};       // the one that select() returns in the original run

@@ -66,4 +66,20 @@ std::optional<Scenario> load_with_change(const WhatIfPlan& plan, const std::stri
   return std::nullopt;
 }
 
+std::vector<ConfigChange> with_needed_removals(const WhatIfPlan& plan, std::vector<ConfigChange> changes) {
+  for (ConfigChange& change : changes) {
+    ConflictingKeys needed = std::exchange(change.conflicts, {});
+    if (needed.keys.empty() || load_with_change(plan, change.set, plan.seed)) continue;
+    for (std::size_t i = needed.keys.size(); i-- > 0 && needed.keys.size() > 1;) {
+      ConflictingKeys fewer = needed;
+      fewer.keys.erase(fewer.keys.begin() + static_cast<std::ptrdiff_t>(i));
+      WhatIfPlan trial = plan;
+      trial.sets.push_back(fewer.removal());
+      if (load_with_change(trial, change.set, plan.seed)) needed = std::move(fewer);
+    }
+    change.prerequisite = needed.removal();
+  }
+  return changes;
+}
+
 }  // namespace kafkasim::sim

@@ -7,6 +7,7 @@
 #include <string>
 #include <vector>
 
+#include "sim/commands/whatif/config_change.hpp"
 #include "sim/commands/whatif/run_budget.hpp"
 #include "sim/commands/whatif/symptom.hpp"
 #include "sim/record/result/result.hpp"
@@ -36,5 +37,8 @@ bool is_prevented(const Symptom& symptom, std::int64_t amount_before, const What
 /// Loads the plan's variant with one more PATH=VALUE, which may be empty. Returns nothing if the result is invalid,
 /// or if a member of a group overrides the change. A run would then say nothing about the setting.
 std::optional<Scenario> load_with_change(const WhatIfPlan& plan, const std::string& set, std::uint64_t seed);
+
+/// Gives each change a prerequisite that removes those of its conflicting keys that make the scenario invalid.
+std::vector<ConfigChange> with_needed_removals(const WhatIfPlan& plan, std::vector<ConfigChange> changes);
 
 }  // namespace kafkasim::sim

@@ -116,6 +116,9 @@ Answer explain(const Result& result, Symptom symptom) {
   if (finding != nullptr) {
     answer.finding = symptom.finding.emplace(*finding);
     symptom.waits = overlapping_waits(result, *finding);
+    if (finding->kind == SymptomKind::failed)
+      if (const Finding* stored = select(result, {SymptomKind::uncertain, symptom.client}).finding)
+        answer.stored_anyway = *stored;
     answer.share = selection.share;
     answer.total_affected = selection.total_affected;
     if (is_start_up_effect(result, *finding)) {

@@ -17,6 +17,7 @@ namespace kafkasim::sim {
 struct OtherProblem {
   Problem problem;
   Message note;
+  Cause cause = Cause::unknown;  // of its largest part
 };
 
 struct Answer {
@@ -26,6 +27,7 @@ struct Answer {
   std::int64_t amount = 0;  // of the symptom: records, or nanoseconds
   Message headline;
   Finding finding;                             // its `symptom` message is empty if there is no finding
+  Finding stored_anyway;                       // of the failed records that are in the log; it may be empty too
   std::int64_t share = 0, total_affected = 0;  // see Selection
   std::vector<StoryLine> story;  // the events that led to the symptom, or the main events if the cause is unknown
   std::string record, place;     // the traced record, and its partition and offset

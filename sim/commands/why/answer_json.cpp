@@ -93,6 +93,7 @@ std::string answer_json(const Answer& answer) {
     write_finding(json, answer.finding);
   else
     json.null();
+  if (answer.stored_anyway.symptom) write_finding(json.key("stored_anyway"), answer.stored_anyway);
   json.field("confirmed", answer.finding.explanation.cause != Cause::unknown);
   json.key("needs").list(answer.blame.needed, [&](const std::string& entry) { json.string(entry); }, true);
   json.key("reruns").list(answer.blame.statements, [&](const Message& statement) {
@@ -143,6 +144,7 @@ std::string answer_json(const Answer& answer) {
   for (const OtherProblem& other : answer.other_problems) {
     json.begin_object(true);
     json.fields({{"harm", subject_to_ask(other.problem)}, {"says", other.problem.statement.text()}});
+    json.field("cause", id_of(other.cause));
     write_message(json, "message", other.note);
     json.end_object();
   }

@@ -26,21 +26,20 @@ std::string timed_line(Instant at, const std::string& text, std::size_t columns)
   return out;
 }
 
-bool eases(const Remedy& remedy) {
-  return remedy.outcome == Remedy::Outcome::no_help && remedy.partly_reduced &&
-         (remedy.expectation_value.empty() || remedy.expectation_value != remedy.expectation_baseline);
-}
+bool eases(const Remedy& remedy) { return remedy.outcome == Remedy::Outcome::no_help && remedy.partly_reduced; }
 
 bool is_useful(const Remedy& remedy) {
   return remedy.outcome <= Remedy::Outcome::sometimes || eases(remedy) ||
          (remedy.outcome == Remedy::Outcome::no_help && (remedy.raises_throughput || remedy.rebalance_gain));
 }
 
-bool helps_by_chance(const Remedy& remedy) { return 2 * remedy.seeds_prevented < remedy.seeds_tested; }
-
 bool has_no_effect(const Remedy& remedy) {
   return remedy.outcome == Remedy::Outcome::already_set ||
          (remedy.outcome == Remedy::Outcome::no_help && !is_useful(remedy) && !remedy.is_worse);
+}
+
+Message wait_message(std::string_view id, const GroupWait& wait) {
+  return {id, {{"group", wait.group}, {"waited", wait.before}, {"waits", wait.after}}};
 }
 
 Message outcome_of(const Remedy& remedy, SymptomKind kind) {
@@ -51,9 +50,10 @@ Message outcome_of(const Remedy& remedy, SymptomKind kind) {
       checked ? MessageArgument{"before", remedy.expectation_baseline} : MessageArgument{"before", before};
   const MessageArgument value =
       checked ? MessageArgument{"value", remedy.expectation_value} : MessageArgument{"value", left};
-  const bool gone = remedy.remaining == 0 && !helps_by_chance(remedy);
+  const bool gone = remedy.remaining == 0 && !remedy.helps_by_chance();
   Message effect{checked ? "fix.passes" : gone ? "fix.prevents" : "fix.reduces", {from, value, {"left", left}}};
   if (!checked && remedy.baseline == 0) effect = {"fix.passes"};
+  if (remedy.longer_wait) return wait_message("fix.longer-wait", *remedy.longer_wait).set(from).set(value);
   switch (remedy.outcome) {
     case Remedy::Outcome::prevents:
       return remedy.seeds_tested == remedy.seeds_wanted
@@ -68,8 +68,8 @@ Message outcome_of(const Remedy& remedy, SymptomKind kind) {
     case Remedy::Outcome::no_help:
       if (remedy.raises_throughput)
         return {"fix.throughput", {{"before", remedy.before.acked}, {"after", remedy.after.acked}}};
-      if (remedy.is_worse) return {"fix.worse", {{"before", before}, {"value", left}}};
-      return {eases(remedy) ? "fix.eases" : "fix.no-help", {from, value}};
+      if (remedy.is_worse) return {"fix.worse", {from, value}};
+      return {!eases(remedy) ? "fix.no-help" : remedy.should_rise ? "fix.improves" : "fix.eases", {from, value}};
     case Remedy::Outcome::other_symptom:
       return {remedy.other_is_new ? "fix.other-harm" : "fix.harm-remains",
               {{"effect", effect},
@@ -98,6 +98,7 @@ std::vector<Message> costs_of(const Remedy& remedy, const std::vector<Message>& 
   costs.insert(costs.end(), figures.begin(), figures.end());
   if (!is_useful(remedy) && remedy.outcome != Remedy::Outcome::other_symptom) return costs;
   if (remedy.extended_duration > Duration{}) costs.push_back({"fix.window", {{"window", remedy.extended_duration}}});
+  if (remedy.remaining_wait) costs.push_back(wait_message("fix.still-waits", *remedy.remaining_wait));
   if (!remedy.change.tradeoff.empty()) costs.emplace_back(remedy.change.tradeoff);
   return costs;
 }
@@ -147,6 +148,8 @@ std::string cause_text(const Answer& answer, std::size_t columns) {
   if (answer.start_up) add(answer.start_up.text());
   if (finding.kind == SymptomKind::failed && answer.total_affected > answer.amount)
     add(say("why.stored-anyway", {{"count", answer.total_affected - answer.amount}}));
+  if (const Finding& stored = answer.stored_anyway; stored.symptom)
+    add(stored.symptom.sentence() + " " + reason_sentences(finding_reasons(stored)));
   if (answer.share > finding.amount) add(say("why.largest", {{"share", answer.share}}));
   if (answer.share > 0 && answer.share < answer.total_affected)
     add(say("why.share", {{"share", answer.share}, {"all", answer.total_affected}}));
@@ -191,9 +194,13 @@ std::vector<const Remedy*> in_order_of_use(const std::vector<Remedy>& remedies) 
   for (const Remedy& remedy : remedies) ordered.push_back(&remedy);
   const auto rank = [](const Remedy& remedy) {
     const bool in_part = remedy.outcome > Remedy::Outcome::sometimes && !remedy.raises_throughput;
-    return std::array<int, 7>{!remedy.change.tradeoff.empty(),    has_no_effect(remedy),
-                              in_part && remedy.is_worse,         !is_useful(remedy),
-                              in_part || helps_by_chance(remedy), static_cast<int>(remedy.change.priority),
+    return std::array<int, 8>{!remedy.change.tradeoff.empty(),
+                              has_no_effect(remedy),
+                              in_part && remedy.is_worse,
+                              !is_useful(remedy),
+                              in_part || remedy.helps_by_chance(),
+                              remedy.remaining_wait.has_value(),
+                              static_cast<int>(remedy.change.priority),
                               static_cast<int>(remedy.outcome)};
   };
   stable_order(ordered, [&](const Remedy* a, const Remedy* b) { return rank(*a) < rank(*b); });

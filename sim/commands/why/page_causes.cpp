@@ -76,7 +76,8 @@ void write_cause(JsonWriter& json, const Scenario& scenario, const Result& resul
     std::string risks;
     for (const std::string_view risk : change.risks)
       risks += Message{"why.rule", {{"rule", Message{risk}}}}.sentence() + " ";
-    json.record({{"set", change.set}, {"with", change.prerequisite}, {"risks", risks}});
+    const std::string with = change.prerequisite.empty() ? change.conflicts.removal() : change.prerequisite;
+    json.record({{"set", change.set}, {"with", with}, {"risks", risks}});
   }
   json.end_array();
   json.end_object();

@@ -5,6 +5,7 @@
 
 #include "core/base/stable_order.hpp"
 #include "sim/commands/whatif/non_default_settings.hpp"
+#include "sim/commands/whatif/what_if_run.hpp"
 #include "sim/commands/why/answer.hpp"
 #include "sim/common/text/number_format.hpp"
 
@@ -16,15 +17,19 @@ bool helps(const Remedy& remedy) {
   return remedy.outcome <= Remedy::Outcome::sometimes && remedy.change.tradeoff.empty();
 }
 
-// A pair of changes is not worth reporting if one of them prevents the symptom alone.
+// A pair of changes is not worth reporting if one of them prevents the symptom alone, unless only the pair also ends
+// the wait of the consumers.
 void drop_needless_pairs(std::vector<Remedy>& remedies) {
-  std::set<std::string> sufficient;
-  for (const Remedy& remedy : remedies)
-    if (remedy.change.prerequisite.empty() && helps(remedy)) sufficient.insert(remedy.change.set);
+  std::set<std::string> sufficient, complete;
+  for (const Remedy& remedy : remedies) {
+    if (!remedy.change.prerequisite.empty() || !helps(remedy)) continue;
+    sufficient.insert(remedy.change.set);
+    if (!remedy.remaining_wait) complete.insert(remedy.change.set);
+  }
   std::erase_if(remedies, [&](const Remedy& remedy) {
     const ConfigChange& change = remedy.change;
-    if (change.prerequisite.empty()) return false;
-    return sufficient.contains(change.set) || sufficient.contains(change.prerequisite);
+    const std::set<std::string>& as_good = helps(remedy) && !remedy.remaining_wait ? complete : sufficient;
+    return !change.prerequisite.empty() && (as_good.contains(change.set) || as_good.contains(change.prerequisite));
   });
 }
 
@@ -63,7 +68,10 @@ std::vector<ConfigChange> pairs_of(std::vector<Remedy> tried, std::size_t most) 
 Remedies find_remedies(const WhatIfPlan& plan, const Result& before, const Symptom& symptom, const Scenario& scenario,
                        Finding& finding) {
   Remedies found;
-  found.remedies = try_changes(plan, before, symptom, candidate_changes(finding, symptom, scenario));
+  const auto candidates = [&](const Finding& of) {
+    return with_needed_removals(plan, candidate_changes(of, symptom, scenario));
+  };
+  found.remedies = try_changes(plan, before, symptom, candidates(finding));
   found.blame = test_blame(plan, scenario, before, symptom, finding);
   std::vector<Remedy> tried = found.remedies;
   const auto has_fix = [&](ChangePriority lowest) {
@@ -71,7 +79,7 @@ Remedies find_remedies(const WhatIfPlan& plan, const Result& before, const Sympt
       return helps(remedy) && (plan.shortened || remedy.change.priority <= lowest);
     });
   };
-  // Of the further changes, only those that help are worth reporting.
+  // Of the further changes, only those that help with most seeds are worth reporting.
   const auto try_further = [&](std::vector<ConfigChange> changes) {
     std::erase_if(changes, [&](const ConfigChange& change) {
       return !change.tradeoff.empty() || std::any_of(tried.begin(), tried.end(), [&](const Remedy& known) {
@@ -81,16 +89,16 @@ Remedies find_remedies(const WhatIfPlan& plan, const Result& before, const Sympt
     const std::size_t known = found.remedies.size();
     for (const Remedy& remedy : try_changes(plan, before, symptom, changes)) {
       tried.push_back(remedy);
-      if (helps(remedy)) found.remedies.push_back(remedy);
+      if (helps(remedy) && !remedy.helps_by_chance()) found.remedies.push_back(remedy);
     }
     return found.remedies.size() > known;
   };
   for (const Finding& wait : symptom.waits)
-    if (!has_fix(ChangePriority::first)) try_further(candidate_changes(wait, symptom, scenario));
+    if (!has_fix(ChangePriority::first)) try_further(candidates(wait));
   for (const Cause cause : finding.explanation.lesser_causes) {
     Finding lesser = finding;
     lesser.explanation.cause = cause;
-    if (!has_fix(ChangePriority::usual)) try_further(candidate_changes(lesser, symptom, scenario));
+    if (!has_fix(ChangePriority::usual)) try_further(candidates(lesser));
   }
   const std::size_t first_reset = found.remedies.size();
   if (!has_fix(ChangePriority::usual) && try_further(resets_to_defaults(symptom, scenario)) &&

@@ -99,8 +99,9 @@ std::span<const Template> rule_templates() {
       {"rule.client-cut-off",
        "TCP retransmits at growing intervals, so a client can resume several seconds after a network partition heals"},
       {"rule.former-leader",
-       "a former leader that has not heard of the failover returns no error. The client keeps using it until its "
-       "metadata expires (metadata.max.age.ms)"},
+       "a former leader that has not heard of the failover returns no error. A client leaves it when a request times "
+       "out (request.timeout.ms), as a write with acks=all does. A client that still gets responses keeps using it "
+       "until it refreshes its metadata (metadata.max.age.ms)"},
       {"rule.no-metadata",
        "send() needs the metadata of its topic, and waits up to max.block.ms for a broker to return it"},
       {"rule.broker-unavailable",
@@ -265,8 +266,9 @@ std::span<const Template> rule_templates() {
        "a broker that does not respond does not close its connections either. librdkafka finds the new leader "
        "when the request times out, unless something else makes it refresh its metadata"},
       {"rule.former-leader.librdkafka",
-       "a former leader that has not heard of the failover returns no error. The client keeps using it until it "
-       "refreshes its metadata (topic.metadata.refresh.interval.ms)"},
+       "a former leader that has not heard of the failover returns no error. A client leaves it when a request times "
+       "out, as a write with acks=all does. A client that still gets responses keeps using it until it refreshes its "
+       "metadata (topic.metadata.refresh.interval.ms)"},
       {"rule.one-round-trip-at-a-time.librdkafka",
        "with librdkafka, each request has one batch, up to max.in.flight requests per broker. With idempotence, a "
        "partition sends only while fewer than 5 of its records are unacknowledged, so usually one batch per round "
@@ -295,7 +297,9 @@ std::span<const Template> rule_templates() {
        "idempotence covers only the producer's own retries. A record that the application resends is a new record"},
       {"rule.several-in-flight-without-idempotence",
        "without idempotence and with several requests in flight, a retried batch can be written after a later one"},
-      {"rule.order-only-within-a-partition", "Kafka guarantees order only within a partition"},
+      {"rule.order-only-within-a-partition",
+       "Kafka guarantees order only within a partition. Records that must stay in order need the same topic and key, "
+       "and a partitioner that uses the key"},
       {"rule.key-moved-by-new-partitions",
        "the partition of a key depends on the number of partitions. Its new records can be consumed before its old "
        "ones"},
@@ -327,8 +331,8 @@ std::span<const Template> rule_templates() {
        "a commit after processing gives at-least-once delivery. The next consumer repeats everything since the last "
        "commit"},
       {"rule.rebalance-before-the-next-commit",
-       "the new owner of a partition starts at the last commit. Commit in onPartitionsRevoked() to avoid the "
-       "redelivery"},
+       "the new owner of a partition starts at the last commit. To avoid the redelivery, finish the records "
+       "and commit them in onPartitionsRevoked()"},
       {"rule.two-members-with-one-instance-id",
        "each static member needs its own group.instance.id. A second process with the same id fences the first and "
        "takes its partitions without a rebalance"},

@@ -1,0 +1,28 @@
+// The wait of a group for its records, wherever they are delayed: in the producer, in a broker or in the log.
+#pragma once
+
+#include <optional>
+#include <string>
+
+#include "sim/record/result/result.hpp"
+
+namespace kafkasim::sim {
+
+/// The longest wait of a group after its start-up, without and with a change. It is the max latency of the first
+/// deliveries, or the longest delivery gap if that is longer, because a record may never arrive.
+struct GroupWait {
+  std::string group;
+  Duration before{}, after{};
+};
+
+/// The wait of this group, if the change makes it longer by more than a tenth and 250 ms.
+std::optional<GroupWait> longer_wait_of(const Result& before, const Result& after, const std::string& group);
+
+/// The wait that the change lengthens. If `client` is a group, only its own wait counts. Otherwise the wait of any
+/// group counts that grows by more than a quarter.
+std::optional<GroupWait> longer_wait(const Result& before, const Result& after, const std::string& client);
+
+/// The wait of a group that was at least half as long as a producer's `outage`, and that the change does not halve.
+std::optional<GroupWait> remaining_wait(const Result& before, const Result& after, Duration outage);
+
+}  // namespace kafkasim::sim
