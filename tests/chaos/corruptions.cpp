@@ -2,6 +2,7 @@
 
 #include <stdexcept>
 
+#include "sim/record/result/incident.hpp"
 #include "sim/record/result/result.hpp"
 #include "sim/run/world/world.hpp"
 
@@ -97,6 +98,7 @@ constexpr Corruption kCorruptions[] = {
     {.name = "larger-problem", .result = enlarge_worst_problem},
     {.name = "extra-remainder", .result = [](sim::Result& result) { ++result.problems.at(0).unexplained; }},
     {.name = "harm-without-entry", .result = [](sim::Result& result) { result.problems.at(0).metric = ""; }},
+    {.name = "no-incidents", .result = [](sim::Result& result) { result.incidents.clear(); }},
     {.name = "three-clauses", .result = lengthen_reasons},
     {.name = "problem-only-in-story", .result = add_story_problem},
     {.name = "story-without-findings",

@@ -124,6 +124,7 @@ FAULTS = [
     Fault("s.yaml table", f"{EXPLAIN} --no-reruns --corrupt larger-problem"),
     Fault("s.yaml table", f"{EXPLAIN} --no-reruns --corrupt extra-remainder"),
     Fault("s.yaml table", f"{EXPLAIN} --no-reruns --corrupt harm-without-entry"),
+    Fault("s.yaml incidents", f"{EXPLAIN} --no-reruns --corrupt no-incidents"),
     Fault("s.yaml brief", f"{EXPLAIN} --corrupt three-clauses"),
     Fault("s.yaml story", f"{EXPLAIN} --corrupt problem-only-in-story"),
     Fault("s.yaml why", f"{EXPLAIN} --corrupt story-without-findings"),
