@@ -9,7 +9,7 @@ about: |
   most one round trip between the clusters. If the mirror stopped 5 s earlier, it costs about 5,000 records, and no
   producer saw an error in that time. The mirror's lag is the recovery point (RPO). The 10 s until the operator moves
   the producer are the recovery time (RTO). The records of those 10 s were never acknowledged. They are in the
-  producer's buffer when the failover stops it, so the summary counts them as `indeterminate`.
+  producer's buffer when the failover stops it, so they are sends without a result (`indeterminate`).
 start: warm
 duration: 25s
 topics:

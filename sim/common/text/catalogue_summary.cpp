@@ -102,7 +102,7 @@ constexpr Template kSummaryTemplates[] = {
     {"summary.note.no-keys", "records without a key have an order only within each partition"},
     {"summary.answer", "Answer: {text}"},
     {"summary.chart.lag", "committed lag of group {group}, 0 to {top}"},
-    {"summary.chart.latency", "end-to-end latency of group {group} by send time, 0 to {top}"},
+    {"summary.chart.latency", "latency of group {group} by send time, 0 to {top}"},
     {"summary.chart.never", "{what} (x: not delivered)"},
     {"summary.chart.faults", "faults"},
     {"flow.lost", "{records} lost"},
