@@ -115,7 +115,8 @@ struct PrintedSummary {
     if (!fields.empty()) label_ += (label_.empty() ? "" : " ") + fields[0];
     if (fields.size() < 2) return;
     const std::size_t open = label_.ends_with(')') ? label_.rfind(" (") : std::string::npos;
-    const std::string names = open == std::string::npos ? "" : label_.substr(open + 2, label_.size() - open - 3);
+    std::string names = open == std::string::npos ? "" : label_.substr(open + 2, label_.size() - open - 3);
+    if (names.starts_with("each: ")) names.erase(0, names.find(' ') + 1);
     is_folded = is_folded || names.find(" of ") != std::string::npos;
     for (const std::string& name : names.empty() ? std::vector{names} : printed_parts(names, ", "))
       by_name_[name][label_.substr(0, open)] = fields[1];

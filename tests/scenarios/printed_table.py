@@ -13,7 +13,8 @@ class Cell(NamedTuple):
     text: str
 
     def is_of(self, client: str) -> bool:
-        return self.clients in ("", "each") or client in self.clients.replace("'s producers", "").split(", ")
+        names = self.clients.removeprefix("each: ").replace("'s producers", "")
+        return names in ("", "each") or client in names.split(", ")
 
 
 def table_lines(text: str) -> list[str]:

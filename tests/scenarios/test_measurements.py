@@ -85,7 +85,9 @@ def test_the_first_lesson_ends_with_its_answer_and_the_table_on_one_screen() -> 
 @pytest.mark.parametrize("words", [[], ["--seeds", "1..2"]])
 def test_a_failed_expectation_and_a_warning_are_named_below_the_table(words: list[str]) -> None:
     text = run(STEADY + "expect: [acked(p) == 0]\ntimeline: [{ at: 1s, start: broker 1 }]\n", *words, status=1)
-    assert re.search("failed.*1 warning", text.split(table_lines(text)[-1])[1])
+    below = " ".join(text.split(table_lines(text)[-1])[1].split())
+    assert re.search("failed.*1 warning", below)
+    assert words or "acked(p) == 0" in below
 
 
 @pytest.mark.parametrize(("scenario", "words"), [

@@ -23,6 +23,7 @@ constexpr Template kSummaryTemplates[] = {
     {"summary.section.other", "Other"},
     {"summary.client.group-producers", "{name}'s producers"},
     {"summary.client.each", "each"},
+    {"summary.client.each-of", "each: {names}"},
     {"summary.client.some", "{count} clients"},
     {"summary.client.total", "total of {count}"},
     {"summary.client.worst", "worst of {count}[: {name}]"},
@@ -174,7 +175,7 @@ constexpr Template kSummaryTemplates[] = {
     {"summary.checks.some-judged", "no verdict: only {count:expectation} judged, without a failure"},
     {"summary.checks.none", "no expectations"},
     {"summary.checks.passed", "{count:expectation} passed"},
-    {"summary.checks.failed", "{failed} of {count:expectation} failed"},
+    {"summary.checks.failed", "{failed} of {count:expectation} failed{failed?:|, first:} {check}"},
     {"summary.checks.see-above", "{verdict} (see above)"},
     {"summary.totals",
      "{count?fingerprint|fingerprints} {list}   [{runs} x ]{time} simulated[ ({skipped} idle and skipped)], "

@@ -203,11 +203,16 @@ struct ChecksVerdict {
 };
 
 ChecksVerdict checks_verdict(const std::vector<Result>& variants) {
+  constexpr std::size_t kMaxCheckWidth = 60;
   std::size_t held = 0, failed = 0;
+  std::string first_failure;
   for (const auto& [key, line] : lines_of(variants)) {
-    const bool holds = std::all_of(line.by_variant.begin(), line.by_variant.end(),
-                                   [](const ExpectationResult* one) { return one == nullptr || one->holds; });
-    ++(holds ? held : failed);
+    const auto failure = std::find_if(line.by_variant.begin(), line.by_variant.end(),
+                                      [](const ExpectationResult* one) { return one != nullptr && !one->holds; });
+    if (failure == line.by_variant.end())
+      ++held;
+    else if (failed++ == 0)
+      first_failure = cut_short((*failure)->text, kMaxCheckWidth);
   }
   const bool has_unjudged =
       std::any_of(variants.begin(), variants.end(), [](const Result& result) { return result.has_unjudged(); });
@@ -220,7 +225,7 @@ ChecksVerdict checks_verdict(const std::vector<Result>& variants) {
                             : failed == 0 && has_unjudged        ? "summary.checks.some-judged"
                             : failed == 0                        ? "summary.checks.passed"
                                                                  : "summary.checks.failed",
-                            {{"failed", failed}, {"count", held + failed}});
+                            {{"failed", failed}, {"count", held + failed}, {"check", first_failure}});
   if (warnings > 0) verdict += ", " + say("warning.count", {{"count", warnings}});
   const bool is_open = is_partial || has_unjudged || warnings > 0;
   return {verdict, failed > 0 ? Colour::red : is_open ? Colour::yellow : Colour::green};

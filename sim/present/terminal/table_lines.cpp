@@ -133,20 +133,22 @@ class TableLines {
     return entries;
   }
 
+  // A count that several clients share must not look like their total.
+  std::string client_names(const CollectedRow& row, const EqualClients& entry) const {
+    const auto is_zero = [](const TableCell& cell) { return cell.value.number == 0; };
+    const bool is_clear = entry.names.size() == 1 || row.type->kind == RowKind::time ||
+                          std::all_of(entry.reduced.cells.begin(), entry.reduced.cells.end(), is_zero);
+    if (entry.names.size() == clients_on_side(row)) return is_clear ? "" : say("summary.client.each");
+    std::string names;
+    for (const std::string& client : entry.names) names += (names.empty() ? "" : ", ") + client;
+    return is_clear ? names : say("summary.client.each-of", {{"names", names}});
+  }
+
   void add_lines(const CollectedRow& row) {
     std::vector<EqualClients> entries = equal_clients(row);
     const bool is_approximate = entries.size() > 1 && !details_ && merge_close_times(entries);
     for (const EqualClients& entry : entries) {
-      std::string names;
-      for (const std::string& client : entry.names) names += (names.empty() ? "" : ", ") + client;
-      if (entry.names.size() == clients_on_side(row)) {
-        // A count that several clients share must not look like their total.
-        const auto is_zero = [](const TableCell& cell) { return cell.value.number == 0; };
-        const bool is_clear = entry.names.size() == 1 || row.type->kind == RowKind::time ||
-                              std::all_of(entry.reduced.cells.begin(), entry.reduced.cells.end(), is_zero);
-        names = is_clear ? "" : say("summary.client.each");
-      }
-      for (std::string& cell : add_line(row, names, entry.reduced).cells)
+      for (std::string& cell : add_line(row, client_names(row, entry), entry.reduced).cells)
         if (is_approximate) cell.insert(0, "~");
     }
   }
