@@ -1,5 +1,6 @@
 #include "tests/chaos/corruptions.hpp"
 
+#include <algorithm>
 #include <stdexcept>
 
 #include "sim/record/result/incident.hpp"
@@ -23,6 +24,11 @@ void add_second_leader(sim::World& world) {
 void add_false_clause(sim::Result& result) {
   first_loss(result).explanation.steps.push_back(
       {"impairment.crashed", {{"host", "broker 3"}, {"at", kStart}, {"time", Duration{}}}});
+}
+
+void reverse_history(sim::Result& result) {
+  std::vector<sim::FindingStep>& steps = first_loss(result).explanation.steps;
+  std::reverse(steps.begin(), steps.end());
 }
 
 void lengthen_reasons(sim::Result& result) {
@@ -92,6 +98,7 @@ constexpr Corruption kCorruptions[] = {
     {.name = "extra-send", .result = [](sim::Result& result) { result.total.set("sent", result.total["sent"] + 1); }},
     {.name = "analysis-throws", .findings = [](sim::Result&) { throw std::logic_error{"a planted exception"}; }},
     {.name = "false-clause", .findings = add_false_clause},
+    {.name = "reversed-history", .findings = reverse_history},
     {.name = "event-after-the-end",
      .result = [](sim::Result& result) { first_loss(result).explanation.evidence.insert(result.events + 1); }},
     {.name = "extra-loss", .result = [](sim::Result& result) { ++first_loss(result).amount; }},

@@ -12,6 +12,7 @@
 #include "sim/common/util/files.hpp"
 #include "sim/present/files/result_json.hpp"
 #include "sim/record/result/reasons.hpp"
+#include "sim/record/result/record_history.hpp"
 #include "sim/run/expect/condition.hpp"
 #include "sim/run/world/observer.hpp"
 #include "sim/scenario/reader/reader.hpp"
@@ -133,11 +134,25 @@ class Properties {
         require("evidence", trace.has(event), "event " + std::to_string(event) + " of " + identity(finding));
   }
 
+  // The property reads the sentences, and not the times of the steps. Times within 50 ms print alike.
+  void history_is_in_order(const Finding& finding) {
+    std::int64_t latest = 0;
+    for (const sim::Message& sentence : sim::record_history(finding)) {
+      const sim::MessageArgument* fault = sentence.find("fault");
+      const sim::Message& event = fault != nullptr ? fault->messages.front() : sentence;
+      const sim::MessageArgument* at = event.find("at");
+      if (at == nullptr || event.id().find("former-leader") != std::string_view::npos) continue;  // that is the election's
+      require("history-order", Duration{latest - at->number} < 50ms, sentence.text() + " in " + described(finding));
+      latest = std::max(latest, at->number);
+    }
+  }
+
   void claims_hold(const Result& result) {
     for (const std::string& claim : result.failed_claims) require("claims", false, claim);
     for (const std::string& number : sim::wrong_numbers(result)) require("numbers", false, number);
     for (const Finding& finding : result.findings) {
       check_.compared.insert(check_.compared.end(), finding.explanation.steps.size(), "claims");
+      if (sim::has_record_history(finding.kind)) history_is_in_order(finding);
       if (finding.weight == 0) continue;
       ++check_.findings;
       if (finding.explanation.cause == sim::Cause::unknown) check_.unknown.push_back(described(finding));

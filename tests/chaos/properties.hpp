@@ -35,6 +35,7 @@ inline constexpr const char* kProperties[] = {
     "table",           // the printed summary has its fixed rows, and its Result agrees with them
     "incidents",       // each wait of a second or more is in an incident, whose figures agree with the metrics
     "brief",           // a reason in the story has at most two clauses
+    "history-order",   // the times that a history of records prints ascend
     "story",           // `why` finds each problem that the story shows
     "why",             // the story shows each problem that `why` explains
     "timeline",        // the printed timeline has each election and each rebalance, alone or in a count

@@ -6,6 +6,7 @@
 #include "sim/record/result/incident.hpp"
 #include "sim/record/result/problem.hpp"
 #include "sim/record/result/reasons.hpp"
+#include <utility>
 
 namespace kafkasim::sim {
 namespace {
@@ -34,17 +35,23 @@ void write_message_value(JsonWriter& json, const Message& message) {
   json.end_object();
 }
 
-// The clauses of a wait that has several phases are grouped: a state, the facts that follow it, and its length.
+// The clauses of a wait that has several phases are grouped: a state, its faults and facts, and its length.
 Message reason_by_steps(const Explanation& explanation) {
   std::vector<std::pair<const FindingStep*, std::vector<Message>>> steps;
+  std::vector<Message> faults;  // they join the next group
   std::size_t states = 0;
   for (const FindingStep& step : explanation.steps) {
     const FindingStep* state = step.is_observed() ? &step : nullptr;
     states += step.is_observed() ? 1U : 0U;
+    if (step.is_fault()) {
+      faults.push_back(step.clause);
+      continue;
+    }
     if (steps.empty() || state != nullptr) steps.emplace_back(state, std::vector<Message>{});
-    steps.back().second.push_back(step.clause);
+    steps.back().second.push_back(clauses({step.clause, clauses(std::exchange(faults, {}))}));
   }
   if (states < 2) return explanation.reason();
+  steps.back().second.push_back(clauses(faults));
   std::vector<Message> parts;
   Instant previous_end = kNever;
   for (const auto& [state, members] : steps) {
