@@ -1,12 +1,13 @@
 #include "sim/present/files/message_json.hpp"
 
+#include <utility>
+
 #include "sim/common/text/number_format.hpp"
 #include "sim/common/util/json_writer.hpp"
 #include "sim/record/result/finding.hpp"
 #include "sim/record/result/incident.hpp"
 #include "sim/record/result/problem.hpp"
 #include "sim/record/result/reasons.hpp"
-#include <utility>
 
 namespace kafkasim::sim {
 namespace {

@@ -5,8 +5,8 @@
 #include "sim/commands/runner/recorded_run.hpp"
 #include "sim/commands/why/answer.hpp"
 #include "sim/record/result/reasons.hpp"
-#include "tests/sim/scenario/reader/load.hpp"
 #include "tests/support/catch.hpp"
+#include "tests/support/run.hpp"
 
 namespace kafkasim::sim::steps_test {
 
