@@ -146,9 +146,13 @@ std::vector<StoryLine> analyze(const FactIndex& index, Result& result) {
   find_wrong_counts(analyzer);
   std::vector<StoryLine> delays = delays_after_faults(analyzer);
   find_incidents(analyzer, result);
-  for (Finding& finding : analyzer.findings) complete_finding(index, finding);
+  std::vector<Finding*> findings;
+  for (Finding& finding : analyzer.findings) findings.push_back(&finding);
   for (Incident& incident : result.incidents)
-    for (ExplainedWait& wait : incident.waits) complete_finding(index, wait.finding);
+    for (ExplainedWait& wait : incident.waits) findings.push_back(&wait.finding);
+  explain_slow_members(analyzer, findings);
+  complete_waits(analyzer, findings);
+  for (Finding* finding : findings) complete_finding(index, *finding);
   stable_order(analyzer.findings, [](const Finding& a, const Finding& b) { return a.stamp.at < b.stamp.at; });
   result.findings = std::move(analyzer.findings);
   add_alert_figures(index.view, result);  // again, because the findings have the delivery outages

@@ -64,6 +64,8 @@ Analyzer::Analyzer(const FactIndex& fact_index, const Result& metrics)
   }
   for (const auto& [tp, partition] : facts.partitions)
     for (const PartitionFact& change : partition.changes) phases_.push_back(change.stamp.at);
+  for (const FailureFact& failure : facts.failures)
+    if (failure.permanent) phases_.push_back(failure.stamp.at);
   for (const StartFact& start : facts.starts) phases_.push_back(start.stamp.at);
   for (const auto& [host, consumer] : index.view.slow_records().consumers)
     for (const SlowAttempt& attempt : consumer.attempts) phases_.insert(phases_.end(), {attempt.begin, attempt.end()});

@@ -91,6 +91,11 @@ Span growth_of_backlog(const WaitFacts& waits, std::int32_t group, std::optional
 /// throughput.cpp: names the bottleneck if `explanation` blames the speed of a member between two times.
 void explain_throughput(const Analyzer& analyzer, Explanation& explanation, Instant from, Instant to);
 
+/// slow_members.cpp: adds the capacity of a member and the time of its full poll to the findings that it causes.
+void explain_slow_members(const Analyzer& analyzer, const std::vector<Finding*>& findings);
+/// wait_completion.cpp: the last rule. Afterwards, the times of each state lie in the wait of its finding.
+void complete_waits(const Analyzer& analyzer, const std::vector<Finding*>& findings);
+
 /// stalls.cpp: the time of the first StartFact of a member of the group, or kStart if there is none.
 Instant group_start(const Analyzer& analyzer, std::int32_t group);
 

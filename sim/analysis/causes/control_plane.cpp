@@ -13,11 +13,26 @@ struct OutageStep {
   Span span;
 };
 
+// A restarted controller that has registered again looks like one whose former session still holds the role.
+ControlBlock block_of(const ControlFacts& control, const ControlOutage& outage, std::size_t phase) {
+  ControlBlock block = outage.phases[phase].block;
+  if (block.wait.kind != WaitKind::controller_session) return block;
+  Instant elected = kStart;
+  for (const ControllerFact& controller : control.controllers)
+    if (controller.stamp < outage.phases[phase].begin) elected = controller.stamp.at;
+  for (const ZooKeeperFact& fact : control.zookeeper_events)
+    if (fact.event.kind == ZooKeeperEvent::Kind::session_expired && fact.broker == block.wait.host &&
+        fact.stamp.at > std::max(elected, outage.begin().at) && fact.stamp.at < outage.phases[phase].begin.at)
+      block.wait = {.kind = WaitKind::controller_loading, .host = block.wait.host};
+  return block;
+}
+
 std::vector<OutageStep> steps_of(const Analyzer& analyzer, const ControlOutage& outage, Instant end) {
   std::vector<OutageStep> steps;
   std::set<std::size_t> cited;
   for (std::size_t i = 0; i < outage.phases.size(); ++i) {
-    const auto& [begin, block] = outage.phases[i];
+    const Stamp begin = outage.phases[i].begin;
+    const ControlBlock block = block_of(analyzer.index.control(), outage, i);
     const bool single = block.wait.kind == WaitKind::controller;
     const Cause cause = single ? Cause::controller_down : control_cause(block.wait.kind);
     if (steps.empty() || steps.back().explanation.cause != cause) {

@@ -230,6 +230,23 @@ class FailureAnalysis {
       analyzer_.cite(explanation_, outage);
     }
     if (explanation_.cause == Cause::unknown && has_leader) explain_offline_replica(tp, *partition);
+    if (explanation_.cause == Cause::unknown && has_error(ErrorCode::NOT_COORDINATOR)) explain_moved_coordinator(tp);
+  }
+
+  void explain_moved_coordinator(TopicPartition tp) {
+    const FactIndex& index = analyzer_.index;
+    const PartitionFact* latest = nullptr;
+    for (const PartitionFact& fact : index.partition_facts(tp).changes)
+      if (fact.stamp <= failure_.stamp && fact.change.before.leader != fact.change.after.leader) latest = &fact;
+    if (latest == nullptr || !latest->change.before.leader.known() || !latest->change.after.leader.known()) return;
+    explanation_.cause = Cause::coordinator_unavailable;
+    explanation_.partition = tp;
+    Analyzer::cite(explanation_,
+                   {"reason.coordinator-moved",
+                    {{"former", index.name(index.host_of(latest->change.before.leader))},
+                     {"leader", index.name(index.host_of(latest->change.after.leader))},
+                     {"at", latest->stamp.at}}},
+                   latest->stamp);
   }
 
   // A broker with a failed log directory is not fenced, so its replica holds the high watermark for longer.

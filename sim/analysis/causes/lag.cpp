@@ -61,9 +61,11 @@ std::int64_t preloaded_records(const Analyzer& analyzer, std::int32_t group) {
 }
 
 // The group did not cause a backlog that was preloaded. `explanation` tells at most why that backlog lasted.
-void blame_preload(std::int64_t records, bool lasted, Explanation& explanation) {
+void blame_preload(std::int64_t records, bool lasted, Instant until, Explanation& explanation) {
+  Message preload{"reason.preloaded", {{"records", records}}};
+  if (lasted) preload.set({"until", until});
   if (!lasted || explanation.steps.empty()) explanation = {.cause = Cause::reader_came_late};
-  explanation.steps.insert(explanation.steps.begin(), Message{"reason.preloaded", {{"records", records}}});
+  explanation.steps.insert(explanation.steps.begin(), FindingStep{StepKind::premise, preload});
 }
 
 using BacklogTotals = std::map<std::uint32_t, std::pair<std::int64_t, Duration>>;  // by sample: records, oldest age
@@ -105,6 +107,23 @@ std::int64_t final_consumer_lag(const LagFigures& lag, Finding::Scope scope) {
   return (scope == Finding::Scope::end_of_run ? lag.at_end : lag.with_traffic).value_or(0);
 }
 
+// The records that a group read again, because it went back to its committed offsets at about one time.
+struct Rewind {
+  Stamp stamp{};
+  std::int64_t records = 0;
+};
+
+Rewind rewind_at(const GroupFacts& group, Instant at) {
+  Rewind rewind;
+  for (const PositionFact& position : group.positions)
+    if (position.source == PositionFact::Source::committed && position.redelivered > 0 &&
+        std::chrono::abs(position.stamp.at - at) <= 250ms) {
+      rewind.stamp = std::min(rewind.stamp, position.stamp);
+      rewind.records += position.redelivered;
+    }
+  return rewind;
+}
+
 void find_peak_lag(Analyzer& analyzer, std::int32_t group, const LagFigures& lag) {
   constexpr Duration kNotable = 5s;
   const BacklogTotals totals = backlog_totals(analyzer.facts.waits, group);
@@ -114,8 +133,17 @@ void find_peak_lag(Analyzer& analyzer, std::int32_t group, const LagFigures& lag
   const Duration age = peak->second.second;
   const Instant at = analyzer.facts.waits.samples[peak->first].at;
   const std::string& name = analyzer.index.group_spec(group).name;
-  std::vector<WeightedWait> waits = waits_of_backlog(analyzer, group, at);
+  // Records that are read again have not waited since their send(). The rest of the backlog was there before them.
+  const Rewind rewind = rewind_at(analyzer.facts.groups[static_cast<std::size_t>(group)], lag.max_backlog_at);
+  const bool went_back = 5 * rewind.records >= records;
+  std::vector<WeightedWait> waits = waits_of_backlog(analyzer, group, went_back ? rewind.stamp.at - 100ms : at);
+  if (went_back) std::erase_if(waits, [](const WeightedWait& wait) { return wait.window.to - wait.window.from < 1s; });
   Finding finding = lag_finding(analyzer, name, waits, at);
+  if (went_back) {
+    finding.to = std::max(finding.to, at);
+    Analyzer::cite(finding.explanation, {"reason.went-back", {{"at", rewind.stamp.at}, {"records", rewind.records}}},
+                   rewind.stamp);
+  }
   // A backlog from before the group started is explained by the time that the group needs for it.
   if (finding.explanation.cause == Cause::reader_came_late ||
       finding.explanation.cause == Cause::share_assignment_delay ||
@@ -131,7 +159,7 @@ void find_peak_lag(Analyzer& analyzer, std::int32_t group, const LagFigures& lag
     if (lasted) finding = draining;
     if (const std::int64_t preloaded = preloaded_records(analyzer, group);
         preloaded > 0 && preloaded <= records && 2 * preloaded >= records)
-      blame_preload(preloaded, lasted, finding.explanation);
+      blame_preload(preloaded, lasted, until, finding.explanation);
   }
   finding.scope = Finding::Scope::maximum;
   finding.stamp = {lag.max_backlog_at, 0};
@@ -234,6 +262,10 @@ void find_final_lag(Analyzer& analyzer, std::int32_t group, Finding::Scope scope
     if (offsets.committed < offsets.position) sum.last_commit = std::min(sum.last_commit, offsets.last_commit);
   }
   const std::string& name = analyzer.index.group_spec(group).name;
+  // Without any commit, the group has no lag and can lack recorded offsets.
+  if (const DeliveryFigures* delivery = find_figures(analyzer.result.delivery, name);
+      at_end && !figures.measured && sum.unread == 0 && delivery != nullptr)
+    sum.unread = (*delivery)["unread"];
   Finding finding = lag_finding(analyzer, name, waits_of_backlog(analyzer, group, at), at);
   const bool share = analyzer.index.group_spec(group).share();  // its lag has no uncommitted part
   if (!share && sum.unread * 2 < lag && (sum.unread * 10 < lag || finding.explanation.cause == Cause::unknown))

@@ -76,11 +76,14 @@ class DelayedRecords {
       return analyzer_.wait(wait.window.root->wait).partition != record.partition ||
              std::chrono::abs(wait.window.from - record.sent) > latency_ / 100;
     });
-    if (record.latency() >= 1s) unsampled_ = 0;
-    if (!waits_.empty() || record.latency() < 1s) return;
+    if (record.latency() < 1s) return;
+    unsampled_ = 0;
+    waits_.clear();
+    const std::vector<WaitWindow> unsent =
+        analyzer_.windows(WaitKind::produce, record.producer, {record.partition}, record.sent, record.reached);
     for (const WaitWindow& window :
          analyzer_.windows(WaitKind::consume, group, {record.partition}, record.sent, record.reached))
-      waits_.push_back({window, 1, record.sent});
+      waits_.push_back({window, 1, record.sent, unsent.empty() ? nullptr : unsent.front().root});
   }
 
   void explain(Finding& finding) const {

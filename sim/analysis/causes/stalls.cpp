@@ -255,7 +255,7 @@ Finding pause_finding(const Analyzer& analyzer, std::int32_t group, const std::v
   const std::string& name = analyzer.index.group_spec(group).name;
   Finding finding = stall_finding(analyzer, SymptomKind::pause, name, WaitKind::consume, group, longest);
   finding.symptom = {FindingType::pause, {{"group", name}}};
-  if (finding.explanation.cause == Cause::client_cut_off)
+  if (finding.explanation.cause == Cause::client_cut_off || finding.explanation.cause == Cause::leader_out_of_reach)
     cite_expiry_of_owner(analyzer, group, longest, finding.explanation);
   const Duration tolerance = std::min<Duration>(longest.length() / 4, 1s);
   std::set<TopicPartition> paused{longest.partition};

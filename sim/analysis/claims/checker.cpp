@@ -45,10 +45,7 @@ class ClaimChecker {
                                : holds_throughout(holds, times);
       if (!is_true) return std::string{condition.predicate->name} + " does not hold";
     }
-    if (step.is(StepKind::recorded_state) && step.is_observed() && step.continuous && is_time(finding_.kind) &&
-        times.front().begin < finding_.to && finding_.from < end)
-      return "";
-    return times.empty() || concerns_a_record(times) ? "" : "no record of the finding waits then";
+    return times.empty() || concerns_a_record(step) ? "" : "no record of the finding waits then";
   }
 
  private:
@@ -71,10 +68,11 @@ class ClaimChecker {
   }
 
   // The times lie in the wait that the finding is about. A latency also needs a record, and not only a partition.
-  bool concerns_a_record(const std::vector<Span>& times) const {
-    const Span whole = envelope(times);
+  bool concerns_a_record(const FindingStep& state) const {
+    const Span whole = envelope(state.times);
     if (!is_time(finding_.kind) || run_.view.mirror() != nullptr) return true;
-    if (whole.begin < finding_.from - kPropagation || whole.end > later(finding_.to, kPropagation)) return false;
+    if (whole.begin < finding_.from || whole.end > finding_.to) return false;
+    if (state.is(StepKind::recorded_state) || whole.begin == finding_.from) return true;
     if (finding_.scope == Finding::Scope::incident || finding_.kind == SymptomKind::pause) return true;
     const WaitFacts& waits = run_.facts.waits;
     const std::int32_t group = run_.group(finding_.client);

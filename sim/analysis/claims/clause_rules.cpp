@@ -105,6 +105,12 @@ constexpr std::pair<std::string_view, std::string_view> kClauseRules[] = {
      "reason.attempts-failed reason.skipped-again reason.retry-topic reason.threads reason.split-keys "
      "reason.several-partitions reason.stored-out-of-order reason.deduplicated reason.key-in-topics "
      "reason.higher-offset-first reason.processed-late reason.delivered-sooner"},
+    {"rates capacity", "reason.capacity"},
+    {"full_poll decided:poll_interval_exceeded", "reason.full-poll"},
+    {"went_back", "reason.went-back"},
+    {"took_over:previous", "reason.taken-over"},
+    {"elected:leader led:former", "reason.coordinator-moved"},
+    {"outside_isr:broker leads:leader", "reason.shared-connection"},
     {"rates", "reason.rates reason.inflow reason.share.rates"},
     {"moved_position",
      "position.not-validated position.admin-reset position.never-commits position.passed-unprocessed position.seek "

@@ -6,6 +6,7 @@
 #include "sim/record/facts/control_facts.hpp"
 #include "sim/record/result/reasons.hpp"
 #include "sim/run/history/history.hpp"
+#include "sim/run/world/consumer_driver.hpp"
 #include "sim/run/world/slow_records.hpp"
 
 namespace kafkasim::sim {
@@ -436,6 +437,43 @@ bool has_rates(In in) {
   return matches("written", written) && matches("consumed", consumed);
 }
 
+const MemberSpec& member_in(In in) {
+  return in.run.view.consumer_driver(in.run.host(name_in(in, "member")).value_or(0))->member;
+}
+
+// The capacity follows from the time for a record and the threads, and the member received more.
+bool has_capacity(In in) {
+  const std::int64_t threads = std::max(1, member_in(in).workers.threads);
+  const std::int64_t exact = Duration{1000s} * threads / Duration{number_in(in, "each")};
+  return std::abs(number_in(in, "capacity") - exact) <= 50 && number_in(in, "capacity") <= number_in(in, "written");
+}
+
+bool has_full_poll(In in) {
+  const ConsumerConfig& config = member_in(in).config;
+  return number_in(in, "records") == config.max_poll_records &&
+         Duration{number_in(in, "limit")} == config.max_poll_interval && number_in(in, "time") > number_in(in, "limit");
+}
+
+// The group's positions from the stated time on redelivered at least that many records.
+bool went_back(In in) {
+  return group_has(in, [&](const GroupSpec&, const GroupFacts& facts) {
+    std::int64_t records = 0;
+    for (const PositionFact& position : facts.positions)
+      if (const Duration age = position.stamp.at - at_nanoseconds(number_in(in, "at")); age >= Duration{} && age <= 1s)
+        records += position.redelivered;
+    return records >= number_in(in, "records");
+  });
+}
+
+bool took_over(In in) {
+  return group_has(in, [&](const GroupSpec&, const GroupFacts& facts) {
+    return any(facts.positions, [&](const PositionFact& position) {
+      return position.previous && position.previous->member == host_in(in) && position.redelivered > 0 &&
+             position.partition == partitions_in(in).front() && states_time(in, position.stamp.at);
+    });
+  });
+}
+
 // The run has the part of the model whose own record the clause reports.
 bool uses(In in) {
   const View& view = in.run.view;
@@ -508,6 +546,10 @@ constexpr Predicate kAll[] = {
     {"had_outage", false, had_outage},
     {"partition_share", false, has_partition_share},
     {"rates", false, has_rates},
+    {"capacity", false, has_capacity},
+    {"full_poll", false, has_full_poll},
+    {"went_back", false, went_back},
+    {"took_over", false, took_over},
     {"uses", false, uses},
 };
 

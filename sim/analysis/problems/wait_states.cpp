@@ -55,9 +55,13 @@ bool adds_to_states(const FindingStep& state, const std::vector<FindingStep>& sh
     if (other.continuous) alone = spans_outside(alone, other.times);
   }
   if (!is_covered(alone) || state.leads() || (state.state == WaitKind::disk && state.continuous) ||
-      state.is(StepKind::recorded_state))
+      state.is(StepKind::recorded_state) || state.state == WaitKind::failover || state.state == WaitKind::no_leader ||
+      state.state == WaitKind::min_isr)
     return true;
-  return state.continuous && length >= (finding.to - finding.from) / 4 && !state.is(StepKind::minor_state);
+  // A rebalance ends a wait, also if the fault of the former owner lasts.
+  const Duration notable = state.state == WaitKind::heartbeat ? Duration{1s} : Duration::max();
+  return state.continuous && length >= std::min(notable, (finding.to - finding.from) / 4) &&
+         !state.is(StepKind::minor_state) && state.state != WaitKind::coordinator;
 }
 
 // The parts of one wait that are longer than a fifth of it and have no state.
@@ -75,21 +79,20 @@ std::vector<Span> unobserved_spans(const Finding& finding) {
 
 std::vector<Message> wait_states(const Finding& finding) {
   std::vector<FindingStep> states = finding.explanation.steps, kept;
-  std::erase_if(states, [](const FindingStep& step) { return !step.is_observed(); });
+  // A state of an instant does not explain a wait of seconds.
+  const Duration shortest = finding.to - finding.from >= 1s ? 100ms : 0ms;
+  std::erase_if(states,
+                [&](const FindingStep& step) { return !step.is_observed() || length_of_spans(step.times) < shortest; });
   stable_order(states, [](const FindingStep& a, const FindingStep& b) {
     return std::pair{a.continuous, length_of_spans(a.times)} > std::pair{b.continuous, length_of_spans(b.times)};
   });
-  // The usual latency of a link does not explain a long wait.
-  for (FindingStep& state : states)
-    if (const Duration length = length_of_spans(state.times); state.state == WaitKind::network && state.continuous &&
-                                                              finding.scope == Finding::Scope::maximum && length > 5s &&
-                                                              Duration{state.clause.find("time")->number} < 1ms)
-      state = FindingStep{StepKind::state, {"observed.nothing"}}.observe(state.times);
   for (const FindingStep& state : states)
     if (adds_to_states(state, kept, finding)) kept.push_back(state);
-  if (std::vector<Span> spans = unobserved_spans(finding); !spans.empty())
-    kept.push_back(FindingStep{StepKind::state, {"observed.nothing"}}.observe(
-        spans.size() > 2 ? std::vector{envelope(spans)} : spans, spans.size() <= 2));
+  if (std::vector<Span> spans = unobserved_spans(finding); !spans.empty()) {
+    FindingStep& unknown = kept.emplace_back(StepKind::state, Message{"observed.nothing"});
+    unknown.observe(spans.size() > 2 ? std::vector{envelope(spans)} : spans, spans.size() <= 2);
+    unknown.state = WaitKind::consume;  // the wait itself
+  }
   stable_order(kept, [](const FindingStep& a, const FindingStep& b) { return place_of_state(a) < place_of_state(b); });
   for (const FindingStep& step : finding.explanation.steps) {
     const Message& clause = step.clause;
@@ -97,8 +100,17 @@ std::vector<Message> wait_states(const Finding& finding) {
     if (step.is_observed() || step.is_fault() || step.is(StepKind::fault_end) || step.is(StepKind::rebalance_trigger) ||
         step.decision == Decision::rejoin_after_revoking)
       continue;
+    if (step.is(StepKind::premise) && finding.kind == SymptomKind::lag) {
+      kept.insert(kept.begin(), step);
+      continue;
+    }
     if (!step.is(StepKind::delayed_record)) {
-      kept.emplace_back(clause.find("left") != nullptr ? clause.with_template("observed.left") : clause);
+      // A decision about a member stands before the states that follow from it.
+      const auto follows = [&](const FindingStep& state) {
+        return step.is(StepKind::decision) && state.is_observed() && state.times[0].begin + 100ms >= step.stamp.at;
+      };
+      kept.emplace(std::find_if(kept.begin(), kept.end(), follows),
+                   clause.find("left") != nullptr ? clause.with_template("observed.left") : clause);
       continue;
     }
     const bool is_slowest =
@@ -106,7 +118,8 @@ std::vector<Message> wait_states(const Finding& finding) {
     kept.emplace(kept.begin(), is_slowest ? clause.with_template("observed.slowest") : clause);
   }
   // The outage of a single controller has no state other than its fault.
-  return timed_reasons(kept.empty() && finding.kind == SymptomKind::controller ? finding.explanation.steps : kept);
+  const bool has_only_faults = kept.empty() && finding.kind == SymptomKind::controller;
+  return timed_reasons(has_only_faults ? finding.explanation.steps : kept, &finding);
 }
 
 }  // namespace kafkasim::sim

@@ -128,7 +128,13 @@ std::span<const Template> finding_templates() {
       {"place.offset", "offset {first} of {partition}"},
       {"place.offsets", "offsets {first} to {last} of {partition}"},
 
-      {"observed.interval", "from {from} to {to}[ and from {second_from} to {second_to}], {state}"},
+      {"observed.interval", "from {from} to {to}[ and from {second_from} to {second_to}], [{waiter} while ]{state}"},
+      {"waiter.records", "records waited"},
+      {"waiter.record", "the record waited"},
+      {"waiter.partition", "the partition waited"},
+      {"waiter.group", "the rebalance waited"},
+      {"waiter.call", "the call waited"},
+      {"waiter.any", "the wait continued"},
       {"observed.at-times", "at times between {from} and {to}, {state}"},
       {"share.time", "[{then} ]for {time}, {reason}"},  // only in JSON
       {"observed.instant", "at {at}, {state}"},
@@ -332,7 +338,8 @@ std::span<const Template> finding_templates() {
       {"reason.delayed-record", "one of the delayed records was sent to {partition} at {at} and waited about {time}"},
       {"reason.transaction-not-ended", "the transaction coordinator[ ({partition})] had not ended the transaction yet"},
       {"reason.request", "{host} waited for {peer}"},
-      {"reason.inflow", "from {from} to {to}, the partitions of {member} received {written}, more than it consumed"},
+      {"reason.inflow",
+       "between {from} and {to}, the partitions of {member} received {written}, more than it consumed"},
       {"reason.coordinator", "{broker} was the coordinator ({partition})"},
       {"reason.no-coordinator", "partition {partition}, which determines the coordinator, had no leader"},
       {"reason.coordinator-follower", "{broker} was in the ISR of {partition}, to which the coordinator writes"},
@@ -384,9 +391,26 @@ std::span<const Template> finding_templates() {
       {"reason.records-failed", "its records failed with {exception}"},
       {"reason.forward-fails", "sending it to the retry or dead letter topic failed with {exception}"},
       {"reason.failing-record", "the application could not process a record"},
-      {"reason.preloaded", "{records:record} {records?was|were} preloaded before the group started"},
+      {"reason.preloaded",
+       "{records:record} {records?was|were} preloaded before the group started"
+       "[, and the backlog lasted until {until}]"},
       {"reason.rates",
-       "from {from} to {to}, {member} processed about {consumed} while its partitions received {written}"},
+       "{member} processed about {consumed} while its partitions received {written} between {from} and {to}"},
+      {"reason.capacity",
+       "at {each} each[ on {threads:worker thread}], {member} could process {capacity:record}, and its "
+       "{partitions:partition} received {written} between {from} and {to}"},
+      {"reason.full-poll",
+       "[at {each} each, ]a full poll() of {records:record} takes {time}, more than max.poll.interval.ms = {limit}"
+       "{member?|}"},  // only the JSON has the member
+      {"reason.went-back",
+       "at {at}, the group went back to its committed offsets, so the backlog includes {records:record} that it had "
+       "already received"},
+      {"reason.taken-over",
+       "{previous} had not finished its records of {partition}, and they were redelivered to {member} from {at} on"},
+      {"reason.coordinator-moved", "the coordinator had moved from {former} to {leader} at {at}"},
+      {"reason.shared-connection",
+       "{partition#partition} had no in-sync replica on {broker}, but {partition?its|their} requests shared the "
+       "connection to {leader} with those that waited"},
       {"reason.hot-partition", "partition {partition} alone received {rate} of {total}"},
       {"reason.one-consumer-each",
        "{partitions?the only partition|every partition} already had its own consumer[, and {idle} more {idle?member "

@@ -57,7 +57,7 @@ std::span<const Template> share_templates() {
       {"reason.share.parallel", "the records went to {members} members of the share group"},
       {"reason.share.redelivery-order", "records were redelivered after later ones"},
       {"reason.share.rates",
-       "from {from} to {to}, the group acknowledged about {consumed} while its partitions received {written}"},
+       "the group acknowledged about {consumed} while its partitions received {written} between {from} and {to}"},
       {"story.share.joined", "{members#consumer} {members?joins|join} share group {group}"},
       {"story.share.left", "{members#consumer} {members?leaves|leave} share group {group}"},
       {"story.share.expired", "the coordinator removes {members#consumer} from share group {group}"},

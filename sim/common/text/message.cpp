@@ -65,6 +65,10 @@ std::string formatted(const MessageArgument& argument, std::string_view format) 
     for (const std::string& part : texts_of(argument)) text += (text.empty() ? "" : "; ") + part;
     return text;
   }
+  if (argument.type == ArgumentType::rate) {
+    std::string text = plain_text(argument);
+    return text.insert(text.find('/'), " " + word + (text.starts_with("1/") ? "" : "s"));
+  }
   if (format[0] == '#' && count <= kMaxNames) return plain_text(argument);
   return grouped(count) + " " + word + (count == 1 ? "" : "s");
 }

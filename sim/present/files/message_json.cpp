@@ -168,7 +168,8 @@ void write_finding(JsonWriter& json, const Finding& finding) {
       {{"from", JsonText{seconds_text(finding.from - kStart)}}, {"to", JsonText{seconds_text(finding.to - kStart)}}});
   json.key("amount").raw(is_time(finding.kind) ? seconds_text(Duration{finding.amount})
                                                : std::to_string(finding.amount));
-  json.fields({{"text", finding.symptom.text()}, {"why", reason_sentences(timed_reasons(finding.explanation.steps))}});
+  json.fields({{"text", finding.symptom.text()},
+               {"why", reason_sentences(timed_reasons(finding.explanation.steps, &finding))}});
   write_message(json, "message", finding.symptom);
   write_message(json, "reason", reason_by_steps(finding.explanation));
   json.key("observations").begin_array(true);

@@ -354,7 +354,10 @@ void Recording::add_failure(FailureFact failure) {
 }
 
 // Whether the client is in a state that only a new client can leave.
-static bool has_fatal_error(const Host& client) {
+static bool has_fatal_error(const Host& client, ErrorCode error) {
+  // Only a heartbeat gets these errors, and a share consumer sends none after them.
+  if (client.share_consumer() != nullptr)
+    return error == ErrorCode::GROUP_ID_NOT_FOUND || error == ErrorCode::GROUP_MAX_SIZE_REACHED;
   if (const core::Producer* producer = client.producer())
     return producer->transactions().state() == core::TransactionManager::State::fatal_error;
   const core::Consumer* consumer = client.consumer();
@@ -378,7 +381,8 @@ void Recording::mark_fatal_failures() {
                 producer->transactions().state() == core::TransactionManager::State::fatal_error;
     }
     if (stopped && !std::exchange(hosts_[failure.host].process.failed_fatally, true)) failure.fatal = true;
-    failure.permanent = !stopped && !hosts_[failure.host].process.failed_fatally && has_fatal_error(client);
+    failure.permanent =
+        !stopped && !hosts_[failure.host].process.failed_fatally && has_fatal_error(client, failure.error);
   }
 }
 

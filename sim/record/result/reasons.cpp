@@ -25,6 +25,34 @@ Message with_times(const FindingStep& state) {
   return message;
 }
 
+// The clauses of these states say that something waited, so their times are those of a step of the wait.
+bool is_worded_as_wait(WaitKind kind) {
+  using enum WaitKind;
+  constexpr WaitKind kKinds[] = {
+      consume,  producer_id, linger,      in_flight_limit,   rejected,          retry_backoff,    session,
+      rejoin,   heartbeat,   revocation,  initial_delay,     target_assignment, member_heartbeat, committing,
+      follower, isr_change,  coordinator, reconnect_backoff, retransmission,    controller,       request_queue,
+      disk,     share_commit};
+  return std::find(std::begin(kKinds), std::end(kKinds), kind) != std::end(kKinds);
+}
+
+// A record can be sent, or a backlog can peak, in the middle of any state.
+bool has_own_times(const FindingStep& state, const Finding* wait) {
+  if (state.is(StepKind::recorded_state) || (wait != nullptr && wait->kind == SymptomKind::controller)) return true;
+  if (!state.state || !is_worded_as_wait(*state.state)) return false;
+  if (wait == nullptr || wait->scope == Finding::Scope::incident || state.state == WaitKind::consume) return true;
+  const Span whole = envelope(state.times);
+  return whole.begin - wait->from > 250ms && wait->to - whole.end > 250ms;
+}
+
+Message waiter_of(const Finding* wait) {
+  if (wait == nullptr || wait->kind == SymptomKind::errors) return {"waiter.any"};
+  if (wait->type() == FindingType::long_rebalance) return {"waiter.group"};
+  if (wait->kind == SymptomKind::pause) return {"waiter.partition"};
+  if (wait->kind == SymptomKind::blocked) return {"waiter.call"};
+  return {wait->explanation.find(StepKind::delayed_record) != nullptr ? "waiter.record" : "waiter.records"};
+}
+
 Duration time_outside(const FindingStep& state, Span other) {
   Duration time{};
   for (const Span& span : state.times)
@@ -110,7 +138,7 @@ void remove_clauses(Explanation& explanation, const std::function<bool(const Mes
 }
 
 // A state does not repeat the interval of the state before it, and faults of one time share a clause.
-std::vector<Message> timed_reasons(const std::vector<FindingStep>& steps) {
+std::vector<Message> timed_reasons(const std::vector<FindingStep>& steps, const Finding* wait) {
   std::vector<Message> timed;
   std::string previous;
   for (const FindingStep& step : steps) {
@@ -118,6 +146,7 @@ std::vector<Message> timed_reasons(const std::vector<FindingStep>& steps) {
     timed.push_back(step.is_observed() ? with_times(step) : step.clause);
     std::string times = step.is_observed() ? Message{timed.back()}.set({"state", "-"}).text() : "";
     if (step.is_observed() && times == previous) timed.back() = {"observed.meanwhile", {{"state", step.clause}}};
+    if (step.is_observed() && !has_own_times(step, wait)) timed.back().set({"waiter", waiter_of(wait)});
     previous = std::move(times);
   }
   return timed;
@@ -125,7 +154,7 @@ std::vector<Message> timed_reasons(const std::vector<FindingStep>& steps) {
 
 std::vector<Message> finding_reasons(const Finding& finding) {
   std::vector<Message> history = has_record_history(finding.kind) ? record_history(finding) : std::vector<Message>{};
-  return history.empty() ? timed_reasons(finding.explanation.steps) : history;
+  return history.empty() ? timed_reasons(finding.explanation.steps, &finding) : history;
 }
 
 Message brief_reason(const Explanation& explanation) {

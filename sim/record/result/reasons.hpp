@@ -24,8 +24,9 @@ std::vector<Message> single_clauses(const Message& clause);
 /// Removes the single clauses that `unwanted` accepts. The cause becomes unknown if its own clause is among them.
 void remove_clauses(Explanation& explanation, const std::function<bool(const Message&)>& unwanted);
 
-/// The clauses of the steps, in which each state has its times.
-std::vector<Message> timed_reasons(const std::vector<FindingStep>& steps);
+/// The clauses of the steps, in which each state has its times. If these are not the state's own begin and end, the
+/// clause says that something waited then. `wait` is the finding of the steps, and names that subject.
+std::vector<Message> timed_reasons(const std::vector<FindingStep>& steps, const Finding* wait = nullptr);
 
 /// The history of the finding's records, or else all its steps with their times.
 std::vector<Message> finding_reasons(const Finding& finding);

@@ -126,7 +126,8 @@ Explanation silent_end_of_membership(const ChainFacts& facts) {
 Explanation unrecoverable_error(const ChainFacts& facts) {
   const Analyzer& analyzer = facts.analyzer;
   const Wait& last = analyzer.wait(facts.chain.back());
-  if (facts.fault != nullptr || facts.of_state.cause != Cause::unknown || !has_host(last.kind)) return {};
+  const bool has_reason = facts.of_state.cause != Cause::unknown && last.kind != WaitKind::share_joining;
+  if (facts.fault != nullptr || has_reason || !has_host(last.kind)) return {};
   for (const FailureFact& failure : analyzer.facts.failures) {
     if (!failure.permanent || failure.host != last.host || failure.stamp.at > facts.at) continue;
     const ImpairmentId stop = analyzer.index.outage_of(last.host, failure.stamp.at, facts.at);

@@ -56,6 +56,7 @@ bool uses_former_leader(Chain chain) {
 bool uses_silent_former_leader(Chain chain) {
   return uses_former_leader(chain) && (chain.fault != nullptr || chain.find(WaitKind::dead_connection) != nullptr);
 }
+bool awaits_share_assignment(Chain chain) { return chain.is_state(WaitKind::share_joining); }
 bool awaits_assignment(Chain chain) { return chain.is_state(WaitKind::heartbeat) && chain.state->consumer_protocol; }
 
 bool delays_reconciliation(Chain chain) { return chain.is_busy() && chain.reconciles(); }
@@ -128,6 +129,7 @@ constexpr Row kRows[] = {
     {Cause::commit_for_each_record, commits_over_slow_link},
 
     // Special cases of a state, and then the state itself.
+    {.condition = awaits_share_assignment, .fact = &ChainFacts::permanent_failure, .replaces_chain = true},
     {.fact = &ChainFacts::wall_clock, .replaces_chain = true},
     {.fact = &ChainFacts::details},
     {Cause::no_offsets_topic, lacks_offsets_topic},

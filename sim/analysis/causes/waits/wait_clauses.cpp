@@ -130,10 +130,19 @@ FindingStep state_clause(const ChainFacts& facts, Wait wait) {
   return facts.analyzer.step_of(wait);
 }
 
+// Whether a member has to join without a rebalance although it is no newcomer: it works, or it has missed its poll().
+bool has_been_member(const ChainFacts& facts, const Wait& rejoin) {
+  for (const WaitKind kind : {WaitKind::listener, WaitKind::committing, WaitKind::processing})
+    if (facts.find(kind) != nullptr) return true;
+  return facts.is_busy() && facts.decision(rejoin.host, {Decision::poll_interval_exceeded}, kStart, facts.at);
+}
+
 bool is_worth_citing(const ChainFacts& facts, const Wait& wait) {
   constexpr Duration kLocal = 2ms;
   const auto has = [&](WaitKind kind) { return facts.find(kind) != nullptr; };
   if (is_fetcher_pause(wait)) return facts.throttle.steps.empty();
+  if (wait.kind == WaitKind::rejoin && !wait.consumer_protocol && !has(WaitKind::rebalance))
+    return !has_been_member(facts, wait);
   if (wait.kind == WaitKind::controller) return facts.lacks_controller() && facts.control_state() == nullptr;
   if (wait.kind == WaitKind::processing) return !has(WaitKind::call);  // it is blocked in a call of its producer
   if (wait.kind == WaitKind::metadata) return !has(WaitKind::no_leader) && !has(WaitKind::failover);

@@ -30,6 +30,27 @@ std::optional<std::vector<Span>> common_times(std::vector<Span> times, const std
   return times;
 }
 
+// The next heartbeat ends these states, so they do not explain a wait of many heartbeat intervals.
+bool outlasts_timer(const FindingStep& step) {
+  const bool has_timer = step.state == WaitKind::share_joining || step.state == WaitKind::target_assignment;
+  return has_timer && step.is_observed() && step.continuous &&
+         step.times.back().end - step.times.back().begin > 4 * Duration{step.clause.find("time")->number};
+}
+
+// The latency of a healthy local network.
+bool is_usual_latency(const Wait& wait) { return wait.kind == WaitKind::network && Duration{wait.limit} < 2ms; }
+
+std::uint32_t hash_of(const Message& clause) {
+  std::uint32_t hash = 0;
+  for (const MessageArgument& argument : clause.arguments()) {
+    if (argument.type == MessageArgument::Type::count) hash = 31 * hash + static_cast<std::uint32_t>(argument.number);
+    for (const std::string& name : argument.names)
+      for (const char c : name) hash = 31 * hash + static_cast<unsigned char>(c);
+    for (const Message& part : argument.messages) hash = 31 * hash + hash_of(part);
+  }
+  return hash;
+}
+
 class WaitDescription {
  public:
   WaitDescription(const Analyzer& analyzer, const std::vector<WaitSlice>& slices, Slices kind)
@@ -53,7 +74,7 @@ class WaitDescription {
     form_steps();
   }
 
-  Explanation describe(ListedFaults faults) {
+  Explanation describe(ListedFaults faults, ShortPhases short_phases) {
     std::vector<const Phase*> shown = shown_steps();
     if (shown.empty()) return {};
     const Phase* main = shown.front();
@@ -74,9 +95,13 @@ class WaitDescription {
       if (!clauses_[id].described && clauses_[id].step.is(StepKind::recorded_state) &&
           reaches(time_in(clauses_[id].slices), kShownPercent, total_))
         add_state(id, {}, explanation);
+    if (short_phases == ShortPhases::shown) add_short_phases(explanation);
     for (FindingStep& step : explanation.steps) step.emphasis = FindingStep::Emphasis::none;
     for (const FindingStep& step : deciding.steps)
       if (step.emphasis != FindingStep::Emphasis::none) explanation.emphasize(step.clause, step.emphasis);
+    const FindingStep* lead = explanation.find(FindingStep::Emphasis::lead);
+    if (lead != nullptr && outlasts_timer(*lead))
+      remove_clauses(explanation, [clause = lead->clause](const Message& other) { return other == clause; });
     return explanation;
   }
 
@@ -131,6 +156,7 @@ class WaitDescription {
     std::vector<std::size_t>& present = slices_.emplace_back(Slice{from.sample, follows, from.held}).chains;
     const Instant at = time_of(index) - 1ns;
     for (WaitChain& chain : analyzer_.graph.chains(from.root->wait, from.sample)) {
+      if (one_wait_ && total_ >= 1s && is_usual_latency(analyzer_.wait(chain.back()))) chain.pop_back();
       const auto [known, added] = known_.try_emplace({std::move(chain), analyzer_.phase_at(at)});
       if (added) known->second = add_chain(explain_chain(analyzer_, known->first.first, at, end_));
       if (std::count(present.begin(), present.end(), known->second) == 0) present.push_back(known->second);
@@ -143,11 +169,7 @@ class WaitDescription {
   }
 
   std::size_t add_clause(const FindingStep& step) {
-    std::uint32_t hash = 0;
-    for (const MessageArgument& argument : step.clause.arguments())
-      for (const std::string& name : argument.names)
-        for (const char c : name) hash = 31 * hash + static_cast<unsigned char>(c);
-    std::vector<std::size_t>& candidates = clauses_by_hash_[hash];
+    std::vector<std::size_t>& candidates = clauses_by_hash_[hash_of(step.clause)];
     for (const std::size_t i : candidates)
       if (clauses_[i].step.clause == step.clause) return i;
     clauses_.push_back({step});
@@ -273,6 +295,7 @@ class WaitDescription {
       std::vector<std::size_t> similar;
       std::set<std::size_t> slices;
       for (const auto& [other, presence] : presences) {
+        if (!own.is_state()) break;  // there can be a fact for each record
         if (clauses_[other].described || !Message{own.clause}.absorb(clauses_[other].step.clause)) continue;
         slices.insert(presence.slices.begin(), presence.slices.end());
         if (other != id && reaches(time_in(presence.slices), kNamedPercent, step.time)) similar.push_back(other);
@@ -293,6 +316,27 @@ class WaitDescription {
     }
     const std::set<std::uint64_t>& evidence = chains_[step.chain].explanation.evidence;
     explanation.evidence.insert(evidence.begin(), evidence.end());
+  }
+
+  // Whether a reader would miss this much of one wait.
+  bool is_noticeable(Duration time) const {
+    return reaches(time, kNamedPercent, total_) || (time >= 500ms && reaches(time, kNamedPercent / 2, total_));
+  }
+
+  void add_short_phases(Explanation& explanation) {
+    constexpr std::size_t kMostShortPhases = 2;
+    const std::size_t limit = explanation.steps.size() + kMostShortPhases;
+    for (const Phase& phase : steps_) {
+      if (phase.time < 500ms || !is_noticeable(phase.time) || explanation.steps.size() >= limit) return;
+      const Chain& chain = chains_[phase.chain];
+      if (chain.explanation.cause == Cause::initial_rebalance_delay) continue;  // each group starts with it
+      for (std::size_t i = 0; i < chain.clauses.size(); ++i) {
+        const FindingStep& step = chain.explanation.steps[i];
+        if (!step.leads() || !step.is_state() || step.is(StepKind::minor_state) || clauses_[chain.clauses[i]].described)
+          continue;
+        if (observe(chain.clauses[i]).continuous) add_state(chain.clauses[i], {}, explanation);
+      }
+    }
   }
 
   void add_fact(std::size_t id, const Explanation& source, Explanation& explanation) {
@@ -381,8 +425,7 @@ class WaitDescription {
       if (!follows && !bridged) runs.emplace_back();
       runs.back().push_back(slice);
     }
-    std::erase_if(runs,
-                  [&](const auto& run) { return run.size() < 2 || !reaches(time_in(run), kNamedPercent, total_); });
+    std::erase_if(runs, [&](const auto& run) { return run.size() < 2 || !is_noticeable(time_in(run)); });
     stable_order(runs, [&](const auto& a, const auto& b) { return time_in(a) > time_in(b); });
     runs.resize(std::min(runs.size(), kMostIntervals));
     Duration covered{};
@@ -414,8 +457,8 @@ class WaitDescription {
 }  // namespace
 
 Explanation describe_wait(const Analyzer& analyzer, const std::vector<WaitSlice>& slices, Slices kind,
-                          ListedFaults faults) {
-  return WaitDescription{analyzer, slices, kind}.describe(faults);
+                          ListedFaults faults, ShortPhases short_phases) {
+  return WaitDescription{analyzer, slices, kind}.describe(faults, short_phases);
 }
 
 }  // namespace kafkasim::sim

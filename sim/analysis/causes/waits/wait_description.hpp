@@ -20,8 +20,11 @@ enum class Slices : std::uint8_t { of_one_wait, of_many_waits };
 /// The faults that the description lists: those of all its states, or only those of the main cause.
 enum class ListedFaults : std::uint8_t { all, of_main_cause };
 
+/// Whether the description also has the leading states of phases that are too short to be a cause.
+enum class ShortPhases : std::uint8_t { omitted, shown };
+
 /// The cause is that of the states which held for the longest time. States that held only briefly are left out.
 Explanation describe_wait(const Analyzer& analyzer, const std::vector<WaitSlice>& slices, Slices kind,
-                          ListedFaults faults);
+                          ListedFaults faults, ShortPhases short_phases = ShortPhases::omitted);
 
 }  // namespace kafkasim::sim

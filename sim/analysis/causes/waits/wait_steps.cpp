@@ -46,6 +46,18 @@ std::vector<WaitSlice> slices_of(const Analyzer& analyzer, const std::vector<Wai
   return slices;
 }
 
+// A group's root has no record while the partition has no owner and the producer still has the record.
+std::vector<WaitSlice> slices_of_record(const Analyzer& analyzer, const WeightedWait& wait) {
+  std::vector<WaitSlice> slices = slices_of(analyzer, {wait.window}, wait.sent_by);
+  if (wait.producer == nullptr) return slices;
+  const WaitWindow unsent{wait.producer, wait.window.from, wait.window.to};
+  for (const WaitSlice& slice : slices_of(analyzer, {unsent}, unsent.from)) slices.push_back(slice);
+  stable_order(slices, [](const WaitSlice& a, const WaitSlice& b) { return a.sample < b.sample; });
+  const auto has_same_sample = [](const WaitSlice& a, const WaitSlice& b) { return a.sample == b.sample; };
+  slices.erase(std::unique(slices.begin(), slices.end(), has_same_sample), slices.end());
+  return slices;
+}
+
 Duration total_time(const std::vector<WaitSlice>& slices) {
   Duration total{};
   for (const WaitSlice& slice : slices) total += slice.time;
@@ -72,7 +84,9 @@ Explanation explain_one_wait(const Analyzer& analyzer, const std::vector<WaitWin
   const std::vector<WaitSlice> slices = slices_of(analyzer, windows);
   const Duration length = span_of(windows).end - span_of(windows).begin;
   if (total_time(slices) < length / 10) return {};
-  return with_reason_for_work(analyzer, windows, describe_wait(analyzer, slices, Slices::of_one_wait, faults));
+  const ShortPhases short_phases = faults == ListedFaults::all ? ShortPhases::shown : ShortPhases::omitted;
+  return with_reason_for_work(analyzer, windows,
+                              describe_wait(analyzer, slices, Slices::of_one_wait, faults, short_phases));
 }
 
 // The heaviest wait with one cause. A cause with a fault and the same cause without one count separately.
@@ -98,11 +112,12 @@ TypicalWait vote_on_cause(const Analyzer& analyzer, const std::vector<WeightedWa
     const int before = vote;
     while (vote < votes && (2 * vote + 1) * total <= 2 * votes * passed) ++vote;
     if (vote == before) continue;
-    const std::vector<WaitSlice> slices = slices_of(analyzer, {wait.window}, wait.sent_by);
+    const std::vector<WaitSlice> slices = slices_of_record(analyzer, wait);
     const Duration length = wait.window.to - wait.window.from;
     TypicalWait next{&wait, total_time(slices) < length / 4
                                 ? Explanation{}
-                                : describe_wait(analyzer, slices, Slices::of_one_wait, ListedFaults::of_main_cause)};
+                                : describe_wait(analyzer, slices, Slices::of_one_wait, ListedFaults::of_main_cause,
+                                                ShortPhases::shown)};
     auto known = std::find_if(candidates.begin(), candidates.end(),
                               [&](const TypicalWait& other) { return other.has_cause_of(next); });
     if (known == candidates.end()) known = candidates.insert(known, next);

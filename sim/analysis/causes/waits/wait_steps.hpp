@@ -23,6 +23,8 @@ struct WeightedWait {
   WaitWindow window;
   double weight = 0;
   Instant sent_by = kNever;  // the wait is that of a record which was sent by this time
+  /// Of a record that a group waits for: the root of its producer, which has the record until the acknowledgement.
+  const WaitRoot* producer = nullptr;
 };
 
 /// Finds the cause that most of the weight has, and explains the heaviest wait with that cause. `waits` is not empty.

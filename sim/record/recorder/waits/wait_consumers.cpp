@@ -235,6 +235,8 @@ void WaitReader::expand_consume(const Wait& wait) {
     return add(
         Wait{.kind = revokes ? WaitKind::revocation : WaitKind::rejoin, .host = owner.host, .group = wait.group});
   }
+  if (is_being_replaced(group, owner, state.reads_from()))
+    return add(Wait{.kind = WaitKind::rebalance, .group = wait.group});
   if (add(unreadable_record_of(*world_, owner.host))) return;
   if (const auto lookup = schema_lookup_of(*world_, owner.host)) return add(lookup->first);
   if (add(restore_of(owner.host, wait.partition))) return;

@@ -76,6 +76,10 @@ void WaitReader::expand_coordinator(const Wait& wait) {
   const BrokerId believed =
       consumer != nullptr ? consumer->coordinator() : producer->transactions().awaited_coordinator();
   if (believed.known() && add(stale_leader(wait.host, wait.partition, believed, network.channel(believed)))) return;
+  // The coordinator cannot store the group, however often the member asks to join.
+  if (consumer != nullptr && consumer->subscribed() && !consumer->membership_settled() &&
+      !network_partition_between(wait.host, leader.index) && leading(leader, wait.partition)->under_min_isr())
+    return static_cast<void>(add(replication(leader, wait.partition)));
   const bool outstanding = believed.known() && (!network.connected(believed) || network.in_flight(believed) > 0);
   if (outstanding || network_partition_between(wait.host, leader.index))
     return add(request(wait.host, leader.node, network.channel(leader.node)));

@@ -34,6 +34,17 @@ const core::ClassicGroup* WaitReader::classic_group(const Group& group) const {
   return coordinator == nullptr ? nullptr : coordinator->group(group.id);
 }
 
+// A removed member keeps its partitions until it polls again or reaches the coordinator. If it cannot consume them
+// either, their records wait for the rebalance that gives them a new owner.
+bool WaitReader::is_being_replaced(const Group& group, const ConsumerDriver& owner, BrokerId source) {
+  const core::ClassicGroup* state = group.rebalancing_since == kNever ? nullptr : classic_group(group);
+  const core::Consumer& consumer = *host_at(owner.host).consumer();
+  if (state == nullptr || state->member(consumer.member_id()) != nullptr) return false;
+  if (source.known() && network_partition_between(owner.host, broker_of(source).index)) return true;
+  const auto busy = activity(owner);
+  return busy && now_ - busy->second >= consumer.config().max_poll_interval;
+}
+
 void WaitReader::expand_unowned(const Wait& wait) {
   const Group& group = groups_[static_cast<std::size_t>(wait.group)];
   bool started = false;

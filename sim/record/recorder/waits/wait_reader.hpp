@@ -143,6 +143,7 @@ class WaitReader {
   // wait_groups.cpp
   const core::GroupCoordinator* running_coordinator(const Group& group) const;
   const core::ClassicGroup* classic_group(const Group& group) const;
+  bool is_being_replaced(const Group& group, const ConsumerDriver& owner, BrokerId source);
   void expand_unowned(const Wait& wait);
   std::optional<HostIndex> joining_member(const Group& group) const;
   bool expand_stable_group(const Wait& wait, const core::ClassicGroup& state);

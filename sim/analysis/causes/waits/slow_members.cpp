@@ -1,0 +1,233 @@
+// Adds the arithmetic of a slow member to its findings: its capacity, its inflow and the time of a full poll.
+#include <algorithm>
+#include <map>
+
+#include "sim/analysis/causes/analyzer.hpp"
+#include "sim/record/recorder/activity.hpp"
+#include "sim/run/world/consumer_driver.hpp"
+
+namespace kafkasim::sim {
+namespace slow_members {
+
+// The partitions of one member at one point of the group's progress.
+struct Load {
+  Instant at{};
+  std::size_t points_left = 0;  // after this one, in the run
+  std::int64_t partitions = 0, log_end = 0;
+  std::uint64_t assignment = 0;  // a hash of the partitions
+  Duration each{};               // the mean time for a record
+
+  bool continues(const Load& earlier) const {
+    return points_left + 1 == earlier.points_left && assignment == earlier.assignment && each == earlier.each;
+  }
+};
+
+// A period in which a member had the same partitions and speed, and received more than it could process.
+struct Overload {
+  HostIndex member = 0;
+  Load first{}, last{};
+  std::int64_t excess = 0;  // records
+};
+
+// The time for a record tells the speed only of a member that has no other work.
+bool has_plain_work(const MemberSpec& member) {
+  return member.process_poll.is_zero() && !member.slow.given && !member.share && !member.pipeline.on();
+}
+
+// The text of a rate has one decimal, which it does not round.
+Rate rounded_rate(std::int64_t per_1000s) { return {per_1000s < 1000 ? per_1000s : (per_1000s + 50) / 100 * 100}; }
+
+bool names_bottleneck(Cause cause) {
+  return cause == Cause::hot_key || cause == Cause::too_few_partitions || cause == Cause::uneven_assignment ||
+         cause == Cause::sticky_partitioner;
+}
+
+class SlowMembers {
+ public:
+  explicit SlowMembers(const Analyzer& analyzer) : analyzer_{analyzer} {}
+
+  void explain(Finding& finding) {
+    const bool has_rates = (is_time(finding.kind) || finding.kind == SymptomKind::lag) && cite_capacity(finding);
+    cite_full_poll(finding.explanation, has_rates);
+  }
+
+ private:
+  const MemberSpec& spec_of(HostIndex member) const { return analyzer_.index.view.consumer_driver(member)->member; }
+  std::int64_t threads_of(HostIndex member) const { return std::max(1, spec_of(member).workers.threads); }
+
+  void read_loads() {
+    has_loads_ = true;
+    const std::vector<ReadProgress>& all = analyzer_.facts.waits.progress;
+    loads_.resize(analyzer_.facts.hosts.size());
+    for (std::size_t i = 0; i < all.size(); ++i)
+      for (std::size_t k = 0; k < all[i].points.size(); ++k) {
+        const ProgressPoint& point = all[i].points[k];
+        if (!point.owner || point.position < 0 || point.at > analyzer_.facts.traffic_end.at) continue;
+        Load& load = loads_[*point.owner][point.at];
+        load.at = point.at;
+        load.points_left = all[i].points.size() - k;
+        ++load.partitions;
+        load.log_end += point.log_end;
+        load.assignment = load.assignment * 1'000'003 + i + 1;
+      }
+    for (std::size_t host = 0; host < loads_.size(); ++host)
+      if (!loads_[host].empty()) read_speeds(static_cast<HostIndex>(host));
+    for (const Finding& finding : analyzer_.findings)
+      if (finding.type() == FindingType::write_outage) outages_.push_back({finding.from, later(finding.to, 1s)});
+    std::sort(outages_.begin(), outages_.end(), [](const Span& a, const Span& b) { return a.begin < b.begin; });
+    for (std::size_t i = 1; i < outages_.size(); ++i) outages_[i].end = std::max(outages_[i].end, outages_[i - 1].end);
+  }
+
+  void read_speeds(HostIndex member) {
+    std::map<Instant, Load>& loads = loads_[member];
+    const Duration usual = mean_time(spec_of(member).process);
+    for (auto& [at, load] : loads) load.each = usual;
+    for (const Impairment& fault : analyzer_.facts.impairments)
+      if (fault.kind == ImpairmentKind::slow_processing && fault.host == member)
+        for (auto load = loads.lower_bound(fault.begin.at); load != loads.end() && load->first < fault.end.at; ++load)
+          load->second.each = fault.value;
+  }
+
+  // Producers hold records back in a write outage, so a rate that begins or ends in one is not that of the traffic.
+  bool is_in_outage(Instant at) const {
+    const auto next =
+        std::partition_point(outages_.begin(), outages_.end(), [&](const Span& span) { return span.begin <= at; });
+    return next != outages_.begin() && at <= std::prev(next)->end;
+  }
+
+  // The largest overload that contributed to the member's work in `busy`. `each` is zero if any speed counts.
+  Overload largest_overload(HostIndex member, Duration each, Span busy, Instant earliest) {
+    constexpr Duration kShortest = 1500ms;
+    constexpr std::int64_t kFewRecords = 10;
+    if (analyzer_.index.view.consumer_driver(member) == nullptr || !has_plain_work(spec_of(member))) return {};
+    if (!has_loads_) read_loads();
+    Overload largest;
+    const Load *first = nullptr, *previous = nullptr;
+    for (auto point = loads_[member].lower_bound(earliest); point != loads_[member].end(); ++point) {
+      const Load& load = point->second;
+      if (load.at > busy.end) break;
+      if (previous != nullptr && !load.continues(*previous)) {
+        first = nullptr;
+        if (previous->at < busy.begin) largest = {};
+      }
+      previous = &load;
+      const bool matches = each == Duration{} || std::chrono::abs(load.each - each) <= each / 10;
+      if (!matches || load.each == Duration{} || is_in_outage(load.at)) continue;
+      const std::int64_t written = first == nullptr ? 0 : load.log_end - first->log_end;
+      const std::int64_t excess =
+          first == nullptr ? 0 : written - (load.at - first->at) * threads_of(member) / load.each;
+      if (excess <= 0) {
+        first = &load;
+        if (load.at <= busy.begin) largest = {};
+      } else if (excess > std::max({largest.excess, kFewRecords, written / 20}) && load.at - first->at >= kShortest) {
+        largest = {member, *first, load, excess};
+      }
+    }
+    return largest;
+  }
+
+  // The member that had the partition when the record was sent.
+  std::optional<HostIndex> first_owner(const Finding& finding) const {
+    for (const ReadProgress& progress : analyzer_.facts.waits.progress) {
+      if (progress.partition != finding.partitions.front() ||
+          analyzer_.index.group_spec(progress.group).name != finding.client)
+        continue;
+      for (const ProgressPoint& point : progress.points)
+        if (point.at >= finding.from && point.owner) return point.owner;
+    }
+    return std::nullopt;
+  }
+
+  Overload overload_of(const Finding& finding, const FindingStep* rates) {
+    // The clause on the bottleneck continues the measured rates, so the member and the period must stay.
+    if (rates != nullptr && names_bottleneck(finding.explanation.cause)) {
+      const Span period{at_nanoseconds(rates->clause.find("from")->number),
+                        at_nanoseconds(rates->clause.find("to")->number)};
+      return largest_overload(finding.explanation.host.value_or(0), {}, period, period.begin);
+    }
+    if (finding.type() == FindingType::processed_late)
+      if (const std::optional<HostIndex> owner = first_owner(finding))
+        return largest_overload(*owner, {}, {finding.from, finding.to}, kStart);
+    Overload largest;
+    for (const FindingStep& step : finding.explanation.steps) {
+      const MessageArgument* each = step.clause.find("nonzero_time");
+      if (step.state != WaitKind::processing || !step.is_observed() || each == nullptr) continue;
+      for (const HostIndex member : step.hosts)
+        if (const Overload found = largest_overload(member, Duration{each->number}, envelope(step.times), kStart);
+            found.excess > largest.excess)
+          largest = found;
+    }
+    return largest;
+  }
+
+  // The capacity replaces a measured rate, which also contains the time in which the member did not work.
+  bool cite_capacity(Finding& finding) {
+    FindingStep* rates = nullptr;
+    for (FindingStep& step : finding.explanation.steps)
+      if (step.clause.find("written") != nullptr) rates = &step;
+    const Overload overload = overload_of(finding, rates);
+    if (overload.excess == 0) return false;
+    const Load &first = overload.first, &last = overload.last;
+    const std::int64_t threads = threads_of(overload.member), written = last.log_end - first.log_end;
+    Message clause{"reason.capacity",
+                   {{"each", last.each},
+                    {"member", analyzer_.index.name(overload.member)},
+                    {"capacity", rounded_rate(Duration{1000s} * threads / last.each)},
+                    {"partitions", last.partitions},
+                    {"written", rounded_rate(written * 1'000'000 / ((last.at - first.at) / 1ms))},
+                    {"from", first.at},
+                    {"to", last.at}}};
+    if (spec_of(overload.member).workers.threads > 0) clause.set({"threads", threads});
+    if (rates != nullptr)
+      rates->clause = std::move(clause);
+    else
+      finding.explanation.steps.emplace_back(std::move(clause));
+    stated_each_ = last.each;
+    return true;
+  }
+
+  // The time for a record with which the member exceeded its poll interval, or zero.
+  Duration time_at_removal(const FindingStep& removal) const {
+    if (removal.decision != Decision::poll_interval_exceeded || removal.hosts.size() != 1) return {};
+    for (const std::size_t id : analyzer_.decisions_about(removal.hosts.front()))
+      if (const DecisionFact& fact = analyzer_.facts.decisions[id];
+          fact.stamp == removal.stamp && fact.activity && fact.activity->kind == WaitKind::processing)
+        return Duration{fact.activity->limit};
+    return {};
+  }
+
+  void cite_full_poll(Explanation& explanation, bool has_rates) const {
+    for (auto step = explanation.steps.begin(); step != explanation.steps.end(); ++step) {
+      const Duration each = time_at_removal(*step);
+      if (each == Duration{}) continue;
+      const MemberSpec& member = spec_of(step->hosts.front());
+      const std::int64_t records = member.config.max_poll_records;
+      if (!has_plain_work(member) || member.workers.threads > 0 || records < 2 || records > Duration::max() / each ||
+          each * records <= member.config.max_poll_interval)
+        continue;
+      Message clause{"reason.full-poll",
+                     {{"member", analyzer_.index.name(step->hosts.front())},
+                      {"records", records},
+                      {"time", each * records},
+                      {"limit", member.config.max_poll_interval}}};
+      if (!has_rates || each != stated_each_) clause.set({"each", each});
+      explanation.steps.emplace(has_rates ? explanation.steps.end() : std::next(step), std::move(clause));
+      return;
+    }
+  }
+
+  const Analyzer& analyzer_;
+  bool has_loads_ = false;
+  std::vector<std::map<Instant, Load>> loads_;  // by host
+  std::vector<Span> outages_;                   // by their begin; each end is the latest one so far
+  Duration stated_each_{};                      // in the last clause on a capacity
+};
+
+}  // namespace slow_members
+
+void explain_slow_members(const Analyzer& analyzer, const std::vector<Finding*>& findings) {
+  slow_members::SlowMembers members{analyzer};
+  for (Finding* finding : findings) members.explain(*finding);
+}
+
+}  // namespace kafkasim::sim
