@@ -32,7 +32,7 @@ void reverse_history(sim::Result& result) {
 }
 
 void lengthen_reasons(sim::Result& result) {
-  for (sim::StoryLine& line : result.story) line.reason = sim::clauses({line.message, line.message, line.message});
+  for (sim::StoryLine& line : result.story) line.reasons.assign(3, line.events.front());
 }
 
 // `why` looks for this kind only in Result::controller_outages.

@@ -159,10 +159,8 @@ class Properties {
     }
     for (const sim::StoryLine& line : result.story)
       if (!line.findings.empty())
-        require("brief",
-                (line.reason.id() != "clauses" || line.reason.find("parts")->messages.size() <= 2) &&
-                    sim::reason_text(line.reason).find(';') == std::string::npos,
-                "a long reason: " + line.reason.text());
+        require("brief", line.reasons.size() <= 2 && sim::reason_text(line.reason()).find(';') == std::string::npos,
+                "a long reason: " + line.reason().text());
   }
 
   // `why` finds each problem that the story shows.

@@ -192,7 +192,7 @@ std::vector<StoryLine> finding_lines(const FactIndex& index, const std::vector<F
       line.findings.push_back(i);
       // The line names all partitions with the longest wait. Its reason is that of the longest wait too.
       if (const Finding& shown = findings[line.findings.front()]; is_time(shown.kind) && finding.amount <= shown.amount)
-        line.message.absorb(Message{finding.symptom}.set({"time", Duration{shown.amount}}));
+        line.events.front().message.absorb(Message{finding.symptom}.set({"time", Duration{shown.amount}}));
       continue;
     }
     if (severity_of(finding.kind) == SymptomSeverity::delay) related.push_back(lines.size());
@@ -201,8 +201,8 @@ std::vector<StoryLine> finding_lines(const FactIndex& index, const std::vector<F
                                  finding.kind == SymptomKind::passed);
     StoryLine line{.at = finding.stamp.at,
                    .kind = routine ? StoryKind::action : StoryKind::bad,
-                   .message = finding.symptom,
-                   .reason = brief_reason(finding.explanation),
+                   .events = {{.message = finding.symptom}},
+                   .reasons = story_clauses(brief_reason(finding.explanation)),
                    .event = finding.stamp.event,
                    .last_event = finding.stamp.event,
                    .findings = {i}};

@@ -204,6 +204,7 @@ FindingStep FactIndex::fault_step(ImpairmentId impairment) const {
 
 Message FactIndex::decision_clause(const DecisionFact& fact) const {
   const Decided& decided = fact.decided;
+  if (fact.after_rebootstrap) return {"decision.rejoin_for_metadata.rebootstrap", {{"host", name(fact.host)}}};
   std::string subject = fact.subject ? name(*fact.subject) : "";
   if (subject.empty() && decided.broker.known()) subject = name(host_of(decided.broker));
   if (subject.empty()) subject = say("name.member");

@@ -71,9 +71,9 @@ void add_lines(const Analyzer& analyzer, const std::string& client, const std::v
     lines.push_back(
         {.at = delay.longest.from,
          .kind = StoryKind::bad,
-         .message =
-             Message{symptom}.set({"time", delay.length()}).set({"partitions", analyzer.index.names(partitions)}),
-         .reason = brief_reason(waited),
+         .events = story_clauses(
+             Message{symptom}.set({"time", delay.length()}).set({"partitions", analyzer.index.names(partitions)})),
+         .reasons = story_clauses(brief_reason(waited)),
          .minor = true});
   }
 }

@@ -74,8 +74,8 @@ class IncidentEvents {
  public:
   explicit IncidentEvents(const Result& result) : result_{result} {
     for (const StoryLine& line : result.story)
-      if (const bool is_note = line.message.find("text") != nullptr;
-          line.findings.empty() && (!line.minor || line.repeated) && line.kind != StoryKind::good && !is_note)
+      if (line.findings.empty() && (!line.minor || line.repeated) && line.kind != StoryKind::good &&
+          line.type() != ClauseType::note)
         (line.is_entry ? entries_ : others_).push_back(&line);
   }
 
@@ -98,10 +98,10 @@ class IncidentEvents {
         std::any_of(before.begin(), before.end(), [&](const StoryLine* line) { return is_cited(incident, *line); });
     for (const StoryLine* line : before)
       if (has_cited ? is_cited(incident, *line) : line->at == before.back()->at)
-        incident.events.push_back({line->at, line->message});
+        incident.events.push_back({line->at, line->message()});
     for (const StoryLine* line : between(entries_, latest + 1ns, incident.span.end))
       if (is_cited(incident, *line) || starts_a_wait(incident, *line))
-        incident.events.push_back({line->at, line->message});
+        incident.events.push_back({line->at, line->message()});
     taken_ = (incident.events.empty() ? begin : std::max(begin, incident.events.back().at)) + 1ns;
   }
 

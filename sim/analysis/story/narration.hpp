@@ -23,7 +23,11 @@ struct Narration {
   std::vector<StoryLine> lines;
 
   /// Appends a line. The reference is valid until the next call.
-  StoryLine& add(Stamp stamp, StoryKind kind, Message message, Message reason = {});
+  StoryLine& add(Stamp stamp, StoryKind kind, std::vector<HostIndex> hosts, Message event, const Message& reason = {});
+  /// The clause that states the impairment. There is none without an impairment.
+  std::vector<StoryClause> fault_clauses(ImpairmentId impairment) const;
+  /// The clause that states the decision, followed by that of its fault or of the member's activity.
+  std::vector<StoryClause> decision_clauses(std::size_t decision) const;
   /// The event in which the impairment began, or 0.
   std::uint64_t event_of(ImpairmentId impairment) const;
   /// Whether the topic is one of Kafka's own, such as __consumer_offsets.
@@ -58,9 +62,11 @@ Message quota_message(const FactIndex& index, std::size_t entry);
 /// The message for the start or the end of an `acl` or `expire` entry, without its hosts.
 Message security_message(const Entry& entry, bool ends);
 
-/// A clause on the control plane for the line of a timeline entry: that a fault hits the active controller, or that an
-/// admin request has to wait. Empty if neither applies, and with one dedicated controller.
-Message control_remark(const FactIndex& index, std::size_t entry);
+/// The clauses on the control plane for the line of a timeline entry: that a fault hits the active controller, or that
+/// an admin request has to wait. Empty if neither applies, and with one dedicated controller.
+std::vector<StoryClause> control_remarks(const FactIndex& index, std::size_t entry);
+/// The fault of the previous controller that led to the election of the next one.
+ImpairmentId takeover_fault(const FactIndex& index, const ControllerFact& previous, const ControllerFact& next);
 /// A clause that names the brokers because of which a `reassign` failed or got no response. Empty for other entries.
 Message reassignment_remark(const FactIndex& index, std::size_t entry);
 /// A clause that says when the timeout of an expired session began again. Empty if it began with a heartbeat.
@@ -78,10 +84,12 @@ MessageArgument present_if(bool condition, MessageArgument argument);
 MessageArgument until_argument(Instant first, Instant last);
 /// The argument "by". It is absent if the timeline would print about the same time for `first` and `last`.
 MessageArgument by_argument(Instant first, Instant last);
-/// The first clause of a message. For a decision, this omits its impairment or activity.
-Message first_clause(const Message& message);
-/// The clauses of all messages, each once. Clauses that differ only in one name become one.
-std::vector<Message> merged_clauses(const std::vector<Message>& messages);
+/// One reason for each step of an explanation.
+std::vector<StoryClause> step_clauses(const std::vector<FindingStep>& steps);
+/// Appends the clauses of `more`.
+void append_clauses(std::vector<StoryClause>& clauses, const std::vector<StoryClause>& more);
+/// Each clause once. Clauses that differ only in one name become one.
+std::vector<StoryClause> merged_clauses(const std::vector<StoryClause>& clauses);
 
 template <class Range, class Value>
 bool has_element(const Range& range, const Value& value) {

@@ -9,15 +9,11 @@
 #include "core/base/stable_order.hpp"
 #include "sim/analysis/causes/share_groups.hpp"
 #include "sim/analysis/story/narration.hpp"
+#include "sim/common/text/catalogue.hpp"
 #include "sim/scenario/model/control_verbs.hpp"
 
 namespace kafkasim::sim {
 namespace {
-
-// These kinds of line are details. So are the steps of a group's start-up, and the log tails of internal topics.
-constexpr std::string_view kMinorLines[] = {"story.condition-met",  "story.disconnect",
-                                            "story.caught-up",      "story.caught-up-after-pause",
-                                            "story.share.assigned", "story.share.unassigned"};
 
 // A line without an event comes after the events of its time.
 auto line_position(const StoryLine& line) {
@@ -43,27 +39,69 @@ void name_waits(Narration& story) {
     const Entry& entry = story.index.view.scenario().timeline[action.entry];
     if (!verbs::waits_for_condition(entry) || entry.id.empty() || action.ended) continue;
     const auto met = std::find_if(story.lines.begin(), story.lines.end(), [&](const StoryLine& line) {
-      if (line.message.id() == "story.member-removed") return false;  // the rebalance in its event gets the id
+      if (line.type() == ClauseType::member_removed) return false;  // the rebalance in its event gets the id
       return line.entry.empty() && !line.is_reaction && covers_event(line, action.stamp.event);
     });
     if (met == story.lines.end()) {
-      story
-          .add(action.stamp, StoryKind::action,
-               {"story.condition-met", {{"condition", entry.get<verbs::Wait>().condition.text}}})
-          .entry = entry.id;
+      StoryLine& line = story.add(action.stamp, StoryKind::action, {},
+                                  {"story.condition-met", {{"condition", entry.get<verbs::Wait>().condition.text}}});
+      line.entry = entry.id;
+      line.minor = true;
       continue;
     }
     met->entry = entry.id;
   }
 }
 
+// A line that covers several events has the time of the first one, so a cause can be among the later ones.
+void check_line(const StoryLine& line, const Facts& facts) {
+  INVARIANT(!line.events.empty(), "a line states an event");
+  INVARIANT(line.event <= line.last_event, "a line covers its events in their order");
+  // A wait can begin before the faults that its finding lists.
+  if (!line.findings.empty()) return;
+  INVARIANT(line.last_event == 0 || line.cause <= line.last_event, "the cause of a line precedes it");
+  for (const std::vector<StoryClause>* clauses : {&line.events, &line.reasons})
+    for (const StoryClause& clause : *clauses) {
+      INVARIANT(clause.type != ClauseType::fault || !clause.faults.empty(), "a clause on a fault has that fault");
+      for (const HostIndex host : clause.hosts) INVARIANT(host < facts.hosts.size(), "a clause names hosts of the run");
+      for (const std::size_t id : clause.faults) {
+        const Stamp begin = facts.impairments.at(id).begin;
+        INVARIANT(begin.at <= line.at || begin.event <= line.last_event, "a fault precedes the event that it explains");
+      }
+    }
+}
+
+void check_story(const std::vector<StoryLine>& lines, const Facts& facts) {
+  std::int64_t uncounted = 0;  // repeats that earlier lines have announced
+  for (std::size_t i = 0; i < lines.size(); ++i) {
+    INVARIANT(i == 0 || lines[i - 1].at <= lines[i].at, "a story is in the order of time");
+    uncounted += lines[i].repeats - (lines[i].repeated ? 1 : 0);
+    INVARIANT(uncounted >= 0, "an earlier line counts each repeated line");
+    check_line(lines[i], facts);
+  }
+  INVARIANT(uncounted == 0, "a line counts only repeats that the story has");
+}
+
 }  // namespace
 
-StoryLine& Narration::add(Stamp stamp, StoryKind kind, Message message, Message reason) {
-  StoryLine& line = lines.emplace_back(StoryLine{stamp.at, kind, std::move(message), std::move(reason)});
-  line.minor = std::count(std::begin(kMinorLines), std::end(kMinorLines), line.message.id()) > 0;
+StoryLine& Narration::add(Stamp stamp, StoryKind kind, std::vector<HostIndex> hosts, Message event,
+                          const Message& reason) {
+  StoryLine& line = lines.emplace_back(StoryLine{stamp.at, kind, {}, story_clauses(reason)});
+  line.events.push_back({.message = std::move(event), .hosts = std::move(hosts)});
   line.event = line.last_event = stamp.event;
   return line;
+}
+
+std::vector<StoryClause> Narration::fault_clauses(ImpairmentId impairment) const {
+  return impairment ? step_clauses({index.fault_step(impairment)}) : std::vector<StoryClause>{};
+}
+
+std::vector<StoryClause> Narration::decision_clauses(std::size_t decision) const {
+  std::vector<StoryClause> parts = step_clauses(index.decision_steps(decision));
+  parts.front().variant = index.facts.decisions[decision].decided.consumer_protocol ? kConsumerProtocolVariant
+                          : index.control().zookeeper                               ? kZooKeeperVariant
+                                                                                    : std::string_view{};
+  return parts;
 }
 
 std::uint64_t Narration::event_of(ImpairmentId impairment) const {
@@ -81,19 +119,30 @@ MessageArgument until_argument(Instant first, Instant last) { return {"until", l
 
 MessageArgument by_argument(Instant first, Instant last) { return {"by", last < first + 100ms ? kNever : last}; }
 
-Message first_clause(const Message& message) {
-  return message.id() == "clauses" ? message.find("parts")->messages.front() : message;
+std::vector<StoryClause> step_clauses(const std::vector<FindingStep>& steps) {
+  std::vector<StoryClause> parts;
+  for (const FindingStep& step : steps) {
+    const ClauseType type = step.is_fault()                                               ? ClauseType::fault
+                            : step.is(StepKind::activity) || step.is(StepKind::slow_work) ? ClauseType::detail
+                            : step.decision != Decision::none                             ? ClauseType::decision
+                                                                                          : ClauseType::other;
+    parts.push_back({.message = step.clause, .type = type, .hosts = step.hosts, .decision = step.decision});
+    if (step.is_fault() && step.fault) parts.back().faults = {*step.fault};
+  }
+  return parts;
 }
 
-std::vector<Message> merged_clauses(const std::vector<Message>& messages) {
-  const Message whole = clauses(messages);
-  if (!whole) return {};
-  if (whole.id() != "clauses") return {whole};
-  std::vector<Message> merged;
-  for (const Message& clause : whole.find("parts")->messages)
-    if (std::none_of(merged.begin(), merged.end(), [&](Message& earlier) { return earlier.absorb(clause); }))
+void append_clauses(std::vector<StoryClause>& clauses, const std::vector<StoryClause>& more) {
+  clauses.insert(clauses.end(), more.begin(), more.end());
+}
+
+std::vector<StoryClause> merged_clauses(const std::vector<StoryClause>& clauses) {
+  if (clauses.size() < 2) return clauses;
+  std::vector<StoryClause> merged;
+  for (const StoryClause& clause : clauses)
+    if (std::none_of(merged.begin(), merged.end(), [&](StoryClause& earlier) { return earlier.absorb(clause); }))
       merged.push_back(clause);
-  for (Message& clause : merged) sort_names(clause);
+  for (StoryClause& clause : merged) sort_names(clause.message);
   return merged;
 }
 
@@ -114,8 +163,8 @@ std::vector<StoryLine> narrate(const FactIndex& index, const Result& result, std
   narrate_applications(story);
   narrate_restores(story);
   for (StoryLine& line : story.lines) {
-    name_share_groups(index, line.message);
-    name_share_groups(index, line.reason);
+    for (StoryClause& event : line.events) name_share_groups(index, event.message);
+    for (StoryClause& reason : line.reasons) name_share_groups(index, reason.message);
   }
   // In one event, a finding comes after the facts that it follows from.
   for (StoryLine& line : finding_lines) story.lines.push_back(std::move(line));
@@ -125,6 +174,7 @@ std::vector<StoryLine> narrate(const FactIndex& index, const Result& result, std
   fold_repeats(lines, result.findings);
   if (const std::string& variant = index.view.scenario().variant; !variant.empty())
     for (StoryLine& line : lines) line.variants = {variant};
+  check_story(lines, index.facts);
   return lines;
 }
 
@@ -142,8 +192,8 @@ void merge_variant_stories(std::vector<std::vector<StoryLine>*> stories) {
         for (StoryLine& other : *stories[next]) {
           if (other.at > line.at + kTolerance) break;
           if (other.at + kTolerance < line.at || other.variants.size() != 1 || other.entry != line.entry ||
-              other.repeats != line.repeats || other.message.text() != line.message.text() ||
-              other.reason.text() != line.reason.text())
+              other.repeats != line.repeats || other.message().text() != line.message().text() ||
+              other.reason().text() != line.reason().text())
             continue;
           line.variants.push_back(other.variants.front());
           equal.push_back(&other);

@@ -60,7 +60,7 @@ void narrate_work(Narration& story, const GroupHistory& group, WorkAct act, cons
                            {"topic", total.to.known() ? index.view.names().topic(total.to) : ""},
                            present_if(total.records > 1, {"times", total.records}),
                            until_argument(total.first, total.last)}};
-    story.add({total.first, total.event}, StoryKind::bad, message, reason);
+    story.add({total.first, total.event}, StoryKind::bad, {total.member}, message, reason);
   };
   const Message restart = failure.restart ? Message{"story.restarted-after", {{"delay", *failure.restart}}} : Message{};
   const Message blocks = member.workers.threads == 0 && !member.share ? Message{"story.later-records-wait"} : Message{};
@@ -83,7 +83,7 @@ void narrate_slow_records(Narration& story, const std::string& group) {
   const bool is_message = !work.first->record.partition.topic.known();
   const std::string_view singular = is_message ? "story.slow-message" : "story.slow-record";
   const std::string_view plural = is_message ? "story.slow-messages" : "story.slow-records";
-  story.add({work.first->begin, work.first->event}, StoryKind::bad,
+  story.add({work.first->begin, work.first->event}, StoryKind::bad, {work.consumer},
             {work.records == 1 ? singular : plural,
              {{"group", group},
               {"member", index.name(work.consumer)},
@@ -107,7 +107,7 @@ void narrate_schemas(Narration& story, const RegistryState& registry) {
     const bool routine = event.version == 1 && event.other <= 1;
     if (routine && story.index.view.scenario().starts_warm) continue;  // version 1 is in use before time 0
     story
-        .add({event.first, event.event}, StoryKind::action,
+        .add({event.first, event.event}, StoryKind::action, {event.host},
              schema_message(story.index, kIds[static_cast<std::size_t>(event.kind)], event))
         .minor = routine || !first;
   }
@@ -115,7 +115,7 @@ void narrate_schemas(Narration& story, const RegistryState& registry) {
 
 void narrate_unacknowledged(Narration& story, const QueueSpec& queue, const QueueEvent& event) {
   const auto add = [&](std::string_view id, const Message& reason) {
-    story.add({event.at, event.event}, StoryKind::bad,
+    story.add({event.at, event.event}, StoryKind::bad, {event.host},
               {id, {{"messages", event.count}, {"consumer", story.index.name(event.host)}, {"queue", queue.name}}},
               reason);
   };
@@ -156,7 +156,7 @@ void narrate_queue_total(Narration& story, std::size_t server, QueueEvent::Kind 
   }
   if (messages == 0) return;
   const bool late = kind == QueueEvent::Kind::late_delete;
-  story.add(first, StoryKind::bad,
+  story.add(first, StoryKind::bad, {story.index.view.queues().servers[server].host},
             {late ? "story.queue.finished-late" : "story.queue.dead-letters",
              {{"queue", queue.name}, {"messages", messages}, until_argument(first.at, last)}},
             late ? Message{"story.queue.visible-again", {{"timeout", queue.sqs.visibility_timeout}}}
@@ -174,7 +174,7 @@ void narrate_queue(Narration& story, std::size_t server) {
   for (const Impairment& impairment : story.index.facts.impairments)
     if (queue.kind == QueueKind::quorum && impairment.host == queues.servers[server].host &&
         (impairment.kind == ImpairmentKind::crashed || impairment.kind == ImpairmentKind::power_lost))
-      story.add(impairment.begin, StoryKind::good, {"story.queue.survives", {{"queue", queue.name}}},
+      story.add(impairment.begin, StoryKind::good, {impairment.host}, {"story.queue.survives", {{"queue", queue.name}}},
                 {"story.queue.replicated"});
 }
 

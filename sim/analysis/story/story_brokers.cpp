@@ -16,11 +16,14 @@ Message storage_failure(const FactIndex& index, std::size_t cause) {
   return {scenario.cluster.zookeeper > 0 ? "story.all-log-dirs-offline" : "story.needed-log-dir-offline"};
 }
 
-void narrate_halt(Narration& story, const Impairment& halt) {
+void narrate_halt(Narration& story, std::size_t id) {
   const FactIndex& index = story.index;
+  const Impairment& halt = index.facts.impairments[id];
   const bool unregistered = !halt.cause || is_process_outage(index.facts.impairments[*halt.cause].kind);
-  StoryLine& line = story.add(halt.begin, StoryKind::bad, {"story.broker-halts", {{"broker", index.name(halt.host)}}},
-                              unregistered ? registration_failure(index, halt) : storage_failure(index, *halt.cause));
+  StoryLine& line =
+      story.add(halt.begin, StoryKind::bad, {halt.host}, {"story.broker-halts", {{"broker", index.name(halt.host)}}},
+                unregistered ? registration_failure(index, halt) : storage_failure(index, *halt.cause));
+  line.events.front().faults = {id};
   const bool restarted = halt.begin > index.facts.traffic_end && has_element(index.facts.repaired, halt.host);
   line.cause = restarted ? index.facts.traffic_end.event : story.event_of(halt.cause);
 }
@@ -28,16 +31,19 @@ void narrate_halt(Narration& story, const Impairment& halt) {
 void narrate_log_directories(Narration& story) {
   const FactIndex& index = story.index;
   const auto& disk = index.view.scenario().cluster.disk;
-  for (const Impairment& impairment : index.facts.impairments) {
+  for (std::size_t id = 0; id < index.facts.impairments.size(); ++id) {
+    const Impairment& impairment = index.facts.impairments[id];
     const MessageArgument broker{"broker", index.name(impairment.host)};
     const bool full = impairment.kind == ImpairmentKind::disk_full;
-    if (impairment.kind == ImpairmentKind::halted) narrate_halt(story, impairment);
+    if (impairment.kind == ImpairmentKind::halted) narrate_halt(story, id);
     if (!full && impairment.kind != ImpairmentKind::disk_failed) continue;
     const bool at_capacity = !impairment.entry && disk.capacity_bytes;
-    story.add(impairment.begin, StoryKind::bad,
-              {"story.log-dir-offline", {broker, present_if(disk.dirs > 1, {"number", impairment.log_dir + 1})}},
-              {full ? "story.disk-full" : "story.disk-failed",
-               {present_if(at_capacity, {"capacity", Bytes{disk.capacity_bytes.value_or(0)}})}});
+    StoryLine& line =
+        story.add(impairment.begin, StoryKind::bad, {impairment.host},
+                  {"story.log-dir-offline", {broker, present_if(disk.dirs > 1, {"number", impairment.log_dir + 1})}},
+                  {full ? "story.disk-full" : "story.disk-failed",
+                   {present_if(at_capacity, {"capacity", Bytes{disk.capacity_bytes.value_or(0)}})}});
+    line.events.front().faults = {id};
   }
 }
 
@@ -55,7 +61,7 @@ void narrate_partition_work(Narration& story) {
   }
   for (auto& [work, brokers] : lines) {
     std::sort(brokers.begin(), brokers.end());
-    story.add(work.stamp, StoryKind::election,
+    story.add(work.stamp, StoryKind::election, brokers,
               {work.loading ? "story.loading-logs" : "story.applying-metadata",
                {{"broker", story.index.names(brokers)}, {"count", work.partitions}, {"span", work.time}}});
   }
@@ -102,13 +108,13 @@ void narrate_starts(Narration& story) {
     if (kind == HostFact::Kind::broker && !recovered && ends_a_restart(index, start)) continue;
     const Message delay = start_delay(index, start);
     if (StoryLine* last = story.lines.empty() ? nullptr : &story.lines.back();
-        !recovered && !is_new && last != nullptr && last->at == start.stamp.at && last->reason == delay &&
-        last->message.absorb(running))
+        !recovered && !is_new && last != nullptr && last->at == start.stamp.at && last->reason() == delay &&
+        last->events.front().absorb({.message = running, .hosts = {start.host}}))
       continue;
-    story.add(start.stamp, StoryKind::good, running, delay);
+    story.add(start.stamp, StoryKind::good, {start.host}, running, delay);
   }
   for (const RegistrationFact& rejected : index.facts.registrations)
-    story.add(rejected.stamp, StoryKind::election,
+    story.add(rejected.stamp, StoryKind::election, {rejected.broker},
               {"story.registration-rejected", {{"broker", index.name(rejected.broker)}}},
               {"story.previous-session", {{"timeout", rejected.session_timeout}}});
 }
@@ -143,10 +149,14 @@ void narrate_log_loss(Narration& story, const std::vector<PartitionLoss>& losses
   else if (truncated && !leaders.empty() && std::none_of(losses.begin(), losses.end(), to_high_watermark))
     reason = {"story.leader-lacks",
               {{"leaders", index.names(std::vector<HostIndex>{leaders.begin(), leaders.end()})}, {"records", records}}};
+  StoryClause event{.message = message, .hosts = {first.broker}};
+  if (first.impairment) event.faults = {*first.impairment};
   const bool internal = story.is_internal(first.partition.topic);
   for (StoryLine& line : story.lines)  // brokers that lose power together share a line
-    if (!truncated && line.event == first.stamp.event && line.minor == internal && line.message.absorb(message)) return;
-  StoryLine& line = story.add(first.stamp, StoryKind::cut, message, reason);
+    if (!truncated && line.event == first.stamp.event && line.minor == internal && line.events.front().absorb(event))
+      return;
+  StoryLine& line = story.add(first.stamp, StoryKind::cut, {first.broker}, message, reason);
+  line.events.front().faults = event.faults;
   line.minor = internal;
   line.cause = story.event_of(first.impairment);
 }

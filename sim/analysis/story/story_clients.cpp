@@ -30,16 +30,17 @@ void narrate_disconnects(Narration& story) {
     const DisconnectFact& first = burst.front();
     std::set<HostIndex> clients;
     for (const DisconnectFact& disconnect : burst) clients.insert(disconnect.client);
+    const std::vector<HostIndex> hosts{clients.begin(), clients.end()};
     const bool timed_out = first.request_timeout > Duration{};
     const Message message{timed_out ? "story.request-timeout" : "story.disconnect",
-                          {{"clients", index.names(std::vector<HostIndex>{clients.begin(), clients.end()})},
+                          {{"clients", index.names(hosts)},
                            {"broker", index.name(first.broker)},
                            by_argument(first.stamp.at, burst.back().stamp.at)}};
     const Message timeout = timed_out ? describe_timeout(index, first) : Message{};
-    story
-        .add(first.stamp, timed_out ? StoryKind::bad : StoryKind::action, message,
-             clauses({timeout, index.describe(first.impairment)}))
-        .cause = story.event_of(first.impairment);
+    StoryLine& line = story.add(first.stamp, timed_out ? StoryKind::bad : StoryKind::action, hosts, message, timeout);
+    append_clauses(line.reasons, story.fault_clauses(first.impairment));
+    line.cause = story.event_of(first.impairment);
+    line.minor = !timed_out;
   }
 }
 
@@ -109,7 +110,7 @@ void narrate_switches(Narration& story) {
     }
     std::sort(clients.begin(), clients.end());
     if (!clients.empty())
-      story.add(first, StoryKind::good,
+      story.add(first, StoryKind::good, clients,
                 {brokers.size() == 1 ? "story.switch" : "story.switches",
                  {{"clients", index.names(clients)},
                   {"broker", index.names(brokers)},
@@ -133,7 +134,7 @@ void narrate_rate_steps(Narration& story, HostIndex producer) {
     at += spec.rate.steps[i - 1].length;
     const std::int64_t from = spec.rate.steps[i - 1].to_milli, to = spec.rate.steps[i].from_milli;
     if (from == to || at >= end) continue;
-    story.add({at, 0}, StoryKind::action,
+    story.add({at, 0}, StoryKind::action, {producer},
               {to > from ? "story.rate-rises" : "story.rate-falls",
                {{"producer", index.name(producer)}, {"from", Rate{from}}, {"to", Rate{to}}}});
   }
@@ -146,7 +147,7 @@ void narrate_growth(Narration& story, HostIndex producer, const PartitionGrowthF
   const Stamp created = newest->second.changes.front().stamp;
   const Duration delay = growth.stamp.at - created.at;
   const Duration max_age = index.producer_spec(producer).config.client.metadata_max_age;
-  story.add(growth.stamp, StoryKind::action,
+  story.add(growth.stamp, StoryKind::action, {producer},
             {"story.growth-learned",
              {{"producer", index.name(producer)},
               {"topic", index.view.names().topic(growth.topic)},
@@ -182,14 +183,14 @@ void narrate_abort(Narration& story, HostIndex producer, const AbortFact& abort)
   }
   const Message records =
       abort.records > 0 ? Message{"story.aborted-records", {{"records", abort.records}}} : Message{};
-  story.add(abort.stamp, marker ? StoryKind::bad : StoryKind::action, message, clauses({reason, records}));
+  story.add(abort.stamp, marker ? StoryKind::bad : StoryKind::action, {producer}, message, clauses({reason, records}));
 }
 
 void narrate_producer(Narration& story, HostIndex producer, const ProducerFacts& facts) {
   for (const PartitionGrowthFact& growth : facts.growths) narrate_growth(story, producer, growth);
   for (const AbortFact& abort : facts.aborts) narrate_abort(story, producer, abort);
   if (const auto& retried = facts.deduplicated)
-    story.add(retried->stamp, StoryKind::good,
+    story.add(retried->stamp, StoryKind::good, {producer},
               {"story.deduplicated",
                {{"producer", story.index.name(producer)},
                 {"records", retried->records},
@@ -224,7 +225,7 @@ void narrate_compaction(Narration& story, TopicId topic, const CompactionFact& s
     if (records > 0)
       unread.push_back(
           {"story.compacted.unread", {{"group", story.index.group_spec(group).name}, {"records", records}}});
-  story.add(sum.stamp, StoryKind::action,
+  story.add(sum.stamp, StoryKind::action, {},
             {"story.compaction",
              {{"records", sum.superseded + sum.aborted + sum.tombstones + sum.keyless},
               {"topic", story.index.view.names().topic(topic)},
@@ -245,7 +246,7 @@ void narrate_clients(Narration& story) {
   for (const auto& [producer, facts] : index.facts.producers) narrate_producer(story, producer, facts);
   for (const DecisionFact& fact : index.facts.decisions)
     if (fact.decided.decision == Decision::transactional_id_expired)
-      story.add(fact.stamp, StoryKind::action,
+      story.add(fact.stamp, StoryKind::action, {fact.host},
                 {"story.transactional-id-expires",
                  {{"id", index.view.names().transactional_id(fact.decided.transactional_id)}}},
                 {"story.transactional-id-unused", {{"limit", Duration{fact.decided.limit}}}});

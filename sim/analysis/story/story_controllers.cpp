@@ -49,13 +49,12 @@ void narrate_takeover(Narration& story, const ControllerFact& previous, const Co
   const FactIndex& index = story.index;
   const MessageArgument former{"host", index.name(previous.host)};
   const Instant regained = majority_regained(index.control_outage_before(next.stamp.at));
-  ImpairmentId fault = fault_in_term(index, previous, next.stamp.at);
+  const ImpairmentId fault = takeover_fault(index, previous, next);
   Message reason;
   if (index.control().zookeeper) {
     reason = session_end(index, previous, next.stamp);
   } else if (regained != kNever) {
     reason = {"story.controller.majority-back", {{"at", regained}}};
-    fault.reset();
   } else if (next.trigger == QuorumReason::higher_epoch) {
     reason = {"story.controller.deposed-without-pre-vote", {former}};
   } else if (next.trigger == QuorumReason::fetch_timeout) {
@@ -64,32 +63,33 @@ void narrate_takeover(Narration& story, const ControllerFact& previous, const Co
   } else if (next.trigger == QuorumReason::leader_resigned) {
     reason = {"story.controller.handed-over", {former}};
   }
-  std::vector<Message> reasons{reason, index.describe(fault)};
+  std::vector<StoryClause> reasons = story_clauses(reason);
+  append_clauses(reasons, story.fault_clauses(fault));
   if (const ControlOutage* outage = index.control_outage_before(next.stamp.at))
     for (const std::size_t disk :
          index.slow_voter_disks(regained == kNever ? outage->begin().at : regained, next.stamp.at))
-      reasons.push_back(index.describe(disk));
-  if (next.split_votes > 0) reasons.push_back({"reason.split-votes", {{"count", next.split_votes}}});
-  story
-      .add(next.stamp, StoryKind::election,
-           {index.mode_id("story.controller.active"), {{"host", index.name(next.host)}, {"epoch", next.epoch}}},
-           clauses(merged_clauses(reasons)))
-      .cause = story.event_of(fault);
+      append_clauses(reasons, story.fault_clauses(disk));
+  if (next.split_votes > 0) reasons.push_back({Message{"reason.split-votes", {{"count", next.split_votes}}}});
+  StoryLine& line =
+      story.add(next.stamp, StoryKind::election, {next.host},
+                {index.mode_id("story.controller.active"), {{"host", index.name(next.host)}, {"epoch", next.epoch}}});
+  line.reasons = merged_clauses(reasons);
+  line.cause = story.event_of(fault);
   if (!previous.stale_until.known() || previous.stale_until.at - next.stamp.at < 100ms) return;
   const Instant until = previous.stale_until.event == 0 ? kNever : previous.stale_until.at;
-  story.add(next.stamp, StoryKind::election, {"story.controller.zombie", {former, {"until", until}}},
+  story.add(next.stamp, StoryKind::election, {previous.host}, {"story.controller.zombie", {former, {"until", until}}},
             {index.mode_id("story.controller.stale-epoch"), {{"epoch", previous.epoch}}});
 }
 
 void narrate_resignation(Narration& story, const ControllerFact& controller) {
   const FactIndex& index = story.index;
-  Message reason = index.describe(fault_in_term(index, controller, controller.resigned.at + 1ns));
-  if (Message end = session_end(index, controller, controller.resigned)) reason = std::move(end);
+  Message reason = session_end(index, controller, controller.resigned);
   if (controller.lost_majority)
     reason = {"story.controller.no-fetches",
               {{"time", index.view.scenario().cluster.config.quorum_fetch_timeout * 3 / 2}}};
-  story.add(controller.resigned, StoryKind::election,
-            {"story.controller.resigns", {{"host", index.name(controller.host)}}}, reason);
+  StoryLine& line = story.add(controller.resigned, StoryKind::election, {controller.host},
+                              {"story.controller.resigns", {{"host", index.name(controller.host)}}}, reason);
+  if (!reason) line.reasons = story.fault_clauses(fault_in_term(index, controller, controller.resigned.at + 1ns));
 }
 
 void narrate_lost_majorities(Narration& story, const ControlOutage& outage) {
@@ -105,7 +105,7 @@ void narrate_lost_majorities(Narration& story, const ControlOutage& outage) {
       line = {"story.zookeeper.unavailable", {{"until", until}}};
       reason = {"story.zookeeper.no-changes"};
     }
-    story.add(first->begin, StoryKind::bad, std::move(line), std::move(reason)).is_reaction = true;
+    story.add(first->begin, StoryKind::bad, first->block.missing, std::move(line), reason).is_reaction = true;
     first = next;
   }
 }
@@ -121,11 +121,11 @@ bool only_server_resumed(const FactIndex& index, Instant at) {
 
 void narrate_zookeeper_event(Narration& story, const ZooKeeperFact& fact) {
   using enum ZooKeeperEvent::Kind;
-  const auto add = [&](std::string_view id, Message reason = {}) {
+  const auto add = [&](std::string_view id, const Message& reason = {}) {
     story.add(
-        fact.stamp, StoryKind::election,
+        fact.stamp, StoryKind::election, {fact.broker},
         {id, {{"broker", story.index.name(fact.broker)}, {"count", fact.event.count}, {"time", fact.event.duration}}},
-        std::move(reason));
+        reason);
   };
   switch (fact.event.kind) {
     case expiry_noticed:
@@ -191,7 +191,7 @@ Message late_creation(const FactIndex& index, std::size_t entry, Instant returne
 }
 
 // A call can outlast the outage, because its broker finds the new controller only after a request has failed.
-Message admin_call_delay(const FactIndex& index, std::size_t entry) {
+std::vector<StoryClause> admin_call_delay(const FactIndex& index, std::size_t entry) {
   const ControlFacts& control = index.control();
   const Entry& spec = index.view.scenario().timeline[entry];
   // In ZooKeeper mode, any broker writes a configuration to ZooKeeper.
@@ -200,18 +200,20 @@ Message admin_call_delay(const FactIndex& index, std::size_t entry) {
       (spec.is<verbs::AlterConfig>() && !control.zookeeper);
   if (!needs_controller) return {};
   const Instant begin = index.view.timeline().entries[entry].applied_at;
-  std::vector<Message> parts;
+  std::vector<StoryClause> parts;
   if (const ControlOutage* outage = index.control_outage_before(begin + 1ns))
-    parts.push_back({"story.controller.request-waits", {{"until", outage->end.at}}});
+    parts.push_back(
+        {Message{"story.controller.request-waits", {{"until", outage->end.at}}}, ClauseType::no_controller});
   const auto returned = control.admin_returns.find(entry);
-  if (returned == control.admin_returns.end() || returned->second < begin + 1s) return clauses(std::move(parts));
+  if (returned == control.admin_returns.end() || returned->second < begin + 1s) return parts;
   const Instant end = returned->second;
-  parts.push_back({"story.controller.call-returns", {{"at", end}}});
+  parts.push_back({Message{"story.controller.call-returns", {{"at", end}}}});
   for (const ControllerFact& former : control.controllers)
     if (former.stale_until.at <= end && former.stale_until.at > end - 1s && former.stale_until.event != 0)
-      parts.push_back({"story.controller.former-ends", {{"host", index.name(former.host)}}});
-  parts.push_back(late_creation(index, entry, end));
-  return clauses(std::move(parts));
+      parts.push_back(
+          {.message = {"story.controller.former-ends", {{"host", index.name(former.host)}}}, .hosts = {former.host}});
+  append_clauses(parts, story_clauses(late_creation(index, entry, end)));
+  return parts;
 }
 
 // The broker stopped while the only controller was frozen, and yet its session lasted for a full timeout after that
@@ -250,10 +252,18 @@ void narrate_controllers(Narration& story) {
   for (const auto& [epoch, fact] : rejections) narrate_zookeeper_event(story, fact);
 }
 
-Message control_remark(const FactIndex& index, std::size_t entry) {
+ImpairmentId takeover_fault(const FactIndex& index, const ControllerFact& previous, const ControllerFact& next) {
+  // A quorum without a majority had no controller to replace.
+  if (!index.control().zookeeper && majority_regained(index.control_outage_before(next.stamp.at)) != kNever) return {};
+  const ImpairmentId fault = fault_in_term(index, previous, next.stamp.at);
+  // An entry that waits for the election injects its fault at the same instant.
+  return fault && index.facts.impairments[*fault].begin <= next.stamp ? fault : std::nullopt;
+}
+
+std::vector<StoryClause> control_remarks(const FactIndex& index, std::size_t entry) {
   const Entry& spec = index.view.scenario().timeline[entry];
   if (index.control().single || spec.when.kind == When::Kind::every) return {};
-  return spec.verb().fault ? controller_in_fault(index, entry) : admin_call_delay(index, entry);
+  return spec.verb().fault ? story_clauses(controller_in_fault(index, entry)) : admin_call_delay(index, entry);
 }
 
 Message session_restart(const FactIndex& index, const FencingFact& fencing) {

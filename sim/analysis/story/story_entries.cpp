@@ -2,6 +2,7 @@
 #include <utility>
 
 #include "sim/analysis/story/narration.hpp"
+#include "sim/record/recorder/activity.hpp"
 #include "sim/run/world/timeline.hpp"
 #include "sim/scenario/model/admin_verbs.hpp"
 #include "sim/scenario/model/client_verbs.hpp"
@@ -104,7 +105,23 @@ class EntryMessages {
   }
 
  private:
-  bool several() const { return state_.hosts.empty() ? entry_.targets.size() > 1 : host_names().size() > 1; }
+  bool several() const { return uses_written_targets() ? entry_.targets.size() > 1 : host_names().size() > 1; }
+
+  // An entry for a group also applies to the members that start later. They do not exist yet, so it names the group.
+  bool uses_written_targets() const {
+    const auto has_started = [this](HostIndex host) {
+      for (const ProcessFact& process : index_.facts.processes) {
+        if (process.stamp.at > state_.applied_at) break;
+        if (process.host == host) return true;
+      }
+      return false;
+    };
+    const auto is_client = [](const Target& target) { return target.kind == TargetKind::client; };
+    return state_.hosts.empty() ||
+           (state_.hosts.size() > entry_.targets.size() && !entry_.is<verbs::Start, verbs::Restart, verbs::Join>() &&
+            !entry_.targets.empty() && std::all_of(entry_.targets.begin(), entry_.targets.end(), is_client) &&
+            !std::all_of(state_.hosts.begin(), state_.hosts.end(), has_started));
+  }
 
   // As the scenario writes them. The name of a client or a group gets its kind.
   std::vector<std::string> targets(const std::vector<Target>& written) const {
@@ -135,7 +152,7 @@ class EntryMessages {
 
   MessageArgument hosts() const {
     constexpr std::size_t kMostNamed = 4;
-    if (state_.hosts.empty()) return {"hosts", targets(entry_.targets)};
+    if (uses_written_targets()) return {"hosts", targets(entry_.targets)};
     const std::vector<std::string> names = host_names();
     if (names.size() <= kMostNamed) return {"hosts", names};
     return {"hosts", Message{"story.many-hosts", {{"first", names.front()}, {"others", names.size() - 1}}}};
@@ -170,6 +187,9 @@ class EntryMessages {
       return {"story.clock",
               {present_if(clock->by > Duration{}, {"ahead", clock->by}),
                present_if(clock->by < Duration{}, {"behind", -clock->by})}};
+    if (const auto* slow = entry_.get_if<verbs::Slow>())
+      return {"story.action",
+              {{slow->process.kind == DistributionSpec::Kind::constant ? "time" : "mean", mean_time(slow->process)}}};
     return {verbs::is_rolling_restart(entry_) ? "story.rolling-restart" : "story.action"};
   }
 

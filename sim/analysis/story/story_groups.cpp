@@ -55,13 +55,15 @@ class GroupNarrator {
       narrate_rebalance_end(i);
       if (i == 0 || i + 1 != start_up || rebalance.members == 0) continue;
       for (std::size_t line = first_line; line < story_.lines.size(); ++line) story_.lines[line].minor = true;
-      add(rebalance.end, StoryKind::group,
-          {"story.group-forms", {{"members", rebalance.members}, {"rebalances", start_up}}});
+      add(rebalance.end, StoryKind::group, {},
+          {"story.group-forms", {{"members", rebalance.members}, {"rebalances", start_up}}})
+          .events.front()
+          .type = ClauseType::group_forms;
     }
     if (history_ != nullptr) narrate_outdated_rebalances();
     narrate_positions();
     for (const UnpausedFact& unpaused : facts_.unpaused)
-      add(unpaused.stamp, StoryKind::bad,
+      add(unpaused.stamp, StoryKind::bad, {unpaused.member},
           {"story.unpaused",
            {{"member", index_.name(unpaused.member)}, {"partitions", index_.names(unpaused.partitions)}}},
           {"story.pause-not-kept"});
@@ -70,9 +72,9 @@ class GroupNarrator {
   }
 
  private:
-  StoryLine& add(Stamp stamp, StoryKind kind, Message message, Message reason = {}) {
-    message.set({"group", name_});
-    return story_.add(stamp, kind, std::move(message), std::move(reason));
+  StoryLine& add(Stamp stamp, StoryKind kind, std::vector<HostIndex> hosts, Message event, const Message& reason = {}) {
+    event.set({"group", name_});
+    return story_.add(stamp, kind, std::move(hosts), std::move(event), reason);
   }
 
   bool has_formed_before_the_run() const {
@@ -102,35 +104,43 @@ class GroupNarrator {
            std::any_of(index_.facts.decisions.begin(), index_.facts.decisions.end(), joins_anew);
   }
 
-  Message reason_of(std::size_t decision) const {
+  std::vector<StoryClause> reasons_of(std::size_t decision, ClauseType event) const {
     const DecisionFact& fact = index_.facts.decisions[decision];
-    const Message reason = index_.describe_decision(decision);
-    if (was_restarted(fact)) return clauses({reason, {"story.new-member-id"}});
-    // After a deletion, the errors of its fetches make a consumer refresh its metadata at once.
-    if (fact.decided.decision != Decision::rejoin_for_metadata || !index_.view.metadata().incarnations.empty())
-      return reason;
-    const Duration age = index_.view.consumer_driver(fact.host)->member.config.client.metadata_max_age;
-    const bool librdkafka = index_.uses_librdkafka(fact.host);
-    return clauses(
-        {reason, {librdkafka ? "story.metadata-max-age.librdkafka" : "story.metadata-max-age", {{"age", age}}}});
+    std::vector<StoryClause> reasons = story_.decision_clauses(decision);
+    if (was_restarted(fact)) {
+      const bool of_rebalance = event == ClauseType::rebalance_begin || event == ClauseType::rebalance_end;
+      reasons.push_back({Message{"story.new-member-id"}, of_rebalance ? ClauseType::detail : ClauseType::other});
+    } else if (fact.after_rebootstrap) {
+      reasons.push_back({Message{"story.rebootstrap"}});
+    } else if (fact.decided.decision == Decision::rejoin_for_metadata && index_.view.metadata().incarnations.empty()) {
+      // After a deletion, the errors of its fetches make a consumer refresh its metadata at once.
+      const Duration age = index_.view.consumer_driver(fact.host)->member.config.client.metadata_max_age;
+      const char* id =
+          index_.uses_librdkafka(fact.host) ? "story.metadata-max-age.librdkafka" : "story.metadata-max-age";
+      reasons.push_back({Message{id, {{"age", age}}}});
+    }
+    return reasons;
   }
 
-  void explain(StoryLine& line, const std::vector<std::size_t>& decisions) {
-    std::vector<Message> reasons;
+  // Gives the line its type, and the decisions as its reasons.
+  void explain(StoryLine& line, ClauseType type, const std::vector<std::size_t>& decisions) {
+    std::vector<StoryClause> reasons;
     std::optional<HostIndex> late_poller;
     for (const std::size_t decision : decisions) {
       const DecisionFact& fact = index_.facts.decisions[decision];
       const Decision kind = fact.decided.decision;
       if (!late_poller || fact.subject != late_poller) {
-        reasons.push_back(reason_of(decision));
+        append_clauses(reasons, reasons_of(decision, type));
       } else if (kind == Decision::member_joined || kind == Decision::member_rejoined) {
-        reasons = {Message{"story.late-poller-rejoins", {{"member", index_.name(*late_poller)}}}};
+        reasons = story_clauses({"story.late-poller-rejoins", {{"member", index_.name(*late_poller)}}});
+        reasons.front().hosts = {*late_poller};
       } else {
-        reasons.push_back(first_clause(reason_of(decision)));  // an earlier clause has the member's activity
+        reasons.push_back(reasons_of(decision, type).front());  // an earlier clause has the member's activity
       }
       if (kind == Decision::poll_interval_exceeded) late_poller = fact.host;
     }
-    line.reason = clauses(merged_clauses(reasons));
+    line.events.front().type = type;
+    line.reasons = merged_clauses(reasons);
     if (!decisions.empty()) line.cause = index_.causing_event(decisions.front());
   }
 
@@ -160,9 +170,11 @@ class GroupNarrator {
 
   void narrate_rebalance_begin(const RebalanceFact& rebalance) {
     if (!rebalance.end.known())
-      explain(add(rebalance.begin, StoryKind::bad, {"story.rebalance-unfinished"}), triggers_of(rebalance));
+      explain(add(rebalance.begin, StoryKind::bad, {}, {"story.rebalance-unfinished"}), ClauseType::rebalance_begin,
+              triggers_of(rebalance));
     else if (is_long(rebalance) || is_awaited(rebalance))
-      explain(add(rebalance.begin, StoryKind::group, {"story.rebalance-begins"}), triggers_of(rebalance));
+      explain(add(rebalance.begin, StoryKind::group, {}, {"story.rebalance-begins"}), ClauseType::rebalance_begin,
+              triggers_of(rebalance));
   }
 
   void narrate_rebalance_end(std::size_t number) {
@@ -175,7 +187,8 @@ class GroupNarrator {
     decisions.insert(decisions.end(), rebalance.removed.begin(), rebalance.removed.end());
     decisions.insert(decisions.end(), rebalance.later_triggers.begin(), rebalance.later_triggers.end());
     std::sort(decisions.begin() + later, decisions.end());
-    if (rebalance.members == 0) return explain(add(rebalance.end, StoryKind::group, {"story.group-empty"}), decisions);
+    if (rebalance.members == 0)
+      return explain(add(rebalance.end, StoryKind::group, {}, {"story.group-empty"}), ClauseType::other, decisions);
     const Duration span = rebalance.end.at - rebalance.begin.at;
     Message message{rebalance.consumer_protocol ? "story.reconciled" : "story.rebalanced",
                     {{"cooperative", rebalance.cooperative},
@@ -184,8 +197,8 @@ class GroupNarrator {
                      present_if(span >= 1s, {"span", span})}};
     for (std::size_t i = 0; history_ != nullptr && i < history_->rebalances.size(); ++i)
       if (history_->rebalances[i].begin == rebalance.begin.at) message.set({"moved", history_->rebalances[i].moved});
-    StoryLine& line = add(rebalance.end, StoryKind::group, std::move(message));
-    explain(line, decisions);
+    StoryLine& line = add(rebalance.end, StoryKind::group, {}, std::move(message));
+    explain(line, ClauseType::rebalance_end, decisions);
     if (is_long(rebalance)) line.cause = rebalance.begin.event;
   }
 
@@ -197,7 +210,7 @@ class GroupNarrator {
       for (const Instant at : {rebalance.begin, rebalance.end}) {
         while (state != facts_.states.end() && state->at < at) ++state;
         if (at <= kStart || at == kNever || (state != facts_.states.end() && state->at == at)) continue;
-        add({at, 0}, StoryKind::group,
+        add({at, 0}, StoryKind::group, {},
             {at == rebalance.begin ? "story.outdated-rebalance" : "story.outdated-rebalance-ends"});
         break;
       }
@@ -208,14 +221,15 @@ class GroupNarrator {
     const Duration delay = index_.view.scenario().cluster.config.group_initial_rebalance_delay;
     const bool delayed = !rebalance.consumer_protocol && rebalance.removed.empty() && delay > Duration{} &&
                          rebalance.end.at - rebalance.begin.at >= delay;
-    const Message reason = delayed ? Message{"story.initial-delay", {{"delay", delay}}} : Message{};
     const bool is_first = number == 0 && !has_formed_before_the_run();
     Message message{is_first ? "story.group-forms" : "story.group-resumes", {{"members", rebalance.members}}};
     if (number > 0 && facts_.rebalances[number - 1].members == 0 && facts_.rebalances[number - 1].end.known()) {
       const Instant since = facts_.rebalances[number - 1].end.at;
       message.set({"since", since});
     }
-    add(rebalance.end, StoryKind::group, std::move(message), reason);
+    StoryLine& line = add(rebalance.end, StoryKind::group, {}, std::move(message));
+    if (is_first) line.events.front().type = ClauseType::group_forms;
+    if (delayed) line.reasons = story_clauses({"story.initial-delay", {{"delay", delay}}}, ClauseType::detail);
   }
 
   void narrate_coordinator_decisions() {
@@ -228,15 +242,16 @@ class GroupNarrator {
       if (decision == Decision::offsets_expired || decision == Decision::committed_offset_lowered)
         offset_changes.push_back(fact);
       else if (decision == Decision::offsets_deleted)
-        add(fact.stamp, StoryKind::group, {"story.offsets-deleted"});
+        add(fact.stamp, StoryKind::group, {fact.host}, {"story.offsets-deleted"});
       else if (decision == Decision::group_upgraded && fact.subject && fact.decided.observed > 0)
-        add(fact.stamp, StoryKind::group, {"story.group-upgraded", {{"classic", fact.decided.observed}}},
+        add(fact.stamp, StoryKind::group, {*fact.subject},
+            {"story.group-upgraded", {{"classic", fact.decided.observed}}},
             {"story.first-consumer-protocol-member", {{"member", index_.name(*fact.subject)}}});
       else if (decision == Decision::group_downgraded)
-        add(fact.stamp, StoryKind::group, {"story.group-downgraded"}, {"story.only-classic-members"});
+        add(fact.stamp, StoryKind::group, {fact.host}, {"story.group-downgraded"}, {"story.only-classic-members"});
       else if (decision == Decision::static_member_left && fact.subject)
-        add(fact.stamp, StoryKind::group, {"story.static-member-leaves", {{"member", index_.name(*fact.subject)}}},
-            {"story.static-partitions-kept"});
+        add(fact.stamp, StoryKind::group, {*fact.subject},
+            {"story.static-member-leaves", {{"member", index_.name(*fact.subject)}}}, {"story.static-partitions-kept"});
       else if (decision == Decision::member_replaced && fact.subject && fact.other)
         narrate_replacement(fact);
       else if (evicts_member(decision) && decision != Decision::poll_interval_exceeded && fact.subject)
@@ -256,18 +271,21 @@ class GroupNarrator {
     const Message message{
         "story.member-removed",
         {present_if(former, {"former", "former"}), {"member", index_.name(*fact.subject)}, {"group", name_}}};
-    const Message reason = reason_of(decision);
+    const std::vector<StoryClause> reasons = reasons_of(decision, ClauseType::member_removed);
     StoryLine* last = story_.lines.empty() ? nullptr : &story_.lines.back();
-    if (last != nullptr && last->at <= fact.stamp.at && fact.stamp.at - last->at < 50ms &&
-        first_clause(last->reason).id() == first_clause(reason).id() && last->message.absorb(message))
-      last->reason = clauses(merged_clauses({last->reason, reason}));
-    else
-      explain(add(fact.stamp, StoryKind::group, message), {decision});
+    if (last == nullptr || last->type() != ClauseType::member_removed || last->at > fact.stamp.at ||
+        fact.stamp.at - last->at >= 50ms || !last->reasons.front().message.has_template_of(reasons.front().message) ||
+        !last->events.front().absorb({.message = message, .hosts = {*fact.subject}}))
+      return explain(add(fact.stamp, StoryKind::group, {*fact.subject}, message), ClauseType::member_removed,
+                     {decision});
+    append_clauses(last->reasons, reasons);
+    last->reasons = merged_clauses(last->reasons);
+    last->last_event = fact.stamp.event;
   }
 
   void narrate_replacement(const DecisionFact& fact) {
     const bool restarted = fact.subject == fact.other;
-    add(fact.stamp, StoryKind::group,
+    add(fact.stamp, StoryKind::group, {*fact.other},
         {restarted ? "story.static-member-returns" : "story.static-member-replaced",
          {{"member", index_.name(*fact.other)}, {"replaced", index_.name(*fact.subject)}}},
         restarted ? Message{} : Message{"story.same-instance-id"});
@@ -279,10 +297,10 @@ class GroupNarrator {
     for (const DecisionFact& fact : burst) affected.push_back(fact.decided.partition);
     const MessageArgument partitions{"partitions", index_.names(affected)};
     if (first.decided.decision == Decision::offsets_expired)
-      add(first.stamp, StoryKind::bad, {"story.offsets-expire", {partitions}},
+      add(first.stamp, StoryKind::bad, {first.host}, {"story.offsets-expire", {partitions}},
           {"story.offsets-retention", {{"retention", Duration{first.decided.limit}}}});
     else if (first.subject)  // the timeline's line shows a reset by an admin client
-      add(first.stamp, StoryKind::bad,
+      add(first.stamp, StoryKind::bad, {*first.subject},
           {"story.offset-lowered",
            {{"member", index_.name(*first.subject)},
             partitions,
@@ -297,14 +315,14 @@ class GroupNarrator {
       const bool has_finding = position.redelivered + position.deleted + position.skipped > 0;
       if (!has_finding && position.topic_deletion && position.source == PositionFact::Source::committed &&
           position.to > Offset{0})
-        add(position.stamp, StoryKind::bad,
+        add(position.stamp, StoryKind::bad, {position.member},
             {"story.position-of-deleted-topic",
              {{"member", index_.name(position.member)},
               {"partition", index_.name(position.partition)},
               {"offset", position.to.value()}}},
             clauses({index_.describe_decision(position.topic_deletion), {"story.commit-to-new-topic"}}));
       else if (position.source == PositionFact::Source::truncation)
-        add(position.stamp, StoryKind::bad,
+        add(position.stamp, StoryKind::bad, {position.member},
             {"story.position-truncated",
              {{"member", index_.name(position.member)},
               {"partition", index_.name(position.partition)},
@@ -338,7 +356,7 @@ class GroupNarrator {
     const StartUpFigures* start_up = find_figures(story_.result.start_ups, name_);
     const bool of_start_up = first.source == PositionFact::Source::never_committed && start_up != nullptr &&
                              first.stamp.at <= later(start_up->end, 1s);
-    add(first.stamp, StoryKind::group,
+    add(first.stamp, StoryKind::group, {first.member},
         {earliest ? "story.starts-at-earliest" : "story.offset-reset",
          {{"partitions", index_.names(partitions)}, {"backlog", backlog}}},
         {out_of_range ? "story.reset-out-of-range" : "story.reset-no-offset", {policy}})
@@ -359,12 +377,13 @@ class GroupNarrator {
       if (split.end - split.begin > known.end - known.begin) known = split;
     }
     for (const auto& [generation, split] : longest)
-      add({split.end, 0}, StoryKind::good,
+      add({split.end, 0}, StoryKind::good, {*split.member},
           {"story.caught-up-after-pause",
            {{"member", index_.name(*split.member)},
             {"partition", index_.name(split.partition)},
             {"span", split.end - split.begin}}},
-          recovery_parts(split));
+          recovery_parts(split))
+          .minor = true;
   }
 
   // Whether the records that a partition had at a time were processed within about a second.
@@ -419,8 +438,9 @@ class GroupNarrator {
       if (position.skipped + position.deleted > 0 && lag.max_backlog_at <= position.stamp.at &&
           position.stamp.at <= done->first)
         return;
-    add({done->first, 0}, StoryKind::good, {"story.caught-up"},
-        {"story.backlog-peak", {{"records", lag.max_backlog}, {"at", lag.max_backlog_at}}});
+    add({done->first, 0}, StoryKind::good, {}, {"story.caught-up"},
+        {"story.backlog-peak", {{"records", lag.max_backlog}, {"at", lag.max_backlog_at}}})
+        .minor = true;
   }
 
   Narration& story_;

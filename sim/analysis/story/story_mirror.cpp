@@ -26,7 +26,7 @@ void narrate_remaining_group(Narration& story, const MirrorState& state, const G
     records += partition.local.end();
   }
   if (records > 0)
-    story.add({first, 0}, StoryKind::bad,
+    story.add({first, 0}, StoryKind::bad, {},
               {"story.failover.group-remains", {{"group", group.name}, {"records", records}}},
               {"story.failover.one-direction"});
 }
@@ -43,7 +43,7 @@ void narrate_mirror(Narration& story) {
     if (client.last_success < client.at)  // otherwise it had no success in the first cluster
       line = {group ? "story.failover.group" : "story.failover.producer",
               {{"name", name}, {"span", client.first_success - client.last_success}}};
-    story.add({client.first_success, 0}, StoryKind::action, line);
+    story.add({client.first_success, 0}, StoryKind::action, {}, line);
   }
   for (const GroupSpec& group : story.index.view.scenario().consumers)
     if (state->find_moved(group.name) == nullptr) narrate_remaining_group(story, *state, group);
@@ -57,7 +57,7 @@ void narrate_mirror(Narration& story) {
         duplicates += run.count;
       }
   if (duplicates > 0)
-    story.add({first, 0}, StoryKind::bad, {"story.mirror.duplicates", {{"count", duplicates}}},
+    story.add({first, 0}, StoryKind::bad, {}, {"story.mirror.duplicates", {{"count", duplicates}}},
               {"failover.saved-position", {{"interval", story.index.view.scenario().mirror->flush_interval}}});
 }
 

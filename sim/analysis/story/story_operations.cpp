@@ -30,12 +30,14 @@ void narrate_added_broker(Narration& story, BrokerId broker) {
   const MetadataImage& image = index.view.metadata();
   const std::int64_t replicas = replicas_at_the_end(image, broker);
   const MessageArgument name{"broker", index.name(host)};
-  story.add(unfenced->stamp, StoryKind::action, {"story.new-broker-empty", {name}}, {"story.no-automatic-move"});
+  story.add(unfenced->stamp, StoryKind::action, {host}, {"story.new-broker-empty", {name}},
+            {"story.no-automatic-move"});
   const bool only_follows = std::none_of(image.partitions.begin(), image.partitions.end(), [broker](const auto& entry) {
     return entry.second.leader == broker || has_element(entry.second.adding, broker);
   });
   if (replicas > 0 && only_follows && image.active(broker))
-    story.add({index.facts.end.at, 0}, StoryKind::action, {"story.new-broker-follows", {name, {"count", replicas}}});
+    story.add({index.facts.end.at, 0}, StoryKind::action, {host},
+              {"story.new-broker-follows", {name, {"count", replicas}}});
 }
 
 void narrate_unregistration(Narration& story, const DecisionFact& fact) {
@@ -53,11 +55,12 @@ void narrate_unregistration(Narration& story, const DecisionFact& fact) {
     partitions.push_back(tp);
   }
   const bool counted = partitions.size() > 3;  // a short list has the names of the topics
-  const MessageArgument name{"broker", index.name(index.host_of(fact.decided.broker))};
+  const HostIndex broker = index.host_of(fact.decided.broker);
+  const MessageArgument name{"broker", index.name(broker)};
   if (partitions.empty())
-    story.add(fact.stamp, StoryKind::action, {"story.unregistered", {name}});
+    story.add(fact.stamp, StoryKind::action, {broker}, {"story.unregistered", {name}});
   else
-    story.add(fact.stamp, StoryKind::bad,
+    story.add(fact.stamp, StoryKind::bad, {broker},
               {"story.unregistered-with-replicas",
                {name, {"partitions", index.names(partitions)}, present_if(counted, {"topics", topics})}},
               {"story.no-replacement"});
@@ -72,7 +75,7 @@ void narrate_automatic_topic(Narration& story, const DecisionFact& fact) {
         ++partitions;
         replicas = std::ssize(creation.change.after.replicas);
       }
-  story.add(fact.stamp, StoryKind::action,
+  story.add(fact.stamp, StoryKind::action, {fact.host},
             {"story.topic-created-automatically",
              {{"topic", story.index.view.names().topic(topic)}, {"partitions", partitions}, {"replicas", replicas}}},
             {"story.metadata-request-creates"});
@@ -86,7 +89,7 @@ void narrate_unread_records(Narration& story) {
       if (deletion.decision && index.facts.decisions[*deletion.decision].decided.decision == Decision::topic_deleted)
         for (const auto& [group, records] : deletion.unread) unread[{*deletion.decision, group}] += records;
   for (const auto& [key, records] : unread)
-    story.add(index.facts.decisions[key.first].stamp, StoryKind::bad,
+    story.add(index.facts.decisions[key.first].stamp, StoryKind::bad, {},
               {"story.deleted-unread", {{"group", index.group_spec(key.second).name}, {"count", records}}});
 }
 
@@ -106,7 +109,7 @@ void narrate_throttled_replicas(Narration& story) {
     partitions.push_back(decided.partition);
   }
   for (const auto& [broker, reports] : throttled)
-    story.add(index.facts.decisions[reports.first].stamp, StoryKind::bad,
+    story.add(index.facts.decisions[reports.first].stamp, StoryKind::bad, {index.host_of(broker)},
               {"story.throttled-replica",
                {{"broker", index.name(index.host_of(broker))}, {"partitions", index.names(reports.second)}}},
               clauses({index.describe_decision(reports.first), {"story.throttle-remains"}}));
@@ -188,7 +191,7 @@ void narrate_operations(Narration& story) {
     if (decided.decision == Decision::topic_created_automatically) narrate_automatic_topic(story, fact);
     if (decided.decision == Decision::deleted_topic_offsets_removed &&
         reported.emplace(decided.group, fact.stamp.event).second)
-      story.add(fact.stamp, StoryKind::group,
+      story.add(fact.stamp, StoryKind::group, {fact.host},
                 {"story.deleted-topic-offsets",
                  {{"group", index.view.names().group(decided.group)},
                   {"topic", index.view.names().topic(decided.partition.topic)}}});

@@ -12,7 +12,7 @@ void narrate_reading(Narration& story, GroupId id, const OutsideLog& read, const
   const OutsideGroupVerdict verdict = judge_outside_group(view, id, read);
   const auto add = [&](const char* message, std::optional<std::int64_t> count, Instant at) {
     if (count.value_or(0) > 0)
-      story.add({std::min(at, view.now()), 0}, StoryKind::bad,
+      story.add({std::min(at, view.now()), 0}, StoryKind::bad, {},
                 {message,
                  {{"group", printable_line(view.names().group(id))},
                   {"count", *count},
@@ -28,16 +28,17 @@ void narrate_application(Narration& story, HostIndex host, const OutsideApplicat
   const View& view = story.index.view;
   const MessageArgument client{"client", story.index.name(host)};
   for (const OutsidePollTimeout& timeout : application.poll_timeouts)
-    story.add({timeout.at, 0}, StoryKind::bad,
+    story.add({timeout.at, 0}, StoryKind::bad, {host},
               {"story.real-group.poll-timeout",
                {client, {"group", printable_line(view.names().group(timeout.group))}, {"interval", timeout.interval}}},
               {timeout.stated ? "story.real-group.poll-timeout-stated" : "story.real-group.poll-timeout-inferred"});
   const OutsideApplicationVerdict verdict = judge_outside_application(view, host);
   if (verdict.resent > 0)
-    story.add({verdict.first_resend, 0}, StoryKind::bad, {"story.real.resent", {client, {"count", verdict.resent}}},
-              {"story.real.resent-why"});
+    story.add({verdict.first_resend, 0}, StoryKind::bad, {host},
+              {"story.real.resent", {client, {"count", verdict.resent}}}, {"story.real.resent-why"});
   if (verdict.aborted_reads > 0)
-    story.add({view.now(), 0}, StoryKind::bad, {"story.real.aborted-reads", {client, {"count", verdict.aborted_reads}}},
+    story.add({view.now(), 0}, StoryKind::bad, {host},
+              {"story.real.aborted-reads", {client, {"count", verdict.aborted_reads}}},
               {"story.real.aborted-reads-why"});
 }
 
@@ -56,20 +57,23 @@ Message injection_message(const verbs::Reject& reject) {
 void narrate_outside(Narration& story) {
   const View& view = story.index.view;
   if (view.outside() == nullptr) return;
+  const std::size_t first_line = story.lines.size();
   for (const auto& [host, application] : view.outside()->applications) narrate_application(story, host, application);
   for (const OutsideTimeout& timeout : view.outside()->timeouts)
-    story.add({timeout.at, timeout.event}, StoryKind::bad,
+    story.add({timeout.at, timeout.event}, StoryKind::bad, {},
               {"story.real-transaction.timed-out",
                {{"id", printable_line(view.names().transactional_ids.at(timeout.id.value()))}}});
   for (const auto& [id, group] : view.outside()->groups) {
     for (const OutsideRebalance& rebalance : group.rebalances)
       story.add(
-          {rebalance.begin, rebalance.event}, StoryKind::action,
+          {rebalance.begin, rebalance.event}, StoryKind::action, {},
           {"story.real-group.rebalance",
            {{"group", printable_line(view.names().group(id))}, {"members", rebalance.members}, {"end", rebalance.end}}},
           rebalance.reason == GroupStateChanged::Reason::expired ? Message{"story.real-group.expired"} : Message{});
     for (const auto& [read, reading] : group.partitions) narrate_reading(story, id, read, reading);
   }
+  for (std::size_t i = first_line; i < story.lines.size(); ++i)
+    story.lines[i].events.front().type = ClauseType::real_application;
 }
 
 }  // namespace kafkasim::sim

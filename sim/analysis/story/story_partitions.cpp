@@ -17,13 +17,18 @@ struct MetadataChange {
 
 // The parts of one line.
 struct LineDraft {
-  std::vector<Message> events{}, reasons{};
+  std::vector<StoryClause> events{}, reasons{};
   std::uint64_t cause = 0;
 
-  void add(Message event) { events.push_back(std::move(event)); }
+  void add(Message event, ClauseType type = ClauseType::other, std::vector<HostIndex> hosts = {}) {
+    events.push_back({std::move(event), type, std::move(hosts)});
+  }
+  void explain(Message reason, ClauseType event = ClauseType::other) {
+    if (reason) reasons.push_back({.message = std::move(reason), .explains = event});
+  }
   void append(const LineDraft& other) {
-    for (const Message& event : other.events) add(event);
-    reasons.insert(reasons.end(), other.reasons.begin(), other.reasons.end());
+    append_clauses(events, other.events);
+    append_clauses(reasons, other.reasons);
     if (cause == 0) cause = other.cause;
   }
 };
@@ -46,32 +51,44 @@ bool isr_shrinks(const PartitionChanged& change) {
                      [&](BrokerId broker) { return !has_element(change.after.isr, broker); });
 }
 
-// At least `least` clauses with the id and the same `brokers` become one that names their partitions without the ISRs.
-void summarize_clauses(std::vector<Message>& events, std::string_view id, std::string_view summary, int least) {
+// At least `least` clauses of the type with the same `brokers` become one that names their partitions without the ISRs.
+void summarize_clauses(std::vector<StoryClause>& events, ClauseType type, std::string_view summary, int least) {
   for (auto first = events.begin(); first != events.end(); ++first) {
-    if (first->id() != id) continue;
-    const MessageArgument* brokers = first->find("brokers");
-    const auto is_similar = [&](const Message& event) {
-      return event.id() == id && (brokers == nullptr || *brokers == *event.find("brokers"));
+    if (first->type != type) continue;
+    const MessageArgument* brokers = first->message.find("brokers");
+    const auto is_similar = [&](const StoryClause& event) {
+      return event.type == type && (brokers == nullptr || *brokers == *event.message.find("brokers"));
     };
     if (std::count_if(first, events.end(), is_similar) < least) continue;
+    StoryClause sum{Message{summary}, type};
     std::vector<std::string> partitions;
-    for (const Message& event : events)
-      if (is_similar(event))
-        for (const std::string& partition : event.find("partitions")->names) partitions.push_back(partition);
+    for (const StoryClause& event : events) {
+      if (!is_similar(event)) continue;
+      for (const std::string& partition : event.message.find("partitions")->names) partitions.push_back(partition);
+      for (const HostIndex host : event.hosts)
+        if (!has_element(sum.hosts, host)) sum.hosts.push_back(host);
+    }
     std::sort(partitions.begin(), partitions.end());
+    sum.message.set({"partitions", partitions});
+    if (brokers != nullptr) sum.message.set(*brokers);
     events.erase(std::remove_if(first + 1, events.end(), is_similar), events.end());
-    Message sum{summary, {{"partitions", partitions}}};
-    *first = brokers == nullptr ? sum : sum.set(*brokers);
+    *first = std::move(sum);
   }
 }
 
 // A line has the fencings and the leaders first, then the ISRs, and then the coordinators.
-int clause_position(const Message& event) {
-  if (event.id().ends_with("coordinator")) return 3;
-  return event.id().starts_with("story.isr-") || event.id().starts_with("story.isrs-") ? 2
-         : event.id() == "story.no-leader" || event.find("down") != nullptr            ? 1
-                                                                                       : 0;
+int clause_position(const StoryClause& event) {
+  using enum ClauseType;
+  if (event.type == coordinator) return 3;
+  if (event.type == isr_shrink || event.type == isr_expand) return 2;
+  return event.type == no_leader || event.type == elected_while_down ? 1 : 0;
+}
+
+ClauseType event_explained_by(Decision decision) {
+  if (decision == Decision::follower_lagged) return ClauseType::isr_shrink;
+  const bool elects = decision == Decision::preferred_election || decision == Decision::requested_election ||
+                      decision == Decision::unclean_election_enabled;
+  return elects ? ClauseType::leader : ClauseType::other;
 }
 
 // The changes that the controller committed together.
@@ -145,23 +162,27 @@ class ControllerBatch {
 
   void add_line(const LineDraft& draft, StoryKind kind) {
     if (draft.events.empty()) return;
-    std::vector<Message> events = merged_clauses(draft.events);
-    summarize_clauses(events, "story.leader", "story.new-leaders", 3);
-    summarize_clauses(events, "story.isr-shrinks", "story.isrs-shrink", 2);
-    summarize_clauses(events, "story.isr-expands", "story.isrs-expand", 2);
-    stable_order(events, [](const Message& a, const Message& b) { return clause_position(a) < clause_position(b); });
+    std::vector<StoryClause> events = merged_clauses(draft.events);
+    summarize_clauses(events, ClauseType::leader, "story.new-leaders", 3);
+    summarize_clauses(events, ClauseType::isr_shrink, "story.isrs-shrink", 2);
+    summarize_clauses(events, ClauseType::isr_expand, "story.isrs-expand", 2);
+    stable_order(events,
+                 [](const StoryClause& a, const StoryClause& b) { return clause_position(a) < clause_position(b); });
     // Only a series of ISR expansions lasts. Its line has the time at which it is complete.
     const bool lasts = last_.at - first_.at >= 100ms && listed_.begin != kNever;
     if (lasts && listed_.end - listed_.begin >= 100ms) {
       if (events.size() == 1)
-        events.front().set({"first", listed_.begin});
+        events.front().message.set({"first", listed_.begin});
       else
-        events.push_back({"story.first-change", {{"first", listed_.begin}}});
+        events.push_back({Message{"story.first-change", {{"first", listed_.begin}}}});
     }
-    StoryLine& line = story_.add(first_, kind, clauses(events), clauses(merged_clauses(draft.reasons)));
-    if (lasts) line.at = listed_.end;
-    line.last_event = last_.event;
-    line.cause = draft.cause != 0 ? draft.cause : main_.cause;
+    story_.lines.push_back({.at = lasts ? listed_.end : first_.at,
+                            .kind = kind,
+                            .events = std::move(events),
+                            .reasons = merged_clauses(draft.reasons),
+                            .event = first_.event,
+                            .last_event = last_.event,
+                            .cause = draft.cause != 0 ? draft.cause : main_.cause});
   }
 
   // Omits decisions that only repeat the event, and decisions that the fencing has shown.
@@ -171,8 +192,10 @@ class ControllerBatch {
         kind == Decision::reassignment_completed || has_element(fencing_decisions_, decision))
       return;
     if (kind == Decision::broker_registered && index_.control().zookeeper) return;
-    const Message reason = index_.describe_decision(decision);
-    draft.reasons.push_back(kind == Decision::broker_shutting_down ? first_clause(reason) : reason);
+    std::vector<StoryClause> reasons = story_.decision_clauses(decision);
+    reasons.front().explains = event_explained_by(kind);
+    if (kind == Decision::broker_shutting_down) reasons.erase(reasons.begin() + 1, reasons.end());
+    append_clauses(draft.reasons, reasons);
     if (draft.cause == 0) draft.cause = index_.causing_event(decision);
   }
 
@@ -184,13 +207,13 @@ class ControllerBatch {
   void add_fencing(const FencingFact& fencing) {
     (fencing.fenced ? fences_ : unfences_) = true;
     if (closes_session(fencing)) {
-      main_.reasons.push_back({"story.controller.session-closed", {{"host", index_.name(fencing.broker)}}});
+      main_.explain({"story.controller.session-closed", {{"host", index_.name(fencing.broker)}}});
       if (main_.cause == 0) main_.cause = index_.causing_event(fencing.decision);
     } else if (fencing.decision) {
       add_reason(main_, *fencing.decision);
       fencing_decisions_.push_back(*fencing.decision);
-      if (Message missed = missed_heartbeats(index_, fencing)) main_.reasons.push_back(std::move(missed));
-      if (Message restart = session_restart(index_, fencing)) main_.reasons.push_back(std::move(restart));
+      main_.explain(missed_heartbeats(index_, fencing));
+      main_.explain(session_restart(index_, fencing));
     }
     for (const RegistrationFact& rejected : index_.facts.registrations)
       if (!fencing.fenced && rejected.broker == fencing.broker && rejected.stamp < fencing.stamp &&
@@ -198,20 +221,22 @@ class ControllerBatch {
         main_.cause = rejected.stamp.event;
       }
     main_.add({index_.mode_id(fencing.fenced ? "story.fenced" : "story.unfenced"),
-               {{"brokers", index_.name(fencing.broker)}}});
+               {{"brokers", index_.name(fencing.broker)}}},
+              fencing.fenced ? ClauseType::fenced : ClauseType::other, {fencing.broker});
   }
 
-  Message isr_change(const PartitionChanged& change, std::string_view id) const {
+  StoryClause isr_change(const PartitionChanged& change, ClauseType type, std::string_view id) const {
     const bool shrinks = isr_shrinks(change);
     std::vector<HostIndex> brokers;
     for (const BrokerId broker : (shrinks ? change.before : change.after).isr)
       if (!has_element((shrinks ? change.after : change.before).isr, broker)) brokers.push_back(index_.host_of(broker));
     std::sort(brokers.begin(), brokers.end());
-    return {id,
-            {{"brokers", index_.names(brokers)},
-             {"partitions", index_.name(change.partition)},
-             {"before", isr_list(change.before)},
-             {"after", isr_list(change.after)}}};
+    const Message message{id,
+                          {{"brokers", index_.names(brokers)},
+                           {"partitions", index_.name(change.partition)},
+                           {"before", isr_list(change.before)},
+                           {"after", isr_list(change.after)}}};
+    return {message, type, brokers};
   }
 
   LineDraft client_partition(const PartitionFact& fact) const {
@@ -227,12 +252,11 @@ class ControllerBatch {
     const bool elects = change.after.leader != change.before.leader;
     if (elects) add_election(draft, change);
     if (isr_shrinks(change) && lists_shrinks_)
-      draft.add(isr_change(change, "story.isr-shrinks"));
+      draft.events.push_back(isr_change(change, ClauseType::isr_shrink, "story.isr-shrinks"));
     else if (!elects && change.after.isr.size() > change.before.isr.size())
-      draft.add(isr_change(change, "story.isr-expands"));
+      draft.events.push_back(isr_change(change, ClauseType::isr_expand, "story.isr-expands"));
     if (fact.joined.known() && runs_unregistered(index_, index_.host_of(fact.joined), fact.stamp))
-      draft.reasons.push_back(
-          {"story.controller.fetches-unregistered", {{"brokers", index_.name(index_.host_of(fact.joined))}}});
+      draft.explain({"story.controller.fetches-unregistered", {{"brokers", index_.name(index_.host_of(fact.joined))}}});
     return draft;
   }
 
@@ -241,8 +265,8 @@ class ControllerBatch {
     const BrokerId leader = change.after.leader;
     const bool replicated = change.after.replicas.size() > 1;
     if (!leader.known()) {
-      draft.add({"story.no-leader", {partitions}});
-      draft.reasons.emplace_back(replicated ? "story.no-isr-available" : "story.only-replica");
+      draft.add({"story.no-leader", {partitions}}, ClauseType::no_leader);
+      draft.explain({replicated ? "story.no-isr-available" : "story.only-replica"}, ClauseType::no_leader);
       return;
     }
     const MessageArgument broker{"broker", index_.name(index_.host_of(leader))};
@@ -250,14 +274,16 @@ class ControllerBatch {
     const bool unclean = change.unclean && replicated && !in_sync;
     const bool last_leader = has_element(change.before.last_known_elr, leader);
     if (unclean)
-      draft.reasons.push_back({last_leader ? "story.last-known-leader" : "story.unclean-election", {broker}});
+      draft.explain({last_leader ? "story.last-known-leader" : "story.unclean-election", {broker}}, ClauseType::leader);
     else if (had_leader && !in_sync && has_element(change.before.elr, leader))
-      draft.reasons.push_back({"story.eligible-leader", {broker}});
-    draft.add({"story.leader", {broker, partitions, {"isr", isr_list(change.after)}}});
+      draft.explain({"story.eligible-leader", {broker}}, ClauseType::leader);
+    draft.add({"story.leader", {broker, partitions, {"isr", isr_list(change.after)}}}, ClauseType::leader,
+              {index_.host_of(leader)});
     for (const Impairment& fault : index_.facts.impairments)
       if (ends_process(fault.kind) && fault.kind != ImpairmentKind::shut_down && fault.host == index_.host_of(leader) &&
           fault.begin < first_ && last_.at < fault.end.at)
-        draft.add({index_.mode_id("story.elected-while-down"), {{"down", index_.name(fault.host)}}});
+        draft.add({index_.mode_id("story.elected-while-down"), {{"down", index_.name(fault.host)}}},
+                  ClauseType::elected_while_down, {fault.host});
   }
 
   bool is_rebalancing(const GroupFacts& group) const {
@@ -270,20 +296,25 @@ class ControllerBatch {
   LineDraft internal_partition(const PartitionFact& fact) const {
     const PartitionChanged& change = fact.change;
     const bool moves = change.after.leader != change.before.leader, has_leader = change.after.leader.known();
-    const MessageArgument broker{"broker", has_leader ? index_.name(index_.host_of(change.after.leader)) : ""};
+    std::vector<HostIndex> leader;
+    if (has_leader) leader.push_back(index_.host_of(change.after.leader));
+    const MessageArgument broker{"broker", index_.names(leader)};
     LineDraft draft;
     for (std::size_t i = 0; i < index_.facts.groups.size(); ++i) {
       if (index_.facts.groups[i].offsets_partition != change.partition) continue;
       const MessageArgument groups{"groups", index_.group_spec(static_cast<std::int32_t>(i)).name};
       if (moves)
-        draft.add({has_leader ? "story.coordinator" : "story.no-coordinator", {broker, groups}});
+        draft.add({has_leader ? "story.coordinator" : "story.no-coordinator", {broker, groups}},
+                  ClauseType::coordinator, leader);
       else if (isr_shrinks(change) && is_rebalancing(index_.facts.groups[i]))
-        draft.add(isr_change(change, "story.offsets-isr-shrinks").set(groups));
+        draft.events.emplace_back(isr_change(change, ClauseType::offsets_isr_shrink, "story.offsets-isr-shrinks"))
+            .message.set(groups);
     }
     for (const auto& [producer, partition] : index_.facts.transaction_partitions)
       if (moves && partition == change.partition)
         draft.add({has_leader ? "story.transaction-coordinator" : "story.no-transaction-coordinator",
-                   {broker, {"producers", index_.name(producer)}}});
+                   {broker, {"producers", index_.name(producer)}}},
+                  ClauseType::coordinator, leader);
     for (const std::size_t decision : fact.decisions) add_reason(draft, decision);
     return draft;
   }

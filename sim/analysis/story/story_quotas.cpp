@@ -25,7 +25,7 @@ void narrate_throttles(Narration& story) {
   for (const auto& [key, seen] : first) {
     const Wait& wait = graph.waits[seen.second];
     const auto type = static_cast<QuotaType>(static_cast<int>(wait.kind) - static_cast<int>(WaitKind::produce_quota));
-    story.add(graph.samples[seen.first], StoryKind::bad,
+    story.add(graph.samples[seen.first], StoryKind::bad, {wait.host},
               {"story.throttled", {{"peer", index.name(wait.peer)}, {"host", index.name(wait.host)}}},
               {"story.over-quota",
                {{"entity", quota_entity(index, static_cast<std::size_t>(wait.observed))},
@@ -46,12 +46,16 @@ void narrate_versions(Narration& story) {
       // A process repeats its registration until it gives up.
       const DecisionId previous = too_old_at(index, broker, fact.stamp.at - 1ns);
       if (!previous)
-        story.add(fact.stamp, StoryKind::bad, {"story.registration-unsupported", {{"host", index.name(broker)}}},
-                  index.describe_decision(id));
+        story.add(fact.stamp, StoryKind::bad, {broker},
+                  {"story.registration-unsupported", {{"host", index.name(broker)}}}, index.describe_decision(id));
     } else if (decided.decision != Decision::metadata_version_finalized) {
-      story.add(fact.stamp, StoryKind::bad, {"story.finalize-rejected", {required}}, index.describe_decision(id));
+      story
+          .add(fact.stamp, StoryKind::bad, {fact.host}, {"story.finalize-rejected", {required}},
+               index.describe_decision(id))
+          .events.front()
+          .type = ClauseType::finalize_rejected;
     } else if (decided.limit != decided.observed) {
-      story.add(fact.stamp, StoryKind::good,
+      story.add(fact.stamp, StoryKind::good, {fact.host},
                 {"story.finalized", {required, {"present", release_name(series_with_number(decided.observed))}}},
                 decided.limit > decided.observed ? Message{"story.no-older-software", {required}} : Message{});
     }

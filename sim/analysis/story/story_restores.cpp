@@ -17,7 +17,7 @@ void narrate_restores(Narration& story) {
     const Duration time = std::min(restore.end, index.facts.end.at) - restore.begin;
     const bool slow = time >= kNotableRestore;
     if (!slow && restore.records == 0 && restore.from == 0) continue;  // the changelog was empty
-    story.add({restore.begin, restore.event}, slow ? StoryKind::bad : StoryKind::group,
+    story.add({restore.begin, restore.event}, slow ? StoryKind::bad : StoryKind::group, {restore.member},
               {restore.completed ? "story.restore" : "story.restore-incomplete",
                {{"member", index.name(restore.member)},
                 {"partition", index.name(restore.changelog)},

@@ -44,7 +44,7 @@ void narrate_access_failures(Narration& story) {
                      : failure.denial           ? "story.request-denied"
                      : failure.reauthentication ? "story.reauthentication-fails"
                                                 : "story.authentication-fails";
-    story.add({failure.first, failure.event}, StoryKind::bad,
+    story.add({failure.first, failure.event}, StoryKind::bad, {failure.client},
               {id,
                {{"client", index.name(failure.client)},
                 {"broker", index.name(failure.server)},

@@ -49,7 +49,7 @@ void narrate_share_membership(Narration& story, const GroupSpec& group, const Sh
                                 : reason == Reason::left   ? "story.share.left"
                                                            : "story.share.joined";
     StoryLine& line =
-        story.add(burst.front().stamp, StoryKind::group, {id, {{"group", group.name}, {"members", members}}},
+        story.add(burst.front().stamp, StoryKind::group, {}, {id, {{"group", group.name}, {"members", members}}},
                   expired ? Message{"story.share.session-expired", {{"time", session}}} : Message{});
     line.last_event = burst.back().stamp.event;
     line.minor = reason == Reason::joined && !history.partitions.empty();  // the line of the start-up follows
@@ -66,12 +66,14 @@ void narrate_share_assignments(Narration& story, const ShareGroupHistory& histor
     const bool changed = std::exchange(previous[source.host], change.partitions) != change.partitions;
     if (is_initial_state(source)) continue;
     if (change.reason == ShareAssignmentChanged::Reason::poll_interval_exceeded)
-      story.add(stamp, StoryKind::group, {"story.share.poll-interval", {member, {"group", history.name}}},
-                {"story.share.poll-interval-reason"});
+      story.add(stamp, StoryKind::group, {source.host},
+                {"story.share.poll-interval", {member, {"group", history.name}}}, {"story.share.poll-interval-reason"});
     else if (changed && change.reason == ShareAssignmentChanged::Reason::assigned)
-      story.add(stamp, StoryKind::group,
-                {change.partitions.empty() ? "story.share.unassigned" : "story.share.assigned",
-                 {member, {"partitions", story.index.names(change.partitions)}}});
+      story
+          .add(stamp, StoryKind::group, {source.host},
+               {change.partitions.empty() ? "story.share.unassigned" : "story.share.assigned",
+                {member, {"partitions", story.index.names(change.partitions)}}})
+          .minor = true;
   }
 }
 
@@ -88,10 +90,11 @@ void narrate_share_start(Narration& story, const ShareGroupHistory& history) {
   const auto joined = std::find_if(history.changes.begin(), history.changes.end(), [](const auto& dated) {
     return dated.note.reason == ShareGroupChanged::Reason::joined;
   });
-  story.add(
-      first, StoryKind::group,
-      {"story.share.started", {{"group", history.name}, {"partitions", story.index.names(partitions)}}},
-      joined == history.changes.end() ? Message{} : Message{"story.share.initialized", {{"at", joined->source.at}}});
+  StoryLine& line =
+      story.add(first, StoryKind::group, {},
+                {"story.share.started", {{"group", history.name}, {"partitions", story.index.names(partitions)}}});
+  if (joined != history.changes.end())
+    line.reasons = story_clauses({"story.share.initialized", {{"at", joined->source.at}}}, ClauseType::detail);
 }
 
 void narrate_share_incidents(Narration& story, const GroupSpec& group, const ShareGroupHistory& history) {
@@ -101,13 +104,14 @@ void narrate_share_incidents(Narration& story, const GroupSpec& group, const Sha
       const bool has_finding = incident.archived && (!incident.cause || archived_unprocessed(deliveries, tp, partition,
                                                                                              incident.offsets) > 0);
       if (has_finding || incident.offsets.empty()) continue;
-      story.add({incident.first.at, incident.first.event}, StoryKind::group,
-                {incident.archived ? "story.share.archived" : "story.share.available",
-                 {{"group", group.name},
-                  {"partition", story.index.name(tp)},
-                  {"count", incident.offsets.size()},
-                  until_argument(incident.first.at, incident.last)}},
-                explain_incident(story.index, group, tp, incident).reason());
+      story
+          .add({incident.first.at, incident.first.event}, StoryKind::group, {},
+               {incident.archived ? "story.share.archived" : "story.share.available",
+                {{"group", group.name},
+                 {"partition", story.index.name(tp)},
+                 {"count", incident.offsets.size()},
+                 until_argument(incident.first.at, incident.last)}})
+          .reasons = step_clauses(explain_incident(story.index, group, tp, incident).steps);
     }
 }
 

@@ -79,16 +79,34 @@ Message stopped_processes(const FactIndex& index, const Entry& entry, const Entr
   return {"story.already-down", {{"hosts", index.names(hosts)}}};
 }
 
-Message result_of(const Narration& story, const Entry& entry, const EntryState& state) {
+std::vector<StoryClause> result_of(const Narration& story, const Entry& entry, const EntryState& state) {
   if (!state.got.empty() && state.got != "ok")
-    return {"story.result", {{"result", state.got}, {"meaning", error_meaning(entry.verb(), state.got)}}};
+    return story_clauses({"story.result", {{"result", state.got}, {"meaning", error_meaning(entry.verb(), state.got)}}},
+                         ClauseType::error);
   if (state.got.empty() && entry.verb().admin_request && state.status == EntryStatus::started)
-    return {"story.no-response"};
-  if (entry.is<verbs::AddPartitions>()) return {"story.records-stay"};
-  if (entry.is<verbs::Note>()) return {"story.is-note"};  // its text need not have happened
-  const bool lossy = entry.is<verbs::Degrade>() && entry.get<verbs::Degrade>().loss.numerator > 0;
-  return clauses({roles_of(story, entry, state), stopped_processes(story.index, entry, state),
-                  lossy ? Message{"story.retransmission"} : Message{}});
+    return story_clauses({"story.no-response"});
+  if (entry.is<verbs::AddPartitions>()) return story_clauses({"story.records-stay"});
+  if (entry.is<verbs::Note>()) return story_clauses({"story.is-note"});  // its text need not have happened
+  std::vector<StoryClause> remarks = story_clauses(roles_of(story, entry, state), ClauseType::role);
+  append_clauses(remarks, story_clauses(stopped_processes(story.index, entry, state)));
+  if (entry.is<verbs::Degrade>() && entry.get<verbs::Degrade>().loss.numerator > 0)
+    remarks.push_back({Message{"story.retransmission"}});
+  return remarks;
+}
+
+ClauseType type_of_entry(const Entry& entry) {
+  if (entry.is<verbs::Note>()) return ClauseType::note;
+  if (entry.is<verbs::Finalize>()) return ClauseType::finalize_request;
+  return entry.verb().admin_request ? ClauseType::admin_request : ClauseType::other;
+}
+
+// The impairments that began with this application of an entry.
+std::vector<std::size_t> injected_faults(const Facts& facts, const ActionFact& action) {
+  std::vector<std::size_t> faults;
+  for (std::size_t id = 0; id < facts.impairments.size(); ++id)
+    if (facts.impairments[id].entry == action.entry && facts.impairments[id].begin.at == action.stamp.at)
+      faults.push_back(id);
+  return faults;
 }
 
 // Whether another entry keeps the same fault on the same hosts when this one ends.
@@ -128,9 +146,9 @@ void narrate_end(Narration& story, const ActionFact& action, std::uint64_t begin
            has_element(state.hosts, disk.host) && disk.begin < action.stamp && action.stamp < disk.end;
   });
   StoryLine& line =
-      story.add(action.stamp, verb.fault ? StoryKind::fault : StoryKind::action, std::move(message),
-                clauses({{"story.after", {{"span", action.stamp.at - state.applied_at}}},
-                         offline && verb.affects == Affects::disks ? Message{"story.stays-offline"} : Message{}}));
+      story.add(action.stamp, verb.fault ? StoryKind::fault : StoryKind::action, state.hosts, std::move(message));
+  line.reasons = story_clauses({"story.after", {{"span", action.stamp.at - state.applied_at}}}, ClauseType::detail);
+  if (offline && verb.affects == Affects::disks) line.reasons.push_back({Message{"story.stays-offline"}});
   line.is_entry = true;
   line.cause = begin_event;
   line.is_reaction = action.is_reaction;
@@ -144,19 +162,22 @@ void narrate_action(Narration& story, const ActionFact& action) {
   const EntryState state = first_state(story.index, action.entry);
   const EntryReport report = entry_report(view, action.entry);
   const bool is_first_run_missed = !periodic || state.miss.at == state.applied_at;
+  const bool has_no_effect = report.reason && changed_nothing(view, action.entry);
   StoryLine& line =
-      report.reason && changed_nothing(view, action.entry)
-          ? story.add(action.stamp, StoryKind::action, outcome_message(entry, report.outcome, {}),
-                      clauses({report.reason, report.advice}))
-          : story.add(
-                action.stamp, verb.fault ? StoryKind::fault : StoryKind::action,
-                action_message(story.index, action.entry),
-                clauses({result_of(story, entry, state),
-                         is_first_run_missed && (report.reason || entry.is<verbs::Start, verbs::Thaw>())
-                             ? miss_reason(view, action.entry)
-                             : Message{},
-                         control_remark(story.index, action.entry), reassignment_remark(story.index, action.entry),
-                         periodic ? Message{"story.every", {{"period", entry.when.period}}} : Message{}}));
+      story.add(action.stamp, verb.fault && !has_no_effect ? StoryKind::fault : StoryKind::action, state.hosts,
+                has_no_effect ? outcome_message(entry, report.outcome, {}) : action_message(story.index, action.entry));
+  if (has_no_effect) {
+    line.reasons = story_clauses(clauses({report.reason, report.advice}));
+  } else {
+    line.events.front().type = type_of_entry(entry);
+    line.events.front().faults = injected_faults(story.index.facts, action);
+    line.reasons = result_of(story, entry, state);
+    if (is_first_run_missed && (report.reason || entry.is<verbs::Start, verbs::Thaw>()))
+      append_clauses(line.reasons, story_clauses(miss_reason(view, action.entry)));
+    append_clauses(line.reasons, control_remarks(story.index, action.entry));
+    append_clauses(line.reasons, story_clauses(reassignment_remark(story.index, action.entry)));
+    if (periodic) line.reasons.push_back({Message{"story.every", {{"period", entry.when.period}}}});
+  }
   line.is_entry = true;
   line.entry = entry.id;
   line.is_reaction = action.is_reaction || entry.is<verbs::Note>();
@@ -174,8 +195,10 @@ void narrate_failed_entries(Narration& story) {
       continue;
     const Message message = entry.verb().admin_request ? action_message(index, i)
                                                        : Message{"story.entry-fails", {{"entry", entry_label(entry)}}};
-    StoryLine& line = story.add({state.applied_at, 0}, StoryKind::action, message,
-                                clauses({result_of(story, entry, state), control_remark(index, i)}));
+    StoryLine& line = story.add({state.applied_at, 0}, StoryKind::action, state.hosts, message);
+    if (entry.verb().admin_request) line.events.front().type = type_of_entry(entry);
+    line.reasons = result_of(story, entry, state);
+    append_clauses(line.reasons, control_remarks(index, i));
     line.entry = entry.id;
     line.is_entry = true;
   }
@@ -205,8 +228,8 @@ void narrate_omissions(Narration& story) {
       omitted.push_back(entry_label(entry).set({"line", entry.place.line}));
   }
   if (!omitted.empty())
-    story.add({view.now(), 0}, StoryKind::bad, {"story.never-happened", {{"entries", omitted}}},
-              clauses(merged_clauses(reasons)));
+    story.add({view.now(), 0}, StoryKind::bad, {}, {"story.never-happened", {{"entries", omitted}}}).reasons =
+        merged_clauses(story_clauses(clauses(reasons)));
 }
 
 }  // namespace
@@ -227,7 +250,7 @@ void narrate_timeline(Narration& story) {
   narrate_failed_entries(story);
   narrate_omissions(story);
   if (!facts.repaired.empty())
-    story.add(facts.traffic_end, StoryKind::action,
+    story.add(facts.traffic_end, StoryKind::action, facts.repaired,
               {"story.traffic-ends", {{"hosts", story.index.names(facts.repaired)}}});
 }
 

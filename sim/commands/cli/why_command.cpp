@@ -167,9 +167,8 @@ class WhyCommand {
   std::string problems_in_journal() const {
     std::string text;
     for (const StoryLine& line : results_.front().story)
-      if (line.kind == StoryKind::bad && !line.repeated &&
-          (line.message.id().starts_with("story.real.") || line.message.id().starts_with("story.real-")))
-        text += "\n  " + printable_line(line.text() + (line.reason ? " (" + line.reason.text() + ")" : ""));
+      if (line.kind == StoryKind::bad && !line.repeated && line.type() == ClauseType::real_application)
+        text += "\n  " + printable_line(line.text() + (line.reason() ? " (" + line.reason().text() + ")" : ""));
     return text.empty() ? say("why.journal.scope") : say("why.journal.problems") + text;
   }
 

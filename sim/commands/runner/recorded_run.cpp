@@ -7,6 +7,7 @@
 #include "sim/analysis/causes/analysis.hpp"
 #include "sim/analysis/claims/checker.hpp"
 #include "sim/analysis/problems/problems.hpp"
+#include "sim/analysis/story/reactions.hpp"
 #include "sim/analysis/story/story.hpp"
 #include "sim/common/text/csv.hpp"
 #include "sim/common/text/number_format.hpp"
@@ -216,7 +217,7 @@ std::optional<Result> run_recorded(std::shared_ptr<const Scenario> scenario, con
   RecordPictures pictures;
   if (with_page || watch.pictures != nullptr) observers.add(pictures);
   std::optional<FactRecorder> recorder;
-  if (watch.story || with_page) observers.add(recorder.emplace(simulation.world()));
+  if (watch.story || with_page || watch.folder) observers.add(recorder.emplace(simulation.world()));
   if (watch.observer != nullptr) observers.add(*watch.observer);
   simulation.observe(&observers);
   std::optional<EarlyStop> stop;
@@ -251,6 +252,7 @@ std::optional<Result> run_recorded(std::shared_ptr<const Scenario> scenario, con
     result.story = narrate(index, result, std::move(lines));
     complete_incidents(result);
   }
+  if (watch.story || watch.folder) result.reactions = list_reactions({view, facts, verdict}, result);
   add_labels(*scenario, result);
   if (series) series->finish(simulation.world(), verdict);
   if (flow)

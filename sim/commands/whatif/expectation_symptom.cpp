@@ -85,18 +85,15 @@ bool timed_out_without_controller(const Result& result, const ExpectationResult&
   if (!expected.of_call || expected.value != "REQUEST_TIMED_OUT") return false;
   const Finding* outage = select(result, {SymptomKind::controller}).finding;
   return outage != nullptr && std::any_of(result.story.begin(), result.story.end(), [&](const StoryLine& line) {
-           const MessageArgument* parts = line.reason.find("parts");
-           return line.at >= outage->from && line.at < outage->to && parts != nullptr && parts->messages.size() > 1 &&
-                  parts->messages[0].id() == "story.result" &&
-                  parts->messages[1].id() == "story.controller.request-waits";
+           return line.at >= outage->from && line.at < outage->to && line.reasons.size() > 1 &&
+                  line.reasons[0].type == ClauseType::error && line.reasons[1].type == ClauseType::no_controller;
          });
 }
 
 // The clause of a timeline entry's key event that has its error code, or null.
 const Message* error_clause(const StoryLine& line) {
-  const MessageArgument* parts = line.reason.find("parts");
-  const Message& first = parts == nullptr ? line.reason : parts->messages.front();
-  return first.id() == "story.result" ? &first : nullptr;
+  return !line.reasons.empty() && line.reasons.front().type == ClauseType::error ? &line.reasons.front().message
+                                                                                 : nullptr;
 }
 
 }  // namespace
@@ -104,8 +101,8 @@ const Message* error_clause(const StoryLine& line) {
 const StoryLine* rejected_request(const Result& result, const ExpectationResult& expected) {
   if (!expected.of_call || expected.value == "REQUEST_TIMED_OUT") return nullptr;
   for (const StoryLine& line : result.story) {
-    const Message* error =
-        line.at == expected.at && line.message.id().starts_with("story.admin.") ? error_clause(line) : nullptr;
+    const bool is_request = line.type() == ClauseType::admin_request || line.type() == ClauseType::finalize_request;
+    const Message* error = line.at == expected.at && is_request ? error_clause(line) : nullptr;
     if (error != nullptr && *error->find("result") == MessageArgument{"result", expected.value}) return &line;
   }
   return nullptr;
@@ -113,11 +110,11 @@ const StoryLine* rejected_request(const Result& result, const ExpectationResult&
 
 std::vector<Message> rejection_reasons(const Result& result, const StoryLine& request) {
   if (const MessageArgument* meaning = error_clause(request)->find("meaning")) return meaning->messages;
-  if (request.message.id() != "story.admin.finalize") return {};
+  if (request.type() != ClauseType::finalize_request) return {};
   for (const StoryLine& line : result.story)
-    if (line.at >= request.at && line.message.id() == "story.finalize-rejected" &&
-        line.message.find("required")->names == request.message.find("version")->names)
-      return {line.message, line.reason};
+    if (line.at >= request.at && line.type() == ClauseType::finalize_rejected &&
+        line.events.front().message.find("required")->names == request.events.front().message.find("version")->names)
+      return {line.message(), line.reason()};
   return {};
 }
 

@@ -138,7 +138,7 @@ Answer explain(const Result& result, Symptom symptom) {
     StoryLine& shown = answer.story.emplace_back(result.story[line]);
     if (!known) continue;
     shown.repeats = 0;
-    if (!shown.findings.empty()) shown.reason = {};  // the answer prints the reason above the events
+    if (!shown.findings.empty()) shown.reasons.clear();  // the answer prints the reason above the events
   }
   answer.symptom = std::move(symptom);
   return answer;

@@ -108,10 +108,11 @@ std::string answer_json(const Answer& answer) {
   json.key("story").begin_array();
   for (const StoryLine& line : answer.story) {
     json.begin_object(true);
-    json.fields(
-        {{"at_s", JsonText{seconds_text(line.at - kStart)}}, {"text", line.text()}, {"why", reason_text(line.reason)}});
-    write_message(json, "message", line.message);
-    write_message(json, "reason", line.reason);
+    json.fields({{"at_s", JsonText{seconds_text(line.at - kStart)}},
+                 {"text", line.text()},
+                 {"why", reason_text(line.reason())}});
+    write_message(json, "message", line.message());
+    write_message(json, "reason", line.reason());
     json.key("event").raw(std::to_string(line.event));
     json.end_object();
   }

@@ -232,7 +232,7 @@ std::string explanation_text(const Answer& answer, std::size_t columns) {
   if (!answer.story.empty())
     text += "\n  " + say(answer.finding.explanation.cause == Cause::unknown ? "why.main-events" : "why.events") + "\n";
   for (const StoryLine& line : answer.story)
-    text += timed_line(line.at, line.text() + (line.reason ? "  (" + reason_text(line.reason) + ")" : ""), columns);
+    text += timed_line(line.at, line.text() + (line.reason() ? "  (" + reason_text(line.reason()) + ")" : ""), columns);
   if (!answer.record_events.empty())
     text += "\n  " + say("why.record", {{"record", answer.record}, {"place", answer.place}}) + "\n";
   for (const RecordEvent& step : answer.record_events) text += timed_line(step.at, step.message.text(), columns);

@@ -69,7 +69,7 @@ void RecordTracer::on(const World& world, HostIndex host_index, const BatchClose
   each_part(note.runs, static_cast<std::int32_t>(*position), 1, [&](const RecordRun& run) {
     // A record can move to a new batch without a new call, for example when its batch is split.
     const auto same_call = [&](const RecordEvent& step) {
-      return step.at == run.handed_over && step.message.id() == call;
+      return step.at == run.handed_over && step.message.has_template_of(Message{call});
     };
     if (std::any_of(steps_.begin(), steps_.end(), same_call)) return;
     steps_.push_back(

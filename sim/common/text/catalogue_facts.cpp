@@ -75,6 +75,7 @@ std::span<const Template> fact_templates() {
       {"decision.rejoin_after_revoking",
        "{host} revoked partitions, so the cooperative rebalance needed a second round"},
       {"decision.rejoin_for_metadata", "{host} noticed a change of its topics' partitions"},
+      {"decision.rejoin_for_metadata.rebootstrap", "{host} rejoined because it had lost the metadata of its topics"},
       {"decision.rejoin_for_subscription", "{host} changed its subscription"},
       {"decision.rejoin_after_removal", "{host} learned that it was no longer in the current generation"},
       {"decision.no_committed_offset", "the group had no committed offset for {partition}"},

@@ -16,7 +16,7 @@ std::span<const Template> story_templates() {
       {"story.repeats.between", "from {from} to {to}"},
       {"story.trigger.no-heartbeat", "no heartbeat for {time}"},
       {"story.trigger.session", "no heartbeat for session.timeout.ms = {time}"},
-      {"story.trigger.consumer-session", "no heartbeat for consumer.session.timeout.ms = {time}"},
+      {"story.trigger.session.consumer-protocol", "no heartbeat for consumer.session.timeout.ms = {time}"},
       {"story.trigger.no-rejoin", "no JoinGroup within max.poll.interval.ms = {time}"},
       {"story.trigger.no-revocation", "partitions not revoked within max.poll.interval.ms = {time}"},
       {"story.trigger.removed", "{subject#consumer} {subject?was|were} removed"},
@@ -34,7 +34,7 @@ std::span<const Template> story_templates() {
       {"story.record", "offset {offset} of {partition}[ with key {key}]"},
 
       // Timeline entries. {does} comes from the table of verbs.
-      {"story.action", "{hosts} {does}[ for {span}]"},
+      {"story.action", "{hosts} {does}[ ({time} per record)][ ({mean} per record on average)][ for {span}]"},
       {"story.action-ends", "{hosts} {does}[ from {from}]"},
       {"story.rolling-restart", "{hosts} {does} one at a time"},
       {"story.rolling-restart-ends", "the rolling restart of {hosts} ends"},
@@ -285,6 +285,7 @@ std::span<const Template> story_templates() {
       {"story.rate-rises", "the rate of {producer} rises from {from} to {to}"},
       {"story.rate-falls", "the rate of {producer} falls from {from} to {to}"},
       {"story.growth-learned", "{producer} learns after {delay} that topic {topic} has {partitions:partition}"},
+      {"story.rebootstrap", "a client that reaches no broker discards its metadata and returns to bootstrap.servers"},
       {"story.metadata-max-age", "a client caches metadata for up to metadata.max.age.ms = {age}"},
       {"story.deduplicated", "the leader drops {records:duplicate record} from {producer}[, the last at {until}]"},
       {"story.sequence-known", "known sequence numbers; enable.idempotence = true"},

@@ -58,7 +58,7 @@ void write_flow(JsonWriter& json, const Flow& flow, const Result& result) {
     json.end_object();
   });
   for (const FlowMark& mark : flow.marks)
-    if (mark.label.id() == "flow.in-transit") json.field("in_transit_from_s", flow_time(mark.edges.front()));
+    if (mark.in_transit) json.field("in_transit_from_s", flow_time(mark.edges.front()));
   if (const FlowMark& slow = flow.slow_partitions; !slow.edges.empty())
     json.key("slow_partitions")
         .record(

@@ -193,22 +193,41 @@ void write_queues(JsonWriter& json, const Result& result) {
   json.end_object();
 }
 
+void write_reaction(JsonWriter& json, const ClusterReaction& reaction) {
+  constexpr const char* kCauses[] = {"", "fault", "recovery", "action"};
+  json.begin_object(true);
+  json.fields({{"kind", kReactionNames[static_cast<std::size_t>(reaction.kind)]},
+               {"at_s", in_seconds(reaction.at)},
+               {"host", text_or_null(reaction.host)},
+               {"former", text_or_null(reaction.former)},
+               {"client", text_or_null(reaction.client)},
+               {"partitions", reaction.partitions}});
+  if (const ReactionCause& cause = reaction.cause)
+    json.key("cause").record({{"kind", kCauses[static_cast<std::size_t>(cause.kind)]},
+                              {"at_s", in_seconds(cause.at)},
+                              {"host", text_or_null(cause.host)}});
+  else
+    json.field("cause", nullptr);
+  json.end_object();
+}
+
 void write_key_events(JsonWriter& json, const Result& result) {
   json.key("story").list(result.story, [&](const StoryLine& one) {
     json.begin_object(true);
     json.fields({{"at_s", in_seconds(one.at)},
                  {"kind", name(one.kind)},
                  {"text", one.text()},
-                 {"why", text_or_null(reason_text(one.reason))},
+                 {"why", text_or_null(reason_text(one.reason()))},
                  {"id", text_or_null(one.entry)},
                  {"event", event_or_null(one.event)},
                  {"cause", event_or_null(one.cause)},
                  {"lesser", one.minor},
                  {"variants", one.variants}});
-    write_message(json, "message", one.message);
-    write_message(json, "reason", without_intervals(one.reason));
+    write_message(json, "message", one.message());
+    write_message(json, "reason", without_intervals(one.reason()));
     json.end_object();
   });
+  json.key("reactions").list(result.reactions, [&](const ClusterReaction& one) { write_reaction(json, one); });
   json.key("findings").list(result.findings, [&](const Finding& finding) {
     if (finding.weight > 0) write_finding(json, finding);
   });

@@ -205,17 +205,17 @@ void write_story(JsonWriter& json, const Result& result, const PageRecorder& rep
     const StoryLine& line = result.story[index];
     const bool is_key = is_key_event(line, key);
     StoryLine labelled = line;
-    labelled.message = with_start_up_label(result, line);
+    add_start_up_label(result, labelled);
     json.begin_object();
     json.fields({{"t", time_json(line.at)},
                  {"kind", name(line.kind)},
                  {"text", labelled.text()},
-                 {"why", reason_text(line.reason)},
+                 {"why", reason_text(line.reason())},
                  {"id", line.entry},
                  {"event", static_cast<std::int64_t>(line.event)},
                  {"cause", static_cast<std::int64_t>(line.cause)},
                  {"lesser", !is_key}});
-    if (!line.repeated) json.field("key", line.message.key());
+    if (!line.repeated) json.field("key", line.message().key());
     write_finding_links(json, line.findings, findings);
     if (is_key && line.kind != StoryKind::fault && line.event != 0 && diagram_count++ < kMaxCauseDiagrams)
       replay.write_cause_diagram(json, world, line.event);

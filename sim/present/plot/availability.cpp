@@ -40,7 +40,8 @@ std::vector<ValueSpan> write_outage_spans(const RunData& run, const std::string&
   for (const JsonValue& window : run.result["partitions"][partition]["windows"].elements())
     spans.push_back({number_of(window["start_s"]), number_of(window["end_s"]), kWriteOutage});
   for (const JsonValue& finding : run.result["findings"].elements())
-    if (finding["message"]["id"].string().starts_with("finding.write-outage"))
+    if (has_finding_type(finding, FindingType::write_outage) ||
+        has_finding_type(finding, FindingType::write_outage_to_end))
       for (const std::string& name : finding["partitions"].strings())
         if (name == partition)
           spans.push_back({number_of(finding["from"]), number_of(finding["to"]), kWriteOutage, finding["of"].string()});

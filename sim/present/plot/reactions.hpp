@@ -1,43 +1,32 @@
-// Finds the cluster's reactions in a stored result, and the timeline entry that caused each.
+// Selects and names the stored reactions of a run for the strip above a plot.
 #pragma once
 
-#include <cstdint>
+#include <limits>
 #include <string>
 #include <vector>
 
 #include "sim/present/plot/run_data.hpp"
+#include "sim/record/result/reaction.hpp"
 
 namespace kafkasim::sim {
 
 inline constexpr double kSameTime = 0.005;  // changes closer than this fraction of the run count as one event
 
+inline constexpr double kNoCause = std::numeric_limits<double>::quiet_NaN();
+
+/// A ClusterReaction as the plots need it. Its times are seconds.
 struct Reaction {
-  enum class Kind : std::uint8_t {
-    election,
-    unclean_election,
-    preferred_election,
-    controller,
-    rebalance,
-    unfinished_rebalance,
-    empty_group,
-    coordinator,
-    reassigned,
-    isr_shrink,
-    in_sync,
-    transaction_abort,
-    client_stops,
-    writes_resume,
-    producer_switch
-  };
-  Kind kind = Kind::election;
-  double cause =
-      0;  // the start or the end of the entry that caused it, in seconds; NaN if the result does not show one
+  ReactionKind kind = ReactionKind::election;
+  double cause = kNoCause;  // the start or the end of the mark that caused it
   double at = 0;
   std::string client{};  // the group or the producer
   int count = 1;         // for an election, the number of partitions
+  std::string former{};  // the machine that had the role
 };
 
-/// Returns the reactions in the order of time. The start-up of a group is no reaction.
+bool lists_name(const std::vector<std::string>& names, const std::string& name);
+
+/// Returns the reactions to draw, in the order of time. Those that the plot cannot show apart count as one.
 std::vector<Reaction> reactions_of(const RunData& run);
 /// Returns the reaction without its delay, such as "new leaders".
 std::string reaction_name(const RunData& run, const Reaction& reaction);

@@ -8,6 +8,7 @@
 #include "sim/common/util/files.hpp"
 #include "sim/common/util/json_value.hpp"
 #include "sim/common/util/output_error.hpp"
+#include "sim/present/plot/older_results.hpp"
 
 namespace kafkasim::sim {
 namespace {
@@ -148,6 +149,10 @@ double start_up_end(const RunData& run, const std::string& group) {
   for (std::size_t row = 0; end > 0 && row < run.end_to_end.rows.size(); ++row)
     if (const double sample = run.end_to_end.number(row, 0); sample >= end) return sample;
   return end;
+}
+
+bool has_finding_type(const JsonValue& finding, FindingType type) {
+  return finding["type"] ? finding["type"].string() == name(type) : type_of_older_finding(finding) == type;
 }
 
 double number_of(const JsonValue& value) { return Csv{{""}, {{value.text()}}}.number(0, 0); }

@@ -12,6 +12,7 @@
 #include "sim/present/plot/flow/flow_data.hpp"
 #include "sim/present/plot/layout.hpp"
 #include "sim/present/plot/marks.hpp"
+#include "sim/record/result/finding_type.hpp"
 
 namespace kafkasim::sim {
 
@@ -61,6 +62,9 @@ double start_up_end(const RunData& run, const std::string& group);
 std::vector<std::string> expressions_of(const RunData& run);
 /// Returns the clients or partitions whose columns have this ending, such as "checkout" for "checkout p99_ms".
 std::vector<std::string> clients_with_column(const Csv& series, std::string_view ending);
+
+/// Whether an element of `findings` in result.json has this type.
+bool has_finding_type(const JsonValue& finding, FindingType type);
 
 /// Returns a JSON number, or NaN for any other value.
 double number_of(const JsonValue& value);

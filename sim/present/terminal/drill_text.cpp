@@ -69,7 +69,8 @@ std::string DrillText::story(const DrillQuestion& question) const {
   std::string text;
   for (std::size_t i = left_out; i < lines.size(); ++i) {
     const StoryLine& line = *lines[i];
-    const std::string event_text = line.message.text() + (line.reason ? " (" + reason_text(line.reason) + ")" : "");
+    const std::string event_text =
+        line.message().text() + (line.reason() ? " (" + reason_text(line.reason()) + ")" : "");
     const std::string body = paragraph(event_text, kDrillClockWidth + 4);
     text += "  " + style_(Colour::dim, pad_left(clock_text(line.at), kDrillClockWidth)) +
             (body.size() > kDrillClockWidth + 2 ? body.substr(kDrillClockWidth + 2) : "\n");

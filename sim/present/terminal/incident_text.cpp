@@ -228,7 +228,7 @@ class IncidentText {
   bool has_event_everywhere(const IncidentEvent& event) const {
     return std::all_of(variants_.begin(), variants_.end(), [&](const Result& result) {
       return std::any_of(result.story.begin(), result.story.end(), [&](const StoryLine& line) {
-        return std::chrono::abs(line.at - event.at) <= kSameTime && is_same_event(line.at, line.message, event);
+        return std::chrono::abs(line.at - event.at) <= kSameTime && is_same_event(line.at, line.message(), event);
       });
     });
   }

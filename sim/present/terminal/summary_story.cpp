@@ -11,8 +11,9 @@ namespace {
 
 bool is_named_by_an_entry(const Result& result, const std::string& id) {
   for (const StoryLine& line : result.story)
-    if (const MessageArgument* named = line.message.find("id"); named != nullptr && named->names == std::vector{id})
-      return true;
+    for (const StoryClause& event : line.events)
+      if (const MessageArgument* named = event.message.find("id"); named != nullptr && named->names == std::vector{id})
+        return true;
   return false;
 }
 

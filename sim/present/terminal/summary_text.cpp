@@ -301,9 +301,9 @@ Result shown_safely(Result result) {
     join_lines(one.value);
   }
   for (StoryLine& one : result.story) {
-    one.message = with_start_up_label(result, one);
-    join_lines(one.message);
-    join_lines(one.reason);
+    add_start_up_label(result, one);
+    for (StoryClause& event : one.events) join_lines(event.message);
+    for (StoryClause& reason : one.reasons) join_lines(reason.message);
   }
   for (Trait& one : result.traits) {
     join_lines(one.of);

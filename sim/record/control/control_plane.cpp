@@ -119,7 +119,8 @@ std::optional<ControlBlock> ControlPlane::zookeeper_block() const {
     if (const auto own = zookeeper_status_of(other);
         own && own->role == core::ZooKeeperStatus::Role::loading && executes(other) && has_session(other))
       return ControlBlock{{.kind = WaitKind::controller_loading, .host = other.index}};
-  if (!is_registered(host))
+  // A new process of the last controller has its own session, which blocks no election.
+  if (!is_registered(host) || (!healthy && executes(host) && has_session(host)))
     return ControlBlock{{.kind = WaitKind::controller_loading, .host = host.index}, {host.index}};
   if (healthy) return ControlBlock{{.kind = WaitKind::no_session, .host = host.index}, missing_for(host)};
   return ControlBlock{

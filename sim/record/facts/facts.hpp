@@ -73,6 +73,8 @@ struct DecisionFact {
   Instant activity_since{};
   std::int64_t count = 1;  // decisions in the series
   Instant last{};
+  /// For rejoin_for_metadata: the consumer had discarded its metadata, because it reached no broker.
+  bool after_rebootstrap = false;
 };
 
 /// An index into Facts::decisions.

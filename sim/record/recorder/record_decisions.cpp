@@ -4,6 +4,7 @@
 #include "sim/record/recorder/activity.hpp"
 #include "sim/record/recorder/recording.hpp"
 #include "sim/run/history/group_terms.hpp"
+#include "sim/run/world/security.hpp"
 
 namespace kafkasim::sim {
 namespace {
@@ -52,6 +53,21 @@ bool exceeds_interval_without(const World& world, const DecisionFact& fact, cons
       slow != view.slow_records().consumers.end() && !slow->second.attempts.empty())
     finish = std::max(finish, slow->second.attempts.back().end());
   return finish - fact.activity_since - (fault.end.at - fault.begin.at) > Duration{fact.decided.limit};
+}
+
+// P-49. A rebootstrap discards all topics. Otherwise a consumer forgets only a topic that is deleted or denied to it.
+bool has_discarded_metadata(const World& world, HostIndex member) {
+  const View view{world};
+  const auto& known = world.hosts[member].consumer()->metadata();
+  const auto is_discarded = [&](TopicId topic) {
+    return !known.knows(topic) && view.metadata().partition({topic, 0}) != nullptr &&
+           view.metadata().incarnations.of(topic) == 0;
+  };
+  if (const SecurityState* security = view.security())
+    for (const AccessFailure& failure : security->failures)
+      if (failure.client == member && failure.denial) return false;
+  return view.consumer_driver(member)->member.config.client.rebootstrap && !known.topics().empty() &&
+         std::all_of(known.topics().begin(), known.topics().end(), is_discarded);
 }
 
 }  // namespace
@@ -142,11 +158,27 @@ std::size_t Recording::add_decision(HostIndex origin, const Decided& decided) {
   DecisionFact fact{.stamp = now_, .host = origin, .decided = decided, .subject = subject, .last = now_.at};
   if (const auto other = members_.find(decided.other); other != members_.end()) fact.other = other->second;
   if (decided.decision == Decision::producer_replaced) fact.other = requester();
+  if (decided.decision == Decision::rejoin_for_metadata) fact.after_rebootstrap = follows_rebootstrap(origin);
   if (subject && has_activity(decided.decision) && concerns_running_process(fact))
     if (const auto activity = activity_of(world(), *subject)) std::tie(fact.activity, fact.activity_since) = *activity;
   if (subject) fact.impairment = impairment_of(fact);
   facts_.decisions.push_back(std::move(fact));
   return facts_.decisions.size() - 1;
+}
+
+// Call it when a consumer has forgotten a leader.
+void Recording::record_rebootstrap(HostIndex member) {
+  if (has_discarded_metadata(world(), member)) hosts_[member].process.rebootstrap = now_.at;
+}
+
+// Whether the member has discarded its metadata since its last assignment, and no partition was created after that.
+bool Recording::follows_rebootstrap(HostIndex member) const {
+  const Instant since = hosts_[member].process.rebootstrap;
+  if (since == kNever) return false;
+  for (const auto& [tp, partition] : facts_.partitions)
+    for (const PartitionFact& fact : partition.changes)
+      if (fact.stamp.at >= since && fact.change.before.replicas.empty()) return false;
+  return true;
 }
 
 // The coordinator can remove a member whose host runs another process by now.

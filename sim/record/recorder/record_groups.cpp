@@ -146,6 +146,7 @@ void Recording::on(HostIndex origin, const PartitionsAssigned& note) {
   Process& process = hosts_[origin].process;
   if (std::exchange(process.member_reason_generation, Generation{}) != note.generation) process.member_reason.reset();
   process.eviction = process.removal = std::nullopt;
+  process.rebootstrap = kNever;
   UnpausedFact unpaused{now_, origin, std::exchange(process.paused, {})};
   std::erase_if(unpaused.partitions, [&note](TopicPartition tp) {
     return std::find(note.partitions.begin(), note.partitions.end(), tp) == note.partitions.end();

@@ -263,6 +263,8 @@ void Recording::on(HostIndex origin, const LeaderLearned& note) {
     if (uses_it && former != note.leader && moved_client(view(), host(origin).name) == nullptr)
       facts_.leader_switches.push_back({now_, origin, host_of(note.leader), note.partition});
   }
+  if (!note.leader.known() && host(origin).role == Role::consumer && host(origin).consumer() != nullptr)
+    record_rebootstrap(origin);
   if (producer == nullptr) return;
   const TopicId topic = note.partition.topic;
   const std::int32_t partitions = producer->partitions_for(topic);

@@ -69,6 +69,7 @@ class Recording {
     // State of a consumer. The decisions last until its next assignment.
     DecisionId member_reason{};             // its own reason to join
     Generation member_reason_generation{};  // an assignment of this generation does not end `member_reason`
+    Instant rebootstrap = kNever;           // when it last discarded its metadata
     DecisionId eviction{};                  // the first decision that cost it its partitions
     DecisionId removal{};                   // the coordinator's decision to remove it
     DecisionId write_rejection{};           // the rejection of the coordinator's write for its last request
@@ -215,6 +216,8 @@ class Recording {
   std::optional<HostIndex> subject_of(HostIndex origin, const Decided& decided) const;
   std::size_t add_decision(HostIndex origin, const Decided& decided);
   ImpairmentId impairment_of(const DecisionFact& fact) const;
+  void record_rebootstrap(HostIndex member);
+  bool follows_rebootstrap(HostIndex member) const;
   bool concerns_running_process(const DecisionFact& fact) const;
 
   // record_timeline.cpp

@@ -2,7 +2,7 @@
 kafkasim_module(result
   DEPENDS recorder simulation
   HOT cause.cpp finding.cpp step.cpp
-  SOURCES event_sentences.cpp incident.cpp problem.cpp
+  SOURCES event_sentences.cpp incident.cpp problem.cpp story_line.cpp
     alert_figures.cpp bottleneck.cpp coverage.cpp figure_reader.cpp outside_figures.cpp reasons.cpp
     finding_type.cpp record_history.cpp result.cpp share_figures.cpp start_up.cpp symptom_kind.cpp
     lost_deliveries.cpp measurement_list.cpp measurement_rows.cpp measurements.cpp

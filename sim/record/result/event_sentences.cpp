@@ -1,61 +1,50 @@
 #include "sim/record/result/event_sentences.hpp"
 
+#include "sim/common/text/catalogue.hpp"
 #include "sim/record/result/reasons.hpp"
 
 namespace kafkasim::sim {
 namespace {
 
-// The timeline's wording of a reason. The first row applies whose ids begin those of the reason and of the event.
-// Without a wording, the reason is not the event's own trigger, and only `--events all` shows it.
+// The timeline's short wording of a decision. The first row applies that has the decision, and the type of the event or
+// `other`.
 constexpr struct {
-  std::string_view reason, event, wording;
+  Decision decision;
+  ClauseType event;
+  std::string_view wording;
 } kTriggerWordings[] = {
-    {"impairment.", "", ""},
-    {"decision.activity", "", ""},
-    {"slow.", "", ""},
-    {"story.after", "", ""},
-    {"story.initial-delay", "", ""},
-    {"story.share.initialized", "", ""},
-    {"story.new-member-id", "story.rebalance-", ""},
-    {"story.new-member-id", "story.rebalanced", ""},
-    {"story.new-member-id", "story.reconciled", ""},
-    {"decision.broker_session_expired", "story.fenced", "story.trigger.no-heartbeat"},
-    {"decision.member_session_expired.consumer-protocol", "story.member-removed", "story.trigger.consumer-session"},
-    {"decision.member_session_expired", "story.member-removed", "story.trigger.session"},
-    {"decision.member_rejoin_timed_out", "story.member-removed", "story.trigger.no-rejoin"},
-    {"decision.member_revocation_timed_out", "story.member-removed", "story.trigger.no-revocation"},
-    {"decision.member_session_expired", "", "story.trigger.removed"},
-    {"decision.member_rejoin_timed_out", "", "story.trigger.removed"},
-    {"decision.member_revocation_timed_out", "", "story.trigger.removed"},
-    {"decision.poll_interval_exceeded", "", "story.trigger.no-poll"},
-    {"decision.broker_shutting_down", "story.fenced", "story.trigger.shutdown"},
-    {"decision.follower_lagged", "", "story.trigger.lagged"},
-    {"decision.preferred_election", "", "story.trigger.preferred"},
-    {"decision.rejoin_after_revoking", "", "story.trigger.second-round"},
+    {Decision::broker_session_expired, ClauseType::fenced, "story.trigger.no-heartbeat"},
+    {Decision::member_session_expired, ClauseType::member_removed, "story.trigger.session"},
+    {Decision::member_rejoin_timed_out, ClauseType::member_removed, "story.trigger.no-rejoin"},
+    {Decision::member_revocation_timed_out, ClauseType::member_removed, "story.trigger.no-revocation"},
+    {Decision::member_session_expired, ClauseType::other, "story.trigger.removed"},
+    {Decision::member_rejoin_timed_out, ClauseType::other, "story.trigger.removed"},
+    {Decision::member_revocation_timed_out, ClauseType::other, "story.trigger.removed"},
+    {Decision::poll_interval_exceeded, ClauseType::other, "story.trigger.no-poll"},
+    {Decision::broker_shutting_down, ClauseType::fenced, "story.trigger.shutdown"},
+    {Decision::follower_lagged, ClauseType::other, "story.trigger.lagged"},
+    {Decision::preferred_election, ClauseType::other, "story.trigger.preferred"},
+    {Decision::rejoin_after_revoking, ClauseType::other, "story.trigger.second-round"},
 };
 
-Message trigger_wording(const Message& reason, const Message& event) {
-  if (reason.id().ends_with(".zookeeper")) return reason;
+// It is empty if the reason is not the event's own trigger. Only `--events all` shows such a reason.
+Message trigger_wording(const StoryClause& reason, ClauseType event) {
+  if (reason.type == ClauseType::fault || reason.type == ClauseType::detail) return {};
+  // A broker in ZooKeeper mode sends no heartbeats to the controller.
+  if (reason.decision == Decision::broker_session_expired && reason.variant == kZooKeeperVariant) return reason.message;
   for (const auto& row : kTriggerWordings) {
-    if (!reason.id().starts_with(row.reason) || !event.id().starts_with(row.event)) continue;
-    if (row.wording.empty()) return {};
-    Message trigger{row.wording};
-    for (const MessageArgument& argument : reason.arguments()) trigger.set(argument);
-    return trigger;
+    if (row.decision != reason.decision || (row.event != ClauseType::other && row.event != event)) continue;
+    return reason.message.with_template(variant_id(std::string{row.wording}, reason.variant));
   }
-  return reason;
+  return reason.message;
 }
 
-// The index of the clause after which the reason stands. Only the controller's lines have several clauses.
-std::size_t explained_clause(const std::vector<Message>& events, std::string_view reason) {
-  const bool of_offline = reason == "story.no-isr-available" || reason == "story.only-replica";
-  const bool of_election = reason.find("election") != std::string_view::npos || reason.ends_with("-leader");
+// The index of the event after which the reason stands.
+std::size_t explained_event(const std::vector<StoryClause>& events, const StoryClause& reason) {
   for (std::size_t i = events.size(); i-- > 0;) {
-    const std::string_view id = events[i].id();
-    if (of_offline                             ? id == "story.no-leader"
-        : of_election                          ? id == "story.leader" || id == "story.new-leaders"
-        : reason == "decision.follower_lagged" ? id.find("-shrink") != std::string_view::npos
-                                               : id == events.front().id())
+    const ClauseType type = events[i].type == ClauseType::offsets_isr_shrink ? ClauseType::isr_shrink : events[i].type;
+    if (reason.explains == ClauseType::other ? events[i].message.has_template_of(events.front().message)
+                                             : type == reason.explains)
       return i;
   }
   return 0;
@@ -64,15 +53,15 @@ std::size_t explained_clause(const std::vector<Message>& events, std::string_vie
 }  // namespace
 
 std::string event_sentences(const StoryLine& line, bool whole) {
-  const std::vector<Message> events = story_clauses(line.message);
   std::string text;
-  for (std::size_t i = 0; i < events.size(); ++i) {
+  for (std::size_t i = 0; i < line.events.size(); ++i) {
+    const StoryClause& event = line.events[i];
     std::vector<Message> triggers;
-    for (const Message& reason : story_clauses(line.reason))
-      if (explained_clause(events, reason.id()) == i && (whole || line.findings.empty()))
-        triggers.push_back(whole ? reason : trigger_wording(reason, events[i]));
+    for (const StoryClause& reason : line.reasons)
+      if (explained_event(line.events, reason) == i && (whole || line.findings.empty()))
+        triggers.push_back(whole ? reason.message : trigger_wording(reason, event.type));
     // A note is the user's text, so it keeps its case.
-    std::string sentence = events[i].id() == "story.note" ? events[i].text() : events[i].sentence();
+    std::string sentence = event.type == ClauseType::note ? event.message.text() : event.message.sentence();
     if (sentence.ends_with('.')) sentence.pop_back();
     text += (i == 0 ? "" : ". ") + sentence;
     if (const Message trigger = clauses(triggers)) text += " (" + (whole ? reason_text(trigger) : trigger.text()) + ")";

@@ -107,8 +107,6 @@ Message conjunction(const std::vector<Message>& parts) {
   return whole;
 }
 
-bool names_fault(const Message& clause) { return clause.id().starts_with("impairment."); }
-
 std::string_view condition_of(ImpairmentKind kind) {
   using enum ImpairmentKind;
   return kind == frozen ? "frozen" : kind == crashed || kind == power_lost || kind == halted ? "down" : "";

@@ -12,9 +12,6 @@ namespace kafkasim::sim {
 /// One clause that joins the others with "and".
 Message conjunction(const std::vector<Message>& parts);
 
-/// Whether a clause of a key event names a fault.
-bool names_fault(const Message& clause);
-
 /// The word for a process with this fault: "down" or "frozen". It is empty for any other fault.
 std::string_view condition_of(ImpairmentKind kind);
 

@@ -17,6 +17,7 @@
 #include "sim/record/result/figure_table.hpp"
 #include "sim/record/result/finding.hpp"
 #include "sim/record/result/problem.hpp"
+#include "sim/record/result/reaction.hpp"
 #include "sim/record/result/story_line.hpp"
 #include "sim/record/result/warnings/run_warning.hpp"
 #include "sim/run/check/verdict.hpp"
@@ -338,6 +339,7 @@ struct Result {
   Duration simulated{};
   Duration skipped{};  // the part of `simulated` that was idle and skipped
   std::vector<StoryLine> story;
+  std::vector<ClusterReaction> reactions;  // known with the story, and in a run that writes a folder
   std::vector<Finding> findings;  // known with the story
   std::vector<Problem> problems;  // the same; the worst one first
   std::vector<Incident> incidents;  // the same; in the order of time

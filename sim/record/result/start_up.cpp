@@ -110,12 +110,12 @@ bool is_start_up_effect(const Result& result, const Finding& finding) {
   }
 }
 
-Message with_start_up_label(const Result& result, const StoryLine& line) {
+void add_start_up_label(const Result& result, StoryLine& line) {
   for (const std::size_t index : line.findings)  // the message of unread records names the start itself
     if (const Finding& finding = result.findings[index];
         finding.kind == SymptomKind::passed || !is_start_up_effect(result, finding))
-      return line.message;
-  return line.findings.empty() ? line.message : Message{"summary.during-start-up", {{"what", line.message}}};
+      return;
+  if (!line.findings.empty()) line.events.front().message = {"summary.during-start-up", {{"what", line.message()}}};
 }
 
 Message warm_start_hint(const Result& result) {

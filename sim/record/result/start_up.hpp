@@ -18,8 +18,8 @@ Instant after_start_up(const Result& result, std::string_view group);
 bool is_start_up_wait(const Result& result, std::string_view group, Duration wait);
 /// Whether the finding belongs to the start-up of its group, and to no fault.
 bool is_start_up_effect(const Result& result, const Finding& finding);
-/// The message of a key event, with a label if it shows a problem of a start-up.
-Message with_start_up_label(const Result& result, const StoryLine& line);
+/// Labels a key event if it shows a problem of a start-up.
+void add_start_up_label(const Result& result, StoryLine& line);
 /// The line that mentions `start: warm`. It is empty unless that key would remove a visible start-up.
 Message warm_start_hint(const Result& result);
 

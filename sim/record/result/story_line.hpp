@@ -2,12 +2,13 @@
 #pragma once
 
 #include <cstdint>
-#include <optional>
 #include <string>
 #include <string_view>
 #include <vector>
 
+#include "core/protocol/decision.hpp"
 #include "sim/common/text/message.hpp"
+#include "sim/run/net/topology.hpp"
 
 namespace kafkasim::sim {
 
@@ -21,11 +22,61 @@ inline std::string_view name(StoryKind kind) {
   return kNames[static_cast<std::size_t>(kind)];
 }
 
+/// What a clause states, as far as code must tell clauses apart. StoryKind classifies every line.
+enum class ClauseType : std::uint8_t {
+  other,
+  // Events.
+  note,
+  admin_request,
+  finalize_request,  // the admin request that sets metadata.version
+  finalize_rejected,
+  real_application,  // what the requests of a real application show
+  fenced,
+  leader,
+  no_leader,
+  elected_while_down,
+  isr_shrink,
+  offsets_isr_shrink,  // of a group's partition of __consumer_offsets
+  isr_expand,
+  coordinator,
+  member_removed,
+  rebalance_begin,
+  rebalance_end,
+  group_forms,
+  // Reasons.
+  decision,
+  fault,
+  role,           // of the host that a timeline entry has chosen
+  error,          // the result of a call
+  no_controller,  // an admin request had to wait for a controller
+  detail,         // any other reason that did not trigger the event
+};
+
+/// An event of a line, or a reason for it. Its time is that of its line, and a fault has its own times.
+struct StoryClause {
+  Message message;
+  ClauseType type = ClauseType::other;
+  std::vector<HostIndex> hosts{};     // the machines that it is about; empty for a whole group, topic or cluster
+  std::vector<std::size_t> faults{};  // in Facts::impairments: those that it states
+  Decision decision = Decision::none;
+  std::string_view variant{};               // of the decision's wording: see variant_id()
+  ClauseType explains = ClauseType::other;  // of a reason: the event that it belongs to, if the line has several
+
+  /// Merges a clause that differs only in the names of one argument. Returns false, and changes nothing, otherwise.
+  bool absorb(const StoryClause& other);
+  friend bool operator==(const StoryClause&, const StoryClause&) = default;
+};
+
+/// One clause for each part of the message.
+std::vector<StoryClause> story_clauses(const Message& message, ClauseType type = ClauseType::other);
+/// The clauses as one message.
+Message joined_message(const std::vector<StoryClause>& parts);
+
 struct StoryLine {
   Instant at{};
   StoryKind kind = StoryKind::action;
-  Message message;
-  Message reason{};
+  std::vector<StoryClause> events;  // only a line on the controller's decisions has several
+  std::vector<StoryClause> reasons{};
   std::string entry{};                  // the id of the timeline entry that it is, or that waited for it
   std::uint64_t event = 0;              // in the trace
   std::uint64_t last_event = 0;         // if the line covers several events
@@ -39,17 +90,15 @@ struct StoryLine {
   bool is_reaction = false;             // it reacts to the other lines of its event, so it follows them
   std::vector<std::string> variants{};  // the variants that have this line
 
+  /// The type of its first event.
+  ClauseType type() const { return events.empty() ? ClauseType::other : events.front().type; }
+  Message message() const { return joined_message(events); }
+  Message reason() const { return joined_message(reasons); }
   /// Whether the summary's timeline shows the line. Its only findings are the exceptions that stop a client.
-  bool is_in_timeline() const { return !minor && (findings.empty() || message.find("fatal") != nullptr); }
+  bool is_in_timeline() const;
   /// The message, and how often it repeats.
-  std::string text() const { return repeats == 0 ? message.text() : message.text() + "; " + repetition.text(); }
+  std::string text() const;
   friend bool operator==(const StoryLine&, const StoryLine&) = default;
 };
-
-/// The clauses of a message or a reason.
-inline std::vector<Message> story_clauses(const Message& message) {
-  if (message.id() == "clauses") return message.find("parts")->messages;
-  return std::vector<Message>(message ? 1 : 0, message);
-}
 
 }  // namespace kafkasim::sim

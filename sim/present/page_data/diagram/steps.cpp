@@ -92,7 +92,7 @@ bool precedes(const Frame& frame, const StoryLine& line) {
 }
 
 // The formation of a group at the start of the run belongs to the healthy cluster.
-bool is_formation(const StoryLine& line) { return line.message.id() == "story.group-forms" && line.at < kStart + 10s; }
+bool is_formation(const StoryLine& line) { return line.type() == ClauseType::group_forms && line.at < kStart + 10s; }
 
 // The summary's timeline, and the alerts that fire.
 std::vector<StoryLine> step_lines(const Result& result) {
@@ -105,7 +105,8 @@ std::vector<StoryLine> step_lines(const Result& result) {
     const Message fires{"diagram.alert",
                         {{"name", alert.name}, {"pending", alert.pending < alert.firing ? alert.pending : kNever}}};
     const auto is_later = [&](const StoryLine& line) { return line.at > alert.firing; };
-    lines.insert(std::find_if(lines.begin(), lines.end(), is_later), {.at = alert.firing, .message = fires});
+    lines.insert(std::find_if(lines.begin(), lines.end(), is_later),
+                 {.at = alert.firing, .events = story_clauses(fires)});
   }
   return lines;
 }

@@ -27,9 +27,8 @@ std::string change_text(const Csv& changes, std::size_t row) {
 bool is_within_stall(const JsonValue& pause, const std::vector<JsonValue>& findings) {
   const double middle = (number_of(pause["from"]) + number_of(pause["to"])) / 2;
   return std::any_of(findings.begin(), findings.end(), [&](const JsonValue& stall) {
-    return stall["message"]["id"].string() == "finding.consumer-stall" &&
-           stall["of"].string() == pause["of"].string() && number_of(stall["from"]) <= middle &&
-           middle <= number_of(stall["to"]);
+    return has_finding_type(stall, FindingType::consumer_stall) && stall["of"].string() == pause["of"].string() &&
+           number_of(stall["from"]) <= middle && middle <= number_of(stall["to"]);
   });
 }
 
@@ -135,9 +134,10 @@ std::vector<LaneEvent> outage_events(const RunData& run, bool writes) {
   std::vector<ClientOutage> outages;
   const std::vector<JsonValue> findings = run.result["findings"].elements();
   for (const JsonValue& finding : findings) {
-    const std::string client = finding["of"].string(), id = finding["message"]["id"].string();
-    const bool read = id == "finding.consumer-stall" || (id == "finding.pause" && !is_within_stall(finding, findings));
-    if (writes ? id != "finding.write-outage" : !read) continue;
+    const std::string client = finding["of"].string();
+    const bool read = has_finding_type(finding, FindingType::consumer_stall) ||
+                      (has_finding_type(finding, FindingType::pause) && !is_within_stall(finding, findings));
+    if (writes ? !has_finding_type(finding, FindingType::write_outage) : !read) continue;
     const double begin = number_of(finding["from"]), end = number_of(finding["to"]),
                  length = number_of(finding["amount"]);
     if (!(begin <= end && length > 0) || (!writes && is_in_start_up(run, client, end))) continue;

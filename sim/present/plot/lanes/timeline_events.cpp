@@ -39,8 +39,8 @@ std::string role_at_fault(const RunData& run, const Mark& mark) {
   return role + (role.empty() ? "" : ", ") + "group coordinator";
 }
 
-int reaction_rank(Reaction::Kind kind, bool is_in_all_runs) {
-  using enum Reaction::Kind;
+int reaction_rank(ReactionKind kind, bool is_in_all_runs) {
+  using enum ReactionKind;
   if (kind == in_sync || kind == coordinator) return 3;
   if (kind >= writes_resume) return 2;
   return kind == isr_shrink || kind == controller || !is_in_all_runs ? 1 : 0;
@@ -147,13 +147,13 @@ std::vector<LaneEvent> reaction_events(std::span<const RunData> runs, const Axis
                         when = (repair.empty() ? " after " + delay : " " + delay + " after " + repair) + only,
                         brief = reaction_name(run, {reaction.kind, reaction.cause, reaction.at, "", reaction.count});
       // The delay of a rebalance is easy to mistake for its duration.
-      const bool names_fault = reaction.kind == Reaction::Kind::rebalance && only.empty() &&
-                               std::any_of(run.marks.begin(), run.marks.end(), [&](const Mark& mark) {
-                                 return mark.fault && mark.begin == reaction.cause;
-                               });
+      const bool follows_fault = reaction.kind == ReactionKind::rebalance && only.empty() &&
+                                 std::any_of(run.marks.begin(), run.marks.end(), [&](const Mark& mark) {
+                                   return mark.fault && mark.begin == reaction.cause;
+                                 });
       events.push_back({reaction.cause,
                         reaction.at,
-                        name + (names_fault ? " " + delay + " after the fault" : when),
+                        name + (follows_fault ? " " + delay + " after the fault" : when),
                         {name + when, brief + when, brief + " after " + delay + only},
                         is_near(reaction.cause + *std::min_element(delays.begin(), delays.end()), reaction.at)
                             ? series

@@ -35,6 +35,7 @@ struct FlowMark {
   const char* kind = "";  // see series/flow.json in docs/results.md
   Message label;
   std::vector<Instant> edges{};  // the start and the end of each period
+  bool in_transit = false;       // its records were still on their way when the run ended
 };
 
 /// The records of a producer with all its instances, or the records for a group.

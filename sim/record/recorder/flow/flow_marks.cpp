@@ -81,8 +81,9 @@ void add_flow_marks(const View& view, const Verdict& verdict, const FlowGrid& gr
     return records;
   };
   if (reasons.skipped + client.dropped == 0 && are_in_transit(grid, client)) {
-    if (grid.edges.back() - flow_periods(grid, client, missing).front() > grid.shown / 50)
-      add("omitted", missing, "flow.in-transit", client.total(missing));
+    if (grid.edges.back() - flow_periods(grid, client, missing).front() > grid.shown / 50 &&
+        add("omitted", missing, "flow.in-transit", client.total(missing)) > 0)
+      client.flow.marks.back().in_transit = true;
     for (FlowInterval& interval : client.intervals) interval.counts[missing] = 0;
   }
   std::int64_t& harmed = client.flow.harmed;

@@ -42,12 +42,12 @@ std::string shown_lines(const std::vector<Result>& results) {
                    {"entry", line.entry},
                    {"repeats", line.repeats}});
       if (line.variants.size() < results.size()) json.field("variants", joined(line.variants));
-      write_message(json, "message", line.message);
+      write_message(json, "message", line.message());
       // The line of a finding shows only two clauses, and `why` the others.
       write_message(json, "reason",
                     line.findings.empty()
-                        ? line.reason
-                        : clauses({line.reason, result.findings[line.findings.front()].explanation.reason()}));
+                        ? line.reason()
+                        : clauses({line.reason(), result.findings[line.findings.front()].explanation.reason()}));
       json.end_object();
     }
   json.end_array();
@@ -55,7 +55,7 @@ std::string shown_lines(const std::vector<Result>& results) {
 }
 
 StoryLine note_line(Duration at, const std::string& text) {
-  return {kStart + at, StoryKind::election, {"story.note", {{"text", text}}}};
+  return {kStart + at, StoryKind::election, story_clauses({"story.note", {{"text", text}}})};
 }
 
 }  // namespace
@@ -93,6 +93,24 @@ TEST_CASE("a note has its own time, also when no event happens then", "[story]")
   CHECK(story.front().at == kStart + 20'500ms);
 }
 
+TEST_CASE("each clause has the type, the machine and the fault of its fact", "[story]") {
+  const std::vector<StoryLine> story =
+      run_story_case(
+          "duration: 30s\ntopics: { t: { assignment: [[1, 2, 3]] } }\ntimeline: [{ at: 5s, crash: broker 1 }]\n")
+          .front()
+          .story;
+  const StoryClause& crash = story.at(0).events.at(0);
+  const StoryLine& failover = story.at(1);
+  REQUIRE(crash.faults.size() == 1);
+  CHECK(failover.type() == ClauseType::fenced);
+  CHECK(failover.events.at(0).hosts == crash.hosts);
+  CHECK(failover.events.at(1).type == ClauseType::leader);
+  CHECK(failover.events.at(1).hosts != crash.hosts);
+  CHECK(failover.reasons.at(0).decision == Decision::broker_session_expired);
+  CHECK(failover.reasons.at(1).type == ClauseType::fault);
+  CHECK(failover.reasons.at(1).faults == crash.faults);
+}
+
 TEST_CASE("a folded line says that it happens again only if its repeats have the same names", "[story]") {
   for (const bool same : {true, false}) {
     std::vector<StoryLine> lines;
@@ -109,8 +127,8 @@ TEST_CASE("variants share a line that has the same messages at nearly the same t
   std::vector<StoryLine> b{note_line(10'050ms, "x"), note_line(22s, "y"), note_line(30s, "x")};
   for (StoryLine& line : a) line.variants = {"a"};
   for (StoryLine& line : b) line.variants = {"b"};
-  a[0].reason = {"story.after", {{"span", Duration{9'001ms}}}};  // both are printed as 9 s
-  b[0].reason = {"story.after", {{"span", Duration{9'002ms}}}};
+  a[0].reasons = story_clauses({"story.after", {{"span", Duration{9'001ms}}}});  // both are printed as 9 s
+  b[0].reasons = story_clauses({"story.after", {{"span", Duration{9'002ms}}}});
   merge_variant_stories({&a, &b});
   using Names = std::vector<std::string>;
   CHECK(a[0].variants == Names{"a", "b"});

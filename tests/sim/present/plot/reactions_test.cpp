@@ -26,7 +26,7 @@ producers: { p: { topic: t, rate: 10/s, key: uniform(50), config: { acks: )" +
   return read_run(folder.path("out"), "");
 }
 
-std::vector<double> causes_of_kind(const RunData& run, Reaction::Kind kind) {
+std::vector<double> causes_of_kind(const RunData& run, ReactionKind kind) {
   std::vector<double> causes;
   for (const Reaction& reaction : reactions_of(run))
     if (reaction.kind == kind) causes.push_back(reaction.cause);
@@ -43,32 +43,32 @@ TEST_CASE("each of several overlapping faults gets its own reaction", "[plot][re
   RunData run = run_with_entries(
       "{ at: 10s, crash: broker 3 }, { at: 13s, degrade: broker 1, latency: 1ms }, "
       "{ at: 15s, crash: broker 1 }, { at: 17s, slow_disk: broker 2, by: 2x }");
-  CHECK(causes_of_kind(run, Reaction::Kind::isr_shrink) == std::vector{10.0});
-  CHECK(causes_of_kind(run, Reaction::Kind::election) == std::vector{15.0});
-  CHECK(causes_of_kind(run, Reaction::Kind::writes_resume).empty());
-  run.result = {};  // without the story, nothing shows the cause
-  CHECK(std::isnan(causes_of_kind(run, Reaction::Kind::election).at(0)));
+  CHECK(causes_of_kind(run, ReactionKind::isr_shrink) == std::vector{10.0});
+  CHECK(causes_of_kind(run, ReactionKind::election) == std::vector{15.0});
+  CHECK(causes_of_kind(run, ReactionKind::writes_resume).empty());
+  run.result = {};  // an older result without a story has only series/changes.csv, which shows no cause
+  CHECK(std::isnan(causes_of_kind(run, ReactionKind::election).at(0)));
   CHECK(reaction_times(run).empty());
 }
 
 TEST_CASE("the crash and the return of a member each lead to one rebalance", "[plot][reactions]") {
   const RunData run = run_with_entries("{ at: 10s, crash: g/2, for: 60s }, { at: 20s, slow: g/1, process: 2ms }");
-  CHECK(causes_of_kind(run, Reaction::Kind::rebalance) == std::vector{10.0, 70.0});
+  CHECK(causes_of_kind(run, ReactionKind::rebalance) == std::vector{10.0, 70.0});
   const JsonValue second_round = run.result["groups"]["g"]["rebalances"].elements().back();
   CHECK(reaction_times(run).at(1) == number_of(second_round["pauses"].elements().at(0)["end_s"]));
 }
 
 TEST_CASE("a rebalance that waits for two crashed members has one cause", "[plot][reactions]") {
   const RunData run = run_with_entries("{ at: 10s, crash: g/2 }, { at: 20s, crash: g/1 }");
-  CHECK(causes_of_kind(run, Reaction::Kind::empty_group) == std::vector{10.0});
+  CHECK(causes_of_kind(run, ReactionKind::empty_group) == std::vector{10.0});
 }
 
 TEST_CASE("a producer that keeps using an isolated leader switches late", "[plot][reactions]") {
   for (const char* acks : {"1", "all"}) {
     const RunData run = run_with_entries("{ at: 10s, isolate: broker 1, except: clients, for: 18s }", acks);
-    const auto kind = acks == std::string{"1"} ? Reaction::Kind::producer_switch : Reaction::Kind::writes_resume;
+    const auto kind = acks == std::string{"1"} ? ReactionKind::producer_switch : ReactionKind::writes_resume;
     CHECK(causes_of_kind(run, kind) == std::vector{10.0});
-    CHECK(causes_of_kind(run, Reaction::Kind::in_sync).size() == 1);
+    CHECK(causes_of_kind(run, ReactionKind::in_sync).size() == 1);
   }
 }
 
@@ -82,7 +82,30 @@ TEST_CASE("an election in a rolling restart belongs to the step that stopped the
         leader_before(run, "t-1", step.begin) == step.hosts[0])
       leader_stops.push_back(step.begin);
   CHECK(leader_stops.size() >= 2);
-  CHECK(causes_of_kind(run, Reaction::Kind::election) == leader_stops);
+  CHECK(causes_of_kind(run, ReactionKind::election) == leader_stops);
+}
+
+TEST_CASE("a stored reaction has its machines and its cause", "[plot][reactions]") {
+  const RunData run = run_with_entries("{ at: 10s, crash: broker 1, for: 20s }, { at: 60s, elect: t }");
+  std::string elections;
+  for (const JsonValue& reaction : run.result["reactions"].elements())
+    if (reaction["kind"].string() == "election")
+      elections += reaction["partitions"].text() + " " + reaction["former"].string() + " > " +
+                   reaction["host"].string() + ": " + reaction["cause"]["kind"].string() + " " +
+                   std::to_string(std::lround(number_of(reaction["cause"]["at_s"]))) + "\n";
+  CHECK(elections == R"(["t-0"] broker 1 > broker 2: fault 10
+["t-1"] broker 1 > broker 3: fault 10
+["t-0"] broker 2 > broker 1: action 60
+["t-1"] broker 3 > broker 1: action 60
+)");
+}
+
+TEST_CASE("only the fault of the former coordinator moves the coordinator", "[plot][reactions]") {
+  const RunData run = run_with_entries("{ at: 10s, crash: coordinator of g }");
+  CHECK(moves_coordinator(run, run.marks.at(0)));
+  Mark other = run.marks.at(0);
+  other.hosts = {other.hosts.at(0) == "broker 1" ? "broker 2" : "broker 1"};
+  CHECK_FALSE(moves_coordinator(run, other));
 }
 
 TEST_CASE("a label that is narrower than its lane is complete at any position", "[plot][reactions]") {

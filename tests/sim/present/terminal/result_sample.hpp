@@ -83,18 +83,22 @@ inline Result sample_result() {
   result.shown = {
       {"slowest answer", "8.6 s", Value::duration(8'600ms), Dimension::duration, "latency(checkout, max) after kill"},
       {"batches(checkout)", "1200", Value::integer(1200), Dimension::count, "batches(checkout)"}};
-  StoryLine blow{
-      kStart + 10s, StoryKind::fault, sample_text("broker 1 crashes"), sample_text("leader of orders-0"), "kill", 901,
-      901};
+  StoryLine blow{kStart + 10s,
+                 StoryKind::fault,
+                 story_clauses(sample_text("broker 1 crashes")),
+                 story_clauses(sample_text("leader of orders-0")),
+                 "kill",
+                 901,
+                 901};
   StoryLine answer{kStart + 18'412ms,
                    StoryKind::election,
-                   sample_text("broker 2 leads orders-0, ISR 2,3"),
-                   sample_text("no heartbeat for 9 s: broker 1 crashed at 10 s"),
+                   story_clauses(sample_text("broker 2 leads orders-0, ISR 2,3")),
+                   story_clauses(sample_text("no heartbeat for 9 s: broker 1 crashed at 10 s")),
                    "",
                    2210,
                    2211,
                    901};
-  StoryLine end{kStart + 18'655ms, StoryKind::good, sample_text("writes resume after 8.6 s")};
+  StoryLine end{kStart + 18'655ms, StoryKind::good, story_clauses(sample_text("writes resume after 8.6 s"))};
   blow.is_entry = true;
   result.story = {blow, answer, end};
   return result;

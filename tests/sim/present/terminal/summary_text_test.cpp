@@ -41,8 +41,8 @@ TEST_CASE("variants stand side by side, their story is told once", "[report]") {
   fast.expectations = {{"lost(checkout) > 0", true, "4004", std::nullopt, "crash.yaml:20", 20},
                        safe.expectations.front()};
   fast.expectations.back().value = "59999";
-  fast.story.push_back(
-      {kStart + 27'900ms, StoryKind::cut, sample_text("broker 1 truncates orders-0"), sample_text("4,004 records")});
+  fast.story.push_back({kStart + 27'900ms, StoryKind::cut, story_clauses(sample_text("broker 1 truncates orders-0")),
+                        story_clauses(sample_text("4,004 records"))});
   for (Result* result : {&safe, &fast}) {
     result->pending.clear();
     for (StoryLine& line : result->story) line.variants = {result->variant};
@@ -74,7 +74,7 @@ TEST_CASE("the summary shows the compression ratio, and says when it assumed the
 
 TEST_CASE("escape sequences in the arguments of an event are shown as text", "[report]") {
   Result result = sample_result();
-  result.story.front().reason = clauses({sample_text("a"), sample_text("\x1b[31m")});
+  result.story.front().reasons = story_clauses(clauses({sample_text("a"), sample_text("\x1b[31m")}));
   CHECK(summary_text({result}, {}).find('\x1b') == std::string::npos);
 }
 
@@ -206,7 +206,7 @@ TEST_CASE("an event that only some variants have names them", "[report]") {
   Result a = sample_result(), b = sample_result();
   a.variant = "a";
   b.variant = "b";
-  b.story.front().message = sample_text("broker 1 freezes");
+  b.story.front().events.front().message = sample_text("broker 1 freezes");
   for (Result* result : {&a, &b})
     for (StoryLine& line : result->story) line.variants = {result->variant};
   merge_variant_stories({&a.story, &b.story});

@@ -46,6 +46,7 @@ TEST_CASE("the result document, whole", "[report]") {
     {"at_s": 18.412000000, "kind": "election", "text": "broker 2 leads orders-0, ISR 2,3", "why": "no heartbeat for 9 s: broker 1 crashed at 10 s", "id": null, "event": 2210, "cause": 901, "lesser": false, "variants": [], "message": {"id": "story.note", "args": {"text": "broker 2 leads orders-0, ISR 2,3"}}, "reason": {"id": "story.note", "args": {"text": "no heartbeat for 9 s: broker 1 crashed at 10 s"}}},
     {"at_s": 18.655000000, "kind": "good", "text": "writes resume after 8.6 s", "why": null, "id": null, "event": null, "cause": null, "lesser": false, "variants": [], "message": {"id": "story.note", "args": {"text": "writes resume after 8.6 s"}}, "reason": null}
   ],
+  "reactions": [],
   "findings": [],
   "problems": [],
   "incidents": [],

@@ -22,7 +22,7 @@ std::multiset<std::string> outcome_of(const Result& result) {
   std::multiset<std::string> outcome{result.pending.begin(), result.pending.end()};
   // ISR expansions that are close in time share a line, so they are counted for each partition instead.
   for (const StoryLine& line : result.story)
-    if (line.message.id() != "story.isr-expands") outcome.emplace(line.message.id());
+    if (line.message().id() != "story.isr-expands") outcome.emplace(line.message().id());
   const auto add = [&](const char* name, std::int64_t count) { outcome.insert(name + (" " + std::to_string(count))); };
   // The other findings include single requests that a crash interrupts, which differ between seeds, too.
   for (const Finding& finding : result.findings)
