@@ -137,6 +137,25 @@ TEST_CASE("the playground's standard library has no std::ranges", "[tidy]") {
   CHECK(hits(files_below({"core", "sim"}, kCode), "std::ranges::") == "");
 }
 
+TEST_CASE("the analysis and the presentation do not read message ids", "[tidy]") {
+  const Excuse excuses[] = {
+      {"sim/present/files/message_json.cpp", "", "it writes the ids"},
+      {"sim/record/result/warnings/warnings.cpp", "std::string{problem.id()} +", "a sweep writes it as a key"},
+      {"sim/present/plot/older_results.cpp", "", "the results of earlier releases have only ids"},
+  };
+  std::string found;
+  for (const SourceFile& file : files_below(
+           {"sim/analysis", "sim/record/result", "sim/present", "sim/commands/why", "sim/commands/whatif"}, kCode))
+    for (std::size_t i = 0; i < file.lines.size(); ++i) {
+      const auto has = [&](const char* text) { return file.lines[i].find(text) != std::string::npos; };
+      const auto covers = [&](const Excuse& excuse) { return file.path == excuse.path && has(excuse.text); };
+      if ((has(".id()") || has("->id()") || has("Message::id") || has(R"(["id"])")) &&
+          std::none_of(std::begin(excuses), std::end(excuses), covers))
+        found += file.path + ":" + std::to_string(i + 1) + ": " + file.lines[i] + "\n";
+    }
+  CHECK(found == "");
+}
+
 TEST_CASE("nothing is left half done", "[tidy][soak]") {
   const std::regex mark{
       "\\b(TO"

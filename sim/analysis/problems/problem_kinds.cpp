@@ -90,8 +90,9 @@ class ProblemFigures {
   // The instances of a client follow each other, and share their figures.
   void begin(const std::string& name, std::string_view subject) {
     const std::string client = name.substr(0, name.find('/'));
-    if (client != next_.client || subject != next_.subject.id()) first_ = figures_.size();
-    next_ = {nullptr, client, Message{subject, {{"name", client}}}};
+    const Message named{subject, {{"name", client}}};
+    if (client != next_.client || !named.has_template_of(next_.subject)) first_ = figures_.size();
+    next_ = {nullptr, client, named};
   }
 
   ProblemFigure& add(std::string_view metric, std::int64_t value) {

@@ -44,11 +44,16 @@ std::vector<ResultEntry> result_entries(const std::vector<Result>& variants, con
   std::vector<ResultEntry> entries;
   std::map<std::string, std::size_t> by_key;
   for (const Result& result : variants) {
-    std::map<std::string, std::vector<std::size_t>> by_kind;
+    std::vector<Message> kinds;  // one statement for each template
+    std::vector<std::vector<std::size_t>> by_kind;
     const std::vector<bool> included = problems_in_incidents(result);
     for (const Problem& problem : result.problems) {
       if (included[static_cast<std::size_t>(&problem - result.problems.data())]) continue;
-      std::vector<std::size_t>& similar = by_kind[std::string{problem.statement.id()}];
+      std::size_t kind = 0;
+      while (kind < kinds.size() && !kinds[kind].has_template_of(problem.statement)) ++kind;
+      if (kind == kinds.size()) kinds.push_back(problem.statement);
+      by_kind.resize(kinds.size());
+      std::vector<std::size_t>& similar = by_kind[kind];
       if (similar.size() == kMaxClients && !options.all_figures) {
         std::vector<std::string>& others = entries[similar.back()].other_clients;
         if (std::count(others.begin(), others.end(), problem.client) == 0) others.push_back(problem.client);
