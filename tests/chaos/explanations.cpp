@@ -12,7 +12,7 @@
 #include "sim/common/util/files.hpp"
 #include "sim/present/files/result_json.hpp"
 #include "sim/record/result/reasons.hpp"
-#include "sim/record/result/record_history.hpp"
+#include "sim/record/result/steps/record_history.hpp"
 #include "sim/run/expect/condition.hpp"
 #include "sim/run/world/observer.hpp"
 #include "sim/scenario/reader/reader.hpp"

@@ -6,7 +6,7 @@
 #include "sim/common/text/number_format.hpp"
 #include "sim/present/terminal/summary_text.hpp"
 #include "sim/record/result/incident.hpp"
-#include "sim/record/result/measurements.hpp"
+#include "sim/record/result/table/measurements.hpp"
 #include "tests/chaos/properties.hpp"
 
 namespace kafkasim::chaos {

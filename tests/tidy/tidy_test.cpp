@@ -141,7 +141,7 @@ TEST_CASE("the analysis and the presentation do not read message ids", "[tidy]")
   const Excuse excuses[] = {
       {"sim/present/files/message_json.cpp", "", "it writes the ids"},
       {"sim/record/result/warnings/warnings.cpp", "std::string{problem.id()} +", "a sweep writes it as a key"},
-      {"sim/present/plot/older_results.cpp", "", "the results of earlier releases have only ids"},
+      {"sim/present/plot/older/older_results.cpp", "", "the results of earlier releases have only ids"},
   };
   std::string found;
   for (const SourceFile& file : files_below(

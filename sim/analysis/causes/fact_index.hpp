@@ -10,7 +10,7 @@
 #include "sim/record/facts/control_facts.hpp"
 #include "sim/record/facts/facts.hpp"
 #include "sim/record/result/cause.hpp"
-#include "sim/record/result/step.hpp"
+#include "sim/record/result/steps/step.hpp"
 #include "sim/run/world/view.hpp"
 
 namespace kafkasim::sim {

@@ -49,17 +49,18 @@ void add_sentences(Incident& incident) {
   std::vector<Message> told;
   std::vector<Cause> causes;
   for (ExplainedWait& wait : incident.waits) {
-    const std::vector<Message> all = with_own_times(wait_states(wait.finding));
+    const std::vector<Message> states = with_own_times(wait_states(wait.finding));
     const auto is_new_state = [&](const Message& sentence) {
       return times_of(sentence) && !is_told(sentence, told, !wait.is_longest);
     };
     const Cause cause = wait.finding.explanation.cause;
-    if (std::count(causes.begin(), causes.end(), cause) > 0 && std::none_of(all.begin(), all.end(), is_new_state) &&
-        !(wait.is_longest && std::none_of(all.begin(), all.end(), has_times)))
+    if (std::count(causes.begin(), causes.end(), cause) > 0 &&
+        std::none_of(states.begin(), states.end(), is_new_state) &&
+        !(wait.is_longest && std::none_of(states.begin(), states.end(), has_times)))
       continue;
-    for (const Message& sentence : all)
+    for (const Message& sentence : states)
       if (!is_told(sentence, told, false)) wait.sentences.push_back(sentence);
-    if (wait.sentences.size() == 1 && wait.sentences.front() == all.front() &&
+    if (wait.sentences.size() == 1 && wait.sentences.front() == states.front() &&
         wait.finding.explanation.find(StepKind::delayed_record) != nullptr)
       wait.sentences.clear();  // it only names the record
     told.insert(told.end(), wait.sentences.begin(), wait.sentences.end());

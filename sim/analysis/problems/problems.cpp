@@ -9,9 +9,9 @@
 #include "core/base/stable_order.hpp"
 #include "sim/analysis/problems/problem_kinds.hpp"
 #include "sim/analysis/problems/problem_ranks.hpp"
-#include "sim/record/result/record_history.hpp"
 #include "sim/record/result/result.hpp"
 #include "sim/record/result/start_up.hpp"
+#include "sim/record/result/steps/record_history.hpp"
 
 namespace kafkasim::sim {
 namespace {
@@ -231,7 +231,7 @@ class ProblemList {
     return group != nullptr && group->is_scripted && (is_time(problem.kind) || problem.kind == SymptomKind::lag);
   }
 
-  // Whether the wait is what the settings and the links of the whole run make of each record, and nobody asks about it.
+  // Whether the settings and the links cause this wait for each record, and the scenario does not ask about it.
   bool is_usual_latency(const Finding& finding) const {
     const Cause cause = finding.explanation.cause;
     const bool is_usual = cause == Cause::linger_for_a_full_batch || cause == Cause::fetch_waits_for_bytes ||

@@ -11,7 +11,7 @@
 #include "sim/analysis/story/narration.hpp"
 #include "sim/analysis/story/reaction_causes.hpp"
 #include "sim/record/result/result.hpp"
-#include "sim/record/result/step.hpp"
+#include "sim/record/result/steps/step.hpp"
 #include "sim/scenario/model/client_verbs.hpp"
 
 namespace kafkasim::sim {

@@ -159,11 +159,10 @@ bool outweighs(const SummaryValue& cost, const Result& before, const Result& aft
 
 Message cost_message(const SummaryValue& after) {
   const Message statement =
-      after.is_total()
-          ? Message{after.statement,
-                    {{"of", after.subject.text()}, {"amount", amount_message(after.kind, after.value)}}}
-          : Message{after.statement,
-                    {{"client", after.subject}, {"count", after.value}, {"time", Duration{after.value}}}};
+      after.is_total() ? Message{after.statement,
+                                 {{"of", after.subject.text()}, {"amount", amount_message(after.kind, after.value)}}}
+                       : Message{after.statement,
+                                 {{"client", after.subject}, {"count", after.value}, {"time", Duration{after.value}}}};
   Message cost{"fix.cost", {{"statement", statement}}};
   if (after.original > 0)
     cost.set(is_time(after.kind) ? MessageArgument{"before", amount_message(after.kind, after.original)}

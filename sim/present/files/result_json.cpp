@@ -11,10 +11,10 @@
 #include "sim/record/result/alert_figures.hpp"
 #include "sim/record/result/coverage.hpp"
 #include "sim/record/result/incident.hpp"
-#include "sim/record/result/measurements.hpp"
 #include "sim/record/result/outside_figures.hpp"
 #include "sim/record/result/reasons.hpp"
 #include "sim/record/result/result.hpp"
+#include "sim/record/result/table/measurements.hpp"
 
 namespace kafkasim::sim {
 namespace {

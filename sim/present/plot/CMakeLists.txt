@@ -5,4 +5,4 @@ kafkasim_module(plot
     availability.cpp axis.cpp breakdowns.cpp columns.cpp glyphs.cpp gnuplot.cpp grid.cpp integrity_warnings.cpp
     key_metrics.cpp lanes.cpp layout.cpp line_styles.cpp marks.cpp ordering.cpp ownership.cpp lanes/pause_list.cpp
     plot_table.cpp plots.cpp figures.cpp reactions.cpp lanes/placement.cpp lanes/run_events.cpp lanes/state_bars.cpp
-    lanes/timeline_events.cpp older_results.cpp run_data.cpp slide.cpp value_rows.cpp values_slide.cpp)
+    lanes/timeline_events.cpp older/older_results.cpp run_data.cpp slide.cpp value_rows.cpp values_slide.cpp)

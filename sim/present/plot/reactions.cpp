@@ -5,7 +5,7 @@
 #include <utility>
 
 #include "core/base/stable_order.hpp"
-#include "sim/present/plot/older_results.hpp"
+#include "sim/present/plot/older/older_results.hpp"
 
 namespace kafkasim::sim {
 namespace {

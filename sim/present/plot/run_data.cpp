@@ -8,7 +8,7 @@
 #include "sim/common/util/files.hpp"
 #include "sim/common/util/json_value.hpp"
 #include "sim/common/util/output_error.hpp"
-#include "sim/present/plot/older_results.hpp"
+#include "sim/present/plot/older/older_results.hpp"
 
 namespace kafkasim::sim {
 namespace {

@@ -133,19 +133,19 @@ class IncidentGrid {
  private:
   // The longest time, and all partitions and episodes, of the incidents that a variant has in the entry.
   IncidentFigure combined(std::size_t variant, const IncidentFigure& like) const {
-    IncidentFigure all{.client = like.client, .episodes = 0};
+    IncidentFigure total{.client = like.client, .episodes = 0};
     for (const Incident* incident : entry_.by_variant[variant])
       for (const IncidentFigure& figure : incident->figures) {
         if (!is_same_figure(figure, like)) continue;
-        all.time = std::max(all.time, figure.time);
-        all.partitions.insert(all.partitions.end(), figure.partitions.begin(), figure.partitions.end());
-        all.all_partitions = std::max(all.all_partitions, figure.all_partitions);
-        all.episodes += figure.episodes;
+        total.time = std::max(total.time, figure.time);
+        total.partitions.insert(total.partitions.end(), figure.partitions.begin(), figure.partitions.end());
+        total.all_partitions = std::max(total.all_partitions, figure.all_partitions);
+        total.episodes += figure.episodes;
       }
-    if (all.time > Duration{} || like.measure != WaitMeasure::pause) return all;
+    if (total.time > Duration{} || like.measure != WaitMeasure::pause) return total;
     // Between the repeats of an entry, the variant can have a long pause that belongs to another entry.
     IncidentFigure brief = brief_pauses(variants_[variant], like, entry_.span);
-    return brief.time < 1s ? brief : all;
+    return brief.time < 1s ? brief : total;
   }
 
   std::string without_wait(std::size_t variant, const IncidentFigure& like) const {

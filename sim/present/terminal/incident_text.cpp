@@ -258,10 +258,10 @@ class IncidentText {
 
   // Sentences that hold only for some variants follow the names of those.
   void add_sentences(const std::vector<std::vector<Message>>& lists, std::size_t indent) {
-    std::vector<std::size_t> all;
-    for (std::size_t i = 0; i < lists.size(); ++i) all.push_back(i);
+    std::vector<std::size_t> columns;
+    for (std::size_t i = 0; i < lists.size(); ++i) columns.push_back(i);
     std::vector<SharedSentence> shared;
-    share_sentences(variants_, lists, all, 0, shared);
+    share_sentences(variants_, lists, columns, 0, shared);
     for (std::size_t i = 0; i < shared.size(); ++i) {
       const std::vector<std::string>& names = shared[i].variants;
       const bool continues = i > 0 && shared[i - 1].variants == names;

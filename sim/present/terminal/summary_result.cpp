@@ -121,19 +121,22 @@ class ResultSection {
 
   std::string text() {
     text_ = style_(Colour::bold, say("problem.heading")) + "\n";
+    // A later incident can follow from an earlier one, so they stand together, in the order of time.
     std::vector<IncidentEntry> incidents = incident_entries(variants_);
-    stable_order(incidents, [](const IncidentEntry& a, const IncidentEntry& b) { return a.rank > b.rank; });
-    auto incident = incidents.begin();
-    const auto add_incidents_above = [&](std::int64_t rank) {
-      for (; incident != incidents.end() && incident->rank > rank; ++incident, previous_ = nullptr)
-        for (const ResultLine& line : incident_lines(variants_, *incident, options_))
+    std::int64_t worst = -1;
+    for (const IncidentEntry& incident : incidents) worst = std::max(worst, incident.rank);
+    const auto add_incidents = [&] {
+      for (const IncidentEntry& incident : std::exchange(incidents, {})) {
+        for (const ResultLine& line : incident_lines(variants_, incident, options_))
           add(line, line.is_statement ? Colour::red : Colour::plain);
+        previous_ = nullptr;
+      }
     };
     for (const ResultEntry& entry : entries_) {
-      add_incidents_above(entry.problem->rank);
+      if (worst > entry.problem->rank) add_incidents();
       add_problem(entry);
     }
-    add_incidents_above(-1);
+    add_incidents();
     add_unharmed();
     add_start_ups();
     return std::move(text_);

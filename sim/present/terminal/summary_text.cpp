@@ -10,9 +10,9 @@
 #include "sim/present/terminal/style.hpp"
 #include "sim/present/terminal/warnings_text.hpp"
 #include "sim/record/result/coverage.hpp"
-#include "sim/record/result/measurements.hpp"
 #include "sim/record/result/reasons.hpp"
 #include "sim/record/result/start_up.hpp"
+#include "sim/record/result/table/measurements.hpp"
 
 namespace kafkasim::sim {
 namespace {

@@ -6,7 +6,7 @@
 #include <string>
 #include <vector>
 
-#include "sim/record/result/measurements.hpp"
+#include "sim/record/result/table/measurements.hpp"
 
 namespace kafkasim::sim {
 

@@ -1,9 +1,9 @@
 # The result of a run as plain data: metrics, findings and key events.
 kafkasim_module(result
   DEPENDS recorder simulation
-  HOT cause.cpp finding.cpp step.cpp
+  HOT cause.cpp finding.cpp steps/step.cpp
   SOURCES event_sentences.cpp incident.cpp problem.cpp story_line.cpp
     alert_figures.cpp bottleneck.cpp coverage.cpp figure_reader.cpp outside_figures.cpp reasons.cpp
-    finding_type.cpp record_history.cpp result.cpp share_figures.cpp start_up.cpp symptom_kind.cpp
-    lost_deliveries.cpp measurement_list.cpp measurement_rows.cpp measurements.cpp
+    finding_type.cpp steps/record_history.cpp result.cpp share_figures.cpp start_up.cpp symptom_kind.cpp
+    lost_deliveries.cpp table/measurement_list.cpp table/measurement_rows.cpp table/measurements.cpp
     warnings/entry_report.cpp warnings/expectation_forms.cpp warnings/hidden_harm.cpp warnings/warnings.cpp)

@@ -10,7 +10,7 @@
 #include "sim/record/facts/impairment.hpp"
 #include "sim/record/result/cause.hpp"
 #include "sim/record/result/finding_type.hpp"
-#include "sim/record/result/step.hpp"
+#include "sim/record/result/steps/step.hpp"
 #include "sim/record/result/symptom_kind.hpp"
 
 namespace kafkasim::sim {

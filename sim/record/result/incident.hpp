@@ -35,10 +35,10 @@ struct IncidentFigure {
   /// Each partition with a wait, in the order of their begin. A pause counts however brief it is.
   std::vector<PartitionWait> partitions{};
   std::vector<std::string> topics{};  // of the client
-  std::int64_t all_partitions = 0;  // of these topics
-  std::int64_t episodes = 1;        // of a second or more; waits that overlap are one episode
-  bool is_open = false;             // the longest wait lasts until the run ends
-  bool is_minor = false;            // it is brief, or another figure of the client shows the same wait
+  std::int64_t all_partitions = 0;    // of these topics
+  std::int64_t episodes = 1;          // of a second or more; waits that overlap are one episode
+  bool is_open = false;               // the longest wait lasts until the run ends
+  bool is_minor = false;              // it is brief, or another figure of the client shows the same wait
 };
 
 /// A wait whose states the incident tells.

@@ -2,7 +2,7 @@
 
 #include <algorithm>
 
-#include "sim/record/result/record_history.hpp"
+#include "sim/record/result/steps/record_history.hpp"
 
 namespace kafkasim::sim {
 namespace {

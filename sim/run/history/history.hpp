@@ -25,7 +25,7 @@
 #include "sim/run/history/burrow_window.hpp"
 #include "sim/run/history/compression_work.hpp"
 #include "sim/run/history/dated_count.hpp"
-#include "sim/run/history/delay_meter.hpp"
+#include "sim/run/history/deliveries/delay_meter.hpp"
 #include "sim/run/history/deliveries/delivered_partition.hpp"
 #include "sim/run/history/deliveries/key_order.hpp"
 #include "sim/run/history/deliveries/record_latency.hpp"

@@ -15,7 +15,7 @@
 #include "core/base/time.hpp"
 #include "core/protocol/catalogue.hpp"
 #include "core/protocol/record_run.hpp"
-#include "sim/run/history/delay_meter.hpp"
+#include "sim/run/history/deliveries/delay_meter.hpp"
 #include "sim/run/history/gap_meter.hpp"
 #include "sim/run/history/histogram.hpp"
 #include "sim/run/history/interval_set.hpp"

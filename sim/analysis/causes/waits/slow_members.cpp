@@ -15,10 +15,11 @@ struct Load {
   std::size_t points_left = 0;  // after this one, in the run
   std::int64_t partitions = 0, log_end = 0;
   std::uint64_t assignment = 0;  // a hash of the partitions
-  Duration each{};               // the mean time for a record
+  Duration per_record{};         // the mean time for a record
 
   bool continues(const Load& earlier) const {
-    return points_left + 1 == earlier.points_left && assignment == earlier.assignment && each == earlier.each;
+    return points_left + 1 == earlier.points_left && assignment == earlier.assignment &&
+           per_record == earlier.per_record;
   }
 };
 
@@ -57,15 +58,15 @@ class SlowMembers {
 
   void read_loads() {
     has_loads_ = true;
-    const std::vector<ReadProgress>& all = analyzer_.facts.waits.progress;
+    const std::vector<ReadProgress>& partitions = analyzer_.facts.waits.progress;
     loads_.resize(analyzer_.facts.hosts.size());
-    for (std::size_t i = 0; i < all.size(); ++i)
-      for (std::size_t k = 0; k < all[i].points.size(); ++k) {
-        const ProgressPoint& point = all[i].points[k];
+    for (std::size_t i = 0; i < partitions.size(); ++i)
+      for (std::size_t k = 0; k < partitions[i].points.size(); ++k) {
+        const ProgressPoint& point = partitions[i].points[k];
         if (!point.owner || point.position < 0 || point.at > analyzer_.facts.traffic_end.at) continue;
         Load& load = loads_[*point.owner][point.at];
         load.at = point.at;
-        load.points_left = all[i].points.size() - k;
+        load.points_left = partitions[i].points.size() - k;
         ++load.partitions;
         load.log_end += point.log_end;
         load.assignment = load.assignment * 1'000'003 + i + 1;
@@ -81,11 +82,11 @@ class SlowMembers {
   void read_speeds(HostIndex member) {
     std::map<Instant, Load>& loads = loads_[member];
     const Duration usual = mean_time(spec_of(member).process);
-    for (auto& [at, load] : loads) load.each = usual;
+    for (auto& [at, load] : loads) load.per_record = usual;
     for (const Impairment& fault : analyzer_.facts.impairments)
       if (fault.kind == ImpairmentKind::slow_processing && fault.host == member)
         for (auto load = loads.lower_bound(fault.begin.at); load != loads.end() && load->first < fault.end.at; ++load)
-          load->second.each = fault.value;
+          load->second.per_record = fault.value;
   }
 
   // Producers hold records back in a write outage, so a rate that begins or ends in one is not that of the traffic.
@@ -95,8 +96,8 @@ class SlowMembers {
     return next != outages_.begin() && at <= std::prev(next)->end;
   }
 
-  // The largest overload that contributed to the member's work in `busy`. `each` is zero if any speed counts.
-  Overload largest_overload(HostIndex member, Duration each, Span busy, Instant earliest) {
+  // The largest overload that contributed to the member's work in `busy`. `per_record` is zero if any speed counts.
+  Overload largest_overload(HostIndex member, Duration per_record, Span busy, Instant earliest) {
     constexpr Duration kShortest = 1500ms;
     constexpr std::int64_t kFewRecords = 10;
     if (analyzer_.index.view.consumer_driver(member) == nullptr || !has_plain_work(spec_of(member))) return {};
@@ -111,11 +112,12 @@ class SlowMembers {
         if (previous->at < busy.begin) largest = {};
       }
       previous = &load;
-      const bool matches = each == Duration{} || std::chrono::abs(load.each - each) <= each / 10;
-      if (!matches || load.each == Duration{} || is_in_outage(load.at)) continue;
+      const bool matches =
+          per_record == Duration{} || std::chrono::abs(load.per_record - per_record) <= per_record / 10;
+      if (!matches || load.per_record == Duration{} || is_in_outage(load.at)) continue;
       const std::int64_t written = first == nullptr ? 0 : load.log_end - first->log_end;
       const std::int64_t excess =
-          first == nullptr ? 0 : written - (load.at - first->at) * threads_of(member) / load.each;
+          first == nullptr ? 0 : written - (load.at - first->at) * threads_of(member) / load.per_record;
       if (excess <= 0) {
         first = &load;
         if (load.at <= busy.begin) largest = {};
@@ -150,10 +152,10 @@ class SlowMembers {
         return largest_overload(*owner, {}, {finding.from, finding.to}, kStart);
     Overload largest;
     for (const FindingStep& step : finding.explanation.steps) {
-      const MessageArgument* each = step.clause.find("nonzero_time");
-      if (step.state != WaitKind::processing || !step.is_observed() || each == nullptr) continue;
+      const MessageArgument* per_record = step.clause.find("nonzero_time");
+      if (step.state != WaitKind::processing || !step.is_observed() || per_record == nullptr) continue;
       for (const HostIndex member : step.hosts)
-        if (const Overload found = largest_overload(member, Duration{each->number}, envelope(step.times), kStart);
+        if (const Overload found = largest_overload(member, Duration{per_record->number}, envelope(step.times), kStart);
             found.excess > largest.excess)
           largest = found;
     }
@@ -170,9 +172,9 @@ class SlowMembers {
     const Load &first = overload.first, &last = overload.last;
     const std::int64_t threads = threads_of(overload.member), written = last.log_end - first.log_end;
     Message clause{"reason.capacity",
-                   {{"each", last.each},
+                   {{"each", last.per_record},
                     {"member", analyzer_.index.name(overload.member)},
-                    {"capacity", rounded_rate(Duration{1000s} * threads / last.each)},
+                    {"capacity", rounded_rate(Duration{1000s} * threads / last.per_record)},
                     {"partitions", last.partitions},
                     {"written", rounded_rate(written * 1'000'000 / ((last.at - first.at) / 1ms))},
                     {"from", first.at},
@@ -182,7 +184,7 @@ class SlowMembers {
       rates->clause = std::move(clause);
     else
       finding.explanation.steps.emplace_back(std::move(clause));
-    stated_each_ = last.each;
+    stated_time_ = last.per_record;
     return true;
   }
 
@@ -198,19 +200,19 @@ class SlowMembers {
 
   void cite_full_poll(Explanation& explanation, bool has_rates) const {
     for (auto step = explanation.steps.begin(); step != explanation.steps.end(); ++step) {
-      const Duration each = time_at_removal(*step);
-      if (each == Duration{}) continue;
+      const Duration per_record = time_at_removal(*step);
+      if (per_record == Duration{}) continue;
       const MemberSpec& member = spec_of(step->hosts.front());
       const std::int64_t records = member.config.max_poll_records;
-      if (!has_plain_work(member) || member.workers.threads > 0 || records < 2 || records > Duration::max() / each ||
-          each * records <= member.config.max_poll_interval)
+      if (!has_plain_work(member) || member.workers.threads > 0 || records < 2 ||
+          records > Duration::max() / per_record || per_record * records <= member.config.max_poll_interval)
         continue;
       Message clause{"reason.full-poll",
                      {{"member", analyzer_.index.name(step->hosts.front())},
                       {"records", records},
-                      {"time", each * records},
+                      {"time", per_record * records},
                       {"limit", member.config.max_poll_interval}}};
-      if (!has_rates || each != stated_each_) clause.set({"each", each});
+      if (!has_rates || per_record != stated_time_) clause.set({"each", per_record});
       explanation.steps.emplace(has_rates ? explanation.steps.end() : std::next(step), std::move(clause));
       return;
     }
@@ -220,7 +222,7 @@ class SlowMembers {
   bool has_loads_ = false;
   std::vector<std::map<Instant, Load>> loads_;  // by host
   std::vector<Span> outages_;                   // by their begin; each end is the latest one so far
-  Duration stated_each_{};                      // in the last clause on a capacity
+  Duration stated_time_{};                      // in the last clause on a capacity
 };
 
 }  // namespace slow_members

@@ -64,8 +64,8 @@ std::string waiting_figure(const FlowData& flow, const RunData& run, bool is_com
   if (has_lag && drawn < peak) return "max committed lag " + value_text(peak, "") + " or more";  // a partial sum
   // The start-up of another run may not be separate, and its figure then includes it.
   if (drawn > peak && is_compared)
-    return (has_lag ? "max committed lag " : "max unprocessed ") + value_text(drawn, "") + " (" +
-           value_text(peak, "") + " after start-up)";
+    return (has_lag ? "max committed lag " : "max unprocessed ") + value_text(drawn, "") + " (" + value_text(peak, "") +
+           " after start-up)";
   return (has_lag ? "max committed lag " : "max unprocessed ") + value_text(peak, "") +
          (drawn > peak ? " after start-up" : "");
 }

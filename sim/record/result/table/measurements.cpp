@@ -1,4 +1,4 @@
-#include "sim/record/result/measurements.hpp"
+#include "sim/record/result/table/measurements.hpp"
 
 #include <algorithm>
 #include <map>
@@ -7,9 +7,9 @@
 
 #include "core/base/stable_order.hpp"
 #include "sim/record/result/coverage.hpp"
-#include "sim/record/result/measurement_list.hpp"
 #include "sim/record/result/outside_figures.hpp"
 #include "sim/record/result/start_up.hpp"
+#include "sim/record/result/table/measurement_list.hpp"
 
 namespace kafkasim::sim {
 namespace {

@@ -1,4 +1,4 @@
-#include "sim/present/plot/older_results.hpp"
+#include "sim/present/plot/older/older_results.hpp"
 
 #include <algorithm>
 #include <cmath>

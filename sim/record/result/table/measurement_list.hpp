@@ -11,7 +11,7 @@
 #include <utility>
 #include <vector>
 
-#include "sim/record/result/measurements.hpp"
+#include "sim/record/result/table/measurements.hpp"
 
 namespace kafkasim::sim {
 

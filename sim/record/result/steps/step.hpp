@@ -28,7 +28,7 @@ Span envelope(const std::vector<Span>& spans);
 /// What a step states. The names are part of the JSON output.
 enum class StepKind : std::uint8_t {
 #define KAFKASIM_STEP(name) name,
-#include "sim/record/result/step_kinds.inc"
+#include "sim/record/result/steps/step_kinds.inc"
 #undef KAFKASIM_STEP
 };
 
@@ -56,7 +56,7 @@ struct FindingStep {
   enum class Emphasis : std::uint8_t { none, lead, detail };
 
   FindingStep();
-  /// These two make a fact.
+  /// The next two constructors make a fact.
   FindingStep(std::string_view id, std::initializer_list<MessageArgument> arguments = {});
   FindingStep(Message fact);
   FindingStep(StepKind step_kind, Message wording, Stamp time = {}, std::vector<HostIndex> machines = {});
@@ -65,7 +65,7 @@ struct FindingStep {
   StepKind kind = StepKind::fact;
   Message clause;
   Stamp stamp;                          // of the event, or the begin of the state; unknown if the step has no own time
-  std::vector<HostIndex> hosts;         // the machines that it is about
+  std::vector<HostIndex> hosts;         // the machines of the step
   std::vector<std::string> host_names;  // the same, for code that has only the result
   Emphasis emphasis = Emphasis::none;
 

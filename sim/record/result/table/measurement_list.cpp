@@ -1,4 +1,4 @@
-#include "sim/record/result/measurement_list.hpp"
+#include "sim/record/result/table/measurement_list.hpp"
 
 #include <algorithm>
 

@@ -6,8 +6,8 @@
 #include <vector>
 
 #include "sim/common/text/message.hpp"
-#include "sim/record/result/measurement_rows.hpp"
 #include "sim/record/result/result.hpp"
+#include "sim/record/result/table/measurement_rows.hpp"
 
 namespace kafkasim::sim {
 

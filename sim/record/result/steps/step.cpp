@@ -1,4 +1,4 @@
-#include "sim/record/result/step.hpp"
+#include "sim/record/result/steps/step.hpp"
 
 #include <algorithm>
 #include <utility>
@@ -16,7 +16,7 @@ Span envelope(const std::vector<Span>& spans) {
 std::string_view name(StepKind kind) {
   static constexpr std::string_view kNames[] = {
 #define KAFKASIM_STEP(name) #name,
-#include "sim/record/result/step_kinds.inc"
+#include "sim/record/result/steps/step_kinds.inc"
 #undef KAFKASIM_STEP
   };
   return kNames[static_cast<std::size_t>(kind)];

@@ -1,4 +1,4 @@
-#include "sim/record/result/measurement_rows.hpp"
+#include "sim/record/result/table/measurement_rows.hpp"
 
 #include <cstddef>
 

@@ -1,4 +1,4 @@
-#include "sim/record/result/record_history.hpp"
+#include "sim/record/result/steps/record_history.hpp"
 
 #include <algorithm>
 #include <string_view>
