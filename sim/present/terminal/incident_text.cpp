@@ -10,7 +10,7 @@
 namespace kafkasim::sim {
 namespace {
 
-constexpr Duration kSameTime = 300ms;  // different settings shift later events slightly
+constexpr Duration kVariantShift = 300ms;  // different settings shift later events slightly
 
 // A sentence, or an event, and the variants for which it holds.
 struct SharedSentence {
@@ -25,7 +25,7 @@ bool says_the_same(const Message& sentence, Message other) {
   for (const MessageArgument& argument : sentence.arguments())
     if (const MessageArgument* time = other.find(argument.name);
         is_time_argument(argument) && time != nullptr && is_time_argument(*time) &&
-        std::abs(time->number - argument.number) <= kSameTime.count())
+        std::abs(time->number - argument.number) <= kVariantShift.count())
       other.set(argument);
   return sentence.text() == other.text();
 }
@@ -209,9 +209,9 @@ class IncidentText {
         span = envelope({span, incident->span});
         for (const IncidentEvent& event : incident->events) {
           auto place = std::partition_point(events.begin(), events.end(), [&](const IncidentEvent& earlier) {
-            return later(earlier.at, kSameTime) < event.at;
+            return later(earlier.at, kVariantShift) < event.at;
           });
-          while (place != events.end() && place->at <= later(event.at, kSameTime) &&
+          while (place != events.end() && place->at <= later(event.at, kVariantShift) &&
                  !is_same_event(event.at, event.message, *place))
             ++place;
           const auto position = place - events.begin();
@@ -228,7 +228,7 @@ class IncidentText {
   bool has_event_everywhere(const IncidentEvent& event) const {
     return std::all_of(variants_.begin(), variants_.end(), [&](const Result& result) {
       return std::any_of(result.story.begin(), result.story.end(), [&](const StoryLine& line) {
-        return std::chrono::abs(line.at - event.at) <= kSameTime && is_same_event(line.at, line.message(), event);
+        return std::chrono::abs(line.at - event.at) <= kVariantShift && is_same_event(line.at, line.message(), event);
       });
     });
   }

@@ -356,7 +356,7 @@ class WaitDescription {
       const std::optional<std::vector<Span>> common = common_times(state.times, other.times);
       if (state.continuous != other.continuous || (state.continuous && !common) || !state.absorb(other)) continue;
       clauses_[other_id].described = true;
-      state.observe(state.continuous ? *common : std::vector{envelope({state.times.front(), other.times.front()})},
+      state.observe(state.continuous ? *common : std::vector{envelope(std::vector{state.times[0], other.times[0]})},
                     state.continuous);
     }
     for (Clause& other : clauses_)
