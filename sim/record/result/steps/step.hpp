@@ -66,7 +66,7 @@ struct FindingStep {
   Message clause;
   Stamp stamp;                          // of the event, or the begin of the state; unknown if the step has no own time
   std::vector<HostIndex> hosts;         // the machines of the step
-  std::vector<std::string> host_names;  // the same, for code that has only the result
+  std::vector<std::string> host_names;  // their names, for code that has only the result
   Emphasis emphasis = Emphasis::none;
 
   ImpairmentId fault;  // of a fault: itself; of another step: the fault that has led to it
