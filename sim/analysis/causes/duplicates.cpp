@@ -173,7 +173,7 @@ class DuplicateAnalysis {
   // The producer learns of the failure after the rejection, the fault or the wait, so the caller cites those first.
   static void cite_retry(Explanation& explanation, std::string_view id, const BatchTrail::Attempt& attempt) {
     const Message clause{id, {{"error", name(attempt.error)}}};
-    Analyzer::cite(explanation, clause);
+    Analyzer::cite(explanation, {StepKind::retried, clause});
     explanation.evidence.insert(attempt.sent.event);
     if (explanation.find(StepKind::unanswered_append) == nullptr)
       explanation.emphasize(clause);

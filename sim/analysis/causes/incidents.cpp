@@ -135,34 +135,39 @@ class IncidentFinder {
 
   // A wait needs its own explanation if the earlier ones leave much of it open, or if it has another cause.
   void explain_main_waits(const WaitList& waits, Incident& incident) const {
-    constexpr int kMostWaits = 3;
+    constexpr int kMostWaits = 3, kMostTrials = 12;
     const WaitingClient& client = measured_.clients[waits.front()->client];
-    int count = 0;
+    int count = 0, trials = 0;
     for (const MeasuredWait* wait : waits) {
-      // The much shorter waits of records are the start and the end of the same backlog.
-      if (count == kMostWaits || wait->is_brief ||
-          (wait->is_of_record() && 4 * wait->length() < waits.front()->length()))
-        return;
-      if (wait != waits.front() && !wait->partition.topic.known()) continue;  // its partitions have the same outage
-      const Duration open = wait->length() - explained_part(incident, client.subject, wait->span);
+      if (count == kMostWaits || wait->is_brief) return;
       const bool is_longest = wait == waits.front();
+      if (!is_longest && !wait->partition.topic.known()) continue;  // its partitions have the same outage
+      const Duration open = wait->length() - explained_part(incident, client.subject, wait->span);
+      // The much shorter waits of records are the start and the end of the same backlog.
+      const bool is_open = open >= std::max<Duration>(1s, wait->length() / (is_longest ? 5 : 2)) &&
+                           (!wait->is_of_record() || 4 * wait->length() >= waits.front()->length());
+      const bool may_differ = (wait->measure == WaitMeasure::write_outage || wait->measure == WaitMeasure::delivery) &&
+                              8 * wait->length() >= waits.front()->length();
       const Finding* known = finding_on(*wait);
-      if (open < std::max<Duration>(1s, wait->length() / (is_longest ? 5 : 2)) &&
-          !has_other_cause(*wait, known, *waits.front(), incident))
+      if (!is_open && (!may_differ || (known == nullptr && (!wait->is_of_record() || ++trials > kMostTrials))))
         continue;
+      Finding finding = known != nullptr ? *known : new_finding(*wait);
+      if (!is_open && !has_other_cause(*wait, finding, incident)) continue;
       incident.waits.push_back({wait->measure, client.subject, analyzer_.index.name(wait->partition), wait->span,
-                                is_longest, known != nullptr ? *known : new_finding(*wait)});
+                                is_longest, std::move(finding)});
       ++count;
     }
   }
 
-  // Two faults can stop two partitions of a producer at the same time.
-  static bool has_other_cause(const MeasuredWait& wait, const Finding* known, const MeasuredWait& longest,
-                              const Incident& incident) {
-    if (wait.measure != WaitMeasure::write_outage || known == nullptr || 8 * wait.length() < longest.length())
-      return false;
+  // Two faults can stop two partitions of a producer at the same time. In a group, one member can be slow while another
+  // one is down.
+  static bool has_other_cause(const MeasuredWait& wait, const Finding& finding, const Incident& incident) {
+    const Explanation& own = finding.explanation;
     return std::none_of(incident.waits.begin(), incident.waits.end(), [&](const ExplainedWait& other) {
-      return other.finding.client == known->client && other.finding.explanation.cause == known->explanation.cause;
+      const Explanation& told = other.finding.explanation;
+      if (!wait.is_of_record()) return other.finding.client == finding.client && told.cause == own.cause;
+      return told.cause == own.cause || std::includes(told.impairments.begin(), told.impairments.end(),
+                                                      own.impairments.begin(), own.impairments.end());
     });
   }
 

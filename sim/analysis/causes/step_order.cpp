@@ -47,7 +47,8 @@ constexpr Proof kProofs[] = {
     {StepKind::not_replicated, is_process_outage, anywhere, before_fetch},
     {StepKind::unclean_election, ends_process, anywhere, led_to_step},
     {StepKind::without_copy, destroys_data, anywhere, led_to_step},
-    {StepKind::unanswered_append, ends_process, machine, before_response},
+    {StepKind::unanswered_append, blocks_messages, anywhere, before_response},
+    {StepKind::retried, blocks_messages, anywhere, led_to_step},
     {StepKind::decision, delays_work, machine, led_to_step},
     {StepKind::released, delays_work, anywhere, led_to_step},
     {StepKind::committed_early, ends_process, anywhere, before_processing},
@@ -131,6 +132,8 @@ using Place = std::tuple<int, Instant, int>;
 std::vector<Place> places_of(const Facts& facts, const Finding& finding) {
   std::vector<Place> places;
   Place latest{1, kEarliest, 0};
+  const FindingStep* decision = finding.explanation.find(StepKind::decision);
+  const Instant first_failure = decision == nullptr ? finding.from : std::min(finding.from, decision->stamp.at);
   const bool is_wait = is_time(finding.kind) || finding.kind == SymptomKind::lag;
   for (const FindingStep& step : finding.explanation.steps) {
     if (step.kind <= StepKind::delayed_record || step.is(StepKind::outcome)) {
@@ -142,7 +145,7 @@ std::vector<Place> places_of(const Facts& facts, const Finding& finding) {
     if (!step.stamp.known())
       place = step.fault ? std::max(latest, Place{1, facts.impairments[*step.fault].begin.at, 1}) : latest;
     // In a series of failures, the states are those of one example. Its wait precedes its failure.
-    if (step.is_state() && !is_wait) latest = place = {1, finding.from, 1};
+    if (step.is_state() && !is_wait) latest = place = {1, first_failure, 1};
     latest = std::max(latest, places.emplace_back(place));
   }
   return places;

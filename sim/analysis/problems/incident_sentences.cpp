@@ -48,6 +48,12 @@ bool is_told(const Message& sentence, const std::vector<Message>& told, bool any
 void add_sentences(Incident& incident) {
   std::vector<Message> told;
   std::vector<Cause> causes;
+  // Of two waits of a client, the earlier one has more of a common state.
+  for (auto first = incident.waits.begin(); first != incident.waits.end(); ++first)
+    for (auto next = std::next(first); next != incident.waits.end() && next->subject == first->subject; ++next)
+      if (later(next->span.begin, 1s) < first->span.begin && next->is_longest &&
+          first->span.end <= later(next->span.end, 1s))
+        std::iter_swap(first, next);
   for (ExplainedWait& wait : incident.waits) {
     const std::vector<Message> states = with_own_times(wait_states(wait.finding));
     const auto is_new_state = [&](const Message& sentence) {

@@ -92,18 +92,37 @@ bool is_beside_longest(const Incident& incident, const ExplainedWait& wait) {
   });
 }
 
+// Merges the sentences from `first` on by the begin of their states. A sentence without a state stays behind the one
+// before it, and the sentence that names a record stays before the states of that record.
+void merge_by_time(std::vector<Message>& sentences, std::size_t first, const ExplainedWait& wait) {
+  std::size_t place = first;
+  for (std::size_t i = 0; i < wait.sentences.size(); ++i) {
+    const std::optional<Span> own = i == 0 ? Span{wait.first_told(), wait.span.end} : times_of(wait.sentences[i]);
+    const bool follows_name = i == 1 && !times_of(wait.sentences.front());
+    for (; own && !follows_name && place < sentences.size(); ++place) {
+      const bool names_record = !times_of(sentences[place]) && sentences[place].find("at") != nullptr &&
+                                sentences[place].find("partition") != nullptr;
+      const auto other = times_of(sentences[std::min(place + (names_record ? 1 : 0), sentences.size() - 1)]);
+      if (other && other->begin > later(own->begin, kVariantShift)) break;
+    }
+    sentences.insert(sentences.begin() + static_cast<std::ptrdiff_t>(place++), wait.sentences[i]);
+  }
+}
+
 // A wait at another time than the longest one is introduced. So is the longest one if it follows such a wait.
 void add_client_sentences(const Incident& incident, const Message& client, std::vector<Message>& sentences) {
   bool follows_other = false;
+  std::size_t first = sentences.size();  // of the current period
   for (const ExplainedWait& wait : incident.waits) {
     if (wait.subject != client || wait.sentences.empty()) continue;
     const bool is_other = !is_beside_longest(incident, wait);
-    if ((std::exchange(follows_other, is_other) || is_other) &&
-        wait.finding.explanation.find(StepKind::delayed_record) == nullptr)
+    const bool begins_period = std::exchange(follows_other, is_other) || is_other;
+    if (begins_period && wait.finding.explanation.find(StepKind::delayed_record) == nullptr)
       sentences.push_back(
           {"incident.further." + std::string{metric_of(wait.measure)},
            {{"partition", wait.partition}, {"from", wait.span.begin}, {"time", wait.span.end - wait.span.begin}}});
-    sentences.insert(sentences.end(), wait.sentences.begin(), wait.sentences.end());
+    if (begins_period) first = sentences.size();
+    merge_by_time(sentences, first, wait);
   }
   bool is_open = false;
   for (const IncidentFigure& figure : incident.figures) {

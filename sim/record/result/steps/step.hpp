@@ -44,7 +44,7 @@ enum class FaultEffect : std::uint8_t {
   fetches_blocked,    // the next leader could not reach the leader
   fetches_delayed,    // its link to the leader was slow
   before_fetch,       // the leader failed before the next one had fetched them
-  before_response,    // the broker failed between the append and its response
+  before_response,    // the response to an append did not reach the producer
   before_processing,  // the consumer failed between the commit and the processing
   before_output,      // the pipeline failed between the commit and its output
   before_commit,      // the consumer failed between the delivery and the commit

@@ -25,6 +25,7 @@ KAFKASIM_STEP(rebalance_trigger)
 KAFKASIM_STEP(aborted)  // their transaction ended before they were sent
 KAFKASIM_STEP(appended)
 KAFKASIM_STEP(unanswered_append)  // the producer did not learn of it
+KAFKASIM_STEP(retried)
 KAFKASIM_STEP(never_appended)
 KAFKASIM_STEP(former_leader)  // it accepted the records after the election
 KAFKASIM_STEP(not_flushed)
