@@ -148,11 +148,21 @@ bool has_figure(const Incident& incident, const Problem& problem) {
   });
 }
 
-// A backlog or a blocked call would repeat the sentences of a wait that has the same client, time and cause.
+bool has_sentence_like(const Incident& incident, const Message& fact) {
+  for (const ExplainedWait& wait : incident.waits)
+    for (const Message& sentence : wait.sentences)
+      if (sentence.has_template_of(fact)) return true;
+  return false;
+}
+
+// A backlog or a blocked call would repeat the sentences of a wait that has the same client, time and cause. Unread
+// records are worse than any wait, so they keep their entry.
 bool explains(const Result& result, const Incident& incident, const Problem& problem) {
   if (problem.is_sum || problem.parts.empty() || problem.kind == SymptomKind::errors ||
-      severity_of(problem.kind) != SymptomSeverity::delay)
+      severity_of(problem.kind) != SymptomSeverity::delay || problem.metric == "unread")
     return false;
+  for (const Message& reason : problem.parts.front().reasons)
+    if (reason.find("state") == nullptr && !has_sentence_like(incident, reason)) return false;
   const Finding& main = findings_of(result, problem)[problem.parts.front().findings.front()];
   return shared_time(incident.span, problem.parts.front().span) > Duration{} &&
          std::any_of(incident.waits.begin(), incident.waits.end(), [&](const ExplainedWait& wait) {
