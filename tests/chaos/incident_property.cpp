@@ -85,6 +85,7 @@ class IncidentCheck {
   void late_records_have_an_incident(const sim::Flow& flow) {
     const WaitMeasure measure = flow.is_group ? WaitMeasure::delivery : WaitMeasure::acknowledgement;
     for (const sim::LatencyRow& row : flow.latency) {
+      if (row.slowest_arrived == sim::kNeverArrives) continue;  // none of its records has arrived
       const Duration least = row.slowest_arrived / 10 * 9;
       if (least < result_.shortest_incident || is_scripted(flow.name)) continue;
       bool found = false;

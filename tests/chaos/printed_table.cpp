@@ -91,14 +91,16 @@ struct PrintedSummary {
   }
 
   // The table names the clients of a row only if they differ, so the measurements say whose rows these are.
-  void assign_cells(const sim::Result& result) {
+  void assign_cells(const sim::Result& result, sim::RowLevel shown) {
     for (const sim::Measurement& row : sim::measurements_of(result)) {
       const std::string label = row.label().text();
       const std::string client = row.role == sim::ClientRole::group_producers
                                      ? sim::say("summary.client.group-producers", {{"name", row.client}})
                                      : row.client;
       for (const std::string& name : {client, sim::say("summary.client.each"), std::string{}})
-        if (const auto cell = by_name_[name].find(label); cell != by_name_[name].end()) cells[row.client].insert(*cell);
+        if (const auto cell = by_name_[name].find(label);
+            cell != by_name_[name].end() && (name == client || row.level <= shown))
+          cells[row.client].insert(*cell);
     }
   }
 
@@ -135,7 +137,7 @@ class PrintedTableCheck {
     PrintedSummary summary{sim::summary_text({result_}, {.columns = kPrintedColumns, .all_figures = all_figures})};
     require(summary.wide_lines.empty(), "too wide: " + sim::joined(summary.wide_lines));
     if (summary.is_folded && !all_figures) return run(true);
-    summary.assign_cells(result_);
+    summary.assign_cells(result_, all_figures ? sim::RowLevel::details : sim::RowLevel::table);
     fixed_rows_are_there(summary);
     for (const sim::Problem& problem : result_.problems) total_is_in_the_table(summary, problem);
     for (auto& [client, row] : summary.cells)

@@ -42,11 +42,12 @@ std::vector<Row> rows() {
        "timeline: [{ at: 2s, degrade: broker 1, to: followers of t-0, latency: 300ms }, { at: 10s, crash: broker 1 }]\n",
        SymptomKind::lost,
        {"acknowledged:1 fault:1 fault:1 not_replicated:2 event:1"}},
-      {"a frozen leader appends only after the election",
+      {"a frozen leader appends some records after the election, and never gets the others",
        "producers: { p: { topic: t, rate: 20/s, config: { acks: 0 } } }\n"
        "timeline: [{ at: 5s, freeze: broker 1, for: 14s }]\n",
        SymptomKind::lost,
-       {"acknowledged:1 fault:1 former_leader:1 appended:1 event:1", "acknowledged:1 fact:1"}},
+       {"acknowledged:1 fault:1 never_appended:1", "acknowledged:1 fact:1 fault:1?",
+        "acknowledged:1 fault:1 former_leader:1 appended:1 event:1", "acknowledged:1 fact:1"}},
       {"a member crashes before its commit",
        "producers: { p: { topic: t, rate: 20/s } }\nconsumers: { g: { topics: [t] } }\n"
        "timeline: [{ at: 8s, crash: g/1, for: 1s }]\n",

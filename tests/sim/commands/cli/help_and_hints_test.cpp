@@ -3,6 +3,7 @@
 #include <string>
 
 #include "sim/commands/cli/command_help.hpp"
+#include "sim/common/util/json_value.hpp"
 #include "tests/support/catch.hpp"
 #include "tests/support/run_cli.hpp"
 #include "tests/support/scratch.hpp"
@@ -74,16 +75,17 @@ TEST_CASE("an override must be valid only in the variants that run", "[cli]") {
   CHECK(testing::run_cli({"run", saved, "--json"}).out == out);
 }
 
-TEST_CASE("shown values have types and units, and replace the rows that they repeat", "[cli]") {
+TEST_CASE("shown values have types and units, and stand beside the fixed rows", "[cli]") {
   const Scratch scratch;
   const std::string file = scratch.write(kTraffic + "show: { done: acked(p), speed: throughput(p), wait: gap(p) }\n");
   const std::string summary = testing::run_cli({"run", file}).out;
-  CHECK(occurrences(summary, " 200\n") == 1);
+  CHECK(occurrences(summary, " 200\n") == 2);
   CHECK(occurrences(summary, " records/s\n") == 1);
   const std::string json = testing::run_cli({"run", file, "--json"}).out;
   CHECK(occurrences(json, "\"done\": {\"value\": 200, \"unit\": null") == 1);
-  CHECK(occurrences(json, "\"unit\": \"records/s\"") == 1);
-  CHECK(occurrences(json, "\"unit\": \"s\"") == 1);
+  const JsonValue shown = JsonValue::parse(json)["shown_values"];
+  CHECK(shown["speed"]["unit"].string() == "records/s");
+  CHECK(shown["wait"]["unit"].string() == "s");
 }
 
 TEST_CASE("check reports independent errors together, and no consequences of them", "[cli]") {

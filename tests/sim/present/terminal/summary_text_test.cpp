@@ -235,7 +235,7 @@ TEST_CASE("a text chart rises with the lag, and marks the fault at its time", "[
   }
   result.flows = flows;
   CHECK(charts_text({result}, {}) == "");  // the run has no incident
-  result.problems.push_back({"pause", SymptomKind::pause, "g", Duration{30s}.count()});
+  result.incidents.push_back({.span = {kStart + 30s, kStart + 60s}});
   const std::string text = charts_text({result}, {});
   CHECK(text.find(std::string(30, '_') + std::string(30, '#')) != std::string::npos);
   CHECK(text.find(" " + std::string(30, '-') + "^" + std::string(29, '-')) != std::string::npos);
