@@ -104,7 +104,7 @@ class IncidentCheck {
       for (const sim::IncidentFigure& figure : incident.figures)
         if (!incident.of_start_up && !figure.is_minor)
           require(text.find(sim::short_duration(figure.time) + "  ") != std::string::npos ||
-                      text.find(" separate delays") != std::string::npos,
+                      text.find("delays come in") != std::string::npos,
                   "Result lacks a wait of " + figure.client + " from " + sim::instant_text(figure.longest.begin));
   }
 

@@ -18,13 +18,18 @@ struct JoinedWaits {
   WaitList waits;
 };
 
-// Joins the waits whose periods overlap. A brief wait joins only the first of the resulting periods that it overlaps.
-std::vector<JoinedWaits> join_waits(WaitList waits) {
+// Bursts of records and single polls leave short breaks in the waits of one backlog.
+constexpr Duration kBreakInIncident = 2s;
+
+// Joins the waits whose periods overlap, or have at most `longest_break` between them. A brief wait joins only the
+// first of the resulting periods that it overlaps.
+std::vector<JoinedWaits> join_waits(WaitList waits, Duration longest_break) {
   stable_order(waits, [](const MeasuredWait* a, const MeasuredWait* b) { return a->period.begin < b->period.begin; });
   std::vector<JoinedWaits> joined;
   for (const MeasuredWait* wait : waits) {
     if (wait->is_brief) continue;
-    if (joined.empty() || joined.back().span.end < wait->period.begin) joined.push_back({wait->period, {}});
+    if (joined.empty() || later(joined.back().span.end, longest_break) < wait->period.begin)
+      joined.push_back({wait->period, {}});
     joined.back().span.end = std::max(joined.back().span.end, wait->period.end);
     joined.back().waits.push_back(wait);
   }
@@ -66,7 +71,8 @@ class IncidentFinder {
     for (const MeasuredWait& wait : measured_.waits)
       (wait.of_start_up ? lists[wait.client] : lists.back()).push_back(&wait);
     for (WaitList& list : lists)
-      for (JoinedWaits& joined : join_waits(std::move(list))) result.incidents.push_back(incident_of(joined));
+      for (JoinedWaits& joined : join_waits(std::move(list), kBreakInIncident))
+        result.incidents.push_back(incident_of(joined));
     stable_order(result.incidents, [](const Incident& a, const Incident& b) { return a.span.begin < b.span.begin; });
     for (const WaitingClient& client : measured_.clients)
       result.shortest_incident = std::max(result.shortest_incident, client.shortest);
@@ -102,7 +108,7 @@ class IncidentFinder {
     const WaitingClient& client = measured_.clients[longest.client];
     IncidentFigure figure{longest.measure, client.name, client.subject, reported_time(longest), longest.span};
     figure.is_open = longest.span.end >= analyzer_.facts.end.at && !longest.is_of_record();
-    figure.episodes = std::ssize(join_waits(waits));
+    figure.episodes = std::ssize(join_waits(waits, {}));
     IdMap<TopicPartition, bool> is_listed;
     for (const MeasuredWait* wait : waits)
       if (wait->partition.topic.known() && wait->partition.partition >= 0 &&
@@ -146,8 +152,8 @@ class IncidentFinder {
       // The much shorter waits of records are the start and the end of the same backlog.
       const bool is_open = open >= std::max<Duration>(1s, wait->length() / (is_longest ? 5 : 2)) &&
                            (!wait->is_of_record() || 4 * wait->length() >= waits.front()->length());
-      const bool may_differ = (wait->measure == WaitMeasure::write_outage || wait->measure == WaitMeasure::delivery) &&
-                              8 * wait->length() >= waits.front()->length();
+      const bool may_differ = wait->measure == WaitMeasure::delivery || (wait->measure == WaitMeasure::write_outage &&
+                                                                         8 * wait->length() >= waits.front()->length());
       const Finding* known = finding_on(*wait);
       if (!is_open && (!may_differ || (known == nullptr && (!wait->is_of_record() || ++trials > kMostTrials))))
         continue;

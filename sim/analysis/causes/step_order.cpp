@@ -17,6 +17,7 @@ bool is_power_loss(ImpairmentKind kind) { return kind == ImpairmentKind::power_l
 bool is_partition(ImpairmentKind kind) { return kind == ImpairmentKind::partitioned; }
 bool drops_messages(ImpairmentKind kind) { return is_partition(kind) || kind == ImpairmentKind::messages_dropped; }
 bool holds_messages(ImpairmentKind kind) { return is_partition(kind) || kind == ImpairmentKind::messages_held; }
+bool hides_election(ImpairmentKind kind) { return is_partition(kind) || kind == ImpairmentKind::frozen; }
 bool delays_work(ImpairmentKind kind) {
   return is_host_outage(kind) || kind == ImpairmentKind::sleeping || kind == ImpairmentKind::slow_processing;
 }
@@ -40,7 +41,7 @@ constexpr Proof kProofs[] = {
     {StepKind::not_flushed, is_power_loss, machine, before_flush},
     {StepKind::never_appended, is_process_outage, machine, before_append},
     {StepKind::never_appended, drops_messages, anywhere, led_to_step},
-    {StepKind::former_leader, is_host_outage, link, led_to_step},
+    {StepKind::former_leader, hides_election, link, led_to_step},
     {StepKind::not_replicated, is_process_outage, machine, follower_stopped},
     {StepKind::not_replicated, holds_messages, link, fetches_blocked},
     {StepKind::not_replicated, slows_messages, link, fetches_delayed},

@@ -44,6 +44,17 @@ bool is_told(const Message& sentence, const std::vector<Message>& told, bool any
   });
 }
 
+// The wait of another client that has told a state of this one. Null if there is none, or if `wait` tells nothing.
+const ExplainedWait* wait_with_omitted_state(const Incident& incident, const ExplainedWait& wait,
+                                             const std::vector<Message>& states) {
+  for (const Message& state : states)
+    for (const ExplainedWait& other : incident.waits)
+      if (other.subject != wait.subject && !wait.sentences.empty() && has_times(state) &&
+          !is_told(state, wait.sentences, false) && is_told(state, other.sentences, false))
+        return &other;
+  return nullptr;
+}
+
 // Leaves a wait only the sentences that are new. Its facts without times go with its states.
 void add_sentences(Incident& incident) {
   std::vector<Message> told;
@@ -70,6 +81,8 @@ void add_sentences(Incident& incident) {
         wait.finding.explanation.find(StepKind::delayed_record) != nullptr)
       wait.sentences.clear();  // it only names the record
     told.insert(told.end(), wait.sentences.begin(), wait.sentences.end());
+    if (const ExplainedWait* other = wait_with_omitted_state(incident, wait, states))
+      wait.sentences.push_back({"incident.shared-states", {{"client", other->subject}}});
     causes.push_back(cause);
   }
   stable_order(incident.waits, [](const ExplainedWait& a, const ExplainedWait& b) {
@@ -104,7 +117,7 @@ class IncidentEvents {
     const bool has_cited =
         std::any_of(before.begin(), before.end(), [&](const StoryLine* line) { return is_cited(incident, *line); });
     for (const StoryLine* line : before)
-      if (has_cited ? is_cited(incident, *line) : line->at == before.back()->at)
+      if (has_cited ? is_cited(incident, *line) || is_fault_at(*line, begin) : line->at == before.back()->at)
         incident.events.push_back({line->at, line->message()});
     for (const StoryLine* line : between(entries_, latest + 1ns, incident.span.end))
       if (is_cited(incident, *line) || starts_a_wait(incident, *line))
@@ -117,6 +130,10 @@ class IncidentEvents {
     const auto first =
         std::partition_point(lines.begin(), lines.end(), [&](const StoryLine* line) { return line->at < from; });
     return {first, std::partition_point(first, lines.end(), [&](const StoryLine* line) { return line->at <= to; })};
+  }
+
+  static bool is_fault_at(const StoryLine& line, Instant begin) {
+    return line.kind == StoryKind::fault && line.cause == 0 && begin - line.at <= kEventAfterBegin;
   }
 
   bool is_cited(const Incident& incident, const StoryLine& line) const {
@@ -148,10 +165,15 @@ bool has_figure(const Incident& incident, const Problem& problem) {
   });
 }
 
-bool has_sentence_like(const Incident& incident, const Message& fact) {
+Message without_times(const Message& sentence) {
+  const MessageArgument* state = sentence.find("state");
+  return state == nullptr ? sentence : state->messages.front();
+}
+
+bool has_sentence_like(const Incident& incident, const Message& reason) {
   for (const ExplainedWait& wait : incident.waits)
     for (const Message& sentence : wait.sentences)
-      if (sentence.has_template_of(fact)) return true;
+      if (without_times(sentence).has_template_of(without_times(reason))) return true;
   return false;
 }
 
@@ -162,7 +184,7 @@ bool explains(const Result& result, const Incident& incident, const Problem& pro
       severity_of(problem.kind) != SymptomSeverity::delay || problem.metric == "unread")
     return false;
   for (const Message& reason : problem.parts.front().reasons)
-    if (reason.find("state") == nullptr && !has_sentence_like(incident, reason)) return false;
+    if (!has_sentence_like(incident, reason)) return false;
   const Finding& main = findings_of(result, problem)[problem.parts.front().findings.front()];
   return shared_time(incident.span, problem.parts.front().span) > Duration{} &&
          std::any_of(incident.waits.begin(), incident.waits.end(), [&](const ExplainedWait& wait) {

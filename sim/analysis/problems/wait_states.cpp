@@ -25,6 +25,14 @@ Duration length_of_spans(const std::vector<Span>& spans) {
   return length;
 }
 
+// One record that waits for so many round trips in a row waits for something else.
+bool outlasts_its_latency(const FindingStep& state, const Finding& finding) {
+  constexpr std::int64_t kMostTrips = 50;
+  return state.state == WaitKind::network && state.continuous && finding.scope == Finding::Scope::maximum &&
+         length_of_spans(state.times) >
+             std::max<Duration>(1s, kMostTrips * Duration{state.clause.find("time")->number});
+}
+
 // Whether `other` says more exactly what the state waited for.
 bool is_refined_by(const FindingStep& state, const FindingStep& other) {
   if (state.state == WaitKind::rejoin) return other.state == WaitKind::heartbeat;
@@ -70,7 +78,8 @@ std::vector<Span> unobserved_spans(const Finding& finding) {
   if (!is_time(finding.kind) || finding.kind == SymptomKind::latency || !explanation.has_observations()) return {};
   if (explanation.find(StepKind::delay) != nullptr || explanation.find(StepKind::slow_work) != nullptr) return {};
   std::vector<Span> spans{{finding.from, finding.to}};
-  for (const FindingStep& state : explanation.steps) spans = spans_outside(spans, state.times);
+  for (const FindingStep& state : explanation.steps)
+    if (!outlasts_its_latency(state, finding)) spans = spans_outside(spans, state.times);
   std::erase_if(spans, [&](const Span& span) { return span.end - span.begin <= (finding.to - finding.from) / 5; });
   return spans;
 }
@@ -81,8 +90,9 @@ std::vector<Message> wait_states(const Finding& finding) {
   std::vector<FindingStep> states = finding.explanation.steps, kept;
   // A state of an instant does not explain a wait of seconds.
   const Duration shortest = finding.to - finding.from >= 1s ? 100ms : 0ms;
-  std::erase_if(states,
-                [&](const FindingStep& step) { return !step.is_observed() || length_of_spans(step.times) < shortest; });
+  std::erase_if(states, [&](const FindingStep& step) {
+    return !step.is_observed() || length_of_spans(step.times) < shortest || outlasts_its_latency(step, finding);
+  });
   stable_order(states, [](const FindingStep& a, const FindingStep& b) {
     return std::pair{a.continuous, length_of_spans(a.times)} > std::pair{b.continuous, length_of_spans(b.times)};
   });

@@ -52,7 +52,7 @@ std::string kind_of_entry(const IncidentEntry& entry) {
 }  // namespace
 
 std::vector<IncidentEntry> incident_entries(const std::vector<Result>& variants) {
-  constexpr std::size_t kFewestRepeats = 3;
+  constexpr std::size_t kFewestRepeats = 3, kMostEntries = 10;
   std::vector<IncidentEntry> apart, folded;
   for (IncidentEntry& entry : single_entries(variants))
     if (apart.empty() || apart.back().span.end < entry.span.begin)
@@ -60,7 +60,14 @@ std::vector<IncidentEntry> incident_entries(const std::vector<Result>& variants)
     else
       join_entries(apart.back(), entry);
   std::map<std::string, std::vector<std::size_t>> by_kind;
-  for (std::size_t i = 0; i < apart.size(); ++i) by_kind[kind_of_entry(apart[i])].push_back(i);
+  std::size_t series_begin = 0;
+  for (std::size_t i = 0; i < apart.size(); ++i) {
+    // A series ends at another kind of incident, because its heading would include that time. Only a long list of
+    // entries folds across those.
+    const std::string kind = kind_of_entry(apart[i]);
+    if (i > 0 && apart.size() <= kMostEntries && kind != kind_of_entry(apart[i - 1])) series_begin = i;
+    by_kind[kind + " " + std::to_string(series_begin)].push_back(i);
+  }
   for (const auto& [kind, series] : by_kind)
     for (const std::size_t i : series)
       if (i == series.front() || series.size() < kFewestRepeats)

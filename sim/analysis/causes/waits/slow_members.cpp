@@ -98,7 +98,7 @@ class SlowMembers {
 
   // The largest overload that contributed to the member's work in `busy`. `per_record` is zero if any speed counts.
   Overload largest_overload(HostIndex member, Duration per_record, Span busy, Instant earliest) {
-    constexpr Duration kShortest = 1500ms;
+    constexpr Duration kShortest = 4500ms;  // a single burst of records must not count as the inflow
     constexpr std::int64_t kFewRecords = 10;
     if (analyzer_.index.view.consumer_driver(member) == nullptr || !has_plain_work(spec_of(member))) return {};
     if (!has_loads_) read_loads();

@@ -51,6 +51,8 @@ FindingStep shared_connection(const Analyzer& analyzer, const Finding& outage, c
   const HostIndex follower = state.hosts.front(), leader = analyzer.index.host_of(partition->leader);
   if (std::count(partition->isr.begin(), partition->isr.end(), analyzer.index.host_fact(follower).broker) > 0)
     return {};
+  for (const BrokerId broker : partition->isr)  // the partition can have a fault of its own
+    if (analyzer.index.outage_of(analyzer.index.host_of(broker), outage.from, outage.to)) return {};
   return {"reason.shared-connection",
           {{"partition", analyzer.index.name(outage.partitions.front())},
            {"broker", analyzer.index.name(follower)},
@@ -111,10 +113,24 @@ void cite_redelivery(const Analyzer& analyzer, Finding& finding) {
                             position.stamp);
 }
 
+// The records of a group also wait behind a preloaded backlog. The finding on that backlog has the step.
+void cite_preloads(const Analyzer& analyzer, const std::vector<Finding*>& findings) {
+  for (const Finding& lag : analyzer.findings) {
+    if (lag.kind != SymptomKind::lag || lag.scope != Finding::Scope::maximum || lag.explanation.steps.empty()) continue;
+    const FindingStep preload = lag.explanation.steps.front();
+    if (!preload.is(StepKind::premise) || preload.clause.find("records") == nullptr) continue;
+    for (Finding* const wait : findings)
+      if (wait->type() == FindingType::end_to_end_max && wait->client == lag.client && wait->from < kStart + 1s &&
+          !wait->explanation.steps.empty())
+        wait->explanation.add(preload);
+  }
+}
+
 }  // namespace wait_completion
 
 void complete_waits(const Analyzer& analyzer, const std::vector<Finding*>& findings) {
   wait_completion::cite_shared_connections(analyzer, findings);
+  wait_completion::cite_preloads(analyzer, findings);
   for (Finding* const wait : findings) {
     Finding& finding = *wait;
     if (finding.type() == FindingType::processed_late) wait_completion::cite_redelivery(analyzer, finding);
