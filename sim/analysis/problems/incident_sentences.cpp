@@ -44,15 +44,39 @@ bool is_told(const Message& sentence, const std::vector<Message>& told, bool any
   });
 }
 
-// The wait of another client that has told a state of this one. Null if there is none, or if `wait` tells nothing.
-const ExplainedWait* wait_with_omitted_state(const Incident& incident, const ExplainedWait& wait,
-                                             const std::vector<Message>& states) {
-  for (const Message& state : states)
-    for (const ExplainedWait& other : incident.waits)
-      if (other.subject != wait.subject && !wait.sentences.empty() && has_times(state) &&
-          !is_told(state, wait.sentences, false) && is_told(state, other.sentences, false))
+// The wait of another client that has this very state for the same time, or null.
+const ExplainedWait* other_wait_with(const Incident& incident, const ExplainedWait& wait, const Message& sentence) {
+  for (const ExplainedWait& other : incident.waits)
+    for (const Message& told : other.sentences)
+      if (other.subject != wait.subject && has_times(sentence) && has_times(told) && is_told(sentence, {told}, false) &&
+          told.find("state")->messages.front().text() == sentence.find("state")->messages.front().text())
         return &other;
   return nullptr;
+}
+
+// The wait of a named record has no gap: it refers to the states that another client has, and repeats no others.
+void add_new_sentences(const Incident& incident, const std::vector<Message>& states, const std::vector<Message>& told,
+                       ExplainedWait& wait) {
+  const bool names_record = wait.finding.explanation.find(StepKind::delayed_record) != nullptr;
+  const bool has_news = std::any_of(states.begin(), states.end(), [&](const Message& sentence) {
+    return has_times(sentence) && !is_told(sentence, told, false);
+  });
+  std::vector<Message> own;
+  for (const ExplainedWait& other : incident.waits)
+    if (other.subject == wait.subject) own.insert(own.end(), other.sentences.begin(), other.sentences.end());
+  for (const Message& sentence : states) {
+    const std::optional<Span> times = times_of(sentence);
+    if (!is_told(sentence, told, false)) {
+      wait.sentences.push_back(sentence);
+    } else if (names_record && has_news && times && !is_told(sentence, own, false)) {
+      const ExplainedWait* other = other_wait_with(incident, wait, sentence);
+      const Message same{"incident.same-state", {{"client", other == nullptr ? Message{} : other->subject}}};
+      wait.sentences.push_back(
+          other == nullptr
+              ? sentence
+              : Message{"observed.interval", {{"from", times->begin}, {"to", times->end}, {"state", same}}});
+    }
+  }
 }
 
 // Leaves a wait only the sentences that are new. Its facts without times go with its states.
@@ -75,14 +99,12 @@ void add_sentences(Incident& incident) {
         std::none_of(states.begin(), states.end(), is_new_state) &&
         !(wait.is_longest && std::none_of(states.begin(), states.end(), has_times)))
       continue;
-    for (const Message& sentence : states)
-      if (!is_told(sentence, told, false)) wait.sentences.push_back(sentence);
+    add_new_sentences(incident, states, told, wait);
     if (wait.sentences.size() == 1 && wait.sentences.front() == states.front() &&
         wait.finding.explanation.find(StepKind::delayed_record) != nullptr)
       wait.sentences.clear();  // it only names the record
     told.insert(told.end(), wait.sentences.begin(), wait.sentences.end());
-    if (const ExplainedWait* other = wait_with_omitted_state(incident, wait, states))
-      wait.sentences.push_back({"incident.shared-states", {{"client", other->subject}}});
+
     causes.push_back(cause);
   }
   stable_order(incident.waits, [](const ExplainedWait& a, const ExplainedWait& b) {
@@ -183,6 +205,9 @@ bool explains(const Result& result, const Incident& incident, const Problem& pro
   if (problem.is_sum || problem.parts.empty() || problem.kind == SymptomKind::errors ||
       severity_of(problem.kind) != SymptomSeverity::delay || problem.metric == "unread")
     return false;
+  // The peak of a backlog can be an instant, whose states explain nothing.
+  if (const Span peak = problem.parts.front().span; problem.kind == SymptomKind::lag && peak.end - peak.begin < 100ms)
+    return shared_time(incident.span, peak) >= Duration{};
   for (const Message& reason : problem.parts.front().reasons)
     if (!has_sentence_like(incident, reason)) return false;
   const Finding& main = findings_of(result, problem)[problem.parts.front().findings.front()];

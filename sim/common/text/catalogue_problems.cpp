@@ -115,7 +115,7 @@ std::span<const Template> problem_templates() {
       {"incident.outage-onsets", "outages start at {onsets}"},
       {"incident.onset", "{at} ({count} partitions, up to {time})"},
       {"incident.onset-of-one", "{at} ({partition}, {time})"},
-      {"incident.shared-states", "the states listed for {client} are also part of this wait"},
+      {"incident.same-state", "the record waited for the same reason as {client}"},
       {"incident.open", "{client} still waits when the run ends"},
       {"incident.repeat", "{from} (waits of up to {time})"},
       {"incident.repeats", "the delays come in {count} periods, from {repeats}"},

@@ -101,6 +101,7 @@ constexpr Template kSummaryTemplates[] = {
     {"summary.note.lag-after-start-up", "lag and delivery times are after start-up"},
     {"summary.note.with-start-up", "the figures include the group's start-up"},
     {"summary.note.no-keys", "records without a key have an order only within each partition"},
+    {"summary.note.first-processing", "key order and latency count each record only the first time"},
     {"summary.answer", "Answer: {text}"},
     {"summary.chart.lag", "committed lag of group {group}, 0 to {top}"},
     {"summary.chart.latency", "latency of group {group} by send time, 0 to {top}"},

@@ -117,8 +117,9 @@ void cite_redelivery(const Analyzer& analyzer, Finding& finding) {
 void cite_preloads(const Analyzer& analyzer, const std::vector<Finding*>& findings) {
   for (const Finding& lag : analyzer.findings) {
     if (lag.kind != SymptomKind::lag || lag.scope != Finding::Scope::maximum || lag.explanation.steps.empty()) continue;
-    const FindingStep preload = lag.explanation.steps.front();
+    FindingStep preload = lag.explanation.steps.front();
     if (!preload.is(StepKind::premise) || preload.clause.find("records") == nullptr) continue;
+    preload.clause.set({"until", kNever});  // that is the end of another wait
     for (Finding* const wait : findings)
       if (wait->type() == FindingType::end_to_end_max && wait->client == lag.client && wait->from < kStart + 1s &&
           !wait->explanation.steps.empty())

@@ -136,6 +136,7 @@ constexpr MeasurementType kTypes[] = {
     {"at_risk_note", other, kNote, "summary.note.at-risk"},
     {"may_lose_note", other, kNote, "summary.note.may-lose"},
     {"no_keys_note", other, kNote, "summary.note.no-keys"},
+    {"first_processing_note", other, kNote, "summary.note.first-processing"},
     {"partition_gap_note", other, kNote, "summary.note.partition-gap"},
     {"behind_send_note", other, kNote, "summary.note.behind-send"},
     {"instances_note", other, kNote, "summary.note.instances"},
