@@ -127,6 +127,9 @@ void Analyzer::add(Finding finding) {
 }
 
 void Analyzer::cite(Explanation& explanation, FindingStep step, Stamp evidence) {
+  if (const MessageArgument* at = step.clause.find("at");
+      at != nullptr && step.is(StepKind::fact) && !step.stamp.known())
+    step.stamp = {at_nanoseconds(at->number), at_nanoseconds(at->number) == evidence.at ? evidence.event : 0};
   if (!step.stamp.known()) step.stamp = evidence;
   if (step.stamp.known() && step.is(StepKind::fact)) step.kind = StepKind::event;
   for (const std::uint64_t event : {evidence.event, step.stamp.event})
