@@ -34,6 +34,7 @@ struct SentBatch {
     }
     return appended != nullptr && appended->error != ErrorCode::NONE ? appended : first;
   }
+  bool retried() const { return failed_attempt() != nullptr && failed_attempt() != &trail->attempts.back(); }
   bool appended_late() const {
     return trail != nullptr && !trail->appends.empty() && trail->appends.back().stamp > trail->done;
   }
@@ -77,7 +78,7 @@ class DuplicateAnalysis {
     if (kind == SymptomKind::uncertain)
       return batch.payload->state == Payload::State::failed && batch.trail != nullptr && !batch.trail->appends.empty();
     return batch.resent || batch.trail->appends.size() > 1 ||
-           (kind == SymptomKind::reordered && (batch.failed_attempt() != nullptr || batch.appended_late()));
+           (kind == SymptomKind::reordered && (batch.retried() || batch.appended_late()));
   }
 
   // Batches with the same history within a few seconds are explained once.
@@ -152,8 +153,9 @@ class DuplicateAnalysis {
     if (!batch.appended_late() && duplicated && !batch.trail->appends.empty())
       cite_first_append(explanation, batch.trail->appends.front());
     cite_attempt(explanation, batch, !duplicated);
-    if (const BatchTrail::Attempt* attempt = batch.failed_attempt())
-      cite_retry(explanation, duplicated ? "copy.retried" : "copy.overtaken", *attempt);
+
+    if (batch.retried())
+      cite_retry(explanation, duplicated ? "copy.retried" : "copy.overtaken", *batch.failed_attempt());
     if (batch.appended_late()) {
       const Message late{"copy.late-request", {{"at", batch.trail->appends.back().stamp.at}}};
       Analyzer::cite(explanation, late, batch.trail->appends.back().stamp);

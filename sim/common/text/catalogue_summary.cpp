@@ -95,7 +95,7 @@ constexpr Template kSummaryTemplates[] = {
     {"summary.warm-start", "The run includes the start-up of a group. 'start: warm' leaves it out."},
     {"summary.row.start-up", "send to delivery, max in start-up"},
     {"summary.row.with-start-up", "{what}, with start-up"},
-    {"summary.row.delivery-gap", "delivery gap, longest"},
+    {"summary.row.delivery-gap", "gap with unread records, max"},
     {"summary.note.may-lose", "a leader failure can lose records without acks=all, although none is lost"},
     {"summary.note.after-start-up", "rebalances, partition pauses, lag and delivery times are after start-up"},
     {"summary.note.lag-after-start-up", "lag and delivery times are after start-up"},

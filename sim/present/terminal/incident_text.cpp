@@ -110,7 +110,8 @@ void merge_by_time(std::vector<Message>& sentences, std::size_t first, const Exp
 }
 
 // A wait at another time than the longest one is introduced. So is the longest one if it follows such a wait.
-void add_client_sentences(const Incident& incident, const Message& client, std::vector<Message>& sentences) {
+void add_client_sentences(const Incident& incident, const Message& client, bool is_repeat,
+                          std::vector<Message>& sentences) {
   bool follows_other = false;
   std::size_t first = sentences.size();  // of the current period
   for (const ExplainedWait& wait : incident.waits) {
@@ -128,7 +129,7 @@ void add_client_sentences(const Incident& incident, const Message& client, std::
   for (const IncidentFigure& figure : incident.figures) {
     if (figure.subject != client || figure.is_minor) continue;
     if (figure.measure == WaitMeasure::pause || figure.measure == WaitMeasure::write_outage)
-      if (const Message onsets = onsets_of(figure)) sentences.push_back(onsets);
+      if (const Message onsets = onsets_of(figure); onsets && !is_repeat) sentences.push_back(onsets);
     if (figure.is_open && !std::exchange(is_open, true)) sentences.push_back({"incident.open", {{"client", client}}});
   }
 }
@@ -267,7 +268,7 @@ class IncidentText {
     std::vector<std::vector<Message>> lists(variants_.size());
     for (std::size_t i = 0; i < variants_.size(); ++i)
       for (const Incident* incident : told_incidents(entry_.by_variant[i]))
-        add_client_sentences(*incident, client, lists[i]);
+        add_client_sentences(*incident, client, entry_.by_variant[i].size() > 1, lists[i]);
     const std::size_t before = lines_.size();
     add_sentences(lists, is_first ? 4 : 6);
     if (!is_first && lines_.size() > before)

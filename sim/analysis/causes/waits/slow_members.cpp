@@ -99,11 +99,12 @@ class SlowMembers {
   // The largest overload that contributed to the member's work in `busy`. `per_record` is zero if any speed counts.
   Overload largest_overload(HostIndex member, Duration per_record, Span busy, Instant earliest) {
     constexpr Duration kShortest = 4500ms;  // a single burst of records must not count as the inflow
-    constexpr std::int64_t kFewRecords = 10;
+    constexpr std::int64_t kFewRecords = 10, kFewestSteps = 4;
     if (analyzer_.index.view.consumer_driver(member) == nullptr || !has_plain_work(spec_of(member))) return {};
     if (!has_loads_) read_loads();
     Overload largest;
     const Load *first = nullptr, *previous = nullptr;
+    std::int64_t steps = 0, steps_with_records = 0;  // since `first`
     for (auto point = loads_[member].lower_bound(earliest); point != loads_[member].end(); ++point) {
       const Load& load = point->second;
       if (load.at > busy.end) break;
@@ -111,6 +112,8 @@ class SlowMembers {
         first = nullptr;
         if (previous->at < busy.begin) largest = {};
       }
+      ++steps;
+      steps_with_records += previous != nullptr && load.log_end > previous->log_end ? 1 : 0;
       previous = &load;
       const bool matches =
           per_record == Duration{} || std::chrono::abs(load.per_record - per_record) <= per_record / 10;
@@ -120,8 +123,10 @@ class SlowMembers {
           first == nullptr ? 0 : written - (load.at - first->at) * threads_of(member) / load.per_record;
       if (excess <= 0) {
         first = &load;
+        steps = steps_with_records = 0;
         if (load.at <= busy.begin) largest = {};
-      } else if (excess > std::max({largest.excess, kFewRecords, written / 20}) && load.at - first->at >= kShortest) {
+      } else if (excess > std::max({largest.excess, kFewRecords, written / 20}) && load.at - first->at >= kShortest &&
+                 steps_with_records >= std::min(kFewestSteps, steps)) {
         largest = {member, *first, load, excess};
       }
     }

@@ -179,7 +179,9 @@ std::vector<Definition> find_definitions(const std::vector<Definition>& definiti
       return is_term(definition) && name.find(' ') != std::string::npos &&
              joined_words(name.substr(name.rfind(' ')), true) == stems;
     });
+    if (found.size() > 1) std::erase_if(found, [](const Definition& term) { return !term.is_of_kafka(); });
     if (found.size() > 1) found.clear();
+
     collect(is_named);
     return found;
   }

@@ -150,7 +150,7 @@ class RunMeasurements : MeasurementList {
     add_figures(figures.kRows, figures.values);
     const bool has_keys = figures.known("out_of_key_order").has_value();
     hide_if(!has_keys, {"out_of_key_order"});
-    add_note("first_processing_note", has_keys && figures["processed_again"] > 0);
+    add_note("first_processing_note", has_keys && figures["processed_again"] + figures["redelivered"] > 0);
     add_note("no_keys_note", !has_keys && !figures.share && figures.has_several_partitions && figures["processed"] > 0);
     show_if(result_.total["sent"] == 0, {"delivered"});
     // These figures would only repeat another one.
