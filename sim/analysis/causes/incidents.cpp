@@ -121,7 +121,7 @@ class IncidentFinder {
       for (TopicPartition tp{topic, 0}; is_listed.contains(tp) || exists(tp, during); ++tp.partition)
         ++figure.all_partitions;
     }
-    figure.all_partitions = std::max(figure.all_partitions, std::ssize(figure.partitions));
+    figure.all_partitions = std::max<std::int64_t>(figure.all_partitions, std::ssize(figure.partitions));
     return figure;
   }
 
