@@ -136,9 +136,10 @@ class PrintedTableCheck {
   void run(bool all_figures) {
     PrintedSummary summary{sim::summary_text({result_}, {.columns = kPrintedColumns, .all_figures = all_figures})};
     require(summary.wide_lines.empty(), "too wide: " + sim::joined(summary.wide_lines));
-    if (summary.is_folded && !all_figures) return run(true);
+    if (!all_figures) run(true);
+    if (summary.is_folded && !all_figures) return;
     summary.assign_cells(result_, all_figures ? sim::RowLevel::details : sim::RowLevel::table);
-    fixed_rows_are_there(summary);
+    fixed_rows_are_there(summary, all_figures);
     for (const sim::Problem& problem : result_.problems) total_is_in_the_table(summary, problem);
     for (auto& [client, row] : summary.cells)
       for (const PrintedFigure& figure : kPrintedFigures)
@@ -160,12 +161,15 @@ class PrintedTableCheck {
     if (!holds) check_.problems.push_back(violation("table", problem));
   }
 
-  void fixed_rows_are_there(PrintedSummary& summary) {
+  void fixed_rows_are_there(PrintedSummary& summary, bool all_figures) {
     const auto has_rows = [&](const std::string& name, std::initializer_list<const char*> ids) {
       const std::string client = name.substr(0, name.find('/'));
       for (const char* id : ids) {
         bool found = summary.cells[client].contains(printed_label(id, "median"));
-        if (std::string_view{id} == "end-to-end")
+        const bool has_percentiles = std::string_view{id} == "produce-latency"
+                                         ? all_figures && sim::find_figures(result_.produce_latency, name)->p99 > 0s
+                                         : std::string_view{id} == "end-to-end";
+        if (has_percentiles)
           for (const char* statistic : {"p99", "max"})
             found = found && summary.cells[client].contains(printed_label(id, statistic));
         require(found, client + " lacks the row " + id);
@@ -178,6 +182,10 @@ class PrintedTableCheck {
       has_rows(name, {"redelivered", "max-backlog", figures.share ? "share-lag" : "max-lag"});
       if (sim::find_figures(result_.start_ups, name)->latency.count > 0) has_rows(name, {"end-to-end"});
       if (!figures.share) has_rows(name, {"rebalances"});
+      if (!figures.share && sim::find_figures(result_.start_ups, name)->rebalances > 0) has_rows(name, {"pause"});
+      if (all_figures && figures["delivered"] > 0) has_rows(name, {"delivered"});
+      if (all_figures && !figures.share && sim::find_figures(result_.lag, name)->with_traffic.value_or(0) > 0)
+        has_rows(name, {"final-lag"});
     }
     for (const auto& [name, figures] : result_.effects)
       has_rows(name, {"effect-once", "effect-twice", "effect-missing"});
@@ -199,9 +207,17 @@ class PrintedTableCheck {
         cell = summary.cells[problem.client][printed_label(figure.label, figure.statistic)];
     const std::string total =
         is_time(problem.kind) ? sim::short_duration(Duration{problem.total}) : sim::grouped(problem.total);
-    // Clients share a row if their times are short and nearly equal.
-    const bool is_shared = cell.starts_with('~') && Duration{problem.total} < 1s;
-    require(cell == total || is_shared, "the table has '" + cell + "': " + statement);
+    require(cell == total || is_shared_cell(cell, problem), "the table has '" + cell + "': " + statement);
+  }
+
+  // Clients share the highest of their times if it is below 1 s, and the others are at most a tenth lower.
+  bool is_shared_cell(const std::string& cell, const sim::Problem& problem) const {
+    for (const sim::Measurement& row : sim::measurements_of(result_))
+      if (const Duration time{row.value.number};
+          row.name() == problem.metric && cell == "~" + sim::short_duration(time) && time < 1s &&
+          problem.total <= time.count() && time.count() - problem.total <= time.count() / 10)
+        return true;
+    return false;
   }
 
   // The property `incidents` checks that Result prints these figures, and that no longer wait is missing.
@@ -210,7 +226,11 @@ class PrintedTableCheck {
       for (const sim::IncidentFigure& figure : incident.figures)
         if (figure.client == client && metric_of(figure.measure) == metric && sim::short_duration(figure.time) == cell)
           return true;
-    return metric == "outage" && result_.shortest_incident > 1s;
+    // A wait that a setting such as linger.ms causes is no incident.
+    for (const sim::Measurement& row : sim::measurements_of(result_))
+      if (metric == "outage" && row.name() == metric && row.client == client)
+        return Duration{row.value.number} < result_.shortest_incident;
+    return false;
   }
 
   // Result names only the worst clients of a problem, so the others must have their entry with --metrics all.

@@ -130,6 +130,11 @@ Finding late_processing_finding(const FactIndex& index, const GroupSpec& group, 
   if (record.latency() <= delivery + delivery / 2) return finding;
   finding.explanation.cause = Cause::waited_after_delivery;
   Analyzer::cite(finding.explanation, {"reason.delivered-sooner", {{"time", delivery}}});
+  if (const WorkerSpec& workers = index.view.consumer_driver(record.member)->member.workers;
+      workers.threads > 1 && workers.order != WorkerSpec::Order::none)
+    Analyzer::cite(finding.explanation, {"reason.worker-order",
+                                         {{"threads", workers.threads},
+                                          {"unit", workers.order == WorkerSpec::Order::key ? "key" : "partition"}}});
   return finding;
 }
 

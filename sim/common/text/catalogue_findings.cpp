@@ -468,6 +468,7 @@ std::span<const Template> finding_templates() {
        "the skip was not committed, so records were redelivered and skipped a total of {times} times"},
       {"reason.retry-topic", "they went through a retry topic, and later records did not wait"},
       {"reason.threads", "{threads} threads processed records without an order"},
+      {"reason.worker-order", "the {threads} worker threads processed only one record of each {unit} at a time"},
       {"reason.keys-ignored", "{host} ignored the keys when it chose the partitions"},
       {"reason.processed-late", "record {record} was sent to {partition} at {sent}, and {host} finished it at {at}"},
       {"reason.delivered-sooner", "poll() had first returned it at most {time} after its send()"},

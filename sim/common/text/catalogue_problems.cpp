@@ -21,7 +21,7 @@ std::span<const Template> problem_templates() {
       {"problem.not_taken", "{client} never sends {count:record} that {count?was|were} due"},
       {"problem.indeterminate",
        "{count:record} from {client} {count?gets|get} neither an acknowledgement nor an error[ ({partitions})]"},
-      {"problem.failed", "{count:record} from {client} {count?fails|fail}[ ({partitions})]"},
+      {"problem.failed", "{count:send} from {client} {count?fails|fail}[ ({partitions})]"},
       {"problem.failed_in_log",
        "the log has the {count?record|records} of {count} failed {count?send|sends} from {client}[ ({partitions})]"},
       {"problem.duplicated", "the log has {count:duplicate} from {client}[ ({partitions})]"},

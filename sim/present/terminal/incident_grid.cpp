@@ -104,7 +104,7 @@ class IncidentGrid {
       rows_.push_back({say("incident.episodes." + metric), std::move(episodes.cells)});
   }
 
-  // If the columns leave too little room for the labels, each row lists its values with the names of the variants.
+  // If the columns are too wide for the labels, each row lists its values with the names of the variants.
   std::vector<ResultLine> lines(std::size_t columns) const {
     constexpr std::size_t kIndent = 4, kNarrowestLabel = 28;
     std::vector<IncidentRow> rows = rows_;

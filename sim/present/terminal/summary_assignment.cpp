@@ -111,17 +111,19 @@ std::string assignment_table_text(const std::vector<Result>& variants, const Tex
     widths[i] =
         std::min(std::max(widths[i], width(head[i])), equal ? options.columns - width(head[0]) - 5 : kMaxColumnWidth);
   }
-  const auto line = [&](const std::vector<std::string>& cells) {
-    std::string text = " ";
-    for (std::size_t i = 0; i < columns; ++i) {
-      const std::string cell = pad_right(cut_short(cells[i], widths[i]), i + 1 < columns ? widths[i] + 2 : 0);
-      if (width(text) + 1 + width(cell) > options.columns) break;
-      text += " " + cell;
-    }
-    return text.substr(0, text.find_last_not_of(' ') + 1);
-  };
-  std::string text = style(Colour::bold, line(head)) + "\n";
-  for (const auto& row : rows) text += line(row) + "\n";
+  // The variants that do not fit the width continue in a further block.
+  std::string text;
+  for (std::size_t first = 1, end = 1; first < columns; first = end) {
+    std::size_t used = 2 + widths[0];
+    while (end < columns && (end == first || used + 3 + widths[end] <= options.columns)) used += 3 + widths[end++];
+    const auto line = [&](const std::vector<std::string>& cells) {
+      std::string row = "  " + pad_right(cut_short(cells[0], widths[0]), widths[0]);
+      for (std::size_t i = first; i < end; ++i) row += "   " + pad_right(cut_short(cells[i], widths[i]), widths[i]);
+      return cut_short(row.substr(0, row.find_last_not_of(' ') + 1), options.columns);
+    };
+    text += style(Colour::bold, line(head)) + "\n";
+    for (const auto& row : rows) text += line(row) + "\n";
+  }
   return text;
 }
 

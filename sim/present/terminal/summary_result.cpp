@@ -149,9 +149,9 @@ class ResultSection {
     if (line.text.empty())
       text_ += std::string(line.indent, ' ') + style_(Colour::dim, line.cells.substr(0, line.cells.size() - 2)) + "\n";
     std::string start = std::string(line.indent, ' ') + line.cells;
-    const std::size_t room = options_.columns - std::min(options_.columns / 4 * 3, indent + 2);
+    const std::size_t columns = options_.columns - std::min(options_.columns / 4 * 3, indent + 2);
     for (const std::string& row :
-         line.text.empty() ? std::vector<std::string>{} : wrap(printable_line(line.text), room))
+         line.text.empty() ? std::vector<std::string>{} : wrap(printable_line(line.text), columns))
       text_ += std::exchange(start, std::string(indent + (indent > 2 ? 2 : 0), ' ')) + style_(colour, row) + "\n";
   }
 

@@ -30,6 +30,12 @@ struct Overload {
   std::int64_t excess = 0;  // records
 };
 
+// With `order: partition`, each partition keeps at most one thread busy.
+std::int64_t usable_threads(const WorkerSpec& workers, std::int64_t partitions) {
+  const std::int64_t threads = std::max(1, workers.threads);
+  return workers.order == WorkerSpec::Order::partition ? std::min(threads, partitions) : threads;
+}
+
 // The time for a record tells the speed only of a member that has no other work.
 bool has_plain_work(const MemberSpec& member) {
   return member.process_poll.is_zero() && !member.slow.given && !member.share && !member.pipeline.on();
@@ -54,7 +60,6 @@ class SlowMembers {
 
  private:
   const MemberSpec& spec_of(HostIndex member) const { return analyzer_.index.view.consumer_driver(member)->member; }
-  std::int64_t threads_of(HostIndex member) const { return std::max(1, spec_of(member).workers.threads); }
 
   void read_loads() {
     has_loads_ = true;
@@ -119,8 +124,8 @@ class SlowMembers {
           per_record == Duration{} || std::chrono::abs(load.per_record - per_record) <= per_record / 10;
       if (!matches || load.per_record == Duration{} || is_in_outage(load.at)) continue;
       const std::int64_t written = first == nullptr ? 0 : load.log_end - first->log_end;
-      const std::int64_t excess =
-          first == nullptr ? 0 : written - (load.at - first->at) * threads_of(member) / load.per_record;
+      const std::int64_t threads = usable_threads(spec_of(member).workers, load.partitions);
+      const std::int64_t excess = first == nullptr ? 0 : written - (load.at - first->at) * threads / load.per_record;
       if (excess <= 0) {
         first = &load;
         steps = steps_with_records = 0;
@@ -175,7 +180,8 @@ class SlowMembers {
     const Overload overload = overload_of(finding, rates);
     if (overload.excess == 0) return false;
     const Load &first = overload.first, &last = overload.last;
-    const std::int64_t threads = threads_of(overload.member), written = last.log_end - first.log_end;
+    const std::int64_t threads = usable_threads(spec_of(overload.member).workers, last.partitions);
+    const std::int64_t written = last.log_end - first.log_end;
     Message clause{"reason.capacity",
                    {{"each", last.per_record},
                     {"member", analyzer_.index.name(overload.member)},

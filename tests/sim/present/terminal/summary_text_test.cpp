@@ -196,6 +196,21 @@ TEST_CASE("who reads what: one owner each, whatever members believe", "[report]"
   testing::check_snapshot("assignment", assignment_table_text({result}, {}));
 }
 
+TEST_CASE("the assignment has each variant, also if they do not fit side by side", "[report]") {
+  std::vector<Result> variants;
+  for (const std::string name : {"first", "second", "third", "fourth"}) {
+    Result& result = variants.emplace_back(sample_result());
+    result.variant = name;
+    result.groups.front().second.assignment = {{"billing/1", {"the-topic-of-" + name + "-0"}}, {"billing/2", {}}};
+    result.groups.front().second.owners = {{"the-topic-of-" + name + "-0", "billing/1"}};
+  }
+  const std::string text = assignment_table_text(variants, {.columns = 60});
+  for (const Result& result : variants) {
+    CHECK(text.find(" " + result.variant) != std::string::npos);
+    CHECK(text.find("the-topic-of-" + result.variant) != std::string::npos);
+  }
+}
+
 TEST_CASE("names are explained before the story uses them", "[report]") {
   Result result = sample_result();
   result.traits = {{"careful", "acks=all"}, {"hasty", "acks=1"}};
