@@ -20,11 +20,11 @@ expect:
   - delivered(billing) == 6
   - values(orders-0) == [created, paid]
   - values(orders-2) == [created]
+  - owners(billing) == [billing/1, billing/2, billing/3]
 show:
-  - partition 0 (key greta): values(orders-0)
-  - partition 1 (key anna): values(orders-1)
-  - partition 2 (key hans): values(orders-2)
-  - owners of partitions 0, 1 and 2: owners(billing)
+  - partition 0 (key greta), read by billing/1: values(orders-0)
+  - partition 1 (key anna), read by billing/2: values(orders-1)
+  - partition 2 (key hans), read by billing/3: values(orders-2)
 ask:
   - question: >-
       A producer sends three records with the key anna (created, paid, shipped) to a topic with three partitions. Where

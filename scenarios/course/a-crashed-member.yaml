@@ -35,6 +35,7 @@ expect:
       - delivered(billing/1) == 3
   - changed:
       - rebalance_pause(billing, orders-1) between 6s and 14s
+plots: ownership
 show:
   - pause of orders-1: rebalance_pause(billing, orders-1)
 start: warm

@@ -45,6 +45,7 @@ expect:
       - rebalance_pause(billing, orders-1) == 0s
       - rebalance_pause(billing, orders-2) between 2.5s and 3.5s
       - rebalances(billing) == 2
+plots: ownership
 show:
   - pause of orders-0, which stays: rebalance_pause(billing, orders-0)
   - pause of orders-2, which moves: rebalance_pause(billing, orders-2)

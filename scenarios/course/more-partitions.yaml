@@ -33,6 +33,7 @@ expect:
       - values(orders-2) == [paid]
   - changed:
       - values(orders-1) == [new, paid]
+plots: ordering
 settle: 0s
 topics: { orders: { assignment: [[1], [2]] } }
 producers: { shop: { topic: orders, config: { metadata.max.age.ms: 5s } } }

@@ -32,6 +32,7 @@ expect:
       - delivered(billing) == 3
   - changed:
       - read(billing) == [new, paid, shipped]
+plots: ordering
 show:
   - order at the consumer: read(billing)
 settle: 0s

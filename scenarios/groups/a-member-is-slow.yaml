@@ -16,7 +16,7 @@ duration: 65s
 topics:
   orders: { partitions: 6 }
 producers:
-  checkout: { topic: orders, rate: 600/s, partition: round_robin, config: { linger.ms: 100 } }
+  checkout: { topic: orders, rate: 600/s, partition: round_robin }
 consumers:
   billing: { topics: [orders], members: 3, process.poll: 50ms }
 timeline:
@@ -38,9 +38,7 @@ expect:
   - kip-848: paused_partition_seconds(billing) < 5.2s after busy  # only the partition that moves
 show:
   - pause after the join, summed over all partitions: paused_partition_seconds(billing) after busy
-plots:
-  - "Rebalance pauses summed over all partitions: paused_partition_seconds(billing)"
-  - redelivered
+plots: ownership
 ask:
   - question: >-
       A group uses eager rebalancing. One of its three consumers is busy with a record for 30 s, and a fourth consumer

@@ -2,58 +2,60 @@
 # yaml-language-server: $schema=../scenario.schema.json
 # keywords: add a consumer, rebalance, eager vs cooperative, incremental cooperative rebalancing
 # keywords: CooperativeStickyAssignor, scale out, heartbeat.interval.ms, revoked partitions, KIP-429, KIP-848
-name: Adding a consumer pauses all partitions briefly (eager) or some for 3 s (cooperative)
+name: An eager rebalance pauses all partitions; a cooperative one pauses fewer, but needs a second round
 about: |
-  The group rebalances. Eager members revoke all their partitions. Here their heartbeats are aligned, so they rejoin
-  together and get the new assignment in less than a second. One busy member would delay them all. A cooperative
-  rebalance has two rounds. The first revokes only the partitions that move, and all others are still consumed. The
-  second assigns them to the new member, one heartbeat.interval.ms (3 s) later. The old owner does not commit the
-  records that it polled from them in the first round, so these are redelivered. Static membership changes nothing for a
-  new member. With the consumer protocol (KIP-848), too, only the partitions that move pause. The old owner revokes them
-  at its next heartbeat, and the new member gets them at its own next heartbeat, up to 5 s later. Auto-commit commits
-  them before they are revoked, so nothing is redelivered.
+  The group rebalances. Here a consumer needs 2 s in onPartitionsRevoked, for example to flush its state. Eager members
+  revoke all their partitions, so all six pause for those 2 s, although only one moves. If the join falls between their
+  heartbeats, some wait up to 3 s more. A cooperative rebalance revokes only the partition that moves. Its old owner is
+  busy for 2 s, and the other two members keep consuming. The cost is a second round, which assigns the partition one
+  heartbeat.interval.ms (3 s) after the first. That partition usually pauses for longer than in the eager rebalance, and
+  a few of its records can be redelivered. Static membership changes nothing for a new member. The consumer protocol
+  (KIP-848) also revokes only that partition. The new member gets it with a heartbeat, up to 5 s after the listener.
 start: warm
-duration: 32s
+duration: 30s
 topics:
   orders: { partitions: 6 }
 producers:
-  checkout: { topic: orders, rate: 600/s, partition: round_robin, config: { linger.ms: 50 } }
+  checkout: { topic: orders, rate: 300/s, partition: round_robin }
 consumers:
-  billing: { topics: [orders], members: 2, process.poll: 50ms }
+  billing: { topics: [orders], members: 3, on.revoked: 2s }
 timeline:
-  - { id: newcomer, at: 19.8s, join: billing }
+  - { id: newcomer, at: 10s, join: billing }
 variants:
   eager: { consumers.billing.config: { partition.assignment.strategy: range } }
   cooperative: { consumers.billing.config: { partition.assignment.strategy: cooperative-sticky } }
   static: { consumers.billing.static: true, consumers.billing.config: { partition.assignment.strategy: range } }
   kip-848: { consumers.billing.config: { group.protocol: consumer } }
 expect:
-  - eager: rebalance_pause(billing) < 1s
-  - eager: rebalances(billing) == 1
-  - eager: moved(billing, 2) == 3
+  - eager: [rebalances(billing) == 1, "moved(billing, 2) == 1"]
+  - eager: rebalance_pause(billing) between 2s and 5.2s  # the listener, and up to one heartbeat interval
+  - eager: paused_partition_seconds(billing) >= 12s  # six partitions
+  - cooperative: [rebalances(billing) == 2, "moved(billing, 3) == 1", "rebalance_pause(billing, orders-0) == 0s"]
   - cooperative: rebalance_pause(billing) between 2.7s and 3.5s
-  - cooperative: rebalance_pause(billing, orders-0) == 0s
-  - cooperative: rebalances(billing) == 2
-  - cooperative: moved(billing, 3) == 2
+  - cooperative: paused_partition_seconds(billing) between 2.7s and 3.5s  # one partition
+  - static: [rebalances(billing) == 1, paused_partition_seconds(billing) >= 12s]
+  - kip-848: [rebalances(billing) == 1 after newcomer, redelivered(billing) == 0]
+  - kip-848: paused_partition_seconds(billing) between 2s and 7.2s after newcomer  # the listener and up to 5 s
   - redelivered(billing) < 150
   - unread(billing) == 0
-  - static: [rebalances(billing) == 1, rebalance_pause(billing) < 1s]
-  - kip-848: rebalance_pause(billing) < 5.2s after newcomer
-  - kip-848: [rebalances(billing) == 1 after newcomer, "moved(billing, 4) == 2", redelivered(billing) == 0]
-  - kip-848: elapsed(newcomer, count(assignment(billing/3)) == 2) between 4.9s and 10.3s  # one or two heartbeats
 show:
+  - longest pause of a partition: rebalance_pause(billing) after newcomer
   - pause after the join, summed over all partitions: paused_partition_seconds(billing) after newcomer
 plots: ownership
 ask:
-  - question: A third consumer joins a cooperative group. How long are the partitions that move to it paused?
+  - question: >-
+      Three consumers read six partitions, and each needs 2 s in onPartitionsRevoked. A fourth consumer joins. An eager
+      rebalance pauses all six partitions for at least 2 s. Which partitions does a cooperative rebalance revoke, and
+      how long do they pause?
     until: newcomer
     variant: cooperative
     answers:
-      - about 3 s, one heartbeat interval: rebalance_pause(billing) between 2.7s and 3.5s
-      - about 45 s, one session timeout: rebalance_pause(billing) > 40s
-      - a few milliseconds, one round trip: rebalance_pause(billing) < 1s
-    overlooked: The first round revokes the partitions. The second round assigns them, one heartbeat interval later.
-    next: What does a new consumer cost an eager group?
+      - only the one that moves, for about 3 s: paused_partition_seconds(billing) between 2.7s and 3.5s
+      - only the one that moves, for a few milliseconds: paused_partition_seconds(billing) < 1s
+      - all six, once in each of two rounds: rebalance_pause(billing, orders-0) > 0s
+    overlooked: The first round revokes only the partition that moves. The second assigns it, one heartbeat later.
+    next: When is a cooperative rebalance better than an eager one?
     next.answer: >-
-      Every member revokes all its partitions, so the whole group pauses until all members have rejoined. Here that
-      takes less than a second, because the heartbeats are aligned. One busy member would delay the whole group.
+      A cooperative rebalance is better when a rebalance listener or a member is slow, because the other members keep
+      consuming. If all members rejoin at once and have fast listeners, an eager rebalance can pause for less than 1 s.
+      The second round of a cooperative rebalance still takes about 3 s.

@@ -14,7 +14,7 @@ duration: 90s
 topics:
   orders: { partitions: 6 }
 producers:
-  checkout: { topic: orders, rate: 600/s, partition: round_robin, config: { linger.ms: 100 } }
+  checkout: { topic: orders, rate: 600/s, partition: round_robin }
 consumers:
   billing: { topics: [orders], members: 3, process.poll: 50ms, config: { partition.assignment.strategy: range } }
 timeline:

@@ -13,7 +13,7 @@ duration: 90s
 topics:
   orders: { partitions: 6 }
 producers:
-  checkout: { topic: orders, rate: 600/s, key: uniform(100), config: { linger.ms: 100 } }
+  checkout: { topic: orders, rate: 600/s, key: uniform(100) }
 consumers:
   billing: { topics: [orders], members: 3, process: 1ms, config: { partition.assignment.strategy: range } }
 timeline:

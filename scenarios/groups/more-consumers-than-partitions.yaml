@@ -12,7 +12,7 @@ start: warm
 duration: 26s
 settle: 0s
 topics: { orders: { partitions: 3 } }
-producers: { shop: { topic: orders, rate: 900/s, key: uniform(1000), config: { linger.ms: 100 } } }
+producers: { shop: { topic: orders, rate: 900/s, key: uniform(1000) } }
 consumers: { billing: { topics: [orders], members: 1, process: 5ms, config: { max.poll.records: 50 } } }
 variants:
   one: {}
@@ -30,7 +30,7 @@ expect:
   - six-and-6-partitions: unread(billing) < 500
 show:
   - records processed: processed(billing)
-plots: [backlog]
+plots: [waiting]
 ask:
   - question: >-
       Three consumers read three partitions and fall behind. You start three more. How much does the group process now?

@@ -17,7 +17,7 @@ topics:
   orders: { partitions: 3 }
   orders-dlt: {}
 producers:
-  checkout: { topic: orders, rate: 60/s, key: sequence(30), config: { linger.ms: 900 } }
+  checkout: { topic: orders, rate: 60/s, key: sequence(30) }
 consumers:
   billing:
     topics: [orders]
@@ -35,7 +35,7 @@ variants:
   close: { consumers.billing.on.failure.then: close }
 show:
   - unread records at the end: unread(billing)
-plots: [backlog]
+plots: [waiting]
 expect:
   - retry: [members(billing) == 0, unread(billing) > 5000]
   - poll-on: [members(billing) == 3, "lag(billing, orders-0) < 100", "lag(billing, orders-1) > 3000"]

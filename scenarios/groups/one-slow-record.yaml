@@ -13,7 +13,7 @@ duration: 35s
 topics:
   orders: { partitions: 4 }
 producers:
-  checkout: { topic: orders, rate: 200/s, partition: round_robin, config: { linger.ms: 100 } }
+  checkout: { topic: orders, rate: 200/s, partition: round_robin }
 consumers:
   billing:
     topics: [orders]
@@ -22,7 +22,7 @@ consumers:
     commit: sync
     slow.records: { offsets: { orders-0: 250 }, process: 20s }
 timeline:
-  - { id: slow, at: 5s, note: offset 250 of orders-0 is written }
+  - { id: slow, at: 5s, note: a record in orders-0 takes 20 s to process }
 variants:
   poll-loop: {}
   worker-threads: { consumers.billing.workers: { threads: 4, order: none } }
@@ -37,7 +37,7 @@ show:
   - max lag, partition of the slow record: max(lag(billing, orders-0))
   - max lag, other partition of that consumer: max(lag(billing, orders-1))
   - max lag, partition of the other consumer: max(lag(billing, orders-2))
-plots: [partition-lag, end-to-end]
+plots: [end-to-end, waiting]
 ask:
   - question: >-
       Two consumers read two partitions each, without worker threads. One record takes 20 s to process. Which partitions

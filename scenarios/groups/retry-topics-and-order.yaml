@@ -35,7 +35,6 @@ variants:
 show:
   - median end-to-end latency: end_to_end(billing, p50)
   - records processed out of order per key: processed_out_of_order(billing)
-plots: [delivery]
 expect:
   - in-place: [processed_out_of_order(billing) == 0, processed(billing) == acked(checkout)]
   - retry-topics: processed_out_of_order(billing) > 20

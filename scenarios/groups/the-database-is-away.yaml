@@ -16,7 +16,7 @@ topics:
   orders-retry: { partitions: 2 }
   orders-dlt: {}
 producers:
-  checkout: { topic: orders, rate: 100/s, key: sequence(50), stop: 70s, config: { linger.ms: 100 } }
+  checkout: { topic: orders, rate: 100/s, key: sequence(50), stop: 70s }
 consumers:
   billing:
     topics: [orders]
@@ -25,6 +25,9 @@ consumers:
     commit: sync
     on.failure: { fail.during: 30s..60s, then: retry, backoff: 100ms, backoff.max: 5s }
     config: { max.poll.records: 50 }
+timeline:
+  - { at: 30s, note: the database fails }
+  - { at: 60s, note: the database is back }
 variants:
   retry: {}
   skip: { consumers.billing.on.failure: { fail.during: 30s..60s, then: skip, retries: 1 } }

@@ -13,7 +13,7 @@ duration: 2min
 topics:
   orders: { partitions: 2 }
 producers:
-  checkout: { topic: orders, rate: 400/s, key: sequence(200), stop: 90s, config: { linger.ms: 50 } }
+  checkout: { topic: orders, rate: 400/s, key: sequence(200), stop: 90s }
 consumers:
   billing:
     topics: [orders]

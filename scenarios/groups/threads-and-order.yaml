@@ -14,7 +14,7 @@ settle: 0s
 topics:
   orders: { partitions: 2 }
 producers:
-  checkout: { topic: orders, rate: 400/s, key: uniform(100), config: { linger.ms: 100 } }
+  checkout: { topic: orders, rate: 400/s, key: uniform(100) }
 consumers:
   billing:
     topics: [orders]
@@ -34,7 +34,7 @@ expect:
 show:
   - records processed out of order per key: processed_out_of_order(billing)
   - records processed: processed(billing)
-plots: [delivery]
+plots: ordering
 ask:
   - question: >-
       A consumer has eight worker threads, and any free thread takes the next record. Are the records of one key

@@ -2,7 +2,7 @@
 # yaml-language-server: $schema=../scenario.schema.json
 # keywords: consumer backpressure, pause and resume, OutOfMemoryError, consumer memory, unbounded queue, worker threads
 # keywords: flow control, thread pool, low lag but slow
-name: Without pause(), records pile up in the consumer's memory while its lag stays low
+name: Without pause(), records pile up in the consumer's memory while its committed lag stays low
 about: |
   They pile up in the consumer's memory. poll() keeps fetching, and auto-commit keeps the consumer lag low while tens of
   thousands of records wait for a thread. A crash would lose them. Apply backpressure: call pause() above a limit and
@@ -45,6 +45,4 @@ ask:
 show:
   - max records in the consumer's memory: max(in_hand(billing))
   - max committed lag: max(lag(billing))
-plots:
-  - "Records in the consumer's memory: in_hand(billing)"
-  - lag
+plots: [waiting, lag]

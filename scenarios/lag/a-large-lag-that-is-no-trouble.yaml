@@ -13,7 +13,7 @@ duration: 5min
 settle: 0s
 topics: { clicks: { assignment: [[1, 2, 3]] }, nights: { assignment: [[2, 3, 1]] } }
 producers:
-  web: { topic: clicks, rate: poisson(500/s), config: { linger.ms: 100 } }
+  web: { topic: clicks, rate: poisson(500/s) }
   shop: { topic: nights, rate: 1/s }
 consumers:
   bulk: { topics: [clicks], poll.every: 10s, config: { max.poll.records: 10000 } }

@@ -12,7 +12,7 @@ start: warm
 duration: 70s
 topics: { orders: {}, returns: {} }
 producers:
-  checkout: { topic: orders, rate: 400/s, config: { linger.ms: 100 } }
+  checkout: { topic: orders, rate: 400/s }
   desk: { topic: returns, rate: 2/s }
 consumers:
   billing: { topics: [orders], config: { auto.commit.interval.ms: 30000 } }

@@ -14,7 +14,7 @@ duration: 130s
 topics:
   t: { partitions: 2 }
 producers:
-  p: { topic: t, rate: 1000/s, config: { linger.ms: 20 } }
+  p: { topic: t, rate: 1000/s }
 consumers:
   g: { topics: [t], members: 1, process: 333us, config: { session.timeout.ms: 6s, heartbeat.interval.ms: 2s } }
 timeline:
@@ -27,7 +27,7 @@ expect:
   - unread(g) == 0
   - lag(g) between 59000 and 61000 at back
   - position_lag(g) between 29000 and 35000 at 93.5s  # half of the backlog after half of the time
-plots: [backlog, throughput]
+plots: [waiting, throughput]
 ask:
   - question: >-
       A topic receives 1,000 records/s. Its consumer can process 3,000/s and was down for a minute. How long does it

@@ -30,7 +30,11 @@ expect:
   - lag(billing) == 0 at settled
   - lost(checkout) == 0
   - exceptions(billing) == 0
-plots: [offsets, skipped]
+plots:
+  - "Offsets, log end: log_end(orders-0)"
+  - "Offsets, log start (older records are deleted): log_start(orders-0)"
+  - "Offsets, committed by the group: committed(billing, orders-0)"
+  - skipped
 ask:
   - question: A topic has a retention of 20 s, and its consumer was down for a minute. What does the consumer miss?
     until: back

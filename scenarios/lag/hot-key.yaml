@@ -14,7 +14,7 @@ settle: 0s
 topics:
   t: { partitions: 4 }
 producers:
-  p: { topic: t, rate: 1000/s, key: "hot(40%, 1000)", config: { linger.ms: 100 } }
+  p: { topic: t, rate: 1000/s, key: "hot(40%, 1000)" }
 consumers:
   g: { topics: [t], members: 4, process: 2.5ms, config: { max.poll.records: 100 } }
 variants:
@@ -41,5 +41,8 @@ ask:
     next.answer: >-
       Spread the hot key over several partitions with a salt, or send the records without a key. Both options lose the
       order of that key. To keep the order, make the consumer of the hot partition faster.
-plots: [partition-lag]
+plots:
+  - waiting
+  - "Unread records, partition of the hot key: position_lag(g, t-1)"
+  - "Unread records, another partition: position_lag(g, t-0)"
 labels: { p: producer, g: consumer group }

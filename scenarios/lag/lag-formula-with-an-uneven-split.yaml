@@ -2,7 +2,7 @@
 # yaml-language-server: $schema=../scenario.schema.json
 # keywords: uneven partition assignment, partitions per consumer, how many consumers, consumer sizing
 # keywords: unbalanced consumers, lag on some partitions, partition count not divisible, consumer group capacity
-name: With an uneven assignment, the busiest consumer limits the group's throughput
+name: Eight consumers split 12 partitions unevenly, so the busiest ones limit the group's throughput
 about: |
   No, although min(consumers, partitions) x 100 suggests a capacity of 800 records/s. Four consumers own two partitions
   each and receive 120 records/s, more than they can process. The other four own one each, receive 60/s and are idle 40%
@@ -15,7 +15,7 @@ settle: 0s
 topics:
   t: { partitions: 12 }
 producers:
-  p: { topic: t, rate: 720/s, partition: round_robin, config: { linger.ms: 1s, batch.size: 65536 } }
+  p: { topic: t, rate: 720/s, partition: round_robin }
 consumers:
   g: { topics: [t], members: 8, process: 10ms }
 variants:
@@ -25,7 +25,7 @@ variants:
   slower-traffic: { producers.p.rate: 590/s }
 expect:
   - eight: [count(assignment(g/1)) == 2, count(assignment(g/5)) == 1]
-  - eight: backlog(g) between 9400 and 10400           # 80/s, plus up to 1 s of traffic
+  - eight: backlog(g) between 9400 and 10400           # grows by 80/s
   - eight: position_lag(g, t-8) < 200
   - six: backlog(g) between 14000 and 15200            # grows by 120/s
   - twelve: position_lag(g) < 2000
@@ -35,9 +35,7 @@ show:
   - partitions of the busiest consumer: count(assignment(g/1))
   - unread in the first partition (busiest consumer): position_lag(g, t-0)
   - unread in the last partition (least busy consumer): position_lag(g, t-11)
-plots:
-  - "Backlog of a partition, busiest consumer: position_lag(g, t-0)"
-  - "Backlog of a partition, least busy consumer: position_lag(g, t-11)"
+plots: [waiting]
 ask:
   - question: >-
       A topic with 12 partitions receives 720 records/s. Eight consumers can each process 100 records/s. What is the lag

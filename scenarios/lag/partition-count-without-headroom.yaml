@@ -15,7 +15,7 @@ settle: 0s
 topics:
   t: { partitions: 10 }
 producers:
-  p: { topic: t, rate: 1000/s, key: sequence(1000), config: { linger.ms: 1s, batch.size: 65536 } }
+  p: { topic: t, rate: 1000/s, key: sequence(1000) }
 consumers:
   g: { topics: [t], members: 10, process: 10ms, config: { max.poll.records: 100 } }
 variants:
@@ -34,7 +34,7 @@ expect:
   - ten: ["partition_share(p, t-8) between 11.65 and 11.75", "partition_share(p, t-9) between 7.65 and 7.75"]
   - twelve: partition_share(p, t-10) between 10.45 and 10.55
   - fifteen: partition_share(p, t-2) between 7.75 and 7.85
-plots: [backlog]
+plots: [waiting]
 ask:
   - question: >-
       1,000 equally active users send 1,000 records/s in total, keyed by user. A consumer can process 100 records/s, so

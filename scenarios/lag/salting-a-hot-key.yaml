@@ -14,7 +14,7 @@ settle: 0s
 topics:
   clicks: { partitions: 8 }
 producers:
-  web: { topic: clicks, rate: 500/s, key: "hot(80%, 100)", config: { linger.ms: 100 } }
+  web: { topic: clicks, rate: 500/s, key: "hot(80%, 100)" }
 consumers:
   stats: { topics: [clicks], members: 8, process: 5ms, config: { max.poll.records: 50 } }
 variants:
@@ -29,9 +29,6 @@ show:
   - unread after 30 s: position_lag(stats)
   - share of partition 1: partition_share(web, clicks-1)
   - records out of order for their key: out_of_order(stats, key)
-plots:
-  - partition-lag
-  - "Records out of order for their key: out_of_order(stats, key)"
 ask:
   - question: >-
       One key has 80% of the records, and its consumer falls behind. A custom partitioner now sends that key to four

@@ -31,7 +31,7 @@ expect:
   - rebalances(billing) == 0
   - elapsed(slow.end, position_lag(billing) < 200) between 9s and 11s
   - max(lag(billing)) > max(position_lag(billing))
-plots: [lag, throughput]
+plots: [waiting, throughput]
 ask:
   - question: >-
       A topic receives 1,000 records/s. Its consumer can process 2,000/s, but slows to 500/s for 20 s. When has it

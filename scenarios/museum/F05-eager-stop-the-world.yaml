@@ -53,4 +53,4 @@ ask:
 show:
   - time until the last member rejoins: elapsed(bye, generation(billing) >= 2)
   - pause of a member that is not busy: rebalance_pause(billing, orders-8)
-plots: [end-to-end, waiting]
+plots: ownership

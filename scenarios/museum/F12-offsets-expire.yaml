@@ -14,7 +14,7 @@ cluster: { config: { offsets.retention.minutes: 1, offsets.retention.check.inter
 topics:
   orders: { assignment: [[1, 2, 3]] }
 producers:
-  checkout: { topic: orders, rate: 100/s, config: { linger.ms: 100 } }
+  checkout: { topic: orders, rate: 100/s }
 consumers:
   billing: { topics: [orders], config: { auto.offset.reset: earliest } }
 timeline:

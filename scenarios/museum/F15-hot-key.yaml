@@ -14,7 +14,7 @@ settle: 0s
 topics:
   orders: { partitions: 4 }
 producers:
-  checkout: { topic: orders, rate: 200/s, key: "hot(50%, 1000)", config: { linger.ms: 100 } }
+  checkout: { topic: orders, rate: 200/s, key: "hot(50%, 1000)" }
 consumers:
   billing: { topics: [orders], members: 4, process: 12500us, config: { max.poll.records: 50 } }
 variants:

@@ -38,7 +38,7 @@ expect:
 show:
   - order in the log (sent as first, a, b, c, d, e): values(orders-0)
   - reordered records in all three partitions: reordered(checkout)
-plots: [values]
+plots: ordering
 ask:
   - question: >-
       Idempotence is off, and five requests for one partition are in flight. The broker rejects them for a while, and

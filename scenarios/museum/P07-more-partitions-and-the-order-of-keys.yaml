@@ -46,6 +46,4 @@ ask:
 show:
   - unprocessed when the partitions are added: backlog(billing) at growth
   - records delivered out of key order: out_of_order(billing, key)
-plots:
-  - backlog
-  - Records delivered out of key order: out_of_order(billing, key)
+plots: ordering

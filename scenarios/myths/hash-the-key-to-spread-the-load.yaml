@@ -12,7 +12,7 @@ start: warm
 duration: 60s
 settle: 0s
 topics: { readings: { partitions: 12 } }
-producers: { devices: { topic: readings, rate: 1200/s, key: "hot(10%, 1000)", config: { linger.ms: 100 } } }
+producers: { devices: { topic: readings, rate: 1200/s, key: "hot(10%, 1000)" } }
 consumers: { alarm: { topics: [readings], members: 12, process: 6ms, config: { max.poll.records: 50 } } }
 variants:
   device: {}
@@ -40,4 +40,4 @@ ask:
     next.answer: >-
       The records of one device are spread over several partitions, so they are no longer in order. Different consumers
       receive them, so any state per device must be merged.
-plots: [partition-lag]
+plots: [waiting]

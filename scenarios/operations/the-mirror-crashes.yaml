@@ -13,7 +13,7 @@ duration: 100s
 topics:
   orders: {}
 producers:
-  checkout: { topic: orders, rate: 100/s, config: { linger.ms: 50 } }
+  checkout: { topic: orders, rate: 100/s }
 mirror: { topics: [orders] }
 timeline:
   - { id: kill, at: 90s, crash: mirror, for: 5s }

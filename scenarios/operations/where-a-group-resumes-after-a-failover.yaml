@@ -14,7 +14,7 @@ duration: 95s
 topics:
   orders: {}
 producers:
-  checkout: { topic: orders, rate: 100/s, config: { linger.ms: 50 } }
+  checkout: { topic: orders, rate: 100/s }
 consumers:
   billing: { topics: [orders], config: { auto.offset.reset: earliest } }
 mirror: { topics: [orders], groups: [billing] }

@@ -56,5 +56,5 @@ ask:
 show:
   - log after the retry of a and the send() of b: values(t-0) at arrives
   - log after the delayed request with a arrives: values(t-0)
-plots: [values]
+plots: ordering
 labels: { p: producer }

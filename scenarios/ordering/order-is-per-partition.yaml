@@ -38,4 +38,4 @@ ask:
     next.answer: >-
       Use the order ID. All events of one order then go to the same partition and stay in sequence, while different
       orders spread over all partitions.
-plots: [values]
+plots: ordering

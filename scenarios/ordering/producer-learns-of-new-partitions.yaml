@@ -14,8 +14,8 @@ duration: 330s
 topics:
   t: { partitions: 3 }
 producers:
-  old: { topic: t, rate: 30/s, key: uniform(300), config: { linger.ms: 200 } }
-  new: { topic: t, rate: 30/s, key: sequence(300), start: manual, config: { linger.ms: 200 } }
+  old: { topic: t, rate: 30/s, key: uniform(300) }
+  new: { topic: t, rate: 30/s, key: sequence(300), start: manual }
 timeline:
   - { id: growth, at: 60s, add_partitions: t, to: 6, gets: ok }
   - { id: started, at: 60.5s, start: new }

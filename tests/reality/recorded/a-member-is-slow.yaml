@@ -1,4 +1,4 @@
-# The set-up in which scenarios/groups/a-member-is-slow.yaml was recorded. The lesson has a longer linger.ms, to run faster.
+# The set-up in which scenarios/groups/a-member-is-slow.yaml was recorded, with a cold start.
 name: A classic rebalance waits for the slowest member, and an eager group stops until then
 duration: 80s
 topics:

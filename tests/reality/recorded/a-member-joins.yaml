@@ -1,5 +1,5 @@
-# The set-up in which scenarios/groups/a-member-joins.yaml was recorded. The lesson ends sooner, to run faster, and its
-# member joins 0.2 s earlier.
+# A third member joins a group without rebalance listeners. The lesson scenarios/groups/a-member-joins.yaml differs:
+# a fourth member joins, and the listeners take 2 s.
 name: Adding a consumer pauses all partitions briefly (eager) or some for 3 s (cooperative)
 duration: 50s
 topics:

@@ -1,4 +1,4 @@
-# The set-up in which scenarios/groups/a-member-leaves.yaml was recorded. The lesson has a longer linger.ms, to run faster.
+# The set-up in which scenarios/groups/a-member-leaves.yaml was recorded, with a cold start.
 name: A closed consumer's partitions move at the next heartbeat, a static member's after 45 s
 duration: 90s
 topics:

@@ -1,4 +1,4 @@
-# The set-up of scenarios/lag/hot-key.yaml as it was recorded, with a cold start.
+# The set-up of scenarios/lag/hot-key.yaml as it was recorded, with a cold start and linger.ms=100.
 name: A hot key is limited to the speed of one consumer, however many consumers there are
 duration: 60s
 settle: 0s
