@@ -14,6 +14,7 @@ import tempfile
 from collections.abc import Iterator
 
 from browser import Browser
+from drawings import BOTH_PICTURES
 from first_screen import FLAGSHIP, HEIGHT, QUEUES, ROOT, STEPS, WIDTH, click, count, write_report
 
 PACKAGE = "axe-core@4.10.3"
@@ -53,7 +54,9 @@ def main(program: str) -> int:
         return SKIPPED
     errors = set()
     with tempfile.TemporaryDirectory() as folder, Browser() as browser:
-        for lesson in (FLAGSHIP, QUEUES):
+        pictures = pathlib.Path(folder) / "pictures.yaml"
+        pictures.write_text(BOTH_PICTURES)
+        for lesson in (FLAGSHIP, QUEUES, pictures):
             page = write_report(program, lesson, pathlib.Path(folder) / "report.html")
             for width, dark in ((WIDTH, False), (WIDTH, True), (PHONE_WIDTH, False)):
                 browser.size(width, HEIGHT, dark, reduced_motion=True)

@@ -225,6 +225,8 @@ def earlier_release(browser: Browser, page: pathlib.Path) -> Facts:
     browser.open(page, "1@5")
     yield "a link opens its time", seconds(browser, "#player output") == 5
     yield "the brokers are drawn", count(browser, "[data-pick=broker]") > 0
+    if "drawings" not in runs_of(browser)[0]:
+        yield "the order and the pauses have no pictures", not count(browser, "#drawings")
     if "diagram" not in runs_of(browser)[0]:
         yield "the counts are marked as estimates", "estimated" in browser.text(".screen-counter")
         yield "no arrow is drawn", not count(browser, "[data-pick=link]")

@@ -1,17 +1,20 @@
 """Tests the report's charts of latency, waiting records and throughput by what they draw."""
 from __future__ import annotations
 
+import json
 import pathlib
 import re
 import subprocess
 import tarfile
 from collections.abc import Iterator
+from typing import Any
 
 from browser import Browser
 from interactions import CLOCK, press
 
 Facts = Iterator[tuple[str, bool]]
-LATENCY, WAITING, THROUGHPUT = (f"[data-chart={name}]" for name in ("latency", "waiting", "throughput"))
+LATENCY, WAITING, COMMITTED, THROUGHPUT = (
+    f"[data-chart={name}]" for name in ("latency", "waiting", "committed-lag", "throughput"))
 EARLIEST = "topics: [orders], config: { auto.offset.reset: earliest }"
 PRODUCER = "producers: { checkout: { topic: orders, rate: 100/s, key: uniform(1000) } }"
 
@@ -37,18 +40,30 @@ def styles(browser: Browser, selector: str, name: str = "stroke") -> list[str]:
                        ".map(n => getComputedStyle(n)[arguments[1]])", selector, name)
 
 
+def clients(browser: Browser) -> list[dict[str, Any]]:
+    """The clients in the data of the first run, the worst first."""
+    return json.loads(browser.text("#data"))["runs"][0]["run"]["flow"]["clients"]
+
+
+def text_of(browser: Browser, selector: str) -> str:
+    return " ".join(browser.text(selector).split())
+
+
 def four_groups(browser: Browser, summary: str) -> Facts:
-    for chart in (LATENCY, WAITING):
-        curves = f"{chart} [role=img] path.curve"
+    for chart in (LATENCY, WAITING, COMMITTED):
+        curves = f"{chart} [role=img] path:is(.curve, .dots)"
         yield "four colours", len(set(styles(browser, curves))) == 4
         yield "equal weights", len(set(styles(browser, curves, "strokeWidth"))) == 1
-    for selector, count in ((f"{LATENCY} .legend", 4), (f"{WAITING} figcaption", 1)):
-        peaks = re.findall(r"(?:max|within|committed lag) ([\d,.]+(?: m?s)?)", browser.text(selector))
-        yield f"the summary has {peaks}", len(peaks) == count and all(peak in summary for peak in peaks)
+        peaks = re.findall(r"(?:max|within) ([\d,.]+(?: m?s\b)?)", browser.text(f"{chart} .legend"))
+        yield f"the summary has {peaks}", len(peaks) == 4 and all(peak in summary for peak in peaks)
+    for group in (client for client in clients(browser) if client["kind"] == "group"):
+        for chart, figure in ((LATENCY, group["latency_figure"]), (WAITING, group["waiting_figure"])):
+            yield f"the legend has {figure}", f"{group['name']}: {figure}" in text_of(browser, f"{chart} .legend")
     time = browser.text(CLOCK)
     press(browser, ".tracks .chip:nth-child(2)")
     yield "the worst group is first and keeps the focus", "archive" in browser.text(".chip:focus")
     yield "one group in full", bool(styles(browser, f"{LATENCY} .median") and styles(browser, ".consumer-lag"))
+    yield "the waiting records have no committed lag", not styles(browser, f"{WAITING} .curve")
     yield "the playhead stays", browser.text(CLOCK) == time
     browser.keys("+")
     yield "zoom keeps the selection", "archive" in browser.text(".tracks [aria-pressed=true]")
@@ -61,7 +76,7 @@ def ten_groups(browser: Browser, _: str) -> Facts:
 
 
 def slow_consumer(browser: Browser, _: str) -> Facts:
-    yield "each chart marks the end of the traffic", len(styles(browser, ".traffic-end")) == 3
+    yield "each chart marks the end of the traffic", len(styles(browser, ".traffic-end")) == 4
     yield "the latency is one line", len(lines(browser, LATENCY, ".median")) == 1
     rates = [rate for t, rate in lines(browser, THROUGHPUT, ".rate-delivered")[0] if 10 < t < 70]
     yield "50 records/s are delivered", 45 < min(rates) <= max(rates) < 55
@@ -77,10 +92,30 @@ def dead_consumer(browser: Browser, _: str) -> Facts:
 
 
 def unknown_lag(browser: Browser, _: str) -> Facts:
-    lag = lines(browser, WAITING, ".consumer-lag")
+    lag = lines(browser, COMMITTED, ".consumer-lag")
     yield "the lag has a gap", not any(line[0][0] < 38 and line[-1][0] > 30.1 for line in lag)
     counts = [count for line in lag for t, count in line if t > 11]
     yield "the lag never falls", counts == sorted(counts) and counts[-1] > 3900
+
+
+def two_populations(browser: Browser, _: str) -> Facts:
+    group = clients(browser)[0]
+    yield "the data asks for dots", group["dots"]
+    for style in (".dots.slowest", ".dots.median"):
+        dots = lines(browser, LATENCY, style)
+        yield f"each interval has a {style}", len(dots) == len(group["latency"]) and all(a == b for a, b in dots)
+        yield f"the first screen has {style}", bool(styles(browser, f".strip-plot {style}"))
+    yield "no line connects the dots", not styles(browser, f"{LATENCY} .curve, .strip-plot .curve")
+
+
+def slow_workers(browser: Browser, _: str) -> Facts:
+    group = clients(browser)[0]
+    drawn = max(count for t, count in lines(browser, WAITING, ".in-consumer")[0])
+    yield "the records wait in the consumer", drawn > 500 and abs(drawn / max(group["in_consumer"]) - 1) < 0.01
+    yield "they are not also in the log", not styles(browser, f"{WAITING} .in-log")
+    yield "the first screen has that place", bool(styles(browser, ".strip-plot .in-consumer"))
+    for chart, figure in ((LATENCY, group["latency_figure"]), (WAITING, group["waiting_figure"])):
+        yield f"the heading has {figure}", figure in text_of(browser, f"{chart} figcaption")
 
 
 def start_up(browser: Browser, _: str) -> Facts:
@@ -91,6 +126,7 @@ def start_up(browser: Browser, _: str) -> Facts:
 def earlier_release(browser: Browser, _: str) -> Facts:
     yield "the heading names the delivery time", "delivery time" in browser.text(LATENCY)
     yield "both charts are drawn", bool(lines(browser, LATENCY, ".median") and lines(browser, WAITING, ".in-log"))
+    yield "the latency has dots", not styles(browser, f"{LATENCY} .curve")
 
 
 def scenario(seconds: int, groups: dict[str, str], topic: str = "", timeline: str = "") -> str:
@@ -109,6 +145,9 @@ CASES = {
     dead_consumer: scenario(40, BILLING, timeline="{ at: 14s, crash: billing }"),
     unknown_lag: scenario(50, BILLING, "assignment: [[1, 2, 3], [2, 3, 1]]",
                           "{ at: 10s, shutdown: billing }, { at: 30s, crash: broker 2 }"),
+    two_populations: scenario(40, {"billing": "members: 2"}, "partitions: 6",
+                              "{ at: 10s, isolate: billing/1, for: 20s }"),
+    slow_workers: "start: warm\n" + scenario(20, {"billing": "process: 40ms, workers: 2"}),
     start_up: scenario(20, BILLING),
 }
 

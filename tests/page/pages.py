@@ -20,6 +20,7 @@ from concurrent.futures import ThreadPoolExecutor
 from typing import Any
 
 from browser import Browser
+from drawings import check_drawings, drawing_errors
 from first_screen import HEIGHT, WIDTH, layout_errors
 from flow_charts import check_flow_charts
 from interactions import check_interactions
@@ -36,7 +37,7 @@ EXPECTED_TEXTS = {
     "T04-dead-producer-blocks-readers": ("#verdict", r"last stable offset stalled"),
     "frozen-producer-and-its-readers": ("#verdict", r"last stable offset stalled"),
     "close-commits-a-batch-nobody-processed": ("#problems", r"closed .*never processes .*12,000 records"),
-    "a-member-crashes": ("#problems", r"pause .*billing .*45\ss.*640 redeliveries"),
+    "a-member-crashes": ("#problems", r"pause .*billing .*45\ss.*660 redeliveries"),
     "where-a-group-resumes-after-a-failover": ("#name", r"second cluster"),
     "exactly-once-and-an-email": (".screen-diagram", r"biller/1"),
 }
@@ -138,6 +139,7 @@ def check_page(browser: Browser, page: pathlib.Path, results: list[dict[str, Any
             errors.append(f"{width} px: the page is {page_width} px wide")
         if browser.run("return document.body.dataset.ready") != "yes":
             errors.append(f"{width} px: the page did not finish loading")
+        errors += [f"{width} px: {error}" for error in drawing_errors(browser)]
     for data, result in zip(browser.run(READ_DATA), results, strict=False):  # a page holds a limited number of runs
         errors += compare(data, result)
     if browser.text("#name").lower() != results[0]["scenario"].lower().removesuffix("."):
@@ -176,6 +178,7 @@ def main() -> int:
             errors, elapsed = check_page(browser, page, results.result())
             if file.stem == FLAGSHIP:
                 errors += check_interactions(browser, page) + check_flow_charts(browser, program, page.parent)
+                errors += check_drawings(browser, program, page.parent)
             failures += bool(errors)
             load_times[file.name] = elapsed
             if errors or words:

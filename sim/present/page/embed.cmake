@@ -7,10 +7,11 @@ set(app ${CMAKE_CURRENT_LIST_DIR}/app)
 set(MODULES
     common/dom common/cause_links
     model/state model/text model/search model/flow model/outcome model/estimated_diagram model/steps
+    model/timeline_entries
     charts/frame charts/lanes charts/pauses charts/log_offsets charts/line_chart charts/flow_charts charts/throughput
-    charts/time_charts charts/closeup charts/latency
+    charts/time_charts charts/closeup charts/latency charts/picture_parts charts/order_picture charts/pause_picture
     panels/quiz panels/findings panels/chart_controls panels/lost_records panels/why_panel panels/results_table
-    panels/event_list panels/scenario panels/summary panels/record_boxes panels/closeups
+    panels/event_list panels/scenario panels/summary panels/record_boxes panels/closeups panels/drawings
     diagram/pen diagram/text_line diagram/cards diagram/scene diagram/plan diagram/arrows diagram/log_bar
     diagram/named_records diagram/producer_cards diagram/group_cards diagram/network_sides diagram/control_plane
     diagram/broker_rows diagram/column_grid diagram/column_links diagram/broker_columns diagram/diagram_notes
@@ -20,7 +21,7 @@ set(MODULES
     live/url_fragment live/engine live/switches live/editor live/controls live/lessons
     live/scenario_changes live/menu_actions live/click_editor live/fault_menu live/course_records live/course
     live/playground live/rerun main)
-set(STYLES page charts diagram screen live quiz course)
+set(STYLES page charts drawings diagram screen live quiz course)
 
 set(program "")
 foreach(module ${MODULES})

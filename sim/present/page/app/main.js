@@ -12,6 +12,7 @@ import { mostEventfulPartitions } from "./model/state.js";
 import { formatCount } from "./model/text.js";
 import { ChartControls } from "./panels/chart_controls.js";
 import { showCloseups, showMessagesBefore } from "./panels/closeups.js";
+import { DrawingsPanel } from "./panels/drawings.js";
 import { EventList, showRunAsText, listedEvents } from "./panels/event_list.js";
 import { listFindings, listProblems } from "./panels/findings.js";
 import { showLostRecords } from "./panels/lost_records.js";
@@ -64,6 +65,7 @@ screen.prompt.id = "bet";
 addButton(screen.actions, "Slides", "slides", () => showSlideDialog(dialog("poster"), screen)).id = "to-poster";
 
 const controls = new ChartControls(byId("player"), screen, drawCharts);
+const drawings = new DrawingsPanel(byId("drawings"));
 const eventList = new EventList(byId("story"), t => screen.seek(t), event => {
   showMessagesBefore(byId("slow"), event);
   if (rerun) rerun.editor.markEntry(event.id);
@@ -312,6 +314,7 @@ function showReport(index, t) {
   byId("small").textContent = `Kafka ${first.kafka}, seed ${first.seed}, fingerprint${several() ? "s" : ""} ${runs.map(r => r.fingerprint).join(" ")}, kafkasim ${first.version}. Simulated time: ${formatCount(Math.round(first.end))} s.`;
   setUpSearch();
   select(index, t);
+  drawings.show(runs);
   drawLatencyBreakdown(emptied("times"), runs);
   showLostRecords(emptied("lost"), runs, goTo);
   showRunAsText(emptied("told"), () => runs[chosen]);

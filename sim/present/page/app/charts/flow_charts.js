@@ -1,19 +1,26 @@
-// Draws the latency by send time and the records that wait. Both charts need only a frame and clients of one kind, the
-// worst first. They show a single client in full, and several clients with one line each. All runs share the scales.
+// Draws the latency by send time, the records that wait and the committed lag. Each chart needs a frame and clients of
+// one kind, the worst first. It shows a single client in full, and several clients with one colour each. All runs share
+// the scales.
 import { svg } from "../common/dom.js";
-import { NEVER, clientCount, counterparts, describeLatency, describeWaiting, isNever, lagLines, mostWaiting, totalWaiting } from "../model/flow.js";
+import { COLOURS, NEVER, clientCount, colourOf, counterparts, isNever, lagLines, needsDots } from "../model/flow.js";
+import { describeCommittedLag, describeLatency, describeWaiting } from "../model/flow.js";
+import { mostWaiting, peakWaiting, totalWaiting } from "../model/flow.js";
 import { maxOf, sum } from "../model/state.js";
 import { formatCount, formatLatency, keepUnitsAttached } from "../model/text.js";
 import { LEFT, RIGHT } from "./frame.js";
 import { CHARACTER, LineChart } from "./line_chart.js";
 
-const MAX_LINES = 6;  // the number of colours for names
-const HEIGHT = 120, ROW = 18;
+const HEIGHT = 120, LOW_HEIGHT = 70, ROW = 18;
 /** Columns of FlowClient.latency. */
-const MEDIAN = 3, P99 = 4;
+export const MEDIAN = 3;
+const P99 = 4;
 export const MAX = 5;
-/** The style and the label of each count in FlowClient.waiting. */
-export const PLACES = [["in-producer", "in the producer"], ["in-log", "in the log"], ["is-skipped", "skipped"], ["is-failed", "failed"], ["is-lost", "lost"]];
+/** The style and the label of each place in which records wait. The third text is the label for a producer. */
+const PLACES = [["in-producer", "in the producer"], ["in-log", "in the log"],
+  ["in-consumer", "in the consumer, after poll()"], ["is-skipped", "never processed", "dropped"],
+  ["is-failed", "failed"], ["is-lost", "lost"]];
+/** A share of the axis. */
+const THINNEST = 1 / 200;
 const LATENCY_TICKS = [1e-4, 0.001, 0.01, 0.1, 1, 10, 60, 600, 3600, 36000, 864000];
 
 /** @param {FlowClient[]} clients */
@@ -24,20 +31,38 @@ export const startUpEnd = clients => maxOf(clients.map(client => client.start_up
  * @param {Run} run @param {string} title @param {FlowClient} client @param {string} figures
  */
 function heading(run, title, client, figures) {
-  return title + (figures ? ": " + keepUnitsAttached(figures) : "") + (clientCount(run, client.kind) > 1 ? ` (${client.kind} ${client.name})` : "");
+  const name = clientCount(run, client.kind) > 1 ? ` (${client.kind} ${client.name})` : "";
+  return [title, keepUnitsAttached(figures)].filter(Boolean).join(title.includes(":") ? "; " : ": ") + name;
 }
 
 /**
- * Draws a line for each of the worst clients. The line of the worst client is on top.
- * @param {LineChart} chart @param {FlowClient[]} clients @param {string} meaning of a line
- * @param {(client: FlowClient) => number[][][]} lines @param {(client: FlowClient) => string} [figures]
+ * Draws a line or dots for each of the worst clients. The worst client is on top.
+ * @param {LineChart} chart @param {FlowClient[]} clients
+ * @param {{shape: "curve" | "dots", meaning: string, lines: (client: FlowClient) => number[][][],
+ *   figures: (client: FlowClient) => string}} options
  */
-function drawClients(chart, clients, meaning, lines, figures) {
-  const shown = clients.slice(0, MAX_LINES), names = shown.map(client => client.name).sort(), { kind } = clients[0], count = clientCount(chart.frame.run, kind);
-  const style = (/** @type {FlowClient} */ client) => `curve name${names.indexOf(client.name) + 1}`;  // the order of the clients differs between runs
-  for (const client of shown) chart.addKey(style(client), figures ? `${client.name}: ${figures(client)}` : client.name);
-  chart.addKey("", `Each line shows ${meaning}.` + (shown.length < count ? ` The chart has ${shown.length} of ${count} ${kind}s.` : ""));
+function drawClients(chart, clients, { shape, meaning, lines, figures }) {
+  const { run } = chart.frame, shown = clients.slice(0, COLOURS), { kind } = clients[0], count = clientCount(run, kind);
+  const style = (/** @type {FlowClient} */ client) => `${shape} ${colourOf(run, client)}`;
+  for (const client of shown) chart.addKey(style(client), [client.name, figures(client)].filter(Boolean).join(": "));
+  const omitted = shown.length < count ? ` The chart has ${shown.length} of ${count} ${kind}s.` : "";
+  chart.addKey("", `Each ${shape === "dots" ? "dot" : "line"} shows ${meaning}.${omitted}`);
   for (const client of shown.reverse()) chart.draw(style(client), lines(client));
+}
+
+/** @param {number[]} interval of FlowClient.latency @param {number} column */
+const latencyIn = (interval, column) =>
+  interval[column] === NEVER ? Number.MAX_VALUE : Math.max(1e-9, interval[column]);
+
+/**
+ * One column of the latencies, as a dot in the middle of each interval. A dot is a line of length zero.
+ * @param {FlowClient} client @param {number} column @param {number[]} range The visible times.
+ */
+export function latencyDots(client, column, [first, last] = [0, Infinity]) {
+  return client.latency.filter(([from, to]) => to >= first && from <= last).map(interval => {
+    const point = [(Math.max(first, interval[0]) + Math.min(last, interval[1])) / 2, latencyIn(interval, column)];
+    return [point, point];
+  });
 }
 
 /**
@@ -46,7 +71,7 @@ function drawClients(chart, clients, meaning, lines, figures) {
  * @param {FlowClient} client @param {number} column
  */
 export function latencyLines(client, column) {
-  const value = (/** @type {number[]} */ interval) => interval[column] === NEVER ? Number.MAX_VALUE : Math.max(1e-9, interval[column]);
+  const value = (/** @type {number[]} */ interval) => latencyIn(interval, column);
   /** @type {number[][][]} */
   const lines = [];
   client.latency.forEach((interval, i) => {
@@ -60,12 +85,20 @@ export function latencyLines(client, column) {
 }
 
 /**
- * The polygon of one of the PLACES in the stacked chart, or null if no record is ever there.
- * @param {FlowClient} client @param {number} place
+ * The polygons of the stacked chart, for the places that are thick enough to be visible.
+ * @param {FlowClient} client @param {Scale} y
  */
-export function waitingArea({ waiting }, place) {
-  const edge = (/** @type {number} */ column) => waiting.map(sample => [sample[0], sum(sample.slice(column))]);
-  return waiting.some(sample => sample[place + 1] > 0) ? [...edge(place + 1), ...edge(place + 2).reverse()] : null;
+export function waitingAreas({ kind, waiting, in_consumer: polled = [] }, y) {
+  const samples = waiting.map(([t, inProducer, inLog, ...rest], i) => {
+    const inConsumer = Math.min(inLog, polled[i] ?? 0);
+    return { t, counts: [inProducer, inLog - inConsumer, inConsumer, ...rest] };
+  });
+  const edge = (/** @type {number} */ place) => samples.map(({ t, counts }) => [t, sum(counts.slice(place))]);
+  return PLACES.flatMap(([style, ofGroup, ofProducer = ofGroup], place) => {
+    if (!samples.some(({ counts }) => counts[place] > THINNEST * y.domain()[1])) return [];
+    const polygon = [...edge(place), ...edge(place + 1).reverse()];
+    return [{ style: "area " + style, label: kind === "group" ? ofGroup : ofProducer, polygon }];
+  });
 }
 
 /**
@@ -73,7 +106,7 @@ export function waitingArea({ waiting }, place) {
  * @param {FlowClient[]} clients @returns {{label: string, marks: FlowMark[]}[]}
  */
 function markRows(clients) {
-  return [true, false].flatMap(never => clients.slice(0, MAX_LINES).flatMap(client => {
+  return [true, false].flatMap(never => clients.slice(0, COLOURS).flatMap(client => {
     const marks = client.marks.filter(mark => isNever(mark) === never);
     if (clients.length === 1) return marks.map(mark => ({ label: mark.label, marks: [mark] }));
     return marks.length ? [{ label: `${client.name}: ${marks.map(mark => mark.label).join(", ")}`, marks }] : [];
@@ -101,6 +134,23 @@ function drawMarkRow(chart, { label, marks }, y) {
   svg(chart.root, "text", { x: after ? right + 6 : end - 6, y: y + 12, class: after ? "halo" : "halo last" }, label);
 }
 
+/** @param {LineChart} chart @param {FlowClient} client */
+function drawLatencyBand(chart, client) {
+  const [median, p99, max] = [MEDIAN, P99, MAX].map(column => latencyLines(client, column));
+  chart.draw("area spread", median.map((line, i) => [...line, ...max[i].slice().reverse()]));
+  for (const [name, lines] of Object.entries({ p99, max, median })) chart.draw("curve " + name, lines);
+  for (const name of ["median", "p99", "max"]) chart.addKey("curve " + name, name);
+  chart.addKey("area spread", "median to max");
+}
+
+/** @param {LineChart} chart @param {FlowClient} client @param {string} slowest The label of the large dots. */
+function drawLatencyDots(chart, client, slowest) {
+  chart.draw("dots slowest", latencyDots(client, MAX, chart.frame.range));
+  chart.draw("dots median", latencyDots(client, MEDIAN, chart.frame.range));
+  chart.addKey("dots slowest", slowest);
+  chart.addKey("dots median", "median");
+}
+
 /** @param {import("./frame.js").Frame} frame @param {FlowClient[]} clients */
 export function drawLatencyChart(frame, clients) {
   if (!clients.some(client => client.latency.length || client.marks.length)) return;
@@ -111,43 +161,85 @@ export function drawLatencyChart(frame, clients) {
   const title = `${isGroup ? "End-to-end" : "Produce"} latency by ${run.flow ? "send" : isGroup ? "delivery" : "acknowledgement"} time`;
   const chart = new LineChart(frame, { id: "latency", title: heading(run, title, worst, describeLatency(run, worst)), startUp: startUpEnd(clients),
     y: d3.scaleLog().domain([low, high]).range([top + HEIGHT, top]).clamp(true), ticks: LATENCY_TICKS.filter(v => v >= low && v <= high / 1.5), format: formatLatency });
-  const lacking = run.flow ? "" : isGroup ? "max" : "p99";
+  const asDots = needsDots(compared.flat()), lacksMax = !run.flow && isGroup;
   if (clients.length > 1) {
-    drawClients(chart, clients, lacking === "max" ? "the p99" : "the slowest record", client => latencyLines(client, MAX), client => describeLatency(run, client));
+    drawClients(chart, clients, {
+      shape: asDots ? "dots" : "curve",
+      meaning: lacksMax ? "the p99" : "the slowest record",
+      lines: client => asDots ? latencyDots(client, MAX, frame.range) : latencyLines(client, MAX),
+      figures: client => describeLatency(run, client),
+    });
   } else {
-    const lines = { p99: latencyLines(worst, P99), max: latencyLines(worst, MAX), median: latencyLines(worst, MEDIAN) }, slow = worst.slow_partitions;
-    chart.draw("area spread", lines.median.map((line, i) => [...line, ...lines.p99[i].slice().reverse()]));
-    for (const [name, points] of Object.entries(lines)) if (name !== lacking) chart.draw("curve " + name, points);
-    for (const name of ["median", "p99", "max"]) if (name !== lacking) chart.addKey("curve " + name, name);
+    if (asDots) drawLatencyDots(chart, worst, lacksMax ? "p99" : "slowest");
+    else drawLatencyBand(chart, worst);
+    const slow = worst.slow_partitions;
     if (slow && !chart.annotate(slow.label, slow.from_s, slow.to_s, top + HEIGHT * 0.6)) chart.addKey("", slow.label);
   }
   if (!run.flow) chart.addKey("", "Records that never arrived are not shown.");
   rows.forEach((row, i) => drawMarkRow(chart, row, top - ROW * (i + 1) + 2));
 }
 
+/**
+ * Adds a chart of numbers of records. `most` returns the highest number that is drawn for a client.
+ * @param {import("./frame.js").Frame} frame @param {FlowClient[]} clients
+ * @param {{id: string, title: string, height: number, most: (client: FlowClient, run: Run) => number}} options
+ */
+function addCountChart(frame, clients, { id, title, height, most }) {
+  const top = maxOf(frame.runs.flatMap(run => counterparts(run, clients).map(client => most(client, run))));
+  const y = d3.scaleLinear().domain([0, 1.1 * Math.max(5, top)]).range([height, 4]);
+  return new LineChart(frame, { id, title, startUp: startUpEnd(clients), y, ticks: y.ticks(3), format: formatCount });
+}
+
+/** @param {Run} run @param {FlowClient[]} clients */
+function waitingTitle(run, clients) {
+  if (!run.flow) return "Unprocessed in the log";
+  if (clients[0].kind === "group") return "Lag: sent, but not processed";
+  const hasLoss = clients.some(client => client.waiting.some(sample => sample[5]));
+  return "Sent, but not acknowledged" + (hasLoss ? ", or lost" : "");
+}
+
 /** @param {import("./frame.js").Frame} frame @param {FlowClient[]} clients */
 export function drawWaitingChart(frame, clients) {
   if (!clients.some(client => client.waiting.length)) return;
-  const { run, runs, range } = frame, single = clients.length === 1;
-  const peak = (/** @type {FlowClient} */ client) => client.max_lag ?? mostWaiting(client), [worst] = clients.slice().sort((a, b) => peak(b) - peak(a));
-  const most = maxOf(runs.flatMap(other => counterparts(other, clients).flatMap(client => [mostWaiting(client), ...single ? lagLines(other, client).flat().map(point => point[1]) : []])));
-  const y = d3.scaleLinear().domain([0, 1.1 * Math.max(5, most)]).range([HEIGHT, 4]);
-  const title = !run.flow ? "Unprocessed in the log" : worst.kind === "group" ? "Sent, but not processed" : "Sent, but not acknowledged" + (clients.some(client => client.waiting.some(sample => sample[5])) ? ", or lost" : "");
-  const chart = new LineChart(frame, { id: "waiting", title: heading(run, title, worst, describeWaiting(run, worst)), startUp: startUpEnd(clients), y, ticks: y.ticks(3), format: formatCount });
-  if (!single) {
-    drawClients(chart, clients, worst.kind === "group" ? "the unprocessed records, not the committed lag" : "the total of a producer", client => [client.waiting.map(sample => [sample[0], totalWaiting(sample)])]);
+  const [worst] = clients.slice(0, COLOURS).sort((a, b) => peakWaiting(b) - peakWaiting(a));
+  const title = heading(frame.run, waitingTitle(frame.run, clients), worst, describeWaiting(worst));
+  const chart = addCountChart(frame, clients, { id: "waiting", title, height: HEIGHT, most: mostWaiting });
+  if (clients.length > 1) {
+    drawClients(chart, clients, {
+      shape: "curve",
+      meaning: `the total of a ${worst.kind}`,
+      lines: client => [client.waiting.map(sample => [sample[0], totalWaiting(sample)])],
+      figures: describeWaiting,
+    });
     return;
   }
-  PLACES.forEach(([style, label], place) => {
-    const area = waitingArea(worst, place);
-    if (!area) return;
-    chart.draw("area " + style, [area]);
-    chart.addKey("area " + style, label);
+  for (const { style, label, polygon } of waitingAreas(worst, chart.y)) {
+    chart.draw(style, [polygon]);
+    chart.addKey(style, label);
+  }
+}
+
+/** @param {import("./frame.js").Frame} frame @param {FlowClient[]} clients */
+export function drawCommittedLagChart(frame, clients) {
+  const { run, range } = frame, lines = (/** @type {FlowClient} */ client) => lagLines(run, client);
+  const [worst] = clients.slice(0, COLOURS).filter(client => lines(client).length)
+    .sort((a, b) => (b.max_lag ?? 0) - (a.max_lag ?? 0));
+  if (!worst) return;
+  const figures = (/** @type {FlowClient} */ client) => describeCommittedLag(run, client);
+  const isShare = run.groups[worst.name]?.share;
+  const chart = addCountChart(frame, clients, {
+    id: "committed-lag",
+    title: heading(run, isShare ? "Share group lag" : "Committed lag", worst, figures(worst)),
+    height: LOW_HEIGHT,
+    most: (client, other) => maxOf(lagLines(other, client).flat().map(point => point[1])),
   });
-  const lag = lagLines(run, worst);
-  if (!lag.length) return;
-  chart.draw("curve consumer-lag", lag);
-  chart.addKey("curve consumer-lag", run.groups[worst.name]?.share ? "share group lag" : "committed lag (falls at each commit)");
+  if (clients.length > 1) {
+    drawClients(chart, clients, { shape: "curve", meaning: "the lag that Kafka's tools report", lines, figures });
+    if (clients.some(client => lines(client).length > 1)) chart.addKey("", "In a gap, the lag is unknown.");
+    return;
+  }
+  chart.draw("curve consumer-lag", lines(worst));
+  chart.addKey("curve consumer-lag", isShare ? "share group lag" : "committed lag (falls at each commit)");
   const unlabelled = new Set();
   for (const [from, to, reason] of worst.lag_gaps ?? [])
     if (to > range[0] && from < range[1] && !chart.annotate("lag unknown: " + reason, from, to, 16)) unlabelled.add(reason);

@@ -31,6 +31,17 @@ export function addChart(frame, title, height, label) {
   return chart;
 }
 
+/**
+ * Appends an entry to a legend. An entry without a style is a note.
+ * @param {HTMLElement} legend @param {string} style CSS classes of a curve, an area or dots @param {string} text
+ */
+export function addLegendEntry(legend, style, text) {
+  const entry = make(legend, "span");
+  const d = style.startsWith("area") ? "M6,0H18V10H6Z" : style.startsWith("dots") ? "M12,5H12" : "M0,5H18";
+  if (style) svg(svg(entry, "svg", { width: 18, height: 10, "aria-hidden": "true" }), "path", { d, class: style });
+  entry.append(text + " ");
+}
+
 /** The distances between the ticks of a long run, in seconds. */
 const LONG_TICKS = [60, 120, 300, 600, 900, 1800, 3600, 7200, 14400, 21600, 43200, 86400, 604800];
 

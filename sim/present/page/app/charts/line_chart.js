@@ -1,6 +1,6 @@
 // A chart of values over time, with a legend, the start-up of groups and the end of the traffic.
 import { make, svg } from "../common/dom.js";
-import { LEFT, RIGHT, addChart, drawGrid, drawTimeAxis } from "./frame.js";
+import { LEFT, RIGHT, addChart, addLegendEntry, drawGrid, drawTimeAxis } from "./frame.js";
 
 /** The approximate width of a character, in user units. */
 export const CHARACTER = 7.2;
@@ -45,20 +45,18 @@ export class LineChart {
    * @param {string} style CSS classes @param {string} text
    */
   addKey(style, text) {
-    const entry = make(this.legend, "span");
-    if (style) svg(svg(entry, "svg", { width: 18, height: 10, "aria-hidden": "true" }), "path", { d: style.startsWith("area") ? "M6,0H18V10H6Z" : "M0,5H18", class: style });
-    entry.append(text + " ");
+    addLegendEntry(this.legend, style, text);
     this.describe(text);
   }
 
   /**
-   * Draws lines or polygons of [t, value]. A line that is too short to see gets a dot.
+   * Draws lines, dots or polygons of [t, value]. A line that is too short to see gets a dot.
    * @param {string} style CSS classes @param {number[][][]} lines
    */
   draw(style, lines) {
     const placed = lines.filter(line => line.length).map(line => line.map(([t, value]) => [this.frame.x(t), this.y(value)]));
     svg(this.view, "path", { d: placed.map(line => "M" + line.map(point => point.map(v => v.toFixed(1))).join("L")).join(""), class: style });
-    if (!style.startsWith("area")) for (const line of placed)
+    if (style.startsWith("curve")) for (const line of placed)
       if (line[line.length - 1][0] - line[0][0] < 4) svg(this.view, "circle", { cx: line[line.length >> 1][0], cy: line[0][1], r: 1.5, class: style });
   }
 

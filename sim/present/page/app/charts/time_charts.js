@@ -5,7 +5,7 @@ import { flowViews } from "../model/flow.js";
 import { LEFT, RIGHT, addChart } from "./frame.js";
 import { drawQueues, drawLeaderLanes, drawAssignment } from "./lanes.js";
 import { drawLogOffsets } from "./log_offsets.js";
-import { drawLatencyChart, drawWaitingChart } from "./flow_charts.js";
+import { drawCommittedLagChart, drawLatencyChart, drawWaitingChart } from "./flow_charts.js";
 import { drawThroughput } from "./throughput.js";
 
 export class TimeCharts {
@@ -87,6 +87,7 @@ export class TimeCharts {
     for (const clients of shown?.sets ?? []) {
       drawLatencyChart(this.frame, clients);
       drawWaitingChart(this.frame, clients);
+      drawCommittedLagChart(this.frame, clients);
     }
   }
 

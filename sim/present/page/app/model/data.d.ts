@@ -139,17 +139,61 @@ interface FlowClient {
   consumed?: boolean;
   /** A problem of the client that the chart does not draw. */
   note?: string;
-  start_up_end_s?: number; p50_s?: number | null; max_s: number | null; max_lag?: number | null; max_backlog?: number;
+  start_up_end_s?: number; max_lag?: number | null;
+  /** The headings of the charts, and the number in the second one. Absent in data of earlier releases. */
+  latency_figure?: string; waiting_figure?: string; max_waiting?: number;
+  /** Lines would jump between two populations of latencies. Absent in data of earlier releases, which gets dots. */
+  dots?: boolean;
+  /** From 1 to 6. Absent in data of earlier releases. */
+  colour?: number;
   /** By send time: [from, to, records, median, p99, maximum, maximum of the records that arrived]. -1 means never. */
   latency: number[][];
   marks: FlowMark[];
   /** Some records that were sent from this time on had not arrived when the run ended. */
   in_transit_from_s?: number;
   slow_partitions?: { label: string; from_s: number; to_s: number };
-  /** [t, in the producer, in the log, skipped, failed, lost] */
+  /** [t, in the producer, in the log, never processed, failed, lost] */
   waiting: number[][];
-  /** The periods in which the consumer lag is unknown: [from, to, reason]. */
+  /** For each sample of `waiting`, the part of "in the log" that waits in a member with worker threads. */
+  in_consumer?: number[];
+  /** The periods in which the committed lag is unknown: [from, to, reason]. */
   lag_gaps?: [number, number, string][];
+}
+
+/** A record in one row of an excerpt. `from` is the index of its cell in the row above. */
+interface OrderCell {
+  label: string; from: number;
+  /** The number of its key, or of its partition if it has no key. */
+  sequence: number;
+  mark: "" | "late" | "repeated" | "lost" | "failed";
+  /** The step from the row above breaks the order. */
+  breaks: boolean;
+  /** Its partition. Only the row of the log has one. */
+  place: string;
+}
+/** A few records of one producer on their way to one group. `late` is the meaning of that mark. */
+interface OrderExcerpt {
+  producer: string; group: string; in_order: boolean; shows_break: boolean; needs_processed: boolean;
+  /** 0 if no record of the excerpt has a problem. */
+  harm: number;
+  headline: string; cause: string; totals: string[]; note: string; late: string; sequences: string[];
+  rows: { name: string; by: string; cells: OrderCell[] }[];
+}
+/** [begin, end, the length as text, the last wait] */
+type PausePeriod = [number, number, string, string];
+/** One or more partitions. `owners` has steps of [t, member]. In a `busy` period, the owner is in a listener. */
+interface PauseRow {
+  name: string; partitions: number; owners: [number, string][]; pauses: PausePeriod[]; busy: PausePeriod[];
+}
+/** The pauses of one group. `count`, `longest`, `sum` and `note` are texts. */
+interface PauseChart {
+  group: string; pauses: number; sum_s: number; first_s: number | null; last_s: number | null;
+  count: string; longest: string; sum: string; note: string; rows: PauseRow[];
+}
+/** The content of series/pictures.json. Each list starts with its worst entry. `groups` also counts omitted charts. */
+interface Drawings {
+  first_problem: { picture: "" | "order" | "pauses"; rank: number };
+  order: OrderExcerpt[]; pauses: PauseChart[]; groups: number;
 }
 
 interface Run {
@@ -162,6 +206,8 @@ interface Run {
   asked?: QuizQuestion[];
   /** Absent in data of earlier releases. */
   diagram?: Diagram;
+  /** Absent in data of earlier releases. */
+  drawings?: Drawings;
   pictures?: Pictures;
   step?: StepTexts;
   delivery: Record<string, Delivery>;

@@ -6,6 +6,8 @@ import { formatCount, formatLatency } from "./text.js";
 
 /** The latency of records that do not arrive. */
 export const NEVER = -1;
+/** The number of colours for the names of clients. */
+export const COLOURS = 6;
 /** @param {FlowMark} mark */
 export const isNever = mark => ["lost", "failed", "missing"].includes(mark.kind);
 
@@ -16,19 +18,20 @@ export const isNever = mark => ["lost", "failed", "missing"].includes(mark.kind)
 function clientsFromSeries(run) {
   const { step, latency, end_to_end: endToEnd = {}, lag, backlog } = run.series;
   const convert = (/** @type {string} */ name, /** @type {typeof latency} */ table, /** @type {string} */ upper) => ({
-    name, marks: [], waiting: [], max_s: null,
+    name, marks: [], waiting: [],
     latency: (table[`${name} p50_ms`] ?? []).flatMap((median, i) => {
       const slow = (table[`${name} ${upper}`][i] ?? 0) / 1000;
       return median === null ? [] : [[i * step, (i + 1) * step, 1, median / 1000, slow, slow, slow]];
     }),
   });
   /** @type {FlowClient[]} */
-  const clients = Object.entries(run.producers).map(([name, { longest }]) => ({ ...convert(name, latency, "max_ms"), kind: "producer", max_s: longest }));
+  const clients = Object.keys(run.producers).map(name => ({ ...convert(name, latency, "max_ms"), kind: "producer" }));
   for (const [name, group] of Object.entries(run.groups)) {
     const after = run.after_start_up?.[name], peaks = after ?? run.lag?.[name], partitions = Object.keys(run.partitions).filter(p => consumes(group, p));
     const behind = backlog?.[name] ?? (lag[name] ?? []).map((_, i) => sum(partitions.map(p => consumerProgress(run, name, p, (i + 1) * step).behind)));
     const firstCommit = Math.min(run.end, ...Object.values(group.committed).map(curve => curve[0] ?? run.end));
-    clients.push({ ...convert(name, endToEnd, "p99_ms"), kind: "group", start_up_end_s: after?.from, max_lag: peaks?.max, max_backlog: peaks?.max_backlog,
+    clients.push({ ...convert(name, endToEnd, "p99_ms"), kind: "group",
+      start_up_end_s: after?.from, max_lag: peaks?.max,
       waiting: behind.flatMap((records, i) => records === null ? [] : [[(i + 1) * step, 0, records, 0, 0, 0]]), lag_gaps: backlog ? [] : [[0, firstCommit, "no committed offset"]] });
   }
   return clients.filter(client => client.latency.length || client.waiting.length).sort((a, b) => mostWaiting(b) - mostWaiting(a) || slowestArrival(b) - slowestArrival(a));
@@ -75,6 +78,21 @@ export function counterparts(run, clients) {
 export const clientCount = (run, kind) => Math.max(flowClients(run).filter(client => client.kind === kind).length,
   new Set(Object.keys(kind === "group" ? run.groups : run.producers).map(name => name.split("/")[0])).size);
 
+/**
+ * The CSS class with a client's colour. Data of earlier releases gets the colours in the order of the names.
+ * @param {Run} run @param {FlowClient} client
+ */
+export function colourOf(run, { name, kind, colour }) {
+  const worst = flowClients(run).filter(other => other.kind === kind).slice(0, COLOURS);
+  return `name${colour ?? worst.filter(other => other.name < name).length % COLOURS + 1}`;
+}
+
+/**
+ * Whether the latencies are drawn as dots. Clients that share a scale are all drawn in the same way.
+ * @param {FlowClient[]} compared
+ */
+export const needsDots = compared => compared.some(client => client.dots !== false);
+
 /** @param {number[]} sample of FlowClient.waiting */
 export const totalWaiting = sample => sum(sample.slice(1));
 /** @param {FlowClient} client */
@@ -86,7 +104,7 @@ export const mostWaiting = client => maxOf(client.waiting.map(totalWaiting));
 const slowestArrival = client => maxOf(client.latency.filter(([from, to]) => (from + to) / 2 >= (client.start_up_end_s ?? 0)).map(interval => interval[6]));
 
 /**
- * The consumer lag as lines of [t, records]. A line ends where the lag becomes unknown.
+ * The committed lag as lines of [t, records]. A line ends where the lag becomes unknown.
  * @param {Run} run @param {FlowClient} client
  */
 export function lagLines(run, client) {
@@ -105,33 +123,32 @@ export function lagLines(run, client) {
 const afterStartUp = client => client.start_up_end_s ? " after start-up" : "";
 
 /**
- * The median and the maximum latency, in the words of the plots (sim/present/plot/flow/flow_lines.cpp).
- * @param {FlowClient} client
+ * The stored heading of the latency. Data of earlier releases gets the drawn peak.
+ * @param {Run} run @param {FlowClient} client
  */
-function latencyFigures(client) {
-  const { latency, max_s: max, p50_s: median } = client, isGroup = client.kind === "group", first = slowestArrival(client);
-  if (max === null || latency.every(interval => interval[6] === NEVER)) return isGroup ? "no record arrives" : "no acknowledgement";
-  const repeats = client.marks.flatMap(({ kind }) => !isGroup ? [] : kind === "redelivered" ? ["redeliveries"] : kind === "duplicated" ? ["duplicates"] : []);
-  const peak = repeats.length && first && first < max && formatLatency(first) !== formatLatency(max)
-    ? `${formatLatency(first)} (${formatLatency(max)} with ${repeats.join(" and ")})` : formatLatency(max);
-  const lead = latency.some(interval => interval[5] === NEVER) ? `not all ${isGroup ? "arrive" : "succeed"}, the others within`
-    : typeof median === "number" ? `median ${formatLatency(median)}, max` : "max";
-  return `${lead} ${peak}${latency.some(interval => interval[6] > max) ? afterStartUp(client) : ""}`;
-}
-
-/** @param {Run} run @param {FlowClient} client */
 export function describeLatency(run, client) {
-  if (!run.flow) return `max ${client.max_s === null ? "p99 " : ""}${formatLatency(client.max_s ?? slowestArrival(client))}${afterStartUp(client)}`;
-  return latencyFigures(client) + (client.note ? "; " + client.note : "");
+  if (client.latency_figure) return client.latency_figure;
+  const peak = slowestArrival(client), statistic = !run.flow && client.kind === "group" ? "max p99" : "max";
+  const missing = client.marks.some(isNever) ? ", without the missing records" : "";
+  const figure = peak > 0 ? `${statistic} ${formatLatency(peak)}${afterStartUp(client)}${missing}` : "";
+  return [figure, client.note].filter(Boolean).join("; ");
 }
 
 /**
- * The peak of a group's consumer lag as in the summary, or of a producer's unacknowledged records.
+ * The peak of the records that wait. Lost and failed records do not count.
+ * @param {FlowClient} client
+ */
+export const peakWaiting = client => client.max_waiting ?? maxOf(client.waiting.map(sample => sample[1] + sample[2]));
+
+/** @param {FlowClient} client */
+export const describeWaiting = client => client.waiting_figure ?? `max ${formatCount(peakWaiting(client))}`;
+
+/**
+ * The peak of a group's committed lag, as in the summary.
  * @param {Run} run @param {FlowClient} client
  */
-export function describeWaiting(run, client) {
-  if (client.kind === "producer") return `max ${formatCount(mostWaiting(client))}`;
-  if (client.max_lag === undefined) return "";
+export function describeCommittedLag(run, client) {
+  if (typeof client.max_lag !== "number") return "";
   const endsUnknown = client.lag_gaps?.some(([, to]) => to >= run.end);
-  return (client.max_lag === null ? `committed lag unknown, max unprocessed ${formatCount(client.max_backlog ?? 0)}` : `max committed lag ${formatCount(client.max_lag)}${endsUnknown ? " or more" : ""}`) + afterStartUp(client);
+  return `max ${formatCount(client.max_lag)}${endsUnknown ? " or more" : ""}${afterStartUp(client)}`;
 }

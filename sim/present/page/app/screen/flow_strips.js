@@ -1,7 +1,8 @@
 // The lag and the latency on the first screen. They are low versions of charts/flow_charts.js.
-import { MAX, PLACES, latencyLines, startUpEnd, waitingArea } from "../charts/flow_charts.js";
+import { MAX, MEDIAN, latencyDots, latencyLines, startUpEnd, waitingAreas } from "../charts/flow_charts.js";
 import { make, setText } from "../common/dom.js";
-import { NEVER, clientCount, counterparts, flowViews, isNever, mostWaiting, totalWaiting } from "../model/flow.js";
+import { NEVER, clientCount, colourOf, counterparts, flowViews, isNever } from "../model/flow.js";
+import { mostWaiting, needsDots, totalWaiting } from "../model/flow.js";
 import { maxOf } from "../model/state.js";
 import { formatCount, formatLatency } from "../model/text.js";
 import { Strip, addKey } from "./strip.js";
@@ -89,8 +90,8 @@ export class FlowStrips {
 
   get showsGroups() { return this.clients[0].kind === "group"; }
 
-  /** @param {number} index of a client */
-  styleOf(index) { return this.clients.length > 1 ? `curve name${index + 1}` : "curve only-client"; }
+  /** @param {FlowClient} client */
+  colourOf(client) { return this.clients.length > 1 ? colourOf(this.run, client) : "only-client"; }
 
   /** @param {string} title @param {string} meaning @param {string} top */
   addStrip(title, meaning, top) {
@@ -104,7 +105,7 @@ export class FlowStrips {
     const most = maxOf([5, ...this.compared.map(mostWaiting)]);
     const y = d3.scaleLinear().domain([0, most]).nice();
     const hasLoss = clients.some(client => client.marks.some(mark => mark.kind === "lost"));
-    const meaning = !run.flow ? "unprocessed in the log" : this.showsGroups ? "records not processed yet"
+    const meaning = !run.flow ? "unprocessed in the log" : this.showsGroups ? "sent, but not processed"
       : hasLoss ? "not acknowledged, or lost" : "sent, but not acknowledged";
     const strip = this.addStrip(this.showsGroups ? "Lag" : "Records", meaning, formatCount(y.domain()[1]));
     if (clients.length === 1) this.drawPlaces(strip, y);
@@ -113,25 +114,24 @@ export class FlowStrips {
 
   /** @param {Strip} strip @param {Scale} y */
   drawTotals(strip, y) {
-    this.clients.forEach((client, i) => {
-      strip.draw(this.styleOf(i), [client.waiting.map(sample => [sample[0], totalWaiting(sample)])], y);
-      strip.addFigure(this.styleOf(i), client.name);
-    });
+    for (const client of this.clients) {
+      const style = "curve " + this.colourOf(client);
+      strip.draw(style, [client.waiting.map(sample => [sample[0], totalWaiting(sample)])], y);
+      strip.addFigure(style, client.name);
+    }
   }
 
   /**
-   * Draws where the records of the only client wait. The sawtooth of the committed lag would hide these areas.
+   * Draws where the records of the only client wait.
    * @param {Strip} strip @param {Scale} y
    */
   drawPlaces(strip, y) {
     const [client] = this.clients;
     make(strip.figures, "p", "", `${client.kind} ${client.name}`);
-    PLACES.forEach(([style, label], place) => {
-      const area = waitingArea(client, place);
-      if (!area) return;
-      strip.draw("area " + style, [area], y);
-      this.keys.set(label, "area " + style);
-    });
+    for (const { style, label, polygon } of waitingAreas(client, y)) {
+      strip.draw(style, [polygon], y);
+      this.keys.set(label, style);
+    }
   }
 
   drawLatency() {
@@ -144,15 +144,22 @@ export class FlowStrips {
     const statistic = !this.run.flow && this.showsGroups ? "p99" : "max";
     const meaning = `${path} by ${this.run.flow ? "send" : "arrival"} time, ${statistic}`;
     const strip = this.addStrip("Latency", meaning, values.length ? `log scale, ${formatLatency(high)}` : "");
-    this.clients.forEach((client, i) => {
+    const asDots = needsDots(this.compared), withMedian = asDots && this.clients.length === 1;
+    for (const client of this.clients) {
       const arrived = { ...client, latency: client.latency.filter(interval => interval[SLOWEST_ARRIVED] !== NEVER) };
-      strip.draw(this.styleOf(i), latencyLines(arrived, SLOWEST_ARRIVED), y);
-      this.latencies.push(strip.addFigure(this.styleOf(i), client.name));
+      const style = withMedian ? "dots slowest" : `${asDots ? "dots" : "curve"} ${this.colourOf(client)}`;
+      strip.draw(style, (asDots ? latencyDots : latencyLines)(arrived, SLOWEST_ARRIVED), y);
+      this.latencies.push(strip.addFigure(style, client.name));
+      if (withMedian) {
+        const latency = client.latency.filter(interval => interval[MEDIAN] !== NEVER);
+        strip.draw("dots median", latencyDots({ ...client, latency }, MEDIAN), y);
+        this.keys.set("median", "dots median");
+      }
       for (const { kind, times } of client.marks.filter(isNever)) {
         for (const [from, to] of times) strip.shade(`area is-${kind}`, from, to, MARK_HEIGHT);
         this.keys.set(kind, `area is-${kind}`);
       }
-    });
+    }
   }
 
   /** @param {number} t */

@@ -8,7 +8,7 @@ const MIN_WIDTH = 3;
 
 /**
  * Appends an entry of a legend.
- * @param {HTMLElement} parent @param {string} style CSS classes of a line or an area @param {string} text
+ * @param {HTMLElement} parent @param {string} style CSS classes of a line, an area or dots @param {string} text
  */
 export function addKey(parent, style, text) {
   const entry = make(parent, "span", "strip-key");
@@ -58,7 +58,7 @@ export class Strip {
   }
 
   /**
-   * Draws lines or polygons of [t, value].
+   * Draws lines, dots or polygons of [t, value].
    * @param {string} style @param {number[][][]} lines @param {Scale} scale Its range is set here.
    */
   draw(style, lines, scale) {
@@ -66,7 +66,7 @@ export class Strip {
     const placed = lines.filter(line => line.length).map(line => line.map(([t, value]) => [this.x(t), y(value)]));
     const paths = placed.map(line => "M" + line.map(point => point.map(v => v.toFixed(1))).join("L"));
     svg(this.image, "path", { d: paths.join(""), class: style });
-    if (style.startsWith("area")) return;
+    if (!style.startsWith("curve")) return;
     for (const [[cx, cy]] of placed.filter(line => line[line.length - 1][0] - line[0][0] < MIN_WIDTH)) {
       svg(this.image, "circle", { cx, cy, r: 1, class: style });
     }
