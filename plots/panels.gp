@@ -111,7 +111,7 @@ do for [p = 1:panels] {
   }
   do for [i = 1:words] {
     if (word_panel[i] != p) { continue }
-    set label i word[i] at first word_x[i], word_y[i] left font (word_style[i] == 1 ? small_bold : small) \
+    set label i word[i] at first word_x[i], word_y[i] left font (word_style[i] == 1 ? small_bold : word_style[i] == 3 ? bold : small) \
       tc rgb colour(word_hue[i]) front
     if (word_style[i] == 2) { set label i center rotate by 90 }
   }

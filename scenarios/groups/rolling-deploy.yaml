@@ -5,7 +5,7 @@
 name: Redeploying ten consumers pauses all partitions in 20 rebalances (eager), or only a few at a time
 about: |
   In each restart, one member leaves and a new one joins. An eager group pauses briefly for both: 20 rebalances. A
-  cooperative group never stops as a whole, but each join needs two or three rounds of 3 s: 30 to 40 rebalances.
+  cooperative group never stops as a whole, but each join needs a second round, 3 s later: at least 30 rebalances.
   Static members (group.instance.id) that return within session.timeout.ms cause no rebalance, and no partition moves.
   Their own partitions pause during the restart. Static membership pays off if restarts are short or moving a partition
   is expensive (caches, state stores). The consumer protocol (KIP-848) needs about 20 rebalances. Only the partitions
@@ -16,7 +16,7 @@ duration: 170s
 topics:
   orders: { partitions: 20 }
 producers:
-  checkout: { topic: orders, rate: 40/s, partition: round_robin }
+  checkout: { topic: orders, rate: 40/s, partition: round_robin, config: { linger.ms: 300 } }
 consumers:
   billing: { topics: [orders], members: 10, process.poll: 50ms, config: { auto.offset.reset: earliest } }
 timeline:
@@ -28,8 +28,8 @@ variants:
   kip-848: { consumers.billing.config: { group.protocol: consumer } }
 expect:
   - eager: [rebalances(billing) == 20, rebalance_pause(billing) < 3.5s]
-  - cooperative: [rebalances(billing) between 30 and 40, rebalance_pause(billing) < 3.5s]  # 10 x (1 + 2 or 3 rounds)
-  - static: [rebalances(billing) == 0, paused_partition_seconds(billing) between 100s and 106s]  # 20 x (5 s + rejoin)
+  - cooperative: [rebalances(billing) between 30 and 34, rebalance_pause(billing) < 3.5s]
+  - static: [rebalances(billing) == 0, paused_partition_seconds(billing) between 100s and 106s]  # 20 x (5 s + linger.ms)
   - unread(billing) == 0
   - eager: paused_partition_seconds(billing) between 45s and 180s
   - cooperative: paused_partition_seconds(billing) between 80s and 120s

@@ -20,11 +20,9 @@ consumers:
     process: 10ms
     commit: sync
     config: { max.poll.records: 50 }
-timeline:
-  - { id: limit, when: lag(billing) > 2000, quota: checkout, producer_byte_rate: 50KB/s }
 variants:
-  no-quota: { timeline.limit: { producer_byte_rate: none } }
-  quota: {}
+  no-quota: {}
+  quota: { timeline: [{ id: limit, when: lag(billing) > 2000, quota: checkout, producer_byte_rate: 50KB/s }] }
 expect:
   - failed(checkout) == 0
   - no-quota: lag(billing) between 9000 and 9200  # 100/s for 90 s, plus one poll and the time for commits

@@ -15,7 +15,7 @@ cluster: { config: { log.retention.check.interval.ms: 10000 } }
 topics:
   orders: { assignment: [[1, 2, 3]], config: { retention.ms: 300000, segment.bytes: 1048576 } }
 producers:
-  checkout: { topic: orders, rate: 100/s, value.size: 1KB }
+  checkout: { topic: orders, rate: 100/s, value.size: 1KB, config: { linger.ms: 200 } }
 consumers:
   billing: { topics: [orders], process: 12500us, config: { auto.offset.reset: earliest, max.poll.records: 20 } }
 expect:

@@ -123,7 +123,7 @@ def order_facts(browser: Browser, drawings: list[Data]) -> Facts:
         records = [[[cell["label"], cell["mark"]] for cell in cells] for cells in rows]
         links = [[row, i, cell["from"], cell["breaks"]] for row, cells in enumerate(rows) if row
                  for i, cell in enumerate(cells)]
-        texts = [excerpt["headline"], excerpt["cause"], excerpt["note"], *excerpt["totals"]] if excerpt else []
+        texts = [*(excerpt[key] for key in ("headline", "cause", "cost", "note")), *excerpt["totals"]] if excerpt else []
         yield f"the records are {records}", column["rows"] == records
         yield f"the links are {links}", sorted(column["links"]) == links
         yield f"the column has {texts}", all(" ".join(text.split()) in column["text"] for text in texts)
@@ -148,7 +148,7 @@ def pause_facts(browser: Browser, drawings: list[Data]) -> Facts:
     left, right = drawn["tickPositions"][0], drawn["tickPositions"][-1]
     largest, longest_bar = max(chart["sum_s"] for chart in charts), max(block["bar"] for block in drawn["blocks"])
     for block, chart in zip(drawn["blocks"], charts, strict=True):
-        figures = [chart["count"], chart["longest"], chart["note"]]
+        figures = [chart["count"], chart["longest"], chart["note"], *chart["costs"]]
         yield f"the block has {figures}", all(figure in block["text"] for figure in figures)
         yield f"the sum is {chart['sum']}", block["sum"] == chart["sum"]
         yield "the bar shows the sum", abs(block["bar"] * largest - chart["sum_s"] * longest_bar) <= largest

@@ -154,8 +154,10 @@ class DuplicateAnalysis {
       cite_first_append(explanation, batch.trail->appends.front());
     cite_attempt(explanation, batch, !duplicated);
 
+    // It is not the retry that a later batch has overtaken if an earlier request arrives late.
     if (batch.retried())
-      cite_retry(explanation, duplicated ? "copy.retried" : "copy.overtaken", *batch.failed_attempt());
+      cite_retry(explanation, duplicated || batch.appended_late() ? "copy.retried" : "copy.overtaken",
+                 *batch.failed_attempt());
     if (batch.appended_late()) {
       const Message late{"copy.late-request", {{"at", batch.trail->appends.back().stamp.at}}};
       Analyzer::cite(explanation, late, batch.trail->appends.back().stamp);

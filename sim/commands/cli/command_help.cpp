@@ -156,13 +156,15 @@ std::span<const CommandText> command_texts() {
        "0 if all expectations hold in all runs, 1 if one fails."},
       {"plot",
        "Draw consumer lag, latency and other plots",
-       "With `-o`, it draws one picture for a slide, with the faults shaded. It has the plots that the scenario names. "
-       "Otherwise it has the latency by send time, the unprocessed records with the committed lag, and any lost, "
-       "failed, skipped or duplicated records. Without `-o`, it writes all plots of a result directory into that "
-       "directory as SVG and PNG files, and prints their names, the overview first. "
+       "For a scenario, or with `-o`, it draws one picture for a slide and prints its name. The picture has the plots "
+       "that the scenario names. Otherwise it has the latency by send time and the unprocessed records, or the order "
+       "or "
+       "the partition pauses if they are the summary's first problem. For a result directory without `-o`, it writes "
+       "all "
+       "plots into that directory as SVG and PNG files, and prints their names, the overview first. "
        "For the directory of a sweep, it draws curves "
        "with confidence bands, latency over throughput, heat maps and paired differences. It needs gnuplot.",
-       {{"Draw consumer lag and end-to-end latency of a lesson", "kafkasim plot slow-consumer-and-drain -o lag.png"},
+       {{"Draw the picture of a lesson", "kafkasim plot slow-consumer-and-drain"},
         {"Draw the lost records for each acks", "kafkasim plot acks-and-a-leader-crash --plot durability -o lost.pdf"},
         {"Plot the output of run --out result", "kafkasim plot result"}},
        "0 if the plots were written."},

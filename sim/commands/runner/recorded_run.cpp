@@ -16,23 +16,26 @@
 #include "sim/common/util/run_limits.hpp"
 #include "sim/present/files/flow_json.hpp"
 #include "sim/present/files/hgrm.hpp"
+#include "sim/present/files/pictures_json.hpp"
 #include "sim/present/files/result_json.hpp"
 #include "sim/present/page_data/page_data.hpp"
 #include "sim/record/openmetrics/metrics_recorder.hpp"
 #include "sim/record/recorder/fact_recorder.hpp"
 #include "sim/record/recorder/flow/flow_recorder.hpp"
 #include "sim/record/recorder/initial_notes.hpp"
+#include "sim/record/recorder/pictures/order_recorder.hpp"
+#include "sim/record/recorder/pictures/owner_recorder.hpp"
 #include "sim/record/recorder/series.hpp"
 #include "sim/record/replay/page_recorder.hpp"
 #include "sim/record/replay/record_picture.hpp"
 #include "sim/record/result/coverage.hpp"
+#include "sim/record/result/start_up.hpp"
 #include "sim/record/result/warnings/warnings.hpp"
 #include "sim/record/trace/trace_log.hpp"
 #include "sim/run/history/history.hpp"
 #include "sim/run/history/pause_parts.hpp"
 #include "sim/run/simulation/simulation.hpp"
 #include "sim/run/world/observers.hpp"
-#include "sim/scenario/model/plot_names.hpp"
 
 namespace kafkasim::sim {
 namespace {
@@ -103,11 +106,8 @@ void write_latencies(const View& view, const std::filesystem::path& folder) {
   write_file(folder / "latency" / "pauses.csv", pauses_csv(view));
 }
 
-// What the plots need beside the series.
-std::string plots_json(const Scenario& scenario, const Named<StartUpFigures>& start_ups) {
-  JsonWriter json;
-  json.begin_object();
-  json.fields({{"format", 1}, {"plots", scenario.plots}});
+// The settings that the name of the variant stands for.
+std::string variant_settings(const Scenario& scenario) {
   std::string settings;
   for (const Trait& trait : scenario.traits)
     if (!scenario.variant.empty() && trait.of == scenario.variant) settings = trait.text;
@@ -118,7 +118,15 @@ std::string plots_json(const Scenario& scenario, const Named<StartUpFigures>& st
   bool needs_file = mentions("not set");
   for (const Entry& entry : scenario.timeline)
     needs_file = needs_file || (!entry.id.empty() && mentions(entry.id + "."));
-  json.field("variant_settings", needs_file ? "" : settings);
+  return needs_file ? "" : settings;
+}
+
+// What the plots need beside the series.
+std::string plots_json(const Scenario& scenario, const Named<StartUpFigures>& start_ups) {
+  JsonWriter json;
+  json.begin_object();
+  json.fields({{"format", 1}, {"plots", scenario.plots}});
+  json.field("variant_settings", variant_settings(scenario));
   std::vector<std::string> metric_labels, metrics;
   for (const ShowLine& curve : scenario.curves) {
     metric_labels.push_back(curve.label);
@@ -143,6 +151,28 @@ std::string plots_json(const Scenario& scenario, const Named<StartUpFigures>& st
   json.end_object();
   return json.take() + "\n";
 }
+
+// The observers from which series/pictures.json is made.
+struct PictureRecorders {
+  OrderRecorder order;
+  OwnerRecorder owners;
+
+  PictureRecorders(const World& world, ObserverList& observers) : order{world}, owners{world} {
+    observers.add(order);
+    observers.add(owners);
+  }
+
+  // The members of a share group do not own their partitions.
+  std::string finish(const World& world, const Verdict& verdict, const Result& result) {
+    std::vector<PauseChart> pauses;
+    const std::vector<GroupSpec>& groups = View{world}.scenario().consumers;
+    for (std::size_t i = 0; i < groups.size(); ++i)
+      if (!groups[i].share())
+        pauses.push_back(pause_chart(groups[i].name, owners.rows(world, i), after_start_up(result, groups[i].name)));
+    return pictures_json(order.finish(world, verdict), std::move(pauses), variant_settings(View{world}.scenario()),
+                         &result);
+  }
+};
 
 // A label replaces the list of settings by which the summary otherwise describes a client.
 void add_labels(const Scenario& scenario, Result& result) {
@@ -173,8 +203,9 @@ EarlyStop end_early(Simulation& simulation) {
 }  // namespace
 
 std::vector<std::string> recorded_files(const Scenario& scenario) {
-  std::vector<std::string> files{"result.json",          "events.ndjson.zst", "latency/split.csv", "latency/pauses.csv",
-                                 std::string{kPageData}, "series/plots.json", "series/flow.json"};
+  std::vector<std::string> files{"result.json",        "events.ndjson.zst",    "latency/split.csv",
+                                 "latency/pauses.csv", std::string{kPageData}, "series/plots.json",
+                                 "series/flow.json",   "series/pictures.json"};
   for (const char* series : {"lag", "throughput", "latency", "availability", "faults", "backlog", "records", "offsets",
                              "changes", "end_to_end", "first_delivery", "extremes"})
     files.push_back("series/" + std::string{series} + ".csv");
@@ -203,8 +234,7 @@ std::optional<Result> run_recorded(std::shared_ptr<const Scenario> scenario, con
   std::optional<MetricsRecorder> metrics;
   if (with_trace && !scenario->topics.empty()) observers.add(metrics.emplace(simulation.world()));
   std::optional<PageRecorder> page;
-  const bool with_page =
-      (watch.folder && (watch.files.page || plots_need_page(scenario->plots))) || watch.page != nullptr;
+  const bool with_page = (watch.folder && watch.files.page) || watch.page != nullptr;
   std::optional<FlowRecorder> flow;
   if (with_page || watch.folder || (watch.charts && !scenario->consumers.empty())) {
     observers.add(flow.emplace(simulation.world(), watch.files, with_page || watch.folder));
@@ -212,6 +242,8 @@ std::optional<Result> run_recorded(std::shared_ptr<const Scenario> scenario, con
   }
   if (with_page || watch.folder)
     observers.add(series.emplace(simulation.world(), watch.folder ? std::optional{watch.files} : std::nullopt));
+  std::optional<PictureRecorders> drawings;
+  if (with_page || watch.folder) drawings.emplace(simulation.world(), observers);
   if (watch.folder) lag.report_to(series->extremes, simulation.world());
   if (with_page) observers.add(page.emplace(simulation.world()));
   RecordPictures pictures;
@@ -259,11 +291,12 @@ std::optional<Result> run_recorded(std::shared_ptr<const Scenario> scenario, con
     result.flows =
         std::make_shared<Flows>(flow->finish(simulation.world(), verdict, lag, series ? &series->faults() : nullptr));
   if (watch.pictures != nullptr) *watch.pictures = pictures.finish(view);
+  const std::string drawn = drawings ? drawings->finish(simulation.world(), verdict, result) : "";
   if (page) {
     const std::pair<std::string, std::string> causes =
         watch.story && watch.causes ? watch.causes(*scenario, result) : std::pair<std::string, std::string>{"[]", "[]"};
     std::string data =
-        page_data(simulation.world(), facts, verdict, result, *page, *series, pictures.finish(view), causes);
+        page_data(simulation.world(), facts, verdict, result, *page, *series, pictures.finish(view), drawn, causes);
     if (watch.folder) write_file(*watch.folder / kPageData, data);
     if (watch.page != nullptr) *watch.page = std::move(data);
   }
@@ -273,6 +306,7 @@ std::optional<Result> run_recorded(std::shared_ptr<const Scenario> scenario, con
     for (const auto& [name, text] : series->files(view)) write_file(*watch.folder / "series" / name, text);
     write_file(*watch.folder / "series" / "plots.json", plots_json(*scenario, result.start_ups));
     write_file(*watch.folder / "series" / "flow.json", flow_json(result, SIZE_MAX) + "\n");
+    write_file(*watch.folder / "series" / "pictures.json", drawn + "\n");
     if (!scenario->curves.empty()) write_file(*watch.folder / "series" / "curves.csv", series->curves.csv());
     if (metrics) write_file(*watch.folder / kMetricsFile, metrics->finish(simulation.world(), watch.start_date));
     write_latencies(view, *watch.folder);

@@ -63,5 +63,6 @@ std::span<const Template> control_templates();
 std::span<const Template> security_templates();
 std::span<const Template> operation_templates();
 std::span<const Template> warning_templates();
+std::span<const Template> picture_templates();
 
 }  // namespace kafkasim::sim

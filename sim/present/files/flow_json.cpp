@@ -4,6 +4,7 @@
 
 #include "sim/common/text/number_format.hpp"
 #include "sim/common/util/json_writer.hpp"
+#include "sim/present/files/flow_figures.hpp"
 #include "sim/record/recorder/flow/flow.hpp"
 #include "sim/record/result/result.hpp"
 
@@ -23,8 +24,9 @@ JsonText flow_time(Instant at) { return at == kNever ? JsonText{"null"} : flow_s
 // The figures that the summary prints. Of several instances, the slowest one counts.
 void write_flow_figures(JsonWriter& json, const Flow& flow, const Result& result) {
   LatencyFigures latency;
-  if (flow.is_group) {
-    const StartUpFigures& figures = *find_figures(result.start_ups, flow.name);
+  const StartUpFigures* group = flow.is_group ? find_figures(result.start_ups, flow.name) : nullptr;
+  if (group != nullptr) {
+    const StartUpFigures& figures = *group;
     latency = figures.latency;
     json.fields({{"start_up_end_s", flow_time(figures.is_separate() ? figures.end : kStart)},
                  {"max_lag", figures.max_lag},
@@ -36,9 +38,17 @@ void write_flow_figures(JsonWriter& json, const Flow& flow, const Result& result
   }
   json.fields({{"p50_s", latency.count > 0 ? flow_seconds(latency.p50) : JsonText{"null"}},
                {"max_s", latency.count > 0 ? flow_seconds(latency.max) : JsonText{"null"}}});
+  const WaitingFigure waiting = waiting_figure(flow, group);
+  json.fields({{"latency_figure", latency_figure(flow, latency, group)},
+               {"waiting_figure", waiting.text},
+               {"max_waiting", waiting.records},
+               {"is_processed_late", group != nullptr && is_processed_late(*group)},
+               {"dots", has_two_populations(flow)},
+               {"colour", colour_number(flow, *result.flows)}});
 }
 
 void write_flow(JsonWriter& json, const Flow& flow, const Result& result) {
+  static constexpr const char* kReasons[] = {"no leader", "no committed offset", "the coordinator loads the offsets"};
   json.begin_object();
   json.fields({{"name", flow.name}, {"kind", flow.is_group ? "group" : "producer"}});
   write_flow_figures(json, flow, result);
@@ -66,9 +76,11 @@ void write_flow(JsonWriter& json, const Flow& flow, const Result& result) {
   json.key("waiting").list(flow.waiting, [&](const WaitingRow& row) {
     json.row({flow_time(row.at), row.records[0], row.records[1], row.records[2], row.records[3], row.records[4]});
   });
+  if (std::any_of(flow.waiting.begin(), flow.waiting.end(), [](const WaitingRow& row) { return row.in_consumer > 0; }))
+    json.key("in_consumer").list(flow.waiting, [&](const WaitingRow& row) { json.integer(row.in_consumer); });
   json.key("lag_gaps").list(flow.lag_gaps, [&](const LagGap& gap) {
     json.row({flow_time(gap.from), flow_time(std::min(gap.to, kStart + result.simulated + 1us)),
-              gap.lacks_leader ? "no leader" : "no committed offset"});
+              kReasons[static_cast<std::size_t>(gap.reason)]});
   });
   json.end_object();
 }

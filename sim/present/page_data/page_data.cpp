@@ -356,7 +356,7 @@ namespace kafkasim::sim {
 
 std::string page_data(const World& world, const Facts& facts, const Verdict& verdict, const Result& result,
                       PageRecorder& replay, const SeriesRecorder& series, const std::vector<RecordPicture>& pictures,
-                      const std::pair<std::string, std::string>& explanations) {
+                      const std::string& drawings, const std::pair<std::string, std::string>& explanations) {
   const View view{world};
   replay.finish(world, facts, verdict, [&](const std::string& producer, TopicPartition tp, Instant acked) {
     for (const Finding& finding : result.findings)
@@ -390,6 +390,7 @@ std::string page_data(const World& world, const Facts& facts, const Verdict& ver
     json.end_object();
     page::write_series(json, view.scenario(), series);
     json.key("flow").raw(flow);
+    json.key("drawings").raw(drawings);
     json.key("diagram").raw(diagram);
     json.field("timeline_end", page::time_json(facts.traffic_end.at));
     if (!pictures.empty()) write_pictures(json.key("pictures"), pictures);

@@ -22,10 +22,11 @@ struct World;
 /// The name of the data file in the directory of a run.
 inline constexpr std::string_view kPageData = "page.json";
 
-/// `series` has finished. `explanations` has the values of the keys `causes` and `findings` as JSON.
+/// `series` has finished. `drawings` is the content of series/pictures.json, and `explanations` has the values of the
+/// keys `causes` and `findings` as JSON.
 std::string page_data(const World& world, const Facts& facts, const Verdict& verdict, const Result& result,
                       PageRecorder& replay, const SeriesRecorder& series, const std::vector<RecordPicture>& pictures,
-                      const std::pair<std::string, std::string>& explanations);
+                      const std::string& drawings, const std::pair<std::string, std::string>& explanations);
 
 namespace page {
 

@@ -125,6 +125,19 @@ void add_outage_labels(const RunData& run, const std::string& partition, const A
   }
 }
 
+// The times in which the partition acknowledged records that were lost later. They cover the lower part of its strip.
+void add_losses(const RunData& run, const std::string& partition, const Axis& x, double top, double bottom,
+                Panel& panel) {
+  for (const JsonValue& finding : run.result["findings"].elements()) {
+    const std::vector<std::string> partitions = finding["partitions"].strings();
+    const double left = std::fmax(x.low, number_of(finding["from"])),
+                 right = std::fmin(x.high, number_of(finding["to"]));
+    if (finding["harm"].string() == "lost" && left <= right &&
+        std::count(partitions.begin(), partitions.end(), partition) > 0)
+      panel.boxes.push_back({left, std::max(right, left + (x.high - x.low) / 400), bottom, top, Hue::lost});
+  }
+}
+
 // Scores each partition by its worst state on the axis, and then by the longest time in that state.
 std::vector<double> partition_scores(const RunData& run, const Axis& x) {
   std::vector<double> scores;
@@ -193,9 +206,10 @@ std::optional<Chart> availability_slide(const std::vector<RunData>& runs, const 
       believed_only = !has_actual_state(drawn[r], name);
       omits_outage = omits_outage || has_unlisted_outage(drawn[r], name);
       add_strip(actual_spans(drawn[r], name), chart.x, top + 0.2, top + 1.3, panel);
+      add_losses(drawn[r], name, chart.x, top + 1.08, top + 1.3, panel);
       if (!believed_only) add_strip(value_spans(drawn[r], name + " state"), chart.x, top + 1.4, top + 1.65, panel);
-      add_leaders(drawn[r], name, chart.x, width, top + 0.75, panel);
-      add_outage_labels(drawn[r], name, chart.x, width, top + 0.75, panel);
+      add_leaders(drawn[r], name, chart.x, width, top + 0.66, panel);
+      add_outage_labels(drawn[r], name, chart.x, width, top + 0.66, panel);
     }
     for (const Box& box : panel.boxes) colours.insert(box.colour);
   }
@@ -204,13 +218,14 @@ std::optional<Chart> availability_slide(const std::vector<RunData>& runs, const 
                   {Stroke::square, Hue::under_replicated, "under-replicated"},
                   {Stroke::square, Hue::below_min_isr, "below min.insync.replicas"},
                   {Stroke::square, Hue::write_outage, "write outage of a producer"},
-                  {Stroke::square, Hue::unavailable, "unavailable"}};
+                  {Stroke::square, Hue::unavailable, "unavailable"},
+                  {Stroke::square, Hue::lost, "acknowledged writes that are lost"}};
   std::erase_if(chart.legend, [&](const LegendEntry& entry) { return !colours.contains(entry.colour); });
   const std::span<const RunData> column{drawn};
   const bool events = options.events && shown == 1;
   chart.panels.insert(chart.panels.begin(), (events ? event_strips({&column, 1}, chart.x, width - 4, 8)
                                                     : timeline_strips({&column, 1}, chart.x, width))
-                                                .front());
+                                                .columns.front());
   chart.remark += std::string{chart.remark.empty() ? "" : "; "} +
                   (believed_only ? "the controller's view" : "thin bar: the controller's view");
   if (omits_outage) chart.remark += "; without write outages under 1 s";

@@ -28,15 +28,10 @@ constexpr BarPart kProduceParts[kLatencyParts] = {
 
 // The phases of a recovery, in the order of the columns of latency/pauses.csv.
 constexpr std::size_t kRecoveryPhases = 9;
-constexpr BarPart kRecoveryParts[kRecoveryPhases] = {{"detection", Hue::no_consumer},
-                                                     {"offset commit", Palette::brown},
-                                                     {"rebalance listeners", Palette::wine},
-                                                     {"JoinGroup", Palette::purple},
-                                                     {"SyncGroup", Palette::teal},
-                                                     {"first fetch", Palette::olive},
-                                                     {"catch-up", Hue::recovery},
-                                                     {"target assignment", Palette::blue},
-                                                     {"heartbeat and poll()", Palette::pale_blue}};
+constexpr BarPart kRecoveryParts[kRecoveryPhases] = {
+    {"detection", Hue::pause},      {"offset commit", Palette::brown},    {"rebalance listeners", Palette::wine},
+    {"JoinGroup", Palette::purple}, {"SyncGroup", Palette::teal},         {"first fetch", Palette::olive},
+    {"catch-up", Hue::recovery},    {"target assignment", Palette::blue}, {"heartbeat and poll()", Palette::pale_blue}};
 // The same phases in their order in time. Only a run with the consumer protocol has the last two columns.
 constexpr std::size_t kPhaseOrder[kRecoveryPhases] = {0, 1, 2, 3, 4, 7, 8, 5, 6};
 

@@ -11,31 +11,6 @@ namespace {
 constexpr std::size_t kMaxNoteLines = 6, kMaxMetricFigures = 4;
 constexpr std::string_view kAtTheEnd = " at the end";
 
-// Joins the items with semicolons, in lines of at most `width` ems. An item that is too long breaks between its words.
-std::vector<std::string> wrapped(const std::vector<std::string>& items, double width) {
-  std::vector<std::string> lines;
-  const auto add = [&](const std::string& text) {
-    if (!lines.empty() && (text_width(lines.back() + " " + text) <= width || lines.size() == kMaxNoteLines))
-      lines.back() += " " + text;
-    else
-      lines.push_back(text);
-  };
-  for (std::size_t i = 0; i < items.size(); ++i) {
-    std::string item = items[i] + (i + 1 < items.size() ? ";" : "");
-    while (text_width(item) > width) {
-      std::size_t blank = 0;  // the last one that ends a phrase within the width
-      for (const std::string_view space : {" (", ", ", "; ", " after"})
-        if (const std::size_t at = item.rfind(space, elide_end(item, width).size() - 2); at != std::string::npos)
-          blank = std::max(blank, at + space.find(' '));
-      if (blank == 0) break;
-      add(item.substr(0, blank));
-      item.erase(0, blank + 1);
-    }
-    add(item);
-  }
-  return lines;
-}
-
 std::string maximum_figure(const Points& points, double start_up, const char* unit) {
   const double peak = highest(points);
   Points later = points;
@@ -68,13 +43,40 @@ std::string metric_figure(const PlotRow& row, const Points& points) {
 
 }  // namespace
 
+std::vector<std::string> wrapped_items(const std::vector<std::string>& items, double width) {
+  std::vector<std::string> lines;
+  const auto add = [&](const std::string& text) {
+    if (!lines.empty() && (text_width(lines.back() + " " + text) <= width || lines.size() == kMaxNoteLines))
+      lines.back() += " " + text;
+    else
+      lines.push_back(text);
+  };
+  for (std::size_t i = 0; i < items.size(); ++i) {
+    if (items[i].empty()) continue;
+    std::string item = items[i] + (i + 1 < items.size() && !items[i + 1].empty() ? ";" : "");
+    while (text_width(item) > width) {
+      std::size_t blank = 0;  // the last one that ends a phrase within the width
+      for (const std::string_view space : {" (", ", ", "; ", " after"})
+        if (const std::size_t at = item.rfind(space, elide_end(item, width).size() - 2); at != std::string::npos)
+          blank = std::max(blank, at + space.find(' '));
+      if (blank == 0 || text_width(item.substr(0, blank)) < width * 0.7)
+        blank = item.rfind(' ', elide_end(item, width).size() - 2);
+      if (blank == 0 || blank == std::string::npos) break;
+      add(item.substr(0, blank));
+      item.erase(0, blank + 1);
+    }
+    add(item);
+  }
+  return lines;
+}
+
 double omitted_start_up(const PlotRow& row, const DataLine& line, const RunData& run) {
   if (line.flow != nullptr) return line.flow->start_up_end;
   return row.has_start_up && line.high.empty() ? start_up_end(run, line.client) : 0;
 }
 
 std::string figure_of(const PlotRow& row, const DataLine& line, const RunData& run, bool has_columns) {
-  if (line.flow != nullptr || !line.high.empty() || row.by_partition) return line.figure;
+  if (line.flow != nullptr || !line.high.empty() || row.by_partition || row.shape == Shape::offset) return line.figure;
   const bool has_quantities = LineVariety{row}.quantities;
   const double start_up = omitted_start_up(row, line, run);
   if (row.shape == Shape::level)
@@ -90,20 +92,12 @@ std::string figure_of(const PlotRow& row, const DataLine& line, const RunData& r
 }
 
 std::vector<std::string> figure_notes(std::vector<std::string> figures, double width) {
-  // Several groups share the name of their figure.
-  constexpr std::string_view kMaxLagWords = ": max committed lag ";
-  if (figures.size() > 1 && std::all_of(figures.begin(), figures.end(), [kMaxLagWords](const std::string& figure) {
-        return figure.find(kMaxLagWords) != std::string::npos;
-      })) {
-    for (std::string& figure : figures) figure.replace(figure.rfind(kMaxLagWords), kMaxLagWords.size(), " ");
-    figures.front().insert(0, "max committed lag of ");
-  }
   if (figures.size() > 1 && std::all_of(figures.begin(), figures.end(),
                                         [](const std::string& figure) { return figure.ends_with(kAtTheEnd); })) {
     for (std::string& figure : figures) figure.resize(figure.size() - kAtTheEnd.size());
     figures.back() += " (at the end)";
   }
-  return wrapped(figures, width);
+  return wrapped_items(figures, width);
 }
 
 }  // namespace kafkasim::sim

@@ -26,6 +26,8 @@ struct LineVariety {
 double omitted_start_up(const PlotRow& row, const DataLine& line, const RunData& run);
 /// Returns the number that a reader would look for on the line, or "". `has_columns`: the row has several panels.
 std::string figure_of(const PlotRow& row, const DataLine& line, const RunData& run, bool has_columns);
+/// Joins the items with semicolons, in lines of at most `width` ems. An item that is too long breaks between its words.
+std::vector<std::string> wrapped_items(const std::vector<std::string>& items, double width);
 /// Joins the figures of a panel in lines of at most `width` ems.
 std::vector<std::string> figure_notes(std::vector<std::string> figures, double width);
 

@@ -20,8 +20,6 @@ namespace kafkasim::sim {
 namespace {
 
 constexpr std::size_t kMaxOverlaidRuns = 5, kMaxColumns = 4, kMaxClients = 6, kMaxCrossings = 4;
-constexpr const char* kStickyFootnote =
-    "A short dip in latency need not be a recovery: without keys, a producer writes to one partition at a time.";
 
 // Compares the highest values of two lines in 200 parts of the time.
 std::size_t crossings(const Points& a, const Points& b) {
@@ -143,11 +141,13 @@ const char* y_label_of(Shape shape) {
 
 class PlotGrid {
  public:
-  PlotGrid(std::vector<PlotRow> rows, const std::vector<RunData>& runs, const SlideOptions& options)
+  PlotGrid(std::vector<PlotRow> rows, const std::vector<RunData>& runs, const SlideOptions& options,
+           ProblemPanel problem)
       : rows_{std::move(rows)},
         runs_{runs},
         options_{options},
-        overlay_{!options.events && can_overlay(rows_, runs.size())},
+        problem_{problem},
+        overlay_{!options.events && problem == ProblemPanel::none && can_overlay(rows_, runs.size())},
         chart_{time_slide(runs, options, last_change(rows_))} {
     stable_order(rows_, [](const PlotRow& a, const PlotRow& b) {
       return a.shape != Shape::percentile && b.shape == Shape::percentile;
@@ -157,6 +157,7 @@ class PlotGrid {
     for (std::size_t r = 0; r < (overlay_ ? 1 : shown); ++r) cells_.push_back(runs_.subspan(r, overlay_ ? shown : 1));
     chart_.columns = cells_.size() > kMaxColumns ? (cells_.size() + 1) / 2 : cells_.size();
     chart_.zoom *= 1 - 0.06 * static_cast<double>(chart_.columns - 1);
+    chart_.left = problem_margin(problem, runs_, options);
     leave_out(shown, runs.size(), "the first ", "runs", "--variant", chart_);
     for (PlotRow& row : rows_) {
       leave_out(kMaxClients, limit_clients(row, kMaxClients), is_progress(row) ? "the lowest " : "the highest ",
@@ -170,7 +171,7 @@ class PlotGrid {
     // The width of a panel depends on the labels of all vertical axes.
     Chart measured = chart_;
     for (const PlotRow& row : rows_)
-      measured.panels.push_back({.y = axes_.emplace_back(value_axis(row, runs_)), .y_label = "unit"});
+      measured.panels.push_back({.y = axes_.emplace_back(value_axis(row)), .y_label = "unit"});
     if (options_.events) measured.panels.push_back(empty_strip());
     width_ = note_width(measured);
     em_ = (chart_.x.high - chart_.x.low) / label_width(measured);
@@ -188,31 +189,38 @@ class PlotGrid {
 
   // Adds the events and the plots of up to `columns` columns.
   void add_block(std::span<const Cell> cells, double label_width) {
-    const auto fill_row = [&] {
-      for (std::size_t i = cells.size(); i < chart_.columns; ++i) chart_.panels.push_back(blank_panel());
-    };
     const bool over_time = rows_.front().shape != Shape::percentile;
-    const bool with_pause = !overlay_ && std::any_of(rows_.begin(), rows_.end(), has_group_flow);
+    const bool with_pause =
+        !overlay_ && problem_ == ProblemPanel::none && std::any_of(rows_.begin(), rows_.end(), has_group_flow);
     const double max_height = cells_.size() > kMaxColumns ? 3 : 11 - 2 * static_cast<double>(rows_.size());
-    std::vector<Panel> strips = !over_time        ? std::vector<Panel>(cells.size(), blank_panel())
-                                : options_.events ? event_strips(cells, chart_.x, label_width, max_height)
-                                                  : timeline_strips(cells, chart_.x, label_width, with_pause);
-    for (std::size_t i = 0; i < cells.size(); ++i) {
-      if (!overlay_) strips[i].header = name_of(runs_, cells[i].front());
-      chart_.panels.push_back(std::move(strips[i]));
+    EventStrips timeline = !over_time        ? EventStrips{std::vector<Panel>(cells.size(), blank_panel())}
+                           : options_.events ? event_strips(cells, chart_.x, label_width, max_height)
+                                             : timeline_strips(cells, chart_.x, label_width, with_pause);
+    // The order has no time axis, so it stands above the timeline.
+    std::vector<Panel> problem;
+    if (problem_ != ProblemPanel::none) problem = problem_panels(problem_, runs_, options_, scale());
+    std::vector<Panel>& named = problem_ == ProblemPanel::order ? problem : timeline.columns;
+    for (std::size_t i = 0; i < cells.size() && !overlay_; ++i) named[i].header = name_of(runs_, cells[i].front());
+    const auto add_row = [&](std::vector<Panel>& panels) {
+      if (panels.empty()) return;
+      for (Panel& panel : panels) chart_.panels.push_back(std::move(panel));
+      for (std::size_t i = panels.size(); i < chart_.columns; ++i) chart_.panels.push_back(blank_panel());
+      panels.clear();
+    };
+    if (problem_ == ProblemPanel::order) {
+      add_row(problem);
+      if (timeline.shared.empty() && timeline.columns.front().height > 1) timeline.columns.front().title = "Timeline";
     }
-    fill_row();
+    for (std::vector<Panel>* row : {&timeline.shared, &timeline.columns, &problem}) add_row(*row);
     for (const PlotRow& row : rows_) {
       const std::size_t first = chart_.panels.size();
       std::vector<Panel> panels;
       std::vector<LegendEntry> legend;
       for (const Cell cell : cells) panels.push_back(panel_of(row, cell, legend));
-      if (row.shape == Shape::send_time) {
-        add_outcome_strips(row, cells, panels);
-        fill_row();
-      }
-      for (Panel& panel : panels) chart_.panels.push_back(std::move(panel));
-      fill_row();
+      std::vector<Panel> strips =
+          row.shape == Shape::send_time ? strips_above(row, cells, panels) : std::vector<Panel>{};
+      add_row(strips);
+      add_row(panels);
       Panel& top = chart_.panels[first];
       top.caption = title_of(row) + peaks_remark(row);
       top.legend = std::move(legend);
@@ -234,7 +242,7 @@ class PlotGrid {
   }
 
   // The strips take over the notes of the panels below them.
-  void add_outcome_strips(const PlotRow& row, std::span<const Cell> cells, std::vector<Panel>& panels) {
+  std::vector<Panel> strips_above(const PlotRow& row, std::span<const Cell> cells, std::vector<Panel>& panels) const {
     std::vector<std::vector<FlowData::Outcome>> outcomes(cells.size());
     bool has_never = false;
     for (std::size_t i = 0; i < cells.size(); ++i)
@@ -249,8 +257,16 @@ class PlotGrid {
     for (std::size_t i = 0; i < cells.size(); ++i) {
       strips[i].notes = std::exchange(panels[i].notes, {});
       panels[i].attached = true;
-      chart_.panels.push_back(std::move(strips[i]));
     }
+    return strips;
+  }
+
+  // A client has the same colour in each picture and in the report.
+  int preferred_colour(const DataLine& line, const std::string& label) const {
+    if (label == line.quantity) return line.colour;
+    for (const FlowData& flow : runs_[line.run].flows)
+      if (flow.name == line.client && label == runs_[line.run].label_of(flow.name)) return flow.colour;
+    return 0;
   }
 
   PanelScale scale() const { return {chart_.x, em_}; }
@@ -292,19 +308,16 @@ class PlotGrid {
                                 : variety.quantities ? owner + ": " + line.quantity
                                                      : owner;
       if (line.flow == nullptr || !owner.empty())
-        draw_line(lines, i, row.shape, label, legend_, panel);
+        draw_line(lines, i, row, label, preferred_colour(line, label), legend_, panel);
       else if (row.shape == Shape::send_time)
-        draw_latency_band(*line.flow, scale(), panel, row_legend);
+        draw_latencies(*line.flow, row.has_dots, scale(), panel, row_legend);
       else
-        draw_waiting_areas(*line.flow, runs_[line.run], scale(), panel, row_legend);
-      if (line.flow != nullptr && !owner.empty() && row.shape == Shape::waiting)
-        draw_lag_line(*line.flow, runs_[line.run], panel.curves.back().colour, panel, row_legend);
-      if (row.shape == Shape::waiting || line.quantity == "committed lag")
+        draw_waiting_areas(*line.flow, scale(), panel, row_legend);
+      if (row.shape == Shape::send_time && line.flow != nullptr && row.lines.size() == 1)
+        label_slow_partitions(*line.flow, scale(), panel);
+      if (line.quantity == "committed lag")
         for (const FlowData& flow : runs_[line.run].flows)
           if (flow.name == line.client) label_lag_gaps(flow, lines.size() == 1, scale(), panel);
-      if (row.shape == Shape::send_time && line.flow != nullptr &&
-          line.flow->has_sticky_dips(chart_.x.low, chart_.x.high))
-        chart_.footnotes.assign(1, kStickyFootnote);
       if (!line.secondary) shade_start_up(omitted_start_up(row, line, runs_[line.run]), panel);
       if (const std::string figure = figure_of(row, line, runs_[line.run], cells_.size() > 1); !figure.empty())
         figures.push_back((owner.empty() ? "" : owner + ": ") + figure);
@@ -346,6 +359,7 @@ class PlotGrid {
   std::vector<PlotRow> rows_;
   std::span<const RunData> runs_;
   const SlideOptions& options_;
+  ProblemPanel problem_;
   bool overlay_;
   Chart chart_;
   std::vector<Cell> cells_;
@@ -373,16 +387,17 @@ bool can_overlay(const std::vector<PlotRow>& rows, std::size_t runs) {
   return true;
 }
 
-Chart grid_chart(std::vector<PlotRow> rows, const std::vector<RunData>& runs, const SlideOptions& options) {
+Chart grid_chart(std::vector<PlotRow> rows, const std::vector<RunData>& runs, const SlideOptions& options,
+                 ProblemPanel problem) {
   const bool has_seeds = has_several_seeds(runs);
   std::vector<RunData> columns;
   if (has_seeds) columns = combine_seeds(runs, rows);
   if (runs.size() == 1) columns = split_by_client(rows, runs.front());
-  Chart chart = PlotGrid{std::move(rows), columns.empty() ? runs : columns, options}.chart();
+  if (problem == ProblemPanel::pauses && columns.empty()) columns = runs;
+  for (RunData& column : columns) column.has_pause_panel = problem == ProblemPanel::pauses;
+  Chart chart = PlotGrid{std::move(rows), columns.empty() ? runs : columns, options, problem}.chart();
   if (runs.size() == 1) chart.heading = empty_slide(runs, options).heading;
-  if (has_seeds)
-    chart.subheading = "Median and range of " + std::to_string(runs.size() / columns.size()) +
-                       " seeds. The timeline is that of seed " + runs.front().result["seed"].text() + ".";
+  if (has_seeds) chart.subheading = seeds_subheading(runs, columns.size());
   return chart;
 }
 

@@ -122,8 +122,8 @@ constexpr std::pair<const char*, int> kMetricColours[] = {{"lost(", Hue::lost},
                                                           {"lag(", Hue::in_log},
                                                           {"backlog(", Hue::in_log},
                                                           {"out_of_key_order(", Hue::reordered},
-                                                          {"partition_pause(", Hue::no_consumer},
-                                                          {"rebalance_pause(", Hue::no_consumer}};
+                                                          {"partition_pause(", Hue::pause},
+                                                          {"rebalance_pause(", Hue::pause}};
 
 // "latency(checkout, p99)" becomes "latency(, p99)".
 std::string without_client(std::string expression) {

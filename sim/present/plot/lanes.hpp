@@ -51,12 +51,22 @@ using RunColumns = std::span<const std::span<const RunData>>;
 
 /// Returns the timeline entries of the runs that begin on the axis or before it, each once, in the order of time.
 std::vector<Mark> marks_of(std::span<const RunData> runs, const Axis& x);
-/// Returns a strip for each column, with the timeline entries and the reactions of its runs. The strips
-/// have the same height, which is above 0, and are `width` ems wide. `with_pause` adds the longest partition pause of
-/// the first run of each column.
-std::vector<Panel> timeline_strips(RunColumns columns, const Axis& x, double width, bool with_pause = false);
-/// Returns such strips with all lanes of the first run of each column. To keep the strips within `max_height` lines, it
-/// leaves out lanes other than the faults, the least important first.
-std::vector<Panel> event_strips(RunColumns columns, const Axis& x, double width, double max_height);
+
+/// Two rows of a chart. The strips of a row have the same height, which is above 0.
+struct EventStrips {
+  std::vector<Panel> columns;
+  /// One strip with the lanes that are equal in several columns, if there are any. It belongs above the first column,
+  /// and its labels can reach across the others.
+  std::vector<Panel> shared{};
+};
+
+/// The timeline entries and the reactions of the runs of each column, in strips that are `width` ems wide.
+/// `with_pause` adds the longest partition pause of the first run of each column.
+EventStrips timeline_strips(RunColumns columns, const Axis& x, double width, bool with_pause = false);
+/// All lanes of the first run of each column. To keep the strips within `max_height` lines, it leaves out lanes other
+/// than the faults, the least important first.
+EventStrips event_strips(RunColumns columns, const Axis& x, double width, double max_height);
+/// Only the timeline entries of the runs.
+Panel entry_strip(std::span<const RunData> runs, const Axis& x, double width);
 
 }  // namespace kafkasim::sim

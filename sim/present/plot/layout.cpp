@@ -35,7 +35,7 @@ struct Widths {
       }
       named = named || !cell.y_label.empty() || !cell.framed;
     }
-    left += named ? 3 : 1.5;
+    left = std::max(chart.left, left + (named ? 3 : 1.5));
     const auto columns = static_cast<double>(chart.columns);
     panel = (right() - left - kColumnGap * (columns - 1)) / columns;
   }
@@ -115,7 +115,8 @@ class Placement {
     ticks_.number(0).number(0).number(0).text("none").end_row();
     legend_.number(1).number(1).number(-1).number(-1).text("none").number(0).end_row();
     const double max_width = widths_.picture - 2 * kMargin;
-    const double left = std::max(kMargin, std::min(widths_.left, max_width - kLarge * text_width(chart.heading)));
+    const double left =
+        std::max(kMargin, std::min(chart.left > 0 ? 0 : widths_.left, max_width - kLarge * text_width(chart.heading)));
     // A long heading has a second line.
     std::string heading = chart.heading;
     const std::size_t blank = heading.find(' ', heading.size() / 2);
@@ -136,11 +137,13 @@ class Placement {
       // The labels of the shared horizontal axis go below the last row of a block that uses it.
       const bool lowest = end == panels.size() || panels[end].x.has_value() || !panels[end].header.empty();
       add_row(panels.subspan(i, end - i), lowest);
+      if (lowest && end < panels.size() && panels[i].framed) used_ += kFoot;
     }
     text(TextStyle::vertical, kMargin, (top + used_ - kTicks) / 2, chart.y_label);
     add_remark();
     if (!chart.legend.empty()) used_ += kFoot;
     add_legend(chart.legend, widths_.left);
+    if (!chart.footnotes.empty()) used_ += kFoot;
     for (const std::string& footnote : chart.footnotes)
       line(TextStyle::axis_name, widths_.picture / 2, kAxisName, elide_end(footnote, max_width / kSmall));
     used_ += kFoot;
@@ -275,6 +278,17 @@ class Placement {
     corners_.end_set();
   }
 
+  // The position at which the label ends within the picture. `left` is the left edge of its panel.
+  double inside_picture(const TextLabel& label, const Axis& x, double left) const {
+    using enum TextLabel::Style;
+    if (x.logarithmic || label.style == vertical) return label.x;
+    const double em = (x.high - x.low) / widths_.panel;
+    const double length = text_width(label.text) * (label.style == large  ? kBold
+                                                    : label.style == bold ? kSmall * kBold
+                                                                          : kSmall);
+    return std::min(label.x, x.low + (widths_.picture - kMargin / 2 - left - length) * em);
+  }
+
   void add_panel(const Panel& panel, std::size_t column, double lines, bool labelled) {
     ++panel_count_;
     const Axis& x = panel.x ? *panel.x : chart_.x;
@@ -302,7 +316,7 @@ class Placement {
     add_sets(panel, outside(x), files_);
     for (const TextLabel& word : panel.labels)
       words_.number(panel_count_)
-          .number(word.x)
+          .number(inside_picture(word, x, left))
           .number(word.y)
           .text(one_line(word.text))
           .number(word.colour)

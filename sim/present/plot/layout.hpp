@@ -71,7 +71,7 @@ struct Arrow {
 
 /// (x, y) is the left end of the text, or the middle of a vertical one.
 struct TextLabel {
-  enum class Style : std::uint8_t { plain, bold, vertical };
+  enum class Style : std::uint8_t { plain, bold, vertical, large };  // `large` is the font of the titles
   double x = 0, y = 0;
   std::string text;
   int colour = Palette::black;
@@ -119,6 +119,7 @@ struct Chart {
   double shape = 1;         // the height of the slide, relative to one of 16:9 with the same width
   double scale = 1;         // of the whole picture, relative to 1920 pixels
   bool slide = false;       // the picture has exactly this shape, and its text shrinks if the panels need more space
+  double left = 0;          // the least margin in ems, for labels that stand left of the first column
   std::vector<std::string> footnotes{};
   std::string advice{};     // for the terminal: how to see what the picture leaves out
 };

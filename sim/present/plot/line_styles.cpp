@@ -66,14 +66,6 @@ Axis latency_axis_with_zero(double lowest_positive, double high, bool has_zero) 
   return axis;
 }
 
-// The gaps keep gnuplot from joining the dots.
-Curve dots(const Points& points, int kind, int colour) {
-  Curve curve{kind, colour, {}};
-  for (const Curve::Point& point : points)
-    if (!std::isnan(point.y)) curve.points.insert(curve.points.end(), {point, {point.x, std::nan("")}});
-  return curve;
-}
-
 // Counts the changes of direction that are large enough to see on an axis that ends at `top`.
 std::size_t turns(const Points& points, double top) {
   const double visible = top / 100;
@@ -131,6 +123,20 @@ void draw_latency(const DataLine& line, Points points, std::size_t index, int co
 
 }  // namespace
 
+// The gaps keep gnuplot from joining the dots.
+Curve dots(const Points& points, int kind, int colour) {
+  Curve curve{kind, colour, {}};
+  for (const Curve::Point& point : points)
+    if (!std::isnan(point.y)) curve.points.insert(curve.points.end(), {point, {point.x, std::nan("")}});
+  return curve;
+}
+
+void add_once(const LegendEntry& entry, std::vector<LegendEntry>& legend) {
+  for (const LegendEntry& known : legend)
+    if (known.kind == entry.kind && known.colour == entry.colour) return;
+  legend.push_back(entry);
+}
+
 int Legend::colour_of(const std::string& label, int kind, int preferred) {
   for (LegendEntry& entry : entries_)
     if (entry.text == label) {
@@ -157,18 +163,16 @@ void Legend::apply_dashes(Panel& panel) const {
         curve.kind = entry.kind;
 }
 
-Axis value_axis(const PlotRow& row, std::span<const RunData> runs) {
+Axis value_axis(const PlotRow& row) {
   double low = 0, lowest_positive = HUGE_VAL, high = 0;
   bool has_zero = false, has_never = false;
   for (const DataLine& line : row.lines) {
     has_never = has_never || (row.shape == Shape::send_time && line.flow != nullptr && line.flow->has_harm());
     const double first = line.points.front().x, last = line.points.back().x;
     Points details;
-    if (line.flow != nullptr)
-      details = row.shape == Shape::send_time ? line.flow->latency_line(FlowData::median, first, last)
-                                              : runs[line.run].points(&RunData::lag, line.client);
     if (line.flow != nullptr && row.shape == Shape::send_time)
-      for (const Curve::Point& point : line.flow->latency_line(FlowData::p99, first, last)) details.push_back(point);
+      for (const auto column : {FlowData::median, FlowData::p99})
+        for (const Curve::Point& point : line.flow->latency_line(column, first, last)) details.push_back(point);
     for (const Points* points : {&line.points, &line.low, &line.high, &std::as_const(details)})
       for (const Curve::Point& point : *points) {
         has_never = has_never || point.y == HUGE_VAL;
@@ -241,9 +245,10 @@ void add_band(const Points& lower, const Points& upper, const Area& style, Panel
   }
 }
 
-void draw_line(const std::vector<const DataLine*>& lines, std::size_t index, Shape shape, const std::string& label,
-               Legend& legend, Panel& panel) {
+void draw_line(const std::vector<const DataLine*>& lines, std::size_t index, const PlotRow& row,
+               const std::string& label, int preferred, Legend& legend, Panel& panel) {
   const DataLine& line = *lines[index];
+  const Shape shape = row.shape;
   const Axis y = panel.y.value_or(Axis{});
   const auto drawn = [&](const Points& points) {
     return within_axis(shape == Shape::rate    ? smoothed(points)
@@ -258,9 +263,14 @@ void draw_line(const std::vector<const DataLine*>& lines, std::size_t index, Sha
   const int colour = legend.colour_of(
       label,
       has_dashes(kind) || line.secondary || shape == Shape::latency || shape == Shape::offset ? kind : Stroke::medium,
-      label == line.quantity ? line.colour : 0);
+      preferred);
   add_band(drawn(line.low), drawn(line.high), {colour, {}, true}, panel);
   if (shape == Shape::latency) return draw_latency(line, drawn(line.points), index, colour, panel);
+  if (row.has_dots && line.flow != nullptr) {
+    const Points slowest = line.flow->latency_dots(FlowData::maximum, line.points.front().x, line.points.back().x);
+    return panel.curves.push_back(
+        dots(drawn(slowest), Stroke::large_dots + 1 + static_cast<int>(3 * index / lines.size()), colour));
+  }
   add_curve({kind, colour, drawn(line.points)}, shape == Shape::send_time ? line.points.back().x / 100 : 0, panel);
 }
 

@@ -12,14 +12,16 @@ struct Palette {
                        grey = 9, pale_vermilion = 10, pale_grey = 11, pale_blue = 12, brown = 13, indigo = 14,
                        olive = 15, wine = 16, light_red = 17, light_indigo = 18, pale_indigo = 19, dark_grey = 20,
                        white = 21, teal = 22, beige = 23;
-  static constexpr int light_green = 24, khaki = 25, dark_orange = 26, magenta = 27;
+  static constexpr int light_green = 24, khaki = 25, dark_orange = 26, magenta = 27, palest_grey = 28, dark_blue = 29;
 };
 
 struct Hue {
   static constexpr int lost = Palette::vermilion, failed = Palette::black, repeated = Palette::dark_grey;
   static constexpr int in_producer = Palette::orange, in_log = Palette::sky, not_delivered = Palette::grey;
   static constexpr int latency = Palette::indigo, recovery = Palette::green, start_up = Palette::beige;
-  static constexpr int reordered = Palette::magenta, no_consumer = in_log, neutral = Palette::blue;
+  static constexpr int reordered = Palette::magenta, neutral = Palette::blue, at_risk = Palette::khaki;
+  static constexpr int pause = Palette::dark_blue, consumed = Palette::palest_grey, owner_busy = Palette::pale_blue;
+  static constexpr int in_consumer = Palette::blue;
   // The states of a partition. Black text is legible on all of them.
   static constexpr int in_sync = Palette::light_green, under_replicated = Palette::yellow;
   static constexpr int below_min_isr = Palette::khaki, write_outage = in_producer;
@@ -36,7 +38,7 @@ inline int palette_colour(std::size_t i) { return kNameColours[i % kNameColours.
 /// Returns the colour of text on a box.
 inline int text_colour_on(int background) {
   for (const int dark : {Palette::blue, Palette::vermilion, Palette::green, Palette::black, Palette::brown,
-                         Palette::indigo, Palette::wine, Palette::dark_grey, Palette::magenta})
+                         Palette::indigo, Palette::wine, Palette::dark_grey, Palette::magenta, Palette::dark_blue})
     if (background == dark) return Palette::white;
   return Palette::black;
 }

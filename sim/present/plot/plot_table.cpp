@@ -7,6 +7,7 @@
 #include <utility>
 
 #include "core/base/stable_order.hpp"
+#include "sim/present/plot/key_metrics.hpp"
 
 namespace kafkasim::sim {
 namespace {
@@ -27,6 +28,7 @@ constexpr SeriesColumns kLostCopies{"lost in a queue", &RunData::records, " lost
 constexpr SeriesColumns kFailed{"failed", &RunData::records, " failed", Hue::failed};
 constexpr SeriesColumns kDuplicated{"duplicated", &RunData::records, " duplicated", Hue::repeated};
 constexpr SeriesColumns kReordered{"reordered", &RunData::records, " reordered", Hue::reordered};
+constexpr SeriesColumns kAtRisk{"at risk (peak)", &RunData::records, " at_risk", Hue::at_risk};
 constexpr SeriesColumns kRemoved{"removed by cleanup", &RunData::records, " removed"};
 constexpr SeriesColumns kProcessed{"processed", &RunData::records, " processed", Hue::recovery};
 constexpr SeriesColumns kRedelivered{"redelivered", &RunData::records, " redelivered", Hue::repeated};
@@ -81,7 +83,8 @@ const std::vector<PlotDefinition>& plot_table() {
         {kFailed, if_any},
         {kDuplicated, if_any},
         {kReordered, if_any},
-        {kRemoved, if_any}}},
+        {kRemoved, if_any},
+        {kAtRisk, if_any}}},
       {"delivery", "", Shape::total, {{kProcessed, always}}},
       {"delivery",
        "",
@@ -169,6 +172,14 @@ double lag_threshold(const RunData& run) {
   return 0;
 }
 
+bool has_row_at_risk(const RunData& run) {
+  const JsonValue total = run.result["records"]["total"];
+  const auto hits_broker = [](const Mark& mark) {
+    return mark.fault && !mark.hosts.empty() && mark.hosts.front().starts_with("broker ");
+  };
+  return number_of(total["lost"]) == 0 && std::any_of(run.marks.begin(), run.marks.end(), hits_broker);
+}
+
 PlotRow row_of(const PlotDefinition& definition, const std::vector<RunData>& runs, const SlideOptions& options) {
   PlotRow row{definition.title, definition.shape};
   row.has_start_up = definition.plot == "end-to-end" || definition.shape == Shape::level;
@@ -186,6 +197,10 @@ PlotRow row_of(const PlotDefinition& definition, const std::vector<RunData>& run
     replace_missing_lag(row);
     row.threshold = lag_threshold(runs.front());
   }
+  // As in the summary, records at risk matter if a broker fails and nothing is lost.
+  std::erase_if(row.lines, [&](const DataLine& line) {
+    return line.quantity == kAtRisk.name && !has_row_at_risk(runs[line.run]);
+  });
   if (row.shape == Shape::total) drop_zero_lines(row.lines);
   return row;
 }
@@ -208,6 +223,19 @@ std::string featured_partition(const std::vector<RunData>& runs) {
   return best;
 }
 
+// The largest truncation has two points at the same time.
+std::string truncation_figure(const std::string& broker, const Points& log_end) {
+  double largest = 0;
+  std::string figure;
+  for (std::size_t i = 1; i < log_end.size(); ++i)
+    if (const Curve::Point &from = log_end[i - 1], &to = log_end[i]; from.x == to.x && from.y - to.y > largest) {
+      largest = from.y - to.y;
+      figure = broker + " truncates from " + value_text(from.y, "") + " to " + value_text(to.y, "") + " at " +
+               short_seconds(to.x);
+    }
+  return figure;
+}
+
 PlotRow offsets_row(const std::vector<RunData>& runs, const SlideOptions& options) {
   const std::string partition = featured_partition(runs), replica = partition + " log_end on ";
   PlotRow row{"Offsets of " + partition, Shape::offset};
@@ -222,8 +250,11 @@ PlotRow offsets_row(const std::vector<RunData>& runs, const SlideOptions& option
                  stable = points(partition + " last_stable_offset");
     row.lines.push_back({r, "", "high watermark", watermark, Palette::grey});
     for (const std::string& column : runs[r].offsets.names)
-      if (column.starts_with(replica))
-        row.lines.push_back({r, "", "log end on " + column.substr(replica.size()), points(column)});
+      if (column.starts_with(replica)) {
+        const std::string broker = column.substr(replica.size());
+        row.lines.push_back({r, "", "log end on " + broker, points(column)});
+        row.lines.back().figure = truncation_figure(broker, row.lines.back().points);
+      }
     if (!std::equal(stable.begin(), stable.end(), watermark.begin(), watermark.end(),
                     [](const Curve::Point& a, const Curve::Point& b) { return !(a.y < b.y); }))
       row.lines.push_back({r, "", "last stable offset", stable});

@@ -51,6 +51,7 @@ struct PlotRow {
   bool has_start_up = false;  // the start-up of the groups dominates its values
   bool in_seconds = false;    // of a metric
   bool by_partition = false;  // DataLine::client names a partition, whose samples can miss its peak
+  bool has_dots = false;      // the latencies of its flows are dots, and not lines
   double threshold = 0;       // a horizontal line; 0 for none
 };
 

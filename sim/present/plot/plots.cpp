@@ -21,6 +21,14 @@ std::vector<RunData> page_of(const std::vector<RunData>& runs, std::size_t first
   return page;
 }
 
+// The pictures of the order and of the pauses are written only for runs that have something to show there.
+bool shows_harm(const std::vector<RunData>& runs, std::string_view plot) {
+  for (const RunData& run : runs)
+    for (const JsonValue& item : run.pictures[plot == "ordering" ? "order" : "pauses"].elements())
+      if (item["shows_break"].text() == "true" || number_of(item["pauses"]) > 0) return true;
+  return false;
+}
+
 }  // namespace
 
 std::vector<Plot> plots_of(const std::vector<RunData>& runs) {
@@ -33,6 +41,10 @@ std::vector<Plot> plots_of(const std::vector<RunData>& runs) {
                              "end-to-end", "latency-cdf", "latency-split", "availability", "pauses", "waiting"})
       if (const std::optional<Chart> chart =
               named_chart(first == 0 && pools(name) ? runs : page, {.plots = {name}, .events = true}))
+        plots.push_back({name + number, lay_out(*chart), "run"});
+    for (const char* name : {"ordering", "ownership"})
+      if (const std::optional<Chart> chart =
+              shows_harm(page, name) ? named_chart(page, {.plots = {name}}) : std::nullopt)
         plots.push_back({name + number, lay_out(*chart), "run"});
   }
   return plots;

@@ -120,6 +120,7 @@ std::vector<Reaction> reactions_of(const RunData& run) {
     if (changes_leader(reaction.kind)) failovers.push_back(reaction);
   for (const Reaction& reaction : stored)
     if (reaction.at <= run.last && !lists_name(run.other_clients, reaction.client) &&
+        !(run.has_pause_panel && reaction.kind == ReactionKind::rebalance) &&
         !is_shown_otherwise(run, reaction, failovers))
       add_drawn_reaction(run, reaction, drawn);
   stable_order(drawn, [](const Reaction& a, const Reaction& b) { return a.at < b.at; });

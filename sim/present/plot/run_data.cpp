@@ -103,6 +103,7 @@ Points RunData::points(Csv RunData::*series, const std::string& column) const {
   const char* file = series == &RunData::lag            ? "lag "
                      : series == &RunData::backlog      ? "backlog "
                      : series == &RunData::curves       ? "curves "
+                     : series == &RunData::offsets      ? "offsets "
                      : series == &RunData::availability ? "availability "
                                                         : "";
   if (const auto between = extremes.find(file + column); between != extremes.end())
@@ -184,6 +185,7 @@ RunData read_run(const fs::path& directory, const std::string& folder) {
       run.extremes[extremes.text(row, 1) + " " + extremes.text(row, 2)].push_back({at, extremes.number(row, 3)});
   run.presentation = read_json(from / "series" / "plots.json");
   run.plots = run.presentation["plots"].strings();
+  run.pictures = read_json(from / "series" / "pictures.json");
   const JsonValue flows = read_json(from / "series" / "flow.json");
   run.flows = read_flows(flows);
   run.traffic_end = number_of(flows["traffic_end_s"]);

@@ -41,8 +41,10 @@ struct RunData {
   std::vector<FlowData> flows;             // the worst client first; earlier releases did not record them
   double traffic_end = 0;                  // NaN if it is unknown
   std::vector<std::string> other_clients;  // they have their own columns, so this one omits their events
+  bool has_pause_panel = false;            // it shows the rebalances, so the timeline omits them
   JsonValue result;  // result.json
   JsonValue presentation;          // series/plots.json
+  JsonValue pictures;              // series/pictures.json; see stored_pictures() for earlier releases
   std::vector<std::string> plots;  // those that the scenario names
   std::filesystem::path path;      // of the run's folder
 

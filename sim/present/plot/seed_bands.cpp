@@ -35,7 +35,7 @@ std::string range_figure(const std::vector<const DataLine*>& seeds, const PlotRo
   std::size_t harmed = 0;
   for (const DataLine* line : seeds) {
     const double value = shape == Shape::total     ? line->points.back().y
-                         : shape == Shape::waiting ? line->flow->max_lag
+                         : shape == Shape::waiting ? line->flow->max_waiting
                                                    : line->flow->max;
     low = std::fmin(low, value);
     high = std::fmax(high, value);
@@ -44,10 +44,7 @@ std::string range_figure(const std::vector<const DataLine*>& seeds, const PlotRo
   const char* unit = shape == Shape::send_time ? "s" : "";
   std::string text;
   if (low <= high) {
-    text = (shape == Shape::total     ? ""
-            : shape == Shape::waiting ? "max committed lag "
-                                      : "max ") +
-           value_text(low, unit);
+    text = (shape == Shape::total ? "" : "max ") + value_text(low, unit);
     if (value_text(low, unit) != value_text(high, unit)) text += " to " + value_text(high, unit);
     if (shape == Shape::total) text += " " + seeds.front()->quantity;
   }
@@ -63,6 +60,7 @@ DataLine median_line(const std::vector<const DataLine*>& seeds, const PlotRow& r
     first = std::min(first, line->points.front().x);
     last = std::max(last, line->points.back().x);
   }
+  first = std::max(first, 0.0);
   std::vector<double> positions;
   for (int i = 0; i <= kSteps; ++i) {
     const double share = static_cast<double>(i) / kSteps;
@@ -89,7 +87,31 @@ DataLine median_line(const std::vector<const DataLine*>& seeds, const PlotRow& r
   return median;
 }
 
+// The time by which the first fault of the run is earlier than that of the reference.
+double fault_shift(const RunData& run, const RunData& reference) {
+  const auto first_fault = [](const RunData& of) {
+    const auto fault = std::find_if(of.marks.begin(), of.marks.end(), [](const Mark& mark) { return mark.fault; });
+    return fault == of.marks.end() ? std::nan("") : fault->begin;
+  };
+  const double shift = first_fault(reference) - first_fault(run);
+  return std::isnan(shift) ? 0 : shift;
+}
+
+const RunData& first_of_variant(const std::vector<RunData>& runs, const RunData& run) {
+  return *std::find_if(runs.begin(), runs.end(), [&](const RunData& other) { return other.variant == run.variant; });
+}
+
 }  // namespace
+
+std::string seeds_subheading(const std::vector<RunData>& runs, std::size_t variants) {
+  constexpr double kVisible = 0.01;  // seconds
+  bool is_aligned = false;
+  for (const RunData& run : runs)
+    is_aligned = is_aligned || std::abs(fault_shift(run, first_of_variant(runs, run))) > kVisible;
+  return "Median and range of " + std::to_string(runs.size() / variants) + " seeds" +
+         (is_aligned ? ", aligned at the first fault" : "") + ". The timeline is that of seed " +
+         runs.front().result["seed"].text() + ".";
+}
 
 bool has_several_seeds(const std::vector<RunData>& runs) {
   std::set<std::string> variants, cases;
@@ -111,14 +133,16 @@ std::vector<RunData> combine_seeds(const std::vector<RunData>& runs, std::vector
     while (index < variants.size() && variants[index].variant != run.variant) ++index;
     if (index == variants.size()) variants.push_back(run);
     variant_of.push_back(index);
+    if (std::abs(fault_shift(run, variants[index])) > run.last / 100) variants[index].traffic_end = std::nan("");
   }
   for (PlotRow& row : rows) {
     std::vector<DataLine> medians;
-    for (std::size_t i = row.lines.size(); row.shape == Shape::waiting && i-- > 0;)
-      if (const DataLine& line = row.lines[i]; !std::isnan(line.flow->max_lag) && !runs[line.run].lag.rows.empty())
-        row.lines.push_back({line.run, line.client, "committed lag", runs[line.run].points(&RunData::lag, line.client),
-                             Palette::dark_grey, true});
-    for (DataLine& line : row.lines) line.run = variant_of[line.run];
+    for (DataLine& line : row.lines) {
+      const double shift =
+          row.shape == Shape::percentile ? 0 : fault_shift(runs[line.run], variants[variant_of[line.run]]);
+      for (Curve::Point& point : line.points) point.x += shift;
+      line.run = variant_of[line.run];
+    }
     for (const DataLine& line : row.lines) {
       std::vector<const DataLine*> seeds;
       for (const DataLine& other : row.lines)

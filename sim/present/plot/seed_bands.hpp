@@ -10,7 +10,11 @@ namespace kafkasim::sim {
 /// Whether the runs are those of `run --seeds`.
 bool has_several_seeds(const std::vector<RunData>& runs);
 
-/// Returns the first run of each variant. The lines of the rows then refer to these runs.
+/// Says what the lines of these runs show.
+std::string seeds_subheading(const std::vector<RunData>& runs, std::size_t variants);
+
+/// Returns the first run of each variant. The lines of the rows then refer to these runs. It shifts the other runs in
+/// time, so that their first faults coincide.
 std::vector<RunData> combine_seeds(const std::vector<RunData>& runs, std::vector<PlotRow>& rows);
 
 }  // namespace kafkasim::sim

@@ -58,8 +58,29 @@ std::string heading_of(const std::vector<RunData>& runs) {
   return same_scenario ? first.scenario : std::to_string(runs.size()) + " runs side by side";
 }
 
-// The latency and the waiting records. Queues and older results have no flows, so they get the problems of the records,
-// the consumer lag and a latency. Many runs are compared by their totals.
+// The order leaves space for one more panel. That is the lag if the latency is flat although a group falls behind.
+bool waits_only_after_poll(const std::vector<RunData>& runs) {
+  bool waits = false;
+  for (const RunData& run : runs)
+    for (const FlowData& flow : run.flows) {
+      if (flow.max >= 1 || flow.has_harm()) return false;
+      waits = waits || flow.is_processed_late;
+    }
+  return waits;
+}
+
+// The curves of a slow consumer do not show why it falls behind.
+void add_capacities(const std::vector<RunData>& runs, Chart& chart) {
+  constexpr std::size_t kMaxSentences = 3;
+  for (const RunData& run : runs)
+    if (const std::string sentence = run.pictures["capacity"].string();
+        !sentence.empty() && chart.footnotes.size() < kMaxSentences)
+      chart.footnotes.push_back((runs.size() > 1 ? name_of(runs, run) + ": " : "") + sentence);
+}
+
+// The latency and the waiting records, below the panel of the summary's first problem. Queues and older results have
+// no flows, so they get the problems of the records, the consumer lag and a latency. Many runs are compared by their
+// totals.
 Chart default_chart(const std::vector<RunData>& runs, const SlideOptions& options) {
   std::vector<PlotRow> rows;
   const auto add = [&](std::string_view plot) {
@@ -67,10 +88,12 @@ Chart default_chart(const std::vector<RunData>& runs, const SlideOptions& option
     rows.insert(rows.end(), found.begin(), found.end());
     return !found.empty();
   };
+  const ProblemPanel problem = options.events ? ProblemPanel::none : problem_panel_of(runs, options);
   add(kOutputProblemsPlot);
   if (has_flows(runs) && runs.front().result["queues"].keys().empty()) {
-    add(kMainLatencyPlot);
-    add("waiting");
+    const bool hides_wait = problem == ProblemPanel::order && waits_only_after_poll(runs);
+    if (!hides_wait) add(kMainLatencyPlot);
+    if (hides_wait || problem != ProblemPanel::order) add("waiting");
   } else {
     add(kProblemsPlot);
     add("lag");
@@ -81,7 +104,7 @@ Chart default_chart(const std::vector<RunData>& runs, const SlideOptions& option
   std::optional<Chart> chart;
   if (runs.size() > 4 && !has_several_seeds(runs) && !has_choice && (options.events || !can_overlay(rows, runs.size())))
     chart = bars_slide(runs, options);
-  if (!chart && !rows.empty()) chart = grid_chart(std::move(rows), runs, options);
+  if (!chart && !rows.empty()) chart = grid_chart(std::move(rows), runs, options, problem);
   if (!chart && has_choice) throw OutputError{"no chosen client sent or consumed a record in this time"};
   if (!chart) chart = values_slide(runs, options);
   if (!chart) chart = availability_slide(runs, options);
@@ -149,7 +172,10 @@ Chart slide_chart(const std::vector<RunData>& runs, SlideOptions options) {
       }))
     options.plots = own;
   std::optional<Chart> chart = named_chart(runs, options);
+  const bool has_lag = !chart || std::count(options.plots.begin(), options.plots.end(), "waiting") > 0;
   if (!chart) chart = default_chart(runs, options);
+  if (has_lag && !options.from && !options.to && options.clients.empty() && !has_several_seeds(runs))
+    add_capacities(runs, *chart);
   name_other_harm(runs, options, *chart);
   return std::move(*chart);
 }

@@ -54,9 +54,9 @@ std::optional<Chart> availability_slide(const std::vector<RunData>& runs, const 
 /// Defined in breakdowns.cpp: the parts of the mean produce latency, and of the longest pauses.
 std::optional<Chart> latency_split_slide(const std::vector<RunData>& runs, const SlideOptions& options);
 std::optional<Chart> pauses_slide(const std::vector<RunData>& runs, const SlideOptions& options);
-/// Defined in ownership.cpp: which member owned each partition over time, and the pauses.
+/// Defined in ownership.cpp: the pauses of each partition, between its owners.
 std::optional<Chart> ownership_slide(const std::vector<RunData>& runs, const SlideOptions& options);
-/// Defined in ordering.cpp: the order in which records were sent, above the order of their offsets.
+/// Defined in ordering.cpp: single records from send() to the log and to the consumer.
 std::optional<Chart> ordering_slide(const std::vector<RunData>& runs, const SlideOptions& options);
 /// Defined in values_slide.cpp: the values of `show`.
 std::optional<Chart> values_slide(const std::vector<RunData>& runs, const SlideOptions& options);

@@ -7,7 +7,7 @@ namespace kafkasim::sim {
 
 struct FileChoice {
   bool trace = true;  // the event trace and the OpenMetrics file
-  bool page = true;   // page.json; it is also written for a scenario whose `plots` need it
+  bool page = true;   // page.json
   /// This range of time gets as many samples as a whole run.
   Instant from = kNever, to = kNever;
 };

@@ -2,6 +2,7 @@
 
 #include <utility>
 
+#include "core/group/coordinator.hpp"
 #include "core/replication/partition.hpp"
 #include "sim/record/recorder/extremes.hpp"
 #include "sim/run/progress/lag_sum.hpp"
@@ -111,9 +112,17 @@ void LagMeter::update_gaps(const View& view, std::size_t number) {
   }
   std::vector<LagGap>& gaps = groups_[number].gaps;
   const bool is_open = !gaps.empty() && gaps.back().to == kNever, is_unknown = lacks_leader || lacks_offset;
-  if (is_open && is_unknown && gaps.back().lacks_leader == lacks_leader) return;
+  using enum LagGap::Reason;
+  const GroupId id{static_cast<std::int32_t>(number)};
+  const core::GroupCoordinator* coordinator = lacks_offset ? view.coordinator(id) : nullptr;
+  const std::int32_t shard = coordinator != nullptr ? view.offsets_partition(id).partition : 0;
+  const bool loads = coordinator != nullptr && !view.history().group(id).committed.empty() &&
+                     (coordinator->loading(shard) || !coordinator->leads(shard));
+  const LagGap::Reason reason = lacks_leader ? no_leader : loads ? loading : no_offset;
+  // A new coordinator loads the offsets at the end of its failover.
+  if (is_open && is_unknown && (gaps.back().reason == reason || reason == loading)) return;
   if (is_open) gaps.back().to = now_;
-  if (is_unknown) gaps.push_back({now_, kNever, lacks_leader});
+  if (is_unknown) gaps.push_back({now_, kNever, reason});
 }
 
 void LagMeter::measure_after_start_up(const View& view, std::size_t number, std::int64_t appended, bool may_jump) {

@@ -31,7 +31,7 @@ struct LagFigures {
 /// A time in which a partition with records had no consumer lag, so that the sum over the partitions was incomplete.
 struct LagGap {
   Instant from{}, to = kNever;
-  bool lacks_leader = false;  // otherwise the partition had no committed offset
+  enum class Reason : std::uint8_t { no_leader, no_offset, loading } reason = Reason::no_offset;
 };
 
 /// It reads the values at the end of each instant in which they may have changed.

@@ -5,6 +5,7 @@
 #include "core/base/dense_map.hpp"
 #include "core/protocol/metadata_records.hpp"
 #include "core/replication/partition.hpp"
+#include "sim/run/world/host.hpp"
 #include "sim/run/world/view.hpp"
 
 namespace kafkasim::sim {
@@ -17,7 +18,12 @@ int level_with(const View& view, TopicPartition tp, Available available) {
   // A broker that restarts before it was fenced leads nothing until it has registered again.
   if (registration == nullptr || leader == nullptr || !leader->is_leader() || !available(registration->leader))
     return 0;
-  const auto in_sync = std::count_if(registration->isr.begin(), registration->isr.end(), available);
+  const HostIndex leads = view.broker_host(registration->leader)->index;
+  const auto in_sync = std::count_if(registration->isr.begin(), registration->isr.end(), [&](BrokerId id) {
+    if (!available(id)) return false;
+    const HostIndex follows = view.broker_host(id)->index;
+    return follows == leads || (view.topology().reachable(follows, leads) && view.topology().reachable(leads, follows));
+  });
   if (in_sync < view.metadata().effective_min_isr(tp.topic)) return 1;
   return in_sync < std::ssize(registration->replicas) ? 2 : 3;
 }

@@ -11,7 +11,7 @@ class View;
 
 /// Returns one of these levels:
 /// 3: the leader is available, and every replica is available and in sync.
-/// 2: at least one replica is unavailable or out of sync.
+/// 2: at least one replica is unavailable, out of sync, or cannot reach the leader.
 /// 1: fewer than min.insync.replicas in-sync replicas are available.
 /// 0: there is no leader, or the leader is down, frozen or isolated from every client.
 int availability_level(const View& view, TopicPartition tp);

@@ -196,7 +196,7 @@ void SeriesRecorder::end_instant(const View& view) {
 
 bool SeriesRecorder::watches(std::size_t note_kind) const {
   return note_kind == kNoteKind<BatchClosed> || note_kind == kNoteKind<RecordsRejected> ||
-         note_kind == kNoteKind<PartitionChanged>;
+         note_kind == kNoteKind<PartitionChanged> || note_kind == kNoteKind<LogTruncated>;
 }
 
 void SeriesRecorder::executing(const World& world, std::uint64_t, const Event& event) {
@@ -207,7 +207,7 @@ void SeriesRecorder::executing(const World& world, std::uint64_t, const Event& e
   if (event.kind == event_kind::entry) levels_may_change_ = true;
   for (; next_ < event.at; next_ = next_sample(next_, interval_)) sample_report(View{world, next_});
   while (next_count_ < event.at) {
-    for (SeriesTable* table : {&backlog, &records, &offsets, &curves}) table->sample(View{world, next_count_});
+    sample_counts(View{world, next_count_});
     extremes.end_intervals();
     next_count_ = next_sample(next_count_, interval_after(world.scenario(), next_count_));
   }
@@ -218,6 +218,7 @@ void SeriesRecorder::noted(const World& world, HostIndex who, const Note& note) 
     levels_may_change_ = true;
     return add_change(View{world}, *changed);
   }
+  if (const auto* truncated = get_if<LogTruncated>(&note)) return add_truncation(View{world}, who, *truncated);
   const auto producer = std::partition_point(producers_.begin(), producers_.end(),
                                              [who](const Producer& earlier) { return earlier.host < who; });
   if (producer == producers_.end() || producer->host != who) return;
@@ -264,7 +265,7 @@ void SeriesRecorder::finish(const World& world, const Verdict& verdict) {
   extremes.end_intervals();
   if (world.now() > (lag.times().empty() ? kStart : lag.times().back())) sample_report(view);
   records.verdict = &verdict;
-  for (SeriesTable* table : {&backlog, &records, &offsets, &curves}) table->sample(view);
+  sample_counts(view);
   add_final_columns(view, verdict);
 }
 

@@ -93,6 +93,8 @@ class SeriesRecorder : public EventObserver {
   // series_columns.cpp
   void add_count_columns(const View& view);
   void add_final_columns(const View& view, const Verdict& verdict);
+  void sample_counts(const View& view);
+  void add_truncation(const View& view, HostIndex broker, const LogTruncated& truncated);
   void add_change(const View& view, const PartitionChanged& changed);
 
   FileChoice files_;
@@ -104,6 +106,7 @@ class SeriesRecorder : public EventObserver {
   std::vector<LatencyWindow> latencies_;  // by group: of the records that were delivered since the last sample
   std::vector<LatencyWindow> first_latencies_;  // by group: only the first deliveries among them
   std::vector<TopicPartition> partitions_;
+  std::vector<std::vector<SeriesTable::Count>> at_risk_;  // by row of `records` and by producer: the peak so far
   // Of `partitions_`: the levels when they were last computed, and their columns in `extremes`.
   std::vector<int> serving_, believed_;
   std::size_t first_level_column_ = 0;

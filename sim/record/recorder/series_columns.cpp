@@ -173,6 +173,23 @@ void SeriesRecorder::add_count_columns(const View& view) {
   add_curve_columns(view, nullptr, curves, follow);
 }
 
+void SeriesRecorder::sample_counts(const View& view) {
+  for (SeriesTable* table : {&backlog, &records, &offsets, &curves}) table->sample(view);
+  std::vector<SeriesTable::Count>& row = at_risk_.emplace_back();
+  for (const Producer& producer : producers_) row.push_back(view.single_copies().peak(producer.host));
+}
+
+// A follower can refill its log between two samples, so both ends of a truncation are extremes.
+void SeriesRecorder::add_truncation(const View& view, HostIndex broker, const LogTruncated& truncated) {
+  const std::string partition = view.names().name(truncated.partition);
+  if (next_count_ == kNever || truncated.from <= truncated.to || partition.starts_with("__")) return;
+  const std::size_t column = extremes.add("offsets", partition + " log_end on " + view.host(broker).name);
+  for (const Offset end : {truncated.from, truncated.to}) {
+    extremes.observe(column, view.now(), end.value());
+    extremes.end_interval(column);
+  }
+}
+
 // A record's send() is known when its batch is closed, which may be much later.
 void SeriesRecorder::add_final_columns(const View& view, const Verdict& verdict) {
   const std::vector<Instant>& times = throughput.times();
@@ -201,6 +218,9 @@ void SeriesRecorder::add_final_columns(const View& view, const Verdict& verdict)
     add_dated_column(records, name + " effects_twice", pipeline.twice);
     add_dated_column(records, name + " effects_missing", pipeline.missing);
   }
+  for (std::size_t i = 0; i < producers_.size(); ++i)
+    records.add_afterwards(view.host(producers_[i].host).name + " at_risk",
+                           [&](std::size_t row) { return at_risk_[row][i]; });
 }
 
 // The conditions are those of the metrics `elections`, `isr_shrinks` and `isr_expands`.

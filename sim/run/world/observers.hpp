@@ -14,6 +14,8 @@ class ObserverList : public EventObserver {
   void add(EventObserver& observer) {
     if (observer.watches_events()) of_events_.push_back(&observer);
     watches_responses = watches_responses || observer.watches_responses;
+    if (observer.watches_records) of_records_.push_back(&observer);
+    watches_records = !of_records_.empty();
     for (std::size_t kind = 0; kind < of_notes_.size(); ++kind)
       if (observer.watches(kind)) of_notes_[kind].push_back(&observer);
   }
@@ -41,9 +43,14 @@ class ObserverList : public EventObserver {
   void responded(const World& world, std::uint32_t connection, const Response* response, Instant sent) override {
     for (EventObserver* observer : of_events_) observer->responded(world, connection, response, sent);
   }
+  void record_finished(const World& world, HostIndex member, TopicPartition tp, Offset offset,
+                       const RecordOrigin* origin, bool is_processed) override {
+    for (EventObserver* observer : of_records_)
+      observer->record_finished(world, member, tp, offset, origin, is_processed);
+  }
 
  private:
-  std::vector<EventObserver*> of_events_;
+  std::vector<EventObserver*> of_events_, of_records_;
   std::array<std::vector<EventObserver*>, kAlternativeCount<Note>> of_notes_;
 };
 

@@ -5,7 +5,6 @@
 #include <array>
 #include <string>
 #include <string_view>
-#include <vector>
 
 namespace kafkasim::sim {
 
@@ -51,12 +50,6 @@ inline constexpr std::array<PlotName, 26> kPlotNames{{
 inline const PlotName* find_plot(std::string_view name) {
   const auto* plot = std::find_if(kPlotNames.begin(), kPlotNames.end(), [&](PlotName row) { return row.name == name; });
   return plot == kPlotNames.end() ? nullptr : plot;
-}
-
-/// Whether one of these plots reads page.json, which takes longer to record than the time series.
-inline bool plots_need_page(const std::vector<std::string>& plots) {
-  return std::any_of(plots.begin(), plots.end(),
-                     [](const std::string& name) { return name == "ownership" || name == "ordering"; });
 }
 
 /// Returns the names of the plots that fill a picture, or of the others, separated by commas.

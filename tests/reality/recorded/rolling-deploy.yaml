@@ -1,4 +1,4 @@
-# The eager variant of scenarios/groups/rolling-deploy.yaml as it was recorded, with linger.ms=300.
+# The eager variant of scenarios/groups/rolling-deploy.yaml. The group and its timeline are those of all releases.
 name: Ten consumers of an eager group restart one after the other
 duration: 170s
 topics:

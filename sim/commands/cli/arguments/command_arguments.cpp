@@ -343,10 +343,10 @@ void describe_sweep(CLI::App& sweep, CLI::App& merge, Arguments& arguments) {
 }
 
 void describe_plot(CLI::App& plot, PlotOptions& options) {
-  plot.add_option("SOURCE", options.source, "A result directory. With `-o`, also a scenario file or a lesson.")
-      ->required();
-  CLI::Option* output = add(plot, "-o,--output,--out", "FILE", options.output,
-                            "Write one picture to this file. Its extension is .png, .svg or .pdf.");
+  plot.add_option("SOURCE", options.source, "A scenario file, a lesson or a result directory.")->required();
+  add(plot, "-o,--output,--out", "FILE", options.output,
+      "Write one picture to this file. Its extension is .png, .svg or .pdf. For a scenario, the default is its file "
+      "name with .png, in the current directory.");
   add(plot, "--plot", "NAME", options.plots,
       ("Draw this plot instead of the scenario's: " + plot_names(false) +
        ". You can repeat this option. These fill the picture alone: " + plot_names(true) + ", overview.")
@@ -361,8 +361,6 @@ void describe_plot(CLI::App& plot, PlotOptions& options) {
   add(plot, "--title", "TEXT", options.title, "The title. The default is the scenario's name.");
   add_sets(plot, options.sets);
   add_seed(plot, options.seed);
-  for (CLI::Option* option : plot.get_options())
-    if (option != output && option != plot.get_help_ptr() && !option->get_positional()) option->needs(output);
 }
 
 void describe_report(CLI::App& report, ReportOptions& options) {

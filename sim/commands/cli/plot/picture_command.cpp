@@ -1,4 +1,4 @@
-// `kafkasim plot SOURCE -o FILE`: one picture of a scenario or of a result directory.
+// `kafkasim plot`: one picture of a scenario, or with -o of a result directory.
 #include <algorithm>
 #include <charconv>
 #include <cmath>
@@ -25,6 +25,16 @@ namespace kafkasim::sim {
 namespace {
 
 namespace fs = std::filesystem;
+
+// The text chunk "Software: kafkasim" with its checksum. It follows the signature and the first chunk of a PNG file.
+constexpr std::string_view kPngSoftware{"\0\0\0\x11tEXtSoftware\0kafkasim\xea\xa6\x06\x94", 29};
+constexpr std::size_t kPngHeader = 33;
+
+FileAuthor any_author(std::string_view /*start*/) { return FileAuthor::unknown; }
+
+FileAuthor png_author(std::string_view start) {
+  return start.find(kPngSoftware) == kPngHeader ? FileAuthor::kafkasim : FileAuthor::user;
+}
 
 std::string picture_format(const fs::path& file) {
   std::string extension = file.extension().string();
@@ -73,7 +83,7 @@ int record_runs(const PlotOptions& options, const SlideOptions& slide, const Out
   run.sets = options.sets;
   run.seed = options.seed;
   run.curves = options.metrics;
-  run.recording.page = plots_need_page(options.plots);
+  run.recording.page = false;
   if (slide.from || slide.to) {
     run.recording.from = instant(slide.from.value_or(0));
     run.recording.to = slide.to ? instant(*slide.to) : kNever;
@@ -119,9 +129,12 @@ void suggest_latency_plots(const PlotOptions& options, const Terminal& terminal)
 }  // namespace
 
 int picture_command(const PlotOptions& options, const Terminal& terminal) {
-  const std::string format = picture_format(options.output);
+  // A name that the user has not chosen replaces only a picture of kafkasim.
+  const bool is_named = !options.output.empty();
+  const std::string name = is_named ? options.output : fs::path{scenario_file(options.source)}.stem().string() + ".png";
+  const std::string format = picture_format(name);
   if (fs::is_directory(options.source)) note_result_files(options.source);
-  const OutputFile picture{options.output, "-o", [](std::string_view) { return FileAuthor::unknown; }};
+  const OutputFile picture{name, "-o", is_named ? any_author : png_author};
   const SlideOptions slide = slide_options(options);
   if (is_sweep_directory(options.source))
     throw OutputError{options.source + ": is the directory of a sweep; leave out -o to draw its plots"};
@@ -138,15 +151,17 @@ int picture_command(const PlotOptions& options, const Terminal& terminal) {
     throw OutputError{"the plots do not fit into the picture; choose fewer plots or variants, or a higher --size"};
   if (!chart.advice.empty()) terminal.err << "kafkasim: " << printable_line(chart.advice) << "\n";
   suggest_latency_plots(options, terminal);
-  const Plot plot{fs::path{options.output}.stem().string(), lay_out(chart), "run"};
+  const Plot plot{fs::path{name}.stem().string(), lay_out(chart), "run"};
   const Glyphs glyphs = Glyphs::installed();
   if (format != "svg" && std::any_of(plot.data_files.begin(), plot.data_files.end(),
                                      [&](const auto& file) { return !glyphs.covers(file.second); }))
     terminal.err << "kafkasim: warning: the installed fonts lack some characters, so the picture has boxes in their "
                     "place; install a font with them, or write an SVG file\n";
   draw(plot, format, glyphs, fs::absolute(shipped("plots")), work.folder(), work.folder() / "drawn");
-  picture.write(read_file(work.folder() / "drawn"));
-  terminal.out << printable_line(options.output) << "\n";
+  std::string content = read_file(work.folder() / "drawn");
+  if (format == "png" && content.size() > kPngHeader) content.insert(kPngHeader, kPngSoftware);
+  picture.write(content);
+  terminal.out << printable_line(name) << "\n";
   return exit_code::holds;
 }
 

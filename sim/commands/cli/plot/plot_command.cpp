@@ -115,13 +115,21 @@ int plot_sweep(const std::string& directory, const Terminal& terminal) {
   return finish_plots(plotter, whole, true, directory, terminal);
 }
 
+bool chooses_one_picture(const PlotOptions& options) {
+  for (const std::vector<std::string>* list :
+       {&options.plots, &options.metrics, &options.variants, &options.clients, &options.sets})
+    if (!list->empty()) return true;
+  return options.seed || !(options.from + options.to + options.size + options.title).empty();
+}
+
 }  // namespace
 
 int plot_command(const PlotOptions& options, const Terminal& terminal) {
-  if (!options.output.empty()) return picture_command(options, terminal);
   const std::string& directory = options.source;
-  if (!fs::is_directory(directory) && fs::is_regular_file(scenario_file(directory)))
-    throw OutputError{directory + ": is not a result directory; to draw a scenario, add -o FILE.png"};
+  if (!options.output.empty() || (!fs::is_directory(directory) && fs::is_regular_file(scenario_file(directory))))
+    return picture_command(options, terminal);
+  if (fs::is_directory(directory) && chooses_one_picture(options))
+    throw OutputError{directory + ": the options describe one picture of this directory; add -o FILE.png"};
   if (is_sweep_directory(directory)) return plot_sweep(directory, terminal);
   const std::vector<std::string> runs =
       fs::is_directory(directory) ? run_folders(directory) : std::vector<std::string>{};

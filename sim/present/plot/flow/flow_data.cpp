@@ -22,6 +22,20 @@ std::vector<std::vector<double>> number_rows(const JsonValue& table, std::size_t
   return rows;
 }
 
+// The file counts the records in the consumer as a part of those in the log.
+std::vector<std::vector<double>> waiting_rows_of(const JsonValue& client) {
+  constexpr std::size_t kStoredColumns = 6;
+  std::vector<std::vector<double>> rows = number_rows(client["waiting"], kStoredColumns);
+  const std::vector<JsonValue> polled = client["in_consumer"].elements();
+  for (std::size_t i = 0; i < rows.size(); ++i) {
+    const double records =
+        polled.size() == rows.size() ? std::fmin(std::fmax(0, number_of(polled[i])), rows[i][FlowData::in_log]) : 0;
+    rows[i][FlowData::in_log] -= records;
+    rows[i].insert(rows[i].begin() + FlowData::in_consumer, records);
+  }
+  return rows;
+}
+
 std::vector<Mark> read_periods(const JsonValue& table) {
   std::vector<Mark> periods;
   for (const JsonValue& row : table.elements())
@@ -56,22 +70,23 @@ bool FlowData::has_harm() const {
   return false;
 }
 
-bool FlowData::has_sticky_dips(double first, double last) const {
-  constexpr double kStep = 10;        // the factor between the latencies of two rows
-  constexpr double kLongestDip = 10;  // seconds; the slow record may never arrive
-  int dips = 0;
-  double waits_until = 0;
-  for (std::size_t i = 1; sticky && i < latency.size() && latency[i][from] < last; ++i) {
-    const std::vector<double>&before = latency[i - 1], &row = latency[i];
-    if (row[from] > first && before[maximum] > kStep * row[maximum])
-      waits_until = before[from] + std::min(before[maximum], kLongestDip);
-    if (row[maximum] > kStep * before[maximum] && row[from] < std::exchange(waits_until, 0)) ++dips;
-  }
-  return dips > 1;
+double FlowData::latency_end(double first, double last) const {
+  return !latency.empty() && in_transit_from > std::max(first, latency.front()[from]) ? std::min(last, in_transit_from)
+                                                                                      : last;
+}
+
+Points FlowData::latency_dots(LatencyColumn column, double first, double last) const {
+  last = latency_end(first, last);
+  Points dots;
+  for (const std::vector<double>& row : latency)
+    if (row[to] > first && row[from] < last)
+      dots.push_back({(std::max(first, row[from]) + std::min(last, row[to])) / 2, row[column]});
+  return dots;
 }
 
 // A row is a point in its middle. A sudden change is a step between two rows, so that it does not seem to start early.
 Points FlowData::latency_line(LatencyColumn column, double first, double last) const {
+  last = latency_end(first, last);
   Points line;
   double end = 0;
   const std::vector<double>* previous = nullptr;
@@ -113,19 +128,24 @@ std::vector<FlowData> read_flows(const JsonValue& document) {
   std::vector<FlowData> flows;
   for (const JsonValue& client : document["clients"].elements()) {
     const JsonValue slow = client["slow_partitions"];
+    const auto colour = static_cast<std::size_t>(client["colour"].unsigned_integer().value_or(0));
     FlowData flow{
         .name = client["name"].string(),
-        .note = client["note"].string(),
+        .latency_figure = client["latency_figure"].string(),
+        .waiting_figure = client["waiting_figure"].string(),
         .is_group = client["kind"].string() == "group",
         .consumed = client["consumed"].text() == "true",
-        .sticky = client["sticky"].text() == "true",
+        .is_processed_late = client["is_processed_late"].text() == "true",
+        .has_dots = client["dots"].text() != "false",
+        .colour = colour > 0 ? palette_colour(colour - 1) : 0,
         .start_up_end = std::fmax(0, number_of(client["start_up_end_s"])),
-        .p50 = number_of(client["p50_s"]),
         .max = number_of(client["max_s"]),
         .max_lag = number_of(client["max_lag"]),
         .max_backlog = number_of(client["max_backlog"]),
+        .max_waiting = number_of(client["max_waiting"]),
+        .in_transit_from = number_of(client["in_transit_from_s"]),
         .latency = number_rows(client["latency"], FlowData::kLatencyColumns),
-        .waiting = number_rows(client["waiting"], FlowData::kWaitingColumns),
+        .waiting = waiting_rows_of(client),
         .lag_gaps = read_periods(client["lag_gaps"]),
         .slow_partitions = {number_of(slow["from_s"]), number_of(slow["to_s"]), false, slow["label"].string()}};
     for (std::vector<double>& row : flow.latency)

@@ -13,7 +13,7 @@ namespace kafkasim::sim {
 /// Times are in seconds. A figure that the client does not have is NaN.
 struct FlowData {
   enum LatencyColumn : std::uint8_t { from, to, records, median, p99, maximum, slowest_arrived, kLatencyColumns };
-  static constexpr std::size_t kWaitingColumns = 6;
+  enum Place : std::uint8_t { in_producer = 1, in_log, in_consumer, never_processed, failed, lost };
   /// Records with the same outcome, by their send times.
   struct Outcome {
     std::string kind, label;
@@ -22,22 +22,29 @@ struct FlowData {
     bool never_arrives() const { return kind == "lost" || kind == "failed" || kind == "missing"; }
   };
 
-  std::string name, note;
-  bool is_group = false, consumed = false, sticky = false;
-  double start_up_end = 0, p50 = 0, max = 0, max_lag = 0, max_backlog = 0;
+  std::string name;
+  std::string latency_figure, waiting_figure;  // of the whole run; earlier releases did not store them
+  bool is_group = false, consumed = false, is_processed_late = false;
+  bool has_dots =
+      false;       // lines would jump between slow and fast records, or an earlier release has not ruled that out
+  int colour = 0;  // of the client's name; 0 for any
+  double start_up_end = 0, max = 0, max_lag = 0, max_backlog = 0, max_waiting = 0;
+  /// Some records that were sent from this time on still wait at the end. The others would look like a recovery.
+  double in_transit_from = 0;
   std::vector<std::vector<double>> latency{};  // a record that never arrives has the latency HUGE_VAL
-  std::vector<std::vector<double>> waiting{};  // the time, and the records in each place
+  std::vector<std::vector<double>> waiting{};  // the time, and the records in each Place
   std::vector<Outcome> outcomes{};
   std::vector<Mark> lag_gaps{};
   Mark slow_partitions{};  // its label may be empty
 
   bool has_harm() const;
-  /// Whether the records come from a sticky partitioner, and the maximum latency has several dips within [first, last]
-  /// that end before the previous slow record arrives.
-  bool has_sticky_dips(double first, double last) const;
+  /// The end of the drawn latencies, at most `last`.
+  double latency_end(double first, double last) const;
+  /// One latency column within [first, last], as a point for each row.
+  Points latency_dots(LatencyColumn column, double first, double last) const;
   /// One latency column as a line within [first, last]. It has a gap where no record was sent for a long time.
   Points latency_line(LatencyColumn column, double first, double last) const;
-  /// The sum of the first `places` places.
+  /// The sum of the places up to the one with this number.
   Points waiting_line(std::size_t places, double first, double last) const;
 };
 

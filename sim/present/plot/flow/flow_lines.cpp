@@ -4,6 +4,7 @@
 #include <map>
 
 #include "core/base/stable_order.hpp"
+#include "sim/common/text/message.hpp"
 #include "sim/present/plot/key_metrics.hpp"
 #include "sim/present/plot/plot_table.hpp"
 
@@ -24,55 +25,36 @@ bool is_main_flow(const FlowData& flow, const std::vector<RunData>& runs, const 
   return !has_group;
 }
 
-// Without a chosen time, the figures are those of the summary.
+// The stored figures are those of the summary. A chosen time, and a result of an earlier release, get drawn peaks.
 std::string latency_figure(const FlowData& flow, const SlideOptions& options) {
   const bool is_part = options.from || options.to;
-  const double first = is_part ? options.from.value_or(0) : flow.start_up_end;
-  double slowest = -1, at_start_up = 0;
+  if (!is_part && !flow.latency_figure.empty()) return flow.latency_figure;
+  double slowest = -1;
   bool has_never = false;
-  std::string repeats;
   for (const std::vector<double>& row : flow.latency) {
     if (row[FlowData::from] >= options.to.value_or(HUGE_VAL)) break;
-    double& peak = row[FlowData::to] > first ? slowest : at_start_up;
-    if (row[FlowData::slowest_arrived] < HUGE_VAL) peak = std::max(peak, row[FlowData::slowest_arrived]);
-    has_never = has_never || (row[FlowData::maximum] == HUGE_VAL && (!is_part || row[FlowData::to] > first));
+    if (row[FlowData::to] <= (is_part ? options.from.value_or(0) : flow.start_up_end)) continue;
+    if (row[FlowData::slowest_arrived] < HUGE_VAL) slowest = std::max(slowest, row[FlowData::slowest_arrived]);
+    has_never = has_never || row[FlowData::maximum] == HUGE_VAL;
   }
-  if (slowest < 0 || std::isnan(flow.max)) return flow.is_group ? "no record arrives" : "no acknowledgement";
-  for (const FlowData::Outcome& outcome : flow.outcomes)
-    if (flow.is_group && (outcome.kind == "redelivered" || outcome.kind == "duplicated"))
-      repeats +=
-          std::string{repeats.empty() ? "" : " and "} + (outcome.kind == "duplicated" ? "duplicates" : "redeliveries");
-  const std::string maximum = short_seconds(is_part || !repeats.empty() ? slowest : flow.max);
-  const char* missing = flow.is_group ? "not all arrive, the others within " : "not all succeed, the others within ";
-  std::string text = (has_never ? missing
-                      : is_part ? "max "
-                                : "median " + value_text(flow.p50, "s") + ", max ") +
-                     maximum;
-  if (is_part) return text;
-  if (maximum != short_seconds(flow.max)) text += " (" + short_seconds(flow.max) + " with " + repeats + ")";
-  return at_start_up > flow.max ? text + " after start-up" : text;
+  if (slowest < 0) return say(flow.is_group ? "picture.latency.no-arrival" : "picture.latency.no-acknowledgement");
+  const char* id = !has_never      ? "picture.latency.peak"
+                   : flow.is_group ? "picture.latency.missing"
+                                   : "picture.latency.failing";
+  return say(id, {{"max", short_seconds(slowest)}}) +
+         (!is_part && flow.start_up_end > 0 ? say("picture.after-start-up") : "");
 }
 
-std::string waiting_figure(const FlowData& flow, const RunData& run, bool is_compared, const SlideOptions& options) {
-  if (!flow.is_group) return "";
-  const bool has_lag = !std::isnan(flow.max_lag);
-  double peak = has_lag ? flow.max_lag : flow.max_backlog, drawn = 0;
-  for (const Curve::Point& point : run.points(has_lag ? &RunData::lag : &RunData::backlog, flow.name))
-    if (point.x >= options.from.value_or(0) && point.x <= options.to.value_or(HUGE_VAL))
-      drawn = std::fmax(drawn, point.y);
-  if (options.from || options.to) peak = drawn;
-  if (has_lag && drawn < peak) return "max committed lag " + value_text(peak, "") + " or more";  // a partial sum
-  // The start-up of another run may not be separate, and its figure then includes it.
-  if (drawn > peak && is_compared)
-    return (has_lag ? "max committed lag " : "max unprocessed ") + value_text(drawn, "") + " (" + value_text(peak, "") +
-           " after start-up)";
-  return (has_lag ? "max committed lag " : "max unprocessed ") + value_text(peak, "") +
-         (drawn > peak ? " after start-up" : "");
+std::string waiting_figure(const FlowData& flow, const SlideOptions& options) {
+  if (!options.from && !options.to && !flow.waiting_figure.empty()) return flow.waiting_figure;
+  const Points line = flow.waiting_line(FlowData::in_consumer, options.from.value_or(0), options.to.value_or(HUGE_VAL));
+  return say("picture.waiting.peak", {{"records", value_text(std::round(highest(line)), "")}});
 }
 
 const char* waiting_title(bool has_group, bool has_producer, bool has_loss) {
   if (!has_group) return has_loss ? "Sent, but not acknowledged, or lost" : "Sent, but not acknowledged";
-  return has_producer ? "Sent, but not processed (group) or not acknowledged (producer)" : "Sent, but not processed";
+  return has_producer ? "Sent, but not processed (group) or not acknowledged (producer)"
+                      : "Lag (sent, but not processed)";
 }
 
 const char* latency_title(bool has_group, bool has_producer) {
@@ -87,7 +69,7 @@ PlotRow flow_row(std::string_view plot, const std::vector<RunData>& runs, const 
   const bool is_waiting = plot == "waiting";
   const double first = options.from.value_or(0), last = options.to.value_or(HUGE_VAL);
   PlotRow row{"", is_waiting ? Shape::waiting : Shape::send_time};
-  bool has_group = false, has_producer = false, has_loss = false;
+  bool has_group = false, has_producer = false, has_loss = false, ends_early = false;
   for (std::size_t r = 0; r < runs.size(); ++r)
     for (const FlowData& flow : runs[r].flows) {
       const bool is_wanted = is_waiting || plot == kMainLatencyPlot ? is_main_flow(flow, runs, options)
@@ -95,22 +77,23 @@ PlotRow flow_row(std::string_view plot, const std::vector<RunData>& runs, const 
       if (!is_wanted || !options.includes_instance_of(flow.name)) continue;
       if (flow.latency.empty() && !(is_waiting && flow.max_backlog > 0)) continue;
       (flow.is_group ? has_group : has_producer) = true;
+      ends_early = ends_early || flow.is_processed_late;
       has_loss = has_loss || (!flow.outcomes.empty() && flow.outcomes.front().kind == "lost");
-      row.lines.push_back(
-          {.run = r,
-           .client = flow.name,
-           .quantity = is_waiting ? "waiting records" : "slowest record",
-           .points = is_waiting ? flow.waiting_line(FlowData::kWaitingColumns - 1, first, last)
-                                : flow.latency_line(FlowData::maximum, first, last),
-           .colour = is_waiting ? 0 : Hue::latency,
-           .flow = &flow,
-           .figure = is_waiting ? waiting_figure(flow, runs[r], runs.size() > 1, options)
-                                : latency_figure(flow, options) + (flow.note.empty() ? "" : "; " + flow.note)});
+      row.lines.push_back({.run = r,
+                           .client = flow.name,
+                           .quantity = is_waiting ? "waiting records" : "slowest record",
+                           .points = is_waiting ? flow.waiting_line(FlowData::lost, first, last)
+                                                : flow.latency_line(FlowData::maximum, first, last),
+                           .colour = is_waiting ? 0 : Hue::latency,
+                           .flow = &flow,
+                           .figure = is_waiting ? waiting_figure(flow, options) : latency_figure(flow, options)});
+      row.has_dots = row.has_dots || (!is_waiting && flow.has_dots);
     }
   std::map<std::string, std::size_t> places;  // the clients have the same order in all runs
   for (const DataLine& line : row.lines) places.try_emplace(line.client, places.size());
   stable_order(row.lines, [&](const DataLine& a, const DataLine& b) { return places[a.client] < places[b.client]; });
   row.title = is_waiting ? waiting_title(has_group, has_producer, has_loss) : latency_title(has_group, has_producer);
+  if (!is_waiting && ends_early && !has_producer) row.title = "End-to-end latency until poll(), by send time";
   return row;
 }
 

@@ -12,12 +12,6 @@ namespace {
 constexpr double kOutcomeLane = 1.35;  // lines of text
 constexpr std::size_t kMaxOutcomeLanes = 3;
 
-void add_once(const LegendEntry& entry, std::vector<LegendEntry>& legend) {
-  for (const LegendEntry& known : legend)
-    if (known.kind == entry.kind && known.colour == entry.colour) return;
-  legend.push_back(entry);
-}
-
 // The value at this share of the axis' length.
 double at_share(const Axis& y, double share) {
   return y.logarithmic ? y.low * std::pow(y.high / y.low, share) : std::lerp(y.low, y.high, share);
@@ -51,18 +45,6 @@ bool label_period(const Mark& period, const std::string& text, int colour, std::
       return true;
     }
   return false;
-}
-
-// If about half of the records wait, the median alternates between two levels. Its steps would fill the panel.
-Points without_frequent_steps(const Points& line) {
-  constexpr std::size_t kMaxSteps = 8;
-  Points broken;
-  for (const Curve::Point& point : line) {
-    if (!broken.empty() && broken.back().x == point.x && std::abs(std::log10(point.y / broken.back().y)) > 1)
-      broken.push_back({point.x, std::nan("")});
-    broken.push_back(point);
-  }
-  return broken.size() > line.size() + kMaxSteps ? broken : line;
 }
 
 int outcome_colour(const std::string& kind) {
@@ -110,8 +92,6 @@ Panel outcome_lane(const FlowData::Outcome& outcome, PanelScale scale) {
   return lane;
 }
 
-}  // namespace
-
 void draw_latency_band(const FlowData& flow, PanelScale scale, Panel& panel, std::vector<LegendEntry>& legend) {
   const Axis y = panel.y.value_or(Axis{});
   const auto line = [&](FlowData::LatencyColumn column) {
@@ -121,41 +101,51 @@ void draw_latency_band(const FlowData& flow, PanelScale scale, Panel& panel, std
       maximum{Stroke::hairline, Palette::black, "max"};
   add_band(line(FlowData::median), line(FlowData::maximum), {Palette::pale_indigo, {}}, panel);
   for (const auto& [column, style] :
-       {std::pair{FlowData::p99, &p99}, {FlowData::maximum, &maximum}, {FlowData::median, &median}}) {
-    const std::size_t curve = panel.curves.size();
+       {std::pair{FlowData::p99, &p99}, {FlowData::maximum, &maximum}, {FlowData::median, &median}})
     add_curve({style->kind, style->colour, line(column)}, style == &maximum ? -1 : scale.em / 2, panel);
-    if (style != &maximum) panel.curves[curve].points = without_frequent_steps(panel.curves[curve].points);
-  }
   for (const LegendEntry* entry : {&median, &p99, &maximum}) add_once(*entry, legend);
   add_once({Stroke::square, Palette::pale_indigo, "median to max"}, legend);
+}
+
+void draw_latency_dots(const FlowData& flow, PanelScale scale, Panel& panel, std::vector<LegendEntry>& legend) {
+  constexpr double kWide = 40;  // ems
+  const int large = Stroke::large_dots + (scale.x.high - scale.x.low > kWide * scale.em ? 0 : 1);
+  const LegendEntry slowest{large, Palette::light_indigo, "slowest"}, median{large + 2, Hue::latency, "median"};
+  for (const LegendEntry* style : {&slowest, &median}) {
+    const Points points =
+        flow.latency_dots(style == &median ? FlowData::median : FlowData::maximum, scale.x.low, scale.x.high);
+    panel.curves.push_back(dots(within_axis(points, panel.y.value_or(Axis{})), style->kind, style->colour));
+    add_once(*style, legend);
+  }
+}
+
+}  // namespace
+
+void draw_latencies(const FlowData& flow, bool as_dots, PanelScale scale, Panel& panel,
+                    std::vector<LegendEntry>& legend) {
+  (as_dots ? draw_latency_dots : draw_latency_band)(flow, scale, panel, legend);
+}
+
+void label_slow_partitions(const FlowData& flow, PanelScale scale, Panel& panel) {
   const Mark& slow = flow.slow_partitions;
-  if (slow.label.empty() || !(slow.begin >= scale.x.low && slow.end <= scale.x.high)) return;
+  if (slow.label.empty() || flow.latency.empty() || !(slow.begin >= scale.x.low && slow.end <= scale.x.high)) return;
   if (!label_period(slow, slow.label, Hue::latency, {0.5, 0.35, 0.65}, scale, panel) &&
-      !label_period({slow.end, HUGE_VAL, false, ""}, slow.label, Hue::latency, {0.88}, scale, panel))
+      !label_period({slow.end, flow.latency.back()[FlowData::to], false, ""}, slow.label, Hue::latency, {0.88}, scale,
+                    panel))
     panel.notes.push_back(slow.label);
 }
 
-void draw_lag_line(const FlowData& flow, const RunData& run, int colour, Panel& panel,
-                   std::vector<LegendEntry>& legend) {
-  const Points lag = run.points(&RunData::lag, flow.name), drawn = without_dense_turns(lag);
-  if (std::isnan(flow.max_lag) || lag.empty()) return;
-  for (const Area& area : panel.areas)
-    if (area.colour == Hue::failed) panel.curves.push_back({Stroke::medium, Palette::white, drawn});
-  panel.curves.push_back({Stroke::hairline, colour, drawn});
-  add_once({Stroke::hairline, Palette::dark_grey,
-            drawn.size() < lag.size() ? "committed lag (its peaks)" : "committed lag (falls at each commit)"},
-           legend);
-}
-
-void draw_waiting_areas(const FlowData& flow, const RunData& run, PanelScale scale, Panel& panel,
-                        std::vector<LegendEntry>& legend) {
+void draw_waiting_areas(const FlowData& flow, PanelScale scale, Panel& panel, std::vector<LegendEntry>& legend) {
   static constexpr std::pair<int, const char*> kPlaces[] = {{Hue::in_producer, "in the producer"},
                                                             {Hue::in_log, "in the log"},
+                                                            {Hue::in_consumer, "in the consumer, after poll()"},
                                                             {Hue::not_delivered, "never processed"},
                                                             {Hue::failed, "failed"},
                                                             {Palette::light_red, "lost"}};
   const Axis y = panel.y.value_or(Axis{});
   const Points total = flow.waiting_line(std::size(kPlaces), scale.x.low, scale.x.high);
+  const bool is_blocked = std::any_of(flow.outcomes.begin(), flow.outcomes.end(),
+                                      [](const FlowData::Outcome& outcome) { return outcome.kind == "blocked"; });
   // The first place is on top, so the records that stay missing form the base.
   Points upper = total;
   for (std::size_t place = 0; place < std::size(kPlaces); ++place) {
@@ -167,12 +157,13 @@ void draw_waiting_areas(const FlowData& flow, const RunData& run, PanelScale sca
     }
     if (thickness > y.high / 200) {
       add_band(lower, upper, {kPlaces[place].first, {}}, panel);
-      add_once({Stroke::square, kPlaces[place].first, place == 2 && !flow.is_group ? "dropped" : kPlaces[place].second},
-               legend);
+      const char* name = place + 1 == FlowData::never_processed && !flow.is_group ? "dropped"
+                         : place == 0 && is_blocked ? "in the producer, or due while send() blocks"
+                                                    : kPlaces[place].second;
+      if (thickness > y.high / 30 || place > 0) add_once({Stroke::square, kPlaces[place].first, name}, legend);
     }
     upper = std::move(lower);
   }
-  draw_lag_line(flow, run, Palette::dark_grey, panel, legend);
 }
 
 void label_lag_gaps(const FlowData& flow, bool is_only_line, PanelScale scale, Panel& panel) {
@@ -224,14 +215,16 @@ void mark_traffic_end(double at, bool with_label, PanelScale scale, Panel& panel
   if (!with_label) return;
   TextLabel label{at + 0.8 * scale.em, at_share(y, 0.5), "traffic ends", Palette::dark_grey,
                   TextLabel::Style::vertical};
+  bool is_free = false;
   for (const double side : {-0.8, 0.8})
     for (const double share : {0.3, 0.7, 0.5})
       if (const double x = at + side * scale.em;
           is_free_area(panel, x - scale.em / 2, x + scale.em / 2, at_share(y, share - 0.2), at_share(y, share + 0.2))) {
         label.x = x;
         label.y = at_share(y, share);
+        is_free = true;
       }
-  panel.labels.push_back(label);
+  if (is_free) panel.labels.push_back(label);
 }
 
 }  // namespace kafkasim::sim

@@ -18,11 +18,12 @@ struct PanelScale {
 };
 
 // The panel has its vertical axis. Each function adds the missing entries to `legend`.
-void draw_latency_band(const FlowData& flow, PanelScale scale, Panel& panel, std::vector<LegendEntry>& legend);
-void draw_lag_line(const FlowData& flow, const RunData& run, int colour, Panel& panel,
-                   std::vector<LegendEntry>& legend);
-void draw_waiting_areas(const FlowData& flow, const RunData& run, PanelScale scale, Panel& panel,
-                        std::vector<LegendEntry>& legend);
+void draw_latencies(const FlowData& flow, bool as_dots, PanelScale scale, Panel& panel,
+                    std::vector<LegendEntry>& legend);
+void draw_waiting_areas(const FlowData& flow, PanelScale scale, Panel& panel, std::vector<LegendEntry>& legend);
+
+/// Says how many partitions have the slowest records. Its threshold depends on the run, so it suits no comparison.
+void label_slow_partitions(const FlowData& flow, PanelScale scale, Panel& panel);
 
 /// Explains each gap in the consumer lag: within the gap if the text fits, and otherwise in a note.
 void label_lag_gaps(const FlowData& flow, bool is_only_line, PanelScale scale, Panel& panel);

@@ -8,8 +8,7 @@ void append_stored_pauses(const JsonValue& list, const RunData& run, const std::
   const double start_up_end = number_of(run.presentation["start_up_end_s"][group]);
   for (const JsonValue& pause : list.elements())
     if (const double begin = number_of(pause["start_s"]), end = number_of(pause["end_s"]); begin < end)
-      pauses.push_back(
-          {pause["partition"].string(), begin, end, number_of(pause["on_assigned_s"]) > 0, end <= start_up_end});
+      pauses.push_back({pause["partition"].string(), begin, end, end <= start_up_end});
 }
 
 }  // namespace
@@ -17,11 +16,7 @@ void append_stored_pauses(const JsonValue& list, const RunData& run, const std::
 std::vector<StoredPause> stored_pauses(const RunData& run, const std::string& group) {
   std::vector<StoredPause> pauses;
   append_stored_pauses(run.result["groups"][group]["pauses"], run, group, pauses);
-  return pauses.empty() ? pauses_until_assignment(run, group) : pauses;
-}
-
-std::vector<StoredPause> pauses_until_assignment(const RunData& run, const std::string& group) {
-  std::vector<StoredPause> pauses;
+  if (!pauses.empty()) return pauses;
   for (const JsonValue& rebalance : run.result["groups"][group]["rebalances"].elements())
     append_stored_pauses(rebalance["pauses"], run, group, pauses);
   return pauses;

@@ -12,12 +12,10 @@ namespace kafkasim::sim {
 struct StoredPause {
   std::string partition;
   double begin = 0, end = 0;
-  bool has_listener = false, is_of_start_up = false;
+  bool is_of_start_up = false;
 };
 
-/// An older result has only pauses_until_assignment().
+/// An older result has only the parts of the pauses that are not in `on.assigned`.
 std::vector<StoredPause> stored_pauses(const RunData& run, const std::string& group);
-/// The parts of these pauses that are not in `on.assigned`.
-std::vector<StoredPause> pauses_until_assignment(const RunData& run, const std::string& group);
 
 }  // namespace kafkasim::sim

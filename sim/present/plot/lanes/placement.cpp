@@ -10,8 +10,7 @@
 namespace kafkasim::sim {
 namespace {
 
-constexpr double kLaneHeight = 1.25;  // lines of text
-constexpr double kShortTick = 0.3;    // lines of text
+constexpr double kLaneHeight = 1.35, kBarHeight = 0.22;  // lines of text
 constexpr double kLabelGap = 0.35;    // ems between a tick and its label
 constexpr double kEventGap = 1.2;     // ems between a label and the next event of its row
 constexpr double kArrowHead = 0.8;    // ems
@@ -97,15 +96,15 @@ void label_series(std::vector<LaneEvent>& events) {
 void draw_lane(const EventLane& lane, const std::vector<PlacedEvent>& placed, double em, Panel& strip) {
   for (const auto& [event, row, label_at] : placed) {
     const double top = strip.height + kLaneHeight * static_cast<double>(row) + 0.08, bottom = top + kLaneHeight - 0.16;
-    const double middle = (top + bottom) / 2;
+    const double middle = (top + bottom - kBarHeight) / 2;
     if (!event.label.empty()) strip.labels.push_back({label_at, middle, event.label, lane.text_colour});
     const double tick = event.is_arrow ? event.end : event.begin;
     const bool is_covered = !event.label.empty() && label_at <= tick && tick < label_at + text_width(event.label) * em;
     if (!event.is_arrow || is_covered) {
-      // Text is hard to read on green, so that bar is a line below the label.
-      const double bar_top = lane.bar_colour == Hue::recovery ? bottom - 0.12 : top;
-      if (event.end > event.begin) strip.boxes.push_back({event.begin, event.end, bottom, bar_top, lane.bar_colour});
-      strip.bars.push_back({tick, is_covered ? bottom - kShortTick : top, bottom, lane.colour});
+      // The bar of a duration is below its label.
+      if (event.end > event.begin)
+        strip.boxes.push_back({event.begin, event.end, bottom, bottom - kBarHeight, lane.bar_colour});
+      strip.bars.push_back({tick, is_covered ? bottom - kBarHeight : top, bottom, lane.colour});
     } else if (event.end - event.begin < kArrowHead * em) {
       strip.bars.push_back({event.end, top, bottom, lane.colour});
     } else if (!event.label.empty() && event.begin < label_at &&

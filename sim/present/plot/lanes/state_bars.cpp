@@ -94,7 +94,7 @@ EventLane state_lane(std::span<const RunData> runs, int colour, std::vector<Lane
 }  // namespace
 
 EventLane longest_pause_lane(const RunData& run) {
-  EventLane lane{"", Hue::no_consumer, Hue::no_consumer};
+  EventLane lane{"", Hue::pause, Hue::pause};
   const JsonValue groups = run.result["groups"];
   std::vector<std::string> names = groups.keys();
   for (const std::string& other : run.other_clients) std::erase(names, other);
@@ -111,7 +111,7 @@ EventLane longest_pause_lane(const RunData& run) {
 }
 
 void add_state_lanes(std::span<const RunData> runs, std::vector<EventLane>& lanes) {
-  lanes.push_back(state_lane(runs, Palette::pale_grey, no_controller_events));
+  lanes.push_back(state_lane(runs, Palette::grey, no_controller_events));
   lanes.push_back(state_lane(runs, Hue::unavailable,
                              [](const RunData& run) { return partition_state_events(run, kNoLeaderState); }));
   lanes.push_back(state_lane(runs, Hue::below_min_isr,

@@ -116,6 +116,8 @@ std::vector<LaneEvent> reaction_events(std::span<const RunData> runs, const Axis
   std::vector<LaneEvent> events;
   for (std::size_t first = 0; first < runs.size(); ++first)
     for (Reaction reaction : of_runs[first]) {
+      // The rebalances of two variants rarely correspond, so a shared arrow would join unrelated ones.
+      if (runs.size() > 1 && reaction.kind == ReactionKind::rebalance) continue;
       const RunData& run = runs[first];
       std::vector<double> delays{reaction.at - reaction.cause};
       std::string names = name_of(runs, run);

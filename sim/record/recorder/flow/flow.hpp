@@ -28,6 +28,7 @@ struct WaitingRow {
   enum Place : std::uint8_t { in_producer, in_log, skipped, failed, lost };
   Instant at{};
   std::array<std::int64_t, 5> records{};  // by Place
+  std::int64_t in_consumer = 0;           // the part of `in_log` that waits for a worker thread, or that one processes
 };
 
 /// The send times of records that share an outcome, or the times in which send() was blocked.
@@ -49,7 +50,7 @@ struct Flow {
   std::vector<LatencyRow> latency{};
   std::vector<FlowMark> marks{};
   Message note{};              // on something that the lines cannot show
-  FlowMark slow_partitions{};  // it has a period only if the slowest records belong to one episode
+  FlowMark slow_partitions{};  // its period reaches from the first to the last of the slowest records
   std::vector<WaitingRow> waiting{};
   std::vector<LagGap> lag_gaps{};
   std::vector<std::int64_t> lag{};  // at Flows::sample_times; -1 if it is unknown

@@ -35,6 +35,7 @@ struct FlowInterval {
     // The levels at its end.
     held,  // not yet processed, and delivered or preloaded
     backlog,
+    in_workers,   // delivered to a member with worker threads, and not finished
     behind_send,  // due, and waiting for a blocked call
     kCounts
   };

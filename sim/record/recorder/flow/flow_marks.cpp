@@ -36,7 +36,8 @@ UndeliveredReasons undelivered_reasons(const View& view, const Verdict& verdict,
 const char* missing_label(const FlowCounts& client, const UndeliveredReasons& reasons, std::int64_t records) {
   if (records == client.dropped) return "flow.dropped";
   if (records == client.pending) return "flow.pending";
-  if (records == reasons.unread) return "flow.unread";
+  if (records == reasons.unread || (records < reasons.unread && reasons.skipped + client.pending + client.dropped == 0))
+    return "flow.unread";
   if (records == reasons.skipped) return "flow.skipped";
   return client.flow.is_group ? "flow.missing" : "flow.unacknowledged";
 }

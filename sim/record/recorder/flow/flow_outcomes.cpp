@@ -213,10 +213,8 @@ void FlowRecorder::add_slow_partitions(std::size_t group, Flow& flow) const {
     }
   if (limit == Duration{} || flow.harmed > 0 || partitions < 2) return;
   const Message label{"flow.slow-partitions", {{"slow", slow}, {"partitions", partitions}, {"limit", limit}}};
-  if (edges.size() == 2)
-    flow.slow_partitions = {"", label, edges};
-  else if (slow < partitions && !flow.note)
-    flow.note = label;
+  if (edges.size() == 2 || (slow < partitions && !edges.empty()))
+    flow.slow_partitions = {"", label, {edges.front(), edges.back()}};
 }
 
 Flows FlowRecorder::finish(const World& world, const Verdict& verdict, const LagMeter& lag, const FaultSeries* faults) {

@@ -146,6 +146,9 @@ void FlowRecorder::sample(const View& view) {
     counts[FlowInterval::backlog] =
         lag_sum(view, id, LagKind::backlog).value_or(0) + dropped_before_a_commit(view.history().group(id));
     counts[FlowInterval::held] = held_records(view, id);
+    counts[FlowInterval::in_workers] = 0;
+    for (const ConsumerDriver& member : view.members(id))
+      if (member.member.workers.threads > 0) counts[FlowInterval::in_workers] += member.work.unprocessed;
   }
   if (complete_) sample_producers(view);
 }

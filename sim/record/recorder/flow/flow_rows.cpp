@@ -114,7 +114,8 @@ std::vector<WaitingRow> waiting_rows(const FlowGrid& grid, const FlowCounts& cli
                        in_log = std::min(stored, now[backlog]);
     const std::int64_t skipped = std::min(stored - in_log, client.passed) + total[became_dropped];
     rows.push_back({grid.edges[i + 1],
-                    {in_producer + now[behind_send], in_log, skipped, total[became_failed], total[became_lost]}});
+                    {in_producer + now[behind_send], in_log, skipped, total[became_failed], total[became_lost]},
+                    std::min(in_log, now[in_workers])});
   }
   return extreme_rows(rows, grid.shown / 250);
 }

@@ -2,9 +2,11 @@
 #include <cmath>
 #include <filesystem>
 #include <iostream>
+#include <map>
 
 #include "sim/commands/runner/recorded_run.hpp"
 #include "sim/present/plot/slide.hpp"
+#include "sim/record/result/start_up.hpp"
 #include "sim/scenario/reader/reader.hpp"
 #include "tests/support/catch.hpp"
 #include "tests/support/run.hpp"
@@ -75,8 +77,46 @@ void check_flow(const FlowData& flow, const JsonValue& result) {
   };
   CHECK((records == total("sent") || records == total("sent") - total("indeterminate")));  // without those in transit
   CHECK(slowest == std::fmax(0, flow.max));
-  CHECK(flow.waiting.back().at(4) == total("failed"));
-  CHECK(flow.waiting.back().at(5) == total("lost"));
+  CHECK(flow.waiting.back().at(FlowData::failed) == total("failed"));
+  CHECK(flow.waiting.back().at(FlowData::lost) == total("lost"));
+}
+
+// The boxes of the picture add up to the summary's sum. A group of few partitions has a row for each.
+void check_pauses(const JsonValue& chart, const Result& result) {
+  const std::string group = chart["group"].string();
+  if (find_figures(result.groups, group) == nullptr) return;  // its members assign their own partitions
+  double expected = 0, drawn = 0;
+  for (const ListedPause& pause : find_figures(result.groups, group)->pauses)
+    if (pause.span.end > after_start_up(result, group))
+      expected += static_cast<double>((pause.span.end - pause.span.begin).count()) / 1e9;
+  CHECK(number_of(chart["sum_s"]) == Approx(expected));
+  CHECK(number_of(chart["longest_s"]) ==
+        Approx(static_cast<double>(find_figures(result.start_ups, group)->pause.count()) / 1e9));
+  for (const JsonValue& row : chart["rows"].elements()) {
+    if (number_of(row["partitions"]) > 1 || !chart["note"].string().empty()) return;
+    for (const JsonValue& pause : row["pauses"].elements())
+      drawn += number_of(pause.elements().at(1)) - number_of(pause.elements().at(0));
+  }
+  CHECK(drawn == Approx(expected));
+}
+
+// The checker has counted each harm that an excerpt marks, and the excerpts show an inversion that it has counted.
+void check_order(const JsonValue& excerpts, const Result& result) {
+  bool shows_break = false;
+  for (const JsonValue& excerpt : excerpts.elements()) {
+    shows_break = shows_break || excerpt["shows_break"].text() == "true";
+    RecordFigures total;
+    for (const auto& [name, figures] : result.records)
+      if (matches_client(name, excerpt["producer"].string())) total.add(figures);
+    std::map<std::string, std::int64_t> marks;
+    for (const JsonValue& cell : excerpt["rows"].elements().at(1)["cells"].elements()) ++marks[cell["mark"].string()];
+    CHECK(marks["lost"] <= total["lost"]);
+    CHECK(marks["failed"] <= total["failed"]);
+    if (result.total["removed"] > 0) continue;  // the checker sees only the records that remain
+    CHECK(marks["late"] <= total["reordered"]);
+    CHECK(marks["repeated"] <= total["duplicated"]);
+  }
+  if (result.total["reordered"] > 0 && result.total["duplicated"] == 0 && !result.mirror) CHECK(shows_break);
 }
 
 void check_numbers(const std::shared_ptr<const Scenario>& scenario) {
@@ -106,7 +146,12 @@ void check_numbers(const std::shared_ptr<const Scenario>& scenario) {
     INFO(scenario->file << " [" << scenario->variant << "] " << scenario->name << ": " << flow.name);
     check_flow(flow, runs[0].result);
   }
+  INFO(scenario->file << " [" << scenario->variant << "] " << scenario->name);
+  for (const JsonValue& chart : runs[0].pictures["pauses"].elements()) check_pauses(chart, result);
+  check_order(runs[0].pictures["order"], result);
   CHECK(is_legible(slide_chart(runs, {})));
+  for (const char* plot : {"ordering", "ownership"})
+    if (const std::optional<Chart> chart = named_chart(runs, {.plots = {plot}})) CHECK(is_legible(*chart));
 }
 
 }  // namespace

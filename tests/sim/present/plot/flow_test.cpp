@@ -13,7 +13,8 @@
 namespace kafkasim::sim::flow_test {
 namespace {
 
-enum Place : std::uint8_t { in_producer = 1, in_log, skipped, failed, lost };
+using Place = FlowData::Place;
+using enum FlowData::Place;
 
 std::vector<RunData> record(const std::string& config, const std::string& timeline, const char* seeds = "1..1",
                             const std::string& key = "key: uniform(100), ") {
@@ -123,19 +124,47 @@ TEST_CASE("the time in a blocked send() is marked, and so are the records that f
   CHECK(waiting_at(run, failed, 29) == number_of(run.result["records"]["p"]["failed"]));
 }
 
-TEST_CASE("a latency that alternates without keys has a footnote, and its band starts at the median", "[flow]") {
-  const std::string config = "acks: 1, batch.size: 8000",
-                    fault = "{ at: 2s, isolate: broker 1, except: clients, for: 26s }";
-  const std::vector<RunData> runs = record(config, fault, "1..1", "");
+TEST_CASE("the latency has dots only if slow and fast records alternate", "[flow]") {
+  struct Row {
+    const char *key, *timeline;
+    bool has_dots;
+  };
+  const char* const keyed = "key: uniform(100), ";
+  for (const Row& row : {Row{"", "{ at: 2s, isolate: broker 1, except: clients, for: 26s }", true},
+                         Row{keyed, "{ at: 10s, freeze: broker 3, for: 5s }", false},
+                         Row{"", "{ every: 6s, freeze: broker 3, for: 3s }", false}}) {
+    INFO(row.timeline);
+    const std::vector<RunData> runs = record("acks: 1, batch.size: 8000", row.timeline, "1..1", row.key);
+    const Chart chart = slide_chart(runs, {.plots = {"end-to-end"}});
+    const Panel& panel = chart.panels.back();
+    CHECK(panel.areas.empty() == row.has_dots);
+    CHECK((panel.curves.front().kind == Stroke::large_dots) == row.has_dots);
+  }
+}
+
+TEST_CASE("the lag has the figure and the axis of the waiting records, and not of the commits", "[flow]") {
+  const std::vector<RunData> runs = record("", "{ at: 10s, freeze: g/1, for: 1s }");
+  REQUIRE(number_of(runs[0].result["lag"]["g"]["max"]) > 450);
+  CHECK(group_of(runs[0]).max_waiting == number_of(runs[0].result["lag"]["g"]["max_backlog"]));
+  CHECK(group_of(runs[0]).max_waiting == Approx(100).margin(3));
+  const Chart chart = slide_chart(runs, {.plots = {"waiting"}});
+  CHECK(chart.panels.back().y.value_or(Axis{}).high < 130);
+  CHECK(chart.panels.back().curves.empty());
+}
+
+TEST_CASE("a new coordinator that loads the offsets does not start a gap of its own", "[flow]") {
+  const RunData run = record("", "{ at: 10s, crash: coordinator of g }").at(0);
+  for (const Mark& gap : group_of(run).lag_gaps) CHECK(gap.label != "no committed offset");
+}
+
+TEST_CASE("several seeds are aligned at their fault", "[flow]") {
+  const std::vector<RunData> runs = record("acks: all", "{ at: 5s..20s, freeze: broker 3, for: 4s }", "1..5");
+  const double fault = runs[0].marks.at(0).begin;
   const Chart chart = slide_chart(runs, {.plots = {"end-to-end"}});
-  CHECK(chart.footnotes.at(0).find("without keys") != std::string::npos);
-  const Panel& panel = chart.panels.back();
-  const Points median = group_of(runs[0]).latency_line(FlowData::median, chart.x.low, chart.x.high);
-  for (std::size_t i = 0; i < median.size(); ++i)
-    if (median[i].y < HUGE_VAL) CHECK(panel.areas.at(0).corners.at(median.size() - 1 - i).y >= median[i].y);
-  CHECK_FALSE(group_of(record(config, fault).at(0)).sticky);
-  const std::string recoveries = "{ every: 6s, freeze: broker 3, for: 3s }";
-  CHECK_FALSE(group_of(record(config, recoveries, "1..1", "").at(0)).has_sticky_dips(0, 30));
+  const Points& median = chart.panels.back().curves.front().points;
+  CHECK(highest(median) == Approx(4).margin(0.3));
+  for (const Curve::Point& point : median)
+    if (point.y > 1) CHECK(point.x == Approx(fault + 1.5).margin(2));
 }
 
 TEST_CASE("a gap in the consumer lag has a label or a note at any width", "[flow]") {

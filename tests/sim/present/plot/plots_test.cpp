@@ -262,7 +262,8 @@ TEST_CASE("each plot that a scenario can name has a picture", "[plot]") {
   for (const PlotName& plot : kPlotNames) {
     INFO(plot.name);
     // These need a pipeline, a line of `show`, and the folder of the run.
-    if (plot.name == "effects" || plot.name == "values" || plots_need_page({std::string{plot.name}})) continue;
+    if (plot.name == "effects" || plot.name == "values" || plot.name == "ordering" || plot.name == "ownership")
+      continue;
     if (plot.name != "pauses") CHECK(named_chart(crash_runs(), {.plots = {std::string{plot.name}}}).has_value());
   }
 }

@@ -122,7 +122,7 @@ TEST_CASE("the labels of a crowded strip do not overlap at any width", "[plot][r
       run_with_entries("{ every: 15s, shutdown: leader of t-0, for: 3s }, { every: 20s, restart: g/1 }");
   const std::span<const RunData> column{&run, 1};
   for (const double width : {16.0, 24.0, 70.0}) {
-    const Panel strip = timeline_strips({&column, 1}, time_axis(run.last), width).front();
+    const Panel strip = timeline_strips({&column, 1}, time_axis(run.last), width).columns.front();
     CHECK(strip.height <= 7.5);
     CHECK(strip.labels.size() >= 2);
     for (const TextLabel& label : strip.labels) {

@@ -72,8 +72,8 @@ TEST_CASE("the default picture has the lost records, the lag and the latency, un
   const Chart chart = slide_chart(runs, {});
   REQUIRE(rows(chart) == 2);
   CHECK(labels_with(chart, runs[0].result["records"]["p"]["lost"].text() + " lost") == 1);
-  CHECK(chart.panels.at(2 * chart.columns).y.value_or(Axis{}).logarithmic);
-  CHECK(labels_with(chart, "crashes") == chart.columns);
+  CHECK(chart.panels.at(3 * chart.columns).y.value_or(Axis{}).logarithmic);
+  CHECK(labels_with(chart, "crashes") == 1);
   CHECK(spare_lines(chart) >= 0);
   CHECK(rows(slide_chart({runs[1]}, {})) == 2);
   runs[0].plots = {"backlog"};
@@ -183,8 +183,8 @@ TEST_CASE("the pictures of losses and ordering have the counts of result.json", 
   for (std::size_t r = 0; r < crash().runs.size(); ++r) {
     const JsonValue counts = crash().runs[r].result["records"]["p"];
     CHECK(highest(lost.panels.back().curves[r].points) == number_of(counts["lost"]));
-    const std::vector<Box>& boxes = order.panels[r].boxes;
-    CHECK(std::any_of(boxes.begin(), boxes.end(), [](const Box& box) { return box.colour == Hue::reordered; }) ==
+    const std::vector<Area>& areas = order.panels[r].areas;
+    CHECK(std::any_of(areas.begin(), areas.end(), [](const Area& area) { return area.colour == Hue::reordered; }) ==
           (number_of(counts["reordered"]) > 0));
   }
 }
@@ -200,11 +200,11 @@ timeline: [{ at: 12s, crash: g/2 }]
 )"};
   const Chart chart = slide_chart(group.runs, {.plots = {"ownership"}});
   Box longest;
-  for (const Box& box : chart.panels.back().boxes)
-    if (box.colour == Hue::no_consumer && box.right - box.left > longest.right - longest.left) longest = box;
+  for (const Box& box : chart.panels.at(1).boxes)
+    if (box.colour == Hue::pause && box.right - box.left > longest.right - longest.left) longest = box;
   CHECK(longest.left == Approx(12));
   CHECK(longest.right == Approx(22).margin(1.1));
-  CHECK(labels_with(chart, "g/1") >= 2);
+  CHECK(labels_with(chart, "C1") == 2);
 }
 
 TEST_CASE("ownership draws a pause without a rebalance, and the time in on.assigned", "[plot][soak]") {
@@ -218,14 +218,12 @@ consumers: { g: { topics: [t], on.assigned: 3s } }
 timeline: [{ at: 2s, freeze: g/1, for: 7s }, { at: 15s, join: g }]
 )"};
   const Chart chart = slide_chart(group.runs, {.plots = {"ownership"}});
-  const auto longest = [&](int colour) {
-    double length = 0;
-    for (const Box& box : chart.panels.back().boxes)
-      if (box.colour == colour) length = std::max(length, box.right - box.left);
-    return length;
-  };
-  CHECK(longest(Hue::no_consumer) == Approx(7));
-  CHECK(longest(Palette::pale_blue) == Approx(3).margin(0.1));
+  std::vector<double> lengths;
+  for (const Box& box : chart.panels.at(1).boxes)
+    if (box.colour == Hue::pause) lengths.push_back(box.right - box.left);
+  REQUIRE(lengths.size() == 2);
+  CHECK(lengths[0] == Approx(7));
+  CHECK(lengths[1] == Approx(3).margin(0.1));
 }
 
 TEST_CASE("the latency breakdown has a bar for each producer, also with compression and a quota", "[plot]") {
@@ -274,6 +272,24 @@ TEST_CASE("plot -o writes the format of the extension, and keeps the old picture
     CHECK(read_file(crash().folder.path(name)).starts_with(start));
   }
   CHECK(read_file(crash().folder.path("a.svg")).find("<title>") == std::string::npos);
+}
+
+TEST_CASE("plot of a scenario names its picture, and replaces only its own", "[plot][soak]") {
+  const testing::Scratch folder;
+  const std::filesystem::path scenario = folder.write(kHealthy), before = std::filesystem::current_path();
+  const std::string name = scenario.stem().string() + ".png";
+  std::filesystem::current_path(folder.path(""));
+  const auto first = testing::run_cli({"plot", scenario}),
+             second = testing::run_cli({"plot", scenario, "--plot", "lag"});
+  write_file(name, "a photo");
+  const auto third = testing::run_cli({"plot", scenario});
+  const std::string kept = read_file(name);
+  std::filesystem::current_path(before);
+  if (first.err.find("gnuplot is not installed") != std::string::npos) return;
+  CHECK(first.out == name + "\n");
+  CHECK(second.code == 0);
+  CHECK(third.code == 2);
+  CHECK(kept == "a photo");
 }
 
 TEST_CASE("report accepts a scenario", "[plot][soak]") {

@@ -64,7 +64,8 @@ producers:
   scenario += "  slow: { topic: last, rate: 5/s }\n";
   CHECK(chart_of(scenario, "availability").panels.back().rows.back().label == "last-0");
   CHECK(chart_of(scenario, "latency-split").panels.back().rows.back().label == "slow");
-  CHECK(chart_of(scenario, "ownership").legend.front().text == "crashing/1");
+  const std::vector<TextLabel> labels = chart_of(scenario, "ownership").panels.at(1).labels;
+  CHECK(std::any_of(labels.begin(), labels.end(), [](const TextLabel& label) { return label.text == "crashing"; }));
 }
 
 TEST_CASE("a worse client replaces a better one among the drawn values", "[plot]") {

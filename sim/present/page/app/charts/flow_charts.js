@@ -158,7 +158,9 @@ export function drawLatencyChart(frame, clients) {
   const values = compared.flat().flatMap(client => client.latency.flatMap(interval => interval.slice(MEDIAN))).filter(v => v > 0);
   const low = Math.max(1e-4, values.reduce((a, b) => Math.min(a, b), 0.01)) / 2, high = 2.5 * Math.max(0.1, maxOf(values));
   const rows = markRows(clients), top = 2 + ROW * Math.max(rows.length, ...compared.map(others => markRows(others).length));
-  const title = `${isGroup ? "End-to-end" : "Produce"} latency by ${run.flow ? "send" : isGroup ? "delivery" : "acknowledgement"} time`;
+  const end = clients.some(client => client.is_processed_late) ? " until poll()," : "";
+  const time = run.flow ? "send" : isGroup ? "delivery" : "acknowledgement";
+  const title = `${isGroup ? "End-to-end" : "Produce"} latency${end} by ${time} time`;
   const chart = new LineChart(frame, { id: "latency", title: heading(run, title, worst, describeLatency(run, worst)), startUp: startUpEnd(clients),
     y: d3.scaleLog().domain([low, high]).range([top + HEIGHT, top]).clamp(true), ticks: LATENCY_TICKS.filter(v => v >= low && v <= high / 1.5), format: formatLatency });
   const asDots = needsDots(compared.flat()), lacksMax = !run.flow && isGroup;
@@ -193,7 +195,7 @@ function addCountChart(frame, clients, { id, title, height, most }) {
 /** @param {Run} run @param {FlowClient[]} clients */
 function waitingTitle(run, clients) {
   if (!run.flow) return "Unprocessed in the log";
-  if (clients[0].kind === "group") return "Lag: sent, but not processed";
+  if (clients[0].kind === "group") return "Lag (sent, but not processed)";
   const hasLoss = clients.some(client => client.waiting.some(sample => sample[5]));
   return "Sent, but not acknowledged" + (hasLoss ? ", or lost" : "");
 }

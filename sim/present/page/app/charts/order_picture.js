@@ -32,7 +32,9 @@ export function orderColumns(runs) {
     return all.slice(0, runs.length > 1 ? 1 : MAX_EXCERPTS).map(excerpt => {
       const kinds = /** @type {const} */ (["producer", "group"])
         .filter(kind => excerpt[kind] && all.some(other => other[kind] !== excerpt[kind]));
-      return { title, clients: kinds.map(kind => `${kind} ${excerpt[kind]}`).join(", "), excerpt };
+      const settings = title ? [run.drawings?.variant_settings] : [];
+      const clients = [...settings, ...kinds.map(kind => `${kind} ${excerpt[kind]}`)].filter(Boolean).join(", ");
+      return { title, clients, excerpt };
     });
   });
 }
@@ -132,11 +134,12 @@ function drawExcerpt(parent, excerpt, layout) {
 }
 
 /** @param {HTMLElement} parent @param {OrderExcerpt} excerpt */
-function addVerdict(parent, { in_order: isInOrder, headline, cause, totals, note }) {
+function addVerdict(parent, { in_order: isInOrder, headline, cause, totals, cost, note }) {
   const verdict = make(parent, "div", "order-verdict");
   make(verdict, "b", isInOrder ? "in-order" : "out-of-order", headline);
   if (cause) make(verdict, "div", "", cause);
   if (totals.length) make(verdict, "div", "", "Also: " + totals.join("; "));
+  if (cost) make(verdict, "div", "", cost);
   if (note) make(verdict, "small", "", note);
 }
 

@@ -185,7 +185,8 @@ export function drawPausePicture(root, blocks, space) {
     const { chart, titles, entries } = block, [figures, plot, total] = addLine(picture, "pause-block");
     for (const title of titles) make(figures, "b", "", title);
     for (const text of [chart.count, chart.longest]) make(figures, "span", "", keepUnitsAttached(text));
-    if (chart.note) make(figures, "small", "", chart.note);
+    for (const text of [chart.pauses ? chart.partitions : "", ...chart.costs, chart.note].filter(Boolean))
+      make(figures, "small", "", keepUnitsAttached(text));
     drawEntries(plot, entries.filter(entry => isVisible(entry) && !shared.some(matches(entry))), x, end);
     drawRows(plot, block, x);
     make(total, "span", isWide ? "unseen" : "", "sum");
@@ -193,7 +194,7 @@ export function drawPausePicture(root, blocks, space) {
     make(total, "b", "", keepUnitsAttached(chart.sum));
   }
   drawAxis(addLine(picture, "pause-foot")[1], x, end);
-  const legend = [["consumed by member C1, C2, ...", "area is-consumed"], ["paused", "area is-paused"]];
+  const legend = [["assigned to member C1, C2, ...", "area is-consumed"], ["paused", "area is-paused"]];
   if (picture.querySelector(".is-busy"))
     legend.push(["kept, but its owner is in a listener (not in the sum)", "area is-busy"]);
   addLegend(root, legend);

@@ -141,7 +141,7 @@ interface FlowClient {
   note?: string;
   start_up_end_s?: number; max_lag?: number | null;
   /** The headings of the charts, and the number in the second one. Absent in data of earlier releases. */
-  latency_figure?: string; waiting_figure?: string; max_waiting?: number;
+  latency_figure?: string; waiting_figure?: string; max_waiting?: number; is_processed_late?: boolean;
   /** Lines would jump between two populations of latencies. Absent in data of earlier releases, which gets dots. */
   dots?: boolean;
   /** From 1 to 6. Absent in data of earlier releases. */
@@ -176,7 +176,7 @@ interface OrderExcerpt {
   producer: string; group: string; in_order: boolean; shows_break: boolean; needs_processed: boolean;
   /** 0 if no record of the excerpt has a problem. */
   harm: number;
-  headline: string; cause: string; totals: string[]; note: string; late: string; sequences: string[];
+  headline: string; cause: string; totals: string[]; cost: string; note: string; late: string; sequences: string[];
   rows: { name: string; by: string; cells: OrderCell[] }[];
 }
 /** [begin, end, the length as text, the last wait] */
@@ -185,15 +185,15 @@ type PausePeriod = [number, number, string, string];
 interface PauseRow {
   name: string; partitions: number; owners: [number, string][]; pauses: PausePeriod[]; busy: PausePeriod[];
 }
-/** The pauses of one group. `count`, `longest`, `sum` and `note` are texts. */
+/** The pauses of one group. The members from `count` to `note` are texts. */
 interface PauseChart {
   group: string; pauses: number; sum_s: number; first_s: number | null; last_s: number | null;
-  count: string; longest: string; sum: string; note: string; rows: PauseRow[];
+  count: string; longest: string; sum: string; partitions: string; costs: string[]; note: string; rows: PauseRow[];
 }
 /** The content of series/pictures.json. Each list starts with its worst entry. `groups` also counts omitted charts. */
 interface Drawings {
   first_problem: { picture: "" | "order" | "pauses"; rank: number };
-  order: OrderExcerpt[]; pauses: PauseChart[]; groups: number;
+  variant_settings: string; order: OrderExcerpt[]; pauses: PauseChart[]; groups: number;
 }
 
 interface Run {

@@ -1,0 +1,265 @@
+#include "sim/present/files/order_json.hpp"
+
+#include <algorithm>
+#include <cctype>
+
+#include "sim/common/text/number_format.hpp"
+#include "sim/common/util/json_writer.hpp"
+#include "sim/record/result/result.hpp"
+
+namespace kafkasim::sim {
+namespace order_json {
+namespace {
+
+using Mark = OrderCell::Mark;
+
+// The stage at which the order of the excerpt breaks first.
+enum class Break : std::uint8_t { none, stored, delivered, processed };
+
+constexpr std::pair<Cause, const char*> kCauses[] = {
+    {Cause::several_in_flight_without_idempotence, "picture.cause.retry"},
+    {Cause::retry_overtaken, "picture.cause.retry"},
+    {Cause::retry_after_lost_answer, "picture.cause.second-copy"},
+    {Cause::given_up_and_sent_again, "picture.cause.resent"},
+    {Cause::sent_again_by_the_application, "picture.cause.resent"},
+    {Cause::reported_failed_yet_stored, "picture.cause.resent"},
+    {Cause::threads_without_order, "picture.cause.threads"},
+    {Cause::tried_again_later, "picture.cause.retry-topic"},
+    {Cause::key_moved_by_new_partitions, "picture.cause.new-partitions"},
+    {Cause::share_no_order, "picture.cause.share-group"}};
+
+bool has_break(const std::vector<OrderCell>& row) {
+  return std::any_of(row.begin(), row.end(), [](const OrderCell& cell) { return cell.breaks; });
+}
+
+// The cause that the analysis has found for all records of the client that are out of order, or else null.
+const char* common_cause(const Result* result, const std::string& client) {
+  const char* common = nullptr;
+  for (std::size_t i = 0; result != nullptr && i < result->findings.size(); ++i) {
+    const Finding& finding = result->findings[i];
+    if (finding.kind != SymptomKind::reordered || !matches_client(finding.client, client)) continue;
+    const auto* row = std::find_if(std::begin(kCauses), std::end(kCauses),
+                                   [&](const auto& known) { return known.first == finding.explanation.cause; });
+    if (row == std::end(kCauses) || (common != nullptr && std::string_view{common} != row->second)) return nullptr;
+    common = row->second;
+  }
+  return common;
+}
+
+// A key of one letter is its own name. Longer keys have their initials if these differ, and otherwise A, B, C.
+std::vector<std::string> key_letters(const std::vector<std::string>& keys) {
+  std::vector<std::string> letters;
+  for (const std::string& key : keys) {
+    const auto first = static_cast<unsigned char>(key.empty() ? ' ' : key.front());
+    const std::string initial(1, static_cast<char>(std::toupper(first)));
+    if (std::isalpha(first) == 0 || std::isalpha(static_cast<unsigned char>(key.back())) == 0 ||
+        std::count(letters.begin(), letters.end(), initial) > 0)
+      break;
+    letters.push_back(initial);
+  }
+  if (letters.size() == keys.size()) return letters;
+  letters.clear();
+  for (std::size_t i = 0; i < keys.size(); ++i) letters.emplace_back(1, static_cast<char>('A' + i));
+  return letters;
+}
+
+class OrderWriter {
+ public:
+  OrderWriter(JsonWriter& json, const OrderExcerpt& excerpt)
+      : json_{json},
+        excerpt_{excerpt},
+        choice_{excerpt.choice},
+        totals_{excerpt.totals},
+        letters_{key_letters(choice_.keys)},
+        break_{has_break(excerpt.stored)      ? Break::stored
+               : has_break(excerpt.delivered) ? Break::delivered
+               : has_break(excerpt.processed) ? Break::processed
+                                              : Break::none} {}
+
+  void write(const Result* result) {
+    is_shared_ = result != nullptr && find_figures(result->share_groups, excerpt_.group) != nullptr;
+    std::vector<std::string> counts = total_texts();
+    const bool is_in_order = break_ == Break::none && totals_.reordered + late_at_group() == 0;
+    const bool has_count = !is_in_order && totals_.reordered + late_at_group() > 0;
+    const std::string headline = has_count     ? counts.front()
+                                 : is_in_order ? say(keeps_all() ? "picture.order.all-kept"
+                                                     : by_key()  ? "picture.order.keys-kept"
+                                                                 : "picture.order.kept")
+                                               : say("picture.order.only-delivered");
+    if (has_count) counts.erase(counts.begin());
+    json_.begin_object();
+    json_.fields({{"producer", excerpt_.producer},
+                  {"group", excerpt_.group},
+                  {"in_order", is_in_order},
+                  {"shows_break", break_ != Break::none},
+                  {"harm", static_cast<int>(choice_.harm)},
+                  {"headline", headline},
+                  {"cause", cause(result, is_in_order)},
+                  {"totals", counts},
+                  {"cost", cost(result)},
+                  {"note", note()},
+                  {"first_record", choice_.records.front().number},
+                  {"late", say(by_key() ? "picture.order.late-in-key" : "picture.order.late-in-partition")},
+                  {"sequences", sequence_names()},
+                  {"needs_processed", needs_processed()}});
+    std::vector<OrderCell> sent;
+    for (std::size_t i = 0; i < choice_.records.size(); ++i) sent.push_back({i, i});
+    json_.key("rows").begin_array();
+    write_row("picture.row.sent", "picture.row.sent-by", sent);
+    write_row("picture.row.stored", "picture.row.stored-by", excerpt_.stored);
+    if (!excerpt_.group.empty()) write_row("picture.row.delivered", "picture.row.delivered-by", excerpt_.delivered);
+    if (!excerpt_.processed.empty()) write_row("picture.row.processed", "picture.row.processed-by", excerpt_.processed);
+    json_.end_array();
+    json_.end_object();
+  }
+
+ private:
+  bool by_key() const { return !choice_.keys.empty(); }
+  bool keeps_all() const { return excerpt_.has_one_partition && !excerpt_.has_workers && !is_shared_; }
+  std::int64_t late_at_group() const { return std::max(totals_.out_of_key_order, totals_.processed_out_of_order); }
+
+  // The processing has a row if it can differ from the deliveries.
+  bool needs_processed() const {
+    const auto is_same = [](const OrderCell& a, const OrderCell& b) {
+      return a.record == b.record && a.mark == b.mark;
+    };
+    const auto is_late = [](const OrderCell& cell) { return cell.mark == Mark::late; };
+    const std::vector<OrderCell>&delivered = excerpt_.delivered, &processed = excerpt_.processed;
+    return !processed.empty() &&
+           (excerpt_.has_workers ||
+            ((has_break(processed) || std::any_of(delivered.begin(), delivered.end(), is_late)) &&
+             !std::equal(delivered.begin(), delivered.end(), processed.begin(), processed.end(), is_same)));
+  }
+
+  // The counts have the names of the summary's rows. The count of the step that the excerpt shows is the first one.
+  std::vector<std::string> total_texts() const {
+    std::vector<std::string> texts;
+    const auto add = [&](std::int64_t count, const char* id) {
+      if (count > 0) texts.push_back(say(id, {{"count", count}}));
+    };
+    const bool group_first = break_ == Break::delivered || break_ == Break::processed;
+    for (const bool of_group : {group_first, !group_first}) {
+      if (!of_group)
+        add(totals_.reordered, "picture.total.reordered");
+      else if (totals_.out_of_key_order > 0)
+        add(totals_.out_of_key_order, "picture.total.out-of-key-order");
+      else
+        add(totals_.processed_out_of_order, "picture.total.processed-out-of-order");
+    }
+    if (excerpt_.group.empty() && totals_.reordered_by_key != totals_.reordered)
+      add(totals_.reordered_by_key, "picture.total.reordered-by-key");
+    if (late_at_group() == 0) add(totals_.split_keys, "picture.total.split-keys");
+    add(totals_.duplicated, "picture.total.duplicated");
+    add(totals_.lost, "picture.total.lost");
+    add(totals_.failed, "picture.total.failed");
+    add(totals_.redelivered, "picture.total.redelivered");
+    return texts;
+  }
+
+  // The order can have a price: a group that keeps it can fall behind.
+  std::string cost(const Result* result) const {
+    constexpr std::int64_t kFewRecords = 50;
+    const StartUpFigures* figures = result == nullptr ? nullptr : find_figures(result->start_ups, excerpt_.group);
+    if (figures == nullptr || figures->time_to_processed.max < 1s || figures->max_backlog < kFewRecords) return "";
+    return say("picture.order.cost", {{"time", figures->time_to_processed.max}, {"records", figures->max_backlog}});
+  }
+
+  // Whether a late record and the one that has overtaken it are in two partitions.
+  bool has_split_key() const {
+    for (const OrderCell& a : excerpt_.stored)
+      for (const OrderCell& b : excerpt_.stored)
+        if (by_key() && a.partition.topic.known() && b.partition.topic.known() && a.partition != b.partition &&
+            choice_.records[a.record].sequence == choice_.records[b.record].sequence)
+          return true;
+    return false;
+  }
+
+  // Without a cause from the analysis, the sentence says only what the excerpt shows.
+  std::string cause(const Result* result, bool is_in_order) const {
+    if (is_in_order) {
+      if (totals_.split_keys > 0) return say("picture.cause.split-but-kept");
+      if (keeps_all()) return say("picture.cause.one-partition");
+      if (excerpt_.has_one_partition) return "";
+      return say(by_key() ? "picture.cause.other-keys" : "picture.cause.other-partitions");
+    }
+    const auto is_copy = [](const OrderCell& cell) { return !cell.breaks || cell.mark == Mark::repeated; };
+    if (break_ == Break::stored && std::all_of(excerpt_.stored.begin(), excerpt_.stored.end(), is_copy))
+      return say("picture.cause.second-copy");
+    if (const char* found =
+            common_cause(result, break_ <= Break::stored && totals_.reordered > 0 ? excerpt_.producer : excerpt_.group))
+      return say(found);
+    if (break_ == Break::none) return say("picture.cause.elsewhere");
+    if (break_ == Break::stored) return say("picture.cause.stored");
+    if (has_split_key()) return say("picture.cause.split-key");
+    return say(break_ == Break::delivered ? "picture.cause.delivered" : "picture.cause.processed");
+  }
+
+  // Records without keys have their values if these are short. Otherwise they are numbered in the order of send(),
+  // because their partitions can alternate.
+  std::string label_of(std::size_t index) const {
+    const OrderChoice::Record& record = choice_.records[index];
+    constexpr std::size_t kLongestValue = 3;
+    const auto is_short = [](const OrderChoice::Record& other) {
+      return !other.value.empty() && other.value.size() <= kLongestValue;
+    };
+    if (!by_key() && std::all_of(choice_.records.begin(), choice_.records.end(), is_short)) return record.value;
+    return by_key() ? letters_[record.sequence] + std::to_string(record.place)
+                    : std::to_string(record.number - choice_.records.front().number + 1);
+  }
+
+  std::string note() const {
+    std::vector<Message> keys;
+    for (std::size_t i = 0; i < letters_.size(); ++i)
+      if (letters_[i] != choice_.keys[i])
+        keys.push_back({"picture.order.key-is", {{"letter", letters_[i]}, {"key", "\"" + choice_.keys[i] + "\""}}});
+    std::string text = keys.empty() ? "" : say("picture.order.keys", {{"keys", keys}});
+    if (choice_.is_complete) return text;
+    return say("picture.order.excerpt", {{"shown", choice_.records.size()}, {"sent", totals_.sent}}) +
+           (text.empty() ? "" : " " + text);
+  }
+
+  // The legend needs no entry for a partition, because the picture names it.
+  std::vector<std::string> sequence_names() const {
+    std::vector<std::string> names;
+    for (const std::string& letter : letters_) names.push_back(say("picture.order.key", {{"letter", letter}}));
+    return names;
+  }
+
+  void write_row(const char* name, const char* by, const std::vector<OrderCell>& cells) {
+    static constexpr const char* kMarks[] = {"", "late", "repeated", "lost", "failed"};
+    json_.begin_object();
+    json_.fields({{"name", say(name)}, {"by", say(by)}});
+    json_.key("cells").begin_array();
+    for (std::size_t i = 0; i < cells.size(); ++i) {
+      const OrderCell& cell = cells[i];
+      const std::string place = &cells != &excerpt_.stored            ? ""
+                                : excerpt_.partition_names[i].empty() ? say("picture.order.not-stored")
+                                                                      : excerpt_.partition_names[i];
+      json_.record({{"label", label_of(cell.record)},
+                    {"sequence", choice_.records[cell.record].sequence},
+                    {"mark", kMarks[static_cast<std::size_t>(cell.mark)]},
+                    {"from", cell.from},
+                    {"breaks", cell.breaks},
+                    {"place", place}});
+    }
+    json_.end_array();
+    json_.end_object();
+  }
+
+  JsonWriter& json_;
+  const OrderExcerpt& excerpt_;
+  const OrderChoice& choice_;
+  const OrderTotals& totals_;
+  std::vector<std::string> letters_;
+  Break break_;
+  bool is_shared_ = false;  // the group is a share group
+};
+
+}  // namespace
+}  // namespace order_json
+
+void write_order_excerpt(JsonWriter& json, const OrderExcerpt& excerpt, const Result* result) {
+  order_json::OrderWriter{json, excerpt}.write(result);
+}
+
+}  // namespace kafkasim::sim

@@ -1,0 +1,157 @@
+#include "sim/record/recorder/pictures/owner_recorder.hpp"
+
+#include <algorithm>
+
+#include "sim/run/check/pauses.hpp"
+#include "sim/run/history/pause_parts.hpp"
+#include "sim/run/world/world.hpp"
+
+namespace kafkasim::sim {
+namespace owner_recorder {
+namespace {
+
+using core::consumer::JoinStep;
+
+constexpr Duration kShortestListener = 50ms;
+
+std::vector<JoinStepChange>::const_iterator first_step_from(const MemberHistory& member, Instant at) {
+  return std::partition_point(member.joins.begin(), member.joins.end(),
+                              [at](const JoinStepChange& change) { return change.at < at; });
+}
+
+// A cooperative member revokes a partition when it gets the assignment of a first round. An eager one does so before it
+// joins.
+bool awaits_second_round(const GroupHistory& group, const Takeover& takeover) {
+  const auto previous = group.members.find(takeover.previous);
+  if (takeover.consumer_protocol || takeover.previous == takeover.member || previous == group.members.end())
+    return false;
+  const std::vector<JoinStepChange>& steps = previous->second.joins;
+  const auto next = first_step_from(previous->second, takeover.since);
+  return next != steps.begin() && next != steps.end() && next->at == takeover.since &&
+         std::prev(next)->step == JoinStep::sync;
+}
+
+// The new owner can be in JoinGroup while the previous one is in the listener with which the pause begins.
+Duration revocation_time(const GroupHistory& group, const Takeover& takeover) {
+  const auto previous = group.members.find(takeover.previous);
+  if (previous == group.members.end()) return {};
+  const std::vector<JoinStepChange>& steps = previous->second.joins;
+  for (auto step = first_step_from(previous->second, takeover.since); step != steps.end() && step->at == takeover.since;
+       ++step)
+    if (step->step == JoinStep::listener && std::next(step) != steps.end())
+      return std::min(std::next(step)->at, takeover.assigned) - step->at;
+  return {};
+}
+
+// The first rebalance after `since` that the expiry of a session has started, or kNever.
+Instant next_expiry(const GroupHistory& group, Instant since) {
+  const auto next = std::partition_point(group.rebalances.begin(), group.rebalances.end(),
+                                         [since](const Rebalance& rebalance) { return rebalance.begin < since; });
+  return next != group.rebalances.end() && next->reason == GroupStateChanged::Reason::expired ? next->begin : kNever;
+}
+
+// Whether the coordinator removed the previous owner in the second half of the pause.
+bool awaits_removal(const GroupHistory& group, const Takeover& takeover, Duration length) {
+  const auto previous = group.members.find(takeover.previous);
+  if (previous == group.members.end()) return false;
+  const std::vector<Instant>& removals = previous->second.removals;
+  const auto removal = std::lower_bound(removals.begin(), removals.end(), takeover.since);
+  return removal != removals.end() && *removal <= takeover.assigned && *removal - takeover.since >= length / 2;
+}
+
+// Names the last step of a pause if it is a quarter of it, or else a step that is half of it.
+Message wait_of(const GroupHistory& group, const Takeover& takeover, const PauseSplit& split, Duration length,
+                bool is_static) {
+  const auto part = [&](PausePart which) { return split.parts[static_cast<std::size_t>(which)]; };
+  const Duration in_listeners = std::max(part(PausePart::listeners), revocation_time(group, takeover));
+  // A static member that returns replaces its old member id.
+  if (awaits_removal(group, takeover, length) && !(is_static && takeover.previous == takeover.member)) {
+    const Instant expiry = next_expiry(group, takeover.since);
+    return {expiry <= takeover.assigned && expiry - takeover.since >= length / 2 ? "picture.wait.session"
+                                                                                 : "picture.wait.removal"};
+  }
+  if (awaits_second_round(group, takeover) && takeover.assigned - takeover.since >= length / 4 * 3 &&
+      in_listeners <= length / 4 * 3)
+    return {"picture.wait.second-round"};
+  if (part(PausePart::heartbeat) >= length / 4) return {"picture.wait.heartbeat"};
+  if (in_listeners >= length / 2) return {"picture.wait.listener"};
+  if (part(PausePart::join) >= length / 2) return {"picture.wait.join"};
+  return part(PausePart::notice) >= length / 2 && takeover.previous == takeover.member ? Message{"picture.wait.rejoin"}
+                                                                                       : Message{};
+}
+
+// Only a pause that consists of one takeover has a known wait.
+void add_waits(const GroupHistory& group, bool is_static, Instant now, IdMap<TopicPartition, PauseRow>& rows) {
+  const std::vector<PauseSplit> splits = pause_splits(group, now);
+  for (std::size_t i = 0; i < group.takeovers.size(); ++i) {
+    const Takeover& takeover = group.takeovers[i];
+    const auto row = rows.find(takeover.partition);
+    if (row == rows.end()) continue;
+    std::vector<PauseRow::Period>& pauses = row->second.pauses;
+    const auto pause = std::partition_point(
+        pauses.begin(), pauses.end(), [&](const PauseRow::Period& earlier) { return earlier.begin < takeover.since; });
+    const bool is_whole = pause != pauses.end() && pause->begin == takeover.since &&
+                          pause->end <= std::min(takeover.first_poll, takeover.lost);
+    if (is_whole && !pause->wait)
+      pause->wait = wait_of(group, takeover, splits[i], pause->end - pause->begin, is_static);
+  }
+}
+
+// The listeners that the member begins while it owns the partition of the row, outside its pauses.
+void add_listeners(const MemberHistory& member, Instant from, Instant to, PauseRow& row) {
+  for (auto step = first_step_from(member, from); step != member.joins.end() && step->at < to; ++step) {
+    const Instant end = std::next(step) == member.joins.end() ? to : std::min(to, std::next(step)->at);
+    const auto pause = std::partition_point(row.pauses.begin(), row.pauses.end(),
+                                            [&](const PauseRow::Period& earlier) { return earlier.end <= step->at; });
+    const Instant until = pause == row.pauses.end() ? end : std::min(end, pause->begin);
+    if (step->step == JoinStep::listener && until - step->at >= kShortestListener)
+      row.busy.push_back({step->at, until});
+  }
+}
+
+}  // namespace
+}  // namespace owner_recorder
+
+OwnerRecorder::OwnerRecorder(const World& world) : groups_(world.scenario().consumers.size()) {
+  for (std::size_t group = 0; group < groups_.size(); ++group)
+    for (const auto& [tp, member] : world.history.group(GroupId{static_cast<std::int32_t>(group)}).last_owner)
+      groups_[group][tp].push_back({kStart, member});
+}
+
+// A manual assignment has no note of its own, so the first position in a partition marks its owner.
+void OwnerRecorder::noted(const World& world, HostIndex member, const Note& note) {
+  const ConsumerDriver* driver = View{world}.consumer_driver(member);
+  if (driver == nullptr) return;
+  const auto add = [&](TopicPartition tp) {
+    std::vector<Change>& changes = groups_[driver->group][tp];
+    if (changes.empty() || changes.back().member != member) changes.push_back({world.now(), member});
+  };
+  if (const auto* assigned = get_if<PartitionsAssigned>(&note)) {
+    for (const TopicPartition tp : assigned->partitions) add(tp);
+  } else if (!world.scenario().consumers[driver->group].assign.empty()) {
+    add(get<PositionSet>(note).partition);
+  }
+}
+
+std::vector<PauseRow> OwnerRecorder::rows(const World& world, std::size_t group) const {
+  const View view{world};
+  const GroupHistory& history = world.history.group(GroupId{static_cast<std::int32_t>(group)});
+  IdMap<TopicPartition, PauseRow> by_partition;
+  for (const auto& [tp, changes] : groups_[group])
+    for (const Change& change : changes) by_partition[tp].owners.push_back({change.at, view.host(change.member).name});
+  for (const Rebalance::Pause& pause : pauses_of(view, history))
+    if (pause.begin < pause.end)
+      by_partition[pause.partition].pauses.push_back(
+          {pause.begin, pause.end, pause.end < view.now() ? Message{} : Message{"picture.wait.open"}});
+  owner_recorder::add_waits(history, view.scenario().consumers[group].prototype.is_static, view.now(), by_partition);
+  for (const auto& [tp, changes] : groups_[group])
+    for (std::size_t i = 0; i < changes.size(); ++i)
+      if (const auto member = history.members.find(changes[i].member); member != history.members.end())
+        owner_recorder::add_listeners(member->second, changes[i].at,
+                                      i + 1 < changes.size() ? changes[i + 1].at : view.now(), by_partition[tp]);
+  std::vector<PauseRow> rows;
+  for (auto& [tp, row] : by_partition) rows.emplace_back(std::move(row)).partition = view.names().name(tp);
+  return rows;
+}
+
+}  // namespace kafkasim::sim
