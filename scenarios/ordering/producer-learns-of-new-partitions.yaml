@@ -19,7 +19,7 @@ producers:
 timeline:
   - { id: growth, at: 60s, add_partitions: t, to: 6, gets: ok }
   - { id: started, at: 60.5s, start: new }
-  - { id: both, at: 90s, note: both producers are writing }
+  - { id: both, at: 90s, note: both producers have written for 30 s }
 variants:
   default: {}
   ten-seconds: { producers.old.config: { metadata.max.age.ms: 10000 }, duration: 110s }
@@ -53,3 +53,4 @@ show:
 plots:
   - Records sent to the new partition t-3, old producer: sent(old, t-3)
   - Records sent to the new partition t-3, new producer: sent(new, t-3)
+  - Keys of the old producer that are in two partitions: split_keys(old)

@@ -123,7 +123,8 @@ def order_facts(browser: Browser, drawings: list[Data]) -> Facts:
         records = [[[cell["label"], cell["mark"]] for cell in cells] for cells in rows]
         links = [[row, i, cell["from"], cell["breaks"]] for row, cells in enumerate(rows) if row
                  for i, cell in enumerate(cells)]
-        texts = [*(excerpt[key] for key in ("headline", "cause", "cost", "note")), *excerpt["totals"]] if excerpt else []
+        keys = ("headline", "cause", "cost", "note")
+        texts = [*(excerpt[key] for key in keys), *excerpt["totals"]] if excerpt else []
         yield f"the records are {records}", column["rows"] == records
         yield f"the links are {links}", sorted(column["links"]) == links
         yield f"the column has {texts}", all(" ".join(text.split()) in column["text"] for text in texts)

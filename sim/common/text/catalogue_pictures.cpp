@@ -47,7 +47,6 @@ std::span<const Template> picture_templates() {
       {"picture.cause.processed", "The records were delivered in order, but a later one was finished first."},
       {"picture.cause.elsewhere", "The excerpt does not show these records."},
       {"picture.cause.split-but-kept", "A key is in more than one partition, so nothing guarantees this order."},
-      {"picture.cause.one-partition", "All records are in one partition."},
       {"picture.cause.other-keys", "Keys in different partitions have no common order."},
       {"picture.cause.other-partitions", "Different partitions have no common order."},
       {"picture.pauses.count", "{count:pause}"},

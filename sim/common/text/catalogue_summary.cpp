@@ -110,7 +110,7 @@ constexpr Template kSummaryTemplates[] = {
     {"flow.lost", "{records} lost"},
     {"flow.acknowledged-and-lost", "{records} acknowledged, then lost"},
     {"flow.aborted-reads", "reads {records} aborted {records?record|records}"},
-    {"flow.from-forwarding", "without the wait in the first topic"},
+    {"flow.from-forwarding", "a forwarded record counts from its second send()"},
     {"flow.lost-after-delivery", "{records} lost after delivery"},
     {"flow.failed", "{records} failed"},
     {"flow.resent", "{records} failed and sent again"},

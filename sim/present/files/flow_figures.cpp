@@ -80,8 +80,10 @@ WaitingFigure waiting_figure(const Flow& flow, const StartUpFigures* group) {
   return figure(backlog, "picture.waiting.peak");
 }
 
-bool has_two_populations(const Flow& flow) {
-  return alternates(flow, &LatencyRow::p50) || alternates(flow, &LatencyRow::max);
+bool needs_dots(const Flow& flow) {
+  constexpr std::size_t kFewRows = 12;
+  return (!flow.latency.empty() && flow.latency.size() < kFewRows) || alternates(flow, &LatencyRow::p50) ||
+         alternates(flow, &LatencyRow::max);
 }
 
 int colour_number(const Flow& flow, const Flows& flows) {

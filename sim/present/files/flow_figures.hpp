@@ -24,8 +24,8 @@ struct WaitingFigure {
 /// The peak of the records that wait in the producer or in the log. Lost, failed and skipped ones do not wait.
 WaitingFigure waiting_figure(const Flow& flow, const StartUpFigures* group);
 
-/// Whether slow and fast records alternate, so that a line through the latencies would show one incident as many.
-bool has_two_populations(const Flow& flow);
+/// Whether the records are single sends, or slow and fast ones alternate. A line would then show one incident as many.
+bool needs_dots(const Flow& flow);
 
 /// A number from 1 to 6. It follows the order of the names, so it is the same in each variant. With more than six
 /// clients of a kind, only the six worst ones have distinct colours.

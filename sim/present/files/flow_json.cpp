@@ -43,7 +43,7 @@ void write_flow_figures(JsonWriter& json, const Flow& flow, const Result& result
                {"waiting_figure", waiting.text},
                {"max_waiting", waiting.records},
                {"is_processed_late", group != nullptr && is_processed_late(*group)},
-               {"dots", has_two_populations(flow)},
+               {"dots", needs_dots(flow)},
                {"colour", colour_number(flow, *result.flows)}});
 }
 

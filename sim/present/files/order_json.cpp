@@ -178,7 +178,6 @@ class OrderWriter {
   std::string cause(const Result* result, bool is_in_order) const {
     if (is_in_order) {
       if (totals_.split_keys > 0) return say("picture.cause.split-but-kept");
-      if (keeps_all()) return say("picture.cause.one-partition");
       if (excerpt_.has_one_partition) return "";
       return say(by_key() ? "picture.cause.other-keys" : "picture.cause.other-partitions");
     }

@@ -62,6 +62,10 @@ std::vector<std::string> wrapped_items(const std::vector<std::string>& items, do
       if (blank == 0 || text_width(item.substr(0, blank)) < width * 0.7)
         blank = item.rfind(' ', elide_end(item, width).size() - 2);
       if (blank == 0 || blank == std::string::npos) break;
+      // A number stays with its unit.
+      if (const std::size_t before = item.rfind(' ', blank - 1);
+          item[blank - 1] >= '0' && item[blank - 1] <= '9' && before != std::string::npos && before > 0)
+        blank = before;
       add(item.substr(0, blank));
       item.erase(0, blank + 1);
     }

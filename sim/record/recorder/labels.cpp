@@ -227,7 +227,9 @@ EntryLabel plot_label(const View& view, const Entry& entry, const std::vector<Ho
   if (entry.verb().admin_request) return admin_label(entry, who);
   if (const auto* slow = entry.get_if<verbs::Slow>()) {
     const std::string time = distribution_label(slow->process);
-    return {who + (several ? " take " : " takes ") + time + " per record", few + ": " + time + "/record"};
+    // A member that starts later has its usual speed.
+    const std::string slowed = is_whole && several ? "the running consumers" + of_client : who;
+    return {slowed + (several ? " take " : " takes ") + time + " per record", few + ": " + time + "/record"};
   }
   if (const auto* rate = entry.get_if<verbs::Rate>(); rate != nullptr && !rate_text(rate->to).empty())
     return {who + does + " to " + rate_text(rate->to), "rate " + rate_text(rate->to)};

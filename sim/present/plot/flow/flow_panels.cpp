@@ -22,9 +22,10 @@ bool is_free_area(const Panel& panel, double left, double right, double bottom, 
   for (const Curve& guide : panel.guides)
     if (guide.points.front().x >= left && guide.points.front().x <= right) return false;
   for (const Area& area : panel.areas)
-    for (const Curve::Point& corner : area.corners)
-      if (area.colour != Palette::pale_indigo && corner.x >= left && corner.x <= right && corner.y > bottom)
-        return false;
+    for (std::size_t i = 1; area.colour != Palette::pale_indigo && i < area.corners.size(); ++i) {
+      const Curve::Point &a = area.corners[i - 1], &b = area.corners[i];
+      if (std::min(a.x, b.x) <= right && std::max(a.x, b.x) >= left && std::max(a.y, b.y) > bottom) return false;
+    }
   for (const Curve& curve : panel.curves)
     for (std::size_t i = 1; i < curve.points.size(); ++i) {
       const Curve::Point &a = curve.points[i - 1], &b = curve.points[i];
@@ -155,12 +156,12 @@ void draw_waiting_areas(const FlowData& flow, PanelScale scale, Panel& panel, st
       lower[i].y = total[i].y - lower[i].y;
       thickness = std::max(thickness, upper[i].y - lower[i].y);
     }
-    if (thickness > y.high / 200) {
+    if (thickness > y.high / (place == 0 ? 50 : 200)) {  // each record is in the producer for a moment
       add_band(lower, upper, {kPlaces[place].first, {}}, panel);
       const char* name = place + 1 == FlowData::never_processed && !flow.is_group ? "dropped"
                          : place == 0 && is_blocked ? "in the producer, or due while send() blocks"
                                                     : kPlaces[place].second;
-      if (thickness > y.high / 30 || place > 0) add_once({Stroke::square, kPlaces[place].first, name}, legend);
+      add_once({Stroke::square, kPlaces[place].first, name}, legend);
     }
     upper = std::move(lower);
   }

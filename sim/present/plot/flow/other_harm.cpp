@@ -30,11 +30,14 @@ constexpr std::pair<const char*, const char*> kHarms[] = {{"lost", "lost"},
                                                           {"dead_lettered", "dead-lettered"},
                                                           {"duplicated", "duplicated"},
                                                           {"reordered", "written out of order"},
-                                                          {"out_of_key_order", "processed out of key order"}};
+                                                          {"out_of_key_order", "processed out of key order"},
+                                                          {"processed_out_of_order", "processed out of order"}};
 
 // The counts above 0 of the chosen clients.
 std::vector<double> harm_counts(const RunData& run, const SlideOptions& options, const char* field) {
   std::vector<double> counts;
+  if (std::string_view{field} == "processed_out_of_order" && !harm_counts(run, options, "out_of_key_order").empty())
+    return counts;  // these are the same records
   for (const char* section : {"records", "delivery"})
     for (const std::string& client : run.result[section].keys()) {
       double count = number_of(run.result[section][client][field]);

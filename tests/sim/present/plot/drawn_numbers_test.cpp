@@ -3,6 +3,7 @@
 #include <filesystem>
 #include <iostream>
 #include <map>
+#include <set>
 
 #include "sim/commands/runner/recorded_run.hpp"
 #include "sim/present/plot/slide.hpp"
@@ -109,12 +110,17 @@ void check_order(const JsonValue& excerpts, const Result& result) {
     for (const auto& [name, figures] : result.records)
       if (matches_client(name, excerpt["producer"].string())) total.add(figures);
     std::map<std::string, std::int64_t> marks;
-    for (const JsonValue& cell : excerpt["rows"].elements().at(1)["cells"].elements()) ++marks[cell["mark"].string()];
+    std::set<std::string> stored;
+    std::int64_t copies = 0;  // the metric `duplicated` counts only those within a partition
+    for (const JsonValue& cell : excerpt["rows"].elements().at(1)["cells"].elements()) {
+      ++marks[cell["mark"].string()];
+      copies += stored.insert(cell["from"].text() + cell["place"].string()).second ? 0 : 1;
+    }
     CHECK(marks["lost"] <= total["lost"]);
     CHECK(marks["failed"] <= total["failed"]);
     if (result.total["removed"] > 0) continue;  // the checker sees only the records that remain
     CHECK(marks["late"] <= total["reordered"]);
-    CHECK(marks["repeated"] <= total["duplicated"]);
+    CHECK(copies <= total["duplicated"]);
   }
   if (result.total["reordered"] > 0 && result.total["duplicated"] == 0 && !result.mirror) CHECK(shows_break);
 }
