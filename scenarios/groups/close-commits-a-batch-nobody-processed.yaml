@@ -55,6 +55,6 @@ show:
   - committed offset after close() with auto-commit: committed(closed, t-0)
   - committed offset after a crash: committed(killed, t-0)
   - committed offset after close() without auto-commit: committed(careful, t-0)
-  - records redelivered after the crashes: redelivered(killed)
-  - records redelivered without auto-commit: redelivered(careful)
+  - records redelivered in 30 crashes: redelivered(killed)
+  - records redelivered in 120 restarts without auto-commit: redelivered(careful)
 plots: [values]

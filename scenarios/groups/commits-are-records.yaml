@@ -41,7 +41,6 @@ show:
   - records in __consumer_offsets before the first commit: log_end(__consumer_offsets-0) at first
   - ... after one commit of 2 partitions: log_end(__consumer_offsets-0) at second
   - ... after three commits of 2 partitions: log_end(__consumer_offsets-0) at stop
-  - committed offset of orders-0 at the new coordinator: committed(billing, orders-0)
 ask:
   - question: >-
       A consumer with assign() reads 20 records from two partitions. It then calls commitSync() three times. How many

@@ -54,6 +54,7 @@ std::span<const Template> picture_templates() {
       {"picture.pauses.longest", "longest {time}"},
       {"picture.pauses.rows", "{count:partition}"},
       {"picture.pauses.partitions", "{paused} of {all:partition}"},
+      {"picture.pauses.rebalances", "{count:rebalance}"},
       {"picture.pauses.latency", "max latency {time}"},
       {"picture.pauses.several", "several"},
       {"picture.pauses.some-rows", "the worst {drawn} of {all} partitions"},
@@ -77,7 +78,7 @@ std::span<const Template> picture_templates() {
       {"picture.waiting.with-producer", "max {records}[ {waiting}] (in the log: {backlog})"},
       {"picture.waiting.with-repeats", "max {records}[ {waiting}] ({backlog} with redeliveries)"},
       {"picture.waiting.brief", "max {backlog} for a moment"},
-      {"picture.after-start-up", " after start-up"},
+      {"picture.after-start-up", " after start-up[ ({peak} with it)]"},
   };
   return kTemplates;
 }

@@ -110,7 +110,7 @@ constexpr Template kSummaryTemplates[] = {
     {"flow.lost", "{records} lost"},
     {"flow.acknowledged-and-lost", "{records} acknowledged, then lost"},
     {"flow.aborted-reads", "reads {records} aborted {records?record|records}"},
-    {"flow.from-forwarding", "a forwarded record counts from its second send()"},
+    {"flow.from-forwarding", "a forwarded record counts from its last send()"},
     {"flow.lost-after-delivery", "{records} lost after delivery"},
     {"flow.failed", "{records} failed"},
     {"flow.resent", "{records} failed and sent again"},

@@ -36,12 +36,13 @@ bool is_processed_late(const StartUpFigures& group) {
 }
 
 std::string latency_figure(const Flow& flow, const LatencyFigures& latency, const StartUpFigures* group) {
-  bool has_never = false, has_arrival = false, is_slower_at_start = false;
+  bool has_never = false, has_arrival = false;
+  Duration at_start_up{};
   for (const LatencyRow& row : flow.latency) {
     has_never = has_never || row.max == kNeverArrives;
     if (row.slowest_arrived == kNeverArrives) continue;
     has_arrival = true;
-    is_slower_at_start = is_slower_at_start || (row.to <= end_of_start_up(group) && row.slowest_arrived > latency.max);
+    if (row.to <= end_of_start_up(group)) at_start_up = std::max(at_start_up, row.slowest_arrived);
   }
   const std::string note = flow.note ? "; " + flow.note.text() : "";
   if (!has_arrival || latency.count == 0)
@@ -51,7 +52,7 @@ std::string latency_figure(const Flow& flow, const LatencyFigures& latency, cons
                  : say(flow.is_group ? "picture.latency.missing" : "picture.latency.failing", {{"max", latency.max}});
   if (group != nullptr && is_processed_late(*group))
     text += say("picture.latency.processed", {{"max", group->time_to_processed.max}});
-  return text + (is_slower_at_start ? say("picture.after-start-up") : "") + note;
+  return text + (at_start_up > latency.max ? say("picture.after-start-up", {{"peak", at_start_up}}) : "") + note;
 }
 
 // The summary's peak is exact, but it has the records that will be processed again, and not those in the producer. The
@@ -72,9 +73,10 @@ WaitingFigure waiting_figure(const Flow& flow, const StartUpFigures* group) {
   const auto figure = [&](std::int64_t records, const char* id) {
     const std::string text =
         say(id, {{"records", records}, {"backlog", backlog}, {"waiting", gone > records / 20 ? "waiting" : ""}});
-    return WaitingFigure{records, at_start_up > records ? text + say("picture.after-start-up") : text};
+    return WaitingFigure{records,
+                         at_start_up > records ? text + say("picture.after-start-up", {{"peak", at_start_up}}) : text};
   };
-  if (drawn > backlog + std::max(kFew, backlog / 20)) return figure(drawn, "picture.waiting.with-producer");
+  if (drawn > backlog + std::max<std::int64_t>(2, backlog / 100)) return figure(drawn, "picture.waiting.with-producer");
   if (has_repeats && backlog > drawn + std::max(kFew, drawn / 6)) return figure(drawn, "picture.waiting.with-repeats");
   if (backlog > drawn + std::max(kFew, drawn / 2)) return figure(backlog, "picture.waiting.brief");
   return figure(backlog, "picture.waiting.peak");

@@ -109,6 +109,8 @@ void write_pause_row(JsonWriter& json, const PauseRow& row) {
 std::vector<std::string> other_costs(const PauseChart& chart, const Result* result) {
   std::vector<std::string> costs;
   if (result == nullptr) return costs;
+  costs.push_back(
+      say("picture.pauses.rebalances", {{"count", find_figures(result->start_ups, chart.group)->rebalances}}));
   if (const Duration latency = find_figures(result->start_ups, chart.group)->latency.max; latency >= 1s)
     costs.push_back(say("picture.pauses.latency", {{"time", latency}}));
   const DeliveryFigures& delivery = *find_figures(result->delivery, chart.group);

@@ -41,7 +41,7 @@ bool label_period(const Mark& period, const std::string& text, int colour, std::
   const double left = std::max(period.begin, scale.x.low) + scale.em / 2, right = left + text_width(text) * scale.em;
   for (const double share : shares)
     if (right <= std::min(period.end, scale.x.high) &&
-        is_free_area(panel, left, right, at_share(y, share - 0.06), at_share(y, share + 0.06))) {
+        is_free_area(panel, left, right, at_share(y, share - 0.1), at_share(y, share + 0.1))) {
       panel.labels.push_back({left, at_share(y, share), text, colour});
       return true;
     }

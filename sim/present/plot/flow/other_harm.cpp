@@ -110,7 +110,7 @@ void name_other_harm(const std::vector<RunData>& runs, const SlideOptions& optio
   for (const RunData& run : runs)
     if (const std::string harm = unstated_harm(run, options, words); !harm.empty())
       harms.push_back((harms.empty() ? "Records of the whole run: " : "") + harm +
-                      (runs.size() > 1 ? " (" + name_of(runs, run) + ")" : ""));
+                      (runs.size() > 1 ? " (variant " + name_of(runs, run) + ")" : ""));
   constexpr double kFootnoteWidth = 70;  // ems at zoom 1
   for (const std::string& line : wrapped_items(harms, kFootnoteWidth / chart.zoom)) chart.footnotes.push_back(line);
 }

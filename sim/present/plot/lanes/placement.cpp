@@ -10,7 +10,7 @@
 namespace kafkasim::sim {
 namespace {
 
-constexpr double kLaneHeight = 1.35, kBarHeight = 0.22;  // lines of text
+constexpr double kLaneHeight = 1.45, kBarHeight = 0.22;  // lines of text
 constexpr double kLabelGap = 0.35;    // ems between a tick and its label
 constexpr double kEventGap = 1.2;     // ems between a label and the next event of its row
 constexpr double kArrowHead = 0.8;    // ems
@@ -96,7 +96,7 @@ void label_series(std::vector<LaneEvent>& events) {
 void draw_lane(const EventLane& lane, const std::vector<PlacedEvent>& placed, double em, Panel& strip) {
   for (const auto& [event, row, label_at] : placed) {
     const double top = strip.height + kLaneHeight * static_cast<double>(row) + 0.08, bottom = top + kLaneHeight - 0.16;
-    const double middle = (top + bottom - kBarHeight) / 2;
+    const double middle = (top + bottom - 1.6 * kBarHeight) / 2;
     if (!event.label.empty()) strip.labels.push_back({label_at, middle, event.label, lane.text_colour});
     const double tick = event.is_arrow ? event.end : event.begin;
     const bool is_covered = !event.label.empty() && label_at <= tick && tick < label_at + text_width(event.label) * em;

@@ -15,7 +15,7 @@ namespace {
 constexpr std::size_t kMaxBlocks = 6;
 constexpr double kLinesPerEm = 0.85, kLargeWidth = 1.15 / kLinesPerEm;  // of the labels, and of large ones
 constexpr double kLongestTitle = 13, kSumWidth = 12.5;                  // ems
-constexpr double kLowestBlock = 3.7, kHighestRow = 2.4, kBlockGap = 0.5, kAxisHeight = 1.7;  // lines
+constexpr double kLowestBlock = 4.9, kHighestRow = 2.4, kBlockGap = 0.5, kAxisHeight = 1.7;  // lines
 
 struct Block {
   std::size_t run = 0;
@@ -156,9 +156,8 @@ std::optional<Chart> ownership_slide(const std::vector<RunData>& runs, const Sli
   for (const Block& block : blocks) {
     Panel panel{.marks = marks_of({&runs[block.run], 1}, x), .rows = {{0, ""}}, .framed = false};
     for (Mark& mark : panel.marks) mark.fault = false;  // a band would look like a pause
-    panel.height =
-        std::max(kLowestBlock + 1.2 * static_cast<double>(block.titles.size() - 1),
-                 block.rows() * std::min(spare / rows, rows <= 12 && blocks.size() == 1 ? spare : kHighestRow));
+    panel.height = std::max(
+        kLowestBlock, block.rows() * std::min(spare / rows, rows <= 12 && blocks.size() == 1 ? spare : kHighestRow));
     draw_pause_rows(block.chart, {x, em}, runs[block.run].last, true, panel, chart.legend);
     add_figures(block, std::max(2.0, kSumWidth - 1.5 - sums) * em / largest_sum, x.low - margin * em, {x, em}, panel);
     if (&block != blocks.data())
