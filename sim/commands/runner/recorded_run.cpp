@@ -295,8 +295,8 @@ std::optional<Result> run_recorded(std::shared_ptr<const Scenario> scenario, con
   if (page) {
     const std::pair<std::string, std::string> causes =
         watch.story && watch.causes ? watch.causes(*scenario, result) : std::pair<std::string, std::string>{"[]", "[]"};
-    std::string data =
-        page_data(simulation.world(), facts, verdict, result, *page, *series, pictures.finish(view), drawn, causes);
+    std::string data = page_data(simulation.world(), facts, verdict, result, *page, *series, pictures.finish(view),
+                                 {causes.first, causes.second, drawn});
     if (watch.folder) write_file(*watch.folder / kPageData, data);
     if (watch.page != nullptr) *watch.page = std::move(data);
   }

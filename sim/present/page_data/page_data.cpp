@@ -356,7 +356,7 @@ namespace kafkasim::sim {
 
 std::string page_data(const World& world, const Facts& facts, const Verdict& verdict, const Result& result,
                       PageRecorder& replay, const SeriesRecorder& series, const std::vector<RecordPicture>& pictures,
-                      const std::string& drawings, const std::pair<std::string, std::string>& explanations) {
+                      const PageParts& parts) {
   const View view{world};
   replay.finish(world, facts, verdict, [&](const std::string& producer, TopicPartition tp, Instant acked) {
     for (const Finding& finding : result.findings)
@@ -376,8 +376,8 @@ std::string page_data(const World& world, const Facts& facts, const Verdict& ver
     page::write_run(json, result);
     page::write_story(json, result, replay, world);
     page::write_problems(json, result);
-    json.key("causes").raw(explanations.first);
-    json.key("findings").raw(explanations.second);
+    json.key("causes").raw(parts.causes);
+    json.key("findings").raw(parts.findings);
     page::write_faults(json, view, series.faults());
     replay.write(json, world, facts, verdict, resolution);
     json.key("producers").begin_object();
@@ -390,7 +390,7 @@ std::string page_data(const World& world, const Facts& facts, const Verdict& ver
     json.end_object();
     page::write_series(json, view.scenario(), series);
     json.key("flow").raw(flow);
-    json.key("drawings").raw(drawings);
+    json.key("drawings").raw(parts.drawings);
     json.key("diagram").raw(diagram);
     json.field("timeline_end", page::time_json(facts.traffic_end.at));
     if (!pictures.empty()) write_pictures(json.key("pictures"), pictures);

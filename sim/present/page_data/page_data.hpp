@@ -4,7 +4,6 @@
 #include <cstddef>
 #include <string>
 #include <string_view>
-#include <utility>
 #include <vector>
 
 namespace kafkasim::sim {
@@ -22,11 +21,16 @@ struct World;
 /// The name of the data file in the directory of a run.
 inline constexpr std::string_view kPageData = "page.json";
 
-/// `series` has finished. `drawings` is the content of series/pictures.json, and `explanations` has the values of the
-/// keys `causes` and `findings` as JSON.
+/// The values of keys of page.json that other modules have written, as JSON.
+struct PageParts {
+  std::string causes, findings;
+  std::string drawings;  // the content of series/pictures.json
+};
+
+/// `series` has finished.
 std::string page_data(const World& world, const Facts& facts, const Verdict& verdict, const Result& result,
                       PageRecorder& replay, const SeriesRecorder& series, const std::vector<RecordPicture>& pictures,
-                      const std::string& drawings, const std::pair<std::string, std::string>& explanations);
+                      const PageParts& parts);
 
 namespace page {
 

@@ -16,6 +16,8 @@ namespace {
 
 constexpr std::size_t kFewestPassages = 64, kMaxGroups = 4, kMaxProducers = 12;
 
+std::size_t choice_index(std::int32_t group) { return group < 0 ? 0 : static_cast<std::size_t>(group) + 1; }
+
 std::int64_t acts_of(const GroupHistory& group, WorkAct act) {
   std::int64_t records = 0;
   for (const auto& [what, incident] : group.work) records += what.first == act ? incident.records : 0;
@@ -222,7 +224,7 @@ OrderChoice OrderRecorder::choose(const View& view, HostIndex producer, const Or
   const std::vector<OrderChoice>& earlier = trails_[producer].choices;
   const OrderChoice* kept = nullptr;
   for (const std::int32_t group : {-1, source.group})
-    if (const auto place = static_cast<std::size_t>(group + 1); place < earlier.size() &&
+    if (const auto place = order_recorder::choice_index(group); place < earlier.size() &&
                                                                 !earlier[place].records.empty() &&
                                                                 (kept == nullptr || earlier[place].harm >= kept->harm))
       kept = &earlier[place];
@@ -247,7 +249,7 @@ OrderChoice OrderRecorder::choose(const View& view, HostIndex producer, const Or
                    : missing.erase(passage.number, passage.number + passage.count);
   trail.choices.resize(view.scenario().consumers.size() + 1);
   for (const std::int32_t group : order_recorder::readers_of(view, passages))
-    trail.choices[static_cast<std::size_t>(group + 1)] =
+    trail.choices[order_recorder::choice_index(group)] =
         choose(view, producer, {passages, view.producer_driver(producer), group, trail.first, trail.end}, missing);
   trail.kept = {};
   for (OrderChoice& choice : trail.choices) {
