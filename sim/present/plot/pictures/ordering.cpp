@@ -12,12 +12,12 @@ namespace {
 constexpr std::size_t kMaxOrderRuns = 4, kMaxOrderClients = 3;
 
 // It names only the clients that tell the excerpt from the others.
-std::string clients_of(const RunData& run, const JsonValue& excerpt, const std::vector<JsonValue>& all) {
+std::string clients_of(const RunData& run, const JsonValue& excerpt, const std::vector<JsonValue>& excerpts) {
   std::string text;
   for (const char* kind : {"producer", "group"}) {
     const std::string name = excerpt[kind].string(), label = run.label_of(name);
     const auto differs = [&](const JsonValue& other) { return other[kind].string() != name; };
-    if (!name.empty() && std::any_of(all.begin(), all.end(), differs))
+    if (!name.empty() && std::any_of(excerpts.begin(), excerpts.end(), differs))
       text += (text.empty() ? "" : ", ") + (label != name ? label : kind + (" " + name));
   }
   return text;

@@ -27,22 +27,22 @@ struct Block {
 };
 
 std::vector<Block> worst_blocks(const std::vector<RunData>& runs, const SlideOptions& options, Chart& chart) {
-  std::vector<Block> all, shown;
+  std::vector<Block> blocks, shown;
   std::vector<double> sums;
   bool has_groups = false;
   for (std::size_t r = 0; r < runs.size(); ++r) {
     has_groups = has_groups || pause_charts(runs[r], {}).size() > 1;
     for (const JsonValue& group : pause_charts(runs[r], options))
-      sums.push_back(all.emplace_back(Block{r, group}).sum());
+      sums.push_back(blocks.emplace_back(Block{r, group}).sum());
   }
   for (const std::size_t i : worst_indices(sums, kMaxBlocks)) {
-    Block& block = shown.emplace_back(all[i]);
+    Block& block = shown.emplace_back(blocks[i]);
     if (runs.size() > 1) block.titles.push_back(name_of(runs, runs[block.run]));
     if (runs.size() == 1 || has_groups) block.titles.push_back(runs[block.run].label_of(block.chart["group"].string()));
     if (const std::string note = block.chart["note"].string(); chart.remark.find(note) == std::string::npos)
       chart.remark += (chart.remark.empty() ? "" : "; ") + note;
   }
-  leave_out(shown.size(), all.size(), "the worst ", has_groups ? "groups" : "runs",
+  leave_out(shown.size(), blocks.size(), "the worst ", has_groups ? "groups" : "runs",
             has_groups ? "--client" : "--variant", chart);
   return shown;
 }

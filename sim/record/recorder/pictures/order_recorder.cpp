@@ -318,14 +318,14 @@ OrderChoice OrderRecorder::choose(const View& view, HostIndex producer, const Or
   }
   stable_order(ranked, [](const auto& a, const auto& b) { return a.first > b.first; });
   std::vector<std::string> clients;  // the worst instance stands for its client
-  std::vector<OrderExcerpt> all, excerpts;
+  std::vector<OrderExcerpt> candidates, excerpts;
   for (const auto& [harm, host] : ranked)
     if (clients.size() < kMaxProducers && std::count(clients.begin(), clients.end(), client_name(view, host)) == 0) {
       clients.push_back(client_name(view, host));
-      add_excerpts(view, verdict, host, all);
+      add_excerpts(view, verdict, host, candidates);
     }
-  stable_order(all, [](const OrderExcerpt& a, const OrderExcerpt& b) { return harm_of(a) > harm_of(b); });
-  for (OrderExcerpt& excerpt : all) {
+  stable_order(candidates, [](const OrderExcerpt& a, const OrderExcerpt& b) { return harm_of(a) > harm_of(b); });
+  for (OrderExcerpt& excerpt : candidates) {
     // A group's totals cover all its producers. They would suggest an inversion of a producer that has none.
     const auto is_covered = [&](const OrderExcerpt& worse) {
       return worse.group == excerpt.group && excerpt.choice.harm != OrderChoice::Harm::late &&

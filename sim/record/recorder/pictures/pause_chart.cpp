@@ -18,9 +18,9 @@ Duration longest_pause_of(const PauseRow& row) {
 
 // The lengths must agree too, because the row has the labels of its first partition.
 bool have_same_history(const PauseRow& a, const PauseRow& b) {
-  const auto is_near = [](const PauseRow::Period& one, const PauseRow::Period& other) {
-    const Duration tolerance = std::max<Duration>(20ms, (one.end - one.begin) / 50);
-    return std::chrono::abs(one.begin - other.begin) + std::chrono::abs(one.end - other.end) <= tolerance;
+  const auto is_near = [](const PauseRow::Period& pause, const PauseRow::Period& other) {
+    const Duration tolerance = std::max<Duration>(20ms, (pause.end - pause.begin) / 50);
+    return std::chrono::abs(pause.begin - other.begin) + std::chrono::abs(pause.end - other.end) <= tolerance;
   };
   return a.owners.size() == b.owners.size() &&
          (a.owners.empty() || a.owners.front().member == b.owners.front().member) &&

@@ -27,11 +27,11 @@ const topOf = row => 4 + row * ROW_STEP + (row > 1 ? PLACE_NAME : 0);
  */
 export function orderColumns(runs) {
   return runs.filter(run => run.drawings).flatMap(run => {
-    const all = run.drawings?.order ?? [], title = runs.length > 1 ? run.label : "";
-    if (!all.length) return [{ title, clients: "" }];
-    return all.slice(0, runs.length > 1 ? 1 : MAX_EXCERPTS).map(excerpt => {
+    const excerpts = run.drawings?.order ?? [], title = runs.length > 1 ? run.label : "";
+    if (!excerpts.length) return [{ title, clients: "" }];
+    return excerpts.slice(0, runs.length > 1 ? 1 : MAX_EXCERPTS).map(excerpt => {
       const kinds = /** @type {const} */ (["producer", "group"])
-        .filter(kind => excerpt[kind] && all.some(other => other[kind] !== excerpt[kind]));
+        .filter(kind => excerpt[kind] && excerpts.some(other => other[kind] !== excerpt[kind]));
       const settings = title ? [run.drawings?.variant_settings] : [];
       const clients = [...settings, ...kinds.map(kind => `${kind} ${excerpt[kind]}`)].filter(Boolean).join(", ");
       return { title, clients, excerpt };

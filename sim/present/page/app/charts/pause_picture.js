@@ -21,12 +21,12 @@ const LANE_HEIGHT = 22, MAX_LANES = 4;
  */
 export function pauseBlocks(runs) {
   const groups = new Set(runs.flatMap(run => run.drawings?.pauses.map(chart => chart.group) ?? []));
-  const all = runs.flatMap(run => (run.drawings?.pauses ?? []).map(chart => ({
+  const candidates = runs.flatMap(run => (run.drawings?.pauses ?? []).map(chart => ({
     run, chart, entries: timelineEntries(run),
     titles: runs.length === 1 ? [chart.group] : groups.size > 1 ? [run.label, chart.group] : [run.label],
   })));
-  const worst = all.slice().sort((a, b) => b.chart.sum_s - a.chart.sum_s).slice(0, MAX_BLOCKS);
-  return all.filter(block => worst.includes(block));
+  const worst = candidates.slice().sort((a, b) => b.chart.sum_s - a.chart.sum_s).slice(0, MAX_BLOCKS);
+  return candidates.filter(block => worst.includes(block));
 }
 
 /**
