@@ -6,6 +6,7 @@
 #include "sim/common/text/number_format.hpp"
 #include "sim/run/history/history.hpp"
 #include "sim/run/world/consumer_driver.hpp"
+#include "sim/run/world/host.hpp"
 #include "sim/run/world/view.hpp"
 #include "sim/scenario/model/admin_verbs.hpp"
 #include "sim/scenario/model/client_verbs.hpp"

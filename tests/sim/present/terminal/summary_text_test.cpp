@@ -4,6 +4,7 @@
 #include "sim/common/text/number_format.hpp"
 #include "sim/present/terminal/table_lines.hpp"
 #include "sim/record/recorder/flow/flow.hpp"
+#include "sim/record/result/incident.hpp"
 #include "tests/sim/present/terminal/result_sample.hpp"
 #include "tests/support/catch.hpp"
 #include "tests/support/snapshot.hpp"
