@@ -64,7 +64,7 @@ exercise:
   tempting: { retries: none, on.failure: report }
   explanation: >-
     Idempotence lets the broker recognize the producer's own retries. The delivery timeout must outlast the outage, so
-    that no send fails. After a failed send, the application can only choose between a possible duplicate and a
+    that no send fails. After a send times out, the application can only choose between a possible duplicate and a
     possible loss.
   interview: >-
     Idempotence removes the duplicates of the producer's own retries, but not those of a second send(). I therefore let

@@ -49,4 +49,5 @@ exercise:
     follower, or the producer retries requests that are still being served.
   interview: >-
     In a network partition, acks=1 loses what the old leader acknowledges. With acks=all, writes wait instead, for
-    request.timeout.ms if the leader is isolated, and for replica.lag.time.max.ms if a follower is.
+    request.timeout.ms if the leader is isolated, and for replica.lag.time.max.ms if a follower reaches the controller
+    but not the leader.

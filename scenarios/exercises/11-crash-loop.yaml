@@ -58,9 +58,9 @@ exercise:
   tempting: { on.failure.then: dead-letter }
   explanation: >-
     The retries must outlast the outage, and block the partition for less than 40 s. With pause() and poll(), the member
-    stays in its group meanwhile. Each retry then needs a new fetch, so with Kafka's default of 500 ms for
-    fetch.max.wait.ms, many short retries would take far longer than their backoffs. In most
-    applications, the type of the error identifies a bad record, which then needs no retry.
+    stays in its group meanwhile. Billing seeks back to the order, so each retry needs a new fetch. With Kafka's default
+    of 500 ms for fetch.max.wait.ms, many short retries would take far longer than their backoffs. In most applications,
+    the type of the error identifies a bad record, which then needs no retry.
   interview: >-
     I move a record with a permanent error to a dead letter topic. For other errors I call pause(), keep polling, and
     retry with a backoff for longer than a usual outage.

@@ -131,9 +131,9 @@ exercise:
     members: 8
     commit: sync
   explanation: >-
-    Three replicas in three zones, with a minimum ISR of 2, survive a zone without a loss. Idempotence keeps the order
-    during retries. The ledger commits after its work, and recognizes each repeat by the payment's id. Three brokers
-    leave money for five members.
+    Three replicas in three zones, with acks=all and a minimum ISR of 2, survive a zone without a loss. Idempotence
+    keeps the order during retries. The ledger commits after its work, and recognizes each repeat by the payment's id.
+    Three brokers leave money for five members.
   interview: >-
     I keep three replicas in three zones, acknowledge on at least two, and deliver at least once. I store the payment's
     id and its booking in one transaction, so that a repeat has no effect.

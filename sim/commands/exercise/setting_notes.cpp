@@ -24,9 +24,10 @@ constexpr SettingNoteRow kSettingNotes[] = {
     {"cluster", "num.network.threads", "", "The threads of a broker that read requests and write responses."},
     {"cluster", "num.io.threads", "", "The threads of a broker that process requests."},
     {"", "min.insync.replicas", "min-insync-replicas",
-     "The leader rejects writes with acks=all while the ISR has fewer replicas than this."},
+     "The leader rejects writes with acks=all while the ISR has fewer replicas than this. Since Kafka 3.7, a "
+     "value above the replication factor counts as that factor."},
     {"", "unclean.leader.election.enable", "min-insync-replicas",
-     "Whether a replica outside the ISR may become the leader if no in-sync replica is left."},
+     "Whether a replica that may lack committed records can become the leader if no in-sync replica is left."},
     {"topics", "partitions", "more-partitions", "The number of partitions with which the topic is created."},
     {"topics", "replication.factor", "replicas", "The number of replicas of each partition."},
     {"topics", "retention.ms", "retention", "How long the topic keeps its records."},
@@ -41,7 +42,8 @@ constexpr SettingNoteRow kSettingNotes[] = {
      "The time limit for a record, with all retries. It must be at least request.timeout.ms plus linger.ms."},
     {"producers", "retries", "idempotent-producer", "How often the producer may retry a batch."},
     {"producers", "enable.idempotence", "idempotent-producer",
-     "The producer numbers its batches, and the broker rejects duplicates and gaps. It needs acks=all and retries."},
+     "The producer numbers its batches, and the broker drops duplicates and rejects gaps. It needs acks=all and "
+     "retries."},
     {"producers", "max.in.flight.requests.per.connection", "",
      "The number of requests to one broker that may wait for their responses."},
     {"producers", "key", "partitions-and-keys", "The application's choice of the key of each record."},
@@ -73,7 +75,8 @@ constexpr SettingNoteRow kSettingNotes[] = {
      "Whether the application calls pause() and keeps calling poll() while it waits. Kafka has no such setting."},
     {"consumers", "max.poll.records", "consumers-pull", "The most records that one poll() returns."},
     {"consumers", "max.poll.interval.ms", "a-crashed-member",
-     "A member leaves its group if the time between two polls is longer than this."},
+     "A member leaves its group if the time between two polls is longer than this. A static member keeps its "
+     "partitions until its session times out."},
     {"consumers", "session.timeout.ms", "a-crashed-member",
      "The coordinator removes a member that has sent no heartbeat for this time."},
     {"consumers", "heartbeat.interval.ms", "a-clean-stop", "The time between a member's heartbeats."},
