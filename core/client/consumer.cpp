@@ -217,7 +217,7 @@ void Consumer::close(Turn& turn) {
   if (call_.kind == ApplicationCall::Kind::poll) end_poll({}, {}, turn);
   if (call_.kind == ApplicationCall::Kind::commit_sync)
     end_commit({ErrorCode::REQUEST_TIMED_OUT, "WakeupException"}, turn);
-  if (call_.kind == ApplicationCall::Kind::offsets_for_times)
+  if (call_.kind == ApplicationCall::Kind::offsets_for_times || call_.kind == ApplicationCall::Kind::heartbeat)
     end_call({ErrorCode::REQUEST_TIMED_OUT, "WakeupException"}, turn);
   const bool commit = config_.enable_auto_commit && has_group();
   enter(ApplicationCall::Kind::close, commit ? Stage::commit : Stage::begin,

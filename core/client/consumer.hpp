@@ -66,6 +66,9 @@ class Consumer {
   void commit_sync(std::int32_t call, std::optional<std::vector<OffsetCommitRequest::Partition>> offsets, Turn& turn);
   /// commitAsync(): does not block, is not retried (C-32). CallReturned when its outcome is known.
   void commit_async(std::int32_t call, std::optional<std::vector<OffsetCommitRequest::Partition>> offsets, Turn& turn);
+  /// Only with `heartbeats_between_records`: sends a heartbeat and waits for its response, for request.timeout.ms at
+  /// most. It ends with CallReturned, and throws nothing. membership_settled() then tells whether the member may go on.
+  void heartbeat(std::int32_t call, Turn& turn);
   /// seek(): takes effect at the next poll (C-27). False: the partition is not assigned (IllegalStateException).
   bool seek(TopicPartition tp, Offset to, Turn& turn);
   /// seekToBeginning(), seekToEnd(): looked up by the next poll (C-27). False: not assigned.
@@ -180,6 +183,7 @@ class Consumer {
   bool step_poll(Turn& turn);
   bool step_commit(Turn& turn);
   bool step_close(Turn& turn);
+  bool step_heartbeat(Turn& turn);
   bool step_offsets_for_times(Turn& turn);
   void end_call(consumer::Thrown thrown, Turn& turn);
   Stage begin_iteration(Turn& turn);

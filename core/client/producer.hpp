@@ -238,6 +238,7 @@ class Producer {
 
   // producer/completion.cpp: what became of requests and batches
   void on_lost(const Disconnection& lost, Turn& turn);
+  void on_refused(NodeId node, Turn& turn);
   /// True: every batch was stored.
   bool on_produce_response(std::int64_t tag, const ProduceResponse& response, Turn& turn);
   void on_written(const InFlight& request, Turn& turn);

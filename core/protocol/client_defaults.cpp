@@ -1,5 +1,7 @@
 // The defaults and error names in which librdkafka differs from the Java client (L-1), and the settings that
 // follow from the rules of an older client.
+#include <algorithm>
+
 #include "core/protocol/config.hpp"
 
 namespace kafkasim {
@@ -27,6 +29,12 @@ void follow_client_rules(ClientConfig& config) {
 void follow_rules(ProducerConfig& config) {
   follow_client_rules(config.client);
   if (!config.client.rules.delivery_timeout) config.delivery_timeout = kNever.time_since_epoch();
+  if (!config.refusals_use_retries) return;
+  // sarama connects once for each retry, after a constant backoff. It keeps its metadata while it reaches no broker.
+  ClientConfig& client = config.client;
+  client.retry_backoff_max = client.retry_backoff;
+  client.reconnect_backoff = client.reconnect_backoff_max = std::max<Duration>(client.retry_backoff, 1ms);
+  client.rebootstrap = false;
 }
 
 void follow_rules(ConsumerConfig& config) {

@@ -343,12 +343,13 @@ struct ProducerConfig {
   bool partitioner_ignore_keys = false;                             // partitioner.ignore.keys
   TransactionalId transactional_id;                                 // transactional.id; unknown: none
   Duration transaction_timeout = 60s;                               // transaction.timeout.ms
+  bool refusals_use_retries = false;                                // not a setting: `on.refused: use_retry`
   LibrdkafkaProducerConfig librdkafka;
 
   friend bool operator==(const ProducerConfig&, const ProducerConfig&) = default;
   FIELDS(client, acks, enable_idempotence, retries, delivery_timeout, linger, batch_size, max_request_size,
          buffer_memory, max_block, max_in_flight, partitioner_adaptive, partitioner_ignore_keys, transactional_id,
-         transaction_timeout, compression, payload, partitioner_availability_timeout, librdkafka)
+         transaction_timeout, compression, payload, partitioner_availability_timeout, librdkafka, refusals_use_retries)
 };
 
 enum class OffsetReset : std::uint8_t { earliest, latest, none, by_duration };
@@ -392,16 +393,18 @@ struct ConsumerConfig {
   bool exclude_internal_topics = true;                    // exclude.internal.topics: from a pattern's
   GroupProtocol group_protocol = GroupProtocol::classic;  // group.protocol
   std::string group_remote_assignor;                      // group.remote.assignor; "" = the coordinator chooses
+  bool heartbeats_between_records = false;                // not a setting: `heartbeats: between_records`
   ConsumerGroupConfig group{};  // written beside the client's settings, but only the coordinator uses them
   LibrdkafkaConsumerConfig librdkafka;
   ShareConsumerConfig share{};  // only a share consumer reads these
 
+  bool has_heartbeat_thread() const { return client.rules.heartbeat_thread && !heartbeats_between_records; }
   friend bool operator==(const ConsumerConfig&, const ConsumerConfig&) = default;
   FIELDS(client, session_timeout, heartbeat_interval, max_poll_interval, max_poll_records,
          partition_assignment_strategy, enable_auto_commit, auto_commit_interval, auto_offset_reset,
          auto_offset_reset_duration, fetch_min_bytes, fetch_max_wait, fetch_max_bytes, max_partition_fetch_bytes,
          default_api_timeout, read_committed, group_instance_id, client_rack, exclude_internal_topics, group_protocol,
-         group_remote_assignor, group, librdkafka, share)
+         group_remote_assignor, group, librdkafka, share, heartbeats_between_records)
 };
 
 /// How an error reaches the application: as Java's exception, or as librdkafka's error name. Empty for NONE.
@@ -412,7 +415,8 @@ ProducerConfig default_producer_config(ClientKind kind);
 ConsumerConfig default_consumer_config(ClientKind kind);
 
 /// Sets the values that an older client has no setting for, and that follow from its other settings. For example, its
-/// retry backoff does not grow. Call these after the last change of a setting. They change nothing in the newest rules.
+/// retry backoff does not grow. They also set the values that follow from `refusals_use_retries`. Call these after the
+/// last change of a setting.
 void follow_rules(ProducerConfig& config);
 void follow_rules(ConsumerConfig& config);
 

@@ -117,6 +117,7 @@ constexpr DecisionRow kDecisionRows[] = {
     {Decision::leader_throttled, "leader_throttled", "leader.replication.throttled.rate"},
     {Decision::follower_throttled, "follower_throttled", "follower.replication.throttled.rate"},
     {Decision::batch_expired_in_queue, "batch_expired_in_queue", "request.timeout.ms", Frequency::frequent},
+    {Decision::retries_refused, "retries_refused", "retries", Frequency::frequent},
 };
 
 constexpr bool rows_follow_decisions() {

@@ -143,6 +143,9 @@ enum class Decision : std::uint8_t {
   // The producer before Kafka 2.1.
   batch_expired_in_queue,  // partition, payload, limit
 
+  // A producer with `on.refused: use_retry`.
+  retries_refused,  // partition, payload, broker: it refused the last connection, limit
+
   count,  // not a decision: the number of enumerators above
 };
 

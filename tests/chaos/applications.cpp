@@ -106,6 +106,24 @@ void add_failing_records(Draft& draft, Draws& draws) {
   add_outage(draft, {"sender", "mailer/1"}, draws);
 }
 
+// The rules of sarama and KafkaJS. A record that is slow at every attempt would block its partition forever.
+void add_other_libraries(Draft& draft, Draws& draws) {
+  add_topic(draft, "parcels", "partitions: 3");
+  draft.add_line("producers",
+                 text({"packer: { topic: parcels, rate: 20/s, on.refused: use_retry", draws.maybe(", key: uniform(8)"),
+                       ", config: { acks: ", draws.word({"0", "1", "all"}), ", retries: ", draws.word({"1", "3", "20"}),
+                       draws.maybe(", retry.backoff.ms: 500"), " } }"}));
+  draft.add_line("consumers",
+                 text({"courier: { topics: [parcels], heartbeats: between_records, members: ", draws.word({"1", "2"}),
+                       ", commit: ", draws.word({"auto", "sync", "async", "sync.record"}),
+                       ", process: ", draws.word({"0ms", "exp(5ms)", "30ms"}), draws.maybe(", static: true"),
+                       ", slow.records: { offsets: { parcels-0: 10 }, times: ", draws.word({"1", "2"}),
+                       ", process: ", draws.word({"3s", "8s"}), " }",
+                       ", config: { auto.offset.reset: earliest, session.timeout.ms: 6000",
+                       draws.maybe(", heartbeat.interval.ms: 500"), " } }"}));
+  add_outage(draft, {"packer", "courier/1"}, draws);
+}
+
 void add_cleanup(Draft& draft, Draws& draws) {
   add_topic(
       draft, "prices",
@@ -207,6 +225,7 @@ constexpr std::array kApplications{
     Feature{"acknowledgements", 6, 402, add_acknowledgements},
     Feature{"failing records", 5, 0, add_failing_records},
     Feature{"cleanup", 5, 0, add_cleanup},
+    Feature{"other libraries", 6, 0, add_other_libraries},
     Feature{"stream processing", 5, 206, add_stream_processing},
     Feature{"queues", 8, 0, add_queues},
     Feature{"administration", 2, 0, add_administration},

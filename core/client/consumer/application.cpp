@@ -1,4 +1,5 @@
-// The application thread: which call it is in, when it wakes; commitSync and close (C-32, C-47).
+// The application thread: which call it is in, when it wakes; commitSync and close (C-32, C-47), and the
+// heartbeat between two records.
 #include <algorithm>
 #include <utility>
 
@@ -53,6 +54,8 @@ bool Consumer::step(Turn& turn) {
       return step_commit(turn);
     case ApplicationCall::Kind::offsets_for_times:
       return step_offsets_for_times(turn);
+    case ApplicationCall::Kind::heartbeat:
+      return step_heartbeat(turn);
     default:
       INVARIANT(call_.kind == ApplicationCall::Kind::close, "a step is part of a call");
       return step_close(turn);
@@ -94,7 +97,7 @@ void Consumer::arm(Turn& turn) {
   // After a standstill in which max.poll.interval.ms may have run out the heartbeat thread, whose timer comes at this
   // instant, looks at the time before the application polls again.
   const bool overslept = armed_heartbeat_ < turn.now;
-  if (overslept && config_.client.rules.heartbeat_thread &&
+  if (overslept && config_.has_heartbeat_thread() &&
       turn.now - armed_heartbeat_ >= config_.max_poll_interval - config_.heartbeat_interval)
     return;
   next = heartbeat_wake(turn.now);
@@ -136,6 +139,27 @@ bool Consumer::step_commit(Turn& turn) {
   call_.sleep_until = std::min(later(turn.now, backoff.draw(call_.attempts - 1, turn)), call_.deadline);
   call_.stage = Stage::commit;
   return true;
+}
+
+void Consumer::heartbeat(std::int32_t call, Turn& turn) {
+  enter(ApplicationCall::Kind::heartbeat, Stage::coordinator, config_.client.request_timeout, turn);
+  call_.id = call;
+  member_.on_coordinator_found(turn.now, config_);  // the member's own silence says nothing about its coordinator
+  run(turn);
+}
+
+/// KafkaJS awaits the response, and counts the next interval from it.
+bool Consumer::step_heartbeat(Turn& turn) {
+  if (call_.attempts == 0) {
+    const Wait coordinator = ensure_coordinator(turn);
+    if (coordinator == Wait::blocked) return false;
+    call_.attempts = 1;
+    ForMembership host{*this, turn};
+    if (coordinator == Wait::ready && member_.is_heartbeat_due(turn.now)) member_.send_heartbeat(host);
+  }
+  if (!coordinator_unknown(turn) && transport_.coordinator_pending() && turn.now < call_.deadline) return false;
+  if (member_.is_heartbeat_due(turn.now)) member_.plan_heartbeat(config_, turn);
+  return end_call({}, turn), true;
 }
 
 void Consumer::end_commit(Thrown thrown, Turn& turn) {

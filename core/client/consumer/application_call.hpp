@@ -41,7 +41,7 @@ struct WaitingCommit {
 
 /// The progress of the consumer call, such as poll(), that the application thread is blocked in.
 struct ApplicationCall {
-  enum class Kind : std::uint8_t { none, poll, commit_sync, offsets_for_times, close } kind = Kind::none;
+  enum class Kind : std::uint8_t { none, poll, commit_sync, offsets_for_times, close, heartbeat } kind = Kind::none;
   enum class Stage : std::uint8_t {
     begin,               // the start of an iteration
     coordinator,         // ensureCoordinatorReady

@@ -8,9 +8,9 @@
 namespace kafkasim::core::consumer {
 namespace {
 
-/// Before KIP-62, only the session limits the time between two calls of poll().
+/// Without a heartbeat thread, only the session limits the time between two calls of poll().
 Instant next_poll_deadline(Instant now, const ConsumerConfig& config) {
-  return config.client.rules.heartbeat_thread ? later(now, config.max_poll_interval) : kNever;
+  return config.has_heartbeat_thread() ? later(now, config.max_poll_interval) : kNever;
 }
 
 // C-42: the ticks of a real thread are late, so a heartbeat waits for the next tick or the next poll(), whichever comes
@@ -77,11 +77,15 @@ bool ClassicMembership::heartbeat_step(MembershipHost& host) {
     return true;
   }
   if (now < heartbeat_.heartbeat_due) return false;
+  send_heartbeat(host);
+  return true;
+}
+
+void ClassicMembership::send_heartbeat(MembershipHost& host) {
   plan_heartbeat(host.config, host.turn);
   host.ask_coordinator(
       HeartbeatRequest{host.group, identity_.generation, identity_.member_id, host.config.group_instance_id},
       host.config.client.request_timeout);
-  return true;
 }
 
 void ClassicMembership::on_heartbeat_reply(const PendingRequest& request, ErrorCode error, MembershipHost& host) {

@@ -173,6 +173,10 @@ class ClassicMembership {
   Instant tick_at(Instant due, Instant now, const ConsumerConfig& config) const;
   /// When poll() has to stop waiting for it; kNever: not.
   Instant next_heartbeat(Instant now) const;
+  bool is_heartbeat_due(Instant now) const { return state_ == MemberState::stable && now >= heartbeat_.heartbeat_due; }
+  void send_heartbeat(MembershipHost& host);
+  /// The next heartbeat is due after heartbeat.interval.ms.
+  void plan_heartbeat(const ConsumerConfig& config, Turn& turn);
 
   // --- what it is ---------------------------------------------------------------------------------------------------
   const MemberIdentity& identity() const { return identity_; }
@@ -216,7 +220,6 @@ class ClassicMembership {
   void on_sync_reply(const PendingRequest& request, ErrorCode error, SyncGroupResponse&& response,
                      MembershipHost& host);
   void on_heartbeat_reply(const PendingRequest& request, ErrorCode error, MembershipHost& host);
-  void plan_heartbeat(const ConsumerConfig& config, Turn& turn);
   void enable_heartbeats(const ConsumerConfig& config, Turn& turn);
   bool heartbeat_step(MembershipHost& host);
 

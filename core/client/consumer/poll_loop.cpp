@@ -180,7 +180,8 @@ Instant Consumer::heartbeat_wake(Instant now) const {
   if (network_thread_) return closed_ ? kNever : network_thread_->next_wake(*this, now);
   Instant due = member_.next_deadline();
   if (due == kNever || closed_) return kNever;
-  if (!config_.client.rules.heartbeat_thread && !in_call()) return kNever;  // the application thread does the work
+  if (!config_.has_heartbeat_thread() && !in_call()) return kNever;  // the application thread does the work
+  if (call_.kind == ApplicationCall::Kind::heartbeat) return kNever;
   const bool reading = in_call() && now >= call_.sleep_until;
   if (in_call() && call_.lookup_step != ApplicationCall::LookupStep::start) return kNever;
   if (!lookup_.coordinator.known()) due = now;

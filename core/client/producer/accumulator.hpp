@@ -79,6 +79,8 @@ class Accumulator {
   void requeue(ProducerBatch batch);
   /// Batches at the heads of queues that ran into delivery.timeout.ms (P-30).
   std::vector<ProducerBatch> take_expired(Instant now);
+  /// The node has refused a connection, which uses a retry of the batches for it. Returns those that had none left.
+  std::vector<ProducerBatch> take_refused(NodeId node, const ClientMetadata& metadata);
   /// Before Kafka 2.1: batches at the heads of queues that have waited request.timeout.ms to be sent.
   std::vector<ProducerBatch> take_overdue(Instant now);
   /// When take_overdue() will find a batch.

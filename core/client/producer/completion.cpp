@@ -92,7 +92,7 @@ void Producer::on_init_response(const InitProducerIdResponse& response, Turn& tu
 }
 
 bool Producer::may_retry(const ProducerBatch& batch, const ProduceResponse::Partition& reply, Instant now) {
-  if (batch.done || batch.attempts >= config_.retries) return false;
+  if (batch.done || batch.used_retries() >= config_.retries) return false;
   if (batch.expired(config_.delivery_timeout, now)) return false;
   return config_.enable_idempotence ? sequences_.can_retry(batch, reply) : retriable(reply.error);
 }
@@ -113,7 +113,7 @@ void Producer::complete(ProducerBatch& batch, const ProduceResponse::Partition& 
     ruling = {Decision::batch_split, config_.batch_size, batch.wire_bytes()};
   else if (divisible)
     ruling = {Decision::batch_not_split, config_.batch_size, batch.record_count};
-  else if (!retried && !batch.done && retriable(error) && batch.attempts >= config_.retries)
+  else if (!retried && !batch.done && retriable(error) && batch.used_retries() >= config_.retries)
     ruling = {Decision::retries_exhausted, config_.retries};
   else if (!retried && !batch.done && retriable(error) && batch.expired(config_.delivery_timeout, turn.now))
     ruling = {Decision::batch_expired, nanoseconds(config_.delivery_timeout)};
@@ -124,7 +124,7 @@ void Producer::complete(ProducerBatch& batch, const ProduceResponse::Partition& 
   } else if (retried) {
     requeue(batch, turn);
   } else {
-    const bool adjust = batch.attempts < config_.retries;  // else nobody knows whether the sequence was used (P-42)
+    const bool adjust = batch.used_retries() < config_.retries;  // else the sequence may have been used (P-42)
     // The code tells for which reason a record was refused only when it is one alone.
     const OffsetRunsPtr& invalid = reply.record_errors;
     const bool several = invalid && (invalid->size() > 1 || invalid->front().count > 1);

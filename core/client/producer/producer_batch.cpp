@@ -1,6 +1,7 @@
 #include "core/client/producer/producer_batch.hpp"
 
 #include <algorithm>
+#include <utility>
 #include <limits>
 
 #include "core/base/invariant.hpp"
@@ -147,6 +148,26 @@ std::int32_t largest_record(const ProducerBatch& batch) {
   std::int32_t largest = 0;
   for (const RecordRun& run : batch.runs) largest = std::max(largest, run.record_bytes);
   return kBatchHeaderBytes + largest;
+}
+
+ProducerBatch take_first_record(ProducerBatch& batch) {
+  const RecordRuns runs = std::exchange(batch.runs, {});
+  batch.append_closed = false;
+  batch.record_count = 0;
+  batch.size_bytes = kBatchHeaderBytes;
+  batch.newest = runs.front().create_time(0);
+  ProducerBatch first = batch;
+  first.pool_bytes = 0;
+  for (RecordRun rest : runs)
+    while (rest.count > 0) {
+      ProducerBatch& part = first.record_count == 0 ? first : batch;
+      const ProducerBatch::Fit each = part.fit(rest);
+      const std::int32_t taken = &part == &first ? 1 : each.alike;
+      part.append(rest, taken, each);
+      rest = after(rest, taken);
+    }
+  first.append_closed = batch.append_closed = true;
+  return first;
 }
 
 std::vector<ProducerBatch> split_batch(const ProducerBatch& batch, std::int32_t target_bytes, std::int32_t factor) {

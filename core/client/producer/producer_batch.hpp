@@ -40,6 +40,8 @@ struct ProducerBatch {
   LeaderEpoch leader_epoch;   // last seen for its partition
   std::int32_t attempts_at_leader_change = 0;
   std::int32_t counted_retries = 0;  // librdkafka: the attempts that count against `retries` (L-11)
+  std::int32_t refusals = 0;         // the retries that refused connections have used
+  bool misses_refusal = false;       // it is in its own backoff during the next refused connection
 
   ProducerId producer_id;  // idempotence: stamped at first drain (P-37)
   ProducerEpoch producer_epoch;
@@ -105,12 +107,14 @@ struct ProducerBatch {
   }
   /// Counts a failed attempt; the batch waits before it is drained again (P-25, P-26).
   void requeued(Duration wait, Instant now);
+  std::int64_t used_retries() const { return std::int64_t{attempts} + refusals; }
   bool expired(Duration delivery_timeout, Instant now) const { return now >= later(created, delivery_timeout); }
 
   friend bool operator==(const ProducerBatch&, const ProducerBatch&) = default;
   FIELDS(partition, serial, runs, record_count, size_bytes, write_limit, pool_bytes, created, newest, number,
          append_closed, split, attempts, last_attempt, backoff, leader_epoch, attempts_at_leader_change, producer_id,
-         producer_epoch, base_sequence, renumbered, done, refused, counted_retries, factor, compressed)
+         producer_epoch, base_sequence, renumbered, done, refused, counted_retries, factor, compressed, refusals,
+         misses_refusal)
 };
 
 /// `run` without its first `count` records.
@@ -126,6 +130,9 @@ BatchClosed closed_note(const ProducerBatch& batch, PayloadId payload, const Pro
 
 /// Bytes of a batch that holds only the batch's largest record.
 std::int32_t largest_record(const ProducerBatch& batch);
+
+/// Moves the first record of a batch that was never sent into a batch of its own, which holds no pool memory.
+ProducerBatch take_first_record(ProducerBatch& batch);
 
 /// P-23: the batch's records in batches of at most `target_bytes` (one record at least), oldest first. They keep
 /// creation time and sequence numbers, hold no pool memory and count as never tried. `factor`: see ProducerBatch.

@@ -204,6 +204,7 @@ Cause cause_of(const Facts& facts, DecisionId decision) {
       {Decision::offset_out_of_range, Cause::offset_out_of_range},
       {Decision::no_committed_offset, Cause::nothing_committed},
       {Decision::retries_exhausted, Cause::no_retries},
+      {Decision::retries_refused, Cause::retries_used_by_refusals},
       {Decision::request_too_large, Cause::record_too_large},
       {Decision::larger_than_buffer, Cause::record_too_large},
       {Decision::batch_too_large, Cause::record_too_large},
@@ -229,6 +230,7 @@ Cause cause_of(const Facts& facts, DecisionId decision) {
   if (decision && facts.decisions[*decision].decided.decision == Decision::producer_replaced)
     if (const auto other = facts.decisions[*decision].other; other && facts.hosts[*other].kind == HostFact::Kind::admin)
       return Cause::fenced_by_an_operator;
+  if (decision && facts.decisions[*decision].silent_while_busy) return Cause::no_heartbeat_in_handler;
   if (decision)
     for (const auto& [decided, cause] : kCauses)
       if (decided == facts.decisions[*decision].decided.decision) return cause;

@@ -208,8 +208,9 @@ Message FactIndex::decision_clause(const DecisionFact& fact) const {
   std::string subject = fact.subject ? name(*fact.subject) : "";
   if (subject.empty() && decided.broker.known()) subject = name(host_of(decided.broker));
   if (subject.empty()) subject = say("name.member");
-  const std::string_view variant =
-      decided.consumer_protocol ? kConsumerProtocolVariant : variant_of(fact.host, fact.stamp.at);
+  const std::string_view variant = fact.silent_while_busy      ? kBusyVariant
+                                   : decided.consumer_protocol ? kConsumerProtocolVariant
+                                                               : variant_of(fact.host, fact.stamp.at);
   Message message{
       mode_id(variant_id("decision." + std::string{kafkasim::name(decided.decision)}, variant)),
       {{"host", name(fact.host)},

@@ -227,6 +227,8 @@ Explanation explain_uncommitted(const Analyzer& analyzer, std::int32_t group, co
   for (auto finding = analyzer.findings.rbegin(); finding != analyzer.findings.rend(); ++finding)
     if (finding->client == name && (finding->kind == SymptomKind::errors || finding->kind == SymptomKind::blocked) &&
         finding->to > since && finding->from <= at && finding->explanation.cause != Cause::unknown) {
+      // The removals also explain why records are unread.
+      if (finding->explanation.cause == Cause::no_heartbeat_in_handler) return finding->explanation;
       explanation.cause = Cause::unknown;
       explanation.append(finding->explanation);
       break;
@@ -274,7 +276,8 @@ void find_final_lag(Analyzer& analyzer, std::int32_t group, Finding::Scope scope
     sum.unread = (*delivery)["unread"];
   Finding finding = lag_finding(analyzer, name, waits_of_backlog(analyzer, group, at), at);
   const bool share = analyzer.index.group_spec(group).share();  // its lag has no uncommitted part
-  if (!share && sum.unread * 2 < lag && (sum.unread * 10 < lag || finding.explanation.cause == Cause::unknown))
+  if (!share && finding.explanation.cause != Cause::no_heartbeat_in_handler && sum.unread * 2 < lag &&
+      (sum.unread * 10 < lag || finding.explanation.cause == Cause::unknown))
     finding.explanation = explain_uncommitted(analyzer, group, sum, at);
   if (sum.unread * 2 < lag) explain_blocked_commits(analyzer, group, lag, at, at, finding.explanation);
   if (blame_missing_coordinator(analyzer, facts, at, finding.explanation) && !at_end) {

@@ -101,6 +101,7 @@ std::vector<StoryClause> Narration::decision_clauses(std::size_t decision) const
   parts.front().variant = index.facts.decisions[decision].decided.consumer_protocol ? kConsumerProtocolVariant
                           : index.control().zookeeper                               ? kZooKeeperVariant
                                                                                     : std::string_view{};
+  if (index.facts.decisions[decision].silent_while_busy) parts.front().variant = kBusyVariant;
   return parts;
 }
 

@@ -79,7 +79,8 @@ class RoundObserver : public EventObserver {
 
   /// The phase after the last event. The caller must call this function after every event.
   WorkPhase phase(const View& view) {
-    offsets_sent_ = offsets_sent_ || view.consumer_driver(round_.member)->step == ConsumerDriver::Step::committing;
+    const ConsumerDriver& member = *view.consumer_driver(round_.member);
+    offsets_sent_ = offsets_sent_ || (member.step == ConsumerDriver::Step::committing && !member.work.in_heartbeat);
     if (!pipeline_.on()) {
       sent_ = acked_ = processed_records(view);
       offsets_sent_ = offsets_sent_ || committed(view);

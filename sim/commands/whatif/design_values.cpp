@@ -4,7 +4,9 @@
 #include <vector>
 
 #include "sim/commands/whatif/effective_settings.hpp"
+#include "sim/run/world/traffic.hpp"
 #include "sim/scenario/model/admin_verbs.hpp"
+#include "sim/scenario/model/client_verbs.hpp"
 
 namespace kafkasim::sim {
 namespace {
@@ -28,12 +30,27 @@ void add_design_values(const ProducerSpec& producer, const Scenario& scenario, P
   if (lacks_a_broker(producer.bootstrap, scenario)) values["p bootstrap"] = name;
 }
 
+// For a time that varies, this is its 99.9th percentile.
+Duration longest_busy_time(const GroupSpec& group, const Scenario& scenario) {
+  const auto high = [](const DistributionSpec& time) { return Duration{distribution_of(time).quantile(999, 1000)}; };
+  Duration longest{};
+  for (const MemberSpec& member : group.members)
+    longest = std::max({longest, high(member.process), high(member.slow.process), high(member.process_poll),
+                        member.poll_every});
+  for (const Entry& entry : scenario.timeline)
+    if (const auto* slow = entry.get_if<verbs::Slow>()) longest = std::max(longest, high(slow->process));
+  return longest;
+}
+
 void add_design_values(const GroupSpec& group, const Scenario& scenario, PlaceholderValues& values) {
   const MemberSpec& member = group.prototype;
   if (lacks_a_broker(group.bootstrap, scenario)) values["g bootstrap"] = group.name;
   if (member.process_poll.first > 0) values["batching"] = group.name;
   if (is_tiny_transaction(member.pipeline.records)) values["tiny transactions"] = member.pipeline.name;
   values["its rack"] = member.rack;
+  if (member.config.heartbeats_between_records)
+    values["long session"] =
+        std::to_string(std::max(longest_busy_time(group, scenario), member.config.session_timeout) / 1s * 2000);
   const FailureSpec& failure = member.failure;
   if (!failure.given) return;
   values["failing"] = group.name;

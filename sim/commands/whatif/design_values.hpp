@@ -21,6 +21,7 @@ using PlaceholderValues = std::map<std::string_view, std::string>;
 ///   {failing} {transient}        the group, if records fail, and if they succeed in a later attempt
 ///   {retry topic} {its topics}   an `on.failure` with a retry topic, if the group has none, and its new topics
 ///   {its rack}                   the rack of the group
+///   {long session}               twice the longest time for which a member of the group is busy, in milliseconds
 ///   {extra replicas}             a replication factor above 3, if the cluster has the brokers for it
 ///   {across racks}               the topic's explicit assignment, with its replicas in as many racks as possible
 ///   {final partitions}           the number of partitions after the timeline has added some

@@ -137,6 +137,8 @@ std::string effective_value(std::string_view path, const Scenario& scenario) {
     if (path == prefix + "members") return std::to_string(group.members.size());
     if (path == prefix + "commit") return std::string{kCommits.at(static_cast<std::size_t>(group.prototype.commit))};
     if (path == prefix + "poll.every" && group.prototype.poll_every == Duration{}) return "0ms";
+    if (path == prefix + "heartbeats")
+      return group.prototype.config.heartbeats_between_records ? "between_records" : "background";
     if (path == prefix + "static") return group.prototype.is_static ? "true" : "false";
   }
   for (const QueueGroupSpec& group : scenario.receivers)

@@ -26,6 +26,7 @@ constexpr RiskRow kRiskRows[] = {
     {{"session.timeout.ms>"}, "risk.late-rebalance"},
     {{"max.poll.interval.ms>"}, "risk.hung-consumer"},
     {{"max.poll.interval.ms<"}, "risk.slow-poll", ChangePriority::last},
+    {{"heartbeats=background"}, "risk.handler-heartbeats", ChangePriority::first},
     {{"static=true"}, "risk.static", ChangePriority::first},
     {{"static=false"}, "risk.dynamic", ChangePriority::last},
     {{"replica.lag.time.max.ms<"}, "risk.isr-shrinks"},

@@ -33,6 +33,8 @@ std::string variant_id(std::string id, std::string_view variant);
 inline constexpr std::string_view kConsumerProtocolVariant = "consumer-protocol";
 inline constexpr std::string_view kLibrdkafkaVariant = "librdkafka";
 inline constexpr std::string_view kShareVariant = "share";
+/// The variant for the removal of a member that sent no heartbeat because it was busy.
+inline constexpr std::string_view kBusyVariant = "busy";
 /// The variant for ZooKeeper mode.
 inline constexpr std::string_view kZooKeeperVariant = "zookeeper";
 /// The variant of a rule for the releases before the rule's present form. FactIndex::cluster_variant() selects it.

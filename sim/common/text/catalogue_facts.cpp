@@ -56,6 +56,9 @@ std::span<const Template> fact_templates() {
       {"decision.member_left", "{subject} left the group"},
       {"decision.member_session_expired",
        "the coordinator removed {subject} after {time} without a heartbeat (session.timeout.ms)"},
+      {"decision.member_session_expired.busy",
+       "the coordinator removed {subject}, which sent no heartbeat for {time} (session.timeout.ms) because "
+       "{subject?it was|they were} busy (heartbeats: between_records)"},
       {"decision.member_rejoin_timed_out",
        "the coordinator removed {subject}, which did not rejoin within {time} (max.poll.interval.ms)"},
       {"decision.member_sync_timed_out",
@@ -83,6 +86,9 @@ std::span<const Template> fact_templates() {
       {"decision.batch_expired_in_queue", "the batch could not be sent for {time} (request.timeout.ms)"},
       {"decision.batch_expired", "no acknowledgement came within {time} (delivery.timeout.ms)"},
       {"decision.retries_exhausted", "the producer had no retry left (retries = {limit})"},
+      {"decision.retries_refused",
+       "connections to {other} were refused until the records had no retry left (on.refused: use_retry, retries = "
+       "{limit})"},
       {"decision.message_timed_out", "no acknowledgement came within {time} (message.timeout.ms)"},
       {"decision.message_too_large", "a record had {observed_size} (message.max.bytes = {size})"},
       {"decision.queue_full", "the local queue was full (queue.buffering.max.messages = {limit})"},

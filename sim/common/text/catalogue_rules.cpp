@@ -213,6 +213,9 @@ std::span<const Template> rule_templates() {
       {"rule.delivery-timeout-too-short",
        "the producer retries only until delivery.timeout.ms has passed. Here the outage was longer than that"},
       {"rule.no-retries", "a retriable error fails the records when the producer has no retry left"},
+      {"rule.retries-used-by-refusals",
+       "if a refused connection uses a retry, as in sarama, then retries times retry.backoff.ms must outlast the "
+       "failover"},
       {"rule.buffer-full",
        "records wait in buffer.memory until they are acknowledged. When it is full, send() blocks for up to "
        "max.block.ms"},
@@ -388,6 +391,9 @@ std::span<const Template> rule_templates() {
       {"rule.session-expired-while-alive",
        "the coordinator cannot tell a silent member from a dead one. It reassigns the partitions, and the next owner "
        "starts at the last commit"},
+      {"rule.no-heartbeat-in-handler",
+       "a member that sends heartbeats only between records loses its partitions if one record takes about "
+       "session.timeout.ms or longer. The next owner starts at the last commit, and gets the same record"},
       {"rule.dead-member-until-session-ends",
        "a consumer that ends without LeaveGroup keeps its partitions until session.timeout.ms has passed"},
       {"rule.busy-member-holds-the-rebalance",

@@ -17,6 +17,8 @@ std::span<const Template> story_templates() {
       {"story.trigger.no-heartbeat", "no heartbeat for {time}"},
       {"story.trigger.session", "no heartbeat for session.timeout.ms = {time}"},
       {"story.trigger.session.consumer-protocol", "no heartbeat for consumer.session.timeout.ms = {time}"},
+      {"story.trigger.session.busy",
+       "no heartbeat for session.timeout.ms = {time}; with heartbeats: between_records, a busy member sends none"},
       {"story.trigger.no-rejoin", "no JoinGroup within max.poll.interval.ms = {time}"},
       {"story.trigger.no-revocation", "partitions not revoked within max.poll.interval.ms = {time}"},
       {"story.trigger.removed", "{subject#consumer} {subject?was|were} removed"},

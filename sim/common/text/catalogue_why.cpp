@@ -241,6 +241,9 @@ std::span<const Template> why_templates() {
       {"risk.hardware", "this needs other hardware or another location"},
       {"risk.callbacks", "an application that does not wait for each send must handle errors in a callback"},
       {"risk.stop-all", "the group consumes nothing while all its members are stopped"},
+      {"risk.handler-heartbeats",
+       "the handler must call heartbeat() in KafkaJS, or must not block the event loop in aiokafka. A handler that "
+       "never ends then keeps its partitions"},
       {"risk.hung-consumer", "a consumer that hangs keeps its partitions, and can delay a rebalance, for this long"},
       {"risk.auto-commit",
        "a crash repeats the records since the last automatic commit. With worker threads or librdkafka's automatic "

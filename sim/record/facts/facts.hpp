@@ -62,7 +62,7 @@ struct DecisionFact {
   Decided decided{};   // the first of a series
   /// The member, producer, follower or broker that the decision is about.
   std::optional<HostIndex> subject{};
-  std::optional<HostIndex> other{};  // Decided::other, or the client behind producer_replaced
+  std::optional<HostIndex> other{};  // Decided::other, the client behind producer_replaced, or a refusing broker
   /// For an expired session, a lagging follower and similar decisions: the fault that kept `subject` from reaching
   /// `host` during the time that the limit covers. Empty if there was none.
   ImpairmentId impairment{};
@@ -75,6 +75,8 @@ struct DecisionFact {
   Instant last{};
   /// For rejoin_for_metadata: the consumer had discarded its metadata, because it reached no broker.
   bool after_rebootstrap = false;
+  /// For member_session_expired: the member has `heartbeats: between_records`, and `activity` kept it from sending one.
+  bool silent_while_busy = false;
 };
 
 /// An index into Facts::decisions.

@@ -55,6 +55,17 @@ bool exceeds_interval_without(const World& world, const DecisionFact& fact, cons
   return finish - fact.activity_since - (fault.end.at - fault.begin.at) > Duration{fact.decided.limit};
 }
 
+// The last heartbeat is at most one interval older than the activity. A second interval allows for its delays.
+bool is_silent_while_busy(const World& world, const Facts& facts, const DecisionFact& fact) {
+  if (fact.decided.decision != Decision::member_session_expired || !fact.activity ||
+      fact.activity->kind == WaitKind::committing ||
+      (fact.impairment && blocks_messages(facts.impairments[*fact.impairment].kind)))
+    return false;
+  const ConsumerConfig& config = world.hosts[fact.activity->host].consumer()->config();
+  return config.heartbeats_between_records &&
+         fact.stamp.at - fact.activity_since >= Duration{fact.decided.limit} - 2 * config.heartbeat_interval;
+}
+
 // P-49. A rebootstrap discards all topics. Otherwise a consumer forgets only a topic that is deleted or denied to it.
 bool has_discarded_metadata(const World& world, HostIndex member) {
   const View view{world};
@@ -140,14 +151,16 @@ std::optional<HostIndex> Recording::subject_of(HostIndex origin, const Decided& 
 
 std::size_t Recording::add_decision(HostIndex origin, const Decided& decided) {
   const std::optional<HostIndex> subject = subject_of(origin, decided);
+  std::optional<HostIndex> refusing;
+  if (decided.decision == Decision::retries_refused) refusing = host_of(decided.broker);
   if (forms_series(decided.decision)) {
     // A series keeps only its first size. A record that is too large by itself fails, but a larger batch can be split.
     const Payload* batch = decided.decision == Decision::batch_too_large && decided.payload.client >= 0
                                ? world().history.payload(decided.payload)
                                : nullptr;
     const bool single_record = batch != nullptr && batch->records == 1;
-    const auto [series, inserted] =
-        decision_series_.try_emplace({origin, decided.decision, decided.partition, subject, single_record});
+    const auto [series, inserted] = decision_series_.try_emplace(
+        {origin, decided.decision, decided.partition, refusing ? refusing : subject, single_record});
     if (!inserted && now_.at - facts_.decisions[series->second].last < kDecisionSeriesGap) {
       ++facts_.decisions[series->second].count;
       facts_.decisions[series->second].last = now_.at;
@@ -157,11 +170,14 @@ std::size_t Recording::add_decision(HostIndex origin, const Decided& decided) {
   }
   DecisionFact fact{.stamp = now_, .host = origin, .decided = decided, .subject = subject, .last = now_.at};
   if (const auto other = members_.find(decided.other); other != members_.end()) fact.other = other->second;
+  if (refusing) fact.other = refusing;
   if (decided.decision == Decision::producer_replaced) fact.other = requester();
   if (decided.decision == Decision::rejoin_for_metadata) fact.after_rebootstrap = follows_rebootstrap(origin);
   if (subject && has_activity(decided.decision) && concerns_running_process(fact))
     if (const auto activity = activity_of(world(), *subject)) std::tie(fact.activity, fact.activity_since) = *activity;
   if (subject) fact.impairment = impairment_of(fact);
+  fact.silent_while_busy = is_silent_while_busy(world(), facts_, fact);
+  if (fact.silent_while_busy) fact.impairment = impairment_of(fact);
   facts_.decisions.push_back(std::move(fact));
   return facts_.decisions.size() - 1;
 }
@@ -195,7 +211,8 @@ bool Recording::concerns_running_process(const DecisionFact& fact) const {
 ImpairmentId Recording::impairment_of(const DecisionFact& fact) const {
   const HostIndex subject = *fact.subject;
   const auto since = [&] { return now_.at - Duration{fact.decided.limit}; };
-  switch (fact.decided.decision) {
+  // The faults that make a member miss its poll interval also make a busy member miss its heartbeats.
+  switch (fact.silent_while_busy ? Decision::poll_interval_exceeded : fact.decided.decision) {
     case Decision::member_session_expired:
       // A later process of a static member cannot take over the session, so only the first failure counts.
       if (fact.decided.consumer_protocol && !concerns_running_process(fact))
@@ -225,6 +242,8 @@ ImpairmentId Recording::impairment_of(const DecisionFact& fact) const {
       return impairments_.process_outage(subject, kStart);
     case Decision::log_dir_offline:
       return offline_disk(subject, now_.at);
+    case Decision::retries_refused:
+      return cause_of_reset(subject, host_of(fact.decided.broker));
     case Decision::client_session_expired:
       return impairments_.between(subject, host_of(fact.decided.broker), since());
     case Decision::poll_interval_exceeded:

@@ -108,6 +108,7 @@ struct RecordWork {
   bool work_pending = false;  // there is work to start before the next poll
   bool acknowledged = false;  // a share consumer has finished a record since its last commit
   bool backpressure = false;  // the consumer is paused because too many records are unprocessed
+  bool in_heartbeat = false;  // the loop waits for the heartbeat between two records, and not for a commit
   std::uint32_t wake = 0;     // the number of the scheduled event; events with other numbers are stale
   Instant wake_at = kNever;
   std::optional<Duration> restart;  // the delay before a restart, after a failed record has ended the process
@@ -115,7 +116,7 @@ struct RecordWork {
   bool busy() const { return unprocessed > 0 || work_pending || pipeline.open || pipeline.in_flight > 0; }
   friend bool operator==(const RecordWork&, const RecordWork&) = default;
   FIELDS(threads, waiting, open, paused_until, awaiting_retry, pending_seeks, unprocessed, poll_overhead, work_pending,
-         acknowledged, backpressure, wake, wake_at, restart, pipeline)
+         acknowledged, backpressure, wake, wake_at, restart, pipeline, in_heartbeat)
 };
 
 }  // namespace kafkasim::sim

@@ -66,6 +66,18 @@ void apply_backpressure(World& world, ConsumerDriver& driver) {
     if (!work.paused_until.contains(tp)) client_of(world, driver).pause(tp, work.backpressure);
 }
 
+// A heartbeat has told the member to rejoin. It drops the rest of the poll, and moves its positions back, so that a
+// commit covers only finished records.
+void abandon_poll(World& world, ConsumerDriver& driver) {
+  for (const auto& [tp, records] : driver.work.open)
+    if (!records.offsets.empty())
+      call_process(world, world.hosts[driver.host], [&, tp = tp, next = records.done()](auto& program, Turn& turn) {
+        if constexpr (std::is_same_v<std::decay_t<decltype(program)>, core::Consumer>)
+          program.seek(tp, Offset{next}, turn);
+      });
+  drop_work(world, driver);
+}
+
 }  // namespace
 
 void init_record_work(World& world, ConsumerDriver& driver) {
@@ -175,7 +187,10 @@ void begin_work(World& world, ConsumerDriver& driver) {
   RecordWork& work = driver.work;
   work.work_pending = false;
   if (driver.member.workers.threads == 0) {
+    if (std::exchange(work.in_heartbeat, false) && !client_of(world, driver).membership_settled())
+      abandon_poll(world, driver);
     if (work.unprocessed == 0) return finish_poll_round(world, driver);
+    if (heartbeat_if_due(world, driver)) return;
     driver.step = Step::processing;
     driver.processing_began = world.now();
     return start_idle_threads(world, driver);
@@ -186,6 +201,21 @@ void begin_work(World& world, ConsumerDriver& driver) {
       driver.member.commit == CommitMode::sync)
     return;
   next_poll(world, driver);
+}
+
+bool heartbeat_if_due(World& world, ConsumerDriver& driver) {
+  if (!driver.member.config.heartbeats_between_records ||
+      !client_of(world, driver).membership().is_heartbeat_due(world.now()))
+    return false;
+  driver.work.in_heartbeat = driver.work.work_pending = true;
+  driver.step = Step::committing;
+  driver.awaited_call = driver.next_call++;
+  ++driver.unanswered;
+  call_process(world, world.hosts[driver.host], [&](auto& program, Turn& turn) {
+    if constexpr (std::is_same_v<std::decay_t<decltype(program)>, core::Consumer>)
+      program.heartbeat(driver.awaited_call, turn);
+  });
+  return true;
 }
 
 Duration before_poll(World& world, ConsumerDriver& driver, Duration timeout) {

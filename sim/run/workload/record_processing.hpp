@@ -23,6 +23,9 @@ inline bool has_work(const ConsumerDriver& driver) { return !driver.to_process.e
 void seek_back(World& world, ConsumerDriver& driver);
 /// Starts the threads on the queued records. Without `workers`, the loop waits until all records are finished.
 void begin_work(World& world, ConsumerDriver& driver);
+/// With `heartbeats: between_records`, sends the heartbeat if it is due. Returns true if the loop waits for the
+/// response, after which begin_work() continues it.
+bool heartbeat_if_due(World& world, ConsumerDriver& driver);
 /// Pauses and resumes partitions as needed. Returns how long poll() may block.
 Duration before_poll(World& world, ConsumerDriver& driver, Duration timeout);
 /// Discards all unprocessed records, because a CommitFailedException has left the loop over them.

@@ -18,6 +18,11 @@ namespace {
 using Step = ConsumerDriver::Step;
 using ThreadState = WorkerThread::State;
 
+// Whether the poll loop may have to commit or to send a heartbeat before it takes the next record.
+bool acts_between_records(const ConsumerDriver& driver) {
+  return driver.member.commit == CommitMode::sync_record || driver.member.config.heartbeats_between_records;
+}
+
 // Advances the threads of one member at the current time. It has no state of its own.
 class ThreadRunner {
  public:
@@ -28,7 +33,7 @@ class ThreadRunner {
   bool run_due() {
     while (WorkerThread* thread = first_due()) {
       if (!step(*thread)) return false;
-      if (thread->state == ThreadState::idle && !commits_each() && !waits_for_producer(world_, driver_))
+      if (thread->state == ThreadState::idle && !acts_between_records(driver_) && !waits_for_producer(world_, driver_))
         take_next(*thread);
     }
     return true;
@@ -50,8 +55,6 @@ class ThreadRunner {
     world_.scheduler.schedule(std::max(next, world_.now()), driver_.host, event_kind::application,
                               std::uint32_t{host().generation} << 16 | kWorkEvent | work_.wake);
   }
-
-  bool commits_each() const { return driver_.member.commit == CommitMode::sync_record; }
 
  private:
   Host& host() { return world_.hosts[driver_.host]; }
@@ -248,13 +251,13 @@ class ThreadRunner {
 // The thread of the poll loop has finished a record.
 void continue_poll_loop(World& world, ConsumerDriver& driver) {
   if (driver.member.pipeline.on()) return continue_pipeline(world, driver);
-  const bool commits_each = driver.member.commit == CommitMode::sync_record;
-  if (commits_each && commit_processed(world, driver, true)) {
+  if (driver.member.commit == CommitMode::sync_record && commit_processed(world, driver, true)) {
     driver.work.work_pending = driver.work.unprocessed > 0;  // the remaining records follow after the commit response
     return;
   }
+  if (driver.work.threads.front().state == ThreadState::idle && heartbeat_if_due(world, driver)) return;
   if (driver.work.unprocessed == 0) return finish_poll_round(world, driver);
-  if (commits_each) start_idle_threads(world, driver);
+  if (acts_between_records(driver)) start_idle_threads(world, driver);
 }
 
 }  // namespace

@@ -133,7 +133,7 @@ struct MemberSpec {
   /// Its application looks at each record by itself (sim/run/history/processing_state.hpp).
   bool one_by_one() const {
     return ((share || schema > 0) && !manual) || failure.given || slow.given || workers.threads > 0 ||
-           deduplicate != Deduplicate::none || pipeline.on();
+           deduplicate != Deduplicate::none || pipeline.on() || config.heartbeats_between_records;
   }
   friend bool operator==(const MemberSpec&, const MemberSpec&) = default;
   FIELDS(number, start, manual_start, stop, rack, process, process_poll, poll_every, manual, share, share_group, commit,

@@ -112,6 +112,11 @@ constexpr Option kClientsRows[] = {
      "What the application of a librdkafka producer does when produce() returns _QUEUE_FULL. `wait` sends nothing else "
      "and repeats the call as soon as space is free. `fail` counts the record as failed, and `on.failure` applies.",
      "fail", "wait fail"},
+    {"producers/*/on.refused", K::words, "wait",
+     "What a refused connection to the leader does to the records that wait for it. With `wait`, they keep their "
+     "retries, as in the Java client. With `use_retry`, they use a retry, as in sarama, and fail if they have none "
+     "left. The producer then connects once in every `retry.backoff.ms`, and this backoff does not grow.",
+     "use_retry", "wait use_retry"},
     {"producers/*/client", K::words, "java",
      "The client library to simulate. librdkafka is the library behind the clients for Python, Go, .NET and Node.js. "
      "`config` takes the names and defaults of that library.", "librdkafka", "java librdkafka"},
@@ -179,6 +184,11 @@ constexpr Option kClientsRows[] = {
      "or 100 ms have passed. Without this key, it calls `poll()`, which returns one record.", "500", "", 1, kMillion},
     {"consumers/*/poll.every", K::duration, "0s",
      "The minimum time from the start of one `poll()` to the start of the next.", "1s"},
+    {"consumers/*/heartbeats", K::words, "background",
+     "When the members send heartbeats. With `background`, a thread sends them, as in the Java client. With "
+     "`between_records`, a member sends them only between two records and inside `poll()`, as KafkaJS does. One slow "
+     "record can then end its session, and `max.poll.interval.ms` is only the rebalance timeout.",
+     "between_records", "background between_records"},
     {"consumers/*/commit", K::words, "auto",
      "How the application commits offsets. `auto` uses `enable.auto.commit=true`. `sync` and `async` call "
      "`commitSync()` or `commitAsync()` after processing the records of each poll. `sync.record` calls "

@@ -6,6 +6,7 @@
 #include <vector>
 
 #include "sim/scenario/schema/librdkafka_settings.hpp"
+#include "sim/scenario/schema/option_table.hpp"
 #include "sim/scenario/schema/share_settings.hpp"
 
 namespace kafkasim::sim {
@@ -40,19 +41,22 @@ std::string advice_for_java(const Context& context, std::string_view equivalent)
 // The libraries that have no model, and how their defaults differ from those of the Java clients.
 constexpr std::pair<std::string_view, std::string_view> kOtherLibraries[] = {
     {"kafkajs",
-     "enable.idempotence: false, linger.ms: 0 and retries: 5 for a producer. A consumer needs session.timeout.ms: "
-     "30000, isolation.level: read_committed, the RoundRobinAssignor and 'commit: sync'. KafkaJS has no "
-     "max.poll.interval.ms, and sends no heartbeat while a handler runs"},
+     "enable.idempotence: false, linger.ms: 0 and retries: 5 for a producer. A consumer needs 'heartbeats: "
+     "between_records', 'commit: sync', session.timeout.ms: 30000, max.poll.interval.ms: 60000 (its rebalanceTimeout), "
+     "isolation.level: read_committed and the RoundRobinAssignor. Unlike the model, KafkaJS still sends heartbeats "
+     "during a slow handler if a broker has no records for the member, and it commits after each partition's batch"},
     {"sarama",
-     "acks: 1, enable.idempotence: false, linger.ms: 0 and retries: 3 for a producer. A consumer needs "
-     "session.timeout.ms: 10000 and auto.commit.interval.ms: 1000. sarama has no max.poll.interval.ms, and hashes keys "
-     "with FNV-1a"},
+     "'on.refused: use_retry', acks: 1, enable.idempotence: false, linger.ms: 0 and retries: 3 for a producer, and "
+     "'partition: round_robin' for records without keys. A consumer needs session.timeout.ms: 10000 and "
+     "auto.commit.interval.ms: 1000. Unlike the model, sarama has no delivery.timeout.ms and no max.poll.interval.ms, "
+     "fails the records of a partition without a leader, and hashes keys with FNV-1a"},
     {"kafka-python",
      "acks: 1, enable.idempotence: false, linger.ms: 0 and retries: 0 for a producer of version 2.0, and "
      "session.timeout.ms: 10000 for its consumer. Version 3 is closer to Java's defaults"},
     {"aiokafka",
      "acks: 1, enable.idempotence: false and linger.ms: 0 for a producer, and session.timeout.ms: 10000 and the "
-     "RoundRobinAssignor for a consumer. aiokafka sends no heartbeat while its event loop is blocked"},
+     "RoundRobinAssignor for a consumer. If its handler blocks the event loop, also set 'heartbeats: between_records'. "
+     "Unlike the model, aiokafka then sends a heartbeat only if the application awaits something between two records"},
     {"franz-go",
      "the CooperativeStickyAssignor and auto.offset.reset: earliest for a consumer. franz-go has no "
      "max.poll.interval.ms, and retries records without a time limit"},
@@ -128,6 +132,34 @@ void finish_librdkafka(Context& context, const UserSettings& user, const Place& 
     context.error(
         user.place("group.protocol.type", place),
         "'group.protocol.type' cannot be set with group.protocol: consumer: librdkafka refuses to create the client");
+}
+
+void check_refusals(Context& context, const UserSettings& user, const ProducerConfig& config) {
+  if (!config.refusals_use_retries) return;
+  for (const std::string_view name : {"retry.backoff.max.ms", "reconnect.backoff.ms", "reconnect.backoff.max.ms"})
+    if (user.has(name))
+      context.error(user.place(name, {}),
+                    "with 'on.refused: use_retry', retry.backoff.ms is the only backoff; remove " + in_quotes(name));
+  if (user.has("metadata.recovery.strategy"))
+    context.error(user.place("metadata.recovery.strategy", {}),
+                  "with 'on.refused: use_retry', the producer keeps its metadata; remove 'metadata.recovery.strategy'");
+  if (user.has("transactional.id"))
+    context.error(user.place("transactional.id", {}),
+                  not_modelled("'on.refused: use_retry' for a transactional producer") + "; remove one of the two");
+}
+
+void check_heartbeats(Context& context, const UserSettings& user, const ConsumerConfig& config) {
+  if (!config.heartbeats_between_records) return;
+  const auto reject = [&](std::string_view name, const std::string& what, std::string_view value) {
+    if (user.has(name))  // an inherited setting has been reported where it was written
+      context.error(user.place(name, {}), not_modelled("'heartbeats: between_records' with " + what) + "; write " +
+                                              std::string{name} + ": " + std::string{value});
+  };
+  const std::vector<std::string>& assignors = config.partition_assignment_strategy;
+  if (config.group_protocol == GroupProtocol::consumer)
+    reject("group.protocol", "the consumer protocol", "classic");
+  else if (std::count(assignors.begin(), assignors.end(), "cooperative-sticky") == std::ssize(assignors))
+    reject("partition.assignment.strategy", "cooperative rebalancing", "roundrobin");
 }
 
 }  // namespace kafkasim::sim

@@ -1,4 +1,4 @@
-// The key `client`, and the messages for settings that belong to the other client library.
+// The key `client`, and the messages for settings that belong to another client library.
 #pragma once
 
 #include <string>
@@ -18,5 +18,9 @@ bool report_foreign_setting(Context& context, const Field& field, Section sectio
 /// Completes the settings of a librdkafka client, and reports the combinations that the library rejects.
 void finish_librdkafka(Context& context, const UserSettings& user, const Place& place, ProducerConfig& config);
 void finish_librdkafka(Context& context, const UserSettings& user, const Place& place, ConsumerConfig& config);
+
+/// Report the settings that are not modelled together with `on.refused: use_retry` or `heartbeats: between_records`.
+void check_refusals(Context& context, const UserSettings& user, const ProducerConfig& config);
+void check_heartbeats(Context& context, const UserSettings& user, const ConsumerConfig& config);
 
 }  // namespace kafkasim::sim

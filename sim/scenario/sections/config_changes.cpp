@@ -85,6 +85,7 @@ class SettingChanges {
     ProducerConfig& config = producer.config;
     for (const auto& [name, text] : user.texts) apply_setting(config, name, text);
     if (config.client.is_librdkafka()) return finish_librdkafka(context_, user, {}, config);
+    check_refusals(context_, user, config);
     producer.idempotence_written = producer.idempotence_written || user.has("enable.idempotence");
     producer.delivery_timeout_written = producer.delivery_timeout_written || user.has("delivery.timeout.ms");
     if (config.enable_idempotence && producer.idempotence_written && config.acks != Acks::all)
@@ -103,6 +104,7 @@ class SettingChanges {
     for (const auto& [name, text] : user.texts) apply_setting(config, name, text);
     check_group_protocol(context_, user, config);
     reject_group_settings(context_, user);
+    check_heartbeats(context_, user, config);
     if (config.client.is_librdkafka()) return finish_librdkafka(context_, user, {}, config);
     if (config.group_protocol == GroupProtocol::classic && config.heartbeat_interval >= config.session_timeout)
       reject(user, {"session.timeout.ms", "heartbeat.interval.ms"},

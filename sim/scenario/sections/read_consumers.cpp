@@ -6,6 +6,7 @@
 #include "sim/scenario/model/admin_verbs.hpp"
 #include "sim/scenario/model/client_verbs.hpp"
 #include "sim/scenario/model/limits.hpp"
+#include "sim/scenario/schema/option_table.hpp"
 #include "sim/scenario/schema/releases.hpp"
 #include "sim/scenario/sections/check_limits.hpp"
 #include "sim/scenario/sections/client_library.hpp"
@@ -57,6 +58,25 @@ void read_librdkafka_loop(const SectionReader& section, MemberSpec& member) {
   }
   if (member.commit == CommitMode::before && !config.librdkafka.enable_auto_offset_store)
     section.error("config", "a commit before processing has no stored offsets; remove enable.auto.offset.store");
+}
+
+void read_heartbeats(const SectionReader& section, GroupSpec& group) {
+  std::string word;
+  if (!section.read("heartbeats", word) || word != "between_records") return;
+  ConsumerConfig& config = group.prototype.config;
+  const auto reject = [&](const std::string& what, std::string_view fix) {
+    section.error("heartbeats", not_modelled("'heartbeats: between_records' " + what) + "; " + std::string{fix});
+  };
+  if (config.client.is_librdkafka())
+    reject("for librdkafka", "write 'client: java'");
+  else if (group.prototype.share)
+    reject("in a share group", "remove 'share' or 'heartbeats'");
+  else if (section.has("workers"))
+    reject("with worker threads", "remove 'heartbeats', because the poll loop does not wait for the workers");
+  else if (section.has("assign"))
+    section.error("heartbeats", "a consumer with 'assign' sends no heartbeats; remove 'heartbeats', or write 'topics'");
+  else
+    config.heartbeats_between_records = true;
 }
 
 void read_process(Context&, const SectionReader& section, MemberSpec& member) {
@@ -223,6 +243,7 @@ void read_member(Context& context, const SectionReader& section, MemberSpec& mem
   const UserSettings user = read_config(context, section.map("config"), Section::consumer, member.config);
   context.of_share_consumer = false;
   check_group_protocol(context, user, member.config);
+  check_heartbeats(context, user, member.config);
   if (context.in_pipeline || section.option("members") != nullptr)
     check_group_settings(context, user, member.config.group);
   else
@@ -274,6 +295,7 @@ void read_consumers(Context& context, const Node* node, std::vector<GroupSpec>& 
     std::string on_error;
     group.prototype.polls_after_errors = section.read("on.error", on_error) && on_error == "retry";
     group.prototype.principal = read_principal(section, field.key);
+    read_heartbeats(section, group);
     read_member(context, section, group.prototype);
     read_record_work(context, section, group);
     check_share_group(section, group.prototype);

@@ -273,7 +273,9 @@ void check_record_work(const SectionReader& section, const MemberSpec& member) {
     section.error("commit",
                   "worker threads process records concurrently, so the consumer cannot commit after each record; write "
                   "commit: sync, which commits up to the first unfinished record");
-  if (member.manual && member.one_by_one() && !section.wrote("acknowledge"))
+  if (member.manual && member.config.heartbeats_between_records)
+    section.error("process", "'heartbeats: between_records' needs a poll loop; write a processing time for 'process'");
+  else if (member.manual && member.one_by_one() && !section.wrote("acknowledge"))
     section.error("process",
                   "'on.failure', 'slow.records', 'workers' and 'deduplicate' need a poll loop, which 'process: manual' "
                   "disables; write "

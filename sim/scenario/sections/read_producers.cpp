@@ -194,6 +194,9 @@ void read_topics_of(Context& context, const SectionReader& section, ProducerSpec
 void read_library(Context& context, const SectionReader& section, ProducerSpec& producer) {
   producer.config = producer_defaults(read_client(context, section, producer.name), context.rules);
   std::string reaction;
+  producer.config.refusals_use_retries = section.read("on.refused", reaction) && reaction == "use_retry";
+  if (producer.config.refusals_use_retries && producer.config.client.is_librdkafka())
+    section.error("on.refused", not_modelled("'on.refused: use_retry' for librdkafka") + "; write 'client: java'");
   if (!section.read("on.queue.full", reaction)) return;
   producer.config.librdkafka.waits_for_space = reaction == "wait";
   if (!producer.config.client.is_librdkafka())  // only a warning, so that variants can change the client
@@ -260,6 +263,7 @@ void read_producer(Context& context, const SectionReader& section, ProducerSpec&
     producer.partition = {.kind = PartitionChoice::Kind::round_robin, .is_partitioner_class = true};
   if (user.has("reconnect.backoff.ms") && !user.has("reconnect.backoff.max.ms"))  // then the back-off does not grow
     producer.config.client.reconnect_backoff_max = producer.config.client.reconnect_backoff;
+  check_refusals(context, user, producer.config);
   follow_rules(producer.config);
   raise_defaults_for_idempotence(producer, user);
   settle_idempotence(context, producer.config, user, section.place());

@@ -87,7 +87,7 @@ std::string failover_obstacle(const Scenario& scenario, const GroupSpec& group) 
   if (group.share()) return "MirrorMaker 2 does not replicate the state of a share group; use a consumer group";
   if (group.one_by_one() || group.prototype.manual || !group.assign.empty())
     return "only a plain poll loop with a subscription is modelled in the second cluster; remove the keys for "
-           "failures, slow records, threads, deduplication, manual calls and `assign`";
+           "failures, slow records, threads, deduplication, manual calls, `heartbeats` and `assign`";
   if (group.prototype.stop || std::any_of(group.members.begin(), group.members.end(),
                                           [](const MemberSpec& member) { return member.stop.has_value(); }))
     return "a group's `stop` is not modelled in the second cluster; use a `shutdown` before the `fail_over`";

@@ -195,7 +195,8 @@ class StateDetails {
       const Cause cause = cause_of(analyzer_.facts, id);
       if (!fact.activity || fact.activity_since > at_ || cause == Cause::unknown) continue;
       if (fact.stamp.at < at_ && has_rejoined(fact.stamp.at)) continue;
-      if (fact.stamp.at >= at_ && !awaited && cause != Cause::poll_interval_exceeded) continue;
+      if (fact.stamp.at >= at_ && !awaited && cause != Cause::poll_interval_exceeded && !fact.silent_while_busy)
+        continue;
       found_.cause = cause;
       analyzer_.cite_decision_alone(found_, id);
       const DecisionId leave = facts_.decision(wait_.host, {Decision::member_left}, fact.stamp.at, fact.stamp.at + 1s);

@@ -113,6 +113,21 @@ void cite_redelivery(const Analyzer& analyzer, Finding& finding) {
                             position.stamp);
 }
 
+// The late record waited in a member that was removed, because it sent no heartbeat while it was busy.
+void cite_busy_owner(const Analyzer& analyzer, Finding& finding) {
+  if (finding.explanation.cause != Cause::waited_after_delivery) return;
+  const auto group = static_cast<std::size_t>(analyzer.index.host_fact(finding.explanation.host.value_or(0)).spec);
+  for (const PositionFact& position : analyzer.facts.groups[group].positions) {
+    const DecisionId removal = position.previous ? position.previous->decision : std::nullopt;
+    if (position.partition != finding.partitions.front() || !removal || position.redelivered <= position.processed)
+      continue;
+    const DecisionFact& fact = analyzer.facts.decisions[*removal];
+    if (!fact.silent_while_busy || fact.stamp.at <= finding.from || position.stamp.at > finding.to) continue;
+    finding.explanation.cause = Cause::no_heartbeat_in_handler;
+    return analyzer.cite_decision(finding.explanation, removal);
+  }
+}
+
 // The records of a group also wait behind a preloaded backlog. The finding on that backlog has the step.
 void cite_preloads(const Analyzer& analyzer, const std::vector<Finding*>& findings) {
   for (const Finding& lag : analyzer.findings) {
@@ -134,7 +149,10 @@ void complete_waits(const Analyzer& analyzer, const std::vector<Finding*>& findi
   wait_completion::cite_preloads(analyzer, findings);
   for (Finding* const wait : findings) {
     Finding& finding = *wait;
-    if (finding.type() == FindingType::processed_late) wait_completion::cite_redelivery(analyzer, finding);
+    if (finding.type() == FindingType::processed_late) {
+      wait_completion::cite_redelivery(analyzer, finding);
+      wait_completion::cite_busy_owner(analyzer, finding);
+    }
     // The waits before a failover to a second cluster have other times than their findings.
     if ((!is_time(finding.kind) && finding.kind != SymptomKind::lag) || analyzer.index.view.mirror() != nullptr)
       continue;

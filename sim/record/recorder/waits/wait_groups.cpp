@@ -42,7 +42,8 @@ bool WaitReader::is_being_replaced(const Group& group, const ConsumerDriver& own
   if (state == nullptr || state->member(consumer.member_id()) != nullptr) return false;
   if (source.known() && network_partition_between(owner.host, broker_of(source).index)) return true;
   const auto busy = activity(owner);
-  return busy && now_ - busy->second >= consumer.config().max_poll_interval;
+  const ConsumerConfig& config = consumer.config();
+  return busy && (config.heartbeats_between_records || now_ - busy->second >= config.max_poll_interval);
 }
 
 void WaitReader::expand_unowned(const Wait& wait) {

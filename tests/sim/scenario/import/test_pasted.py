@@ -108,3 +108,13 @@ def test_a_library_without_a_model_gets_the_nearest_one(tmp_path, library, neare
     (tmp_path / "s.yaml").write_text(yaml.safe_dump({"name": "s", "topics": {"t": {}}, "producers": {"p": producer}}))
     done = subprocess.run(["kafkasim", "check", tmp_path / "s.yaml"], capture_output=True, text=True)
     assert (done.returncode, f"'client: {nearest}'" in done.stderr) == (2, True)
+
+
+@pytest.mark.parametrize(
+    ("library", "key"),
+    [("sarama", "on.refused: use_retry"), ("kafkajs", "heartbeats: between_records"),
+     ("aiokafka", "heartbeats: between_records")])
+def test_the_advice_for_a_library_names_its_rule(tmp_path: pathlib.Path, library: str, key: str) -> None:
+    producer = {"topic": "t", "client": library}
+    (tmp_path / "s.yaml").write_text(yaml.safe_dump({"name": "s", "topics": {"t": {}}, "producers": {"p": producer}}))
+    assert key in subprocess.run(["kafkasim", "check", tmp_path / "s.yaml"], capture_output=True, text=True).stderr

@@ -1,0 +1,50 @@
+// `on.refused: use_retry`: a refused connection uses a retry of the records that wait for it, as in sarama's
+// AsyncProducer.
+#include <algorithm>
+#include <cstdint>
+#include <utility>
+#include <vector>
+
+#include "core/client/producer.hpp"
+#include "core/client/producer/accumulator.hpp"
+
+namespace kafkasim::core {
+
+// sarama sends the first record of a partition alone, and retries it after each backoff. The records behind it use a
+// retry for the same error, and then sleep for the backoff and refresh the metadata. They therefore miss the next
+// attempt of the first record. If that record has failed, they make the next attempt themselves.
+std::vector<ProducerBatch> Accumulator::take_refused(NodeId node, const ClientMetadata& metadata) {
+  std::vector<ProducerBatch> exhausted;
+  for (auto& [tp, queue] : queues_) {
+    if (queue.batches.empty() || metadata.leader(tp).id != node) continue;
+    ProducerBatch& head = queue.batches.front();
+    const bool retries_head = head.used_retries() < config_.retries;
+    if (retries_head && head.serial == 0 && head.record_count > 1) requeue(take_first_record(head));
+    queue.batches.front().misses_refusal = false;
+    for (ProducerBatch& batch : queue.batches) {
+      if (std::exchange(batch.misses_refusal, false)) continue;
+      ++batch.refusals;
+      batch.misses_refusal = retries_head;
+      batch.append_closed = true;  // a later record has all its retries
+      const std::int64_t unused = std::max<std::int64_t>(0, batch.pool_bytes - batch.size_bytes);
+      batch.pool_bytes -= unused;
+      release(unused);
+    }
+    while (!queue.batches.empty() && queue.batches.front().used_retries() > config_.retries) pop_head(queue, exhausted);
+  }
+  seen_.ready_until = Instant::min();
+  return exhausted;
+}
+
+void Producer::on_refused(NodeId node, Turn& turn) {
+  for (ProducerBatch& batch : accumulator_.take_refused(node, metadata_)) {
+    close_batch(batch, turn);
+    Decided decided = decided_on(batch.partition, {Decision::retries_refused, config_.retries}, payload(batch));
+    decided.broker = node;
+    turn.out.note(std::move(decided));
+    // An earlier request may have stored the batch, so its sequence numbers stay used (P-42).
+    fail(batch, ErrorCode::NETWORK_EXCEPTION, false, turn);
+  }
+}
+
+}  // namespace kafkasim::core

@@ -1,0 +1,111 @@
+// Closed forms of two rules of other client libraries: `on.refused: use_retry` and `heartbeats: between_records`.
+#include <string>
+#include <vector>
+
+#include "tests/closed_forms/measured_run.hpp"
+
+namespace kafkasim::sim::closed_forms {
+namespace {
+
+void check(const std::string& text, const std::vector<std::string>& expectations) {
+  INFO(text);
+  const Run run{text, expectations, 1};
+  for (const Outcome& outcome : run.outcomes()) CHECK((outcome.holds ? "" : outcome.text + ": " + outcome.value) == "");
+}
+
+std::string between(const std::string& metric, int low, int high) {
+  return metric + " between " + std::to_string(low) + " and " + std::to_string(high);
+}
+
+}  // namespace
+
+TEST_CASE("the records that refused connections fail follow from the retries and the backoff", "[closed-forms]") {
+  // The only broker is down for T = 12 s, and the retries last for B = retries * backoff. The first record fails after
+  // B. The records behind it use their retries at half that speed, so the next ones fail after 1.5 B, 1.75 B and so on.
+  // From 2 B on, the backlog fails at twice the rate, until each record fails B after its send.
+  const char* const text = R"(
+name: refused
+start: warm
+duration: 20s
+cluster: { brokers: 1, network: { jitter: 0ms } }
+topics: { t: { replication.factor: 1 } }
+producers:
+  p: { topic: t, rate: RATE/s, on.refused: use_retry, config: { acks: ACKS, retries: RETRIES, retry.backoff.ms: WAIT } }
+timeline:
+  - { at: 1.02s, crash: broker 1 }
+  - { at: 13.02s, expect: "EXPECTED" }
+settle: 0s
+)";
+  const struct {
+    int rate, retries, backoff_ms, low, high;
+  } rows[] = {
+      // rate * (T - B), less the records of up to two backoffs
+      {20, 0, 100, 236, 240},
+      {20, 3, 100, 230, 234},
+      {200, 3, 100, 2300, 2340},
+      {20, 10, 250, 180, 190},
+      // 2 * rate * (T - 2 B), within the records of four backoffs
+      {20, 50, 100, 72, 88},
+      // B < T < 1.5 B, and 1.5 B < T < 1.75 B
+      {20, 100, 100, 1, 1},
+      {200, 10, 1000, 1, 1},
+      {20, 75, 100, 2, 2},
+      // T < B
+      {20, 13, 1000, 0, 0},
+      {20, 1, 15000, 0, 0},
+  };
+  for (const auto& row : rows)
+    for (const char* acks : {"1", "all"}) {  // with acks=all and retries, the producer is idempotent
+      std::string scenario = with(with(text, "RATE", std::to_string(row.rate)), "ACKS", acks);
+      scenario = with(with(scenario, "RETRIES", std::to_string(row.retries)), "WAIT", std::to_string(row.backoff_ms));
+      check(with(scenario, "EXPECTED", between("failed(p)", row.low, row.high)), {"lost(p) == 0"});
+    }
+}
+
+TEST_CASE("a member without background heartbeats is removed only for a single long record", "[closed-forms]") {
+  // The last heartbeat is between 0 and 1 s older than a record. So a record of less than 5 s is safe, and one of more
+  // than 6 s is not. The only member then gets the record again every TIME + 3 s, which is the initial rebalance delay.
+  const char* const text = R"(
+name: slow record
+start: warm
+duration: 60s
+settle: 0s
+topics: { t: {} }
+producers: { p: { topic: t, rate: 1000/s, count: 12, start: 1s } }
+consumers:
+  g:
+    topics: [t]
+    heartbeats: between_records
+    commit: COMMIT
+    process: TIMEms
+    config: { session.timeout.ms: 6000, heartbeat.interval.ms: 1000, max.poll.interval.ms: 10000 }
+)";
+  const struct {
+    int time_ms, processed, committed;
+  } rows[] = {{0, 12, 12}, {4000, 12, 12}, {7000, 6, 0}, {17000, 3, 0}};
+  for (const auto& row : rows)
+    for (const char* commit : {"auto", "sync", "async", "sync.record"})
+      check(with(with(text, "TIME", std::to_string(row.time_ms)), "COMMIT", commit),
+            {between("processed(g)", row.processed, row.processed),
+             between("committed(g, t-0)", row.committed, row.committed)});
+}
+
+TEST_CASE("a member that hears of a rebalance between two records commits only finished records", "[closed-forms]") {
+  const char* const text = R"(
+name: join during a long poll
+start: warm
+duration: 60s
+topics: { t: { partitions: 2 } }
+producers: { p: { topic: t, rate: 1000/s, count: 40, start: 1s, partition: round_robin, config: { linger.ms: 500 } } }
+consumers: { g: { topics: [t], heartbeats: between_records, commit: COMMIT, process: 1s } }
+timeline:
+  - { at: 5s, join: g }
+  - { at: 30s, expect: processed(g) == 40 }
+)";
+  // The rebalance waits for one heartbeat interval and one record at most, and not for the 40 s of the poll. Each
+  // member then has at most 20 s of work.
+  for (const char* commit : {"auto", "sync", "sync.record"})
+    check(with(text, "COMMIT", commit), {"processed_again(g) == 0", "skipped(g) == 0", "rebalances(g) == 1"});
+}
+
+}  // namespace kafkasim::sim::closed_forms
