@@ -30,7 +30,11 @@ duration: 20s
 cluster: { brokers: 1, network: { jitter: 0ms } }
 topics: { t: { replication.factor: 1 } }
 producers:
-  p: { topic: t, rate: RATE/s, on.refused: use_retry, config: { acks: ACKS, retries: RETRIES, retry.backoff.ms: WAIT } }
+  p:
+    topic: t
+    rate: RATE/s
+    on.refused: use_retry
+    config: { acks: ACKS, linger.ms: 0, retries: RETRIES, retry.backoff.ms: WAIT }
 timeline:
   - { at: 1.02s, crash: broker 1 }
   - { at: 13.02s, expect: "EXPECTED" }

@@ -20,11 +20,14 @@ std::vector<ProducerBatch> Accumulator::take_refused(NodeId node, const ClientMe
     ProducerBatch& head = queue.batches.front();
     const bool retries_head = head.used_retries() < config_.retries;
     if (retries_head && head.serial == 0 && head.record_count > 1) requeue(take_first_record(head));
-    queue.batches.front().misses_refusal = false;
+    ProducerBatch& first = queue.batches.front();
+    // The other records arrive after the first error of the first one, so they also miss its first refusal.
+    const bool others_miss =
+        (retries_head && first.refusals == 0) || (queue.length() > 1 && queue.batches[1].misses_refusal);
     for (ProducerBatch& batch : queue.batches) {
-      if (std::exchange(batch.misses_refusal, false)) continue;
+      batch.misses_refusal = retries_head && !others_miss;
+      if (others_miss && &batch != &first) continue;
       ++batch.refusals;
-      batch.misses_refusal = retries_head;
       batch.append_closed = true;  // a later record has all its retries
       const std::int64_t unused = std::max<std::int64_t>(0, batch.pool_bytes - batch.size_bytes);
       batch.pool_bytes -= unused;

@@ -23,6 +23,8 @@ namespace {
 
 // A rule is worded for the protocol of the deciding member, or else for that of the affected group.
 std::string_view client_variant(const FactIndex& index, const Finding& finding) {
+  for (const GroupSpec& group : index.view.scenario().consumers)
+    if (group.name == finding.client && group.prototype.config.heartbeats_between_records) return kBusyVariant;
   const std::optional<HostIndex> host = finding.explanation.host;
   if (host && index.host_fact(*host).kind == HostFact::Kind::consumer) return index.variant_of(*host, finding.from);
   for (const ProducerSpec& producer : index.view.scenario().producers)

@@ -33,7 +33,7 @@ std::string variant_id(std::string id, std::string_view variant);
 inline constexpr std::string_view kConsumerProtocolVariant = "consumer-protocol";
 inline constexpr std::string_view kLibrdkafkaVariant = "librdkafka";
 inline constexpr std::string_view kShareVariant = "share";
-/// The variant for the removal of a member that sent no heartbeat because it was busy.
+/// The variant for members that send no heartbeat while they are busy (`heartbeats: between_records`).
 inline constexpr std::string_view kBusyVariant = "busy";
 /// The variant for ZooKeeper mode.
 inline constexpr std::string_view kZooKeeperVariant = "zookeeper";

@@ -394,6 +394,12 @@ std::span<const Template> rule_templates() {
       {"rule.no-heartbeat-in-handler",
        "a member that sends heartbeats only between records loses its partitions if one record takes about "
        "session.timeout.ms or longer. The next owner starts at the last commit, and gets the same record"},
+      {"rule.poll-interval-exceeded.busy",
+       "a member that does not rejoin within the rebalance timeout (max.poll.interval.ms) loses its partitions. The "
+       "next owner starts at the last commit"},
+      {"rule.member-slowed.busy",
+       "a slow consumer with heartbeats: between_records keeps its partitions as long as each record takes well under "
+       "session.timeout.ms"},
       {"rule.dead-member-until-session-ends",
        "a consumer that ends without LeaveGroup keeps its partitions until session.timeout.ms has passed"},
       {"rule.busy-member-holds-the-rebalance",

@@ -107,7 +107,7 @@ struct Sleep final : Action {
   static constexpr Option kKeys[] = {
       {"timeline/*/sleep", ValueKind::targets, "",
        "Blocks the application thread of a consumer once, before its next `poll()`. The heartbeat thread keeps "
-       "running. Use it to exceed `max.poll.interval.ms`.",
+       "running. Use it to exceed `max.poll.interval.ms`, or the session with `heartbeats: between_records`.",
        "{ at: 10s, sleep: billing/1, for: 20s }"},
       {"timeline/*/sleep/for", ValueKind::draw, "", "How long the thread is blocked. It is required.", "20s"},
   };

@@ -110,7 +110,7 @@ TEST_CASE("every template is used", "[text]") {
     for (const char* policy : {"", ".earliest", ".latest"}) used.insert("history." + id + policy);
   for (const std::string_view variant : kClusterVariants)
     for (const std::string& id : Ids{used}) used.insert(variant_id(id, variant));
-  for (const std::string_view variant : {kLibrdkafkaVariant, kConsumerProtocolVariant, kShareVariant})
+  for (const std::string_view variant : {kLibrdkafkaVariant, kConsumerProtocolVariant, kShareVariant, kBusyVariant})
     for (const std::string& id : Ids{used}) used.insert(variant_id(id, variant));
   for (const std::string& id : Ids{used}) used.insert("now." + id);  // the present tense, for the steps of a report
   CHECK(lacking_in(used, catalogue_ids()) == "");
