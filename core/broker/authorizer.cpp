@@ -4,12 +4,13 @@
 #include <utility>
 
 #include "core/broker/permissions.hpp"
+#include "core/protocol/catalogue.hpp"
 
 namespace kafkasim::core {
 namespace {
 
 AclResource acl_resource(TopicId topic) { return {AclResource::Type::topic, topic.value()}; }
-AclResource acl_resource(GroupId group) { return {AclResource::Type::group, group.value()}; }
+AclResource acl_resource(GroupId group) { return {AclResource::Type::group, first_id(group).value()}; }
 AclResource acl_resource(TransactionalId id) { return {AclResource::Type::transactional_id, id.value()}; }
 
 // The check of one request.

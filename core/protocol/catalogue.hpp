@@ -1,6 +1,7 @@
 // The names of topics, groups and transactional ids, shared by all processes. Only real clients add names during a run.
 #pragma once
 
+#include <cstdint>
 #include <memory>
 #include <string>
 #include <vector>
@@ -8,6 +9,16 @@
 #include "core/base/ids.hpp"
 
 namespace kafkasim {
+
+/// An application can take a new group id at each start. For a coordinator, each of these ids is another group. They
+/// share the name of the first id, and so its coordinator, its ACLs and its settings.
+inline constexpr std::int32_t kRenewedGroup = 1 << 30, kRenewableGroups = 1 << 14;
+constexpr GroupId renewed_id(GroupId first, std::uint16_t renewals) {
+  return renewals == 0 ? first : GroupId{kRenewedGroup + renewals * kRenewableGroups + first.value()};
+}
+constexpr GroupId first_id(GroupId id) {
+  return id.value() < kRenewedGroup ? id : GroupId{id.value() % kRenewableGroups};
+}
 
 /// Topic and group names by id. Ids are indices; internal topics are ordinary entries.
 struct Catalogue {
@@ -27,7 +38,7 @@ struct Catalogue {
     return id == offsets_topic || id == transactions_topic || id == share_state_topic;
   }
   const std::string& topic(TopicId id) const { return topics.at(static_cast<std::size_t>(id.value())); }
-  const std::string& group(GroupId id) const { return groups.at(static_cast<std::size_t>(id.value())); }
+  const std::string& group(GroupId id) const { return groups.at(static_cast<std::size_t>(first_id(id).value())); }
   const std::string& transactional_id(TransactionalId id) const {
     return transactional_ids.at(static_cast<std::size_t>(id.value()));
   }

@@ -125,6 +125,47 @@ void add_other_libraries(Draft& draft, Draws& draws) {
   add_outage(draft, {"packer", "courier/1"}, draws);
 }
 
+std::string mistaken_client(const Draft& draft, Draws& draws) {
+  return text({draws.word({"", ", client: librdkafka"}),
+               ", config: { auto.offset.reset: ", draws.word({"earliest", "latest"}),
+               draws.maybe(draft.release() >= 400 ? ", group.protocol: consumer" : ""), " }"});
+}
+
+void add_group_ids(Draft& draft, Draws& draws) {
+  if (draft.contains("\nmirror:")) return;
+  add_topic(draft, "spans");
+  draft.add_line("producers", "tracer: { topic: spans, rate: 10/s, key: uniform(8) }");
+  if (draws.one_in(2)) {
+    const std::string rest = text({"topics: [spans], group: observers", mistaken_client(draft, draws), " }"});
+    draft.add_line("consumers", text({"alarms: { members: ", draws.word({"1", "2"}), ", ", rest}));
+    draft.add_line("consumers", text({"graphs: { commit: ", draws.word({"auto", "sync"}), ", ", rest}));
+    return add_outage(draft, {"alarms", "graphs/1"}, draws);
+  }
+  draft.add_line("consumers", text({"cache: { topics: [spans], group: random, process: ", draws.word({"0ms", "60ms"}),
+                                    draws.maybe(", commit: sync"), mistaken_client(draft, draws), " }"}));
+  for (int outages = 3; outages > 0; --outages) add_outage(draft, {"cache"}, draws);
+}
+
+void add_worker_commits(Draft& draft, Draws& draws) {
+  add_topic(draft, "renders");
+  draft.add_line("producers", "uploader: { topic: renders, rate: 10/s, key: uniform(8) }");
+  draft.add_line("consumers",
+                 text({"renderer: { topics: [renders], members: 2, process: exp(200ms), workers: { threads: 4, order: ",
+                       draws.word({"none", "key"}), " }, commit: ", draws.word({"sync.record", "sync.record", "sync"}),
+                       draws.maybe(", on.revoked: commit"), mistaken_client(draft, draws), " }"}));
+  for (int outages = 2; outages > 0; --outages) add_outage(draft, {"renderer/1", "renderer/2"}, draws);
+}
+
+void add_application_resends(Draft& draft, Draws& draws) {
+  add_topic(draft, "bookings");
+  draft.add_line("producers", text({"agent: { topic: bookings, count: 300, resend.after: ", draws.word({"2s", "5s"}),
+                                    ", rate: ", draws.word({"5/s", "await(1)"}), draws.maybe(", key: uniform(8)"),
+                                    draws.maybe(", on.failure: resend"), draws.maybe(", client: librdkafka"), " }"}));
+  draft.add_line("consumers",
+                 text({"desk: { topics: [bookings]", draws.maybe(", deduplicate: id"), ", ", kEarliest, " }"}));
+  add_outage(draft, {"agent"}, draws);
+}
+
 void add_cleanup(Draft& draft, Draws& draws) {
   add_topic(
       draft, "prices",
@@ -225,6 +266,9 @@ constexpr std::array kApplications{
     Feature{"calls", 4, 0, add_calls},
     Feature{"acknowledgements", 6, 402, add_acknowledgements},
     Feature{"failing records", 5, 0, add_failing_records},
+    Feature{"group ids", 4, 206, add_group_ids},
+    Feature{"worker commits", 6, 206, add_worker_commits},
+    Feature{"application resends", 6, 206, add_application_resends},
     Feature{"cleanup", 5, 0, add_cleanup},
     Feature{"other libraries", 6, 0, add_other_libraries},
     Feature{"stream processing", 5, 206, add_stream_processing},

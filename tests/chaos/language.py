@@ -28,6 +28,7 @@ BY_KEY = {
     "start": ["0s", "2s", "manual"],
     "every": ["3 records", "200ms", "2s", "3s from 1s until 8s"],
     "workers": ["1", "3"],
+    "group": ["random", "billing"],
     "to": ["beginning", "end", "5"],
     "acks": ["0", "1", "all"],
     "auto.offset.reset": ["earliest", "latest", "none"],
@@ -43,6 +44,7 @@ BY_KEY = {
 ARGUMENTS = {
     "PRODUCER": ["checkout", "ledger"],
     "GROUP": ["billing", "audit"],
+    "CONSUMER": ["billing", "audit"],
     "MEMBER": ["billing/1", "billing/2"],
     "PARTITION": ["orders-0", "orders-1", "orders", "payments-0", "refunds-0"],
     "RECORDS": ["checkout", "orders"],

@@ -34,6 +34,7 @@ constexpr PrintedFigure kPrintedFigures[] = {
     {"max_latency", "produce-latency", false, "max"},
     {"median_latency", "produce-latency", false, "median"},
     {"never_processed", "never-processed"},
+    {"missed", "missed"},
     {"given_up", "given-up"},
     {"skipped", "skipped"},
     {"before_start", "before-start", false},

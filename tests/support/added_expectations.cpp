@@ -45,6 +45,7 @@ std::map<std::string, Words> arguments_of(const Scenario& scenario) {
   for (std::size_t i = 0; i < std::max(partitions.size(), brokers.size()) && !partitions.empty(); ++i)
     arguments["replica"].push_back(partitions[i % partitions.size()] + " on " + brokers[i % brokers.size()]);
   arguments["broker"] = brokers;
+  arguments["consumer"] = arguments["G"];
   arguments["X"] = brokers;
   if (scenario.cluster.zookeeper == 0 && !scenario.cluster.combined) arguments["X"].push_back("controller 101");
   add(arguments["X"], arguments["P"]);

@@ -6,6 +6,7 @@
 
 #include "core/base/invariant.hpp"
 #include "core/coordinator/java_hash.hpp"
+#include "core/protocol/catalogue.hpp"
 
 namespace kafkasim::core {
 namespace {
@@ -30,7 +31,7 @@ const CurrentAssignment& ConsumerMember::current() const {
 }
 
 ConsumerGroupConfig effective_config(const BrokerConfig& config, GroupId group) {
-  const auto found = config.consumer_groups.find(group);
+  const auto found = config.consumer_groups.find(first_id(group));
   const ConsumerGroupConfig own = found == config.consumer_groups.end() ? ConsumerGroupConfig{} : found->second;
   return own.over({config.group_consumer_session_timeout, config.group_consumer_heartbeat_interval,
                    config.group_consumer_assignment_interval});

@@ -10,6 +10,20 @@
 namespace kafkasim::sim {
 namespace {
 
+// Whether the first late record of each partition was finished by a member that had lost the partition by then.
+bool is_finished_by_former_owners(const GroupHistory& history) {
+  bool found = false;
+  for (const auto& [key, incident] : history.work) {
+    if (key.first != WorkAct::overtaken) continue;
+    const Takeover* last = nullptr;
+    for (const Takeover& takeover : history.takeovers)
+      if (takeover.partition == key.second && takeover.assigned <= incident.first) last = &takeover;
+    if (last == nullptr || last->member == incident.member) return false;
+    found = true;
+  }
+  return found;
+}
+
 // Names the design of the application that lets it finish a higher offset first, if it has one.
 void explain_by_application(const GroupSpec& group, const GroupHistory& history, Explanation& explanation) {
   const WorkerSpec& workers = group.prototype.workers;
@@ -19,6 +33,9 @@ void explain_by_application(const GroupSpec& group, const GroupHistory& history,
   } else if (workers.threads > 1 && workers.order == WorkerSpec::Order::none) {
     explanation.cause = Cause::threads_without_order;
     Analyzer::cite(explanation, {"reason.threads", {{"threads", workers.threads}}});
+  } else if (workers.threads > 0 && is_finished_by_former_owners(history)) {
+    explanation.cause = Cause::workers_of_former_owner;
+    Analyzer::cite(explanation, {"reason.former-owner"});
   }
 }
 
@@ -139,6 +156,7 @@ void find_consumer_order(Analyzer& analyzer, const GroupSpec& group, const Group
   Finding by_offset =
       action_finding(group, history, WorkAct::overtaken, SymptomKind::reordered, FindingType::processed_out_of_order);
   explain_by_application(group, history, by_offset.explanation);
+  by_offset.symptom.set({"keyless", !history.has_keys});
   const bool is_covered = history.out_of_key_order.total() <= by_offset.amount;
   analyzer.add(std::move(by_offset));
   if (!is_covered) find_key_order(analyzer, group, history);

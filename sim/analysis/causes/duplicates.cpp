@@ -1,7 +1,9 @@
 // Finds records that a log holds twice, out of order, or although their producer reported a failure. The rule follows
 // each batch through its attempts and appends.
 #include <algorithm>
+#include <map>
 #include <tuple>
+#include <utility>
 
 #include "core/base/id_map.hpp"
 #include "sim/analysis/causes/analyzer.hpp"
@@ -15,12 +17,32 @@
 namespace kafkasim::sim {
 namespace {
 
+/// When a record was first passed to send(), and its partition. A later copy without a key can have another one.
+using FirstSend = std::pair<Instant, TopicPartition>;
+
+// By the index of each record that the application sent again while it had no result.
+std::map<std::int64_t, FirstSend> first_sends_of_pending(const ProducerHistory& history) {
+  std::map<std::int64_t, FirstSend> sends;
+  if (history.resent_while_pending.empty()) return sends;
+  history.payloads.each([&](PayloadId, const Payload& payload) {
+    for (RecordRun records : payload.runs)
+      for (; records.count > 0; records.pass(1)) {
+        if (!history.resent_while_pending.contains(records.first)) continue;
+        const FirstSend send{records.handed_over, payload.partition};
+        FirstSend& first = sends.try_emplace(records.first, send).first->second;
+        first = std::min(first, send);
+      }
+  });
+  return sends;
+}
+
 struct SentBatch {
   const Payload* payload = nullptr;
   const BatchTrail* trail = nullptr;
   bool resent = false;                  // the application had passed some of its records to send() before
   ErrorCode failure = ErrorCode::NONE;  // the error that the application got for them then
   PayloadId id{};
+  FirstSend pending{kNever, {}};  // the earliest of its records that the application resent while they were pending
 
   /// The failed attempt that the first append came from, or else the first failed one.
   const BatchTrail::Attempt* failed_attempt() const {
@@ -47,6 +69,7 @@ class DuplicateAnalysis {
     const ProducerHistory& history = *analyzer.index.view.history().producer(producer);
     const IdMap<PayloadId, BatchTrail>& trails = analyzer.index.producer_facts(producer).trails;
     IntervalSet sent;
+    const std::map<std::int64_t, FirstSend> first_sends = first_sends_of_pending(history);
     std::map<ErrorCode, IntervalSet> failed;
     for (const UnsentRecords& records : history.unsent)
       failed[records.error].insert(records.first, records.first + records.count);
@@ -56,11 +79,14 @@ class DuplicateAnalysis {
       batch.id = id;
       for (const RecordRun& records : payload.runs) {
         const std::int64_t end = records.first + records.count;
+        for (auto send = first_sends.lower_bound(records.first); send != first_sends.end() && send->first < end; ++send)
+          batch.pending = std::min(batch.pending, send->second);
         for (const auto& [error, indices] : failed)
           if (error != ErrorCode::NONE && indices.count(records.first, end) > 0) batch.failure = error;
         batch.resent = sent.insert(records.first, end) > 0 || batch.resent || batch.failure != ErrorCode::NONE;
         if (payload.state == Payload::State::failed) failed[payload.error].insert(records.first, end);
       }
+      batch.resent = batch.resent || batch.pending.first != kNever;
       if (batch.trail != nullptr || batch.resent)
         batches_.emplace(std::pair{payload.partition, payload.done == kNever ? payload.closed : payload.done}, batch);
     });
@@ -130,6 +156,7 @@ class DuplicateAnalysis {
     if (analyzer_.index.host_fact(producer_).kind == HostFact::Kind::outside)
       return explain_real_retry(finding, batch, duplicated);
     const ProducerConfig& config = analyzer_.index.producer_spec(producer_).config;
+    if (batch.pending.first != kNever) return explain_pending_resend(explanation, batch);
     if (batch.resent) {
       const bool failed = batch.failure != ErrorCode::NONE;
       explanation.cause = !failed      ? Cause::sent_again_by_the_application
@@ -167,6 +194,20 @@ class DuplicateAnalysis {
       Analyzer::cite(explanation,
                      {StepKind::outcome,
                       {config.client.is_librdkafka() ? "copy.not-idempotent.librdkafka" : "copy.not-idempotent"}});
+  }
+
+  // The wait of the first copy tells why the application had no result in time.
+  void explain_pending_resend(Explanation& explanation, const SentBatch& batch) const {
+    const ProducerSpec& spec = analyzer_.index.producer_spec(producer_);
+    const auto [sent, tp] = batch.pending;
+    explanation.append(explain_timed_out_wait(
+        analyzer_, analyzer_.windows(WaitKind::produce, producer_, {tp}, sent, later(sent, *spec.resend_after))));
+    explanation.cause = Cause::sent_again_while_pending;
+    Analyzer::cite(explanation, {StepKind::outcome, {"copy.resent-while-pending", {{"time", *spec.resend_after}}}});
+    if (spec.config.enable_idempotence)
+      Analyzer::cite(explanation, {StepKind::outcome, {"copy.new-sequence"}});
+    else if (batch.trail != nullptr && batch.trail->appends.size() > 1)
+      Analyzer::cite(explanation, {StepKind::outcome, {"copy.also-retried"}});
   }
 
   void cite_first_append(Explanation& explanation, const BatchTrail::Append& append) const {

@@ -2,7 +2,9 @@
 #include <algorithm>
 
 #include "sim/analysis/causes/analyzer.hpp"
+#include "sim/analysis/causes/group_id_mistakes.hpp"
 #include "sim/run/history/history.hpp"
+#include "sim/run/world/consumer_driver.hpp"
 #include "sim/scenario/model/scenario.hpp"
 
 namespace kafkasim::sim {
@@ -60,6 +62,8 @@ class PositionAnalysis {
             .weight = weight};
   }
 
+  const MemberSpec& member() const { return analyzer_.index.view.consumer_driver(position_.member)->member; }
+
   // Whether the group would have started at the beginning without this call of seek().
   bool seeks_past_start() const {
     const auto& began = analyzer_.index.view.history().group(group_.name)->began;
@@ -97,6 +101,7 @@ class PositionAnalysis {
         {PositionSource::offsets_expired, Cause::commits_expired, ""},
         {PositionSource::offsets_deleted, Cause::commits_gone, ""},
         {PositionSource::offsets_lost, Cause::commits_lost, "position.offsets-lost", StepKind::without_copy},
+        {PositionSource::new_group_id, Cause::new_group_id, ""},
         {PositionSource::deleted_topic, Cause::topic_recreated, "position.of-deleted-topic"}};
     if (position_.source == PositionSource::undetected_truncation ||
         position_.source == PositionSource::truncation_in_epoch)
@@ -110,7 +115,11 @@ class PositionAnalysis {
     for (const Row& row : rows) {
       if (row.source != position_.source) continue;
       if (explanation.cause == Cause::unknown) explanation.cause = row.cause;
-      if (row.id.empty())
+      if (row.source == PositionSource::lowered_commit && member().commits_own_records())
+        Analyzer::cite(explanation, {"position.own-commit"});
+      if (row.source == PositionSource::new_group_id)
+        cite_new_group_id(analyzer_, position_.member, position_.stamp.at, explanation);
+      else if (row.id.empty())
         analyzer_.cite_decision(explanation, position_.decision);
       else if (row.source == PositionSource::truncation && !position_.topic_deletion &&
                analyzer_.index.partition_facts(position_.partition).losses.empty())

@@ -5,6 +5,7 @@
 
 #include "core/protocol/catalogue.hpp"
 #include "sim/analysis/causes/analyzer.hpp"
+#include "sim/analysis/causes/group_id_mistakes.hpp"
 #include "sim/analysis/causes/operations/schemas.hpp"
 #include "sim/run/check/verdict.hpp"
 #include "sim/run/history/history.hpp"
@@ -43,12 +44,21 @@ Message describe_stored_commit(const FactIndex& index, const GroupHistory& histo
   return {"reason.offset-stored"};
 }
 
-// Whether a later offset reset or seek has moved the group past the records.
-bool is_passed_by_jump(const GroupHistory& history, const Unworked& records) {
+// The later offset reset or seek that has moved the group past the records, or null.
+const PositionJump* jump_past(const GroupHistory& history, const Unworked& records) {
   for (const auto& [first, dropped] : history.partitions.at(records.partition).dropped)
     if (const PositionJump* jump = history.jump_over(records.partition, first); dropped.at == records.at)
-      return jump != nullptr && jump->at >= records.at;
-  return false;
+      return jump != nullptr && jump->at >= records.at ? jump : nullptr;
+  return nullptr;
+}
+
+// The only way in which a member with worker threads commits unfinished records. Unknown if it has none, or several.
+Cause cause_of_worker_commit(const GroupSpec& group, const MemberSpec& member) {
+  const bool commits_positions = member.on_revoked.commits || (member.on_lost && member.on_lost->commits);
+  const bool commits_finished = member.commit == CommitMode::sync || member.commit == CommitMode::async;
+  if (member.workers.threads == 0 || group.used_by_timeline) return Cause::unknown;
+  if (member.commits_own_records() && !commits_positions) return Cause::committed_past_unfinished;
+  return commits_finished && commits_positions ? Cause::committed_unfinished_on_revocation : Cause::unknown;
 }
 
 void find_unprocessed(Analyzer& analyzer, const GroupSpec& group, const GroupHistory& history) {
@@ -61,10 +71,13 @@ void find_unprocessed(Analyzer& analyzer, const GroupSpec& group, const GroupHis
                     .partitions = {records.partition},
                     .explanation = {.cause = Cause::committed_before_processing, .host = records.member},
                     .weight = 96};
-    const ConsumerConfig& config = analyzer.index.view.consumer_driver(records.member)->member.config;
+    const MemberSpec& member = analyzer.index.view.consumer_driver(records.member)->member;
+    const ConsumerConfig& config = member.config;
     const bool automatic = config.enable_auto_commit && !group.used_by_timeline;
-    if (is_passed_by_jump(history, records)) {
+    if (const PositionJump* jump = jump_past(history, records)) {
       finding.explanation = {.steps = {{"position.passed-unprocessed"}}};
+      if (group.has_random_id && !group.used_by_timeline)
+        cite_new_group_id(analyzer, records.member, jump->at, finding.explanation);
       analyzer.add(std::move(finding));
       continue;
     }
@@ -72,6 +85,11 @@ void find_unprocessed(Analyzer& analyzer, const GroupSpec& group, const GroupHis
       finding.explanation.cause = Cause::offset_stored_before_processing;
       Analyzer::cite(finding.explanation,
                      {StepKind::committed_early, describe_stored_commit(analyzer.index, history, records)});
+    } else if (const Cause cause = cause_of_worker_commit(group, member); cause != Cause::unknown) {
+      finding.explanation.cause = cause;
+      Analyzer::cite(finding.explanation,
+                     {StepKind::committed_early,
+                      {cause == Cause::committed_past_unfinished ? "reason.own-commit" : "reason.revocation-commit"}});
     } else {
       Analyzer::cite(finding.explanation,
                      {StepKind::committed_early, {automatic ? "reason.auto-commit" : "reason.committed-first"}});
@@ -209,6 +227,7 @@ void find_processing(Analyzer& analyzer) {
   for (const GroupSpec& group : analyzer.index.view.scenario().consumers) {
     const GroupHistory& history = *analyzer.index.view.history().group(group.name);
     find_unprocessed(analyzer, group, history);
+    find_missed_records(analyzer, group, history);
     find_skipped_after_retries(analyzer, group, history);
     find_consumer_order(analyzer, group, history);
     find_late_processing(analyzer, group, history);

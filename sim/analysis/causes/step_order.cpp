@@ -56,6 +56,7 @@ constexpr Proof kProofs[] = {
     {StepKind::output_pending, ends_process, anywhere, before_output},
     {StepKind::commit_blocked, ends_process, anywhere, before_commit},
     {StepKind::resumed, ends_process, anywhere, before_commit},
+    {StepKind::new_group_id, ends_process, machine, led_to_step},
     {StepKind::queue_loss, is_process_outage, machine, led_to_step},
 };
 

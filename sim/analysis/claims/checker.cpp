@@ -183,7 +183,8 @@ std::vector<std::string> wrong_numbers(const Result& result) {
   }
   for (const auto& [group, metrics] : result.delivery) {
     add_up(SymptomKind::duplicated, group, metrics["redelivered"]);
-    add_up(SymptomKind::skipped, group, metrics["skipped"] + metrics["never_processed"] + metrics.abandoned);
+    add_up(SymptomKind::skipped, group,
+           metrics["skipped"] + metrics["never_processed"] + metrics["missed"] + metrics.abandoned);
   }
   return wrong;
 }

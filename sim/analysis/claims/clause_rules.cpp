@@ -106,6 +106,10 @@ constexpr std::pair<std::string_view, std::string_view> kClauseRules[] = {
      "reason.several-partitions reason.stored-out-of-order reason.deduplicated reason.key-in-topics "
      "reason.higher-offset-first reason.processed-late reason.delivered-sooner reason.worker-order "
      "reason.held-for-workers"},
+    {"missed", "reason.other-application"},
+    {"new_group_id", "position.new-group-id"},
+    {"has_workers", "reason.own-commit position.own-commit"},
+    {"has_workers rebalanced", "reason.revocation-commit reason.former-owner"},
     {"rates capacity", "reason.capacity"},
     {"full_poll decided:poll_interval_exceeded", "reason.full-poll"},
     {"went_back", "reason.went-back"},
@@ -149,6 +153,8 @@ constexpr std::pair<std::string_view, std::string_view> kClauseRules[] = {
     {"unusual_batch",
      "loss.sent-to-former-leader loss.never-appended loss.attempt-failed copy.repeats-older-records copy.late-request "
      "copy.retried copy.overtaken copy.arrived-after-failure"},
+    {"resent_while_pending", "copy.resent-while-pending copy.new-sequence"},
+    {"not_idempotent unusual_batch", "copy.also-retried"},
     {"not_idempotent", "copy.not-idempotent copy.not-idempotent.librdkafka"},
     {"failed",
      "copy.outside-transaction reason.answer reason.uncaught reason.records-failed reason.forward-fails "

@@ -305,6 +305,20 @@ bool reads_uncommitted(In in) {
     return in.run.view.history().group(spec.name)->aborted_reads() > 0;
   });
 }
+bool has_missed_records(In in) {
+  return group_has(in, [&](const GroupSpec& spec, const GroupFacts&) {
+    return any(in.run.view.history().group(spec.name)->applications, [](const auto& own) { return own.missed() > 0; });
+  });
+}
+bool took_new_group_id(In in) {
+  const std::optional<HostIndex> member = in.run.host(name_in(in, "member"));
+  return member && in.run.view.consumer_driver(*member)->group_ids > 1 &&
+         any(in.run.facts.starts,
+             [&](const StartFact& start) { return start.host == member && states_time(in, start.stamp.at); });
+}
+bool has_workers(In in) {
+  return group_has(in, [](const GroupSpec& spec, const GroupFacts&) { return spec.prototype.workers.threads > 0; });
+}
 bool had_slow_record(In in) {
   const auto& consumers = in.run.view.slow_records().consumers;
   return any(consumers,
@@ -348,6 +362,10 @@ bool is_librdkafka(In in) {
 }
 bool had_unusual_batch(In in) {
   return any(in.run.facts.producers, [](const auto& producer) { return !producer.second.trails.empty(); });
+}
+bool resent_while_pending(In in) {
+  return any(in.run.view.history().producers(),
+             [](const auto& producer) { return producer.second.pending_resends > 0; });
 }
 bool was_fenced(In in) {
   return any(in.run.facts.producers, [&](const auto& producer) {
@@ -535,6 +553,10 @@ constexpr Predicate kAll[] = {
     {"share_group", false, is_share_group},
     {"read_aborted", false, reads_uncommitted},
     {"slow_record", false, had_slow_record},
+    {"missed", false, has_missed_records},
+    {"new_group_id", false, took_new_group_id},
+    {"has_workers", false, has_workers},
+    {"resent_while_pending", false, resent_while_pending},
     {"acks", false, used_acks},
     {"not_idempotent", false, lacks_idempotence},
     {"transactional", false, is_transactional},

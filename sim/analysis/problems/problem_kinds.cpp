@@ -31,6 +31,7 @@ constexpr ProblemKind kProblemKinds[] = {
      SymptomKind::skipped,
      {FindingType::never_processed, FindingType::share_archived},
      ProblemClass::missing},
+    {"missed", SymptomKind::skipped, {FindingType::missed}, ProblemClass::missing},
     {"given_up", SymptomKind::skipped, {FindingType::given_up}, ProblemClass::missing},
     {"skipped", SymptomKind::skipped, {}, ProblemClass::missing},
     {"before_start", SymptomKind::passed, {FindingType::started_at_end}, ProblemClass::expected},

@@ -228,9 +228,19 @@ class GroupNarrator {
       const Instant since = facts_.rebalances[number - 1].end.at;
       message.set({"since", since});
     }
+    if (rebalance.is_of_new_id) message = {"story.group-with-new-id"};
     StoryLine& line = add(rebalance.end, StoryKind::group, {}, std::move(message));
     if (is_first) line.events.front().type = ClauseType::group_forms;
     if (delayed) line.reasons = story_clauses({"story.initial-delay", {{"delay", delay}}}, ClauseType::detail);
+  }
+
+  // Workers that commit their own records lower the offset all the time. That matters only where a member resumes.
+  bool is_routine_commit(std::size_t decision) const {
+    const std::optional<HostIndex> member = index_.facts.decisions[decision].subject;
+    const ConsumerDriver* driver = member ? index_.view.consumer_driver(*member) : nullptr;
+    return driver != nullptr && driver->member.commits_own_records() &&
+           std::none_of(facts_.positions.begin(), facts_.positions.end(),
+                        [&](const PositionFact& position) { return position.decision == decision; });
   }
 
   void narrate_coordinator_decisions() {
@@ -240,6 +250,7 @@ class GroupNarrator {
       const DecisionFact& fact = index_.facts.decisions[i];
       const Decision decision = fact.decided.decision;
       if (fact.decided.group != group) continue;
+      if (decision == Decision::committed_offset_lowered && is_routine_commit(i)) continue;
       if (decision == Decision::offsets_expired || decision == Decision::committed_offset_lowered)
         offset_changes.push_back(fact);
       else if (decision == Decision::offsets_deleted)
@@ -360,7 +371,10 @@ class GroupNarrator {
     add(first.stamp, StoryKind::group, {first.member},
         {earliest ? "story.starts-at-earliest" : "story.offset-reset",
          {{"partitions", index_.names(partitions)}, {"backlog", backlog}}},
-        {out_of_range ? "story.reset-out-of-range" : "story.reset-no-offset", {policy}})
+        {out_of_range                                         ? "story.reset-out-of-range"
+         : first.source == PositionFact::Source::new_group_id ? "story.reset-new-id"
+                                                              : "story.reset-no-offset",
+         {policy}})
         .minor = of_start_up;
   }
 

@@ -134,7 +134,7 @@ class RoundObserver : public EventObserver {
   bool committed(const View& view) const {
     const core::GroupCoordinator* coordinator = view.coordinator(group_);
     if (coordinator == nullptr) return false;
-    const auto& offsets = coordinator->committed(group_);
+    const auto& offsets = coordinator->committed(view.current_id(group_));
     return std::all_of(round_.inputs.begin(), round_.inputs.end(), [&](const auto& input) {
       const auto known = offsets.find(input.first);
       return known != offsets.end() && known->second.offset.known() &&

@@ -41,7 +41,7 @@ class Describer {
     else if (!group || group->state == GroupStateChanged::State::dead)
       description_.remark = say("state.group.unknown", {{"group", description_.name}});
     else
-      describe(*group, coordinator->committed(id_));
+      describe(*group, coordinator->committed(view_.current_id(id_)));
     return std::move(description_);
   }
 

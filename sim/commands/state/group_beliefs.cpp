@@ -93,7 +93,7 @@ class ConsumerGroupBeliefs {
 
   // The partitions of the member's target that other members still hold.
   Message unreleased(const core::MemberDescription& member) const {
-    const GroupId id = view_.group(name_);
+    const GroupId id = view_.current_id(view_.group(name_));
     Assignment held;
     for (const TopicPartition tp : member.target)
       if (const MemberId* owner = view_.coordinator(id)->owner(id, tp); owner != nullptr && *owner != member.id)

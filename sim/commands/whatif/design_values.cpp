@@ -42,6 +42,18 @@ Duration longest_busy_time(const GroupSpec& group, const Scenario& scenario) {
   return longest;
 }
 
+// The rest of a change below `consumers` that leaves one application in the group, so that the group still exists.
+std::string own_group_ids(const GroupSpec& group) {
+  std::vector<std::string> leaving;
+  for (const GroupApplication& application : group.applications)
+    if (application.name != group.name) leaving.push_back(application.name);
+  if (leaving.size() == group.applications.size()) leaving.erase(leaving.begin());
+  if (leaving.size() == 1) return "." + leaving.front() + ".group=" + leaving.front();
+  std::string map;
+  for (const std::string& name : leaving) map += (map.empty() ? "" : ", ") + name + ": { group: " + name + " }";
+  return "={ " + map + " }";
+}
+
 void add_design_values(const GroupSpec& group, const Scenario& scenario, PlaceholderValues& values) {
   const MemberSpec& member = group.prototype;
   if (lacks_a_broker(group.bootstrap, scenario)) values["g bootstrap"] = group.name;
@@ -51,6 +63,9 @@ void add_design_values(const GroupSpec& group, const Scenario& scenario, Placeho
   if (member.config.heartbeats_between_records)
     values["long session"] =
         std::to_string(std::max(longest_busy_time(group, scenario), member.config.session_timeout) / 1s * 2000);
+  if (member.commits_own_records()) values["own commits"] = group.name;
+  if (member.workers.threads > 0 && member.on_revoked.commits) values["revocation commits"] = group.name;
+  if (group.applications.size() > 1) values["own ids"] = own_group_ids(group);
   const FailureSpec& failure = member.failure;
   if (!failure.given) return;
   values["failing"] = group.name;

@@ -22,6 +22,9 @@ using PlaceholderValues = std::map<std::string_view, std::string>;
 ///   {retry topic} {its topics}   an `on.failure` with a retry topic, if the group has none, and its new topics
 ///   {its rack}                   the rack of the group
 ///   {long session}               twice the longest time for which a member of the group is busy, in milliseconds
+///   {own commits}                the group, if each of its workers commits its own record
+///   {revocation commits}         the group, if it has workers and its rebalance listener commits
+///   {own ids}                    the change that gives each application of a shared group its own id
 ///   {extra replicas}             a replication factor above 3, if the cluster has the brokers for it
 ///   {across racks}               the topic's explicit assignment, with its replicas in as many racks as possible
 ///   {final partitions}           the number of partitions after the timeline has added some

@@ -61,6 +61,10 @@ constexpr RiskRow kRiskRows[] = {
     {{"commit=sync", "commit=sync.record", "delivery=at_least_once", "enable.auto.offset.store=false",
       "on.revoked=commit"},
      "risk.at-least-once"},
+    {{"resend.after=null"}, "risk.client-result", ChangePriority::first},
+    {{"group=null"}, "risk.stable-id", ChangePriority::first},
+    {{"group="}, "risk.own-id", ChangePriority::first},
+    {{"on.revoked=null"}, "risk.no-revocation-commit"},
     {{"auto.offset.reset=earliest"}, "risk.earliest"},
     {{"max.in.flight.requests.per.connection=1"}, "risk.one-request", ChangePriority::last},
     {{"enable.idempotence=true"}, "risk.idempotence", ChangePriority::first},
@@ -131,10 +135,12 @@ bool replaces_acks_0(const std::string& set, const Scenario& scenario) {
   return path.ends_with(".acks") && effective_value(path, scenario) == "0";
 }
 
-// These commits take the position of the polling thread, which is ahead of the records that workers have finished.
+// These commits take the position of the polling thread, or the offset of any worker's record. Both can be ahead of
+// records that other workers have not finished.
 bool commits_unfinished_work(const std::string& set, const Scenario& scenario) {
   for (const GroupSpec& group : scenario.consumers)
-    for (const char* commit : {".on.revoked=commit", ".commit=auto", ".config.enable.auto.commit=true"}) {
+    for (const char* commit :
+         {".on.revoked=commit", ".commit=auto", ".commit=sync.record", ".config.enable.auto.commit=true"}) {
       if (set != "consumers." + group.name + commit) continue;
       for (const MemberSpec& member : group.members)
         if (member.workers.threads > 0) return true;

@@ -47,7 +47,7 @@ std::int64_t records_sent(const Result& result, const std::string& client) {
     if ((!is_producer || matches_client(name, client)) && !belongs_to_member(name) &&
         std::none_of(result.effects.begin(), result.effects.end(),
                      [&, &producer = name](const auto& pipeline) { return matches_client(producer, pipeline.first); }))
-      total += records["sent"] - (records.resends ? records["failed"] : 0);
+      total += records["sent"] - records.resends;
   return total;
 }
 

@@ -30,6 +30,7 @@ constexpr MetricRow kMetricRows[] = {
     {SymptomKind::passed, "before_start({c})"},
     {SymptomKind::passed, "deleted_before_start({c})"},
     {SymptomKind::skipped, "undercounted({c})", FindingType::undercounted},
+    {SymptomKind::skipped, "missed({c})", FindingType::missed},
     {SymptomKind::skipped, "effects({c}, missing)"},
     {SymptomKind::skipped, "skipped({c})"},
     {SymptomKind::skipped, "never_processed({c})"},

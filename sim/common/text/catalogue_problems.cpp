@@ -31,6 +31,7 @@ constexpr Template kProblemTemplates[] = {
     {"problem.max_latency", "the max produce latency of {client} is {time}"},
     {"problem.median_latency", "the p50 produce latency of {client} is {time}"},
     {"problem.never_processed", "{client} never processes {count:record}[ ({partitions})]"},
+    {"problem.missed", "the applications of {client} miss {count:record}[ ({partitions})]"},
     {"problem.given_up", "{client} skips {count:record} that it cannot process[ ({partitions})]"},
     {"problem.skipped", "{client} skips {count:record}[ ({partitions})]"},
     {"problem.before_start", "{client} never reads {count:record} from before its start[ ({partitions})]"},

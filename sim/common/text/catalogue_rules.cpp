@@ -111,6 +111,19 @@ std::span<const Template> rule_templates() {
        "all members of a group must share an assignor. Java consumers change it in two rolling restarts, with both "
        "assignors listed in between. librdkafka rejects a list of eager and cooperative assignors, so stop all its "
        "members and then start them with the new one"},
+      {"rule.shared-group-id",
+       "a group gives each partition to one member. Applications that each need all records need a group.id each"},
+      {"rule.new-group-id",
+       "committed offsets belong to a group.id. With a new id, a consumer starts where auto.offset.reset says"},
+      {"rule.committed-past-unfinished",
+       "a committed offset covers all earlier records of its partition. Commit only up to the first unfinished record"},
+      {"rule.committed-unfinished-on-revocation",
+       "commitSync() without offsets commits the consumer's positions, which are ahead of its worker threads"},
+      {"rule.workers-of-former-owner",
+       "a rebalance does not stop worker threads. If their records are committed, the new owner starts behind them"},
+      {"rule.sent-again-while-pending",
+       "a timeout in the application does not cancel a send. The producer retries until its delivery timeout, and it "
+       "treats each call of send() as a new record"},
       {"rule.assigned-twice",
        "assign() bypasses the group protocol, so nothing prevents two consumers from reading the same partition"},
       {"rule.dual-write",

@@ -210,6 +210,7 @@ std::span<const Template> story_templates() {
 
       // Consumer groups.
       {"story.group-forms", "start-up: group {group} is stable with {members:member}[ after {rebalances:rebalance}]"},
+      {"story.group-with-new-id", "group {group} completes its first rebalance with a new group.id"},
       {"story.group-resumes", "group {group}[, empty since {since},] completes a rebalance: {members:member}"},
       {"story.initial-delay", "an empty group waits for more members; group.initial.rebalance.delay.ms = {delay}"},
       {"story.rebalance-begins", "group {group} begins to rebalance"},
@@ -244,6 +245,7 @@ std::span<const Template> story_templates() {
       {"story.starts-at-earliest",
        "group {group} starts at the earliest offset of {partitions#partition}, with {backlog:record} unprocessed"},
       {"story.offset-reset", "group {group} resets its position in {partitions#partition}"},
+      {"story.reset-new-id", "the new group.id has no committed offset; auto.offset.reset = {policy}"},
       {"story.reset-no-offset", "no committed offset; auto.offset.reset = {policy}"},
       {"story.reset-out-of-range", "its offset was out of range; auto.offset.reset = {policy}"},
       {"story.unpaused", "{member} consumes {partitions#partition} again without a call of resume()"},

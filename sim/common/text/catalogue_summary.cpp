@@ -70,6 +70,7 @@ constexpr Template kSummaryTemplates[] = {
     {"summary.row.processed", "records processed"},
     {"summary.row.redelivered", "redeliveries"},
     {"summary.row.never-processed", "never processed"},
+    {"summary.row.missed", "missed by an application"},
     {"summary.row.processed-again", "processed again"},
     {"summary.row.processed-out-of-order", "processed out of order"},
     {"summary.row.out-of-key-order", "processed out of key order"},

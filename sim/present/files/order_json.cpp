@@ -22,6 +22,7 @@ constexpr std::pair<Cause, const char*> kCauses[] = {
     {Cause::retry_after_lost_answer, "picture.cause.second-copy"},
     {Cause::given_up_and_sent_again, "picture.cause.resent"},
     {Cause::sent_again_by_the_application, "picture.cause.resent"},
+    {Cause::sent_again_while_pending, "picture.cause.resent"},
     {Cause::reported_failed_yet_stored, "picture.cause.resent"},
     {Cause::threads_without_order, "picture.cause.threads"},
     {Cause::tried_again_later, "picture.cause.retry-topic"},

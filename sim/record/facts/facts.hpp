@@ -407,6 +407,7 @@ struct RebalanceFact {
   Generation generation{};
   std::int32_t members = 0;
   bool was_empty = false;
+  bool is_of_new_id = false;  // the first rebalance after the member has taken a new group id
   bool cooperative = false;  // the group chose a cooperative assignor
   DecisionId trigger{};      // the coordinator's decision
   /// The member's own decision behind `trigger`: poll_interval_exceeded, or one of rejoin_*.
@@ -450,6 +451,7 @@ struct PositionFact {
     offsets_expired,     // auto.offset.reset after `decision`
     offsets_deleted,     // auto.offset.reset after `decision`
     offsets_lost,        // auto.offset.reset: a commit had been acknowledged, and the coordinator's log lost it
+    new_group_id,        // auto.offset.reset, because the process had taken a new group id
     deleted_topic,       // the member kept its position in a deleted topic, and read a new topic from there
     undetected_truncation,  // the member kept its position although the records below it had been replaced
     truncation_in_epoch,    // an undetected truncation whose new records have the leader epoch of the old ones

@@ -21,6 +21,24 @@ std::optional<std::size_t> Recording::group_of(GroupId id) const {
   return std::nullopt;
 }
 
+// Nothing that the coordinator has for the former id concerns the new process.
+void Recording::follow_new_group_id(std::size_t index) {
+  GroupState& group = groups_[index];
+  if (RebalanceFact* open = open_rebalance(facts_.groups[index])) {
+    open->end = now_;
+    open->members = 0;
+  }
+  group.last_decision.reset();
+  group.epoch = {};
+  group.members = 0;
+  group.has_new_id = true;
+  for (auto& [tp, consumption] : group.partitions) {
+    consumption.has_new_group_id = true;
+    consumption.had_commit = false;
+    consumption.lowered = consumption.erased = std::nullopt;
+  }
+}
+
 void Recording::follow_member_decision(std::size_t id, const Decided& decided) {
   const HostIndex member = facts_.decisions[id].host;
   Process& process = hosts_[member].process;
@@ -100,6 +118,7 @@ void Recording::on(HostIndex origin, const GroupStateChanged& note) {
     RebalanceFact fact{.begin = now_, .trigger = known.last_decision};
     const Decision trigger = decision_of(fact.trigger);
     fact.was_empty = trigger == Decision::member_joined && note.members == 1;
+    fact.is_of_new_id = std::exchange(known.has_new_id, false);
     if (const auto member = fact.trigger ? facts_.decisions[*fact.trigger].subject : std::nullopt) {
       const DecisionId member_reason = hosts_[*member].process.member_reason;
       const bool joins = !removes_member(trigger) || facts_.decisions[*fact.trigger].other == member;

@@ -71,6 +71,7 @@ void Recording::on(HostIndex origin, const PositionSet& note) {
 void Recording::set_source(PositionFact& fact, PositionSet::Why reason, Consumption& consumption) {
   using Source = PositionFact::Source;
   auto pending = hosts_[fact.member].process.resets.take(fact.partition);
+  const bool has_new_id = std::exchange(consumption.has_new_group_id, false) && !fact.first;
   if (reason == PositionSet::Why::committed) {
     consumption.had_commit = true;
     consumption.erased.reset();
@@ -100,6 +101,7 @@ void Recording::set_source(PositionFact& fact, PositionSet::Why reason, Consumpt
       committed && consumption.erased &&
       (fact.last_commit == kNever || facts_.decisions[*consumption.erased].stamp.at >= fact.last_commit);
   fact.source = committed ? Source::offsets_lost : Source::never_committed;
+  if (has_new_id && consumer_driver(fact.member).member.commits()) fact.source = Source::new_group_id;
   if (!erased) return;
   fact.decision = consumption.erased;
   fact.source =

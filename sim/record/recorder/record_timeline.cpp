@@ -61,8 +61,11 @@ void Recording::record_processes() {
       state.process = {};
       state.up = false;
     }
-    if (!state.up && machine.up() && (now_.at > kStart || machine.generation > 0))
+    if (!state.up && machine.up() && (now_.at > kStart || machine.generation > 0)) {
       facts_.starts.push_back({now_, machine.index, log_recovery_of(world(), machine)});
+      if (machine.role == Role::consumer && consumer_driver(machine.index).group_ids > 1)
+        follow_new_group_id(consumer_driver(machine.index).group);
+    }
     if (const ProcessFact::Phase phase = phase_of(machine); std::exchange(state.phase, phase) != phase)
       facts_.processes.push_back({now_, machine.index, phase});
     state.up = machine.up();

@@ -165,6 +165,7 @@ class Recording {
     /// By member: the index of its PositionFact, and the offset below which that fact counts redeliveries.
     IdMap<HostIndex, std::pair<std::size_t, std::int64_t>> windows{};
     bool had_commit = false;
+    bool has_new_group_id = false;   // until a process with that id has a position
     Instant other_commit = kNever;   // by a transaction or an admin client
     DecisionId lowered{}, erased{};  // the decisions that lowered and removed the committed offset
     Offset admin_offset{};           // set by an admin client; kept until a member reads from there
@@ -180,6 +181,7 @@ class Recording {
     DecisionId last_decision{};
     Generation epoch{};  // with `members`: as of the last change of its state
     std::int32_t members = 0;
+    bool has_new_id = false;  // until its first rebalance
     PartitionMap<Consumption> partitions{};
     const GroupHistory* history(const World& world) const { return &world.history.groups().nth(place)->second; }
   };
@@ -294,6 +296,7 @@ class Recording {
 
   // record_groups.cpp
   std::optional<std::size_t> group_of(GroupId id) const;
+  void follow_new_group_id(std::size_t index);
   void follow_member_decision(std::size_t id, const Decided& decided);
   void follow_group_decision(std::size_t id);
   void follow_removal(std::size_t id);

@@ -20,9 +20,9 @@ bool GroupOwners::is_removed(const Host& host) const {
   if (assignment.empty()) return false;
   // Without a coordinator, only a later owner proves the removal.
   if (!is_loaded()) return progress_.owner(assignment.front()) != consumer;
-  if (!consumer->member_id().empty()) return !coordinator_->describe(id_, consumer->member_id());
+  if (!consumer->member_id().empty()) return !coordinator_->describe(consumer->group(), consumer->member_id());
   // A static member that stops polling forgets its id, but it stays in the group until its session expires.
-  if (const std::optional<core::GroupDescription> group = coordinator_->describe(id_))
+  if (const std::optional<core::GroupDescription> group = coordinator_->describe(consumer->group()))
     for (const core::MemberDescription& member : group->member_descriptions)
       if (member.client == host.name) return false;
   return true;

@@ -8,7 +8,7 @@
 
 namespace kafkasim::sim {
 
-enum class Cause : std::uint8_t {
+enum class Cause : std::uint16_t {
   unknown,
 #define KAFKASIM_CAUSE(name, ...) name,
 #include "sim/record/result/causes.inc"

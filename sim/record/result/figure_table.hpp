@@ -59,6 +59,7 @@ inline constexpr FigureRow kGroup[] = {
     {"acquired", {"acquired"}, count, if_share_group},
     {"archived", {"archived"}, problem, if_share_group},
     {"never_processed", {"never_processed"}, problem, if_share_group},
+    {"missed", {"missed"}, problem, never},
     // The records that count as lost for their producer, and that poll() had returned to the group.
     {"delivered_and_lost", {}, problem},
 };

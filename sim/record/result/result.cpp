@@ -126,7 +126,7 @@ class Filler {
       RecordFigures one = producer_figures(host->index);
       one.keyed = spec.key.kind != KeySpec::Kind::none;
       one.awaits_followers = spec.config.acks == Acks::all;
-      one.resends = spec.on_failure == OnSendFailure::resend;
+      one.resends = history->pending_resends + (spec.on_failure == OnSendFailure::resend ? one["failed"] : 0);
       Duration outage{one["gap"]};
       for (const auto& [tp, gap] : history->gap_by_partition)
         outage = std::max(outage, outages_of(view_, host->index, tp).longest(view_.now()));
@@ -167,7 +167,8 @@ class Filler {
   }
 
   void groups() {
-    const FigureReader groups{figure_table::kGroup, {"G"}}, share_groups{figure_table::kGroup, {"share_group", "G"}};
+    const FigureReader groups{figure_table::kGroup, {"G", "consumer"}},
+        share_groups{figure_table::kGroup, {"share_group", "G", "consumer"}};
     for (const GroupSpec& spec : view_.scenario().consumers) {
       const GroupHistory* history = view_.history().group(spec.name);
       if (history == nullptr) continue;

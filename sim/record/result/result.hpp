@@ -107,7 +107,7 @@ struct RecordFigures : Figures<figure_table::kProducer> {
   bool assumes_payload = false;                               // a codec ran, and the scenario does not give `payload`
   bool keyed = false;                                         // the records have keys
   bool awaits_followers = true;                               // acks=all
-  bool resends = false;                                       // the application sends each failed record again
+  std::int64_t resends = 0;                                   // the sends of failed or pending records
   bool outside = false;  // of a real application: its requests show only some of these figures
 
   /// Adds up the counts, and keeps the longer of each time.

@@ -68,7 +68,7 @@ std::int64_t group_amount(const DeliveryFigures& figures, SymptomKind kind) {
     case SymptomKind::passed:
       return figures["before_start"] + figures["deleted_before_start"];
     case SymptomKind::skipped:
-      return figures["skipped"] + figures["never_processed"] + figures.abandoned;
+      return figures["skipped"] + figures["never_processed"] + figures["missed"] + figures.abandoned;
     case SymptomKind::reordered:  // redeliveries alone do not count
       return std::max(
           {figures["processed_out_of_order"], figures["out_of_key_order"],

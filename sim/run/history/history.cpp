@@ -49,6 +49,16 @@ History::History(const Scenario& scenario, CataloguePtr names, std::vector<std::
     for (const AssignedPartition& one : group.assign)
       from_beginning_[{id_of(one.topic), one.partition}].push_back(group.name);
   }
+  for (const GroupSpec& group : scenario.consumers)
+    for (std::size_t i = 0; group.applications.size() > 1 && i < group.applications.size(); ++i) {
+      const GroupApplication& spec = group.applications[i];
+      ApplicationDeliveries& application = groups_[group.name].applications.emplace_back();
+      for (const std::string& topic : spec.topics) application.topics.push_back(id_of(topic));
+      // The hosts of a group's members follow each other.
+      const auto first = std::find(hosts_.begin(), hosts_.end(), group.name + "/" + std::to_string(spec.first));
+      for (int number = 0; number < spec.members; ++number)
+        application.members.push_back(static_cast<HostIndex>(first - hosts_.begin() + number));
+    }
   const BrokerConfig& config = scenario.cluster.config;
   if (scenario.outside) min_isr_[TopicId{}] = config.min_insync_replicas;  // of the topics that real clients create
   if (names_->offsets_topic.known()) min_isr_.try_emplace(names_->offsets_topic, config.min_insync_replicas);

@@ -25,6 +25,7 @@
 #include "sim/run/history/burrow_window.hpp"
 #include "sim/run/history/compression_work.hpp"
 #include "sim/run/history/dated_count.hpp"
+#include "sim/run/history/deliveries/application_deliveries.hpp"
 #include "sim/run/history/deliveries/delay_meter.hpp"
 #include "sim/run/history/deliveries/delivered_partition.hpp"
 #include "sim/run/history/deliveries/key_order.hpp"
@@ -186,6 +187,7 @@ struct GroupHistory {
   DelayMeter late_deliveries;  // of first deliveries
   ReceivedRecords numbered;  // the records with IdScheme::number, in all partitions
   KeyOrder key_order;
+  std::vector<ApplicationDeliveries> applications;  // as in GroupSpec; empty unless several share the group
   DatedCount out_of_key_order;  // it has the right dates only if the history keeps the deliveries
   bool has_keys = false;        // the group has processed a record with a key
   GapMeter gap;
@@ -249,7 +251,7 @@ struct GroupHistory {
          takeovers, behind, committed, commits, standing, began, reads_since, failed_over, last_delivery, work, done,
          acted_on, inputs, jumps, latest_done, bytes_between_racks, epoch, size, consumer_protocol, assigning,
          first_delivery, time_to_processed, numbered, key_order, out_of_key_order, has_keys, replaced_from,
-         late_deliveries)
+         late_deliveries, applications)
 };
 
 /// A time in which no process served a partition; at first the controller does not know it.
@@ -346,6 +348,8 @@ class History {
   void add_partition(TopicPartition tp) { partitions_[tp]; }
   /// send() was called for these records (their hand-over instants are in the run; sizes too).
   void handed_over(HostIndex producer, TopicId topic, const RecordRun& run, Instant now);
+  /// The application is about to send a record again that has no result yet.
+  void sent_while_pending(HostIndex producer, std::int64_t index);
   /// A real application has sent so many records for the first time.
   void first_sent(HostIndex application, TopicPartition tp, std::int64_t count, Instant now);
   void supersede(HostIndex application, PayloadId id) { producers_.at(application).payloads.at(id).superseded = true; }
@@ -393,6 +397,8 @@ class History {
   void acted(HostIndex member, WorkAct act, const WorkedRecord& record, Instant now, std::uint64_t event);
   /// The member's new process uses the consumer protocol, or the classic one.
   void member_started(HostIndex member, bool consumer_protocol, Instant now);
+  /// The member's new process has a new group id. That group has no state and no committed offsets yet.
+  void group_id_renewed(HostIndex member, Instant now);
   /// From now on the member waits for that.
   void joins(HostIndex member, core::consumer::JoinStep step, Instant now);
   /// Some partition that it took over is still behind.

@@ -110,6 +110,17 @@ void History::group_failed_over(std::string_view name, Instant now) {
   for (auto& [tp, gap] : group.gap_by_partition) gap.withdrawn(gap.outstanding(), now);
 }
 
+void History::group_id_renewed(HostIndex member, Instant now) {
+  GroupHistory& group = *group_of(member);
+  group.committed.clear();
+  group.commits.clear();
+  if (!group.rebalances.empty()) group.rebalances.back().end = std::min(group.rebalances.back().end, now);
+  if (group.state == GroupState::assigning) group.assigning.back().end = now;
+  group.state = GroupState::empty;
+  group.epoch = {};
+  group.size = 0;
+}
+
 void History::fetched_between_racks(HostIndex member, std::int64_t bytes) {
   if (GroupHistory* group = group_of(member)) group->bytes_between_racks += bytes;
 }

@@ -62,6 +62,12 @@ void History::handed_over(HostIndex producer, TopicId, const RecordRun& run, Ins
   hand_over(at.gap, run.count, run.handed_over);
 }
 
+void History::sent_while_pending(HostIndex producer, std::int64_t index) {
+  ProducerHistory& at = producers_.at(producer);
+  at.resent_while_pending.insert(index, index + 1);
+  ++at.pending_resends;
+}
+
 void History::first_sent(HostIndex application, TopicPartition tp, std::int64_t count, Instant now) {
   ProducerHistory& at = producers_.at(application);
   at.first_sent = std::min(at.first_sent, now);

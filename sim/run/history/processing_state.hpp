@@ -72,11 +72,12 @@ struct OpenRecords {
   std::multiset<std::int64_t> offsets;  // an offset can occur twice after a rebalance
   std::int64_t end = 0;                 // the offset after the last returned record
   std::int64_t committed = 0;           // the offset that the application last asked to commit
+  std::int64_t own_commit = -1;         // the offset that a worker has asked to commit since the last poll(), or -1
   LeaderEpoch epoch;
   /// All records below this offset are finished.
   std::int64_t done() const { return offsets.empty() ? end : *offsets.begin(); }
   friend bool operator==(const OpenRecords&, const OpenRecords&) = default;
-  FIELDS(offsets, end, committed, epoch)
+  FIELDS(offsets, end, committed, own_commit, epoch)
 };
 
 /// The state of a pipeline's loop with regard to the producer in its process.

@@ -145,6 +145,8 @@ struct ProducerHistory {
   IdMap<PayloadId, PolledBatch> polled;
   std::vector<UnsentRecords> unsent;
   std::int64_t not_taken = 0;  // due, but an earlier send() blocked until the traffic or the process ended
+  IntervalSet resent_while_pending;  // the records that the application sent again because they had no result yet
+  std::int64_t pending_resends = 0;  // the calls of send() that this took
   Instant first_sent = kNever;
   Instant last_acked = kStart;
   ProducerEpoch epoch;
@@ -155,7 +157,7 @@ struct ProducerHistory {
   FIELDS(counts, by_partition, retries, errors, exceptions, batches, batch_records, batch_bytes, runs, latency, blocked,
          gap, gap_by_partition, payloads, open_batches, removed, compacted, split_records, unsent, not_taken,
          first_sent, last_acked, epoch, splits, split_after_retry, outside, may_resend, keeps_keys_together, polled,
-         late_acks)
+         late_acks, resent_while_pending, pending_resends)
 };
 
 }  // namespace kafkasim::sim

@@ -252,6 +252,10 @@ struct Performer {
   template <class What>
   void tell(What& what, const Note& note) {
     if (!is_routine(world, what)) world.active_at = world.now();
+    if constexpr (kIsOneOf<What, GroupStateChanged, Decided>) {  // the history follows only the current id of a group
+      if (what.group != View{world}.current_id(first_id(what.group))) return;
+      what.group = first_id(what.group);
+    }
     // The history takes the records of a batch over, whoever else hears of them does so before.
     constexpr bool closed = std::is_same_v<What, BatchClosed>;
     if constexpr (closed)

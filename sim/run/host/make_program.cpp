@@ -51,8 +51,13 @@ Program make_consumer(World& world, Host& host) {
   if (group.share())
     return core::ShareConsumer{host.node, host.name, view.group(group.name), config, topics, bootstrap};
   const MemberSpec& member = driver.member;
-  core::Consumer consumer{host.node, host.name, view.group(group.name),  config,        world.plan->names,
-                          topics,    bootstrap, !member.pattern.empty(), member.pattern};
+  if (group.has_random_id && ++world.consumers[&driver - world.consumers.data()].group_ids > 1) {
+    world.history.group_id_renewed(host.index, world.now());
+    world.lag_cache.invalidate_all();
+  }
+  const GroupId id = view.current_id(view.group(group.name));
+  core::Consumer consumer{
+      host.node, host.name, id, config, world.plan->names, topics, bootstrap, !member.pattern.empty(), member.pattern};
   consumer.listen(listens(member));
   return consumer;
 }

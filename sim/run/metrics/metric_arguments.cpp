@@ -114,6 +114,23 @@ struct Binder {
     return number.ok() && number.value >= 1 && (number.value <= std::ssize(of->members) || grows(*of));
   }
 
+  // A group, or an application that has the key `group`. A group has priority, so NAME/1 also names its application.
+  bool set_consumer(const std::string& name) {
+    if (group(name) != nullptr) return subject.group = name, true;
+    for (const GroupSpec& spec : scenario.consumers)
+      for (const GroupApplication& application : spec.applications)
+        if (name == application.name || name == application.name + "/1")
+          return subject.group = spec.name, subject.member = application.name, true;
+    return false;
+  }
+
+  // The name that a client has in the run, if it is named after its application.
+  std::string own_name(const std::string& client) const {
+    for (const GroupSpec& spec : scenario.consumers)
+      if (std::string name = spec.own_name_of(client); !name.empty() && client != spec.name) return name;
+    return client;
+  }
+
   bool set_partition(std::string_view word, bool whole_topic) {
     if (whole_topic && (partitions(word) > 0 || offsets(word))) {
       subject.topic = word;
@@ -182,7 +199,8 @@ struct Binder {
 
   bool accept(std::string_view kind, const Argument& argument) {
     const auto& words = argument.words;
-    const std::string only = words.size() == 1 ? words[0] : "";
+    if (kind == "consumer") return words.size() == 1 && set_consumer(words[0]);
+    const std::string only = words.size() == 1 ? own_name(words[0]) : "";
     if (kind == "P") return !(subject.producers = producers(only)).empty();
     if (kind == "R") {  // records: a producer, a topic or a partition
       if (!(subject.producers = producers(only)).empty()) return true;
@@ -200,7 +218,7 @@ struct Binder {
     }
     if (kind == "alert") return set_alert(only);
     if (kind == "broker") return set_broker(words);
-    if (kind == "X") return set_process(words);
+    if (kind == "X") return set_process(words.size() == 1 ? std::vector{only} : words);
     if (kind == "pipeline") {
       subject.process = only;
       return std::any_of(scenario.producers.begin(), scenario.producers.end(),
@@ -323,7 +341,8 @@ std::vector<std::string> known_words(const Scenario& scenario, const std::string
     for (std::size_t i = 0; i < kLatencyParts; ++i) words.emplace_back(name(static_cast<LatencyPart>(i)));
   if (asks({"P", "R", "X"})) add_all(scenario.producers);
   for (const GroupSpec& group : scenario.consumers)
-    if (asks({"G", "M", "X"}) || (group.share() && asks({"share_group", "share_member"}))) words.push_back(group.name);
+    if (asks({"G", "M", "X", "consumer"}) || (group.share() && asks({"share_group", "share_member"})))
+      words.push_back(group.name);
   for (std::size_t i = 0; scenario.outside && i < scenario.outside->applications.size(); ++i) {
     const ApplicationSpec& application = scenario.outside->applications[i];
     if (asks({"P", "R", "application"})) words.push_back(application.name);

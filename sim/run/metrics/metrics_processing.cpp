@@ -80,6 +80,16 @@ Value never_processed(const Asked& asked) {
   return Value::integer(total);
 }
 
+// The subject's member is the name of an application, or empty for all of the group.
+Value missed_by_applications(const Asked& asked) {
+  const std::vector<GroupApplication>& names = asked.view.group_spec(asked.subject.group)->applications;
+  const std::vector<ApplicationDeliveries>& applications = worker_group(asked).applications;
+  std::int64_t total = 0;
+  for (std::size_t i = 0; i < applications.size(); ++i)
+    if (asked.subject.member.empty() || asked.subject.member == names[i].name) total += applications[i].missed();
+  return Value::integer(total);
+}
+
 Value in_hand(const Asked& asked) {
   std::int64_t total = 0;
   const std::string prefix = asked.subject.group + "/";
@@ -151,6 +161,10 @@ constexpr Name kProcessingMetrics[] = {
      "The number of records below the committed offset that were polled but not processed, because the member's "
      "process ended first. A record does not count if it is redelivered, or if another member has finished it.",
      never_processed},
+    {"missed", "consumer", Measure::counter, Dimension::count, kWork,
+     "The number of records of its topics that an application never received, because poll() returned them to another "
+     "application of its group (see the key `group`). For a group, it is the sum over its applications.",
+     missed_by_applications},
     {"in_hand", "G", Measure::state, Dimension::count, kWork,
      "The number of records that poll() has returned and the group's members have not finished processing.", in_hand},
 };

@@ -143,10 +143,10 @@ class Scraper {
     const core::Broker* broker = responding_leader(image, {topic, number});
     if (broker == nullptr || broker->coordinator().loading(number)) return;
     // The exporter uses DescribeGroups, which does not know the groups of the consumer protocol.
-    if (const auto summary = broker->coordinator().summary(group))
+    if (const auto summary = broker->coordinator().summary(view_.current_id(group)))
       add({Family::group_members, summary->type == GroupType::classic ? summary->members : 0, nullptr, {}, group});
     IdMap<TopicPartition, Offset> offsets;  // the other partitions of a topic with a committed offset have -1
-    for (const auto& [tp, committed] : broker->coordinator().committed(group)) {
+    for (const auto& [tp, committed] : broker->coordinator().committed(view_.current_id(group))) {
       if (!offsets.contains(tp))
         for (std::int32_t i = 0; i < image.partition_count(tp.topic); ++i) offsets.try_emplace({tp.topic, i});
       offsets[tp] = committed.offset;

@@ -101,6 +101,7 @@ class LagUpdate {
 
   void follow_commits() {
     const core::GroupCoordinator* coordinator = view_.coordinator(id_);
+    const GroupId current_id = view_.current_id(id_);
     // A coordinator writes no note when it is elected after the changes of the replicas, or has loaded its offsets.
     const auto is_unsettled = [&] {
       return coordinator->loading(group_.offsets_partition.partition) ||
@@ -109,10 +110,10 @@ class LagUpdate {
     group_.commits_changed = coordinator != nullptr && is_unsettled();
     const core::Partition* leader = view_.leader_replica(group_.offsets_partition);
     const bool leads = coordinator != nullptr && !group_.commits_changed && leader != nullptr && leader->is_leader();
-    if (!leads || !read_new_commits(coordinator->committed(id_), *leader)) {
+    if (!leads || !read_new_commits(coordinator->committed(current_id), *leader)) {
       InputUpdate update{group_.commits, [this](const auto& old, const auto& commit) { commit_differs(old, commit); }};
       if (coordinator != nullptr)
-        for (const auto& [tp, commit] : coordinator->committed(id_)) update.add({tp, commit.offset.value()});
+        for (const auto& [tp, commit] : coordinator->committed(current_id)) update.add({tp, commit.offset.value()});
       else
         for (const auto& [tp, offset] : view_.history().group(id_).committed) update.add({tp, offset.value()});
       update.finish();
@@ -129,6 +130,7 @@ class LagUpdate {
     if (known.size() < kManyPartitions || known.size() != committed.size() ||
         group_.commits_epoch != leader.leader_epoch() || group_.commits_until < leader.log().first_held())
       return false;
+    const GroupId current_id = view_.current_id(id_);
     const auto& batches = leader.log().batches();
     for (std::size_t i = batches.first_above(group_.commits_until);
          i < batches.size() && batches[i].base_offset < leader.high_watermark(); ++i) {
@@ -136,7 +138,7 @@ class LagUpdate {
       if (records == nullptr) return false;  // a transaction marker
       for (const GroupRecord& record : *records) {
         const auto* commit = get_if<OffsetCommitRecord>(&record.value);
-        if (commit == nullptr || commit->group != id_) continue;
+        if (commit == nullptr || commit->group != current_id) continue;
         const auto now = committed.find(commit->partition);
         const auto old = std::partition_point(known.begin(), known.end(),
                                               [&](const auto& input) { return input.partition < commit->partition; });

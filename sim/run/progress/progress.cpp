@@ -65,7 +65,7 @@ std::vector<TopicPartition> GroupProgress::partitions() const {
 Offset GroupProgress::committed(TopicPartition tp, const GroupLag::Part* part) const {
   const core::Broker* known = part != nullptr && part->coordinator.known() ? view_.broker(part->coordinator) : nullptr;
   if (const core::GroupCoordinator* coordinator = known != nullptr ? &known->coordinator() : view_.coordinator(id_)) {
-    const core::CommittedOffsets& offsets = coordinator->committed(id_);
+    const core::CommittedOffsets& offsets = coordinator->committed(view_.current_id(id_));
     const auto found = offsets.find(tp);
     return found == offsets.end() ? Offset{} : found->second.offset;
   }

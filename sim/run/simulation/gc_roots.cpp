@@ -207,6 +207,7 @@ std::vector<GcRoot> gc_roots(const Scenario& scenario) {
   for (const ProducerSpec& producer : scenario.producers) {
     if (producer.on_failure == OnSendFailure::resend)
       add(producer.place, "'on.failure: resend' may store a record twice at any time");
+    if (producer.resend_after) add(producer.place, "'resend.after' may store a record twice at any time");
     if (may_have_keys(scenario, producer) && keys_can_split(scenario, producer))
       add(producer.place, "keys of '" + producer.name + "' can be in several partitions, so each record is checked");
   }

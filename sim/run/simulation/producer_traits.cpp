@@ -20,7 +20,7 @@ bool may_resend(const Scenario& scenario, const ProducerSpec& producer) {
     for (const MemberSpec& member : group.members)
       if (member.pipeline.on() && member.pipeline.name == producer.pipeline)
         return member.pipeline.mode == DeliveryMode::at_least_once;
-  return producer.on_failure == OnSendFailure::resend;
+  return producer.on_failure == OnSendFailure::resend || producer.resend_after;
 }
 
 bool keeps_keys_together(const Scenario& scenario, const ProducerSpec& producer) {

@@ -120,7 +120,7 @@ enum class Reach : std::uint8_t { at_commit_or_end, at_commit_or_start, at_start
 
 Reach may_begin(const Scenario& scenario, const GroupSpec& group) {
   if (begins_at_the_end(group)) return Reach::at_commit_or_end;
-  return commits_may_expire(scenario, group) ? Reach::at_start : Reach::at_commit_or_start;
+  return group.has_random_id || commits_may_expire(scenario, group) ? Reach::at_start : Reach::at_commit_or_start;
 }
 
 // Whether no election can undo what a coordinator has committed to this partition, and none has done so.
@@ -166,7 +166,7 @@ Offset least_committed(const World& world, GroupId group, TopicPartition tp) {
   if (!world.history.has_transactions()) return offset;
   const core::GroupCoordinator* coordinator = view.coordinator(group);
   if (coordinator == nullptr || coordinator->loading(log.partition)) return Offset{0};
-  const core::CommittedOffsets& stored = coordinator->committed(group);
+  const core::CommittedOffsets& stored = coordinator->committed(view.current_id(group));
   const auto commit = stored.find(tp);
   if (commit == stored.end()) return offset;
   return offset.known() ? std::min(offset, commit->second.offset) : commit->second.offset;

@@ -284,7 +284,7 @@ struct Pending {
       found.push_back({"summary.pending.not-stable", {{"group", spec.name}}});
       return;
     }
-    unmissed(spec, coordinator->describe(id)->member_descriptions);
+    unmissed(spec, coordinator->describe(view.current_id(id))->member_descriptions);
     for (const ConsumerDriver& driver : view.members(id)) {
       const Host& host = world.hosts[driver.host];
       const core::Consumer* consumer = host.consumer();

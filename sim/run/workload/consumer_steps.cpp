@@ -227,7 +227,7 @@ void on_call_returned(World& world, Host& host, const CallReturned& returned) {
   const bool promised = driver->member.pipeline.on() && driver->member.commit == CommitMode::before;  // at most once
   // The commit of a share consumer returns its errors and does not throw them.
   if (returned.error != ErrorCode::NONE && !driver->member.share &&
-      (promised || driver->member.commit == CommitMode::sync_record)) {
+      (promised || driver->member.commits_between_records())) {
     driver->to_process.clear();  // CommitFailedException leaves the loop over this poll's records
     driver->done_of_front = 0;
     if (driver->member.one_by_one()) drop_work(world, *driver);

@@ -92,6 +92,7 @@ void on_process_ended(World& world, Host& host) {
     producer->blocked = false;
     producer->queue.clear();
     producer->under_way.clear();
+    producer->awaited = {};
     if (producer->member) producer->manual.clear();  // nobody is left who would have it sent
     call_lost(world, *producer);
   }

@@ -77,7 +77,7 @@ void advance(HandOver& records, std::int32_t taken) {
 // The records through send(), one call for many where they are alike. What is left when it blocks waits first in line.
 void pass_to_producer(World& world, ProducerDriver& driver, HandOver&& records) {
   const ProducerSpec& spec = spec_of(world, driver);
-  const bool bulk = !records.manual && !world.registry && uniform_records(spec, driver);
+  const bool bulk = !records.manual && !world.registry && !spec.resend_after && uniform_records(spec, driver);
   while (records.count > 0) {
     if (!can_send(world, driver)) {
       driver.queue.push_front(records);
@@ -93,6 +93,7 @@ void pass_to_producer(World& world, ProducerDriver& driver, HandOver&& records) 
     }
     if (spec.partition.kind == PartitionChoice::Kind::table) apply_partition_table(spec, driver, records, to);
     world.history.handed_over(driver.host, to.topic, run, world.now());
+    if (spec.resend_after) await_result(world, driver, records);
     const std::int32_t taken = call_send(world, driver, run, to.topic, to.choice, to.more);
     INVARIANT(taken > 0, "send() takes at least the record it blocks on");
     if (taken < run.count) {
@@ -107,9 +108,9 @@ void pass_to_producer(World& world, ProducerDriver& driver, HandOver&& records) 
 }
 
 // An application that has sent all its records waits for their answers. One that waited for each calls nothing more,
-// and one that commits has waited then.
+// one that commits has waited then, and one with `resend.after` has its own time limit.
 void flush_at_the_end(World& world, ProducerDriver& driver) {
-  if (driver.closed_loop || spec_of(world, driver).transaction) return;
+  if (driver.closed_loop || spec_of(world, driver).transaction || spec_of(world, driver).resend_after) return;
   const auto& count = spec_of(world, driver).count;
   if (!count || driver.next_index < *count || !driver.queue.empty() || !can_send(world, driver)) return;
   call_process(world, world.hosts[driver.host], [](auto& program, Turn& turn) {
@@ -176,6 +177,11 @@ void hand_over_due(World& world, ProducerDriver& driver, Instant until) {
     pass_to_producer(world, driver, std::move(records));
     flush_at_the_end(world, driver);
   }
+  while (!driver.awaited.deadlines.empty() && can_send(world, driver)) {
+    std::optional<HandOver> overdue = take_overdue(world, driver);
+    if (!overdue) break;
+    pass_to_producer(world, driver, std::move(*overdue));
+  }
   while (!driver.manual.empty() && can_send(world, driver) && (!driver.batch_open || driver.manual.front().entry) &&
          !waits_for_records(world, driver, driver.manual.front())) {
     const ManualRecord record = driver.manual.front();
@@ -226,7 +232,7 @@ bool can_send(const World& world, const ProducerDriver& driver) { return can_sen
 bool hands_over_in_bulk(const World& world, const ProducerDriver& driver) {
   const ProducerSpec& spec = spec_of(world, driver);
   return !world.plan->each_send_seen && uniform_records(spec, driver) && is_even(driver) &&
-         spec.partition.kind == PartitionChoice::Kind::partitioner && !world.registry;
+         spec.partition.kind == PartitionChoice::Kind::partitioner && !world.registry && !spec.resend_after;
 }
 
 std::int64_t sends_due(const Host& host, const ProducerSpec& spec, const ProducerDriver& driver, Instant until) {
@@ -362,6 +368,7 @@ void start_producer(World& world, ProducerDriver& driver) {
   driver.gave_up = false;
   driver.queue.clear();
   driver.under_way.clear();
+  driver.awaited = {};
   driver.batch_open = false;
   driver.calling.reset();
   driver.initialized = spec.transactional_id.empty();
@@ -380,6 +387,7 @@ void on_send_unblocked(World& world, Host& host) {
   driver->blocked = false;
   driver->able_from = world.now();
   world.history.send_waited(host.index, world.now() - driver->blocked_since);
+  restart_wait(world, *driver);
   loop_goes_on(world, *driver);
   wake_producer(world, *driver, world.now());
   producer_ready(world, *driver);

@@ -12,8 +12,9 @@ namespace kafkasim::sim {
 namespace {
 
 bool answers_matter(const World& world, const ProducerDriver& driver) {
+  const ProducerSpec& spec = world.scenario().producers[driver.spec];
   return driver.closed_loop || !driver.answers_wanted.empty() || driver.member ||
-         world.scenario().producers[driver.spec].on_failure != OnSendFailure::ignore;
+         spec.on_failure != OnSendFailure::ignore || spec.resend_after;
 }
 
 // The record itself is at fault or the producer has failed, so sending it again cannot help.
@@ -34,10 +35,8 @@ void pause_after_rejection(World& world, ProducerDriver& driver, ErrorCode error
     driver.sleeps_until = world.now() + (resends(world, driver, error) ? kBeforeResend : kLoopTurn);
 }
 
-// `of_batch` is what `gets` checks. `error` differs from it for the valid records of a rejected batch.
-void answered(World& world, ProducerDriver& driver, const RecordRun& run, ErrorCode error, ErrorCode of_batch) {
+void react_to_result(World& world, ProducerDriver& driver, const RecordRun& run, ErrorCode error) {
   const OnSendFailure on_failure = world.scenario().producers[driver.spec].on_failure;
-  const ClientKind kind = world.scenario().producers[driver.spec].config.client.kind;
   // A run can begin with records from before the change to await(N). No loop waits for those.
   if (driver.closed_loop && !resends(world, driver, error))
     driver.free_loops += std::clamp<std::int64_t>(run.first + run.count - driver.loops_from, 0, run.count);
@@ -46,6 +45,16 @@ void answered(World& world, ProducerDriver& driver, const RecordRun& run, ErrorC
   if (error != ErrorCode::NONE && on_failure == OnSendFailure::stop) end_loop(driver);
   if (resends(world, driver, error))
     driver.queue.push_back({.first = run.first, .count = run.count, .due = world.now(), .again = true});
+}
+
+// `of_batch` is what `gets` checks. `error` differs from it for the valid records of a rejected batch.
+void answered(World& world, ProducerDriver& driver, const RecordRun& run, ErrorCode error, ErrorCode of_batch) {
+  const ProducerSpec& spec = world.scenario().producers[driver.spec];
+  const ClientKind kind = spec.config.client.kind;
+  if (!spec.resend_after) react_to_result(world, driver, run, error);
+  // Of the copies of a record, only the first one with a result counts.
+  for (std::int64_t index = run.first; spec.resend_after && index < run.first + run.count; ++index)
+    if (driver.awaited.records.erase(index) > 0) react_to_result(world, driver, {.first = index, .count = 1}, error);
   // A record that was sent twice gets two answers: each is for the hand-over before the others.
   for (auto at = driver.answers_wanted.lower_bound(run.first);
        at != driver.answers_wanted.end() && at->first < run.first + run.count;) {

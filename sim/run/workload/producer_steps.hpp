@@ -1,6 +1,8 @@
 // Steps of a producer's application that several files of this folder share.
 #pragma once
 
+#include <optional>
+
 #include "sim/run/world/world.hpp"
 
 namespace kafkasim::sim {
@@ -52,6 +54,17 @@ void end_transaction_if_due(World& world, ProducerDriver& driver);
 Instant end_of_transaction(const World& world, const ProducerDriver& driver);
 /// What a call of the loop itself came to.
 void loop_call_returned(World& world, ProducerDriver& driver, ProducerMethod call, ErrorCode error);
+
+// --- records without a result (producer_resends.cpp) ----------------------------------------------------------------
+
+/// The application passes the first of these records to send(), and begins to wait for its result.
+void await_result(const World& world, ProducerDriver& driver, const HandOver& record);
+/// A blocked send() has returned, so the wait for its record begins only now.
+void restart_wait(const World& world, ProducerDriver& driver);
+/// When the first wait ends; kNever if the application waits for nothing.
+Instant next_resend(ProducerDriver& driver);
+/// A record whose wait has ended. The caller must send it again.
+std::optional<HandOver> take_overdue(World& world, ProducerDriver& driver);
 
 // --- what its records are like (generated_records.cpp) --------------------------------------------------------------
 

@@ -44,6 +44,7 @@ void plan_wake(World& world, ProducerDriver& driver) {
   driver.wake.in_bulk = false;
   if (driver.transaction.stands_until != kNever) wake_producer(world, driver, end_of_hang(world, driver));
   wake_producer(world, driver, driver.sleeps_until);
+  if (!driver.awaited.deadlines.empty() && can_send(world, driver)) wake_producer(world, driver, next_resend(driver));
   // This runs after every step of the producer, because any step may close a batch or free buffer memory.
   if (!can_send(world, driver) || driver.stopped) {
     if (world.registry) wake_producer(world, driver, serializer_due(world, driver));

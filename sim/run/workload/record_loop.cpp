@@ -35,7 +35,14 @@ std::size_t thread_for(const World& world, const ConsumerDriver& driver, const U
 
 bool commits_processed_offsets(const ConsumerDriver& driver) {
   const CommitMode mode = driver.member.commit;
-  return driver.member.workers.threads > 0 && (mode == CommitMode::sync || mode == CommitMode::async);
+  return driver.member.workers.threads > 0 &&
+         (mode == CommitMode::sync || mode == CommitMode::async || mode == CommitMode::sync_record);
+}
+
+// The offset that the application has to commit in a partition, or -1. A worker's own offset can be a lower one.
+std::int64_t offset_to_commit(const ConsumerDriver& driver, const OpenRecords& records) {
+  if (driver.member.commits_own_records()) return records.own_commit;
+  return records.done() > records.committed ? records.done() : -1;
 }
 
 void add_open_records(RecordWork& work, const PolledRecords& range) {
@@ -168,8 +175,8 @@ void enqueue_polled(World& world, ConsumerDriver& driver, const PollReturned& po
   }
   if (!polled.records.empty()) work.poll_overhead = drawn_time(driver, driver.process_poll);
   const bool uncommitted =
-      commits_processed_offsets(driver) && std::any_of(work.open.begin(), work.open.end(), [](const auto& partition) {
-        return partition.second.done() > partition.second.committed;
+      commits_processed_offsets(driver) && std::any_of(work.open.begin(), work.open.end(), [&](const auto& partition) {
+        return offset_to_commit(driver, partition.second) >= 0;
       });
   work.pipeline.idle = polled.records.empty();
   work.work_pending = !polled.records.empty() || !work.pending_seeks.empty() || uncommitted;
@@ -197,9 +204,8 @@ void begin_work(World& world, ConsumerDriver& driver) {
   }
   driver.sleep += std::exchange(work.poll_overhead, {});
   start_idle_threads(world, driver);
-  if (commits_processed_offsets(driver) && commit_processed(world, driver, driver.member.commit == CommitMode::sync) &&
-      driver.member.commit == CommitMode::sync)
-    return;
+  const bool waits = driver.member.commit != CommitMode::async;
+  if (commits_processed_offsets(driver) && commit_processed(world, driver, waits) && waits) return;
   next_poll(world, driver);
 }
 
@@ -258,8 +264,10 @@ bool commit_processed(World& world, ConsumerDriver& driver, bool wait) {
   std::vector<OffsetCommitRequest::Partition> offsets;
   const std::vector<TopicPartition> owned = client_of(world, driver).assignment();
   for (auto& [tp, records] : driver.work.open) {
-    if (records.done() <= records.committed) continue;
-    records.committed = records.done();
+    const std::int64_t next = offset_to_commit(driver, records);
+    if (next < 0) continue;
+    records.committed = next;
+    records.own_commit = -1;
     if (std::find(owned.begin(), owned.end(), tp) != owned.end())  // only the owner commits a partition
       offsets.push_back({tp, Offset{records.committed}, records.epoch});
   }

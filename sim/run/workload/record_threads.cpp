@@ -20,7 +20,7 @@ using ThreadState = WorkerThread::State;
 
 // Whether the poll loop may have to commit or to send a heartbeat before it takes the next record.
 bool acts_between_records(const ConsumerDriver& driver) {
-  return driver.member.commit == CommitMode::sync_record || driver.member.config.heartbeats_between_records;
+  return driver.member.commits_between_records() || driver.member.config.heartbeats_between_records;
 }
 
 // Advances the threads of one member at the current time. It has no state of its own.
@@ -111,6 +111,7 @@ class ThreadRunner {
     if (driver_.member.share) acknowledge_record(world_, driver_, record, type);
     OpenRecords& open = work_.open.at(record.partition);
     open.offsets.erase(open.offsets.find(record.offset.value()));
+    if (driver_.member.commits_own_records()) open.own_commit = record.offset.value() + 1;
     store_offset(world_, driver_, {record.partition, Offset{open.done()}, open.epoch});
     thread.queue.pop_front();
     thread.state = ThreadState::idle;
@@ -251,7 +252,7 @@ class ThreadRunner {
 // The thread of the poll loop has finished a record.
 void continue_poll_loop(World& world, ConsumerDriver& driver) {
   if (driver.member.pipeline.on()) return continue_pipeline(world, driver);
-  if (driver.member.commit == CommitMode::sync_record && commit_processed(world, driver, true)) {
+  if (driver.member.commits_between_records() && commit_processed(world, driver, true)) {
     driver.work.work_pending = driver.work.unprocessed > 0;  // the remaining records follow after the commit response
     return;
   }

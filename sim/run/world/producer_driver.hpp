@@ -68,6 +68,15 @@ struct HandOver {
   FIELDS(first, count, due, spacing, again, manual)
 };
 
+/// The records for whose result an application with `resend.after` waits.
+struct AwaitedResults {
+  std::map<std::int64_t, HandOver> records;                // by index; `due` is when it is sent again
+  RingBuffer<std::pair<Instant, std::int64_t>> deadlines;  // in order of time; those that `records` lacks are stale
+  std::int64_t latest = -1;                                // the record of the last call of send()
+  friend bool operator==(const AwaitedResults&, const AwaitedResults&) = default;
+  FIELDS(records, deadlines, latest)
+};
+
 /// The application is inside a call other than send().
 struct ProducerCall {
   ProducerMethod call = ProducerMethod::flush;
@@ -136,6 +145,7 @@ struct ProducerDriver {
   Instant sleeps_until = kNever;  // after send() has failed at once; kNever: it is awake
   RingBuffer<HandOver> queue;     // held up by a blocked send(), or to be sent again (on.failure: resend)
   RingBuffer<ManualRecord> manual;
+  AwaitedResults awaited;
   bool batch_open = false;              // an own_batch record was handed over and its batch has not left yet
   std::optional<ProducerCall> calling;  // what it is inside of, unless that is send()
   bool initialized = false;             // initTransactions() was called, or need not be
@@ -152,7 +162,7 @@ struct ProducerDriver {
   FIELDS(host, spec, topics, traffic, keys, value_seed, value_size, key_size, time_offset, next_index, able_from,
          header_bytes, blocked_since, blocked, wake, stopped, gave_up, closed_loop, free_loops, loops_from, full_speed,
          sleeps_until, queue, manual, batch_open, calling, initialized, transaction, given, under_way, answers_wanted,
-         member, turns, sent_on, forwarded)
+         member, turns, sent_on, forwarded, awaited)
   NOT_STATE(likeness)  // follows from the rest
 };
 

@@ -254,6 +254,14 @@ const core::Partition* View::leader_replica(TopicPartition tp) const {
   return replica(tp, registration->leader);
 }
 
+GroupId View::current_id(GroupId group) const {
+  const std::vector<GroupSpec>& groups = scenario().consumers;
+  if (!group.known() || group.value() >= std::ssize(groups) || !groups[group.value()].has_random_id) return group;
+  const std::int64_t renewals = std::max<std::int64_t>(0, members(group).front().group_ids - 1);
+  INVARIANT(std::in_range<std::uint16_t>(renewals), "a process has fewer starts than there are generations");
+  return renewed_id(group, static_cast<std::uint16_t>(renewals));
+}
+
 TopicPartition View::offsets_partition(GroupId group) const {
   const TopicId offsets = names().offsets_topic;
   const std::int32_t count = offsets.known() && group.known() ? metadata().partition_count(offsets) : 0;

@@ -152,6 +152,8 @@ class View {
   std::vector<BrokerId> zookeeper_majority() const;
   /// The hosts of the ZooKeeper servers, running or not. It is empty in KRaft mode.
   std::vector<const Host*> zookeeper_servers() const;
+  /// The id under which a coordinator knows the group now. It differs from `group` only with `group: random`.
+  GroupId current_id(GroupId group) const;
   /// The partition of __consumer_offsets that has the group. Its topic is unknown until that topic exists.
   TopicPartition offsets_partition(GroupId group) const;
   /// The coordinator in charge of that group now; null when there is none.

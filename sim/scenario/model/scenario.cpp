@@ -1,5 +1,7 @@
 #include "sim/scenario/model/scenario.hpp"
 
+#include <charconv>
+
 #include "sim/scenario/model/control_verbs.hpp"
 
 namespace kafkasim::sim {
@@ -29,5 +31,22 @@ DEFINE_SPECIAL_MEMBERS(MemberSpec)
 
 GroupSpec::GroupSpec() = default;
 DEFINE_SPECIAL_MEMBERS(GroupSpec)
+
+std::string GroupSpec::own_name_of(std::string_view client) const {
+  const std::size_t slash = client.find('/');
+  for (const GroupApplication& application : applications) {
+    if (application.name != client.substr(0, slash)) continue;
+    if (applications.size() == 1) return name + std::string{client.substr(application.name.size())};
+    int number = 1;
+    const char* const end = client.data() + client.size();
+    const bool has_number =
+        slash == std::string_view::npos
+            ? application.members == 1
+            : std::from_chars(client.data() + slash + 1, end, number).ptr == end && slash + 1 < client.size();
+    if (has_number && number >= 1 && number <= application.members)
+      return name + "/" + std::to_string(application.first + number - 1);
+  }
+  return "";
+}
 
 }  // namespace kafkasim::sim

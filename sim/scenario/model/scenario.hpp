@@ -59,6 +59,7 @@ struct ProducerSpec {
   std::vector<std::string> topics;
   RateSpec rate;
   OnSendFailure on_failure = OnSendFailure::ignore;
+  std::optional<Duration> resend_after;  // the application sends a record again if it has no result for this long
   std::int64_t burst = 1;
   std::optional<Duration> phase;  // of an even rate; none: the seed decides
   std::optional<std::int64_t> count;
@@ -129,6 +130,10 @@ struct MemberSpec {
   ConsumerConfig config;
   ShareGroupConfig share_group;  // the settings of its share group, which are the same for all members
   bool commits() const { return commit != CommitMode::none || pipeline.transactional(); }
+  /// Each worker thread commits the offset after its own record, although earlier records may be unfinished.
+  bool commits_own_records() const { return commit == CommitMode::sync_record && workers.threads > 0; }
+  /// The poll loop waits for a commit between any two records.
+  bool commits_between_records() const { return commit == CommitMode::sync_record && workers.threads == 0; }
   bool reads_committed() const { return share ? share_group.read_committed : config.read_committed; }
   /// Its application looks at each record by itself (sim/run/history/processing_state.hpp).
   bool one_by_one() const {
@@ -146,6 +151,14 @@ struct AssignedPartition {
   int partition = 0;
 };
 
+/// An entry of `consumers` whose key `group` puts its members into a group with another name, or with other members.
+struct GroupApplication {
+  std::string name;
+  int first = 1;  // the number that its first member has in the group
+  int members = 0;
+  std::vector<std::string> topics;
+};
+
 struct GroupSpec {
   GroupSpec();
   SPECIAL_MEMBERS(GroupSpec);
@@ -155,6 +168,11 @@ struct GroupSpec {
   std::vector<AssignedPartition> assign;  // fixed partitions without a group
   std::vector<MemberSpec> members;
   MemberSpec prototype;  // what `join` copies
+  std::vector<GroupApplication> applications;  // empty if the group is one entry with its own name
+  bool has_random_id = false;                  // its only member takes a new group id at each start
+  /// The name that the group gives to "APPLICATION/NUMBER". An application without a number stands for the group if it
+  /// is alone there, and else for its member if it has only one. Empty for all other names.
+  std::string own_name_of(std::string_view client) const;
   bool share() const { return prototype.share; }
   /// Some application of the group looks at each record by itself.
   bool one_by_one() const {

@@ -241,6 +241,22 @@ void remove_null_keys(Diagnostics& diagnostics, Node& root, const std::string& p
   }
 }
 
+/// A path into a group that exists only through the key `group` stands for that path in each of its applications.
+std::vector<std::string> paths_in_applications(const Node& root, std::string_view path) {
+  constexpr std::string_view kSection = "consumers.";
+  const Node* consumers = root.find("consumers");
+  const std::size_t end = path.find('.', kSection.size());
+  std::vector<std::string> paths;
+  if (consumers != nullptr && path.starts_with(kSection) && end != std::string_view::npos) {
+    const std::string_view name = path.substr(kSection.size(), end - kSection.size());
+    for (const Field& entry : consumers->fields)
+      if (const Node* id = entry.value.find("group"); id && id->text == name && consumers->find(name) == nullptr)
+        paths.push_back(std::string{kSection} + entry.key + std::string{path.substr(end)});
+  }
+  if (paths.empty()) paths.emplace_back(path);
+  return paths;
+}
+
 }  // namespace
 
 void set_path(Diagnostics& diagnostics, Node& root, std::string_view path, const Node& value, const Place& place) {
@@ -278,8 +294,10 @@ void apply_set(Diagnostics& diagnostics, Node& root, const std::string& setting,
   if (inner.has_errors()) return;
   const std::string_view path = std::string_view(setting).substr(0, equals);
   expand_config_file(diagnostics, path, value, folder);
-  if (value.kind != Node::Kind::nothing) set_path(diagnostics, root, path, value, place);
-  remove_null_keys(diagnostics, root, std::string{path}, value, place);
+  for (const std::string& each : paths_in_applications(root, path)) {
+    if (value.kind != Node::Kind::nothing) set_path(diagnostics, root, each, value, place);
+    remove_null_keys(diagnostics, root, each, value, place);
+  }
 }
 
 }  // namespace kafkasim::sim

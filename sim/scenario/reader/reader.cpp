@@ -19,6 +19,7 @@
 #include "sim/scenario/reader/steady_keys.hpp"
 #include "sim/scenario/sections/check_limits.hpp"
 #include "sim/scenario/sections/config_rules.hpp"
+#include "sim/scenario/sections/group_ids.hpp"
 #include "sim/scenario/sections/group_protocol.hpp"
 #include "sim/scenario/sections/operations/read_compression.hpp"
 #include "sim/scenario/sections/operations/read_monitoring.hpp"
@@ -131,6 +132,7 @@ Scenario read_scenario(Context& context, const Node& root, const LoadOptions& op
   add_group_settings(scenario);
   check_queue_entries(context, scenario.timeline);
   check_share_groups(context, scenario);
+  check_group_ids(context, scenario);
   complete_operations(context, scenario);
   check_security(context, scenario);
   check_quotas(context, scenario);

@@ -60,6 +60,10 @@ constexpr Option kClientsRows[] = {
      "record. `resend` passes the record to `send()` again, which can duplicate it. It waits 100 ms first if `send()` "
      "failed at once, and it does not resend a record that is too large or invalid. `stop` sends no more records. A "
      "transactional producer cannot use `resend`.", "resend", "ignore resend stop"},
+    {"producers/*/resend.after", K::duration, "",
+     "The application waits this long for the result of a record. It then passes the record to `send()` again, while "
+     "the producer still tries to deliver the first copy. It repeats this until any copy has a result. Idempotence "
+     "does not remove these copies. A transactional producer cannot use it.", "2s", "", 1'000'000},
     {"producers/*/burst", K::count, "1",
      "The number of records that the application sends at once. The bursts are spaced so that the average rate is "
      "still `rate`. It needs a `rate` other than `max` or `await`.", "100", "", 1, kMillion},
@@ -130,9 +134,14 @@ constexpr Option kClientsRows[] = {
      "The brokers in the producer's `bootstrap.servers`.", "[broker 2]", "[broker 2]"},
     {"producers/*/config", K::config, "", "Kafka producer settings.", "{ acks: 1, linger.ms: 20 }", "producer"},
 
-    {"consumers", K::named, "", "The consumer groups: a map from name to group. The name is the `group.id`."},
+    {"consumers", K::named, "",
+     "The consumer groups: a map from name to group. The name is the `group.id`, unless the entry has `group`."},
     {"consumers/*", K::section, "",
      "One consumer group. Each member is a separate process. The members are named NAME/1, NAME/2 and so on."},
+    {"consumers/*/group", K::name, "",
+     "The `group.id`, if it is not the entry's name. Entries with the same id are applications in one group, which "
+     "divides the partitions among all their members. The output names these members after the group. `random` takes "
+     "a new id at each start of the process, and needs a single member.", "shared"},
     {"consumers/*/topics", K::names, "",
      "The topics that the members subscribe to. A group needs one of `topics`, `pattern`, `assign` and `queue`.",
      "[orders]"},
@@ -263,7 +272,8 @@ constexpr Option kClientsRows[] = {
     {"consumers/*/workers", K::free_form, "",
      "Processes records on worker threads while the poll loop keeps polling. Write the number of threads, or a map "
      "with the keys below. `commit: sync` and `async` then commit only up to the first unfinished record. `commit: "
-     "auto` also commits unfinished records. `commit: sync.record` is not allowed.",
+     "auto` also commits unfinished records. With `commit: sync.record`, each worker commits the offset after its own "
+     "record, although earlier records may be unfinished.",
      "{ threads: 4, order: key }", "4, or { threads: 4, order: key, pause.above: 1000 records }"},
     {"consumers/*/workers/threads", K::count, "",
      "The number of worker threads in each member. It is required.", "4", "", 1, 1000},

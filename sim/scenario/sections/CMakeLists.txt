@@ -2,7 +2,7 @@
 kafkasim_module(sections
   DEPENDS yaml
   SOURCES check_limits.cpp client_library.cpp config_changes.cpp config_reader.cpp config_rules.cpp group_protocol.cpp
-    known_differences.cpp
+    group_ids.cpp known_differences.cpp
     names.cpp partition_warnings.cpp read_ask.cpp read_cluster.cpp read_consumers.cpp read_expect.cpp read_failures.cpp
     read_pipelines.cpp read_producers.cpp read_queue_clients.cpp read_queues.cpp read_release.cpp read_share_groups.cpp
     read_show.cpp

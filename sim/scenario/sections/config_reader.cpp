@@ -165,7 +165,9 @@ void read_setting(Context& context, const Field& field, Section section, Config&
   settings.places[name] = field.place;
   settings.texts[name] = *text;
   if (role_of(section) == Section::consumer && field.key == "group.id") {
-    context.no_effect(field.place, "'group.id' has no effect: the group's name is its key under 'consumers'");
+    context.no_effect(field.place,
+                      "'group.id' has no effect here. The id is the name under 'consumers', unless the consumer has "
+                      "the key 'group: NAME' for a shared id, or 'group: random' for a new one at each start");
     return;
   }
   if (field.key == "process.roles" && text->find("controller") != std::string::npos)

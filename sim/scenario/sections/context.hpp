@@ -90,6 +90,11 @@ struct Context {
   bool declares_topics = true;                      // the file has the key `topics`
   std::map<std::string, Place> automatic_topics{};  // see Scenario::automatic_topics
 
+  const std::vector<GroupSpec>* consumers = nullptr;  // null until they are read
+
+  /// The group of the application with this name, which has the key `group`. Null for all other names.
+  const GroupSpec* group_of_application(std::string_view name) const;
+
   /// What stands beside Kafka: a queue, or who uses one.
   bool beside_kafka(const std::string& name) const {
     return queues.contains(name) || senders.contains(name) || receivers.contains(name);

@@ -66,6 +66,14 @@ void declare_name(Context& context, const std::string& name, const std::string& 
                              std::to_string(first->second.place.line) + "); all names must be different");
 }
 
+const GroupSpec* Context::group_of_application(std::string_view name) const {
+  if (consumers == nullptr) return nullptr;
+  for (const GroupSpec& group : *consumers)
+    for (const GroupApplication& application : group.applications)
+      if (application.name == name) return &group;
+  return nullptr;
+}
+
 int read_broker_id(Context& context, std::string_view text, const Place& place) {
   const auto id = read_integer(text);
   const int number = id.ok() && id.value >= 0 && id.value < kFirstZooKeeperId ? static_cast<int>(id.value) : -1;

@@ -11,6 +11,7 @@
 #include "sim/scenario/sections/check_limits.hpp"
 #include "sim/scenario/sections/client_library.hpp"
 #include "sim/scenario/sections/config_rules.hpp"
+#include "sim/scenario/sections/group_ids.hpp"
 #include "sim/scenario/sections/group_protocol.hpp"
 #include "sim/scenario/sections/operations/read_registry.hpp"
 #include "sim/scenario/sections/read_share_groups.hpp"
@@ -281,6 +282,7 @@ void read_member(Context& context, const SectionReader& section, MemberSpec& mem
 
 void read_consumers(Context& context, const Node* node, std::vector<GroupSpec>& groups) {
   if (node == nullptr) return;
+  std::vector<NamedGroupId> ids;
   for (const Field& field : node->fields) {
     if (uses_queue(field.value)) continue;
     declare_name(context, field.key, "consumer group", field.place);
@@ -303,8 +305,11 @@ void read_consumers(Context& context, const Node* node, std::vector<GroupSpec>& 
     group.bootstrap = read_bootstrap(context, section);
     read_members(context, section, group);
     context.groups[field.key] = static_cast<int>(group.members.size());
+    ids.push_back(read_group_id(section, group));
     groups.push_back(std::move(group));
   }
+  merge_groups(context, ids, groups);
+  context.consumers = &groups;
 }
 
 }  // namespace kafkasim::sim

@@ -269,10 +269,8 @@ void subscribe_to_retries(MemberSpec& member) {
 }
 
 void check_record_work(const SectionReader& section, const MemberSpec& member) {
-  if (member.workers.threads > 0 && member.commit == CommitMode::sync_record)
-    section.error("commit",
-                  "worker threads process records concurrently, so the consumer cannot commit after each record; write "
-                  "commit: sync, which commits up to the first unfinished record");
+  if (member.share && member.commits_own_records())
+    section.error("commit", "the worker threads of a share consumer cannot commit each record; write commit: sync");
   if (member.manual && member.config.heartbeats_between_records)
     section.error("process", "'heartbeats: between_records' needs a poll loop; write a processing time for 'process'");
   else if (member.manual && member.one_by_one() && !section.wrote("acknowledge"))

@@ -157,6 +157,7 @@ void read_transaction(Context& context, const SectionReader& section, const User
                   "{ every: 100 records }");
   if (producer.on_failure == OnSendFailure::resend)
     section.error("on.failure", not_modelled("'on.failure: resend' for a transactional producer"));
+  if (producer.resend_after) section.error("resend.after", not_modelled("'resend.after' for a transactional producer"));
 }
 
 /// P-31: only defaults that clash are put right.
@@ -224,6 +225,7 @@ void read_producer(Context& context, const SectionReader& section, ProducerSpec&
     producer.on_failure = failure == "resend" ? OnSendFailure::resend
                           : failure == "stop" ? OnSendFailure::stop
                                               : OnSendFailure::ignore;
+  section.read("resend.after", producer.resend_after);
   section.read("burst", producer.burst);
   section.read("phase", producer.phase);
   section.read("count", producer.count);

@@ -108,6 +108,8 @@ bool read_numbered_client(Context& context, const std::string& text, std::size_t
 }
 
 bool read_coordinator(Context& context, const std::string& name, const Place& place, Target& target) {
+  if (const GroupSpec* group = context.group_of_application(name); group != nullptr && group->name != name)
+    return read_coordinator(context, group->name, place, target);
   target.kind = TargetKind::coordinator_of;
   target.name = name;
   if (context.applications.contains(name) && !context.outside_groups.contains(name))
@@ -172,8 +174,25 @@ bool unknown_target(Context& context, const std::string& text, const Place& plac
   return false;
 }
 
+/// A client that is named after an application with the key `group`. The target gets the name that the group gives it.
+bool read_application(Context& context, const GroupSpec& group, const std::string& text, const Place& place,
+                      Target& target) {
+  target.kind = TargetKind::client;
+  target.name = group.own_name_of(text);
+  const std::size_t slash = target.name.find('/');
+  if (target.name.empty())
+    context.error(place, in_quotes(text) +
+                             " is not a single member; write the application's name and the number of "
+                             "one of its members, such as " +
+                             text.substr(0, text.find('/')) + "/1");
+  return !target.name.empty() &&
+         (slash == std::string::npos || read_numbered_client(context, target.name, slash, place));
+}
+
 /// One word: a fixed role, a client or an entry's id.
 bool read_word(Context& context, const std::string& text, const Place& place, Target& target) {
+  if (const GroupSpec* group = context.group_of_application(text.substr(0, text.find('/'))))
+    return read_application(context, *group, text, place, target);
   target.name = text;
   if (const std::size_t slash = text.find('/'); slash != std::string::npos) {
     target.kind = TargetKind::client;
@@ -284,7 +303,15 @@ std::vector<Target> read_target_list(Context& context, const Node& node) {
   std::vector<Target> targets;
   const auto one = [&](const Node& item) {
     Target target;
-    if (read_target(context, item, target)) targets.push_back(std::move(target));
+    // An application that shares its group stands for its own members.
+    if (const GroupSpec* group = context.group_of_application(item.text); group && group->applications.size() > 1) {
+      for (int number = 1; !group->own_name_of(item.text + "/" + std::to_string(number)).empty(); ++number) {
+        target.text = item.text + "/" + std::to_string(number);
+        if (read_word(context, target.text, item.place, target)) targets.push_back(target);
+      }
+    } else if (read_target(context, item, target)) {
+      targets.push_back(std::move(target));
+    }
   };
   if (!node.is_list()) {
     one(node);

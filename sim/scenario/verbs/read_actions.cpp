@@ -65,8 +65,9 @@ void verbs::Join::read(ActionReader& in) {
   members = 1;
   section.read("members", members);
   for (const Node* name : names) {
-    const auto found =
-        std::find_if(in.groups.begin(), in.groups.end(), [&](const GroupSpec& g) { return g.name == name->text; });
+    const GroupSpec* const joined = in.context.group_of_application(name->text);
+    const auto found = std::find_if(in.groups.begin(), in.groups.end(),
+                                    [&](const GroupSpec& g) { return g.name == name->text || &g == joined; });
     if (found == in.groups.end()) {
       in.context.error(name->place,
                        "unknown group " + in_quotes(name->text) + hint(name->text, keys_of(in.context.groups)));
@@ -74,7 +75,7 @@ void verbs::Join::read(ActionReader& in) {
     }
     Target target;
     target.kind = TargetKind::client;
-    target.name = target.text = name->text;
+    target.name = target.text = found->name;
     if (entry.targets.empty()) member = found->prototype;
     entry.targets.push_back(std::move(target));
   }

@@ -24,6 +24,7 @@ bool known_topic(Context& context, const Node& node, std::string& topic) {
 
 void read_group_name(ActionReader& in, std::string& group) {
   if (!in.section.read(in.head.key, group)) return;
+  if (const GroupSpec* joined = in.context.group_of_application(group)) group = joined->name;
   const auto known = in.context.groups.find(group);
   if (known == in.context.groups.end())
     in.context.error(in.head.value.place,

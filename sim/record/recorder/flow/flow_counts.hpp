@@ -6,8 +6,11 @@
 #include <cstdint>
 #include <vector>
 
+#include "core/base/id_map.hpp"
 #include "sim/record/recorder/flow/coarse_histogram.hpp"
 #include "sim/record/recorder/flow/flow.hpp"
+#include "sim/run/history/interval_set.hpp"
+#include "sim/run/net/topology.hpp"
 
 namespace kafkasim::sim {
 
@@ -21,7 +24,7 @@ struct FlowInterval {
     duplicated,
     redelivered,
     explained,     // lost or failed, and not delivered
-    replaced,      // resent, and not delivered
+    replaced,      // resent, and not delivered, or delivered after another copy
     before_start,  // below the group's first position
     filtered,      // aborted or compacted
     missing,       // not delivered for any other reason
@@ -49,6 +52,7 @@ struct FlowCounts {
   std::int64_t pending = 0, dropped = 0;  // undelivered records without a response; `dropped`: their process has ended
   std::int64_t copies = 0;                // as the metric `duplicated` counts them
   std::int64_t passed = 0;                // records that the group has skipped or left unprocessed
+  IdMap<HostIndex, IntervalSet> received{};  // the records that a group has got from each producer with `resend.after`
 
   std::int64_t total(FlowInterval::Count count) const;
 };

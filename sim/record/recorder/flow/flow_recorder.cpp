@@ -11,6 +11,11 @@
 namespace kafkasim::sim {
 namespace {
 
+bool resends_pending_records(const World& world, HostIndex producer) {
+  const ProducerDriver* driver = View{world}.producer_driver(producer);
+  return driver != nullptr && world.scenario().producers[driver->spec].resend_after;
+}
+
 // The preloaded and the delivered records that the group has not processed once.
 std::int64_t held_records(const View& view, GroupId id) {
   const GroupHistory& history = view.history().group(id);
@@ -100,13 +105,31 @@ void FlowRecorder::poll_returned(const World& world, HostIndex member, const Pol
     const auto reader = std::partition_point(readers.begin(), readers.end(),
                                              [group](const Reader& earlier) { return earlier.group < group; });
     if (payload == nullptr || reader == readers.end() || reader->group != group) continue;
-    IntervalSet& delivered = reader->delivered[world.history.producer_of(range.batch->payload).value_or(0)];
+    const HostIndex producer = world.history.producer_of(range.batch->payload).value_or(0);
+    IntervalSet& delivered = reader->delivered[producer];
+    const auto arrive = [&](const RecordRun& run) {
+      add(clients_[group], run, FlowInterval::arrived, world.now());
+      reader->slowest = std::max(reader->slowest, world.now() - run.handed_over);
+    };
+    // As in the metrics, only the first copy that arrives has a latency.
+    const auto arrive_once = [&](RecordRun run) {
+      for (; run.count > 0; run.pass(1)) {
+        RecordRun record = run;
+        record.count = 1;
+        if (clients_[group].received[producer].insert(run.first, run.first + 1) == 0) {
+          arrive(record);
+          continue;
+        }
+        add(clients_[group], record, FlowInterval::replaced);
+        ++clients_[group].intervals.back().counts[FlowInterval::arrived];
+      }
+    };
+    const bool has_copies = world.history.producer(producer)->may_resend && resends_pending_records(world, producer);
     const auto count = [&](std::int64_t from, std::int64_t to, bool is_first) {
       each_part(payload->runs, static_cast<std::int32_t>(from - payload->position),
                 static_cast<std::int32_t>(to - from), [&](const RecordRun& run) {
                   if (!is_first) return add(clients_[group], run, FlowInterval::redelivered);
-                  add(clients_[group], run, FlowInterval::arrived, world.now());
-                  reader->slowest = std::max(reader->slowest, world.now() - run.handed_over);
+                  has_copies ? arrive_once(run) : arrive(run);
                 });
     };
     const std::int64_t first = payload->position + range.skip, end = first + range.count;

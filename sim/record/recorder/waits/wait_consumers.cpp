@@ -52,6 +52,8 @@ bool is_stalled(const GroupHistory& group, TopicPartition tp, Instant now) {
 void WaitReader::read_group(std::int32_t number) {
   Group& group = groups_[static_cast<std::size_t>(number)];
   const GroupHistory& history = world_->history.group(GroupId{number});
+  if (const GroupId id = View{*world_}.current_id(GroupId{number}); std::exchange(group.id, id) != id)
+    if (!is_rebalancing(history.state)) group.rebalancing_since = kNever;
   const core::GroupCoordinator* coordinator = running_coordinator(group);
   const auto summary = coordinator == nullptr ? std::nullopt : coordinator->summary(group.id);
   group.consumer_protocol = summary && summary->type == GroupType::consumer;

@@ -43,6 +43,7 @@ KAFKASIM_STEP(uncommitted)      // the group has them, and its committed lag sti
 KAFKASIM_STEP(commit_blocked)   // a rebalance prevented the last commit
 KAFKASIM_STEP(resumed)          // from the committed offset, or without one
 KAFKASIM_STEP(admin_reset)
+KAFKASIM_STEP(new_group_id)  // a process started with one
 KAFKASIM_STEP(deleted)       // before the group read them
 KAFKASIM_STEP(still_in_log)  // the group skipped them together with deleted ones
 

@@ -35,6 +35,7 @@ constexpr MeasurementType kTypes[] = {
     {"skipped", durability, kProblem, "summary.row.skipped"},
     {"skipped", durability, kProblem, "summary.row.never-fetched", fixed, "", ClientRole::real_group},
     {"never_processed", durability, kProblem, "summary.row.never-processed"},
+    {"missed", durability, kProblem, "summary.row.missed"},
     {"unprocessed", durability, kProblem, "summary.row.unprocessed", fixed},
     {"given_up", durability, kProblem, "summary.row.given-up"},
     {"archived", durability, kProblem, "summary.row.archived"},

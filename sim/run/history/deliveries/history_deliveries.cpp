@@ -250,6 +250,7 @@ void History::deliver(GroupHistory& group, HostIndex member, const PolledRecords
   for (const RecordSpan& span : identify(range)) {
     if (!is_deleted(range))
       group.redelivered += deliver_offsets(group, at, partition(range.partition), range, span, now);
+    for (ApplicationDeliveries& application : group.applications) application.add(member, range.partition, span, now);
     IntervalSet& delivered = group.records_like(at, span.id).delivered;
     each_gap(delivered, span.id, span.end_id(), [&](RecordId from, RecordId to) {
       add_latencies(group.first_delivery, span.part(from, to),
