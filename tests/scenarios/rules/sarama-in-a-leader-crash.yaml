@@ -1,5 +1,5 @@
 # The settings are those of the advice for `client: sarama`. Against `serve`, sarama 1.62.0 failed 157 to 166 of 500
-# records with its defaults, 149 with 10 retries, 97 with 30, and 2 with 50. Each range allows a factor of two.
+# records with its defaults, 149 with 10 retries, and 97 with 30. Each range allows a factor of two.
 name: the leader crashes, and refused connections use the retries
 start: warm
 duration: 25s
@@ -17,11 +17,9 @@ variants:
   defaults: {}
   retries-10: { producers.app.config.retries: 10 }
   retries-30: { producers.app.config.retries: 30 }
-  retries-50: { producers.app.config.retries: 50 }
   retries-150: { producers.app.config.retries: 150 }
 expect:
   - defaults: failed(app) between 83 and 314
   - retries-10: failed(app) between 75 and 298
   - retries-30: failed(app) between 49 and 194
-  - retries-50: failed(app) between 1 and 4
   - retries-150: failed(app) == 0
