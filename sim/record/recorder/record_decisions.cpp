@@ -55,15 +55,23 @@ bool exceeds_interval_without(const World& world, const DecisionFact& fact, cons
   return finish - fact.activity_since - (fault.end.at - fault.begin.at) > Duration{fact.decided.limit};
 }
 
-// The last heartbeat is at most one interval older than the activity. A second interval allows for its delays.
 bool is_silent_while_busy(const World& world, const Facts& facts, const DecisionFact& fact) {
   if (fact.decided.decision != Decision::member_session_expired || !fact.activity ||
-      fact.activity->kind == WaitKind::committing ||
-      (fact.impairment && blocks_messages(facts.impairments[*fact.impairment].kind)))
+      fact.activity->kind == WaitKind::committing)
     return false;
-  const ConsumerConfig& config = world.hosts[fact.activity->host].consumer()->config();
-  return config.heartbeats_between_records &&
-         fact.stamp.at - fact.activity_since >= Duration{fact.decided.limit} - 2 * config.heartbeat_interval;
+  const HostIndex member = fact.activity->host;
+  const ConsumerConfig& config = world.hosts[member].consumer()->config();
+  const Duration session{fact.decided.limit};
+  // The last heartbeat is at most one interval older than the activity. A quarter more allows for its delays.
+  if (!config.heartbeats_between_records ||
+      fact.stamp.at - fact.activity_since < session - config.heartbeat_interval * 5 / 4)
+    return false;
+  if (!fact.impairment || !blocks_messages(facts.impairments[*fact.impairment].kind)) return true;
+  const Impairment& fault = facts.impairments[*fact.impairment];
+  if (fault.host == member && is_process_outage(fault.kind)) return false;
+  // A fault on the way to the coordinator changes nothing if the activity alone outlasts the session.
+  const Instant finish = View{world}.consumer_driver(member)->work.threads.front().until;
+  return (finish == kNever ? fact.stamp.at : finish) - fact.activity_since >= session;
 }
 
 // P-49. A rebootstrap discards all topics. Otherwise a consumer forgets only a topic that is deleted or denied to it.
