@@ -42,7 +42,7 @@ ask:
     variant: own-record
     answers:
       - it is never processed: never_processed(pool) > 0
-      - it is redelivered, because nobody has committed it: never_processed(pool) == 0
+      - it is redelivered, because its worker has not committed it: never_processed(pool) == 0
     overlooked: The commit of a later record also covers the unfinished one.
     next: What does the safe commit cost?
     next.answer: >-

@@ -113,8 +113,9 @@ void LibrdkafkaProducer::scan(Turn& turn) {
   const bool on_tick = next_scan(turn.now) == turn.now;
   scan_at_ = next_scan(turn.now + 1ns);
   if (!on_tick) return;
+  const bool awaited = awaits_broker();  // an epoch bump after the expiry suspends the wish to connect for a moment
   expire(turn);
-  if (awaits_broker()) metadata_.request_update();
+  if (awaited || awaits_broker()) metadata_.request_update();
 }
 
 // The first tick at or after `earliest`.

@@ -39,7 +39,23 @@ std::vector<ProducerBatch> Accumulator::take_refused(NodeId node, const ClientMe
   return exhausted;
 }
 
+// Before its next attempt, sarama refreshes its metadata at one of the least loaded brokers, over the connection of its
+// Produce requests. Returns whether the refresh can be stuck behind a request that was sent before `sent_before`.
+// sarama has one request in flight for each partition, and does not count the first one of a broker as load.
+static bool is_refresh_stuck(const NetworkClient& network, const ClientMetadata& metadata, NodeId refusing,
+                             Instant sent_before) {
+  std::int64_t stuck = 0;
+  for (const auto& [node, connection] : network.connections()) {
+    if (node == refusing || connection.in_flight.empty()) continue;
+    if (!connection.in_flight.front().is<ProduceRequest>() || connection.in_flight.front().sent > sent_before) continue;
+    if (metadata.led_by(node).size() == 1) return true;
+    ++stuck;
+  }
+  return stuck > 0 && stuck + 1 >= std::ssize(metadata.nodes());
+}
+
 void Producer::on_refused(NodeId node, Turn& turn) {
+  if (is_refresh_stuck(network_, metadata_, node, turn.now - config_.client.retry_backoff)) return;
   for (ProducerBatch& batch : accumulator_.take_refused(node, metadata_)) {
     close_batch(batch, turn);
     Decided decided = decided_on(batch.partition, {Decision::retries_refused, config_.retries}, payload(batch));

@@ -111,7 +111,7 @@ class DuplicateAnalysis {
   void collect(SymptomKind kind, DatedCount RecordVerdict::* metric, FindingType type, int weight) {
     constexpr Duration kMergeWindow = 5s;
     for (const auto& [tp, records] : verdict_.by_partition) {
-      std::map<std::tuple<bool, bool, bool, ErrorCode, ErrorCode, ImpairmentId>, Finding> open;
+      std::map<std::tuple<bool, bool, bool, ErrorCode, ErrorCode, ImpairmentId, TopicPartition>, Finding> open;
       for (auto [date, count] : (records.*metric).dates()) {
         const DatedCount::Dates& by_mirror = records.mirror_duplicates.dates();  // see failover_causes.cpp
         if (kind == SymptomKind::duplicated && by_mirror.contains(date)) count -= by_mirror.at(date);
@@ -122,7 +122,7 @@ class DuplicateAnalysis {
         const BatchTrail::Attempt* attempt = batch.failed_attempt();
         Finding& finding = open[{found == end, batch.resent, batch.appended_late(), batch.failure,
                                  attempt != nullptr ? attempt->error : ErrorCode::NONE,
-                                 attempt != nullptr ? attempt->impairment : ImpairmentId{}}];
+                                 attempt != nullptr ? attempt->impairment : ImpairmentId{}, batch.pending.second}];
         if (finding.amount > 0 && date - finding.to > kMergeWindow) analyzer_.add(std::exchange(finding, {}));
         if (finding.amount == 0) {
           finding = {.kind = kind,
@@ -202,6 +202,8 @@ class DuplicateAnalysis {
     const auto [sent, tp] = batch.pending;
     explanation.append(explain_timed_out_wait(
         analyzer_, analyzer_.windows(WaitKind::produce, producer_, {tp}, sent, later(sent, *spec.resend_after))));
+    if (tp != batch.payload->partition)
+      Analyzer::cite(explanation, {StepKind::premise, {"copy.first-partition", {{"first", analyzer_.index.name(tp)}}}});
     explanation.cause = Cause::sent_again_while_pending;
     Analyzer::cite(explanation, {StepKind::outcome, {"copy.resent-while-pending", {{"time", *spec.resend_after}}}});
     if (spec.config.enable_idempotence)

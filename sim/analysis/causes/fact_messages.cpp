@@ -87,6 +87,7 @@ std::string template_of(const FactIndex& index, const Wait& wait) {
   if (wait.kind == WaitKind::stale_leader && wait.observed > 0) id = "wait.former-leader-request";
   if (wait.kind == WaitKind::error_backoff && wait.error != ErrorCode::NONE) id = "wait.denied-backoff";
   if (wait.kind == WaitKind::between_polls && wait.limit == 0) id = "wait.no-poll";
+  if (wait.kind == WaitKind::no_members && wait.observed > 0) id = "wait.no-subscriber";
   if (wait.kind == WaitKind::processing && wait.peer != wait.host && index.host_fact(wait.peer).process == wait.host)
     id = "wait.producer-call";
   if (wait.kind == WaitKind::restoring && wait.limit == 0)

@@ -49,11 +49,11 @@ Duration explained_part(const Incident& incident, const Message& subject, Span s
   return covered;
 }
 
-// Whether an earlier figure of the same client is about as long.
+// Whether an earlier figure of the same client is shown, and is about as long.
 bool repeats_a_figure(const Incident& incident, const IncidentFigure& figure) {
   if (figure.measure != WaitMeasure::acknowledgement && figure.measure != WaitMeasure::delivery_gap) return false;
   return std::any_of(incident.figures.begin(), incident.figures.end(), [&](const IncidentFigure& earlier) {
-    return earlier.subject == figure.subject && figure.time <= earlier.time + earlier.time / 4;
+    return !earlier.is_minor && earlier.subject == figure.subject && figure.time <= earlier.time + earlier.time / 4;
   });
 }
 

@@ -98,7 +98,7 @@ constexpr std::pair<std::string_view, std::string_view> kClauseRules[] = {
     {"had_fault:host", "wait.share_session"},
     {"group",
      "wait.session wait.session.consumer-protocol wait.static_session wait.static_session.consumer-protocol "
-     "wait.no_members wait.partition_unknown.librdkafka wait.partition_unknown "
+     "wait.no_members wait.no-subscriber wait.partition_unknown.librdkafka wait.partition_unknown "
      "wait.partition_unknown.consumer-protocol wait.fetch_size reason.assigned-twice reason.failing-offset "
      "reason.failing-record reason.failing-period reason.auto-commit reason.preloaded reason.hot-partition "
      "reason.one-consumer-each reason.uneven reason.between-commits reason.uncommitted reason.committed-first "
@@ -153,7 +153,7 @@ constexpr std::pair<std::string_view, std::string_view> kClauseRules[] = {
     {"unusual_batch",
      "loss.sent-to-former-leader loss.never-appended loss.attempt-failed copy.repeats-older-records copy.late-request "
      "copy.retried copy.overtaken copy.arrived-after-failure"},
-    {"resent_while_pending", "copy.resent-while-pending copy.new-sequence"},
+    {"resent_while_pending", "copy.resent-while-pending copy.new-sequence copy.first-partition"},
     {"not_idempotent unusual_batch", "copy.also-retried"},
     {"not_idempotent", "copy.not-idempotent copy.not-idempotent.librdkafka"},
     {"failed",

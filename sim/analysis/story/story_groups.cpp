@@ -234,8 +234,13 @@ class GroupNarrator {
     if (delayed) line.reasons = story_clauses({"story.initial-delay", {{"delay", delay}}}, ClauseType::detail);
   }
 
-  // Workers that commit their own records lower the offset all the time. That matters only where a member resumes.
+  // Workers that commit their own records lower the offset all the time. That matters only where a member resumes,
+  // and where the offset stays.
   bool is_routine_commit(std::size_t decision) const {
+    const Decided& decided = index_.facts.decisions[decision].decided;
+    if (const auto last = history_->committed.find(decided.partition);
+        last != history_->committed.end() && last->second.value() == decided.observed)
+      return false;
     const std::optional<HostIndex> member = index_.facts.decisions[decision].subject;
     const ConsumerDriver* driver = member ? index_.view.consumer_driver(*member) : nullptr;
     return driver != nullptr && driver->member.commits_own_records() &&

@@ -23,7 +23,15 @@ bool is_tiny_transaction(std::int64_t records) {
 void add_design_values(const ProducerSpec& producer, const Scenario& scenario, PlaceholderValues& values) {
   const std::string name = producer.name.substr(0, producer.name.find('/'));
   const PartitionChoice::Kind choice = producer.partition.kind;
-  if (choice == PartitionChoice::Kind::fixed || choice == PartitionChoice::Kind::round_robin) values["unhashed"] = name;
+  // With other partitions, the records that a group selects by their offsets might not exist.
+  const bool needs_offsets =
+      std::any_of(scenario.consumers.begin(), scenario.consumers.end(), [](const GroupSpec& group) {
+        return !group.prototype.slow.records.places.empty() || !group.prototype.failure.records.places.empty();
+      });
+  if ((choice == PartitionChoice::Kind::fixed || choice == PartitionChoice::Kind::round_robin) && !needs_offsets)
+    values["unhashed"] = name;
+  // The default partitioner of sarama is not sticky, so it changes nothing for records without keys.
+  if (values.contains("unhashed") && !producer.config.refusals_use_retries) values["not sticky"] = name;
   if (producer.key.kind == KeySpec::Kind::none) values["no key"] = name;
   values["by key"] = "{ others: hash }";
   if (producer.transaction && is_tiny_transaction(producer.transaction->records)) values["tiny transactions"] = name;

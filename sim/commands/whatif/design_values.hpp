@@ -14,6 +14,7 @@ using PlaceholderValues = std::map<std::string_view, std::string>;
 /// Each pointer may be null. The placeholders are:
 ///
 ///   {unhashed} {by key}          the producer, if it bypasses the partitioner, and the choice that uses it again
+///   {not sticky}                 the same producer, if its library has a sticky partitioner
 ///   {no key}                     the producer, if its records have no key
 ///   {tiny transactions}          the producer, if each transaction has only a few records
 ///   {p bootstrap} {g bootstrap}  the producer or the group, if its bootstrap list lacks a broker

@@ -297,7 +297,7 @@ std::span<const FixRow> cause_rows() {
        "consumers.{g}.config.max.poll.records<20"},
       {{poll_interval_exceeded}, "consumers.{g}.config.max.poll.records<{fit}"},
       {{poll_interval_exceeded}, "consumers.{g}.config.max.poll.interval.ms>1800000"},
-      {{no_heartbeat_in_handler}, "consumers.{g}.heartbeats=background"},
+      // A handler that sends heartbeats has no time limit, unlike that of a Java consumer.
       {{no_heartbeat_in_handler},
        "consumers.{g}.heartbeats=background",
        {},
@@ -542,7 +542,7 @@ constexpr std::pair<SymptomKind, std::string_view> kSymptomRows[] = {
 // Each of these corrects a design that makes records wait, so that they can also expire or stay unsent.
 constexpr std::string_view kSlowDesignRows[] = {
     "producers.{tiny transactions}.transaction.every=100 records",
-    "producers.{unhashed}.partition={by key}",
+    "producers.{not sticky}.partition={by key}",
     "producers.{p bootstrap}.bootstrap=all brokers",
     "consumers.{g bootstrap}.bootstrap=all brokers",
     "consumers.{batching}.config.max.poll.records>500",

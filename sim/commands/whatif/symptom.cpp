@@ -294,6 +294,7 @@ ParsedSubject read_subject(std::string_view text) {
     words.emplace_back(name(kind));
     // The summary calls the duplicates of a group redelivered.
     const bool is_alias = (word == "redelivered" && kind == SymptomKind::duplicated) ||
+                          (word == "missed" && kind == SymptomKind::skipped) ||
                           (word == "throughput" && kind == SymptomKind::latency);
     if (word != name(kind) && !is_alias) continue;
     if (occurrence && kind != SymptomKind::outage && kind != SymptomKind::pause)

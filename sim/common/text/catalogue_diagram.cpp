@@ -122,6 +122,7 @@ std::span<const Template> diagram_templates() {
       {"now.wait.retry_backoff", "{host} waits to retry (retry.backoff.ms = {time})"},
       {"now.wait.not_started", "no consumer of [{kind} ]group {group} has started"},
       {"now.wait.no_members", "[{kind} ]group {group} has no active consumer"},
+      {"now.wait.no-subscriber", "no active consumer of group {group} subscribes to the topic"},
       {"now.wait.partition_unknown", "group {group} has not discovered {partition} yet (metadata.max.age.ms = {time})"},
       {"now.wait.session",
        "the coordinator waits for {host}, whose session has not expired (session.timeout.ms = {time})"},

@@ -204,6 +204,7 @@ std::span<const Template> fact_templates() {
       {"wait.rejected", "the batches waited for a retry after {peer} had rejected them with {error}"},
       {"wait.not_started", "no consumer of [{kind} ]group {group} had started"},
       {"wait.no_members", "[{kind} ]group {group} had no active consumer"},
+      {"wait.no-subscriber", "no active consumer of group {group} subscribed to the topic"},
       {"wait.partition_unknown", "group {group} had not discovered {partition} yet (metadata.max.age.ms = {time})"},
       {"wait.session",
        "the coordinator waited for {host}, whose session had not expired (session.timeout.ms "

@@ -203,10 +203,11 @@ std::span<const Template> finding_templates() {
       {"copy.resent-while-pending",
        "the application had no result after {time} (resend.after), and sent the records again while the producer "
        "still tried to deliver them"},
+      {"copy.first-partition", "the first copy of a record had gone to {first}"},
       {"copy.new-sequence", "each copy got a new sequence number, so idempotence did not remove it"},
       {"copy.also-retried", "the producer's own retry stored such a batch again, because idempotence was off"},
       {"copy.appended-before", "{broker} appended the records in an earlier attempt"},
-      {"copy.repeats-older-records", "the retry wrote duplicates of older records after newer records"},
+      {"copy.repeats-older-records", "duplicates of older records were written after newer records"},
       {"copy.late-request", "an earlier request was delayed and reached the broker at {at}"},
       {"copy.retried", "the producer got {error} and retried"},
       {"copy.overtaken", "a batch failed with {error} and was retried after a later batch"},

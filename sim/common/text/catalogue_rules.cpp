@@ -405,8 +405,8 @@ std::span<const Template> rule_templates() {
        "the coordinator cannot tell a silent member from a dead one. It reassigns the partitions, and the next owner "
        "starts at the last commit"},
       {"rule.no-heartbeat-in-handler",
-       "a member that sends heartbeats only between records loses its partitions if one record takes about "
-       "session.timeout.ms or longer. The next owner starts at the last commit, and gets the same record"},
+       "a member that sends heartbeats only between records loses its partitions if it is busy for about "
+       "session.timeout.ms or longer. The next owner starts at the last commit, and gets the same records"},
       {"rule.poll-interval-exceeded.busy",
        "a member that does not rejoin within the rebalance timeout (max.poll.interval.ms) loses its partitions. The "
        "next owner starts at the last commit"},

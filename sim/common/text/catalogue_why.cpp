@@ -225,7 +225,9 @@ std::span<const Template> why_templates() {
       {"risk.at-least-once",
        "this gives at-least-once delivery, because a crash between processing and the commit repeats records"},
       {"risk.client-result", "the application then waits for the producer's own result, up to its delivery timeout"},
-      {"risk.stable-id", "instances with the same group.id divide the partitions, so none of them gets all records"},
+      {"risk.stable-id",
+       "the application then has the same group.id at each start. After a crash, it waits for the session of its "
+       "former process"},
       {"risk.own-id", "a new group.id has no committed offsets, so set its offsets or auto.offset.reset first"},
       {"risk.no-revocation-commit", "the next owner of a partition then repeats the records that were unfinished"},
       {"risk.earliest", "a group without a valid offset then reads the whole log"},

@@ -3,6 +3,7 @@
 #include <cstdlib>
 #include <utility>
 
+#include "core/base/invariant.hpp"
 #include "core/base/stable_order.hpp"
 #include "sim/common/text/number_format.hpp"
 #include "sim/present/terminal/incident_entries.hpp"
@@ -177,6 +178,7 @@ class IncidentText {
   std::vector<ResultLine> lines(const TextOptions& options) {
     std::vector<Message> clients;
     lines_ = incident_grid(variants_, entry_, options, clients);
+    INVARIANT(!clients.empty(), "an incident has a figure that is not minor");
     lines_.insert(lines_.begin(), {heading(), 2, true});
     std::vector<std::vector<Message>> lists(variants_.size());
     for (std::size_t i = 0; i < variants_.size(); ++i)

@@ -333,9 +333,11 @@ void Recording::add_failure(FailureFact failure) {
   const ClientKind kind =
       produces ? world().scenario().producers[producer_driver(failure.host).spec].config.client.kind : ClientKind::java;
   if (failure.exception.empty()) failure.exception = reported_name(kind, failure.error);
-  const auto [series, inserted] =
-      failure_series_.try_emplace({failure.host, failure.source, failure.exception, failure.broker_error, failure.call,
-                                   decision_of(failure.decision)});
+  const Decision decision = decision_of(failure.decision);
+  std::optional<HostIndex> refusing;
+  if (decision == Decision::retries_refused) refusing = facts_.decisions[*failure.decision].other;
+  const auto [series, inserted] = failure_series_.try_emplace(
+      {failure.host, failure.source, failure.exception, failure.broker_error, failure.call, decision, refusing});
   const Duration gap = failure.source == FailureFact::Source::send ? kSendSeriesGap : kFailureSeriesGap;
   if (inserted || failure.source == FailureFact::Source::buffer ||
       now_.at - facts_.failures[series->second].last >= gap) {

@@ -365,7 +365,8 @@ class Recording {
   std::map<std::pair<HostIndex, HostIndex>, ConnectionLoss> connection_losses_;  // by client and broker
   std::map<std::tuple<HostIndex, Decision, TopicPartition, std::optional<HostIndex>, bool>, std::size_t>
       decision_series_;
-  std::map<std::tuple<HostIndex, FailureFact::Source, std::string, ErrorCode, std::optional<BlockingCall>, Decision>,
+  std::map<std::tuple<HostIndex, FailureFact::Source, std::string, ErrorCode, std::optional<BlockingCall>, Decision,
+                      std::optional<HostIndex>>,
            std::size_t>
       failure_series_;
 };

@@ -50,6 +50,8 @@ StoredRecords judge_stored(const View& view, Verdict& verdict) {
   constexpr std::size_t kPayloadsAhead = 4;  // their batches have been prefetched already
   const History& history = view.history();
   StoredRecords stored;
+  for (const auto& [host, producer] : history.producers())
+    if (producer.may_resend) stored.expect_resends(host);
   FailedInLog failed{verdict};
   const auto add = [&](TopicPartition tp, HostIndex producer, const Batch& batch, const Payload& payload) {
     stored.add(tp, producer, batch, payload);
@@ -88,6 +90,7 @@ StoredRecords judge_stored(const View& view, Verdict& verdict) {
     }
   }
   store_second_cluster(view, stored);
+  stored.count_across_partitions();
   for (const auto& [host, partitions] : stored.producers())
     for (const auto& [tp, at] : partitions) {
       RecordVerdict& record = verdict.producers[host].by_partition[tp];

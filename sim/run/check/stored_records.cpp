@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "core/base/invariant.hpp"
+#include "core/base/stable_order.hpp"
 #include "sim/run/history/history.hpp"
 
 namespace kafkasim::sim {
@@ -25,8 +26,13 @@ void StoredRecords::add(TopicPartition tp, HostIndex producer, const Batch& batc
   StoredOfProducer& at = producers_[producer][tp];
   const Instant date = date_of(payload);
   std::int64_t fresh = 0;
+  const auto copies = first_copies_.find(producer);
   each_stored(batch, payload, [&](const RecordRun& run) {
     const std::int64_t begin = run.first, end = run.first + run.count;
+    if (copies != first_copies_.end())
+      each_gap(at.records, begin, end, [&](std::int64_t from, std::int64_t to) {
+        copies->second.push_back({date, tp, batch.base_offset, from, to});
+      });
     const std::int64_t again = at.records.insert(begin, end);
     fresh += run.count - again;
     if (again > 0) {
@@ -39,7 +45,27 @@ void StoredRecords::add(TopicPartition tp, HostIndex producer, const Batch& batc
     if (again > 0 || late > 0) add({producer, tp, again > 0, batch.base_offset, again > 0 ? again : late, begin, date});
     at.latest = std::max(at.latest, end);
   });
-  at.in_log.add(date, fresh);
+  if (copies == first_copies_.end()) at.in_log.add(date, fresh);
+}
+
+void StoredRecords::count_across_partitions() {
+  for (auto& [producer, copies] : first_copies_) {
+    stable_order(copies, [](const FirstCopies& a, const FirstCopies& b) { return a.date < b.date; });
+    IntervalSet stored;
+    for (const auto& [date, tp, offset, begin, end] : copies) {
+      StoredOfProducer& at = producers_[producer][tp];
+      IntervalSet again;
+      again.insert(begin, end);
+      each_gap(stored, begin, end, [&again](std::int64_t from, std::int64_t to) { again.erase(from, to); });
+      stored.insert(begin, end);
+      at.in_log.add(date, end - begin - again.size());
+      for (const auto& [from, to] : again.intervals()) {
+        at.duplicated.add(date, to - from);
+        duplicates_[producer].insert(from, to);
+        add({producer, tp, true, offset, to - from, from, date});
+      }
+    }
+  }
 }
 
 void StoredRecords::add(const MisplacedRecords& records) {

@@ -40,6 +40,10 @@ class StoredRecords {
  public:
   using Producers = DenseMap<HostIndex, PartitionMap<StoredOfProducer>>;
 
+  /// Call it before add(): the application of this producer can send a record again, also to another partition.
+  void expect_resends(HostIndex producer) { first_copies_[producer]; }
+  /// Call it after the last add(). A record counts where it was stored first, and is a duplicate everywhere else.
+  void count_across_partitions();
   /// The next batch of the partition's log, with what its producer put into it.
   void add(TopicPartition tp, HostIndex producer, const Batch& batch, const Payload& payload);
   /// The same, of batches that were sent once, acknowledged and stored in order: no second copy of their records can
@@ -54,11 +58,20 @@ class StoredRecords {
   const std::vector<MisplacedRecords>& misplaced() const { return misplaced_; }
 
  private:
+  /// Records that are the first of their copies in one partition.
+  struct FirstCopies {
+    Instant date{};
+    TopicPartition partition;
+    Offset offset;
+    std::int64_t begin = 0, end = 0;
+  };
+
   void add(const MisplacedRecords& records);
 
   Producers producers_;
   std::vector<MisplacedRecords> misplaced_;
   IdMap<HostIndex, IntervalSet> duplicates_;
+  IdMap<HostIndex, std::vector<FirstCopies>> first_copies_;
 };
 
 }  // namespace kafkasim::sim

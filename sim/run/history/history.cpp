@@ -84,6 +84,7 @@ void History::process_ended(HostIndex who, Instant now) {
     }
   }
   if (GroupHistory* group = group_of(who)) {
+    for (ApplicationDeliveries& application : group->applications) application.follow_process(who, false);
     const auto frozen = group->frozen_since.find(who);
     give_up(*group, who, frozen == group->frozen_since.end() ? now : frozen->second);
     group->frozen_since.erase(who);

@@ -49,7 +49,9 @@ bool MemberHistory::uses_consumer_protocol(Instant at) const {
 
 void History::member_started(HostIndex member, bool consumer_protocol, Instant now) {
   GroupHistory* group = group_of(member);
-  if (group == nullptr || (!consumer_protocol && !group->members.contains(member))) return;
+  if (group == nullptr) return;
+  for (ApplicationDeliveries& application : group->applications) application.follow_process(member, true);
+  if (!consumer_protocol && !group->members.contains(member)) return;
   MemberHistory& history = group->members[member];
   if (history.uses_consumer_protocol() != consumer_protocol) history.protocol_changes.push_back(now);
 }

@@ -163,7 +163,8 @@ constexpr Name kProcessingMetrics[] = {
      never_processed},
     {"missed", "consumer", Measure::counter, Dimension::count, kWork,
      "The number of records of its topics that an application never received, because poll() returned them to another "
-     "application of its group (see the key `group`). For a group, it is the sum over its applications.",
+     "application of its group (see the key `group`) between its first start and its last stop. For a group, it is the "
+     "sum over its applications.",
      missed_by_applications},
     {"in_hand", "G", Measure::state, Dimension::count, kWork,
      "The number of records that poll() has returned and the group's members have not finished processing.", in_hand},

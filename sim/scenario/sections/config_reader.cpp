@@ -166,8 +166,8 @@ void read_setting(Context& context, const Field& field, Section section, Config&
   settings.texts[name] = *text;
   if (role_of(section) == Section::consumer && field.key == "group.id") {
     context.no_effect(field.place,
-                      "'group.id' has no effect here. The id is the name under 'consumers', unless the consumer has "
-                      "the key 'group: NAME' for a shared id, or 'group: random' for a new one at each start");
+                      "'group.id' has no effect, because the id is the name under 'consumers'. Beside that consumer's "
+                      "'topics', write 'group: NAME' for a shared id, or 'group: random' for a new one at each start");
     return;
   }
   if (field.key == "process.roles" && text->find("controller") != std::string::npos)

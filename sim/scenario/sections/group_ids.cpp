@@ -33,7 +33,8 @@ void add_application(Context& context, const Place& place, GroupSpec entry, Grou
   if (!group.applications.empty()) {
     if (const std::string_view key = differing_key(group, entry); !key.empty())
       context.error(place, "the applications of one group need the same " + std::string{key} + ", but " +
-                               in_quotes(entry.name) + " differs from " + in_quotes(group.applications.front().name));
+                               in_quotes(entry.name) + " differs from " + in_quotes(group.applications.front().name) +
+                               "; give both the same value");
     if (entry.prototype.deduplicate != Deduplicate::none || group.prototype.deduplicate != Deduplicate::none)
       context.error(place, "applications that share a group cannot have 'deduplicate'; remove that key");
   }
@@ -81,6 +82,7 @@ void check_timeline_of(Context& context, const GroupSpec& group, const std::vect
 NamedGroupId read_group_id(const SectionReader& section, GroupSpec& group) {
   const Node* node = section.text("group");
   if (node == nullptr) return {"", group.place};
+  if (node->text.empty()) section.error("group", "a group id must not be empty; write a name, or remove 'group'");
   group.has_random_id = node->text == "random";
   if (!group.has_random_id) return {node->text, node->place};
   if (group.share() || !group.assign.empty())

@@ -36,6 +36,7 @@ class KnownDifferences {
     const bool id_expires = !producer.transactional_id.empty() &&
                             scenario_.cluster.config.transactional_id_expiration < scenario_.duration.value_or(1h);
     check_socket_buffers(producer);
+    if (producer.config.refusals_use_retries) check_leaderless_topics(producer);
     if (producer.config.client.is_librdkafka()) {
       if (id_expires)
         warn(producer.place,
@@ -58,6 +59,7 @@ class KnownDifferences {
 
   void check_group(const GroupSpec& group) const {
     const MemberSpec& member = group.prototype;
+    if (member.config.heartbeats_between_records) check_idle_fetch_loops(group);
     if (member.pipeline.stateful() && member.pipeline.transactional() && has_entry<verbs::Crash>())
       warn_before(
           {4, 0}, group.place,
@@ -100,6 +102,26 @@ class KnownDifferences {
       warn(producer.place,
            "a real connection carries at most send.buffer.bytes or socket.receive.buffer.bytes in each round trip of " +
                std::to_string(round_trip / 1ms) + " ms. Here socket buffers do not limit the throughput");
+  }
+
+  void check_leaderless_topics(const ProducerSpec& producer) const {
+    for (const TopicSpec& topic : scenario_.topics)
+      if ((topic.assignment.empty() ? topic.replication_factor : std::ssize(topic.assignment.front())) == 1 &&
+          std::count(producer.topics.begin(), producer.topics.end(), topic.name) > 0 && !scenario_.timeline.empty())
+        return warn(producer.place, "'" + topic.name +
+                                        "' has one replica. sarama fails the records of a partition "
+                                        "without a leader, however many retries it has. Here they wait");
+  }
+
+  void check_idle_fetch_loops(const GroupSpec& group) const {
+    std::int64_t partitions = 0;
+    for (const TopicSpec& topic : scenario_.topics)
+      if (std::count(group.topics.begin(), group.topics.end(), topic.name) > 0)
+        partitions += topic.assignment.empty() ? topic.partitions : std::ssize(topic.assignment);
+    if (scenario_.cluster.brokers > 1 && partitions < scenario_.cluster.brokers * std::ssize(group.members))
+      warn(group.place,
+           "a KafkaJS member with fewer partitions than brokers still sends heartbeats while its handler "
+           "awaits something. Here it sends none, as if the handler blocked the event loop");
   }
 
   bool may_lose_all_records(const ProducerSpec& producer) const {

@@ -10,7 +10,7 @@ producers:
     rate: 20/s
     partition: round_robin
     on.refused: use_retry
-    config: { acks: 1, enable.idempotence: false, linger.ms: 0, retries: 3 }
+    config: { acks: 1, enable.idempotence: false, linger.ms: 0, retries: 3, max.in.flight.requests.per.connection: 1 }
 timeline:
   - { at: 5s, crash: leader of events-0 }
 variants:

@@ -1,4 +1,4 @@
-# why: pause
+# why: duplicated
 # fix: consumers.workers.heartbeats=background | sometimes | at most 0
 # fix: consumers.workers.config.session.timeout.ms=30000 | sometimes | at most 0
 name: A slow record ends the session of a member without a heartbeat thread

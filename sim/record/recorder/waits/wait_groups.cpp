@@ -118,12 +118,19 @@ bool WaitReader::expand_stable_group(const Wait& wait, const core::ClassicGroup&
              .limit = consumer->config().client.metadata_max_age.count()});
     return true;
   }
-  return false;
+  // If no other member subscribes to the topic, the partition waits for the return of its last owner.
+  const std::optional<HostIndex> last =
+      groups_[static_cast<std::size_t>(wait.group)].partitions.at(wait.partition).last_owner;
+  if (subscribed || !last || runs(host_at(*last))) return false;
+  add(Wait{.kind = WaitKind::no_members, .host = *last, .group = wait.group, .observed = 1});
+  return true;
 }
 
+// If `observed` is set, other members run, but do not subscribe to the topic of the member `host`.
 void WaitReader::expand_no_members(const Wait& wait) {
   for (const std::size_t index : groups_[static_cast<std::size_t>(wait.group)].members)
-    blame_process(host_at(world_->consumers[index].host));
+    if (const HostIndex member = world_->consumers[index].host; wait.observed == 0 || member == wait.host)
+      blame_process(host_at(member));
 }
 
 void WaitReader::expand_rebalance(const Wait& wait) {

@@ -17,11 +17,14 @@ namespace kafkasim::sim {
 struct ApplicationDeliveries {
   struct Records {
     IntervalSet received, missed;  // of RecordId; no record is in both
+    IntervalSet while_stopped;     // these count as missed only if the application starts again
     friend bool operator==(const Records&, const Records&) = default;
-    FIELDS(received, missed)
+    FIELDS(received, missed, while_stopped)
   };
 
   std::vector<HostIndex> members;
+  std::vector<HostIndex> running;
+  bool has_started = false;
   std::vector<TopicId> topics;  // it misses no record of another topic
   /// By partition. The ids with IdScheme::number are the same in all partitions, and are under an unknown one.
   IdMap<TopicPartition, Records> records;
@@ -30,11 +33,13 @@ struct ApplicationDeliveries {
   std::vector<HostIndex> receivers;
   Instant first = kNever, last{};
 
+  /// A process of a member of the group has started or ended.
+  void follow_process(HostIndex member, bool runs);
   /// poll() has returned these records to a member of the group.
   void add(HostIndex member, TopicPartition tp, const RecordSpan& span, Instant now);
   std::int64_t missed() const;
   friend bool operator==(const ApplicationDeliveries&, const ApplicationDeliveries&) = default;
-  FIELDS(members, topics, records, partitions, receivers, first, last)
+  FIELDS(members, running, has_started, topics, records, partitions, receivers, first, last)
 };
 
 }  // namespace kafkasim::sim

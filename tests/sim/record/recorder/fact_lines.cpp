@@ -258,7 +258,7 @@ class FactLines {
         .text("source",
               enumerator(fact.source,
                          "committed lowered_commit admin_reset seek seek_after_failure own_offsets truncation "
-                         "out_of_range never_committed offsets_expired offsets_deleted offsets_lost"))
+                         "out_of_range never_committed offsets_expired offsets_deleted offsets_lost new_group_id"))
         .text("reset", enumerator(fact.reset, "none earliest latest by_duration"))
         .host("member", fact.member)
         .partition(fact.partition)

@@ -191,6 +191,14 @@ const std::vector<FactCase> kFactCases = {
      "}\n" +
          kTenRecords + consumers("commit: sync") + timeline("{ at: 5s, shutdown: g/1, for: 70s }"),
      {"offsets_expired partition=t-0", "position source=offsets_expired redelivered=10 decision=offsets_expired"}},
+    {"the member takes a new group id",
+     "duration: 15s\n" + kTenRecords + consumers("commit: sync, group: random") + timeline("{ at: 5s, restart: g/1 }"),
+     {"position source=new_group_id redelivered=10"}},
+    {"refused connections use the retries",
+     "duration: 5s\n" + kTopic +
+         "producers: { p: { topic: t, rate: 5/s, on.refused: use_retry, config: { retries: 1 } } }\n" +
+         timeline("{ at: 2s, crash: leader of t-0 }"),
+     {"retries_refused subject=p"}},
     {"the group is deleted",
      "duration: 15s\n" + kTenRecords + consumers("commit: sync") +
          timeline("{ at: 5s, shutdown: g/1 }, { delete_group: g }, { start: g/1 }"),
@@ -461,7 +469,7 @@ TEST_CASE("the cases cover each decision and each source of a position", "[recor
   }
   for (const std::string source :
        {"committed", "lowered_commit", "admin_reset", "seek", "seek_after_failure", "own_offsets", "truncation",
-        "out_of_range", "never_committed", "offsets_expired", "offsets_deleted", "offsets_lost"}) {
+        "out_of_range", "never_committed", "offsets_expired", "offsets_deleted", "offsets_lost", "new_group_id"}) {
     INFO(source);
     CHECK(some_case_has("position source=" + source));
   }
