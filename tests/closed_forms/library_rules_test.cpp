@@ -20,15 +20,15 @@ std::string between(const std::string& metric, int low, int high) {
 }  // namespace
 
 TEST_CASE("the records that refused connections fail follow from the retries and the backoff", "[closed-forms]") {
-  // The only broker is down for T = 12 s, and the retries last for B = retries * backoff. The first record fails after
+  // A crashed broker leads for T = 12 s, and the retries last for B = retries * backoff. The first record fails after
   // B. The records behind it use their retries at half that speed, so the next ones fail after 1.5 B, 1.75 B and so on.
   // From 2 B on, the backlog fails at twice the rate, until each record fails B after its send.
   const char* const text = R"(
 name: refused
 start: warm
 duration: 20s
-cluster: { brokers: 1, network: { jitter: 0ms } }
-topics: { t: { replication.factor: 1 } }
+cluster: { network: { jitter: 0ms }, config: { broker.session.timeout.ms: 30000 } }
+topics: { t: { assignment: [[1, 2, 3]] } }
 producers:
   p:
     topic: t
@@ -74,7 +74,8 @@ name: slow record
 start: warm
 duration: 60s
 settle: 0s
-topics: { t: {} }
+cluster: { brokers: 1 }
+topics: { t: { replication.factor: 1 } }
 producers: { p: { topic: t, rate: 1000/s, count: 12, start: 1s } }
 consumers:
   g:
@@ -99,7 +100,8 @@ TEST_CASE("a member that hears of a rebalance between two records commits only f
 name: join during a long poll
 start: warm
 duration: 60s
-topics: { t: { partitions: 2 } }
+cluster: { brokers: 1 }
+topics: { t: { partitions: 2, replication.factor: 1 } }
 producers: { p: { topic: t, rate: 1000/s, count: 40, start: 1s, partition: round_robin, config: { linger.ms: 500 } } }
 consumers: { g: { topics: [t], heartbeats: between_records, commit: COMMIT, process: 1s } }
 timeline:

@@ -24,7 +24,6 @@ OTHER_WORDS = [
     ("top", "<assertions>: [lost() == 0]", "expect"),
     ("top", "expect: [<data_loss>() == 0]", "lost"),
     ("top", "expect: [<write_outage>(p) == 0s]", "partition_gap"),
-    ("top", "expect: [<missed>(g) == 0]", "skipped"),
     ("top", "variants: { fast: { <acks>: 1 } }", "producers.p.config.acks"),
     ("top", "variants: { fast: { <producers.p.linger_ms>: 1 } }", "producers.p.config.linger.ms"),
     ("top", "variants: { safe: { <min.insync.replicas>: 2 } }", "topics.t.config.min.insync.replicas"),
