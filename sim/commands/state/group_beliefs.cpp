@@ -74,7 +74,7 @@ class ConsumerGroupBeliefs {
     if (!member.pending_revocation.empty())
       parts.push_back(partitions("state.member.revoking", member.pending_revocation));
     parts.push_back(member_wait(member));
-    return {member.client, label(member.client), clauses(std::move(parts))};
+    return {member.client, label(member.client), clauses(parts)};
   }
 
   Message member_wait(const core::MemberDescription& member) const {

@@ -19,7 +19,7 @@ std::string setting_value(const SettingValues& values, std::string_view name) {
 }
 
 // A group setting such as consumer.session.timeout.ms defaults to the broker's setting with the prefix "group.".
-std::string group_value(const GroupSpec& group, std::string_view name, const Scenario& scenario) {
+static std::string group_value(const GroupSpec& group, std::string_view name, const Scenario& scenario) {
   const std::string own = setting_value(member_setting_values(group.prototype, scenario.cluster.config.share), name);
   if (!own.empty() || !name.starts_with("consumer.")) return own;
   return setting_value(setting_values(scenario.cluster.config), "group." + std::string{name});
@@ -130,7 +130,8 @@ bool is_overridden_by_member(std::string_view set, const Scenario& changed) {
   return false;
 }
 
-std::string effective_value(std::string_view path, const Scenario& scenario) {
+// Empty unless the path is one of these keys of a consumer group.
+static std::string group_value(std::string_view path, const Scenario& scenario) {
   constexpr std::array<std::string_view, 6> kCommits = {"auto", "sync", "async", "sync.record", "before", "none"};
   for (const GroupSpec& group : scenario.consumers) {
     const std::string prefix = "consumers." + group.name + ".";
@@ -141,6 +142,11 @@ std::string effective_value(std::string_view path, const Scenario& scenario) {
       return group.prototype.config.heartbeats_between_records ? "between_records" : "background";
     if (path == prefix + "static") return group.prototype.is_static ? "true" : "false";
   }
+  return "";
+}
+
+std::string effective_value(std::string_view path, const Scenario& scenario) {
+  if (std::string value = group_value(path, scenario); !value.empty()) return value;
   for (const QueueGroupSpec& group : scenario.receivers)
     if (path == "consumers." + group.name + ".confirm") return group.confirms_together ? "together" : "each";
   for (const GroupSpec& group : scenario.consumers) {
