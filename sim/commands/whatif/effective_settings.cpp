@@ -19,7 +19,7 @@ std::string setting_value(const SettingValues& values, std::string_view name) {
 }
 
 // A group setting such as consumer.session.timeout.ms defaults to the broker's setting with the prefix "group.".
-static std::string group_value(const GroupSpec& group, std::string_view name, const Scenario& scenario) {
+std::string group_value(const GroupSpec& group, std::string_view name, const Scenario& scenario) {
   const std::string own = setting_value(member_setting_values(group.prototype, scenario.cluster.config.share), name);
   if (!own.empty() || !name.starts_with("consumer.")) return own;
   return setting_value(setting_values(scenario.cluster.config), "group." + std::string{name});
