@@ -12,7 +12,8 @@ namespace kafkasim::sim::released {
 /// result/ is the output of that commit for tests/released/result.yaml. f1cbb78a/ has only scenarios/, and 8e1e34bc/
 /// also has a progress.json. 75ce8e64/ also has the results focused/ (--focus) and partial/ (--timeout, at 61.8 s) of a
 /// scenario that lasts 120 s. 444d4955/ has the same folders as 75ce8e64/, and a progress.json of format 2. Its results
-/// have series/flow.json.
+/// have series/flow.json. 2dc6a1a7/ has the same again, with exercises, series/pictures.json and a progress.json of
+/// format 3.
 const std::filesystem::path& archive();
 
 inline std::string text_of(const std::filesystem::path& path) {

@@ -107,8 +107,8 @@ TEST_CASE("released: compare reads a result directory", "[released]") {
 }
 
 TEST_CASE("released: every field of result.json still exists and has the same type", "[released]") {
-  const std::string directory =
-      GENERATE(result(), result_of("881f1ef"), result_of("8e1e34bc"), result_of("75ce8e64"), result_of("444d4955"));
+  const std::string directory = GENERATE(result(), result_of("881f1ef"), result_of("8e1e34bc"), result_of("75ce8e64"),
+                                         result_of("444d4955"), result_of("2dc6a1a7"));
   const auto released = nlohmann::json::parse(text_of(directory + "/acks-all/result.json"));
   CHECK(released["schema_version"] == 1);
   std::set<std::string> wanted, present;
@@ -124,8 +124,8 @@ TEST_CASE("released: every field of result.json still exists and has the same ty
 }
 
 TEST_CASE("released: every file and column of a result directory still exists", "[released]") {
-  const std::string directory =
-      GENERATE(result(), result_of("881f1ef"), result_of("8e1e34bc"), result_of("75ce8e64"), result_of("444d4955"));
+  const std::string directory = GENERATE(result(), result_of("881f1ef"), result_of("8e1e34bc"), result_of("75ce8e64"),
+                                         result_of("444d4955"), result_of("2dc6a1a7"));
   std::size_t tables = 0;
   for (const auto& entry : fs::recursive_directory_iterator(directory)) {
     const std::string name = fs::relative(entry.path(), directory).string();
@@ -151,8 +151,21 @@ TEST_CASE("released: plot reads series/flow.json, and its fields still exist", "
   CHECK(missing(wanted, present) == "");
 }
 
+TEST_CASE("released: plot reads series/pictures.json, and its fields still exist", "[released]") {
+  const std::string directory = result_of("2dc6a1a7"), picture = (archive() / "pauses.svg").string();
+  const auto released = nlohmann::json::parse(text_of(directory + "/acks-all/series/pictures.json"));
+  CHECK(released["format"] == 1);
+  const testing::CliResult plotted = testing::run_cli({"plot", directory, "--plot", "pauses", "-o", picture});
+  CHECK(plotted.code == exit_code::holds);
+  CHECK(text_of(picture).find(">JoinGroup<") != std::string::npos);
+  std::set<std::string> wanted, present;
+  fields(released, "", wanted);
+  fields(nlohmann::json::parse(text_of(fresh() + "/acks-all/series/pictures.json")), "", present);
+  CHECK(missing(wanted, present) == "");
+}
+
 TEST_CASE("released: every command opens a result directory with run.json", "[released][soak]") {
-  const std::string commit = GENERATE("881f1ef", "8e1e34bc", "75ce8e64", "444d4955");
+  const std::string commit = GENERATE("881f1ef", "8e1e34bc", "75ce8e64", "444d4955", "2dc6a1a7");
   const std::string copy = (archive() / commit / "opened").string(), again = (archive() / commit / "again").string();
   fs::copy(result_of(commit), copy, fs::copy_options::recursive);
   CHECK(testing::run_cli({"plot", copy}).code == exit_code::holds);
@@ -166,14 +179,15 @@ TEST_CASE("released: every command opens a result directory with run.json", "[re
 }
 
 TEST_CASE("released: a focused or partial result opens and keeps its mark", "[released]") {
-  const std::string commit = GENERATE("75ce8e64", "444d4955");
-  const std::string no_load = commit == "75ce8e64" ? "focused: no load for 73 s" : "focused: no load for 72 s";
+  const std::string commit = GENERATE("75ce8e64", "444d4955", "2dc6a1a7");
+  const std::string no_load = commit == "444d4955" ? "focused: no load for 72 s" : "focused: no load for 73 s";
+  const std::string stopped = commit == "2dc6a1a7" ? "stopped at 61 s" : "stopped at 61.8 s";
   for (const std::string kind : {"focused", "partial"}) {
     INFO(commit << " " << kind);
     const std::string stored = (archive() / commit / kind).string(), copy = (archive() / "marked").string();
     fs::remove_all(copy);
     fs::copy(stored, copy, fs::copy_options::recursive);
-    const std::string mark = kind == "focused" ? no_load : "partial result: stopped at 61.8 s";
+    const std::string mark = kind == "focused" ? no_load : "partial result: " + stopped;
     CHECK(testing::run_cli({"report", copy}).code == exit_code::holds);
     CHECK(text_of(copy + "/report.html").find(mark) != std::string::npos);
     CHECK(testing::run_cli({"plot", copy, "-o", copy + "/slide.svg"}).code == exit_code::holds);
@@ -188,7 +202,7 @@ TEST_CASE("released: a focused or partial result opens and keeps its mark", "[re
 }
 
 TEST_CASE("released: the fields that mark a focused or partial result still exist", "[released]") {
-  const std::string commit = GENERATE("75ce8e64", "444d4955");
+  const std::string commit = GENERATE("75ce8e64", "444d4955", "2dc6a1a7");
   const std::string focused = (archive() / commit / "focused").string();
   const std::string partial = (archive() / commit / "partial").string();
   std::set<std::string> wanted, present;

@@ -302,3 +302,5 @@ def test_a_released_journal_replays():
     removal = replay("10-removal", status=0)
     assert removal["fingerprint"].startswith("cc6d68d6")
     assert removal["real_groups"]["g"]["pause_s"] > 50
+    # Up to version 11, overlapping stops, a slow disk, sarama and KafkaJS follow other rules.
+    assert replay("11-stops", status=0)["fingerprint"].startswith("43517866")

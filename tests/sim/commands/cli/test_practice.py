@@ -212,6 +212,15 @@ def test_a_released_file_keeps_its_reviews(file):
     assert (after["missed"], after["reviews"]) == (before["missed"], before["reviews"])
 
 
+def test_a_released_file_keeps_its_exercises(file):
+    with tarfile.open(ROOT / "tests/released/2dc6a1a7.tar.xz") as archive:
+        file.write_bytes(archive.extractfile("2dc6a1a7/progress.json").read())
+    before = stored(file)
+    subprocess.run([PROGRAM, "exercise", "2", "--hint"], check=True, stdin=subprocess.DEVNULL, capture_output=True)
+    before["exercises"]["status-goes-back"]["hints"] = 2
+    assert stored(file) == before
+
+
 @pytest.mark.parametrize("fields", [
     {"format": 4}, {"format": 3}, {"reviews": []}, {"reviews": {"a": 1}}, {"reviews": {"a": review(-1, 0)}},
     {"reviews": {"a": review(1, 2**63)}},
