@@ -28,6 +28,8 @@ struct Rules {
   bool equal_replica_times = false;
   /// Faults, connections and retries have the timing with which journals of versions 1 to 9 were recorded.
   bool before_journal_10 = false;
+  /// Faults follow the rules with which journals of versions 1 to 11 were recorded.
+  bool before_journal_12 = false;
 #define KAFKASIM_IN_DEFAULT(...) default_release_has({__VA_ARGS__})
 #define RULE(name, area, since, ...) bool name = KAFKASIM_IN_DEFAULT since;
 #include "core/base/rules.inc"
@@ -53,6 +55,7 @@ struct Rules {
     visit("slow_new_replicas", slow_new_replicas);
     visit("equal_replica_times", equal_replica_times);
     visit("before_journal_10", before_journal_10);
+    visit("before_journal_12", before_journal_12);
 #define RULE(name, ...) visit(#name, name);
 #include "core/base/rules.inc"
 #undef RULE

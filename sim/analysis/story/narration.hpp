@@ -34,6 +34,9 @@ struct Narration {
   bool is_internal(TopicId topic) const;
 };
 
+/// Whether the end of a `restart` gets a line. It gets none if a target is down, or if another line says the same.
+bool shows_end_of_restart(const FactIndex& index, const ActionFact& end);
+
 /// Each of these functions adds the lines about one part of the run.
 void narrate_timeline(Narration& story);
 void narrate_brokers(Narration& story);

@@ -67,21 +67,27 @@ void narrate_partition_work(Narration& story) {
   }
 }
 
-// Whether a `restart` entry caused this start. The line of that entry already shows it.
+// Whether the line at the end of a `restart` entry already shows this start.
 bool ends_a_restart(const FactIndex& index, const StartFact& start) {
   return std::any_of(index.facts.actions.begin(), index.facts.actions.end(), [&](const ActionFact& action) {
     return action.ended && action.stamp.at == start.stamp.at &&
-           index.view.scenario().timeline[action.entry].is<verbs::Restart>();
+           index.view.scenario().timeline[action.entry].is<verbs::Restart>() &&
+           has_element(index.view.timeline().entries[action.entry].hosts, start.host) &&
+           shows_end_of_restart(index, action);
   });
 }
 
-// Whether the start ends the `for` of a client's crash or shutdown.
+// Whether the start ends a client's crash or shutdown. It comes after the `for` if the process had not exited by then.
 bool ends_client_outage(const FactIndex& index, const StartFact& start) {
-  for (const ActionFact& action : index.facts.actions)
-    if (action.stamp.at == start.stamp.at && action.ended && !end_message(index, action.entry) &&
-        has_element(index.view.timeline().entries[action.entry].hosts, start.host))
-      return true;
-  return false;
+  Instant previous = kEarliest;
+  for (const StartFact& earlier : index.facts.starts)
+    if (earlier.host == start.host && earlier.stamp < start.stamp) previous = earlier.stamp.at;
+  return std::any_of(index.facts.actions.begin(), index.facts.actions.end(), [&](const ActionFact& action) {
+    const Instant at = action.stamp.at;
+    if (!action.ended || at <= previous || at > start.stamp.at) return false;
+    return index.view.scenario().timeline[action.entry].verb().stops_process &&
+           has_element(index.view.timeline().entries[action.entry].hosts, start.host);
+  });
 }
 
 // Explains why a server runs later than its fault ends. The message is empty if the start took no time.
@@ -105,7 +111,7 @@ void narrate_starts(Narration& story) {
         !ends_client_outage(index, start))
       continue;
     const bool recovered = start.log_recovery >= 1s;
-    if (kind == HostFact::Kind::broker && !recovered && ends_a_restart(index, start)) continue;
+    if (!recovered && ends_a_restart(index, start)) continue;
     const Message delay = start_delay(index, start);
     if (StoryLine* last = story.lines.empty() ? nullptr : &story.lines.back();
         !recovered && !is_new && last != nullptr && last->at == start.stamp.at && last->reason() == delay &&
@@ -162,6 +168,24 @@ void narrate_log_loss(Narration& story, const std::vector<PartitionLoss>& losses
 }
 
 }  // namespace
+
+bool shows_end_of_restart(const FactIndex& index, const ActionFact& end) {
+  const auto& entries = index.view.scenario().timeline;
+  const std::vector<HostIndex>& hosts = index.view.timeline().entries[end.entry].hosts;
+  if (verbs::is_rolling_restart(entries[end.entry]) && hosts.size() > 1) return true;  // its line names no start
+  for (const HostIndex host : hosts) {
+    bool is_down = false;
+    for (const ProcessFact& process : index.facts.processes)
+      if (process.host == host && process.stamp.at <= end.stamp.at) is_down = process.phase == ProcessFact::Phase::down;
+    if (is_down) return false;
+  }
+  for (const StartFact& start : index.facts.starts)  // the line of such a start gives the time of the log recovery
+    if (start.stamp.at == end.stamp.at && start.log_recovery >= 1s && hosts == std::vector{start.host}) return false;
+  return std::none_of(index.facts.actions.begin(), index.facts.actions.end(), [&](const ActionFact& other) {
+    return other.ended && other.stamp.at == end.stamp.at && other.entry < end.entry &&
+           entries[other.entry].is<verbs::Restart>() && index.view.timeline().entries[other.entry].hosts == hosts;
+  });
+}
 
 void narrate_brokers(Narration& story) {
   std::vector<PartitionLoss> losses;

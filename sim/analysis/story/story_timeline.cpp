@@ -132,13 +132,21 @@ bool is_thawed(const FactIndex& index, const ActionFact& end) {
          });
 }
 
+// Whether the process of each target has ended or resumed before the entry's end.
+bool has_lost_its_targets(const Verb& verb, const EntryState& state) {
+  return verb.is<verbs::Freeze>() && state.interruptions.size() == state.hosts.size() &&
+         std::all_of(state.interruptions.begin(), state.interruptions.end(),
+                     [&](const auto& interruption) { return interruption.second < state.ended; });
+}
+
 void narrate_end(Narration& story, const ActionFact& action, std::uint64_t begin_event) {
   const FactIndex& index = story.index;
   const Verb& verb = index.view.scenario().timeline[action.entry].verb();
   const EntryState& state = index.view.timeline().entries[action.entry];
   Message message = end_message(index, action.entry);
   if (!message || changed_nothing(index.view, action.entry) || is_continued(index.view, action.entry) ||
-      is_thawed(index, action))
+      is_thawed(index, action) || has_lost_its_targets(verb, state) ||
+      (verb.is<verbs::Restart>() && !shows_end_of_restart(index, action)))
     return;
   const std::vector<Impairment>& impairments = index.facts.impairments;
   const bool offline = std::any_of(impairments.begin(), impairments.end(), [&](const Impairment& disk) {
@@ -174,6 +182,7 @@ void narrate_action(Narration& story, const ActionFact& action) {
     line.reasons = result_of(story, entry, state);
     if (is_first_run_missed && (report.reason || entry.is<verbs::Start, verbs::Thaw>()))
       append_clauses(line.reasons, story_clauses(miss_reason(view, action.entry)));
+    append_clauses(line.reasons, story_clauses(kept_down_reason(view, action.entry)));
     append_clauses(line.reasons, control_remarks(story.index, action.entry));
     append_clauses(line.reasons, story_clauses(reassignment_remark(story.index, action.entry)));
     if (periodic) line.reasons.push_back({Message{"story.every", {{"period", entry.when.period}}}});

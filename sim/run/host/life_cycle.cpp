@@ -108,6 +108,11 @@ void close_sockets(World& world, Host& host, Envelope::Kind kind) {
 
 }  // namespace
 
+void restore_power(World& world, Host& host) {
+  host.powered = true;
+  world.network.power(host.index, true);
+}
+
 void start_process(World& world, Host& host) {
   if (world.mirror && world.mirror->moved_hosts.contains(host.index)) return;  // it runs in the second cluster
   host.in_cluster = true;
@@ -115,8 +120,7 @@ void start_process(World& world, Host& host) {
     host.start_waits = host.stop_begun;
     return;
   }
-  host.powered = true;
-  world.network.power(host.index, true);
+  restore_power(world, host);
   host.state = ProcessState::starting;
   world.touched |= domain::hosts;
   const HostSpec& spec = world.scenario().cluster.host;

@@ -7,8 +7,10 @@
 namespace kafkasim::sim {
 
 /// The start command. The process runs after the host's start-up time. Nothing happens if there is one already, unless
-/// that is about to end in good order: then the command waits for its end. A crash forgets it.
+/// that is about to end in good order: then the command waits for its end. crash() forgets it.
 void start_process(World& world, Host& host);
+/// The machine runs again, but starts no process.
+void restore_power(World& world, Host& host);
 /// The process is killed: page cache survives, its connections are reset after the teardown time.
 void crash(World& world, Host& host);
 /// The machine is gone: unflushed data lost, peers see silence.

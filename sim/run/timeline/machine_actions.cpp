@@ -1,7 +1,11 @@
 // Applies the verbs that stop, pause and start processes. restart.cpp has `restart`.
 #include <algorithm>
+#include <optional>
+#include <utility>
+#include <vector>
 
 #include "sim/run/host/life_cycle.hpp"
+#include "sim/run/timeline/overlapping_stops.hpp"
 #include "sim/run/timeline/timeline_runner.hpp"
 #include "sim/run/timeline/verb_actions.hpp"
 #include "sim/run/workload/schema_clients.hpp"
@@ -9,25 +13,42 @@
 
 namespace kafkasim::sim {
 
-void start_with(World& world, Host& host, const Entry& entry) {
-  const std::optional<Release>& version = static_cast<const verbs::ProcessStart&>(entry.action()).version;
-  if (version && host.state == ProcessState::down) host.version = *version;
-  if (host.state == ProcessState::down)
-    for (const SettingText& setting : entry.action().new_settings())
-      host.differing.emplace_back(setting.name, setting.text);
-  if (const auto* start = entry.get_if<verbs::ProcessStart>();
-      start != nullptr && start->schema > 0 && host.state == ProcessState::down)
-    set_schema_version(world, host.index, start->schema);
-  start_process(world, host);
+void adopt_settings(World& world, Host& host, const Entry& entry) {
+  if (host.state != ProcessState::down && (!host.stop_begun || world.scenario().rules.before_journal_12)) return;
+  const auto& start = static_cast<const verbs::ProcessStart&>(entry.action());
+  if (start.version) host.version = *start.version;
+  for (const SettingText& setting : start.new_settings()) host.differing.emplace_back(setting.name, setting.text);
+  if (start.schema > 0) set_schema_version(world, host.index, start.schema);
+}
+
+// The host stays down at the end of entry `index`. That needs a warning unless `other` ends by itself.
+static void note_kept_down(World& world, std::size_t index, HostIndex host, std::size_t other) {
+  EntryState& state = world.timeline.entries[index];
+  if (!world.scenario().timeline[other].lasts && state.runs == 1 && !world.scenario().rules.before_journal_12)
+    state.kept_down.emplace_back(host, other);
 }
 
 bool verbs::Crash::apply(World& world, std::size_t index) {
-  for_each_target(world, index, [&](Host& host) { crash(world, host); });
+  const bool forgets_start = world.scenario().timeline[index].lasts || world.scenario().rules.before_journal_12;
+  for_each_target(world, index, [&](Host& host) {
+    const bool starts = host.start_waits && host.stop_begun && !forgets_start;  // that start has waited for the exit
+    crash(world, host);
+    if (!starts) return;
+    start_process(world, host);
+    std::erase_if(world.timeline.entries[index].in_force, [&](const FaultOn& one) { return one.host == host.index; });
+  });
   return true;
 }
 
 bool verbs::PowerLoss::apply(World& world, std::size_t index) {
-  for_each_target(world, index, [&](Host& host) { lose_power(world, host); });
+  for_each_target(world, index, [&](Host& host) {
+    for (std::size_t i = 0; host.start_waits && i < world.timeline.entries.size(); ++i)
+      if (const auto& stopping = world.timeline.entries[i].stopping;
+          world.scenario().timeline[i].lasts &&
+          std::count(stopping.begin(), stopping.end(), std::pair{host.index, host.generation}) > 0)
+        note_kept_down(world, i, host.index, index);  // the `for` of that shutdown has waited for the exit
+    lose_power(world, host);
+  });
   return true;
 }
 
@@ -36,6 +57,7 @@ bool verbs::Shutdown::apply(World& world, std::size_t index) {
   for_each_target(world, index, [&](Host& host) {
     if (host.state == ProcessState::down) return;
     state.stopping.emplace_back(host.index, host.generation);
+    if (world.scenario().timeline[index].lasts && !world.scenario().rules.before_journal_12) host.start_waits = false;
     shut_down(world, host);
   });
   return std::all_of(state.stopping.begin(), state.stopping.end(),
@@ -43,7 +65,14 @@ bool verbs::Shutdown::apply(World& world, std::size_t index) {
 }
 
 bool verbs::Start::apply(World& world, std::size_t index) {
-  for_each_target(world, index, [&](Host& host) { start_with(world, host, world.scenario().timeline[index]); });
+  for_each_target(world, index, [&](Host& host) {
+    if (const std::optional<std::size_t> restart = pending_restart(world, host.index)) {
+      adopt_settings(world, host, world.scenario().timeline[*restart]);
+      std::erase(world.timeline.entries[*restart].to_start, host.index);
+    }
+    adopt_settings(world, host, world.scenario().timeline[index]);
+    start_process(world, host);
+  });
   note_undone(world, world.timeline.entries[index].hosts, Recovery::started);
   return true;
 }
@@ -62,40 +91,40 @@ bool verbs::Thaw::apply(World& world, std::size_t index) {
   return true;
 }
 
-namespace {
-
-// Whether a fault that is in force on the host satisfies `test`. That fault then prolongs the one that ends.
-template <class Test>
-bool is_prolonged(World& world, HostIndex host, Test&& test) {
+// Whether another freeze is in force on the host's process. That freeze then prolongs the one that ends.
+static bool stays_frozen(World& world, const Host& host) {
   for (std::size_t i = 0; i < world.timeline.entries.size(); ++i)
     for (const FaultOn& fault : world.timeline.entries[i].in_force)
-      if (fault.host == host && test(world.scenario().timeline[i], fault)) {
+      if (fault.host == host.index && fault.generation == host.generation &&
+          world.scenario().timeline[i].is<verbs::Freeze>()) {
         world.timeline.entries[i].prolongs = true;
         return true;
       }
   return false;
 }
 
-}  // namespace
-
 void verbs::ProcessStop::revert(World& world, std::size_t index, const std::vector<FaultOn>& ended) {
-  // A process stays down while another stop is in force that ended it or that was applied while it was down.
-  const auto stopped = [&world](const Entry& entry, const FaultOn& fault) {
-    return entry.verb().stops_process && fault.generation + 1 >= world.hosts[fault.host].generation;
-  };
-  for (const FaultOn& fault : ended)
-    if (Host& host = world.hosts[fault.host]; host.in_cluster && !is_prolonged(world, fault.host, stopped)) {
+  const bool is_current = !world.scenario().rules.before_journal_12;
+  for (const FaultOn& fault : ended) {
+    Host& host = world.hosts[fault.host];
+    if (!host.in_cluster) continue;
+    const std::optional<std::size_t> other = remaining_stop(world, index, fault);
+    if (!other && !pending_restart(world, fault.host)) {
       world.timeline.entries[index].prolongs |= host.state == ProcessState::down;
       start_process(world, host);
+      if (is_current) note_undone(world, {fault.host}, Recovery::started);
+      continue;
     }
+    if (is_current && !host.powered && !has_power_loss(world, fault.host)) restore_power(world, host);
+    if (!other) continue;
+    world.timeline.entries[*other].prolongs = true;
+    note_kept_down(world, index, fault.host, *other);
+  }
 }
 
 void verbs::Freeze::revert(World& world, std::size_t /*index*/, const std::vector<FaultOn>& ended) {
-  const auto frozen = [&world](const Entry& entry, const FaultOn& fault) {
-    return entry.is<verbs::Freeze>() && fault.generation == world.hosts[fault.host].generation;
-  };
   for (const FaultOn& fault : ended)
-    if (!is_prolonged(world, fault.host, frozen)) thaw(world, world.hosts[fault.host]);
+    if (Host& host = world.hosts[fault.host]; !stays_frozen(world, host)) thaw(world, host);
 }
 
 }  // namespace kafkasim::sim

@@ -1,9 +1,12 @@
 // restart: a clean stop, a while, a start; of all at once, or one by one.
 #include <algorithm>
+#include <optional>
+#include <vector>
 
 #include "sim/run/expect/condition.hpp"
 #include "sim/run/host/life_cycle.hpp"
 #include "sim/run/kernel/event_kind.hpp"
+#include "sim/run/timeline/overlapping_stops.hpp"
 #include "sim/run/timeline/timeline_runner.hpp"
 #include "sim/run/timeline/verb_actions.hpp"
 #include "sim/run/world/view.hpp"
@@ -28,11 +31,13 @@ void start_after(World& world, std::size_t entry, HostIndex host) {
 void stop_one(World& world, std::size_t index, HostIndex which) {
   EntryState& state = world.timeline.entries[index];
   Host& host = world.hosts[which];
+  state.stopped_at = world.now();
   if (host.state == ProcessState::down) {
     start_after(world, index, which);
     return;
   }
   state.stopping.emplace_back(which, host.generation);
+  if (!world.scenario().rules.before_journal_12) host.start_waits = false;  // the restart decides when it starts
   shut_down(world, host);
 }
 
@@ -51,16 +56,20 @@ void start_the_stopped(World& world, std::size_t index) {
       continue;
     }
     state.stopping.erase(state.stopping.begin() + static_cast<std::ptrdiff_t>(i));
-    start_after(world, index, host);
+    // A `start` can have waited for the exit.
+    if (world.hosts[host].state == ProcessState::down || world.scenario().rules.before_journal_12)
+      start_after(world, index, host);
   }
 }
 
 // A process that ends again after its start, such as a consumer at an unreadable record, has been restarted.
-bool all_started(const World& world, const EntryState& state) {
+bool all_started(const World& world, std::size_t index) {
+  const EntryState& state = world.timeline.entries[index];
   return std::all_of(state.hosts.begin(), state.hosts.end(), [&](HostIndex host) {
     const ProcessState process = world.hosts[host].state;
     return process == ProcessState::running ||
-           (process == ProcessState::down && std::count(state.to_start.begin(), state.to_start.end(), host) == 0);
+           (process == ProcessState::down && std::count(state.to_start.begin(), state.to_start.end(), host) == 0 &&
+            !stop_during_restart(world, index, host));
   });
 }
 
@@ -89,8 +98,14 @@ void on_restart_step(World& world, std::size_t index, std::uint16_t step) {
     stop_next(world, index);
   } else {
     Host& host = world.hosts[step - entry_step::start];
-    std::erase(world.timeline.entries[index].to_start, host.index);
-    start_with(world, host, world.scenario().timeline[index]);
+    const bool is_due = std::erase(world.timeline.entries[index].to_start, host.index) > 0;
+    if (!is_due && !world.scenario().rules.before_journal_12) return;
+    adopt_settings(world, host, world.scenario().timeline[index]);
+    if (const std::optional<std::size_t> stop = stop_during_restart(world, index, host.index)) {
+      world.timeline.entries[*stop].prolongs = true;  // its end starts the process
+      return;
+    }
+    start_process(world, host);
     note_undone(world, {host.index}, Recovery::started);
   }
 }
@@ -103,7 +118,7 @@ void observe_restart(World& world, std::size_t index) {
   start_the_stopped(world, index);
   if (!state.stopping.empty()) return;
   if (!restart.one_by_one) {
-    if (!all_started(world, state)) return;
+    if (!all_started(world, index)) return;
     state.starting = false;
     end_entry(world, index);
     return;

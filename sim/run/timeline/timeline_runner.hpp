@@ -66,8 +66,8 @@ void finish(World& world, std::size_t entry);
 /// Steps of a restart (restart.cpp).
 void on_restart_step(World& world, std::size_t entry, std::uint16_t step);
 void observe_restart(World& world, std::size_t entry);
-/// start, restart: with the entry's settings from now on.
-void start_with(World& world, Host& host, const Entry& entry);
+/// start, restart: the host's next process has the entry's settings. A process that keeps running ignores them.
+void adopt_settings(World& world, Host& host, const Entry& entry);
 /// A wait's condition holds: is it over? Nobody can ask a controller: who waits for what it decides learns of it from
 /// brokers, and acts when they have heard of it. Entries that only look do so at once.
 bool heard_of(World& world, std::size_t entry);

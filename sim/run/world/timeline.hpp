@@ -93,6 +93,9 @@ struct EntryState {
   bool prolongs = false;            // it has decided when a process starts or resumes
   bool outlasts_traffic = false;    // it was active when the traffic ended
   std::vector<std::pair<HostIndex, Instant>> interruptions;  // of its first run, on single hosts
+  Instant stopped_at = kEarliest;                            // restart: when it last told a process to stop
+  /// Hosts that stayed down when it ended, each with the entry without `for` that kept the host down.
+  std::vector<std::pair<HostIndex, std::size_t>> kept_down;
 
   /// Something else ends its effect on this host now.
   void interrupt(HostIndex host, Instant now) {
@@ -105,7 +108,8 @@ struct EntryState {
   friend bool operator==(const EntryState&, const EntryState&) = default;
   FIELDS(rng_stream, status, applied_at, ended, hosts, in_force, until, cuts, stopping, to_start, senders, receivers,
          catching, caught, rejections_left, held, restarted, starting, unanswered, unmade, deadline, holding_since,
-         again, awaited, active, got, runs, idle_runs, miss, prolongs, outlasts_traffic, interruptions)
+         again, awaited, active, got, runs, idle_runs, miss, prolongs, outlasts_traffic, interruptions, stopped_at,
+         kept_down)
 };
 
 /// A line of a timeline `expect`, judged when it was due.

@@ -48,6 +48,7 @@ class EntryJudge {
     if (const Message error = call_error(); error && !is_expected && is_refused())
       return {EntryOutcome::no_effect, error, gets_advice()};
     if (const EntryReport report = shortening(); report.reason) return report;
+    if (!state_.kept_down.empty()) return {EntryOutcome::applied, kept_down_reason(view_, index_)};
     if (is_expected) return {};
     if (const Message error = call_error()) return {EntryOutcome::applied, error, gets_advice()};
     const Message reason = partial_miss();
@@ -285,6 +286,14 @@ EntryReport entry_report(const View& view, std::size_t index) {
   EntryReport report = EntryJudge{view, index}.report();
   INVARIANT(report.outcome == EntryOutcome::applied || report.reason, "each other outcome has a reason");
   return report;
+}
+
+Message kept_down_reason(const View& view, std::size_t index) {
+  const auto& kept_down = view.timeline().entries[index].kept_down;
+  if (kept_down.empty()) return {};
+  const auto [host, other] = kept_down.front();
+  return {"warning.kept-down",
+          {{"host", view.host(host).name}, {"entry", entry_label(view.scenario().timeline[other])}}};
 }
 
 Message entry_label(const Entry& entry) {

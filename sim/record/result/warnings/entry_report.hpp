@@ -25,6 +25,8 @@ Message entry_label(const Entry& entry);
 Message outcome_message(const Entry& entry, EntryOutcome outcome, const Message& reason);
 /// Says why the entry could not act on the targets of its `miss`. It is empty if there is none.
 Message miss_reason(const View& view, std::size_t index);
+/// Names a process that stayed down when the entry ended, and the entry that kept it down. Empty if there is none.
+Message kept_down_reason(const View& view, std::size_t index);
 /// Whether the settle phase has ended the entry's fault.
 bool is_repaired(const View& view, std::size_t index);
 /// The report of an entry with `for` that runs from `begin` to `end`, beyond the traffic.
