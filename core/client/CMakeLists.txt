@@ -18,4 +18,4 @@ kafkasim_module(client
     consumer/offsets_for_times.cpp consumer/position_updates.cpp librdkafka_producer/identity.cpp
     librdkafka_producer/librdkafka_producer.cpp librdkafka_producer/partition_queue.cpp librdkafka_producer/produce.cpp
     librdkafka_producer/producer_metadata.cpp librdkafka_producer/requests.cpp librdkafka_producer/results.cpp
-    producer/accumulator_older.cpp producer/refusals.cpp share/membership.cpp)
+    producer/accumulator_older.cpp producer/leader_lookup.cpp producer/refusals.cpp share/membership.cpp)

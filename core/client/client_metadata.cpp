@@ -48,6 +48,11 @@ void ClientMetadata::add_matching(const std::vector<TopicId>& topics) {
   last_refresh_ = look_at_ = Instant::min();
 }
 
+void ClientMetadata::add_bootstrap_servers() {
+  for (const NodeId node : bootstrap_)
+    if (!has_element(nodes_, node)) nodes_.push_back(node);
+}
+
 void ClientMetadata::want_racks() {
   if (std::exchange(wants_racks_, true)) return;
   update_requested_ = true;

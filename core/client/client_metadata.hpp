@@ -42,6 +42,8 @@ class ClientMetadata {
   /// The client subscribes by pattern: it asks for all topics and keeps these, as far as they are there. A refresh is
   /// due at once.
   void add_matching(const std::vector<TopicId>& topics);
+  /// The bootstrap servers count among nodes() until the next response.
+  void add_bootstrap_servers();
   /// The client now looks at replicas and their racks: a refresh is due at once when it did not before.
   void want_racks();
   /// The client keeps MetadataResponse::shared_partitions until a leader changes, and reports no LeaderLearned for that

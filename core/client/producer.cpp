@@ -1,6 +1,7 @@
 #include "core/client/producer.hpp"
 
 #include <utility>
+#include <vector>
 
 #include "core/base/invariant.hpp"
 #include "core/client/librdkafka_producer/librdkafka_producer.hpp"
@@ -28,6 +29,7 @@ void Producer::on_start(Turn& turn) {
 void Producer::on_connected(ChannelId channel, Turn& turn) {
   if (librdkafka_) return librdkafka_->on_connected(channel, turn);
   network_.on_connected(channel, turn);
+  std::erase(refusing_, network_.node_of(channel));
   pass(turn);
 }
 

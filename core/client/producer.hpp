@@ -8,11 +8,13 @@
 #include <vector>
 
 #include "core/base/boxed.hpp"
+#include "core/base/dense_map.hpp"
 #include "core/base/fields.hpp"
 #include "core/base/ring_buffer.hpp"
 #include "core/base/special_members.hpp"
 #include "core/client/client_metadata.hpp"
 #include "core/client/producer/accumulator.hpp"
+#include "core/client/producer/leader_lookup.hpp"
 #include "core/client/producer/partition_choice.hpp"
 #include "core/client/producer/producer_batch.hpp"
 #include "core/client/producer/sequences.hpp"
@@ -121,6 +123,8 @@ class Producer {
   /// Nothing is in flight, no send() is blocked, and nothing is queued except records for which send() threw (P-67).
   bool quiescent() const;
   bool closed() const;
+  /// Only with `refusals_use_retries`: the partition's records fail without a request, even if it has a leader.
+  bool is_breaker_open(TopicPartition tp, Instant now) const;
   const Sequences& sequences() const { return sequences_; }
   const TransactionManager& transactions() const;
   const NetworkClient& network() const;
@@ -162,9 +166,9 @@ class Producer {
   const RingBuffer<SentRequest>& requests() const { return requests_; }
   const std::optional<Blocked>& blocked_send() const { return blocked_; }
   FIELDS(self_, config_, network_, metadata_, accumulator_, sequences_, requests_, next_tag_, next_serial_, blocked_,
-         more_to_come_, flushes_, init_dropped_,
-         init_in_flight_, init_not_before_, init_error_, transactions_, to_coordinator_,
-         inside_, closing_, closed_, last_wake_, poll_after_expiry_, armed_, block_armed_, librdkafka_)
+         more_to_come_, flushes_, init_dropped_, init_in_flight_, init_not_before_, init_error_, transactions_,
+         to_coordinator_, inside_, closing_, closed_, last_wake_, poll_after_expiry_, armed_, block_armed_, librdkafka_,
+         refusing_, lookups_, next_lookup_attempt_, lookup_wake_)
   NOT_STATE(oldest_in_flight_, rest_)  // a bound on requests_; what a pass would find
 
  private:
@@ -236,6 +240,14 @@ class Producer {
   bool transaction_over(Turn& turn);
   void close_hole(const ProducerBatch& batch);
 
+  // producer/leader_lookup.cpp
+  bool looks_up_leaders() const { return config_.refusals_use_retries && !config_.client.rules.before_journal_12; }
+  bool reaches_no_broker() const;
+  void connect_to_all(bool also_refusing, Turn& turn);
+  void fail_first(TopicPartition tp, Decision decision, bool whole_batch, Turn& turn);
+  Instant advance_lookup(TopicPartition tp, LeaderLookup& lookup, Turn& turn);
+  void look_up_leaders(Turn& turn);
+
   // producer/completion.cpp: what became of requests and batches
   void on_lost(const Disconnection& lost, Turn& turn);
   void on_refused(NodeId node, Turn& turn);
@@ -297,6 +309,11 @@ class Producer {
   Instant last_wake_{};           // last pass of the sender's loop (S-42)
   Instant armed_ = kNever;        // what TimerKind::sender 0 is set to
   Instant block_armed_ = kNever;  // TimerKind::sender 1: max.block.ms of a blocked send()
+  // Only with `refusals_use_retries`.
+  std::vector<NodeId> refusing_;  // the nodes that have refused the last connection attempt
+  PartitionMap<LeaderLookup> lookups_;
+  Instant next_lookup_attempt_ = kEarliest;
+  Instant lookup_wake_ = kNever;
 };
 
 }  // namespace kafkasim::core

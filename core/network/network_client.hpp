@@ -94,6 +94,10 @@ class NetworkClient {
     try_to_connect(node, turn);
     return false;
   }
+  /// The next ready() may connect at once.
+  void end_backoff(NodeId node) {
+    if (Connection* const known = find(node)) known->backoff = {};
+  }
   /// As ready(), without connecting.
   bool can_send(NodeId node) const;
   /// Writes a request. can_send(node) must hold. Counted as in flight until on_response (or on_written, if it is not

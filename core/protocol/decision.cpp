@@ -118,6 +118,9 @@ constexpr DecisionRow kDecisionRows[] = {
     {Decision::follower_throttled, "follower_throttled", "follower.replication.throttled.rate"},
     {Decision::batch_expired_in_queue, "batch_expired_in_queue", "request.timeout.ms", Frequency::frequent},
     {Decision::retries_refused, "retries_refused", "retries", Frequency::frequent},
+    {Decision::no_broker_reachable, "no_broker_reachable", "", Frequency::frequent},
+    {Decision::no_leader_found, "no_leader_found", "", Frequency::frequent},
+    {Decision::circuit_breaker_open, "circuit_breaker_open", "", Frequency::frequent},
 };
 
 constexpr bool rows_follow_decisions() {

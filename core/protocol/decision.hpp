@@ -144,7 +144,10 @@ enum class Decision : std::uint8_t {
   batch_expired_in_queue,  // partition, payload, limit
 
   // A producer with `on.refused: use_retry`.
-  retries_refused,  // partition, payload, broker: it refused the last connection, limit
+  retries_refused,       // partition, payload, broker: it refused the last connection, limit
+  no_broker_reachable,   // partition, payload, broker: the last known leader, if there is one
+  no_leader_found,       // partition, payload
+  circuit_breaker_open,  // partition, payload, limit: how long it stays open
 
   count,  // not a decision: the number of enumerators above
 };

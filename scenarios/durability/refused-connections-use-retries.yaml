@@ -7,6 +7,7 @@ about: |
   connection. The Java producer counts only requests that it has sent, so its records wait and keep their retries.
   sarama also counts a refused connection. Its default of 3 retries with a backoff of 100 ms lasts for 0.3 s, so almost
   all records of the failover fail. Choose the retries and the backoff so that their product outlasts the failover.
+  At least one broker must also answer its metadata requests. Otherwise records fail although they have retries left.
 start: warm
 duration: 25s
 topics: { events: {} }

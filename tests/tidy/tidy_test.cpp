@@ -202,7 +202,7 @@ TEST_CASE("the system cites the rules it follows", "[tidy][soak]") {
       wrong += page + " explains " + parts[1].str() + " twice\n";
   }
 
-  const std::regex rule{R"(\b(R[0-9]+\.|(?:OP|ZK|RQ|SQ|RS|DC)-|[ACLMPS]-|[FQR](?=[0-9]{2}\b))([0-9]+)\b)"};
+  const std::regex rule{R"(\b(R[0-9]+\.|(?:OP|ZK|RQ|SQ|RS|DC|SA|KJ)-|[ACLMPS]-|[FQR](?=[0-9]{2}\b))([0-9]+)\b)"};
   const std::regex malformed{R"((^|[^\w.-])(R-[0-9]+|[PCA][0-9]{2}\.[0-9]+|KIP[0-9]+|KAFKA[0-9]+))"};
   std::set<std::string> cited;
   for (const SourceFile& file :

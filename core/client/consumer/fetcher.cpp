@@ -331,6 +331,7 @@ Fetched Fetcher::collect(const ConsumerConfig& config, SubscriptionState& subscr
     }
     if (in_line_) {
       hand_out(*in_line_, remaining, subscriptions, out);
+      if (config.polls_by_partition() && !out.records.empty()) break;
       continue;
     }
     if (completed_.empty()) break;

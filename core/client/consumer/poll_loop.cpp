@@ -212,6 +212,7 @@ void Consumer::send_fetches(Turn& turn) {
 
 /// pollForFetches up to the wait.
 bool Consumer::fetch_or_wait(Turn& turn) {
+  if (config_.polls_by_partition()) send_fetches(turn);  // to the brokers whose records have been processed
   Thrown thrown;
   Fetched fetched = fetcher_.collect(config_, subscriptions_, metadata_, thrown, turn);
   if (thrown || !fetched.empty()) return end_poll(std::move(fetched), thrown, turn), true;
@@ -239,9 +240,7 @@ bool Consumer::after_wait(Turn& turn) {
 
 /// The next fetches leave before the records are returned (C-1).
 void Consumer::end_poll(Fetched&& fetched, Thrown thrown, Turn& turn) {
-  if (!fetched.empty()) {
-    send_fetches(turn);
-  }
+  if (!fetched.empty() && !config_.polls_by_partition()) send_fetches(turn);
   if (thrown) turn.out.note(ConsumerException{thrown.error, thrown.exception});
   turn.out.add(PollReturned{std::move(fetched.records), std::move(fetched.next_offsets), thrown.exception});
   call_.kind = ApplicationCall::Kind::none;

@@ -81,6 +81,9 @@ class Accumulator {
   std::vector<ProducerBatch> take_expired(Instant now);
   /// The node has refused a connection, which uses a retry of the batches for it. Returns those that had none left.
   std::vector<ProducerBatch> take_refused(NodeId node, const ClientMetadata& metadata);
+  /// Takes the partition's first record, or its first batch if that has been sent before or with `whole_batch`. The
+  /// result is empty if nothing is queued.
+  std::vector<ProducerBatch> take_first(TopicPartition tp, bool whole_batch);
   /// Before Kafka 2.1: batches at the heads of queues that have waited request.timeout.ms to be sent.
   std::vector<ProducerBatch> take_overdue(Instant now);
   /// When take_overdue() will find a batch.
@@ -199,6 +202,8 @@ class Accumulator {
   Instant oldest_head() const;
   void entered(Queue& queue);
   void pop_head(Queue& queue, std::vector<ProducerBatch>& into);
+  /// The batch takes no more records, so it keeps only the memory that they use.
+  void release_unused(ProducerBatch& batch);
   bool muted(TopicPartition tp) const { return !muted_.empty() && muted_.contains(tp); }
   Sticky& sticky(TopicId topic, const ClientMetadata& metadata);
   std::int32_t draw_partition(TopicId topic, std::int32_t partitions, const ClientMetadata& metadata, Turn& turn) const;

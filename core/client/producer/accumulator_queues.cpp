@@ -58,6 +58,12 @@ void Accumulator::requeue(ProducerBatch batch) {
   entered(*queue);
 }
 
+void Accumulator::release_unused(ProducerBatch& batch) {
+  const std::int64_t unused = std::max<std::int64_t>(0, batch.pool_bytes - batch.size_bytes);
+  batch.pool_bytes -= unused;
+  release(unused);
+}
+
 std::vector<ProducerBatch*> Accumulator::seal(std::uint64_t newer_than) {
   std::vector<ProducerBatch*> newer;
   for (auto& [tp, queue] : queues_) {
@@ -67,11 +73,7 @@ std::vector<ProducerBatch*> Accumulator::seal(std::uint64_t newer_than) {
   }
   std::sort(newer.begin(), newer.end(),
             [](const ProducerBatch* a, const ProducerBatch* b) { return a->number < b->number; });
-  for (ProducerBatch* batch : newer) {
-    const std::int64_t unused = std::max<std::int64_t>(0, batch->pool_bytes - batch->size_bytes);
-    batch->pool_bytes -= unused;
-    release(unused);
-  }
+  for (ProducerBatch* batch : newer) release_unused(*batch);
   seen_.ready_until = Instant::min();
   return newer;
 }

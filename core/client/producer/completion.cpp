@@ -1,6 +1,7 @@
 // What became of requests and their batches: Sender.completeBatch and its company (P-23..P-26, P-30, P-34, P-38..P-42).
 #include <algorithm>
 #include <utility>
+#include <vector>
 
 #include "core/base/invariant.hpp"
 #include "core/client/producer.hpp"
@@ -27,6 +28,7 @@ void Producer::on_lost(const Disconnection& lost, Turn& turn) {
     }
   }
   metadata_.on_disconnected(lost, turn);
+  std::erase(refusing_, lost.node);
 }
 
 /// The request is in flight no more.

@@ -1,5 +1,5 @@
 // `on.refused: use_retry`: a refused connection uses a retry of the records that wait for it, as in sarama's
-// AsyncProducer.
+// AsyncProducer (SA-1).
 #include <algorithm>
 #include <cstdint>
 #include <utility>
@@ -29,9 +29,7 @@ std::vector<ProducerBatch> Accumulator::take_refused(NodeId node, const ClientMe
       if (others_miss && &batch != &first) continue;
       ++batch.refusals;
       batch.append_closed = true;  // a later record has all its retries
-      const std::int64_t unused = std::max<std::int64_t>(0, batch.pool_bytes - batch.size_bytes);
-      batch.pool_bytes -= unused;
-      release(unused);
+      release_unused(batch);
     }
     while (!queue.batches.empty() && queue.batches.front().used_retries() > config_.retries) pop_head(queue, exhausted);
   }
@@ -55,13 +53,21 @@ static bool is_refresh_stuck(const NetworkClient& network, const ClientMetadata&
 }
 
 void Producer::on_refused(NodeId node, Turn& turn) {
+  if (looks_up_leaders()) {
+    refusing_.push_back(node);
+    const auto is_disconnected = [this](NodeId id) { return network_.state(id) == ConnectionState::disconnected; };
+    if (!accumulator_.empty() && std::all_of(metadata_.nodes().begin(), metadata_.nodes().end(), is_disconnected))
+      connect_to_all(false, turn);
+    if (reaches_no_broker()) return;  // look_up_leaders() fails the records
+  }
   if (is_refresh_stuck(network_, metadata_, node, turn.now - config_.client.retry_backoff)) return;
   for (ProducerBatch& batch : accumulator_.take_refused(node, metadata_)) {
     close_batch(batch, turn);
     Decided decided = decided_on(batch.partition, {Decision::retries_refused, config_.retries}, payload(batch));
     decided.broker = node;
     turn.out.note(std::move(decided));
-    // An earlier request may have stored the batch, so its sequence numbers stay used (P-42).
+    // An earlier request may have stored the batch. If it has not, the next batch needs a new epoch (P-41).
+    if (batch.has_sequence() && looks_up_leaders()) sequences_.unresolved(batch);
     fail(batch, ErrorCode::NETWORK_EXCEPTION, false, turn);
   }
 }

@@ -20,9 +20,14 @@ void Producer::pass(Turn& turn) {
   last_wake_ = turn.now;
   for (const Disconnection& lost : network_.on_tick(turn)) on_lost(lost, turn);
   for (const Disconnection& lost : metadata_.start_over(network_, turn)) on_lost(lost, turn);
+  if (looks_up_leaders()) [[unlikely]]
+    look_up_leaders(turn);
   end_calls(turn);  // before anything new is sent
   if (closed_) return;
-  if (blocked_) try_unblock(turn);
+  if (blocked_) {
+    try_unblock(turn);
+    if (looks_up_leaders()) look_up_leaders(turn);  // for the record that was blocked
+  }
   const Accumulator::Ready* seen = nullptr;  // what stands when nothing more can be sent
   do {
     metadata_.maybe_update(network_, kMetadataTag, turn);

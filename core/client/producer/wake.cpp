@@ -9,7 +9,7 @@ namespace kafkasim::core {
 /// When the thread wakes by itself. As Java's, it does not wake for the expiry of a request (S-42): it sleeps for
 /// request.timeout.ms at most, unless there is a backlog, when the application's next send() wakes it.
 Instant Producer::next_wake(Instant now) const {
-  Instant next = metadata_.next_deadline(network_, now);
+  Instant next = std::min(metadata_.next_deadline(network_, now), lookup_wake_);
   const bool idle = accumulator_.empty() && network_.in_flight() == 0;
   if (!idle) next = std::min(next, later(last_wake_, config_.client.request_timeout));
   if (accumulator_.backlog() && !blocked_) next = std::min(next, network_.next_deadline(next));

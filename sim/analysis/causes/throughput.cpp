@@ -163,7 +163,11 @@ void explain_throughput(const Analyzer& analyzer, Explanation& explanation, Inst
   const HostIndex member = *explanation.host;
   const std::int32_t group = analyzer.index.host_fact(member).spec;
   if (analyzer.index.group_spec(group).share()) return explain_share_throughput(analyzer, group, explanation, from, to);
-  const std::int64_t per_poll = analyzer.index.group_spec(group).prototype.config.max_poll_records;
+  const ConsumerConfig& config = analyzer.index.group_spec(group).prototype.config;
+  // Without a limit on a poll, Java's default is the size from which a backlog counts as large.
+  const std::int64_t per_poll = config.polls_by_partition()
+                                    ? std::min(config.max_poll_records, ConsumerConfig{}.max_poll_records)
+                                    : config.max_poll_records;
   to = std::min(to, analyzer.facts.traffic_end.at);
   const Instant steady = steady_since(analyzer.facts.waits, group, member, std::min(from, to) - 30s, to);
   const Span growth = growth_of_backlog(analyzer.facts.waits, group, member, {from, to}, steady);

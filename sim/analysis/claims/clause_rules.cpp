@@ -69,6 +69,7 @@ constexpr std::pair<std::string_view, std::string_view> kClauseRules[] = {
 
     // A host that waits or works has a process.
     {"alive:host",
+     "wait.circuit_breaker "
      "wait.metadata wait.topic-metadata wait.producer_id wait.in_flight_limit wait.retry_backoff wait.coordinator "
      "wait.controller wait.controller.zookeeper wait.starting wait.previous_session wait.loading_logs "
      "wait.applying_metadata wait.fetch_backoff wait.reconnect_backoff wait.network wait.bandwidth wait.disk "
@@ -121,7 +122,7 @@ constexpr std::pair<std::string_view, std::string_view> kClauseRules[] = {
      "position.not-validated position.admin-reset position.never-commits position.passed-unprocessed position.seek "
      "position.seek-after-failure position.own-offsets position.out-of-range position.never-committed position.reset "
      "position.committed position.committed-behind position.committed-ahead position.rest-in-log "
-     "reason.moved-without-commit reason.reset-without-commit"},
+     "position.dropped-poll reason.moved-without-commit reason.reset-without-commit"},
     {"elected:leader",
      "position.shorter-leader loss.led-without loss.not-replicated loss.unclean-election "
      "loss.requested-unclean-election divergence.unclean-election"},

@@ -119,6 +119,7 @@ std::span<const Template> diagram_templates() {
       {"now.wait.idempotence-window",
        "with idempotence, {host} waits for its earlier responses before it sends the next batch"},
       {"now.wait.rejected", "the batches wait for a retry after {peer} has rejected them with {error}"},
+      {"now.wait.circuit_breaker", "{host} waits for its circuit breaker to close"},
       {"now.wait.retry_backoff", "{host} waits to retry (retry.backoff.ms = {time})"},
       {"now.wait.not_started", "no consumer of [{kind} ]group {group} has started"},
       {"now.wait.no_members", "[{kind} ]group {group} has no active consumer"},

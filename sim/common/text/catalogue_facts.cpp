@@ -89,6 +89,14 @@ std::span<const Template> fact_templates() {
       {"decision.retries_refused",
        "connections to {other} were refused until the records had no retry left (on.refused: use_retry, retries = "
        "{limit})"},
+      {"decision.no_broker_reachable",
+       "the producer could not refresh its metadata, because all brokers that it knew refused its connections "
+       "(on.refused: use_retry)"},
+      {"decision.no_leader_found",
+       "the producer refreshed its metadata, and found no leader for the partition (on.refused: use_retry)"},
+      {"decision.circuit_breaker_open",
+       "the producer had repeatedly failed to look up the leader, so its circuit breaker failed records for {time} "
+       "(on.refused: use_retry)"},
       {"decision.message_timed_out", "no acknowledgement came within {time} (message.timeout.ms)"},
       {"decision.message_too_large", "a record had {observed_size} (message.max.bytes = {size})"},
       {"decision.queue_full", "the local queue was full (queue.buffering.max.messages = {limit})"},
@@ -264,6 +272,7 @@ std::span<const Template> fact_templates() {
        "{host} did not fetch {partition} for {time} after a denied fetch (ten times fetch.error.backoff.ms, and at "
        "least 1 s)"},
       {"wait.replica_fetch_wait", "{peer} held the fetch of {host} (replica.fetch.wait.max.ms = {time})"},
+      {"wait.circuit_breaker", "{host} waited for its circuit breaker to close, after failed lookups of the leader"},
       {"wait.retry_backoff", "{host} waited to retry (retry.backoff.ms = {time})"},
       {"wait.fetch_size",
        "one fetch returned only about {size} of a partition (max.partition.fetch.bytes, fetch.max.bytes)"},

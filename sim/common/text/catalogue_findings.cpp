@@ -227,6 +227,7 @@ std::span<const Template> finding_templates() {
       {"position.passed-unprocessed",
        "a member had polled the records when it stopped, and an offset reset or a seek then moved the group past them"},
       {"position.seek", "the application called seek()"},
+      {"position.dropped-poll", "the consumer dropped the rest of its poll when it had to rejoin or close"},
       {"position.seek-after-failure", "the application sought back after a failure"},
       {"position.own-offsets", "the application used the offsets that it stores outside Kafka"},
       {"position.truncated", "the log had been truncated below the position"},

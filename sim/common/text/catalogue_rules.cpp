@@ -229,6 +229,9 @@ std::span<const Template> rule_templates() {
       {"rule.retries-used-by-refusals",
        "if a refused connection uses a retry, as in sarama, then retries times retry.backoff.ms must outlast the "
        "failover"},
+      {"rule.leader-lookup-failed",
+       "sarama fails a record if it finds no leader within Metadata.Retry.Max retries, however many retries the record "
+       "has left. After three such failures, its circuit breaker fails records of that partition for 10 s"},
       {"rule.buffer-full",
        "records wait in buffer.memory until they are acknowledged. When it is full, send() blocks for up to "
        "max.block.ms"},

@@ -17,6 +17,7 @@ std::string_view name(WaitKind kind) {
                                                 "in_flight_limit",
                                                 "rejected",
                                                 "retry_backoff",
+                                                "circuit_breaker",
                                                 "schema_lookup",
                                                 "unreadable_record",
                                                 "not_started",

@@ -42,6 +42,7 @@ enum class WaitKind : std::uint8_t {
                     // -> min_isr, stale_leader, an outage, coordinator
   retry_backoff,    // host, peer, partition, limit: retry.backoff.ms. The last attempt got no response, or the reason
                     // for the retry is over -> impaired (messages_dropped)
+  circuit_breaker,  // host, partition: with `on.refused: use_retry`
 
   // The schema registry.
   schema_lookup,      // host: a client that is blocked in send() or poll(), peer: the registry -> impaired

@@ -13,6 +13,8 @@ constexpr Duration kDecisionSeriesGap = 10s;
 
 // An application that ignores the exception repeats a rejected join and transaction_timeout_too_large at once.
 bool forms_series(Decision decision) {
+  // A deletion cites the time at which its own segment rolled.
+  if (decision == Decision::rolled_by_age || decision == Decision::rolled_by_compaction_lag) return false;
   return is_frequent(decision) || (rejects_member(decision) && decision != Decision::member_fenced) ||
          decision == Decision::transaction_timeout_too_large;
 }
@@ -40,6 +42,27 @@ ImpairmentId session_owner_end(const Facts& facts, HostIndex broker) {
     return fact.broker == broker && !fact.fenced;
   });
   return first_process_end(facts, broker, registration == facts.fencings.rend() ? kStart : registration->stamp.at);
+}
+
+// The last leader of the decision's partition, if the partition has none now.
+BrokerId former_leader(const Facts& facts, const Decided& decided) {
+  const auto found = facts.partitions.find(decided.partition);
+  BrokerId former;
+  if (found == facts.partitions.end()) return former;
+  for (const PartitionFact& fact : found->second.changes)
+    if (fact.change.before.leader != fact.change.after.leader)
+      former = fact.change.after.leader.known() ? BrokerId{} : fact.change.before.leader;
+  return former;
+}
+
+// The fault behind the lookup that has opened this circuit breaker.
+ImpairmentId cause_of_failed_lookup(const Facts& facts, const DecisionFact& breaker) {
+  for (auto fact = facts.decisions.rbegin(); fact != facts.decisions.rend(); ++fact)
+    if (const Decision decision = fact->decided.decision;
+        fact->host == breaker.host && fact->decided.partition == breaker.decided.partition &&
+        (decision == Decision::no_broker_reachable || decision == Decision::no_leader_found))
+      return fact->impairment;
+  return std::nullopt;
 }
 
 // Whether the processing that is in progress exceeds max.poll.interval.ms even without the time of this fault.
@@ -252,6 +275,13 @@ ImpairmentId Recording::impairment_of(const DecisionFact& fact) const {
       return offline_disk(subject, now_.at);
     case Decision::retries_refused:
       return cause_of_reset(subject, host_of(fact.decided.broker));
+    case Decision::no_broker_reachable:
+    case Decision::no_leader_found: {
+      const BrokerId leader = fact.decided.broker.known() ? fact.decided.broker : former_leader(facts_, fact.decided);
+      return leader.known() ? impairments_.process_outage(host_of(leader), now_.at) : std::nullopt;
+    }
+    case Decision::circuit_breaker_open:
+      return cause_of_failed_lookup(facts_, fact);
     case Decision::client_session_expired:
       return impairments_.between(subject, host_of(fact.decided.broker), since());
     case Decision::poll_interval_exceeded:

@@ -29,10 +29,10 @@ Message with_times(const FindingStep& state) {
 bool is_worded_as_wait(WaitKind kind) {
   using enum WaitKind;
   constexpr WaitKind kKinds[] = {
-      consume,  producer_id, linger,      in_flight_limit,   rejected,          retry_backoff,    session,
-      rejoin,   heartbeat,   revocation,  initial_delay,     target_assignment, member_heartbeat, committing,
-      follower, isr_change,  coordinator, reconnect_backoff, retransmission,    controller,       request_queue,
-      disk,     share_commit};
+      consume,  producer_id,  linger,         in_flight_limit,   rejected,          retry_backoff,    session,
+      rejoin,   heartbeat,    revocation,     initial_delay,     target_assignment, member_heartbeat, committing,
+      follower, isr_change,   coordinator,    reconnect_backoff, retransmission,    controller,       request_queue,
+      disk,     share_commit, circuit_breaker};
   return std::find(std::begin(kKinds), std::end(kKinds), kind) != std::end(kKinds);
 }
 

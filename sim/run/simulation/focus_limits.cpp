@@ -71,8 +71,10 @@ bool commits_drift(const Scenario& scenario, const GroupSpec& group) {
 std::string obstacle_in_group(const Scenario& scenario, const GroupSpec& group) {
   constexpr std::int64_t kHighLoad = 700;  // of 1,000; the keys do not spread quite evenly
   const MemberSpec& member = group.prototype;
-  if (member.manual || member.manual_start || !has_no_tail(member.process) ||
-      longest_processing(group) > member.config.max_poll_interval / member.config.max_poll_records)
+  const ConsumerConfig& config = member.config;
+  const Duration safe_time = config.heartbeats_between_records ? config.heartbeat_interval
+                                                               : config.max_poll_interval / config.max_poll_records;
+  if (member.manual || member.manual_start || !has_no_tail(member.process) || longest_processing(group) > safe_time)
     return "a poll of '" + group.name + "' can be late without any fault";
   if (member.commit != CommitMode::automatic && member.commit != CommitMode::sync && member.commit != CommitMode::async)
     return "the healthy time may matter with this 'commit' of '" + group.name + "'";

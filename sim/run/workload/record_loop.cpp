@@ -73,8 +73,8 @@ void apply_backpressure(World& world, ConsumerDriver& driver) {
     if (!work.paused_until.contains(tp)) client_of(world, driver).pause(tp, work.backpressure);
 }
 
-// A heartbeat has told the member to rejoin. It drops the rest of the poll, and moves its positions back, so that a
-// commit covers only finished records.
+// The member must rejoin or close. It drops the rest of the poll, and moves its positions back, so that a commit covers
+// only finished records.
 void abandon_poll(World& world, ConsumerDriver& driver) {
   for (const auto& [tp, records] : driver.work.open)
     if (!records.offsets.empty())
@@ -194,8 +194,8 @@ void begin_work(World& world, ConsumerDriver& driver) {
   RecordWork& work = driver.work;
   work.work_pending = false;
   if (driver.member.workers.threads == 0) {
-    if (std::exchange(work.in_heartbeat, false) && !client_of(world, driver).membership_settled())
-      abandon_poll(world, driver);
+    const bool rejoins = std::exchange(work.in_heartbeat, false) && !client_of(world, driver).membership_settled();
+    if (rejoins || closes_between_records(driver)) abandon_poll(world, driver);
     if (work.unprocessed == 0) return finish_poll_round(world, driver);
     if (heartbeat_if_due(world, driver)) return;
     driver.step = Step::processing;
@@ -207,6 +207,10 @@ void begin_work(World& world, ConsumerDriver& driver) {
   const bool waits = driver.member.commit != CommitMode::async;
   if (commits_processed_offsets(driver) && commit_processed(world, driver, waits) && waits) return;
   next_poll(world, driver);
+}
+
+bool closes_between_records(const ConsumerDriver& driver) {
+  return driver.close_after && driver.member.config.polls_by_partition() && driver.member.commit != CommitMode::before;
 }
 
 bool heartbeat_if_due(World& world, ConsumerDriver& driver) {

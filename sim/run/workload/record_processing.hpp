@@ -26,6 +26,8 @@ void begin_work(World& world, ConsumerDriver& driver);
 /// With `heartbeats: between_records`, sends the heartbeat if it is due. Returns true if the loop waits for the
 /// response, after which begin_work() continues it.
 bool heartbeat_if_due(World& world, ConsumerDriver& driver);
+/// KJ-2: the member has been told to stop, and does not process the rest of its poll.
+bool closes_between_records(const ConsumerDriver& driver);
 /// Pauses and resumes partitions as needed. Returns how long poll() may block.
 Duration before_poll(World& world, ConsumerDriver& driver, Duration timeout);
 /// Discards all unprocessed records, because a CommitFailedException has left the loop over them.

@@ -256,7 +256,9 @@ void continue_poll_loop(World& world, ConsumerDriver& driver) {
     driver.work.work_pending = driver.work.unprocessed > 0;  // the remaining records follow after the commit response
     return;
   }
-  if (driver.work.threads.front().state == ThreadState::idle && heartbeat_if_due(world, driver)) return;
+  const bool is_idle = driver.work.threads.front().state == ThreadState::idle;
+  if (is_idle && closes_between_records(driver)) return begin_work(world, driver);
+  if (is_idle && heartbeat_if_due(world, driver)) return;
   if (driver.work.unprocessed == 0) return finish_poll_round(world, driver);
   if (acts_between_records(driver)) start_idle_threads(world, driver);
 }

@@ -119,7 +119,8 @@ constexpr Option kClientsRows[] = {
     {"producers/*/on.refused", K::words, "wait",
      "What a refused connection to the leader does to the records that wait for it. With `wait`, they keep their "
      "retries, as in the Java client. With `use_retry`, they use a retry, as in sarama, and fail if they have none "
-     "left. The producer then connects once in every `retry.backoff.ms`, and this backoff does not grow.",
+     "left. The producer then connects once in every `retry.backoff.ms`, and this backoff does not grow. Records "
+     "also fail if all brokers refuse connections, or if their partition has no leader.",
      "use_retry", "wait use_retry"},
     {"producers/*/client", K::words, "java",
      "The client library to simulate. librdkafka is the library behind the clients for Python, Go, .NET and Node.js. "
@@ -197,7 +198,8 @@ constexpr Option kClientsRows[] = {
     {"consumers/*/heartbeats", K::words, "background",
      "When the members send heartbeats. With `background`, a thread sends them, as in the Java client. With "
      "`between_records`, a member sends them only between two records and inside `poll()`, as KafkaJS does. One slow "
-     "record can then end its session, and `max.poll.interval.ms` is only the rebalance timeout.",
+     "record can then end its session, and `max.poll.interval.ms` is only the rebalance timeout. A poll "
+     "returns all fetched records of one partition, unless you set `max.poll.records`.",
      "between_records", "background between_records"},
     {"consumers/*/commit", K::words, "auto",
      "How the application commits offsets. `auto` uses `enable.auto.commit=true`. `sync` and `async` call "

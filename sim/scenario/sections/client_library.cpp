@@ -44,14 +44,13 @@ constexpr std::pair<std::string_view, std::string_view> kOtherLibraries[] = {
      "enable.idempotence: false, linger.ms: 0 and retries: 5 for a producer. A consumer needs 'heartbeats: "
      "between_records', 'commit: sync', session.timeout.ms: 30000, max.poll.interval.ms: 60000 (its rebalanceTimeout), "
      "isolation.level: read_committed and the RoundRobinAssignor. Unlike the model, KafkaJS still sends heartbeats "
-     "during a slow handler if a broker has no records for the member, and it commits after each partition's batch. "
+     "during a slow handler if a broker has no records for the member. "
      "Its producer also uses a retry for a refused connection, so it fails a send after about 9 s without a leader"},
     {"sarama",
      "'on.refused: use_retry', acks: 1, enable.idempotence: false, linger.ms: 0, retries: 3 and "
      "max.in.flight.requests.per.connection: 1 for a producer, and 'partition: round_robin' for records without keys. "
      "A consumer needs session.timeout.ms: 10000 and auto.commit.interval.ms: 1000. Unlike the model, sarama has no "
-     "delivery.timeout.ms and no max.poll.interval.ms, fails the records of a partition without a leader, and hashes "
-     "keys with FNV-1a"},
+     "delivery.timeout.ms and no max.poll.interval.ms, and hashes keys with FNV-1a"},
     {"kafka-python",
      "acks: 1, enable.idempotence: false, linger.ms: 0 and retries: 0 for a producer of version 2.0, and "
      "session.timeout.ms: 10000 for its consumer. Version 3 is closer to Java's defaults"},

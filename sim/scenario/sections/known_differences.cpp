@@ -36,7 +36,9 @@ class KnownDifferences {
     const bool id_expires = !producer.transactional_id.empty() &&
                             scenario_.cluster.config.transactional_id_expiration < scenario_.duration.value_or(1h);
     check_socket_buffers(producer);
-    if (producer.config.refusals_use_retries) check_leaderless_topics(producer);
+    if (producer.config.refusals_use_retries && producer.key.kind == KeySpec::Kind::none &&
+        producer.partition.kind != PartitionChoice::Kind::fixed)
+      check_leaderless_topics(producer);
     if (producer.config.client.is_librdkafka()) {
       if (id_expires)
         warn(producer.place,
@@ -108,9 +110,10 @@ class KnownDifferences {
     for (const TopicSpec& topic : scenario_.topics)
       if ((topic.assignment.empty() ? topic.replication_factor : std::ssize(topic.assignment.front())) == 1 &&
           std::count(producer.topics.begin(), producer.topics.end(), topic.name) > 0 && !scenario_.timeline.empty())
-        return warn(producer.place, "'" + topic.name +
-                                        "' has one replica. sarama fails the records of a partition "
-                                        "without a leader, however many retries it has. Here they wait");
+        return warn(producer.place,
+                    "'" + topic.name +
+                        "' has one replica. sarama sends records without a key only to partitions with a leader, "
+                        "and fails them at once if there is none. Here the number of failures differs");
   }
 
   void check_idle_fetch_loops(const GroupSpec& group) const {

@@ -1,4 +1,5 @@
 #include <algorithm>
+#include <limits>
 #include <set>
 
 #include "sim/scenario/literals/number_parser.hpp"
@@ -78,6 +79,8 @@ void read_heartbeats(const SectionReader& section, GroupSpec& group) {
     section.error("heartbeats", "a consumer with 'assign' sends no heartbeats; remove 'heartbeats', or write 'topics'");
   else
     config.heartbeats_between_records = true;
+  // KJ-1: KafkaJS has no such limit. The group's `config` can still set one.
+  if (config.heartbeats_between_records) config.max_poll_records = std::numeric_limits<std::int32_t>::max();
 }
 
 void read_process(Context&, const SectionReader& section, MemberSpec& member) {

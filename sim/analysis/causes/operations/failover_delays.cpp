@@ -316,7 +316,7 @@ Explanation FailoverDelays::explain_backlog(HostIndex member, Instant at) const 
     }
   }
   const MemberSpec& spec = analyzer_.index.view.consumer_driver(member)->member;
-  const std::int64_t per_poll = spec.config.max_poll_records;
+  const std::int64_t per_poll = std::min(spec.config.max_poll_records, 1'000'000);  // the product must not overflow
   const Duration per_record = mean_time(spec.process);
   const Duration full_poll = std::max(spec.poll_every, mean_time(spec.process_poll) + per_record * per_poll);
   const Instant until = arrivals.back()->readable;

@@ -8,6 +8,7 @@ constexpr WaitRule kWaitRules[] = {
     {WaitKind::linger, Cause::linger_for_a_full_batch},
     {WaitKind::in_flight_limit, Cause::one_round_trip_at_a_time},
     {WaitKind::rejected, Cause::leader_changed},
+    {WaitKind::circuit_breaker, Cause::leader_lookup_failed},
     {WaitKind::schema_lookup, Cause::registry_unavailable},
     {WaitKind::unreadable_record, Cause::schema_unreadable},
     {WaitKind::not_started, Cause::reader_came_late},

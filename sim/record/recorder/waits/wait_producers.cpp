@@ -187,6 +187,8 @@ std::optional<Wait> WaitReader::rejection(const Wait& wait, const core::Producer
 void WaitReader::expand_queued(const Wait& wait, const core::Producer& producer, const core::ProducerBatch& batch) {
   const NodeId node = producer.believed_leader(wait.partition).id;
   const HostIndex peer = broker_of(node).index;
+  if (producer.is_breaker_open(wait.partition, now_))
+    return add(Wait{.kind = WaitKind::circuit_breaker, .host = wait.host, .partition = wait.partition});
   if (producer.transactions().busy()) return add(coordinator_of(wait.host));
   if (producer.config().enable_idempotence && !producer.producer_id().known()) {
     if (!producer.transactions().enabled()) add(Wait{.kind = WaitKind::producer_id, .host = wait.host});

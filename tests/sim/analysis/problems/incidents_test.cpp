@@ -54,31 +54,13 @@ TEST_CASE("an incident has the begin of each partition's pause", "[incidents]") 
 TEST_CASE("a pause of just under a second does not hide a delivery gap of just over a second", "[incidents]") {
   const Result result = results_of(R"(
 name: x
-seed: 6
 start: warm
-duration: 45s
+duration: 6.04s
 settle: 0s
-topics:
-  events:
-    assignment: [[1, 2, 3], [2, 3, 1], [3, 1, 2], [1, 2, 3], [2, 3, 1], [3, 1, 2], [1, 2, 3], [2, 3, 1], [3, 1, 2]]
-    config: { min.insync.replicas: 2 }
-producers: { app: { topic: events, rate: 18/s, count: 630, partition: round_robin } }
-consumers:
-  g:
-    topics: [events]
-    members: 3
-    process: 10ms
-    heartbeats: between_records
-    commit: sync
-    slow.records: { offsets: { events-3: 3 }, process: 10s }
-    config:
-      session.timeout.ms: 6000
-      heartbeat.interval.ms: 2000
-      max.poll.interval.ms: 60000
-      isolation.level: read_committed
-      auto.offset.reset: earliest
-      partition.assignment.strategy: RoundRobinAssignor
-timeline: [{ at: 25s, restart: broker 3, down: 4s }]
+topics: { events: {} }
+producers: { app: { topic: events, rate: 200/s } }
+consumers: { g: { topics: [events], commit: sync, config: { fetch.max.wait.ms: 10 } } }
+timeline: [{ at: 5s, hold: Fetch response, to: g, for: 80ms }, { at: 5.08s, crash: g/1 }]
 )")[0];
   REQUIRE(!result.incidents.empty());
   CHECK(figure_in(result.incidents.back(), WaitMeasure::pause).is_minor);
