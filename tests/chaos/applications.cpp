@@ -51,6 +51,29 @@ void add_transactions(Draft& draft, Draws& draws) {
               draws);
 }
 
+// The groups can pass markers, aborted records and compacted records that retention has deleted.
+void add_expiring_transactions(Draft& draft, Draws& draws) {
+  add_topic(draft, "trades",
+            text({"partitions: 2, config: { segment.ms: 1000, retention.ms: ", draws.word({"2000", "5000"}),
+                  draws.maybe(", cleanup.policy: 'compact,delete', min.cleanable.dirty.ratio: 0.1"), " }"}));
+  draft.configure("cluster", "log.retention.check.interval.ms", "2000");
+  draft.configure("cluster", "log.cleaner.backoff.ms", "2000");
+  draft.add_line("producers", text({"trader: { topic: trades, rate: 10/s, key: uniform(5), transaction: { every: ",
+                                    draws.word({"1 records", "5 records", "4s"}),
+                                    ", abort: 30% }, config: { transactional.id: trader } }"}));
+  const auto settings = [&](bool read_committed) {
+    return text({"config: { auto.offset.reset: ", draws.word({"earliest", "latest"}),
+                 ", isolation.level: ", read_committed ? "read_committed" : "read_uncommitted", " }"});
+  };
+  const bool first_reads_committed = draws.one_in(2);
+  const std::string first = settings(first_reads_committed), second = settings(!first_reads_committed);
+  draft.add_line("consumers",
+                 text({"risk: { topics: [trades], members: { 1: {}, 2: { ", second, " } }, ", first, " }"}));
+  draft.add_line("consumers",
+                 text({"clearing: { topics: [trades], start: ", draws.word({"0s", "9s"}), ", ", second, " }"}));
+  for (int outages = 3; outages > 0; --outages) add_outage(draft, {"risk", "risk/1", "risk/2"}, draws);
+}
+
 void add_calls(Draft& draft, Draws& draws) {
   add_topic(draft, "notes", "partitions: 2, preload: { records: 20, batch: 5 }");
   draft.add_line("producers", text({"author: { topic: notes", draws.maybe(", bootstrap: [broker 1]"),
@@ -263,6 +286,7 @@ void add_cluster_options(Draft& draft, Draws& draws) {
 
 constexpr std::array kApplications{
     Feature{"transactions", 4, 11, add_transactions},
+    Feature{"expiring transactions", 5, 11, add_expiring_transactions},
     Feature{"calls", 4, 0, add_calls},
     Feature{"acknowledgements", 6, 402, add_acknowledgements},
     Feature{"failing records", 5, 0, add_failing_records},

@@ -7,12 +7,10 @@
 namespace kafkasim::sim {
 namespace {
 
-// The records of a deleted topic that had no acknowledgement yet, and that a retry has stored in the new topic.
-std::int64_t stored_again(const Analyzer& analyzer, HostIndex producer, TopicPartition tp) {
-  const auto& counts = analyzer.index.view.history().producer(producer)->by_partition;
-  const auto& classes = analyzer.index.verdict.producers.at(producer).by_partition;
-  const auto final = classes.find(tp);
-  return std::max<std::int64_t>(0, counts.at(tp).removed - (final == classes.end() ? 0 : final->second.removed));
+std::int64_t removed_records(const Analyzer& analyzer, HostIndex producer, TopicPartition tp) {
+  const auto verdict = analyzer.index.verdict.producers.find(producer);
+  if (verdict == analyzer.index.verdict.producers.end() || !verdict->second.by_partition.contains(tp)) return 0;
+  return verdict->second.by_partition.at(tp).removed;
 }
 
 FindingType deletion_symptom(Decision decision) {
@@ -23,14 +21,18 @@ FindingType deletion_symptom(Decision decision) {
 // A log is cleaned again and again, so all deletions for one producer, topic and cause are one finding.
 void find_deletions(Analyzer& analyzer) {
   std::map<std::tuple<HostIndex, TopicId, Cause, Decision>, Finding> deleted;
-  for (const auto& [tp, partition] : analyzer.facts.partitions)
+  for (const auto& [tp, partition] : analyzer.facts.partitions) {
+    IdMap<HostIndex, std::int64_t> unexplained;
     for (const DeletionFact& deletion : partition.deletions) {
       const Explanation explanation = explain_deletion(analyzer, deletion);
       const Decision decision =
           deletion.decision ? analyzer.facts.decisions[*deletion.decision].decided.decision : Decision::none;
-      const bool is_last_of_topic = decision == Decision::topic_deleted && &deletion == &partition.deletions.back();
       for (const auto& [producer, held] : deletion.records) {
-        const std::int64_t records = held - (is_last_of_topic ? stored_again(analyzer, producer, tp) : 0);
+        // The final log can have records of the last deletions: a new leader had not deleted them yet, or a retry has
+        // stored them in a new topic with the same name.
+        std::int64_t& left = unexplained.try_emplace(producer, removed_records(analyzer, producer, tp)).first->second;
+        const std::int64_t records = std::min(held, left);
+        left -= records;
         if (records <= 0) continue;
         Finding& finding = deleted[{producer, tp.topic, explanation.cause, decision}];
         if (deletion.stamp < finding.stamp)
@@ -51,15 +53,14 @@ void find_deletions(Analyzer& analyzer) {
           if (unread > 0) finding.weight = 90;
       }
     }
+  }
   for (auto& [key, finding] : deleted) analyzer.add(std::move(finding));
 }
 
 // The part of the figure `removed` that no deletion explains. Each replica compacts by itself, so it can differ from
 // the number of records that the leaders have removed.
 std::int64_t compacted_in_final_log(const Analyzer& analyzer, HostIndex producer, TopicPartition tp) {
-  const auto verdict = analyzer.index.verdict.producers.find(producer);
-  if (verdict == analyzer.index.verdict.producers.end() || !verdict->second.by_partition.contains(tp)) return 0;
-  std::int64_t records = verdict->second.by_partition.at(tp).removed;
+  std::int64_t records = removed_records(analyzer, producer, tp);
   for (const DeletionFact& deletion : analyzer.index.partition_facts(tp).deletions)
     if (const auto deleted = deletion.records.find(producer); deleted != deletion.records.end())
       records -= deleted->second;

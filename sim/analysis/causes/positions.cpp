@@ -24,7 +24,12 @@ class PositionAnalysis {
       explain_redelivery(finding.explanation);
       analyzer_.add(std::move(finding));
     }
-    if (position_.deleted > 0) {
+    const PartitionFact* added = added_after_start();
+    const bool is_start = position_.first && position_.source == PositionSource::never_committed && added == nullptr;
+    // A group that starts at the end of the log would not have read the deleted records either.
+    const std::int64_t also_deleted =
+        is_start && position_.reset == PositionFact::Reset::latest ? position_.deleted : 0;
+    if (position_.deleted > also_deleted) {
       const bool starts = position_.first && position_.source != PositionSource::out_of_range && !seeks_past_start();
       Finding finding =
           starts ? make_finding(SymptomKind::passed, FindingType::deleted_before_start, position_.deleted, 75)
@@ -33,12 +38,11 @@ class PositionAnalysis {
       analyzer_.add(std::move(finding));
       if (!starts) return;
     }
-    if (position_.skipped > 0) {
-      const PartitionFact* added = added_after_start();
-      const bool starts = position_.first && position_.source == PositionSource::never_committed && added == nullptr;
-      Finding finding = starts ? make_finding(SymptomKind::passed, FindingType::started_at_end, position_.skipped,
-                                              position_.stamp.at > kStart + 10s ? 88 : 60)
-                               : make_finding(SymptomKind::skipped, FindingType::skipped, position_.skipped, 88);
+    if (position_.skipped + also_deleted > 0) {
+      Finding finding =
+          is_start ? make_finding(SymptomKind::passed, FindingType::started_at_end, position_.skipped + also_deleted,
+                                  position_.stamp.at > kStart + 10s ? 88 : 60)
+                   : make_finding(SymptomKind::skipped, FindingType::skipped, position_.skipped, 88);
       if (added != nullptr && position_.first && !position_.topic_deletion)
         Analyzer::cite(finding.explanation, {"position.new-partition", {{"at", added->stamp.at}}}, added->stamp);
       explain_source(finding.explanation, Cause::told_to_go_forward);
@@ -92,7 +96,9 @@ class PositionAnalysis {
         {PositionSource::admin_reset, moved, "position.admin-reset", StepKind::admin_reset},
         {PositionSource::seek, moved, "position.seek"},
         {PositionSource::seek_after_failure, group_.prototype.failure.given ? Cause::failing_record : moved,
-         "position.seek-after-failure"},
+         group_.prototype.config.heartbeats_between_records && !group_.prototype.failure.given
+             ? "position.dropped-poll"
+             : "position.seek-after-failure"},
         {PositionSource::own_offsets, moved, "position.own-offsets"},
         {PositionSource::truncation, Cause::offset_out_of_range,
          position_.topic_deletion ? "position.of-deleted-topic" : "position.truncated"},

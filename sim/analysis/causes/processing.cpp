@@ -181,28 +181,34 @@ void find_late_processing(Analyzer& analyzer, const GroupSpec& group, const Grou
   if (finding.explanation.cause != Cause::unknown) analyzer.add(std::move(finding));
 }
 
+// `records` were received by members with this isolation level.
+void add_aborted_reads(Analyzer& analyzer, const GroupSpec& group, TopicPartition tp, const DatedCount& records,
+                       bool read_committed) {
+  if (records.total() == 0) return;
+  Finding finding{.kind = SymptomKind::aborted,
+                  .client = group.name,
+                  .symptom = {FindingType::aborted_read, {{"group", group.name}}},
+                  .amount = records.total(),
+                  .stamp = {records.dates().begin()->first, 0},
+                  .to = records.dates().rbegin()->first,
+                  .partitions = {tp},
+                  .weight = read_committed ? 95 : 70};
+  if (!read_committed)
+    finding.explanation = {.cause = Cause::aborted_input_was_read,
+                           .steps = {{group.share() ? "reason.read-uncommitted.share" : "reason.read-uncommitted"}}};
+  for (const MissedMarkerFact& replica : analyzer.facts.missed_markers)
+    if (read_committed && replica.partition == tp) {
+      finding.explanation.cause = Cause::missed_abort_marker;
+      Analyzer::cite(finding.explanation, {replica.compacted ? "reason.marker-compacted" : "reason.marker-missed",
+                                           {{"broker", analyzer.index.name(replica.broker)}}});
+    }
+  analyzer.add(std::move(finding));
+}
+
 void find_aborted_reads(Analyzer& analyzer, const GroupSpec& group, const GroupHistory& history) {
   for (const auto& [tp, delivered] : history.partitions) {
-    if (delivered.aborted.total() == 0) continue;
-    const bool read_committed = group.prototype.reads_committed();
-    Finding finding{.kind = SymptomKind::aborted,
-                    .client = group.name,
-                    .symptom = {FindingType::aborted_read, {{"group", group.name}}},
-                    .amount = delivered.aborted.total(),
-                    .stamp = {delivered.aborted.dates().begin()->first, 0},
-                    .to = delivered.aborted.dates().rbegin()->first,
-                    .partitions = {tp},
-                    .weight = read_committed ? 95 : 70};
-    if (!read_committed)
-      finding.explanation = {.cause = Cause::aborted_input_was_read,
-                             .steps = {{group.share() ? "reason.read-uncommitted.share" : "reason.read-uncommitted"}}};
-    for (const MissedMarkerFact& replica : analyzer.facts.missed_markers)
-      if (read_committed && replica.partition == tp) {
-        finding.explanation.cause = Cause::missed_abort_marker;
-        Analyzer::cite(finding.explanation, {replica.compacted ? "reason.marker-compacted" : "reason.marker-missed",
-                                             {{"broker", analyzer.index.name(replica.broker)}}});
-      }
-    analyzer.add(std::move(finding));
+    add_aborted_reads(analyzer, group, tp, delivered.aborted_read_uncommitted, false);
+    add_aborted_reads(analyzer, group, tp, delivered.aborted_read_committed, true);
   }
 }
 

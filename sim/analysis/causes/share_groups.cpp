@@ -6,6 +6,7 @@
 #include "sim/analysis/causes/operations/quotas.hpp"
 #include "sim/analysis/causes/slow_records.hpp"
 #include "sim/record/recorder/activity.hpp"
+#include "sim/run/check/rule_delivery.hpp"
 #include "sim/run/check/share_groups.hpp"
 #include "sim/run/world/consumer_driver.hpp"
 
@@ -131,9 +132,10 @@ class ShareAnalysis {
     }
     std::vector<Finding> found;
     for (const auto& [tp, partition] : history_.partitions) {
-      find_skipped(tp, partition, found);
+      const PassedShareRecords passed = passed_share_records(index_.view, group_.name, tp);
+      find_skipped(tp, partition, passed.deleted, found);
       found.push_back(reused_offsets_finding(tp));
-      find_incidents(tp, partition, found);
+      find_incidents(tp, partition, passed, found);
     }
     // Analyzer::add() merges a finding only into recent ones.
     std::stable_sort(found.begin(), found.end(),
@@ -154,16 +156,19 @@ class ShareAnalysis {
   }
 
   // A new leader can deliver an archived record again. Only the last incident that archives it counts it as skipped.
-  void find_incidents(TopicPartition tp, const SharePartitionHistory& partition, std::vector<Finding>& found) const {
+  void find_incidents(TopicPartition tp, const SharePartitionHistory& partition, const PassedShareRecords& passed,
+                      std::vector<Finding>& found) const {
     IntervalSet archived_later;
-    for (auto incident = partition.incidents.rbegin(); incident != partition.incidents.rend(); ++incident) {
+    auto skipped = passed.by_incident.rbegin();
+    for (auto incident = partition.incidents.rbegin(); incident != partition.incidents.rend(); ++incident, ++skipped) {
       IntervalSet archived;
       if (incident->archived && incident->cause)
         for (const auto& [begin, end] : incident->offsets.intervals()) {
           each_gap(archived_later, begin, end, [&](std::int64_t from, std::int64_t to) { archived.insert(from, to); });
           archived_later.insert(begin, end);
         }
-      found.push_back(incident_finding(tp, *incident, archived_unprocessed(deliveries_, tp, partition, archived)));
+      found.push_back(
+          incident_finding(tp, *incident, *skipped + archived_unprocessed(deliveries_, tp, partition, archived)));
     }
     std::reverse(found.end() - std::ssize(partition.incidents), found.end());
   }
@@ -175,7 +180,7 @@ class ShareAnalysis {
     if (incident.archived && incident.cause)
       finding = make_finding(SymptomKind::skipped, FindingType::share_archived, tp, archived, stamp, 95);
     else if (incident.archived)
-      finding = make_finding(SymptomKind::skipped, FindingType::skipped, tp, incident.offsets.size(), stamp, 96);
+      finding = make_finding(SymptomKind::skipped, FindingType::skipped, tp, archived, stamp, 96);
     if (finding.amount == 0) return finding;
     finding.part = incident.processed;
     finding.to = incident.archived ? incident.last : incident.redelivered_at;
@@ -188,10 +193,13 @@ class ShareAnalysis {
     return finding;
   }
 
-  void find_skipped(TopicPartition tp, const SharePartitionHistory& partition, std::vector<Finding>& found) const {
+  void find_skipped(TopicPartition tp, const SharePartitionHistory& partition, const DatedCount& deleted,
+                    std::vector<Finding>& found) const {
     const ShareOffsetReset reset = group_.prototype.share_group.auto_offset_reset;
-    Finding& passed = found.emplace_back(make_finding(SymptomKind::passed, FindingType::started_at_end, tp,
-                                                      partition.began, stamp_of(partition.started), 84));
+    const std::int64_t earlier =
+        records_before_start(index_.view, group_, tp, partition.began, reset == ShareOffsetReset::earliest);
+    Finding& passed = found.emplace_back(
+        make_finding(SymptomKind::passed, FindingType::started_at_end, tp, earlier, stamp_of(partition.started), 84));
     if (reset == ShareOffsetReset::earliest)
       passed.explanation = {
           .cause = Cause::share_records_deleted, .steps = {{"reason.share.deleted"}}, .partition = tp};
@@ -200,7 +208,7 @@ class ShareAnalysis {
           .cause = Cause::share_offset_reset,
           .steps = {{"reason.share.reset", {{"policy", reset == ShareOffsetReset::latest ? "latest" : "by_duration"}}}},
           .partition = tp};
-    for (const auto& [at, records] : partition.deleted.dates())
+    for (const auto& [at, records] : deleted.dates())
       found.emplace_back(make_finding(SymptomKind::skipped, FindingType::skipped, tp, records, {at, 0}, 96))
           .explanation = {.cause = Cause::share_records_deleted, .steps = {{"reason.share.deleted"}}, .partition = tp};
     for (const Unworked& records : accepted_unprocessed(deliveries_, tp, partition)) {

@@ -461,6 +461,7 @@ struct PositionFact {
   HostIndex member = 0;
   TopicPartition partition{};
   Offset to{};
+  Offset log_start{};
   bool first = false;            // the group had no position here before
   std::int64_t redelivered = 0;  // records that poll() had returned and then returned again
   std::int64_t processed = 0;    // redelivered records that had been processed

@@ -49,12 +49,14 @@ void Recording::add_deletion(HostIndex origin, const SegmentsDeleted& note, Part
   date_deletion(fact, note, state);
   std::erase_if(state.rolls, [&](const auto& roll) { return roll.first.second <= fact.to; });
   std::erase_if(state.spans, [&](const SegmentSpan& span) { return span.end <= fact.to; });
+  const PartitionHistory& partition = world().history.partition(note.partition);
   for (std::int32_t group = 0; group < std::ssize(groups_); ++group) {
-    const Offset position = next_offset_of(*groups_[group].history(world()), note.partition);
+    const GroupHistory& history = *groups_[group].history(world());
+    const Offset position = next_offset_of(history, note.partition);
     if (!position.known()) continue;
     Offset& counted = state.unread_end[group];
     if (const Offset first = std::max({position, fact.from, counted}); first < fact.to)
-      fact.unread[group] = fact.to - first;
+      fact.unread[group] = history.expected_offsets(partition, note.partition, first.value(), fact.to.value()).size();
     counted = std::max(counted, fact.to);
   }
   state.facts->deletions.push_back(std::move(fact));

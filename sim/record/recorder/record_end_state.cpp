@@ -145,12 +145,12 @@ std::vector<OffsetsFact> Recording::offsets_of(std::size_t group) const {
   if (spec.share()) return {};
   const GroupHistory& history = *groups_[group].history(world());
   const GroupProgress progress{view(), groups_[group].id};
-  const bool read_committed = spec.prototype.config.read_committed;
   std::vector<OffsetsFact> offsets;
   for (const TopicPartition tp : progress.partitions()) {
     const core::Log* log = authoritative_log(view(), tp);
     if (log == nullptr) continue;
     const core::Partition* leader = view().leader_replica(tp);
+    const bool read_committed = history.reads_committed(tp);
     const Offset readable = leader == nullptr ? log->log_end() : leader->high_watermark();
     OffsetsFact fact{.partition = tp,
                      .high_watermark = readable.value(),

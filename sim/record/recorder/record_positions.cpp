@@ -122,6 +122,7 @@ void Recording::count_skipped(PositionFact& fact) {
   const GroupHistory& history = *groups_[consumer_driver(fact.member).group].history(world());
   const bool read_committed = host(fact.member).consumer()->config().read_committed;
   const core::Partition* leader = view().leader_replica(fact.partition);
+  fact.log_start = log->log_start();
   const std::int64_t start = log->log_start().value(), to = std::min(fact.to, log->log_end()).value();
   const std::int64_t readable = (leader == nullptr ? log->log_end() : leader->high_watermark()).value();
   if (const std::int64_t next = std::max(start, to); next < readable)
@@ -137,9 +138,10 @@ void Recording::count_skipped(PositionFact& fact) {
       from = std::max(from, began->second);
   if (fact.topic_deletion) from = 0;
   const auto count = [&](std::int64_t begin, std::int64_t end) {
-    const std::int64_t present = std::clamp(start, begin, end);
-    fact.deleted += present - begin;
-    if (present < end) fact.skipped += records_in(*log, present, end, read_committed);
+    const IntervalSet offsets =
+        history.expected_offsets(world().history.partition(fact.partition), fact.partition, begin, end);
+    fact.deleted += offsets.count(0, start);
+    fact.skipped += records_at(*log, offsets, start, end, read_committed);
   };
   IntervalSet& reset_past = groups_[consumer_driver(fact.member).group].partitions[fact.partition].reset_past;
   if (fact.topic_deletion) reset_past = {};
@@ -151,8 +153,8 @@ void Recording::count_skipped(PositionFact& fact) {
   });
 }
 
-// If offsets were reused, only the final log shows which records a position has passed. A record belongs to the last
-// jump over its offset, or else to the first undetected truncation above it.
+// If offsets were reused, or records were aborted or compacted, only the end of the run shows which records a position
+// has passed. A record belongs to the last jump over its offset, or else to the first undetected truncation above it.
 void Recording::recount_skipped(std::size_t group) {
   const GroupHistory& history = *groups_[group].history(world());
   const GroupSpec& spec = world().scenario().consumers[group];
@@ -160,17 +162,15 @@ void Recording::recount_skipped(std::size_t group) {
   const auto take = [&](PositionFact& fact, std::int64_t from) {
     const PartitionHistory& partition = world().history.partition(fact.partition);
     const core::Log* log = authoritative_log(view(), fact.partition);
-    if (partition.reused.offsets.empty() || partition.was_deleted || log == nullptr) return;
+    const bool is_final = partition.reused.offsets.empty() && partition.aborted.empty() && partition.compacted.empty();
+    if (is_final || partition.was_deleted || log == nullptr) return;
     const auto [offsets, is_new] = unexplained.try_emplace(fact.partition);
     if (is_new) offsets->second = skipped_offsets(view(), spec, fact.partition, *log);
     const std::int64_t to = fact.to.value();
-    std::int64_t records = 0;
-    for (const auto& [begin, end] : offsets->second.intervals())
-      if (begin < to && from < end)
-        records += records_in(*log, std::max(begin, from), std::min(end, to), spec.prototype.reads_committed());
+    const std::int64_t start = std::clamp(fact.log_start.value(), from, to);
+    fact.deleted = records_at(*log, offsets->second, from, start, !history.has_read_uncommitted);
+    fact.skipped = records_at(*log, offsets->second, start, to, !history.has_read_uncommitted);
     offsets->second.erase(from, to);
-    fact.deleted = std::min(fact.deleted, records);
-    fact.skipped = records - fact.deleted;
   };
   std::vector<PositionFact>& positions = facts_.groups[group].positions;
   for (auto fact = positions.rbegin(); fact != positions.rend(); ++fact) {
@@ -181,10 +181,14 @@ void Recording::recount_skipped(std::size_t group) {
     while (jump != jumps.end() && jump->at == fact->stamp.at && jump->to != fact->to.value()) ++jump;
     if (jump != jumps.end() && jump->at == fact->stamp.at) take(*fact, jump->from);
   }
-  for (PositionFact& fact : positions)
+  for (PositionFact& fact : positions) {
     if (fact.source == PositionFact::Source::undetected_truncation ||
         fact.source == PositionFact::Source::truncation_in_epoch)
       take(fact, 0);
+    // Retention can delete the records of a transaction that is still open when the group starts.
+    if (fact.first && fact.deleted > 0 && !world().history.partition(fact.partition).was_deleted)
+      fact.deleted = std::min(fact.deleted, records_before_start(view(), spec, fact.partition, fact.to.value(), true));
+  }
 }
 
 std::optional<Handover> Recording::previous_handover(HostIndex member, const Consumption& consumption) const {

@@ -185,9 +185,9 @@ void RecordPictures::add_skipped(const View& view, const GroupSpec& group, Topic
   if (log == nullptr) return;
   const std::string partition = view.names().name(tp);
   const IntervalSet skipped = skipped_offsets(view, group, tp, *log);
+  const bool read_committed = !view.history().group(group.name)->has_read_uncommitted;
   for (std::int64_t offset = skipped.end_value() - 1; offset >= 0; --offset) {
-    if (!skipped.contains(offset) || records_in(*log, offset, offset + 1, group.prototype.reads_committed()) == 0)
-      continue;
+    if (!skipped.contains(offset) || records_in(*log, offset, offset + 1, read_committed) == 0) continue;
     const PositionJump* jump = view.history().group(group.name)->jump_over(tp, offset);
     const Instant since = jump != nullptr ? jump->at : kStart;
     RecordPicture* place = &pictures_.back();

@@ -74,10 +74,11 @@ MirrorCounts mirror_counts(const View& view, TopicPartition tp) {
       "the mirror has written or skipped each offset that it has passed");
   const PartitionHistory& history = view.history().partition(tp);
   const auto add = [&](std::int64_t first, std::int64_t end) {
-    each_gap(history.markers, first, end, [&](std::int64_t from, std::int64_t to) {
+    const IntervalSet records = history.data_offsets(first, end);
+    for (const auto& [from, to] : records.intervals()) {
       counts.compacted += history.compacted.count(from, to);
       each_gap(history.compacted, from, to, [&](std::int64_t a, std::int64_t b) { counts.deleted.insert(a, b); });
-    });
+    }
   };
   for (const auto& [first, end] : partition->skipped.intervals()) add(first, end);
   // The mirror will never get the offsets below the log start offset, unless they are in flight.

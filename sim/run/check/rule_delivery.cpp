@@ -3,6 +3,7 @@
 
 #include <algorithm>
 
+#include "core/base/invariant.hpp"
 #include "core/log/log.hpp"
 #include "sim/run/check/share_groups.hpp"
 #include "sim/run/check/verdict.hpp"
@@ -11,18 +12,6 @@
 
 namespace kafkasim::sim {
 namespace {
-
-// Offsets that the final log may hold, although the replica that served the group had no record to return there.
-IntervalSet not_owed(const PartitionHistory& partition, const core::Log& log, bool read_committed) {
-  IntervalSet offsets = partition.compacted;
-  if (!read_committed || partition.aborted.empty()) return offsets;
-  for (const Batch& batch : log.batches()) {
-    const auto aborted = partition.aborted.find(batch.leader_epoch);
-    if (aborted != partition.aborted.end() && aborted->second.contains(batch.base_offset.value()))
-      offsets.insert(batch.base_offset.value(), batch.next_offset().value());
-  }
-  return offsets;
-}
 
 // Calls visit(when, begin, end) for the parts of [from, to), each with the time at which the group's position passed
 // it. `otherwise` is the time for offsets that no jump passed.
@@ -55,9 +44,22 @@ IntervalSet skipped_offsets(const View& view, const GroupSpec& spec, TopicPartit
   const std::int64_t passed = std::min(position, log.log_end().value());
   IntervalSet offsets = replaced_offsets(view.history(), group, tp, log, 0, passed);
   each_gap(handed_out, from_offset, passed, [&](std::int64_t from, std::int64_t to) { offsets.insert(from, to); });
-  const IntervalSet excused = not_owed(view.history().partition(tp), log, spec.prototype.config.read_committed);
-  for (const auto& [from, to] : excused.intervals()) offsets.erase(from, to);
-  return offsets;
+  IntervalSet skipped;
+  for (const auto& [from, to] : offsets.intervals()) {
+    const IntervalSet expected = group.expected_offsets(view.history().partition(tp), tp, from, to);
+    for (const auto& [begin, end] : expected.intervals()) skipped.insert(begin, end);
+  }
+  return skipped;
+}
+
+std::int64_t records_before_start(const View& view, const GroupSpec& spec, TopicPartition tp, std::int64_t start,
+                                  bool only_deleted) {
+  const GroupHistory& group = *view.history().group(spec.name);
+  const PartitionHistory& partition = view.history().partition(tp);
+  if (!only_deleted) return group.visible_offsets(partition, tp, 0, start).size();
+  const core::Log* log = authoritative_log(view, tp);
+  return log == nullptr ? 0
+                        : group.expected_offsets(partition, tp, 0, std::min(start, log->log_start().value())).size();
 }
 
 void judge_delivery(const View& view, Verdict& verdict) {
@@ -72,7 +74,7 @@ void judge_delivery(const View& view, Verdict& verdict) {
       const core::Log* log = authoritative_log(view, tp);
       if (log == nullptr) continue;
       DeliveryVerdict& at = result.by_partition[tp];
-      const bool read_committed = spec.prototype.config.read_committed;
+      const bool read_committed = !group.has_read_uncommitted;
       const auto count = [&](Instant when, std::int64_t begin, std::int64_t end) {
         at.skipped.add(when, records_in(*log, begin, end, read_committed));
       };
@@ -85,7 +87,14 @@ void judge_delivery(const View& view, Verdict& verdict) {
       result.all.*member = DatedCount::sum([&](auto&& visit) {
         for (const auto& [tp, part] : result.by_partition) visit(part.*member);
       });
-    for (const auto& [tp, part] : result.by_partition) result.all.unread += part.unread;
+    for (const auto& [tp, part] : result.by_partition) {
+      result.all.unread += part.unread;
+      const std::int64_t received = group.partitions.contains(tp) ? group.partitions.at(tp).handed_out.size() : 0;
+      // After a failover the group reads a second log, whose counts mirror_counts() asserts.
+      if (group.failed_over || view.names().is_internal(tp.topic)) continue;
+      INVARIANT(received + part.skipped.total() <= view.history().partition(tp).written,
+                "a group receives or skips only records that were written");
+    }
   }
 }
 

@@ -48,29 +48,44 @@ std::int64_t records_at_reused_offsets(const View& view, std::string_view group,
   const core::Log* log = authoritative_log(view, tp);
   if (log == nullptr) return 0;
   const GroupHistory& history = *view.history().group(group);
-  const bool read_committed = view.group_spec(group)->prototype.reads_committed();
   std::int64_t records = 0;
   for (const auto& [first, end] : view.share_history(group)->find(tp)->completed.intervals()) {
     const IntervalSet replaced = replaced_offsets(view.history(), history, tp, *log, first, end);
-    for (const auto& [from, to] : replaced.intervals()) records += records_in(*log, from, to, read_committed);
+    for (const auto& [from, to] : replaced.intervals()) {
+      const IntervalSet expected = history.expected_offsets(view.history().partition(tp), tp, from, to);
+      records += records_at(*log, expected, from, to, history.reads_committed(tp));
+    }
   }
   return records;
 }
 
+PassedShareRecords passed_share_records(const View& view, std::string_view group, TopicPartition tp) {
+  const GroupHistory& history = *view.history().group(group);
+  const SharePartitionHistory& partition = *view.share_history(group)->find(tp);
+  IntervalSet counted = history.partitions.contains(tp) ? history.partitions.at(tp).handed_out : IntervalSet{};
+  const auto count = [&](std::int64_t from, std::int64_t to) {
+    const std::int64_t before = counted.size();
+    const IntervalSet expected = history.expected_offsets(view.history().partition(tp), tp, from, to);
+    for (const auto& [begin, end] : expected.intervals()) counted.insert(begin, end);
+    return counted.size() - before;
+  };
+  PassedShareRecords passed;
+  for (const PositionJump& jump : partition.deleted) passed.deleted.add(jump.at, count(jump.from, jump.to));
+  for (const ShareIncident& incident : partition.incidents) {
+    std::int64_t& records = passed.by_incident.emplace_back();
+    if (incident.archived && !incident.cause)
+      for (const auto& [begin, end] : incident.offsets.intervals()) records += count(begin, end);
+  }
+  return passed;
+}
+
 void judge_share_delivery(const View& view, const GroupSpec& group, GroupVerdict& verdict) {
-  static const IntervalSet kNone;
-  const GroupHistory& history = *view.history().group(group.name);
   for (const auto& [tp, partition] : view.share_history(group.name)->partitions) {
-    const auto deliveries = history.partitions.find(tp);
-    const IntervalSet& delivered = deliveries == history.partitions.end() ? kNone : deliveries->second.handed_out;
-    DatedCount& skipped = verdict.by_partition[tp].skipped = partition.deleted;
-    if (const std::int64_t records = records_at_reused_offsets(view, group.name, tp); records > 0)
-      skipped.add(view.now(), records);
-    for (const ShareIncident& incident : partition.incidents)
-      for (const auto& [begin, end] : incident.offsets.intervals())
-        if (const std::int64_t records = end - begin - delivered.count(begin, end);
-            incident.archived && !incident.cause && records > 0)
-          skipped.add(incident.last, records);
+    const PassedShareRecords passed = passed_share_records(view, group.name, tp);
+    DatedCount& skipped = verdict.by_partition[tp].skipped = passed.deleted;
+    skipped.add(view.now(), records_at_reused_offsets(view, group.name, tp));
+    for (std::size_t i = 0; i < partition.incidents.size(); ++i)
+      skipped.add(partition.incidents[i].last, passed.by_incident[i]);
   }
   for (const TopicPartition tp : GroupProgress{view, group.name}.partitions())
     verdict.by_partition[tp].unread = GroupProgress{view, group.name}.unread(tp);

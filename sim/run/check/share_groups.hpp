@@ -8,6 +8,7 @@
 
 #include "core/broker/share/share_views.hpp"
 #include "sim/common/text/message.hpp"
+#include "sim/run/history/dated_count.hpp"
 #include "sim/run/world/view.hpp"
 
 namespace kafkasim::sim {
@@ -28,6 +29,13 @@ std::vector<const Host*> share_members(const View& view, std::string_view group)
 /// The records of the log that the group never receives, because it had completed other records at their offsets
 /// before the log lost those.
 std::int64_t records_at_reused_offsets(const View& view, std::string_view group, TopicPartition tp);
+
+/// The records that the start offset passed, although poll() never returned them. Each record counts once.
+struct PassedShareRecords {
+  DatedCount deleted;                     // the log start offset moved the start offset
+  std::vector<std::int64_t> by_incident;  // a new leader reset the start offset; 0 for the other incidents
+};
+PassedShareRecords passed_share_records(const View& view, std::string_view group, TopicPartition tp);
 
 /// Finds the records that the start offset passed, although poll() never returned them.
 void judge_share_delivery(const View& view, const GroupSpec& group, GroupVerdict& verdict);

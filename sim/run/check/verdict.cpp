@@ -51,9 +51,8 @@ void list_anomalies(const View& view, Verdict& verdict) {
   }
   // A read_uncommitted consumer is meant to receive aborted records.
   for (const GroupSpec& group : view.scenario().consumers)
-    if (group.prototype.reads_committed())
-      for (const auto& [tp, part] : view.history().group(group.name)->partitions)
-        add("aborted-read", part.aborted, group.name);
+    for (const auto& [tp, part] : view.history().group(group.name)->partitions)
+      add("aborted-read", part.aborted_read_committed, group.name);
   for (const auto& [tp, partition] : view.history().partitions())
     if (!partition.read_and_lost.empty())
       add("inconsistent-offsets", partition.read_and_lost_dates, view.names().name(tp));

@@ -19,7 +19,12 @@ History::History(const Scenario& scenario, CataloguePtr names, std::vector<std::
   }
   for (HostIndex i = 0; scenario.outside && i < hosts_.size(); ++i)
     if (scenario.outside->has_application(hosts_[i])) producers_[i].outside = has_transactions_ = true;
-  for (const GroupSpec& group : scenario.consumers) groups_[group.name].name = group.name;
+  for (const GroupSpec& spec : scenario.consumers) {
+    GroupHistory& group = groups_[spec.name];
+    group.name = spec.name;
+    group.has_read_uncommitted = spec.members.empty() && !spec.prototype.reads_committed();
+    for (const MemberSpec& member : spec.members) group.has_read_uncommitted |= !member.reads_committed();
+  }
   for (const GroupSpec& group : scenario.consumers) {
     group_places_.push_back(groups_.index_of(groups_.find(group.name)));
     const std::string prefix = group.name + "/";

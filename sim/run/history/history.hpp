@@ -41,6 +41,10 @@
 #include "sim/run/net/topology.hpp"
 #include "sim/scenario/model/scenario.hpp"
 
+namespace kafkasim::core {
+class Log;
+}
+
 namespace kafkasim::sim {
 
 /// Where a group stands in a partition.
@@ -174,6 +178,8 @@ struct WorkedRecord {
 /// Returns the key of a record, or nullopt for a null key.
 using KeyLookup = std::function<std::optional<std::string>(const RecordOrigin&)>;
 
+struct PartitionHistory;
+
 struct GroupHistory {
   std::string name;
   std::int64_t delivered = 0;
@@ -223,7 +229,10 @@ struct GroupHistory {
   // The place of the last processed record of each key.
   std::map<std::pair<TopicPartition, std::string>, std::pair<LeaderEpoch, Offset>> latest_done;
   IdMap<TopicPartition, std::int64_t>
-      unread_at_deletion;  // offsets that it had not read when the topic was last deleted
+      unread_at_deletion;                       // records that it had not read when the topic was last deleted
+  std::set<HostIndex> read_committed_members;   // by the isolation level of each member's latest process
+  bool has_read_uncommitted = false;            // some member has or had that isolation level
+  IdMap<TopicPartition, IntervalSet> filtered;  // the offsets that read_committed members have passed
   std::map<std::pair<TopicId, TopicPartition>, PipelineInputs> inputs;  // by output topic and input partition
   /// The sets to which this id of a record of `partition` belongs.
   const ReceivedRecords& records_like(const DeliveredPartition& partition, RecordId id) const {
@@ -232,6 +241,17 @@ struct GroupHistory {
   ReceivedRecords& records_like(DeliveredPartition& partition, RecordId id) {
     return id_scheme(id) == IdScheme::number ? numbered : partition.records;
   }
+  /// Whether the partition's last owner uses read_committed. Without an owner, all members must use it.
+  bool reads_committed(TopicPartition tp) const {
+    return !has_read_uncommitted || (last_owner.contains(tp) && read_committed_members.contains(last_owner.at(tp)));
+  }
+  /// The offsets of [from, to) at which a leader appended a record that poll() can return to the group. An aborted
+  /// record is hidden if a read_committed member has passed it, or will pass it.
+  IntervalSet visible_offsets(const PartitionHistory& partition, TopicPartition tp, std::int64_t from,
+                              std::int64_t to) const;
+  /// The same without the records that compaction removed from any replica.
+  IntervalSet expected_offsets(const PartitionHistory& partition, TopicPartition tp, std::int64_t from,
+                               std::int64_t to) const;
   /// The offsets of `span` that poll() has returned, if it has also returned their records.
   IntervalSet received(TopicPartition tp, const RecordSpan& span) const;
   /// The offsets of `span` that the group has processed, if it has also processed their records.
@@ -251,7 +271,7 @@ struct GroupHistory {
          takeovers, behind, committed, commits, standing, began, reads_since, failed_over, last_delivery, work, done,
          acted_on, inputs, jumps, latest_done, bytes_between_racks, epoch, size, consumer_protocol, assigning,
          first_delivery, time_to_processed, numbered, key_order, out_of_key_order, has_keys, replaced_from,
-         late_deliveries, applications)
+         late_deliveries, applications, read_committed_members, has_read_uncommitted, filtered)
 };
 
 /// A time in which no process served a partition; at first the controller does not know it.
@@ -265,6 +285,13 @@ struct DeadTime {
 
 /// Offsets by the leader epoch of their records. After a truncation, an offset can hold a record of a later epoch.
 using OffsetsByEpoch = std::map<LeaderEpoch, IntervalSet>;
+
+struct EpochStart {
+  std::int64_t offset = 0;
+  LeaderEpoch epoch;
+  friend bool operator==(const EpochStart&, const EpochStart&) = default;
+  FIELDS(offset, epoch)
+};
 
 struct EmptiedBatch {
   PayloadId payload;
@@ -309,14 +336,27 @@ struct PartitionHistory {
   // The batches whose records compaction has all removed from the leader's log, until forget_compacted() takes them.
   std::vector<EmptiedBatch> emptied;
   bool was_deleted = false;  // an earlier topic had this name
-  IntervalSet markers;       // the offsets of transaction markers; kept only for a mirror and at a deletion
+  OffsetsByEpoch markers;    // transaction markers; kept only if a group or a mirror can read them
+  // The leader epochs of the newest leader's log, including its deleted part. Kept only if there can be transactions.
+  std::vector<EpochStart> epoch_starts;
+  // The batches that some replica has or had, and that the newest leader's log lacks. Such a batch is lost, also if
+  // that replica deletes or compacts it later.
+  IdMap<PayloadId, Offset> diverged;
+  std::int64_t written = 0;  // the preloaded records, and all that leaders have appended for clients
+  /// The newest leader's log has this epoch from `offset` on.
+  void start_epoch(LeaderEpoch epoch, Offset offset);
+  /// A leader has kept its epoch, but has lost the offsets from `from` on.
+  void forget_transactions(LeaderEpoch epoch, Offset from);
+  /// The offsets of [from, to) at which the newest leader's log never had a transaction marker.
+  IntervalSet data_offsets(std::int64_t from, std::int64_t to) const;
   bool has_aborted(LeaderEpoch epoch, Offset offset) const;
   friend bool operator==(const PartitionHistory&, const PartitionHistory&) = default;
   FIELDS(emptied, deleted_batches, preloaded_deleted, elections_clean, elections_unclean, isr_shrinks, isr_expands,
          unavailable, created, log_end, ends, appended, latest, overtaken, preloaded, preloaded_removed,
          preloaded_compacted, believed, leading, dead, truncations, under_replicated, under_min_isr, offline,
          under_replicated_since, under_min_isr_since, offline_since, compacted, undecided, aborted, read_and_lost,
-         read_and_lost_dates, was_deleted, markers, newest_leader, terms, term_start, reused)
+         read_and_lost_dates, was_deleted, markers, newest_leader, terms, term_start, reused, epoch_starts, diverged,
+         written)
 };
 
 class History {
@@ -397,6 +437,14 @@ class History {
   void acted(HostIndex member, WorkAct act, const WorkedRecord& record, Instant now, std::uint64_t event);
   /// The member's new process uses the consumer protocol, or the classic one.
   void member_started(HostIndex member, bool consumer_protocol, Instant now);
+  /// The isolation level of the member's new process. A share group has one level for all members.
+  void set_isolation(HostIndex member, bool read_committed);
+  /// A broker has become the leader with a higher epoch than all before. `replicas` are the other logs.
+  void compare_logs(TopicPartition tp, const core::Log& leader, const std::vector<const core::Log*>& replicas);
+  /// The log of a new leader has these epochs. Call it for each epoch in ascending order.
+  void leader_has_epoch(TopicPartition tp, LeaderEpoch epoch, Offset start) {
+    partitions_[tp].start_epoch(epoch, start);
+  }
   /// The member's new process has a new group id. That group has no state and no committed offsets yet.
   void group_id_renewed(HostIndex member, Instant now);
   /// From now on the member waits for that.
@@ -487,6 +535,8 @@ class History {
   void on(HostIndex who, const ProducerIdentity& note, Instant now);
   void on(HostIndex who, const SegmentsDeleted& note, Instant now);
   void on(HostIndex who, const LogCompacted& note, Instant now);
+  /// Whether the broker removes its copy of a batch that the newest leader's log lacks.
+  bool is_diverged(HostIndex broker, TopicPartition tp, PayloadId id) const;
   /// The records of a known batch that remove_records() has not counted.
   std::int64_t records_left(PayloadId id) const;
   /// Compaction or DeleteRecords has removed a part of a batch. Returns the number of newly counted records.

@@ -12,7 +12,10 @@ namespace {
 void forget_offsets(PartitionHistory& partition) {
   partition.preloaded_deleted += std::exchange(partition.preloaded, 0);
   partition.preloaded_removed = 0;
-  partition.preloaded_compacted = partition.compacted = partition.markers = {};
+  partition.preloaded_compacted = partition.compacted = {};
+  partition.markers.clear();
+  partition.epoch_starts.clear();
+  partition.diverged.clear();
   partition.appended = {};
   partition.newest_leader = {};
   partition.reused = {};
@@ -39,27 +42,32 @@ void keep_skipped(GroupHistory& group, TopicPartition tp, const PartitionHistory
   if (!group.jumps.contains(tp)) return;
   DeliveredPartition& delivered = group.partitions[tp];
   IntervalSet counted = delivered.handed_out;
-  for (const IntervalSet* no_records : {&partition.compacted, &partition.markers})
-    for (const auto& [first, end] : no_records->intervals()) counted.insert(first, end);
-  for (const PositionJump& jump : group.jumps.at(tp))
-    if (const std::int64_t end = std::min({jump.to, group.standing.at(tp).next, partition.log_end}); jump.from < end)
-      delivered.skipped_earlier.add(jump.at, end - jump.from - counted.insert(jump.from, end));
+  for (const PositionJump& jump : group.jumps.at(tp)) {
+    const IntervalSet passed = group.expected_offsets(
+        partition, tp, jump.from, std::min({jump.to, group.standing.at(tp).next, partition.log_end}));
+    for (const auto& [begin, end] : passed.intervals())
+      delivered.skipped_earlier.add(jump.at, end - begin - counted.insert(begin, end));
+  }
 }
 
 // All records of a new topic with this name are meant for a group that read the old one.
-void forget_offsets(GroupHistory& group, TopicPartition tp, std::int64_t log_end) {
+void forget_offsets(GroupHistory& group, TopicPartition tp, const PartitionHistory& partition) {
   if (const auto delivered = group.partitions.find(tp); delivered != group.partitions.end()) {
     delivered->second.handed_out = delivered->second.worked = delivered->second.worked_earlier = {};
     delivered->second.reached = {};
     delivered->second.dropped.clear();
   }
-  if (const auto standing = group.standing.find(tp); standing != group.standing.end())
-    group.unread_at_deletion[tp] = log_end - std::exchange(standing->second.next, 0);
+  if (const auto standing = group.standing.find(tp); standing != group.standing.end()) {
+    group.unread_at_deletion[tp] =
+        group.expected_offsets(partition, tp, standing->second.next, partition.log_end).size();
+    standing->second.next = 0;
+  }
   if (const auto began = group.began.find(tp); began != group.began.end()) began->second = 0;
   group.ownerless_since.erase(tp);
   group.committed.erase(tp);
   group.commits.erase(tp);
   group.jumps.erase(tp);
+  group.filtered.erase(tp);
   group.replaced_from.erase(tp);
   std::erase_if(group.latest_done, [tp](const auto& entry) { return entry.first.first == tp; });
 }
@@ -68,19 +76,18 @@ void forget_offsets(GroupHistory& group, TopicPartition tp, std::int64_t log_end
 
 void History::on(HostIndex /*who*/, const TopicDeleted& note, Instant now) {
   for (TopicPartition tp{note.topic, 0}; tp.partition < note.partitions; ++tp.partition) {
-    for (auto& [name, group] : groups_) keep_skipped(group, tp, partitions_[tp]);
+    for (auto& [name, group] : groups_) {
+      keep_skipped(group, tp, partitions_[tp]);
+      forget_offsets(group, tp, partitions_[tp]);
+    }
     forget_offsets(partitions_[tp]);
     end_periods(partitions_[tp], now);
-    for (auto& [name, group] : groups_) forget_offsets(group, tp, partitions_[tp].log_end);
     log_ends_at(tp, 0, now);
   }
 }
 
 void History::batch_deleted(TopicPartition tp, const Batch& batch) {
-  if (batch.kind != Batch::Kind::data) {
-    partitions_[tp].markers.insert(batch.base_offset.value(), batch.next_offset().value());
-    return;
-  }
+  if (batch.kind != Batch::Kind::data) return;
   const auto host = producer_of(batch.payload);
   // Only a simulated consumer or a late acknowledgement asks for it, and a real client can delete topics without end.
   const bool is_done = host && producers_.at(*host).outside && groups_.empty() &&

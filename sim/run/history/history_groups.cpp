@@ -34,6 +34,11 @@ std::int64_t renew_partition(GroupHistory& group, TopicPartition tp, std::int64_
   return change;
 }
 
+// The member's position has moved from one offset to the other.
+void note_filtered(GroupHistory& group, HostIndex member, TopicPartition tp, std::int64_t from, std::int64_t to) {
+  if (from < to && group.read_committed_members.contains(member)) group.filtered[tp].insert(from, to);
+}
+
 // A deleted partition needs no owner.
 bool exists(const PartitionHistory& partition) { return partition.created != kNever; }
 
@@ -83,6 +88,8 @@ bool History::polled(HostIndex member, const PollReturned& returned, Instant now
   std::int64_t change = 0;
   for (const auto& [tp, next] : returned.next_offsets) {
     if (std::find(deleted.begin(), deleted.end(), tp) != deleted.end()) continue;
+    if (has_transactions_ && group->standing.contains(tp))
+      note_filtered(*group, member, tp, group->standing.at(tp).next, next.value());
     // A member that was removed from the group may still poll what it had fetched.
     if (const auto owner = group->last_owner.find(tp); owner == group->last_owner.end() || owner->second == member)
       standing_in(*group, tp) = {next.value(), true};
@@ -108,6 +115,16 @@ void History::group_failed_over(std::string_view name, Instant now) {
   group.ownerless_since.clear();
   group.gap.withdrawn(group.gap.outstanding(), now);
   for (auto& [tp, gap] : group.gap_by_partition) gap.withdrawn(gap.outstanding(), now);
+}
+
+void History::set_isolation(HostIndex member, bool read_committed) {
+  GroupHistory* group = group_of(member);
+  if (group == nullptr) return;
+  group->has_read_uncommitted |= !read_committed;
+  if (read_committed)
+    group->read_committed_members.insert(member);
+  else
+    group->read_committed_members.erase(member);
 }
 
 void History::group_id_renewed(HostIndex member, Instant now) {
@@ -147,6 +164,7 @@ void History::on(HostIndex who, const PositionSet& note, Instant now) {
   }
   const std::int64_t before = standing.known ? standing.next : group->began[note.partition];
   if (note.position.value() > before) group->jumps[note.partition].push_back({before, note.position.value(), now});
+  if (has_transactions_) note_filtered(*group, who, note.partition, standing.known ? before : 0, note.position.value());
   standing = {note.position.value(), true};
   if (note.position.value() >= partition.log_end) record_takeover_poll(*group, who, note.partition, true, now);
   renew(group->gap, renew_partition(*group, note.partition, partition.log_end, now), now);

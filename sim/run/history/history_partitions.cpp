@@ -35,7 +35,7 @@ bool PartitionHistory::has_aborted(LeaderEpoch epoch, Offset offset) const {
 void History::from_the_start(TopicPartition tp, BrokerId leader, Offset log_end) {
   PartitionHistory& partition = partitions_[tp];
   partition.believed = leader;
-  partition.log_end = partition.preloaded = partition.reused.assigned_end = log_end.value();
+  partition.log_end = partition.preloaded = partition.reused.assigned_end = partition.written = log_end.value();
   const auto host = std::find(hosts_.begin(), hosts_.end(), "broker " + std::to_string(leader.value()));
   if (host != hosts_.end()) partition.leading.insert(static_cast<HostIndex>(host - hosts_.begin()));
   await_readers(tp, kStart);
@@ -125,13 +125,13 @@ void History::on(HostIndex broker, const BecameLeader& note, Instant now) {
     partition.newest_leader = {note.epoch, broker};
     partition.term_start = note.epoch_start;
     ++partition.terms;
+    if (has_transactions_) partition.start_epoch(note.epoch, note.epoch_start);
   }
   partition.appended.set_epoch(broker, note.epoch);
   follow_service(partition, now);
   // Truncated records can no longer be consumed, and new records will take their offsets.
   const std::int64_t end = note.epoch_start.value();
   partition.preloaded = std::min(partition.preloaded, end);
-  if (partition.compacted.end_value() > end) partition.compacted.erase(end, partition.compacted.end_value());
   for (const auto& [name, group] : groups_)
     if (const auto delivered = group.partitions.find(note.partition); delivered != group.partitions.end())
       count_lost_reads(partition, delivered->second, note, now);
@@ -163,19 +163,20 @@ void History::on(HostIndex broker, const BecameFollower& note, Instant now) {
 
 // The first marker of a producer decides its open records. A replica that misses the marker may later disagree.
 void History::leader_appended(TopicPartition tp, const Batch& batch, Instant now) {
-  if (has_mirror_) {
-    IntervalSet& markers = partitions_[tp].markers;
-    if (batch.base_offset.value() < markers.end_value()) markers.erase(batch.base_offset.value(), markers.end_value());
-    if (batch.kind == Batch::Kind::control) markers.insert(batch.base_offset.value(), batch.next_offset().value());
-  }
+  PartitionHistory& partition = partitions_[tp];
+  if (partition.epoch_starts.empty()) partition.start_epoch(batch.leader_epoch, batch.base_offset);
+  // A leader that restarts can keep its epoch although it has lost records. Until it appends, a follower can replace
+  // it.
+  if (batch.base_offset == partition.term_start) partition.forget_transactions(batch.leader_epoch, batch.base_offset);
+  if (batch.kind == Batch::Kind::control && (has_mirror_ || !groups_.empty()) && !names_->is_internal(tp.topic))
+    partition.markers[batch.leader_epoch].insert(batch.base_offset.value(), batch.next_offset().value());
   if (batch.kind == Batch::Kind::data) {
     if (batch.transactional && batch.payload.client >= 0)
-      partitions_[tp].undecided[batch.producer_id][batch.leader_epoch].insert(batch.base_offset.value(),
-                                                                              batch.next_offset().value());
+      partition.undecided[batch.producer_id][batch.leader_epoch].insert(batch.base_offset.value(),
+                                                                        batch.next_offset().value());
     return;
   }
   const TransactionMarker* marker = batch.contents ? get_if<TransactionMarker>(&*batch.contents) : nullptr;
-  PartitionHistory& partition = partitions_[tp];
   const auto open = partition.undecided.find(batch.producer_id);
   if (marker == nullptr || open == partition.undecided.end()) return;
   const auto abort_records = [&](LeaderEpoch epoch, std::int64_t begin, std::int64_t end) {
@@ -185,7 +186,8 @@ void History::leader_appended(TopicPartition tp, const Batch& batch, Instant now
       if (found == entry.second.partitions.end()) continue;
       DeliveredPartition& delivered = found->second;
       const std::int64_t until = std::min(end, received_until(delivered, epoch));
-      if (begin < until) delivered.aborted.add(now, delivered.handed_out.count(begin, until));
+      if (begin < until)
+        delivered.add_aborted(now, delivered.handed_out.count(begin, until), !entry.second.has_read_uncommitted);
     }
   };
   // A deposed leader's marker does not decide records that its successor has appended.
@@ -203,6 +205,7 @@ void History::on(HostIndex broker, const LogAppended& note, Instant now) {
   if (note.payload == PayloadId{}) return;
   // The leader has appended a client's batch.
   PartitionHistory& partition = partitions_[note.partition];
+  partition.written += note.to - note.from;
   std::uint32_t& latest = partition.latest[note.payload.client];
   partition.overtaken = partition.overtaken || note.payload.serial < latest;
   latest = std::max(latest, note.payload.serial);
@@ -212,7 +215,12 @@ void History::on(HostIndex broker, const LogAppended& note, Instant now) {
       epoch.known() && newest != broker && hosts_.at(broker) != "broker " + std::to_string(partition.believed.value());
   if (note.from.value() < partition.reused.assigned_end) record_reuse(note, is_outdated);
   partition.reused.assigned_end = std::max(partition.reused.assigned_end, note.to.value());
-  if (!is_outdated) log_ends_at(note.partition, note.to.value(), now);
+  if (is_outdated) {
+    partition.diverged[note.payload] = note.from;
+    return;
+  }
+  if (!partition.diverged.empty()) partition.diverged.erase(note.payload);
+  log_ends_at(note.partition, note.to.value(), now);
 }
 
 }  // namespace kafkasim::sim

@@ -14,6 +14,16 @@ std::int32_t records_in_runs(const RecordRuns& runs) {
   return count;
 }
 
+// The producer's counts have all records of this batch as removed, whichever replicas have compacted them.
+void forget_compaction(ProducerHistory& producer, const Payload& payload) {
+  const auto indices = producer.compacted.find(payload.partition);
+  if (indices == producer.compacted.end()) return;
+  for (const RecordRun& run : payload.runs) {
+    indices->second.anywhere.erase(run.first, run.first + run.count);
+    indices->second.counted.erase(run.first, run.first + run.count);
+  }
+}
+
 }  // namespace
 
 void RunMeter::add(TopicPartition tp, const RecordRun& records) {
@@ -240,7 +250,12 @@ void History::retire(TopicPartition tp, const Batch& batch, bool opens, bool ove
 void History::on(HostIndex who, const ProducerIdentity& note, Instant) { producers_.at(who).epoch = note.epoch; }
 
 // Truth is what the leader has: followers delete by their own checks.
-void History::on(HostIndex, const SegmentsDeleted& note, Instant) {
+bool History::is_diverged(HostIndex broker, TopicPartition tp, PayloadId id) const {
+  const PartitionHistory& at = partition(tp);
+  return at.diverged.contains(id) && broker != at.newest_leader.second;
+}
+
+void History::on(HostIndex broker, const SegmentsDeleted& note, Instant) {
   const auto count = [&](HostIndex host, std::int64_t records) {
     producers_.at(host).counts.removed += records;
     producers_.at(host).by_partition[note.partition].removed += records;
@@ -264,8 +279,9 @@ void History::on(HostIndex, const SegmentsDeleted& note, Instant) {
       }
     }
   for (const PayloadId id : note.batches)
-    if (payload(id) != nullptr) remove(id, records_left(id));
-  for (const CompactedRecords& taken : note.partial) remove_records(note.partition, taken, note.leader);
+    if (payload(id) != nullptr && !is_diverged(broker, note.partition, id)) remove(id, records_left(id));
+  for (const CompactedRecords& taken : note.partial)
+    if (!is_diverged(broker, note.partition, taken.batch)) remove_records(note.partition, taken, note.leader);
 }
 
 void History::leader_starts_at(TopicPartition tp, Offset log_start) {
@@ -273,7 +289,7 @@ void History::leader_starts_at(TopicPartition tp, Offset log_start) {
   for (const auto& [host, producer] : producers_)
     for (const auto& [id, removal] : producer.removed)
       if (!removal.counted && removal.below <= log_start && payload(id)->partition == tp) deleted.batches.push_back(id);
-  on(HostIndex{}, deleted, Instant{});
+  on(partition(tp).newest_leader.second, deleted, Instant{});
 }
 
 std::int64_t History::records_left(PayloadId id) const {
@@ -305,8 +321,9 @@ std::int64_t History::remove_records(TopicPartition tp, const CompactedRecords& 
 }
 
 // Each replica compacts by itself: what is missing in a log may have been taken when another one was the leader's.
-void History::on(HostIndex, const LogCompacted& note, Instant) {
+void History::on(HostIndex broker, const LogCompacted& note, Instant) {
   for (const CompactedRecords& taken : note.records) {
+    if (is_diverged(broker, note.partition, taken.batch)) continue;
     for (const OffsetRun& run : taken.records)
       partitions_[note.partition].compacted.insert(taken.base_offset.value() + run.first,
                                                    taken.base_offset.value() + run.end());
@@ -336,11 +353,7 @@ void History::forget_compacted(TopicPartition tp, std::vector<EmptiedBatch> rema
     if (payload == nullptr || payload->state != Payload::State::acked || payload->resent ||
         producer.removed.contains(batch.payload))
       continue;
-    CompactedIndices& indices = producer.compacted[tp];
-    for (const RecordRun& run : payload->runs) {
-      indices.anywhere.erase(run.first, run.first + run.count);
-      indices.counted.erase(run.first, run.first + run.count);
-    }
+    forget_compaction(producer, *payload);
     producer.payloads.erase(batch.payload);
   }
 }
@@ -355,15 +368,16 @@ void History::forget_removed(const IdMap<TopicPartition, Offset>& gone, const st
     for (auto& [key, inputs] : group.second.inputs)
       if (const auto start = gone.find(key.second); start != gone.end()) inputs.drop_below(start->second);
   for (auto& [host, producer] : producers_)
-    erase_if(producer.removed, [&, &payloads = producer.payloads, &kept = producer.polled](const auto& removal) {
-      const Payload* payload = payloads.find(removal.first);
+    erase_if(producer.removed, [&, &sender = producer](const auto& removal) {
+      const Payload* payload = sender.payloads.find(removal.first);
       INVARIANT(payload != nullptr, "what was removed is known until it is forgotten");
       const auto start = gone.find(payload->partition);
       if (start == gone.end() || removal.second.below > start->second || held.contains(removal.first)) return false;
       // A copy of what was sent twice may still come.
       if (payload->state != Payload::State::acked || payload->resent || !removal.second.counted) return false;
-      if (polled.contains(removal.first)) kept[removal.first] = {payload->position, payload->runs};
-      payloads.erase(removal.first);
+      if (polled.contains(removal.first)) sender.polled[removal.first] = {payload->position, payload->runs};
+      forget_compaction(sender, *payload);
+      sender.payloads.erase(removal.first);
       return true;
     });
   for (auto& [host, producer] : producers_) {

@@ -1,6 +1,7 @@
 // A set of integers as disjoint intervals: what a million records in a row cost is one entry.
 #pragma once
 
+#include <algorithm>
 #include <cstdint>
 #include <iterator>
 #include <map>
@@ -44,6 +45,15 @@ void each_gap(const IntervalSet& set, std::int64_t begin, std::int64_t end, Visi
     begin = at->second;
   }
   if (begin < end) visit(begin, end);
+}
+
+/// Calls visit(begin, end) for the parts of [from, to) that are in `set`, ascending.
+template <class Visit>
+void each_common_range(const IntervalSet& set, std::int64_t from, std::int64_t to, Visit&& visit) {
+  auto range = set.intervals().upper_bound(from);
+  if (range != set.intervals().begin() && std::prev(range)->second > from) --range;
+  for (; from < to && range != set.intervals().end() && range->first < to; ++range)
+    visit(std::max(from, range->first), std::min(to, range->second));
 }
 
 }  // namespace kafkasim::sim

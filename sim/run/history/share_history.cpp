@@ -141,8 +141,7 @@ void ShareHistory::on(const NoteSource& source, const ShareRecordsChanged& note,
   if (has_no_record) {
     partition.excluded.insert(begin, end);
   } else if (note.cause == ShareCause::deleted) {
-    const std::int64_t delivered = deliveries_in(*history.group(share_group.name), tp).handed_out.count(begin, end);
-    if (end - begin > delivered) partition.deleted.add(source.at, end - begin - delivered);
+    partition.deleted.push_back({begin, end, source.at});
   } else if (note.cause != ShareCause::accepted) {
     add_incident(partition,
                  {.cause = note.cause,

@@ -51,7 +51,7 @@ struct SharePartitionHistory {
   IntervalSet completed;  // offsets that will not be delivered again, including all below the start offset
   IntervalSet archived;   // offsets that were rejected or reached the delivery count limit
   IntervalSet excluded;   // offsets without a record for the group: markers, aborted and compacted records
-  DatedCount deleted;     // offsets that the log start offset passed before poll() returned them
+  std::vector<PositionJump> deleted;  // the offsets that the log start offset passed before they were complete
   std::vector<ShareIncident> incidents;
   std::map<std::int64_t, std::size_t> returned;  // offsets that await a redelivery, with their incident
 

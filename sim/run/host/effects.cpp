@@ -183,6 +183,25 @@ struct Performer {
       world.history.leader_appended(appended.partition, *batch, world.now());
   }
 
+  // The new leader's log can lack batches of the other replicas. After an unclean election, it can also have other
+  // epochs than that of its predecessor. Call it before the history gets the note.
+  [[gnu::cold]] void report_election(const BecameLeader& elected) {
+    const View view{world};
+    const TopicPartition tp = elected.partition;
+    const core::Log* log = view.log(tp, host.node);
+    const LeaderEpoch newest = world.history.partition(tp).newest_leader.first;
+    if (log == nullptr || elected.epoch < newest) return;
+    if (world.history.has_transactions())
+      for (const core::EpochEntry& entry : log->epochs().entries())
+        world.history.leader_has_epoch(tp, entry.epoch, entry.start);
+    const PartitionRegistration* registration = view.metadata().partition(tp);
+    if (elected.epoch == newest || elected.epoch == LeaderEpoch{0} || registration == nullptr) return;
+    std::vector<const core::Log*> others;
+    for (const BrokerId replica : registration->replicas)
+      if (const core::Log* other = view.log(tp, replica); other != nullptr && other != log) others.push_back(other);
+    world.history.compare_logs(tp, *log, others);
+  }
+
   // Call it while View::log() still shows the logs of the topic.
   void report_deletion(const TopicDeleted& deleted) {
     for (const Host& broker : world.hosts)
@@ -301,6 +320,7 @@ struct Performer {
                                                static_cast<std::uint32_t>(what.partition.partition),
                                            static_cast<std::uint64_t>(what.log_start.value()),
                                            std::uint64_t{what.leader});
+    if constexpr (std::is_same_v<What, BecameLeader>) report_election(what);
     if constexpr (std::is_same_v<What, GroupStateChanged>) {
       if (!is_unseen_by_members(what.group)) world.history.note(host.index, what, world.now());
     } else if constexpr (!closed) {

@@ -321,8 +321,9 @@ constexpr Name kGroupsNames[] = {
     {"skipped", "G, tp?", Measure::final, Dimension::count, domain::consumers,
      "The number of records below the group's final position that poll() never returned. Records below the offset "
      "at which the group started do not count, unless it skipped them with seek() or the partition was added while "
-     "it was consuming. Records that compaction removed from any replica do not count. With a time scope, a record "
-     "counts when the position passes it.",
+     "it was consuming. Records that retention deleted count. Transaction markers never count, and neither do records "
+     "that compaction removed from any replica. An aborted record does not count if a read_committed member moved the "
+     "group's position past it. With a time scope, a record counts when the position passes it.",
      judged<&DeliveryVerdict::skipped>, dates<&DeliveryVerdict::skipped>},
     {"out_of_order", "G, tp?", Measure::final, Dimension::count, domain::consumers,
      "The number of records that poll() returned after it had returned a higher offset of the same partition to the "

@@ -3,6 +3,7 @@
 
 #include "core/log/log.hpp"
 #include "core/replication/partition.hpp"
+#include "sim/run/check/rule_delivery.hpp"
 #include "sim/run/history/history.hpp"
 #include "sim/run/history/share_history.hpp"
 #include "sim/run/metrics/metric_table.hpp"
@@ -125,11 +126,7 @@ Value before_start(const Asked& asked) {
                     : !group.members.empty() && group.members.front().config.auto_offset_reset == OffsetReset::latest;
   std::int64_t records = 0;
   const auto add = [&](TopicPartition tp, std::int64_t began) {
-    const core::Log* log = authoritative_log(asked.view, tp);
-    const std::int64_t deleted = log == nullptr ? 0 : std::min(began, log->log_start().value());
-    const bool counts_log =
-        from_end && log != nullptr && began <= log->log_end().value() && asked.view.history().has_transactions();
-    records += counts_log ? deleted + records_in(*log, deleted, began, false) : from_end ? began : deleted;
+    records += records_before_start(asked.view, group, tp, began, Deleted);
   };
   if (from_end == Deleted) return Value::integer(0);
   if (const ShareGroupHistory* share = asked.view.share_history(group.name))
@@ -140,13 +137,14 @@ Value before_start(const Asked& asked) {
 }
 
 Value aborted_skipped(const Asked& asked) {
-  const GroupSpec& group = spec_of_group(asked);
+  const GroupHistory& group = of_group(asked);
   std::int64_t records = 0;
-  if (!group.prototype.config.read_committed || !asked.view.history().has_transactions()) return Value::integer(0);
-  for (const auto& [tp, began] : of_group(asked).began)
+  if (!asked.view.history().has_transactions()) return Value::integer(0);
+  for (const auto& [tp, began] : group.began)
     if (const core::Log* log = authoritative_log(asked.view, tp)) {
       const std::int64_t end = log->log_end().value(), from = std::clamp(began, log->log_start().value(), end);
-      records += records_in(*log, from, end, false) - records_in(*log, from, end, true);
+      const IntervalSet visible = group.visible_offsets(asked.view.history().partition(tp), tp, from, end);
+      records += records_in(*log, from, end, false) - records_at(*log, visible, from, end, !group.has_read_uncommitted);
     }
   return Value::integer(records);
 }
@@ -281,13 +279,14 @@ constexpr Name kMembersNames[] = {
      "The longest `gap` of one of the group's partitions, in any topic.", partition_gap, nullptr, Past::none,
      partition_gap_within},
     {"before_start", "G", Measure::state, Dimension::count, domain::consumers,
-     "The number of records that were in the log when the group started at its end, as with auto.offset.reset=latest.",
+     "The number of records that were written before the group started at the end of the log, as with "
+     "auto.offset.reset=latest. Aborted records do not count under read_committed.",
      before_start<false>},
     {"deleted_before_start", "G", Measure::state, Dimension::count, domain::consumers,
      "The number of records that were deleted before the group started at the earliest offset.", before_start<true>},
     {"aborted_skipped", "G", Measure::state, Dimension::count, domain::consumers,
-     "The number of records of aborted transactions that the log has from the group's start offset on, if the group "
-     "uses read_committed and so never receives them.",
+     "The number of records of aborted transactions that the log has from the group's start offset on, and that the "
+     "group never receives because the member that reads them uses read_committed.",
      aborted_skipped},
     {"gap", "M", Measure::statistic, Dimension::duration, domain::consumers,
      "The longest time after the member's first record in which poll() returned no record to it, whether or not "

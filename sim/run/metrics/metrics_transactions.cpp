@@ -191,13 +191,9 @@ Value withheld_records(const Asked& asked) {
 }
 
 Value commit_wait(const Asked& asked) {
-  const auto& groups = asked.view.scenario().consumers;
-  const auto group = std::find_if(groups.begin(), groups.end(),
-                                  [&](const GroupSpec& candidate) { return candidate.name == asked.subject.group; });
   LatencyHistogram waits;
-  if (group->prototype.config.read_committed)
-    for (const TopicPartition tp : GroupProgress{asked.view, group->name}.partitions())
-      add_commit_waits(asked.view, tp, waits);
+  for (const TopicPartition tp : GroupProgress{asked.view, asked.subject.group}.partitions())
+    if (asked.view.history().group(asked.subject.group)->reads_committed(tp)) add_commit_waits(asked.view, tp, waits);
   if (waits.count() == 0) waits.add(Duration{});  // no record had to wait
   return histogram_statistic(waits, asked.subject.word);
 }

@@ -60,6 +60,15 @@ std::int64_t records_in(const core::Log& log, std::int64_t from, std::int64_t to
   return count;
 }
 
+std::int64_t records_at(const core::Log& log, const IntervalSet& offsets, std::int64_t from, std::int64_t to,
+                        bool read_committed) {
+  std::int64_t count = 0;
+  each_common_range(offsets, from, to, [&](std::int64_t begin, std::int64_t end) {
+    count += records_in(log, begin, end, read_committed);
+  });
+  return count;
+}
+
 const core::Log* authoritative_log(const View& view, TopicPartition tp) {
   if (const core::Partition* const leader = view.leader_replica(tp)) return &leader->log();
   const PartitionRegistration* const registration = view.metadata().partition(tp);

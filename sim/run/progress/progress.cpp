@@ -114,11 +114,12 @@ std::int64_t GroupProgress::first_unread(TopicPartition tp, const core::Log& log
 }
 
 // Includes the records that consumers cannot fetch yet.
-std::int64_t GroupProgress::records_from(const core::Log& log, std::int64_t first, CountedOffsets* known) const {
+std::int64_t GroupProgress::records_from(TopicPartition tp, const core::Log& log, std::int64_t first,
+                                         CountedOffsets* known) const {
   const std::int64_t last = log.log_end().value();
   if (first >= last) return 0;
   if (!view_.has_offset_gaps()) return last - first;
-  const bool read_committed = spec_->prototype.reads_committed();
+  const bool read_committed = history().reads_committed(tp);
   const std::size_t aborts = read_committed ? log.aborted_index().size() : 0;
   const bool overlaps = known != nullptr && known->log == &log && known->aborts == aborts &&
                         log.first_held().value() <= known->first && known->first <= first && first < known->end &&
@@ -169,7 +170,7 @@ std::int64_t GroupProgress::backlog(TopicPartition tp, const core::Log* log, Gro
   if ((member == nullptr || member->subscriptions().find(tp)->state == core::consumer::FetchState::initializing) &&
       spec_->prototype.deduplicate != Deduplicate::offset)
     if (const Offset commit = committed(tp, part); commit.known()) first = std::max(commit, log->log_start()).value();
-  const std::int64_t records = records_from(*log, first, part == nullptr ? nullptr : &part->backlog);
+  const std::int64_t records = records_from(tp, *log, first, part == nullptr ? nullptr : &part->backlog);
   return records + in_flight(tp, records > 0 ? first : kAllOffsets, part);
 }
 
@@ -177,7 +178,7 @@ std::int64_t GroupProgress::backlog(TopicPartition tp, const core::Log* log, Gro
 std::int64_t GroupProgress::share_backlog(TopicPartition tp, const core::Log& log, GroupLag::Part* part) const {
   const SharePartitionHistory* state = view_.share_history(id_)->find(tp);
   CountedOffsets* const known = part == nullptr ? nullptr : &part->backlog;
-  if (state == nullptr) return records_from(log, first_unread(tp, log, part), known);
+  if (state == nullptr) return records_from(tp, log, first_unread(tp, log, part), known);
   static const IntervalSet kNone;
   const auto delivered = history().partitions.find(tp);
   const IntervalSet& processed = delivered == history().partitions.end() ? kNone : delivered->second.worked;
@@ -189,8 +190,8 @@ std::int64_t GroupProgress::share_backlog(TopicPartition tp, const core::Log& lo
   });
   std::int64_t records = 0;
   const auto count = [&](std::int64_t first, std::int64_t last) {
-    records += last == log.log_end().value() ? records_from(log, first, known)
-               : view_.has_offset_gaps()     ? records_in(log, first, last, spec_->prototype.reads_committed())
+    records += last == log.log_end().value() ? records_from(tp, log, first, known)
+               : view_.has_offset_gaps()     ? records_in(log, first, last, history().reads_committed(tp))
                                              : last - first;
   };
   each_gap(state->completed, log.log_start().value(), log.log_end().value(), [&](std::int64_t from, std::int64_t to) {
@@ -225,7 +226,7 @@ std::optional<std::int64_t> GroupProgress::lag(LagKind kind, TopicPartition tp, 
     if (kind == LagKind::backlog)
       return kind_ == Kind::share && log != nullptr ? share_backlog(tp, *log, part) : backlog(tp, log, part);
     if (log == nullptr) return std::nullopt;
-    return records_from(*log, first_unread(tp, *log, part), part == nullptr ? nullptr : &part->unread);
+    return records_from(tp, *log, first_unread(tp, *log, part), part == nullptr ? nullptr : &part->unread);
   }
   if (leader == nullptr || !leader->is_leader()) return std::nullopt;
   if (kind_ == Kind::share) {

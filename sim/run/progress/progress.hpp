@@ -75,7 +75,7 @@ class GroupProgress {
   void each_member(const GroupLag::Part* part, Visit&& visit) const;
   const GroupHistory& history() const;
   std::int64_t first_unread(TopicPartition tp, const core::Log& log, const GroupLag::Part* part) const;
-  std::int64_t records_from(const core::Log& log, std::int64_t first, CountedOffsets* known) const;
+  std::int64_t records_from(TopicPartition tp, const core::Log& log, std::int64_t first, CountedOffsets* known) const;
   std::int64_t in_flight(TopicPartition tp, std::int64_t below, const GroupLag::Part* part) const;
   std::int64_t backlog(TopicPartition tp, const core::Log* log, GroupLag::Part* part) const;
   std::int64_t share_backlog(TopicPartition tp, const core::Log& log, GroupLag::Part* part) const;

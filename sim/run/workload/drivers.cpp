@@ -47,6 +47,7 @@ void on_process_started(World& world, Host& host) {
   } else if (ConsumerDriver* consumer = consumer_driver(world, host.index)) {
     const bool consumer_protocol = host.consumer() != nullptr && host.consumer()->protocol() == GroupProtocol::consumer;
     world.history.member_started(host.index, consumer_protocol, world.now());
+    if (host.consumer() != nullptr) world.history.set_isolation(host.index, host.consumer()->config().read_committed);
     consumer->step = ConsumerDriver::Step::waiting;
     consumer->to_process.clear();
     consumer->done_of_front = 0;

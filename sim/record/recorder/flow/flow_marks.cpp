@@ -18,14 +18,14 @@ struct UndeliveredReasons {
 UndeliveredReasons undelivered_reasons(const View& view, const Verdict& verdict, const GroupHistory& group) {
   const DeliveryVerdict& delivery = verdict.groups.find(group.name)->second.all;
   UndeliveredReasons reasons{delivery.unread, delivery.skipped.total()};
-  const bool reads_committed = view.group_spec(group.name)->prototype.reads_committed();
   for (const auto& [tp, began] : group.began) {
     const PartitionHistory& partition = view.history().partition(tp);
-    reasons.aborted = reasons.aborted || (reads_committed && !partition.aborted.empty());
+    reasons.aborted =
+        reasons.aborted || ((group.reads_committed(tp) || group.filtered.contains(tp)) && !partition.aborted.empty());
     reasons.compacted = reasons.compacted || !partition.compacted.empty();
     const std::int64_t start = group.replaced_from.contains(tp) ? group.replaced_from.at(tp) : began;
     if (start <= partition.preloaded) continue;
-    reasons.before_start += start - partition.preloaded;
+    reasons.before_start += partition.data_offsets(partition.preloaded, start).size();
     if (const auto read = group.partitions.find(tp); read != group.partitions.end())
       reasons.before_start -= read->second.handed_out.count(partition.preloaded, start);
   }

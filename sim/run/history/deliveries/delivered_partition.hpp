@@ -43,12 +43,17 @@ struct DeliveredPartition {
   DatedCount out_of_order;                  // delivered below the highest offset so far
   std::map<std::int64_t, Dropped> dropped;  // by first offset; they do not overlap
   DatedCount aborted;                       // distinct records, dated by the later of delivery and abort
+  DatedCount aborted_read_committed, aborted_read_uncommitted;  // the same, by the member's isolation level
   DatedCount skipped_earlier;               // in deleted topics with this name
   HostIndex last_member = 0;                // to which poll() last returned records
   friend bool operator==(const DeliveredPartition&, const DeliveredPartition&) = default;
   FIELDS(records, handed_out, worked, worked_earlier, reached, delivered, processed, out_of_order, dropped, aborted,
-         skipped_earlier, last_member)
+         aborted_read_committed, aborted_read_uncommitted, skipped_earlier, last_member)
 
+  void add_aborted(Instant now, std::int64_t count, bool read_committed) {
+    aborted.add(now, count);
+    (read_committed ? aborted_read_committed : aborted_read_uncommitted).add(now, count);
+  }
   /// Removes these offsets from `dropped`.
   void take_up(std::int64_t begin, std::int64_t end);
   /// The highest value of `reached`.

@@ -83,8 +83,10 @@ std::int64_t deliver_offsets(const GroupHistory& group, DeliveredPartition& at, 
   }
   if (const auto aborted = partition.aborted.find(epoch);
       range.batch->transactional && aborted != partition.aborted.end())
-    each_gap(again, begin, end,
-             [&](std::int64_t from, std::int64_t to) { at.aborted.add(now, aborted->second.count(from, to)); });
+    each_gap(again, begin, end, [&](std::int64_t from, std::int64_t to) {
+      at.add_aborted(now, aborted->second.count(from, to),
+                     !group.has_read_uncommitted || group.read_committed_members.contains(at.last_member));
+    });
   at.handed_out.insert(begin, end);
   std::int64_t& reached = at.reached[epoch];
   reached = std::max(reached, end);
@@ -225,6 +227,7 @@ IntervalSet History::redeliveries(const GroupHistory& group, const PolledRecords
   ReusedOffsets& reused = partitions_[note.partition].reused;
   reused.offsets.insert(note.from.value(), std::min(note.to.value(), reused.assigned_end));
   if (is_outdated || !producer_of(note.payload)) return;
+  partitions_[note.partition].compacted.erase(note.from.value(), note.to.value());
   Batch batch;
   batch.payload = note.payload;
   batch.base_offset = note.from;
