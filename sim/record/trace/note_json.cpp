@@ -34,7 +34,7 @@ struct NoteWriter {
                                                       : "");
   }
   void number(std::string_view key, std::int64_t value) { json.key(key).integer(value); }
-  void batch(PayloadId id) { json.key("batch").string(std::to_string(id.client) + "." + std::to_string(id.serial)); }
+  void batch(PayloadId id) { json.key("batch").string(batch_name(id)); }
   void error(ErrorCode code) { json.key("error").string(name(code)); }
   void list(std::string_view key, const std::vector<BrokerId>& all) {
     json.key(key).list(all, [&](const BrokerId id) { json.integer(id.value()); }, true);

@@ -33,6 +33,9 @@ class Side {
   bool next() {
     ended_ = !reader_.line(line_);
     if (ended_) return false;
+    // The details follow from the events, and the traces of versions up to 0.7.0 lack them.
+    if (const std::size_t details = line_.find(",\"details\":["); details != std::string::npos)
+      line_.replace(details, std::string::npos, "}");
     const std::optional<std::uint64_t> id = number_behind(line_, "{\"id\":");
     const std::optional<std::uint64_t> cause = number_behind(line_, ",\"cause\":");
     if (!id || (first_ ? *id > 1 : *id != id_ + 1)) refuse("its events are not numbered consecutively");

@@ -67,7 +67,9 @@ std::string_view sender_text(const World& world, const Event& event) {
 }
 
 TraceLog::TraceLog(std::filesystem::path path)
-    : writer_{std::move(path)}, line_{std::make_unique<JsonWriter>(JsonWriter::Style::one_line)} {}
+    : writer_{std::move(path)},
+      line_{std::make_unique<JsonWriter>(JsonWriter::Style::one_line)},
+      details_{std::make_unique<JsonWriter>(JsonWriter::Style::one_line)} {}
 TraceLog::~TraceLog() = default;
 
 void TraceLog::executing(const World& world, std::uint64_t number, const Event& event) {
@@ -100,11 +102,19 @@ void TraceLog::noted(const World& world, HostIndex who, const Note& note) {
   if (!with_notes_) line_->key("notes").begin_array();
   with_notes_ = true;
   write_note(*line_, world, who, note);
+  if (const auto* appended = get_if<LogAppended>(&note); appended != nullptr && world.history.has_transactions())
+    add_details(world, who, *appended);
+  if (const auto* compacted = get_if<LogCompacted>(&note)) add_details(world, who, *compacted);
 }
 
 void TraceLog::flush() {
   if (!open_) return;
   if (with_notes_) line_->end_array();
+  if (!details_->view().empty()) {
+    details_->end_array();
+    line_->key("details").raw(details_->view());
+    details_->clear();
+  }
   line_->end_object();
   writer_.line(line_->view());
   line_->clear();

@@ -23,11 +23,13 @@ std::string message_text(const World& world, const Event& event);
 /// Where it happens: "broker 1"; of a message also where it comes from.
 std::string_view actor_text(const World& world, const Event& event);
 std::string_view sender_text(const World& world, const Event& event);
+/// The name of a client's batch in the trace, such as "1001.7".
+inline std::string batch_name(PayloadId id) { return std::to_string(id.client) + "." + std::to_string(id.serial); }
 /// The note as one JSON object: {"note":"LogTruncated","who":"broker 1",...}.
 void write_note(JsonWriter& json, const World& world, HostIndex who, const Note& note);
 
-/// events.ndjson.zst: {"id","t","kind","at","from","what","target","payload","cause","notes"}, times in nanoseconds.
-/// All that the fingerprint takes in is in it: equal traces have equal fingerprints.
+/// events.ndjson.zst: {"id","t","kind","at","from","what","target","payload","cause","notes","details"}, with times
+/// in nanoseconds. All that the fingerprint takes in is in it: equal traces have equal fingerprints.
 class TraceLog : public EventObserver {
  public:
   /// Throws OutputError when the file cannot be made.
@@ -35,14 +37,20 @@ class TraceLog : public EventObserver {
   ~TraceLog() override;
   void executing(const World& world, std::uint64_t number, const Event& event) override;
   void noted(const World& world, HostIndex who, const Note& note) override;
+  void poll_returned(const World& world, HostIndex who, const PollReturned& returned) override;
   /// Completes the file.
   void close();
 
  private:
   void flush();
+  // record_details.cpp
+  void begin_detail(const World& world, std::string_view kind, HostIndex who, TopicPartition tp);
+  void add_details(const World& world, HostIndex who, const LogAppended& appended);
+  void add_details(const World& world, HostIndex who, const LogCompacted& compacted);
 
   TraceWriter writer_;
   std::unique_ptr<JsonWriter> line_;  // of the event under way; its notes are still to come
+  std::unique_ptr<JsonWriter> details_;  // an open array, or empty
   std::string what_;                  // the text of its message; a member, so that events share the memory
   bool open_ = false;
   bool with_notes_ = false;
