@@ -46,6 +46,37 @@ TEST_CASE("Q17: a connection carries its requests in flight per round trip, and 
   CHECK(std::abs(acked_per_second("all", "5") * commit - 1) < 0.03);
 }
 
+TEST_CASE("the writers of a slow disk share its throughput", "[closed-forms]") {
+  // Each batch has one record of 100 KB. A disk of 100 MB/s needs 1 ms for it, and 20 us for the append itself.
+  constexpr double kBatchesPerSecond = 1 / (100 * (0.001 + 0.00002));
+  const std::string text = R"(
+name: slow disk
+start: warm
+duration: 20s
+settle: 0s
+cluster: { brokers: 2, disk: { throughput: 100MB/s }, config: { num.replica.fetchers: FETCHERS } }
+topics: { t: { assignment: [[1, 2], [1, 2], [1, 2], [1, 2]] } }
+producers: { p: { topic: t, instances: WRITERS, rate: RATE, value.size: 100KB, partition: round_robin } }
+timeline: [{ at: 0s, slow_disk: SLOW, by: 100x }]
+)";
+  struct Row {
+    const char *slow, *writers, *rate, *fetchers;
+  };
+  for (const Row& row : {Row{"broker 1", "1", "32/s", "1"}, Row{"broker 1", "4", "8/s", "1"},
+                         Row{"broker 2", "4", "8/s", "1"}, Row{"broker 2", "4", "8/s", "4"}}) {
+    CAPTURE(row.slow, row.writers, row.fetchers);
+    const std::string load = with(with(text, "WRITERS", row.writers), "RATE", row.rate);
+    const Run run{with(with(load, "SLOW", row.slow), "FETCHERS", row.fetchers), {"lost(p) == 0"}, 1};
+    double stored = 0;
+    for (const TopicPartition tp : run.view().partitions(run.view().topic("t")))
+      stored += static_cast<double>(
+          run.view().log(tp, BrokerId{row.slow == std::string{"broker 1"} ? 1 : 2})->log_end().value());
+    // The requests or fetch responses that still wait for the disk hold up to 16 batches.
+    CHECK(stored <= kBatchesPerSecond * kLength);
+    CHECK(stored >= kBatchesPerSecond * kLength - 16);
+  }
+}
+
 TEST_CASE("Q17: a consumer works off max.poll.records per poll and their processing", "[closed-forms]") {
   const char* const text = R"(
 name: one consumer

@@ -17,6 +17,7 @@ struct DiskQueue {
   StreamId rng_stream = 0;
   Instant busy_until = kEarliest;
   Instant writes_until = kEarliest;   // in the background, if nobody else wants the disk
+  Instant appends_until = kEarliest;  // of a slow disk, whose appends wait for each other
   std::int64_t slower = 1, than = 1;  // how many times slower than it should be: slower / than
   Duration extra_fsync{};
   Duration work{};              // the time of all accesses so far
@@ -32,7 +33,7 @@ struct DiskQueue {
     return Duration{cost.count() / than * slower + cost.count() % than * slower / than};
   }
   friend bool operator==(const DiskQueue&, const DiskQueue&) = default;
-  FIELDS(rng_stream, busy_until, writes_until, slower, than, extra_fsync, work, awaited, last_write)
+  FIELDS(rng_stream, busy_until, writes_until, appends_until, slower, than, extra_fsync, work, awaited, last_write)
 };
 
 /// The operating system's flusher looks every 5 s (vm.dirty_writeback_centisecs) for pages older than the expiry age

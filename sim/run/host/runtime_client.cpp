@@ -24,7 +24,8 @@ Duration cost_of(World& world, Host& host, const Connection& on, const Envelope&
   Duration cost = world.plan->costs.handle(response, envelope.bytes, choices);
   if (appends_use_disk(world, host)) [[unlikely]]
     cost += append_to_disk(world, host, response, std::max(world.now(), on.handled_until) + cost);
-  return appends_at_full_speed(world, host) ? cost : cost + append_delay(world, host, response, choices);
+  if (appends_at_full_speed(world, host)) return cost;
+  return cost + append_delay(world, host, response, std::max(world.now(), on.handled_until) + cost, choices);
 }
 
 // A client reads the answers of a connection in the order of its requests (P-32): behind one that a `hold` delays, the

@@ -54,9 +54,10 @@ bool server_end_alive(const World& world, const Connection& on) {
 // The time in which an I/O thread waits for the disk, after `work` on a request that is `ready` for it.
 [[gnu::noinline]] Duration wait_for_disk(World& world, Host& server, const Request& request, Choices& choices,
                                          Instant ready, Duration work) {
-  Duration wait = appends_at_full_speed(world, server) ? Duration{} : append_delay(world, server, request, choices);
   const std::vector<Instant>& threads = server.io_threads.free_at;
   const Instant begin = std::max(ready, *std::min_element(threads.begin(), threads.end()));
+  Duration wait =
+      appends_at_full_speed(world, server) ? Duration{} : append_delay(world, server, request, begin + work, choices);
   if (appends_use_disk(world, server)) wait += append_to_disk(world, server, request, begin + work);
   server.load.io_blocked += wait;
   return wait;

@@ -32,13 +32,20 @@ Duration transfer(const World& world, std::int64_t bytes) {
   return time_of(bytes, world.scenario().cluster.disk.throughput_bytes);
 }
 
-// One batch: what a slower disk adds to its write into the page cache, and the stall that strikes few of them.
-Duration delay_of(const World& world, const Host& host, TopicPartition tp, std::int64_t bytes, Choices& choices) {
+// The time that a slow disk or a stall adds to the append of one batch, which begins at `from`. The appends of all
+// threads share a slow disk. They have a queue of their own, because write_back() charges their bytes to the other one.
+Duration delay_of(const World& world, Host& host, TopicPartition tp, std::int64_t bytes, Instant from,
+                  Choices& choices) {
   constexpr Duration kAppend = 20us;  // HostCosts::append, median
-  const DiskQueue& disk = host.disks.at(dir_of(host, tp));
+  DiskQueue& disk = host.disks.at(dir_of(host, tp));
   const Duration sound = kAppend + transfer(world, bytes);
   const bool slowed = disk.slower != disk.than && !host.page_cache.is_off();  // else the disk's queue scales it
   Duration delay = slowed ? std::max(Duration{}, disk.scaled(sound) - sound) : Duration{};
+  if (slowed && !world.scenario().rules.before_journal_12) {
+    const Instant begin = std::max(from, disk.appends_until);
+    disk.appends_until = begin + disk.scaled(sound);
+    delay += begin - from;
+  }
   if (const auto& stalls = world.scenario().cluster.disk.stalls) {
     const auto draw = choices.below(Choice::disk_stall, static_cast<std::uint64_t>(stalls->share.denominator));
     if (draw < static_cast<std::uint64_t>(stalls->share.numerator)) delay += disk.scaled(stalls->length);
@@ -174,19 +181,20 @@ Instant synced(World& world, Host& host, TopicPartition tp, Offset end, bool wai
   return disk.busy_until;
 }
 
-Duration append_delay(const World& world, const Host& host, const Request& request, Choices& choices) {
+Duration append_delay(const World& world, Host& host, const Request& request, Instant from, Choices& choices) {
   Duration delay{};
   if (const auto* produce = get_if<ProduceRequest>(&request))
     for (const ProduceRequest::Partition& part : produce->partitions)
-      delay += delay_of(world, host, part.partition, part.batch.size_bytes, choices);
+      delay += delay_of(world, host, part.partition, part.batch.size_bytes, from + delay, choices);
   return delay;
 }
 
-Duration append_delay(const World& world, const Host& host, const Response& response, Choices& choices) {
+Duration append_delay(const World& world, Host& host, const Response& response, Instant from, Choices& choices) {
   Duration delay{};
   if (const auto* fetched = get_if<FetchResponse>(&response))
     for (const FetchResponse::Partition& part : fetched->partitions)
-      for (const Batch& batch : part.records) delay += delay_of(world, host, part.partition, batch.size_bytes, choices);
+      for (const Batch& batch : part.records)
+        delay += delay_of(world, host, part.partition, batch.size_bytes, from + delay, choices);
   return delay;
 }
 

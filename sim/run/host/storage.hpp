@@ -33,10 +33,10 @@ inline bool appends_at_full_speed(const World& world, const Host& host) {
   for (const DiskQueue& disk : host.disks) sound = sound && disk.slower == disk.than;
   return sound;
 }
-/// Time that the appends of that request (or of that answer to a follower) lose to a slow or stalling disk. `choices`:
-/// of the conversation it came in.
-Duration append_delay(const World& world, const Host& host, const Request& request, Choices& choices);
-Duration append_delay(const World& world, const Host& host, const Response& response, Choices& choices);
+/// The time that a slow or stalling disk adds to the appends of a request, or of a response to a follower, which begin
+/// at `from`. `choices` are those of the connection.
+Duration append_delay(const World& world, Host& host, const Request& request, Instant from, Choices& choices);
+Duration append_delay(const World& world, Host& host, const Response& response, Instant from, Choices& choices);
 /// The operating system's flusher looks at every log.
 void write_back(World& world, Host& host);
 /// Marks every log as written to disk, at no cost.

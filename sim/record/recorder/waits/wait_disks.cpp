@@ -83,7 +83,8 @@ std::optional<Wait> WaitReader::slow_append(const Host& broker, const Envelope& 
   const Duration write = 20us + time_of(envelope.bytes, spec.throughput_bytes);
   const bool stalls = spec.stalls && span > usual + 1ms;
   const bool uncached = broker.page_cache.is_off() && broker.disks[dir].busy_until > now_;
-  if (!stalls && !uncached && broker.disks[dir].scaled(write) - write < usual) return std::nullopt;
+  const bool queued = broker.disks[dir].appends_until > now_ + usual;
+  if (!stalls && !uncached && !queued && broker.disks[dir].scaled(write) - write < usual) return std::nullopt;
   return Wait{.kind = WaitKind::disk, .host = broker.index, .observed = static_cast<std::int64_t>(dir)};
 }
 
