@@ -79,8 +79,7 @@ std::string function_problem(const Term& call) {
                               (inner.key.empty() ? "its argument" : inner.key) + " is " +
                               std::string{text_of(dimension)};
   if (dimension != Dimension::list) return problem + "; use the time scope 'ever', 'never' or 'always' instead";
-  if (inner.kind == Expression::Kind::name && is_per_partition(inner.name.name->dimension))
-    return problem + "; name one partition, such as " + inner.name.subject.topic + "-0";
+  if (lists_partitions(inner)) return problem + "; name one partition, such as " + inner.name.subject.topic + "-0";
   return problem + "; write " + call.function + "(count(...)) for its length";
 }
 

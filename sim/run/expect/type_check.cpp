@@ -7,6 +7,7 @@
 #include <utility>
 #include <vector>
 
+#include "sim/scenario/model/admin_verbs.hpp"
 #include "sim/scenario/yaml/diagnostics.hpp"
 
 namespace kafkasim::sim {
@@ -98,6 +99,34 @@ std::string factor_of_percentage(const std::string& percentage) {
   return text;
 }
 
+// Whether the term is a list with one item for each running member of a group.
+bool lists_members(const Term& term) {
+  return term.kind == Expression::Kind::name && term.name.name->name == "assignment" &&
+         term.name.subject.member.empty();
+}
+
+// Whether the term has a list for each partition or member.
+bool lists_lists(const Term& term) {
+  return lists_members(term) ||
+         (lists_partitions(term) && element_dimension(term.name.name->dimension) == Dimension::list);
+}
+
+// Only the list of a single partition or member can be absent.
+bool can_be_absent(const Term& list) {
+  const Subject& subject = list.name.subject;
+  return !lists_partitions(list) && (!subject.member.empty() || (subject.partition >= 0 && subject.group.empty()));
+}
+
+// The number of partitions that the topic has throughout the run. It is 0 if the timeline can change that number.
+int fixed_partitions(const Scenario& scenario, const std::string& name) {
+  for (const Entry& entry : scenario.timeline)
+    if (const auto* request = entry.get_if<verbs::TopicRequest>(); request != nullptr && request->topic.name == name)
+      return 0;
+  for (const TopicSpec& topic : scenario.topics)
+    if (topic.name == name) return topic.partitions;
+  return 0;
+}
+
 // Checks that the right side of a comparison fits the dimension of the left side.
 class TypeChecker {
  public:
@@ -110,7 +139,9 @@ class TypeChecker {
     if (right.kind == Expression::Kind::list) return check_list(right);
     if (right.kind != Expression::Kind::literal) return check_metric(right);
     const Value& value = right.value;
-    if (value.kind == Value::Kind::anything || (value.is_none() && !is_ordering(op_))) return "";
+    if (value.kind == Value::Kind::anything) return "";
+    if (value.is_none() && !is_ordering(op_) && (dimension_ != Dimension::list || can_be_absent(left_))) return "";
+    if (lists_partitions(left_) || lists_members(left_)) return item_error("");
     if (dimension_ == Dimension::list)
       return error_text("write " + list_of(value) +
                         (value.is_number() ? ", or count(" + term_text(left_) + ") for its length" : ""));
@@ -139,6 +170,31 @@ class TypeChecker {
     return term_text(left_) + " is " + std::string{text_of(dimension_)} + ": " + advice;
   }
   std::string flag_error() const { return error_text("write it alone, or 'not " + term_text(left_) + "'"); }
+
+  // A list of another shape would differ from the left side in each run, and so hide the state of an item.
+  std::string item_error(const std::string& shape) const {
+    const Subject& subject = left_.name.subject;
+    const bool of_members = lists_members(left_);
+    const std::string example = of_members ? subject.group + "/1" : subject.topic + "-0";
+    const std::string kind = of_members ? "member" : "partition";
+    return error_text("it has one value for each " + kind + "; name one " + kind + ", such as " + example +
+                      (left_.name.name->name == "leader" && shape.empty() ? ", or test all with offline() == 0"
+                                                                          : ", or write a list" + shape));
+  }
+
+  std::string check_items(const Term& list) const {
+    if (!lists_partitions(left_) && !lists_members(left_)) return "";
+    const bool nested = lists_lists(left_);
+    for (const Term& item : list.children) {
+      const bool is_list = item.kind == Expression::Kind::list || dimension_of(item) == Dimension::list;
+      const bool fits_any =
+          item.kind == Expression::Kind::literal && (item.value.is_none() || item.value.kind == Value::Kind::anything);
+      if (is_list != nested && !fits_any) return item_error(nested ? " of lists" : " of single values");
+    }
+    const int partitions = lists_members(left_) ? 0 : fixed_partitions(scenario_, left_.name.subject.topic);
+    if (partitions == 0 || partitions == std::ssize(list.children)) return "";
+    return item_error(" of length " + std::to_string(partitions));
+  }
 
   std::string percentage_error(const Term& percentage) const {
     if (dimension_ == Dimension::duration || dimension_ == Dimension::broker) return error_text(example());
@@ -177,6 +233,10 @@ class TypeChecker {
 
   std::string check_metric(const Term& right) const {
     const Dimension other = dimension_of(right);
+    if (dimension_ == Dimension::list && other == Dimension::list) {
+      if (is_ordering(op_)) return error_text("compare lists only with == or !=");
+      if (lists_lists(left_) && !lists_lists(right)) return item_error(" of lists");
+    }
     // A broker id may be compared with a number such as an epoch, but never with a counter.
     const bool brokers = dimension_ == Dimension::broker || other == Dimension::broker;
     const bool counted =
@@ -192,7 +252,7 @@ class TypeChecker {
         if (std::string error = equality.check(item); !error.empty()) return error;
       return "";
     }
-    if (dimension_ == Dimension::list && !is_ordering(op_)) return "";
+    if (dimension_ == Dimension::list && !is_ordering(op_)) return check_items(right);
     return dimension_ == Dimension::list ? error_text("compare lists only with == or !=")
                                          : error_text("write one value, or 'in [...]'");
   }
@@ -230,6 +290,11 @@ std::optional<ParseError> find_operand_error(const Expression& parsed, const Ter
     return ParseError{parsed.column,
                       "count() needs a list, such as isr(TOPIC-0); " + describe(term.children.front(), counted)};
   }
+  if (term.kind == Expression::Kind::product || term.kind == Expression::Kind::difference)
+    for (const Term& operand : term.children)
+      if (dimension_of(operand) == Dimension::list)
+        return ParseError{parsed.column, describe(operand, Dimension::list) + ": a calculation needs a number; " +
+                                             (lists_partitions(operand) ? "name one partition" : "use count()")};
   if (term.kind != Expression::Kind::difference) return std::nullopt;
   const Term& minuend = term.children[0];
   const Term& subtrahend = term.children[1];
@@ -255,6 +320,11 @@ Dimension dimension_of(const BoundName& name) {
   // Without a topic, a flag becomes a count of partitions.
   if (name.subject.topic.empty()) return element == Dimension::flag ? Dimension::count : element;
   return name.subject.partition < 0 ? Dimension::list : element;
+}
+
+bool lists_partitions(const Term& term) {
+  return term.kind == Expression::Kind::name && is_per_partition(term.name.name->dimension) &&
+         !term.name.subject.topic.empty() && term.name.subject.partition < 0;
 }
 
 Dimension dimension_of(const Term& term) {

@@ -13,6 +13,8 @@ namespace kafkasim::sim {
 Dimension dimension_of(const BoundName& name);
 /// The dimension of one side of a comparison; `any` if it is not known.
 Dimension dimension_of(const Term& term);
+/// Whether the term is a list with one item for each partition of a topic, such as `leader(orders)`.
+bool lists_partitions(const Term& term);
 
 /// Returns the error in a comparison, with advice. Examples are a limit without its unit, swapped bounds, and a word
 /// that the metric never has. `parsed` is the comparison as written, and `test` is its compiled form.

@@ -60,6 +60,38 @@ TEST_CASE("arguments that fit", "[measure][compile]") {
     CHECK(mistake(line) == "");
 }
 
+TEST_CASE("no list of a whole topic can be compared with a value of another shape", "[measure][compile]") {
+  std::size_t lists = 0;
+  for (const MetricTable& table : metric_tables())
+    for (const Name& row : table.rows) {
+      if (!is_per_partition(row.dimension) && row.dimension != Dimension::list) continue;
+      for (const char* arguments :
+           {"orders", "orders on broker 1", "orders, 1s", "billing", "billing, orders", "billing/1, orders"}) {
+        const std::string list = std::string{row.name} + "(" + arguments + ")";
+        if (!mistake(list + " == " + list).empty()) continue;
+        CAPTURE(list);
+        ++lists;
+        std::vector<std::string> wrong{" == none",   " != none",   " in [none]", " != 1",
+                                       " in [1, 2]", " < 1",       " <= 1",      " > 1",
+                                       " >= 1",      " > " + list, "",           " between 1 and 2"};
+        const char* const items = element_dimension(row.dimension) == Dimension::list ? " != [1, 2]" : " != [[], []]";
+        if (is_per_partition(row.dimension))
+          wrong.insert(wrong.end(), {" != []", " != [none]", " != [_, _, _]", items});
+        for (const std::string& comparison : wrong) {
+          CAPTURE(comparison);
+          CHECK(mistake(list + comparison) != "");
+          CHECK(mistake(list + comparison, true) != "");
+        }
+        CHECK(mistake("none != " + list) != "");
+        CHECK(mistake("2 * " + list + " != " + list) != "");
+        CHECK(mistake(list + " != [none, _]") == "");
+      }
+    }
+  CHECK(lists > 30);
+  for (const char* line : {"leader(orders-0) != none", "isr(orders-0) == none", "assignment(billing/1) == none"})
+    CHECK(mistake(line, true) == "");
+}
+
 TEST_CASE("names, arguments and ids that do not exist, with the nearest that do", "[measure][compile]") {
   struct Case {
     const char* line;
@@ -129,7 +161,7 @@ TEST_CASE("sides that could never be compared are mistakes, with the mend", "[me
            Case{"isr(orders-0) == 1", "17: isr(orders-0) is a list: write a list, such as [1]"},
            Case{"isr(orders-0) < [1]", "16: isr(orders-0) is a list: compare lists only with == or !="},
            Case{"leader(orders-0) == [1, 2]", "20: leader(orders-0) is a broker: write one value, or 'in [...]'"},
-           Case{"leader(orders) == 1", "18: leader(orders) is a list: write a list, such as [1]"},
+           Case{"leader(orders) == 1", "18: leader(orders) is a list: it has one value for each partition"},
            Case{"state(billing) == stable", "18: state(billing) is never 'stable'; did you mean 'Stable'?"},
            Case{"owner(billing, orders-0) == biling/1", "is never 'biling/1'; did you mean 'billing/1'?"},
            Case{"not lag(billing)", "4: lag(billing) is a count: compare it, as in '== ...'"},
