@@ -19,6 +19,7 @@ kafkasim_unit_tests(sim
   present/plot/reactions_test.cpp
   present/plot/axis_test.cpp present/plot/columns_test.cpp present/plot/pictures_test.cpp present/plot/plots_test.cpp
   present/plot/drawn_numbers_test.cpp present/plot/slide_test.cpp present/plot/visible_outages_test.cpp
+  present/terminal/shell_text_test.cpp
   present/terminal/progress_test.cpp present/terminal/summary_text_test.cpp record/recorder/fact_lines.cpp
   record/recorder/facts_test.cpp record/recorder/lag_test.cpp record/recorder/series_test.cpp
   present/plot/flow_test.cpp
@@ -49,6 +50,7 @@ kafkasim_unit_tests(run
   run/simulation/state_coverage_test.cpp run/simulation/warm_start_test.cpp
   run/timeline/alter_brokers_test.cpp run/timeline/alter_retention_test.cpp
   run/timeline/machine_faults_test.cpp run/timeline/network_faults_test.cpp run/timeline/new_partitions_test.cpp
+  run/timeline/overlapping_entries_test.cpp
   run/timeline/timeline_test.cpp run/workload/client_calls_test.cpp run/workload/consumers_test.cpp
   run/workload/keys_and_partitions_test.cpp run/workload/pipelines_test.cpp run/workload/record_processing_test.cpp
   run/world/invariants_test.cpp run/world/observers_test.cpp run/world/quorum_invariants_test.cpp

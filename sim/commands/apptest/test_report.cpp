@@ -74,7 +74,7 @@ void add_details(Lines& lines, const Bug& bug, const ScheduleResult& where, cons
   if (!bug.is_proven) lines.field("test.label.confirm", bug.confirmation.text());
   lines.field("test.label.cure", bug.cure);
   lines.field("test.label.repeat", where.repeat, false);
-  lines.field("test.label.recorded", where.recording.empty() ? "" : "kafkasim run " + shell_word(where.recording),
+  lines.field("test.label.recorded", where.recording.empty() ? "" : "kafkasim run " + shell_path(where.recording),
               false);
 }
 

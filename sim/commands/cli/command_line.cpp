@@ -19,6 +19,7 @@
 #include "sim/common/util/input_files.hpp"
 #include "sim/common/util/output_error.hpp"
 #include "sim/present/page/assets.hpp"
+#include "sim/present/terminal/shell_text.hpp"
 #include "sim/scenario/schema/option_table.hpp"
 #include "sim/scenario/yaml/diagnostics.hpp"
 
@@ -172,7 +173,8 @@ std::string unknown_command(const CLI::App& app, int argc, const char* const* ar
   if (std::find(known.begin(), known.end(), word) != known.end() || word == "names" || word == "search") return {};
   std::error_code error;
   const bool file = std::filesystem::exists(word, error);
-  return "unknown command '" + word + "'" + (file ? "; did you mean 'kafkasim run " + word + "'?" : hint(word, known));
+  return "unknown command '" + word + "'" +
+         (file ? "; to run this scenario, write: kafkasim run " + shell_path(word) : hint(word, known));
 }
 
 // The first example of each command that needs a scenario names a lesson. The result is empty if it has a scenario.

@@ -41,6 +41,7 @@ struct RunOptions {
   bool all = false;        // both of these, and all checks of a lesson
   std::string out;         // directory; "" = none
   FileChoice recording;    // of that directory
+  std::string product;     // if that directory is temporary: what is made from it, "picture" or "report"
   std::string start_date;  // of the OpenMetrics file; "" = the default
   std::string report;      // file of the page; "" = none
   bool remedies = false;   // ... with what would have saved each loss

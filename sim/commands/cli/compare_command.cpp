@@ -12,6 +12,7 @@
 #include "sim/common/util/output_error.hpp"
 #include "sim/common/util/version.hpp"
 #include "sim/present/files/run_folders.hpp"
+#include "sim/present/terminal/shell_text.hpp"
 #include "sim/present/terminal/style.hpp"
 #include "sim/record/trace/trace_compare.hpp"
 
@@ -31,7 +32,7 @@ std::vector<fs::path> runs_in(const fs::path& directory) {
     if (fs::is_regular_file(directory / run / kTrace)) all.emplace_back(run);
   if (all.empty())
     throw OutputError{directory.string() + ": contains no result to compare (write one with kafkasim run FILE --out " +
-                      directory.string() + ")"};
+                      shell_path(directory.string()) + ")"};
   return all;
 }
 

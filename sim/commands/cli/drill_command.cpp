@@ -290,7 +290,7 @@ class Drill {
     const StudentReply reply = read_reply(question->asked().answers.size(), terminal_);
     if (reply.kind == StudentReply::Kind::quit) return false;
     const std::string seed = options_.seed ? " --seed " + std::to_string(*options_.seed) : "";
-    const SuggestedCommand command{"kafkasim run " + shell_word(ref.scenario->run_name) + seed, {"drill.next.run"}};
+    const SuggestedCommand command{"kafkasim run " + shell_path(ref.scenario->run_name) + seed, {"drill.next.run"}};
     terminal_.out << text_.outcome(*question, reply.answer) << std::flush;
     record_answer(ref, *question, reply.answer, command);
     // A person gets time to think about the follow-up question.

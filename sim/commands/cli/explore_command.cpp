@@ -196,11 +196,11 @@ class Explorer {
         std::find_if(files_.begin(), files_.end(), [](const auto& names) { return !names.empty(); });
     SuggestedCommand suggestion;
     if (with_files != files_.end())
-      suggestion = {"kafkasim run " + shell_word((fs::path{options_.out} / with_files->front()).string()),
+      suggestion = {"kafkasim run " + shell_path((fs::path{options_.out} / with_files->front()).string()),
                     {"explore.next.run"}};
     else if (!directory_ && std::any_of(texts_.begin(), texts_.end(), [](const auto& texts) { return !texts.empty(); }))
-      suggestion = {"kafkasim explore " + shell_word(options_.file) + " --crash " + options_.crash + run_arguments() +
-                        " --out DIR",
+      suggestion = {"kafkasim explore " + shell_path(options_.file) + " --crash " + shell_word(options_.crash) +
+                        run_arguments() + " --out DIR",
                     {"explore.next.out"}};
     else
       return;

@@ -95,8 +95,7 @@ int new_command(const NewOptions& options, const Terminal& terminal) {
   }
   create_whole_file(target, with_installed_schema(files.front().text));
   const std::string name = target.string();
-  terminal.out << printable_line(name) << "\nnext: kafkasim run "
-               << printable_line(shell_word(name.starts_with('-') ? "./" + name : name)) << "\n";
+  terminal.out << printable_line(name) << "\nnext: kafkasim run " << shell_path(name) << "\n";
   return exit_code::holds;
 }
 

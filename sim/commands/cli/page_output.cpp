@@ -1,13 +1,19 @@
 #include "sim/commands/cli/page_output.hpp"
 
+#include <ostream>
 #include <string_view>
 
+#include "sim/common/text/message.hpp"
+#include "sim/common/text/number_format.hpp"
 #include "sim/scenario/reader/saved_scenario.hpp"
 
 namespace kafkasim::sim {
 
-OutputFile page_output(const std::filesystem::path& file, const char* option) {
+OutputFile page_output(const std::filesystem::path& file, const char* option, const Terminal& terminal) {
   require_d3();
+  if (const std::string type = file.extension().string();
+      !type.empty() && type.find("htm") == std::string::npos && type.find("HTM") == std::string::npos)
+    terminal.err << "kafkasim: " << printable_line(say("warning.report-name", {{"name", file.string()}})) << "\n";
   return {file, option,
           [](std::string_view start) { return is_page(start) ? FileAuthor::kafkasim : FileAuthor::user; }};
 }

@@ -12,8 +12,8 @@
 namespace kafkasim::sim {
 
 /// The report overwrites an existing file only if that file is empty or an earlier report. Throws OutputError if the
-/// report cannot be written there.
-OutputFile page_output(const std::filesystem::path& file, const char* option = "--report");
+/// report cannot be written there. Warns if the name has the extension of another format.
+OutputFile page_output(const std::filesystem::path& file, const char* option, const Terminal& terminal);
 
 /// The scenarios of a run without their private values. `texts` has the content of each of `options.files`.
 std::vector<PageSource> page_sources(const RunOptions& options, const std::vector<std::string>& texts);

@@ -45,7 +45,7 @@ JsonValue read_page_data(const fs::path& file, const std::string& directory) {
   if (!fs::is_regular_file(file, error))
     throw OutputError{directory +
                       ": was written by an earlier release and lacks the data for an HTML report; `kafkasim run " +
-                      shell_word(directory) + " --out DIR` repeats the runs"};
+                      shell_path(directory) + " --out DIR` repeats the runs"};
   JsonValue data = read_json(file);
   if (!data["format"]) throw OutputError{file.string() + ": is damaged"};
   if (data["format"].unsigned_integer() != kPageFormat)
@@ -72,7 +72,7 @@ void add_sources(const fs::path& directory, const std::string& seed, PageContent
     if (!fs::is_regular_file(directory / name, error)) continue;
     const std::string file = fs::path{name}.filename().string();
     contents.sources.push_back({file, read_file(directory / name)});
-    words += " " + shell_word(file);
+    words += " " + shell_path(file);
     if (contents.engine) add_data(directory, name, contents.sources.back().text, *contents.engine);
   }
   if (!words.empty())
@@ -119,7 +119,7 @@ std::string report_html(const std::string& directory, const ReportOptions& optio
   const std::vector<std::string> runs = verdict ? verdict->runs : run_folders(directory);
   if (runs.empty())
     throw OutputError{directory + ": contains no result to report (write one with kafkasim run FILE --out " +
-                      shell_word(directory) + ")"};
+                      shell_path(directory) + ")"};
   RunOptions saved;
   const fs::path home = fs::path{directory} / (verdict ? runs.front() : "");
   saved.journal = read_json(home / "run.json")["journal"].string();
@@ -181,7 +181,7 @@ int serve_report(const ReportOptions& options, const Terminal& terminal) {
     html = playground_html(file);
   } else if (report_needs_run(options)) {
     const TemporaryResult result;
-    const int status = result.record(report_run_options(options), terminal);
+    const int status = result.record(report_run_options(options), "report", terminal);
     if (status != exit_code::holds) return status;
     html = report_html(result.directory().string(), options, terminal);
   } else {
@@ -209,12 +209,12 @@ int report_command(const ReportOptions& options, const Terminal& terminal) {
   }
   const std::string name = options.output.empty() ? kPageFile : options.output;
   if (is_result) note_result_files(directory);
-  const OutputFile file = page_output(name, "-o");
+  const OutputFile file = page_output(name, "-o", terminal);
   const TemporaryResult result;
   if (runs) {
     RunOptions run = report_run_options(options);
     run.after_load = [&file] { file.check(); };
-    if (const int status = result.record(run, terminal); status != exit_code::holds) return status;
+    if (const int status = result.record(run, "report", terminal); status != exit_code::holds) return status;
     directory = result.directory().string();
   }
   file.write(report_html(directory, options, terminal));

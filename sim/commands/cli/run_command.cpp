@@ -75,9 +75,10 @@ class Runner {
     if (options_.seeds && (options_.story == "all" || options_.figures == "all")) tell(say("run.single-run-options"));
     if (const auto type = std::filesystem::path{options_.out}.extension();
         type == ".png" || type == ".svg" || type == ".pdf" || type == ".html")
-      tell(say("warning.picture", {{"name", options_.out}, {"page", type == ".html"}}));
+      tell(say("warning.picture",
+               {{"name", options_.out}, {"word", shell_path(options_.out)}, {"page", type == ".html"}}));
     if (!options_.out.empty()) output_.emplace(options_, files, texts);
-    if (!options_.report.empty()) page_ = page_output(options_.report);
+    if (!options_.report.empty()) page_ = page_output(options_.report, "--report", terminal_);
     try {
       const bool whole =
           options_.seeds ? std::all_of(files.begin(), files.end(), [this](const auto& file) { return all_seeds(file); })
@@ -127,7 +128,7 @@ class Runner {
   void write_page(const ScenarioPtr& first, const std::vector<std::string>& texts) {
     PageContents contents{std::move(pages_), page_sources(options_, texts), ""};
     std::string words;
-    for (const PageSource& source : contents.sources) words += " " + shell_word(source.file);
+    for (const PageSource& source : contents.sources) words += " " + shell_path(source.file);
     contents.command = "kafkasim run" + words + " --seed " + std::to_string(first->seed) + set_options(options_.sets) +
                        variant_words() + (options_.focus ? " --focus" : "");
     page_->write(page_html(contents, first->name));
@@ -158,12 +159,13 @@ class Runner {
   std::string what_is_kept(const RunStopped& stopped) {
     const WritingResults writing;
     const std::string separator = *stopped.what() == '\0' ? "" : "\n  ";
+    if (!options_.product.empty()) return separator + say("run.stopped.no-product", {{"product", options_.product}});
     if (output_) return separator + output_->publish_finished(results_);
     return stopped.reason() == StopReason::interrupt ? separator + say("run.stopped.no-directory") : "";
   }
 
   std::string what_next() const {
-    const std::string directory = shell_word(options_.out);
+    const std::string directory = shell_path(options_.out);
     const std::optional<std::string> why = options_.files.size() == 1 ? what_to_ask(results_) : std::nullopt;
     return commands_text({"summary.next"},
                          {why ? with_alternatives("kafkasim why " + directory + *why, "report, plot")
@@ -267,21 +269,21 @@ class Runner {
     const std::optional<std::string> asked = what_to_ask(results);
     if (!asked) return {};
     if (options_.journal.empty()) return {{"kafkasim serve ... --out DIR; kafkasim why DIR", {"run.next.why"}}};
-    return {{"kafkasim why " + shell_word(std::filesystem::path{options_.journal}.parent_path().string()) + *asked,
+    return {{"kafkasim why " + shell_path(std::filesystem::path{options_.journal}.parent_path().string()) + *asked,
              {"run.next.why"}}};
   }
 
   std::vector<SuggestedCommand> next(const Scenario& scenario, const std::vector<Result>& results, bool lesson) const {
     if (output_) return {};  // told once, when everything is in place
     if (options_.focus)
-      return {{"kafkasim run " + shell_word(short_name(scenario.file)) + set_options(options_.sets) + variant_words() +
+      return {{"kafkasim run " + shell_path(short_name(scenario.file)) + set_options(options_.sets) + variant_words() +
                " --focus --out DIR; kafkasim plot DIR"}};
     if (std::any_of(results.begin(), results.end(), std::mem_fn(&Result::is_partial))) return {};
     if (options_.replay) return replay_suggestions(results);
     const bool holds = std::all_of(results.begin(), results.end(), [](const Result& one) { return one.holds(); });
     std::string same = set_options(options_.sets);
     if (options_.seed || !holds) same += " --seed " + std::to_string(scenario.seed);
-    const std::string file = shell_word(short_name(scenario.file));
+    const std::string file = shell_path(short_name(scenario.file));
     const std::string again = lesson ? "run --all" : "run --seeds 1..20";
     if (const auto asked = what_to_ask(results))
       return {with_alternatives("kafkasim why " + file + *asked + same, "plot, " + again)};

@@ -76,7 +76,7 @@ int shrink_command(const ShrinkOptions& options, const Terminal& terminal) {
   const std::string tried = further_seeds == 0
                                 ? "seed " + std::to_string(first)
                                 : "seeds " + std::to_string(first) + ".." + std::to_string(first + further_seeds);
-  const std::string command = "kafkasim run " + shell_word(run.file) + variant_options({run.variant}) +
+  const std::string command = "kafkasim run " + shell_path(run.file) + variant_options({run.variant}) +
                               set_options(run.sets) + " --seeds 1..100";
   throw OutputError{say(run.of.empty() ? "shrink.no-failure" : "shrink.of.passes",
                         {{"text", run.of}, {"seeds", tried}, {"command", command}})};

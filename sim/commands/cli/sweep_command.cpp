@@ -38,7 +38,7 @@ int report_sweep(const RunStore& store, SweepDirectory* directory, const SweepOu
                                     : statistics_text(sweep, summary, scenario, terminal));
     if (directory != nullptr)
       terminal.out << "\n  The results are in " << printable_line(output.directory) << ". To draw them:\n"
-                   << command_lines("kafkasim plot " + shell_word(output.directory), terminal);
+                   << command_lines("kafkasim plot " + shell_path(output.directory), terminal);
   }
   terminal.err << run_diagnostics_text(sweep, summary, scenario);
   return summary.exit_status();
@@ -156,7 +156,7 @@ int sweep_command(const SweepOptions& options, const Terminal& terminal) {
   const SweepDefinition& sweep = grid->definition;
   terminal.err << invalid_cells_text(sweep, terminal);
   const std::size_t jobs = options.jobs == 0 ? all_cores() : options.jobs;
-  const std::string scenario = shell_word(short_name(request.file)) + set_options(request.sets);
+  const std::string scenario = shell_path(short_name(request.file)) + set_options(request.sets);
   if (options.dry_run) return dry_run(*grid, options, shard, jobs, terminal);
   if (!options.shard) return run_grid(*grid, options.output, scenario, jobs, terminal);
   RunStore store{sweep};
@@ -172,7 +172,7 @@ int merge_command(const std::vector<std::string>& files, const SweepOutput& outp
   terminal.err << invalid_cells_text(sweep, terminal);
   const std::filesystem::path copy{sweep.file};
   if (output.directory.empty())
-    return report_sweep(shards.store(), nullptr, output, shell_word(copy.filename().string()) + set_options(sweep.sets),
+    return report_sweep(shards.store(), nullptr, output, shell_path(copy.filename().string()) + set_options(sweep.sets),
                         terminal);
   SweepDirectory directory{output.directory, sweep, shards.inputs()};
   SweepDirectory::visit_runs(output.directory, sweep, [&](const RunRecord& stored) {
@@ -183,7 +183,7 @@ int merge_command(const std::vector<std::string>& files, const SweepOutput& outp
   RunStore& store = directory.begin();
   shards.store().for_each([&](const RunRecord& record) { store.add(record); });
   return report_sweep(store, &directory, output,
-                      shell_word((output.directory / copy).string()) + set_options(sweep.sets), terminal);
+                      shell_path((output.directory / copy).string()) + set_options(sweep.sets), terminal);
 }
 
 }  // namespace kafkasim::sim

@@ -25,7 +25,8 @@ TemporaryResult::~TemporaryResult() {
   fs::remove_all(folder_, ignored);
 }
 
-int TemporaryResult::record(RunOptions run, const Terminal& terminal) const {
+int TemporaryResult::record(RunOptions run, const char* product, const Terminal& terminal) const {
+  run.product = product;
   run.quiet = true;
   run.repeats_stops = true;
   run.out = directory().string();

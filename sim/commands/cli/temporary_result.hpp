@@ -16,8 +16,8 @@ class TemporaryResult {
   ~TemporaryResult();
 
   /// Runs into directory(), without a summary and an event trace. Returns an exit status. A failed expectation is no
-  /// failure here.
-  int record(RunOptions run, const Terminal& terminal) const;
+  /// failure here. If the run is stopped, its message says that no `product` was written.
+  int record(RunOptions run, const char* product, const Terminal& terminal) const;
   std::filesystem::path directory() const { return folder_ / "result"; }
   /// A place for other files of the command.
   const std::filesystem::path& folder() const { return folder_; }

@@ -50,7 +50,7 @@ void describe_removals(const std::vector<ShrunkScenario::Removal>& removals, std
 
 std::string shrunk_file(const ShrinkPlan& plan, const ShrunkScenario& shrunk) {
   const Scenario& original = *plan.scenario;
-  std::string source = shell_word(std::filesystem::path{original.file}.filename().string());
+  std::string source = shell_path(std::filesystem::path{original.file}.filename().string());
   if (!original.variant.empty()) source += " --variant " + shell_word(original.variant);
   source += " --seed " + std::to_string(original.seed) + set_options(plan.sets);
 

@@ -58,7 +58,7 @@ std::string record_line(const RunRecord& record, const SweepDefinition& sweep) {
   }
   if (!record.error.empty()) {
     json.field("error", record.error);
-    json.key("replay").string("kafkasim run " + shell_word(sweep.file) + set_options(sweep.sets) +
+    json.key("replay").string("kafkasim run " + shell_path(sweep.file) + set_options(sweep.sets) +
                               sweep.run_options(record.cell, record.seed));
   }
   json.end_object();

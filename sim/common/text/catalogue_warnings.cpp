@@ -35,6 +35,7 @@ constexpr Template kWarningTemplates[] = {
     {"warning.not-due", "the traffic ended at {end}, before the entry was due"},
     {"warning.cut-short", "the traffic ends at {end}, after {span} of its {planned}"},
     {"warning.ended-early", "another entry ends it after {span} of its {planned}"},
+    {"warning.kept-down", "{host} stays down afterwards, because the entry {entry} has no 'for'"},
     {"warning.interrupted", "its effect on {host} ends at {at}, after {span}"},
     {"warning.repeats", "the traffic ends at {end}, after {count:run} and before its 'until'"},
     {"warning.not-restarted", "the traffic ends at {end}, before the restart of {hosts#machine}"},
@@ -121,7 +122,9 @@ constexpr Template kWarningTemplates[] = {
     {"warning.more", "{count} more {count?warning is|warnings are} in the output of --all and --json"},
     {"warning.picture",
      "warning: '{name}' will be a directory of results; for {page?a report, use `kafkasim report|a picture, use "
-     "`kafkasim plot} FILE -o {name}`"},
+     "`kafkasim plot} FILE -o {word}`"},
+    {"warning.report-name",
+     "warning: '{name}' will be an HTML report; end its name with .html, or use `kafkasim plot` for a picture"},
 };
 
 }  // namespace

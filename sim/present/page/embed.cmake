@@ -5,7 +5,7 @@
 set(app ${CMAKE_CURRENT_LIST_DIR}/app)
 # A module must be listed after the modules that it imports. File names must be unique across the folders.
 set(MODULES
-    common/dom common/cause_links
+    common/dom common/cause_links common/shell_words
     model/state model/text model/search model/flow model/outcome model/estimated_diagram model/steps
     model/timeline_entries model/followed_stages model/arrivals
     charts/frame charts/lanes charts/pauses charts/line_chart charts/log_offsets charts/flow_charts charts/throughput

@@ -7,23 +7,20 @@
 namespace kafkasim::sim {
 namespace {
 
-// Splits a command into words as a shell does. Quoted and escaped parts ('a b', $'a\'b', \') stay in one word.
+// Splits a command into words as a shell does. Quoted and escaped parts ('a b', \') stay in one word.
 std::vector<std::string> shell_words(const std::string& command) {
   std::vector<std::string> words;
   std::string word;
-  bool quoted = false, escapes = true;
+  bool quoted = false;
   for (std::size_t i = 0; i < command.size(); ++i) {
     const char c = command[i];
-    if (c == ' ' && !quoted) {
+    if (c == ' ' && !quoted && !word.ends_with("$(printf")) {
       if (!word.empty()) words.push_back(std::exchange(word, {}));
       continue;
     }
-    if (c == '\'') {
-      escapes = quoted || (i > 0 && command[i - 1] == '$');
-      quoted = !quoted;
-    }
+    if (c == '\'') quoted = !quoted;
     word += c;
-    if (c == '\\' && escapes && i + 1 < command.size()) word += command[++i];
+    if (c == '\\' && !quoted && i + 1 < command.size()) word += command[++i];
   }
   if (!word.empty()) words.push_back(std::move(word));
   return words;

@@ -1,9 +1,9 @@
 #include "sim/present/terminal/shell_text.hpp"
 
 #include <algorithm>
+#include <string_view>
 
 #include "sim/common/text/number_format.hpp"
-#include "sim/common/util/utf8.hpp"
 #include "sim/scenario/yaml/private_values.hpp"
 
 namespace kafkasim::sim {
@@ -21,30 +21,36 @@ std::string repeatable_set(const std::string& set) {
   return redacted ? path + "=" + yaml_text(value, YamlStyle::one_line) : set;
 }
 
-// Quotes a word that contains control characters in the ANSI-C form: $'a\x1bb'.
+// No shell treats these characters specially, except that zsh expands a word that begins with '='.
+bool is_safe_in_shell(char c) {
+  return (c >= 'a' && c <= 'z') || (c >= 'A' && c <= 'Z') || (c >= '0' && c <= '9') ||
+         std::string_view{"_-./:,+@="}.find(c) != std::string_view::npos;
+}
+
+// Lets printf write a word with characters that a terminal must not get: "$(printf 'a\033b')". Not every sh has the
+// form $'...'. A command substitution drops final newlines, so these come from the default value of IFS.
 std::string escaped_word(std::string_view word) {
-  constexpr std::string_view kHexDigits = "0123456789abcdef";
-  std::string text = "$'";
-  while (!word.empty()) {
-    const std::string_view piece = word.substr(0, std::max<std::size_t>(first_character(word).bytes, 1));
-    if (printable_line(piece) == piece)
-      text.append(piece == "'" || piece == "\\" ? "\\" : "").append(piece);
-    else
-      for (const unsigned char byte : piece) text += {'\\', 'x', kHexDigits[byte / 16], kHexDigits[byte % 16]};
-    word.remove_prefix(piece.size());
+  std::string format, newlines;
+  for (; word.ends_with('\n'); word.remove_suffix(1)) newlines += "${IFS#??}";
+  for (const char c : word) {
+    const auto digit = [c](int shift) { return static_cast<char>('0' + (static_cast<unsigned char>(c) >> shift & 7)); };
+    const bool is_option = c == '-' && format.empty();
+    format += is_safe_in_shell(c) && !is_option ? std::string{c} : std::string{'\\', digit(6), digit(3), digit(0)};
   }
-  return text + "'";
+  return "\"$(printf '" + format + "')" + newlines + "\"";
 }
 
 }  // namespace
 
 std::string shell_word(const std::string& word) {
+  if (!word.empty() && word.front() != '=' && std::all_of(word.begin(), word.end(), is_safe_in_shell)) return word;
   if (printable_line(word) != word) return escaped_word(word);
-  if (!word.empty() && word.find_first_of(" '\"$*?[]{}()<>|&;\\") == std::string::npos) return word;
   std::string text = "'";
   for (const char c : word) text += c == '\'' ? std::string{"'\\''"} : std::string{c};
   return text + "'";
 }
+
+std::string shell_path(const std::string& path) { return shell_word(path.starts_with('-') ? "./" + path : path); }
 
 std::string set_options(const std::vector<std::string>& sets) {
   std::string text;
@@ -61,7 +67,7 @@ std::string variant_options(const std::vector<std::string>& names) {
 }
 
 std::string replay_command(const std::string& file, std::uint64_t seed, const std::vector<std::string>& sets) {
-  return "kafkasim run " + shell_word(file) + " --seed " + std::to_string(seed) + set_options(sets);
+  return "kafkasim run " + shell_path(file) + " --seed " + std::to_string(seed) + set_options(sets);
 }
 
 }  // namespace kafkasim::sim

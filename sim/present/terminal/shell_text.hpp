@@ -7,8 +7,11 @@
 
 namespace kafkasim::sim {
 
-/// Returns the word, quoted if it contains characters that are special to a shell.
+/// Returns the word, quoted for a POSIX shell unless all its characters are known to be safe. Each variable word of a
+/// suggested command must pass through it. shellWord() in the report's shell_words.js has the same rules.
 std::string shell_word(const std::string& word);
+/// Like shell_word(), but a path that looks like an option gets the prefix "./".
+std::string shell_path(const std::string& path);
 /// Returns " --set PATH=VALUE" for each override. Omits the settings that are not modelled, because they have no effect
 /// and their values may be confidential.
 std::string set_options(const std::vector<std::string>& sets);

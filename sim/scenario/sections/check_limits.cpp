@@ -245,6 +245,7 @@ class ScenarioCounter {
   }
 
   void group(const GroupSpec& spec) {
+    require_within(InputLimit::group_members, std::ssize(spec.members), spec.place);
     for (const MemberSpec& member : spec.members) members(member, 1, spec.place);
     usage_.add(InputLimit::client_partitions, std::ssize(spec.assign) * std::ssize(spec.members), spec.place);
     prototypes_.try_emplace(spec.name, &spec.prototype);

@@ -64,7 +64,11 @@ void read_when(Context& context, const SectionReader& section, When& when) {
     const Node* id = section.text("after");
     if (id == nullptr) return;
     when.id = id->text;
-    if (!context.ids.contains(when.id))
+    if (context.ids.contains(when.id)) return;
+    if (read_draw(when.id).ok())
+      context.error(id->place, "'after' needs the id of an entry, not a time; write 'at: " + when.id +
+                                   "', or name an entry and add 'delay: " + when.id + "'");
+    else
       context.error(id->place,
                     "no timeline entry has the id " + in_quotes(when.id) + hint(when.id, keys_of(context.ids)));
   }

@@ -112,7 +112,7 @@ std::string import_experiments(const std::string& text, const ImportTrial& trial
                               const std::vector<std::string>& sets) {
     const std::string timeline = "timeline=[" + entries + "{at: " + std::to_string(kFaultStartSeconds) + "s, " + fault +
                                  ", for: " + std::to_string(seconds.fault) + "s}]";
-    std::string command = "kafkasim run " + shell_word(file.empty() ? kSuggestedImportFile : file) +
+    std::string command = "kafkasim run " + shell_path(file.empty() ? kSuggestedImportFile : file) +
                           " --set duration=" + std::to_string(seconds.run) + "s --set " + shell_word(timeline);
     for (const std::string& set : sets) command += " --set " + shell_word(set);
     return "  # " + title + "\n  " + printable_line(command) + "\n";

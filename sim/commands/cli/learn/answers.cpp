@@ -10,6 +10,7 @@
 #include "sim/common/util/files.hpp"
 #include "sim/common/util/input_files.hpp"
 #include "sim/common/util/output_error.hpp"
+#include "sim/present/terminal/shell_text.hpp"
 #include "sim/scenario/literals/number_parser.hpp"
 #include "sim/scenario/reader/reader.hpp"
 
@@ -139,7 +140,7 @@ std::string revision_sheet() {
     if (answer.is_taught || !answer.lessons.empty()) sheet += "\n";
     if (answer.is_taught) sheet += "- `kafkasim learn " + step.number + "`\n";
     for (const std::string& lesson : answer.lessons)
-      sheet += "- `kafkasim run " + lesson + "`" + myth_mark(lesson) + "\n";
+      sheet += "- `kafkasim run " + shell_path(lesson) + "`" + myth_mark(lesson) + "\n";
   }
   return sheet;
 }

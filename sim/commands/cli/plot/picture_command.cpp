@@ -90,7 +90,7 @@ int record_runs(const PlotOptions& options, const SlideOptions& slide, const Out
     run.recording.to = slide.to ? instant(*slide.to) : kNever;
   }
   run.after_load = [&picture] { picture.check(); };
-  return result.record(run, terminal);
+  return result.record(run, "picture", terminal);
 }
 
 std::vector<RunData> chosen_runs(const fs::path& directory, const std::vector<std::string>& variants,

@@ -20,6 +20,7 @@
 #include "sim/present/plot/integrity_warnings.hpp"
 #include "sim/present/plot/plots.hpp"
 #include "sim/present/terminal/progress.hpp"
+#include "sim/present/terminal/shell_text.hpp"
 
 namespace kafkasim::sim {
 namespace {
@@ -147,8 +148,8 @@ int plot_command(const PlotOptions& options, const Terminal& terminal) {
   const std::vector<std::string> runs =
       fs::is_directory(directory) ? run_folders(directory) : std::vector<std::string>{};
   if (runs.empty())
-    throw OutputError{directory + ": contains no result to plot (write one with kafkasim run FILE --out " + directory +
-                      ")"};
+    throw OutputError{directory + ": contains no result to plot (write one with kafkasim run FILE --out " +
+                      shell_path(directory) + ")"};
   Plotter plotter{directory, terminal};
   bool told = false;
   std::set<std::string> read_before;

@@ -60,7 +60,7 @@ TEST_CASE("mistakes on the command line are code 2, on standard error, and say w
        "there is no file or lesson with this name; did you mean 'acks-and-a-leader-crash'?"},
       {{"fly"}, "unknown command 'fly'; expected one of: run, "},
       {{"rnu", one}, "unknown command 'rnu'; did you mean 'run'?"},
-      {{one}, "did you mean 'kafkasim run "},
+      {{one}, "kafkasim run "},
       {{"run"}, "needs a scenario file"},
       {{"run", "no-such-file.yaml"}, "no-such-file.yaml"},
       {{"run", one, "--seed", "many"}, "--seed"},

@@ -1,5 +1,6 @@
 // The panel in which the user edits the text of the scenario.
 import { addButton, byId, copyButton, make } from "../common/dom.js";
+import { setOptions } from "../common/shell_words.js";
 import { Editor } from "./editor.js";
 
 const CHECK_DELAY_MS = 400;
@@ -39,7 +40,7 @@ export class EditorPanel {
   /** @param {string} text @param {string[]} sets */
   show(text, sets) {
     if (text !== this.editor.text) this.editor.text = text;
-    this.options.textContent = sets.length ? `These options override the text: --set ${sets.join(" --set ")}` : "";
+    this.options.textContent = sets.length ? `These options override the text: ${setOptions(sets)}` : "";
   }
 
   /** Validates the scenario shortly after the user stops typing. */

@@ -1,5 +1,6 @@
 // The menu that a click on the diagram opens. With an engine it applies a change, and otherwise it shows how to.
 import { addButton, copyButton, make } from "../common/dom.js";
+import { setOptions } from "../common/shell_words.js";
 import { formatDuration } from "../model/text.js";
 import { showChangedRows } from "../screen/comparison.js";
 import { MenuActions, singleTargets } from "./menu_actions.js";
@@ -26,9 +27,6 @@ const NOUNS = { producer: "producer ", member: "consumer ", group: "group ", top
 function targetName({ kind, name, client, broker }) {
   return kind === "link" ? `link between ${client} and ${broker || "the brokers"}` : `${NOUNS[kind] || ""}${name}`;
 }
-
-/** @param {string} word */
-const shellWord = word => /^[\w./=-]+$/.test(word) ? word : `'${word.replace(/'/g, "'\\''")}'`;
 
 class FaultMenu extends MenuDialog {
   /** @param {Click} click */
@@ -155,7 +153,7 @@ class FaultMenu extends MenuDialog {
 
   /** @param {Change} change */
   showInstructions({ entry, edits = longerDuration(this.run, this.t, []) }) {
-    const options = edits.map(edit => `--set ${shellWord(edit)}`).join(" ");
+    const options = setOptions(edits);
     const source = this.click.command.match(/^kafkasim run (.+)$/)?.[1] || "SCENARIO";
     this.body.textContent = "";
     const section = make(this.body, "section");

@@ -1,6 +1,7 @@
 // The panel that explains a problem: its cause, the events that led to it, and possible fixes.
 import { causeLinkAt } from "../common/cause_links.js";
 import { byId, copyButton, make } from "../common/dom.js";
+import { shellPath, shellWord } from "../common/shell_words.js";
 import { formatDifferences, settingDifferences } from "../model/outcome.js";
 import { findingText, otherCauses } from "./findings.js";
 import { causeOf, timeToShow } from "../model/state.js";
@@ -37,9 +38,6 @@ const whatIfResult = (run, cause) => (run.cures || []).find(c => c.harm === caus
  */
 const shortSetting = set => set.replace(/^(producers|consumers|topics|cluster)\./, "").replace(/^config\./, "").replace(".config.", " ");
 
-/** @param {string} word */
-const shellQuote = word => /^[^\s'"$*?[\]{}()<>|&;\\]+$/.test(word) ? word : `'${word.replace(/'/g, "'\\''")}'`;
-
 /**
  * The `kafkasim why` command that tests fixes for a problem.
  * @param {string} runCommand reproduces the run @param {{file: string}[]} sources @param {Run} run @param {Cause} cause
@@ -47,11 +45,11 @@ const shellQuote = word => /^[^\s'"$*?[\]{}()<>|&;\\]+$/.test(word) ? word : `'$
 function whyCommand(runCommand, sources, run, cause) {
   const stem = (/** @type {string} */ file) => file.replace(/\.\w+$/, ""), source = sources.filter(s => run.label.startsWith(stem(s.file))).sort((a, b) => b.file.length - a.file.length)[0];
   let command = runCommand || "kafkasim run FILE";
-  if (sources.length > 1 && source) for (const { file } of sources) if (file !== source.file) command = command.replace(" " + shellQuote(file), "");
+  if (sources.length > 1 && source) for (const { file } of sources) if (file !== source.file) command = command.replace(" " + shellPath(file), "");
   // `why` takes one variant. The first alternative skips the quoted values of other options.
   command = command.replace(/('[^']*'|\\')| --variant (?:'[^']*'|\\'|[^\s'])+/g, "$1");
   command = command.replace(/^kafkasim run/, "kafkasim why").replace(/--seed \d+/, `--seed ${run.seed}`);
-  return `${command} ${cause.subject}${cause.of ? ` --of ${shellQuote(cause.of)}` : ""}${run.variant ? ` --variant ${shellQuote(run.variant)}` : ""}`;
+  return `${command} ${shellWord(cause.subject)}${cause.of ? ` --of ${shellWord(cause.of)}` : ""}${run.variant ? ` --variant ${shellWord(run.variant)}` : ""}`;
 }
 
 export class WhyPanel {

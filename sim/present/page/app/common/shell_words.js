@@ -1,0 +1,21 @@
+// Quotes the words of suggested commands, with the same rules as shell_word() in sim/present/terminal/shell_text.cpp.
+
+const UNPRINTABLE = /[\0-\x1f\x7f-\x9f\u200e\u200f\u202a-\u202e\u2066-\u2069\ufffe\uffff]/;
+
+/** @param {string} character */
+const octalBytes = character =>
+  [...new TextEncoder().encode(character)].map(byte => `\\${byte.toString(8).padStart(3, "0")}`).join("");
+
+/** @param {string} word */
+export function shellWord(word) {
+  if (/^(?!=)[\w./:,+@=-]+$/.test(word)) return word;
+  if (!UNPRINTABLE.test(word)) return `'${word.replace(/'/g, "'\\''")}'`;
+  const start = word.replace(/\n+$/, ""), newlines = "${IFS#??}".repeat(word.length - start.length);
+  return `"$(printf '${start.replace(/^-|[^\w./:,+@=-]/gu, octalBytes)}')${newlines}"`;
+}
+
+/** @param {string} path */
+export const shellPath = path => shellWord(path.replace(/^-/, "./-"));
+
+/** @param {string[]} sets in the form PATH=VALUE */
+export const setOptions = sets => sets.map(set => `--set ${shellWord(set)}`).join(" ");
