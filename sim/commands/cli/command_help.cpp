@@ -66,7 +66,8 @@ std::span<const CommandText> command_texts() {
       {"check",
        "Report all errors in scenario files",
        "Reads scenarios without running them. It reports all errors and warnings at once, each with its line and "
-       "column. It also warns you if a run will need much memory.",
+       "column. It also warns you if a run will need much memory. Only an exercise is run, to show the warnings of its "
+       "runs.",
        {{"Check a scenario with a changed value", "kafkasim check hot-key --set duration=5min"}},
        "0 if there are no errors, 2 if there are."},
       {"learn",
@@ -138,10 +139,11 @@ std::span<const CommandText> command_texts() {
       {"explore",
        "Try a crash at every step of a consumer's work",
        "Tests whether a pipeline or a consumer group processes each record exactly once. It follows one round of the "
-       "work and crashes each machine involved after each event. It reports the crashes that lose or repeat records.",
+       "work and crashes each machine involved after each event. It reports the crashes that lose, repeat or "
+       "reorder the records of any client.",
        {{"Find the crashes that repeat records",
          "kafkasim explore one-crash-three-promises --crash biller --variant at-least-once"}},
-       "0 if no crash loses or repeats a record, 1 if one does."},
+       "0 if no crash loses, repeats or reorders a record, 1 if one does."},
       {"shrink",
        "Reduce a failing run to a small scenario",
        "Removes faults, clients and settings from a scenario for as long as the same expectation fails for the same "

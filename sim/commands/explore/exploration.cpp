@@ -1,14 +1,12 @@
 #include "sim/commands/explore/exploration.hpp"
 
 #include <algorithm>
+#include <map>
 #include <memory>
-#include <string_view>
 #include <utility>
 
 #include "sim/commands/runner/recorded_run.hpp"
 #include "sim/common/util/parallel.hpp"
-#include "sim/run/check/verdict.hpp"
-#include "sim/run/metrics/metric_table.hpp"
 #include "sim/run/simulation/simulation.hpp"
 #include "sim/run/world/consumer_driver.hpp"
 
@@ -36,29 +34,16 @@ std::shared_ptr<const Scenario> with_crash_at(const Scenario& scenario, Duration
   return moved;
 }
 
-// The names of the metrics in scenario files.
-constexpr const char* kReprocessedMetric = "processed_again";
-constexpr const char* kUnprocessedMetric = "never_processed";
-
 ProcessingOutcome run_to_outcome(Simulation& run, const std::string& worker) {
   run.run();
-  Verdict verdict;
-  judge_effects(run.view(), verdict);
-  if (const auto it = verdict.pipelines.find(worker); it != verdict.pipelines.end())
-    return {it->second.twice.total(), it->second.missing.total()};
-  Subject subject;
-  subject.group = worker;
-  const auto measured = [&](const char* name) {
-    return find_names(name).front()->evaluate({run.view(), subject, &verdict}).number;
-  };
-  return {measured(kReprocessedMetric), measured(kUnprocessedMetric)};
+  return processing_outcome(run, worker);
 }
 
 CrashResult try_crash(Simulation run, const std::shared_ptr<const Scenario>& crash, const CrashPoint& point,
                       const Exploration& found) {
   run.schedule_dormant_entry(with_crash_at(*crash, point.at - kStart), crash->timeline.size() - 1);
   const ProcessingOutcome outcome = run_to_outcome(run, found.worker);
-  return {point, outcome, outcome.twice > found.baseline.twice || outcome.missing > found.baseline.missing};
+  return {point, outcome, !outcome.worse_than(found.baseline).empty()};
 }
 
 // Returns false after an interrupt.
@@ -88,7 +73,7 @@ bool try_all(const ExplorePlan& plan, const CrashScenario& file, Exploration& fo
 }
 
 // Prefers a finding that blames the crash, because the run may have the same symptom without it.
-std::optional<Finding> finding_of_crash(const std::shared_ptr<const Scenario>& scenario, const std::string& worker,
+std::optional<Finding> finding_of_crash(const std::shared_ptr<const Scenario>& scenario, const std::string& client,
                                         SymptomKind kind) {
   const std::optional<Result> result = run_recorded(scenario, RunWatch{});
   const auto rank = [&](const Finding& finding) {
@@ -96,20 +81,21 @@ std::optional<Finding> finding_of_crash(const std::shared_ptr<const Scenario>& s
   };
   std::optional<Finding> best;
   for (const Finding& finding : result->findings)
-    if (finding.kind == kind && finding.client == worker && (!best || rank(finding) > rank(*best))) best = finding;
+    if (finding.kind == kind && matches_client(finding.client, client) && (!best || rank(finding) > rank(*best)))
+      best = finding;
   return best;
 }
 
-void add_example(const CrashScenario& file, SymptomKind kind, std::int64_t ProcessingOutcome::*count,
-                 Exploration& found) {
-  const auto worst = std::max_element(
-      found.crashes.begin(), found.crashes.end(),
-      [count](const CrashResult& a, const CrashResult& b) { return a.outcome.*count < b.outcome.*count; });
-  if (worst == found.crashes.end() || worst->outcome.*count <= found.baseline.*count) return;
-  const CrashSpec crash{found.path.participants[worst->point.participant].target, worst->point.at - kStart,
-                        found.downtime};
-  found.examples.push_back({kind, static_cast<std::size_t>(worst - found.crashes.begin()),
-                            finding_of_crash(file.with(crash), found.worker, kind)});
+void add_examples(const CrashScenario& file, Exploration& found) {
+  std::map<SymptomKind, std::pair<std::size_t, RecordHarm>> worst;  // with the index of its crash
+  for (std::size_t i = 0; i < found.crashes.size(); ++i)
+    for (const RecordHarm& harm : found.crashes[i].outcome.worse_than(found.baseline))
+      if (auto& known = worst[harm.kind]; harm.count > known.second.count) known = {i, harm};
+  for (const auto& [kind, example] : worst) {
+    const CrashPoint& point = found.crashes[example.first].point;
+    const CrashSpec crash{found.path.participants[point.participant].target, point.at - kStart, found.downtime};
+    found.examples.push_back({kind, example.first, finding_of_crash(file.with(crash), example.second.client, kind)});
+  }
 }
 
 }  // namespace
@@ -121,14 +107,15 @@ std::size_t Exploration::harmful_count() const {
 
 std::string Exploration::scenario_text(const CrashScenario& file, const CrashResult& crash) const {
   const std::string& target = path.participants[crash.point.participant].target;
-  const auto expected = [](const std::string& metric, std::int64_t count) {
-    return metric + " == " + std::to_string(count);
-  };
-  const std::string twice = commits ? kReprocessedMetric + ("(" + worker + ")") : "effects(" + worker + ", twice)";
-  const std::string missing = commits ? kUnprocessedMetric + ("(" + worker + ")") : "effects(" + worker + ", missing)";
+  std::vector<std::string> expect;
+  for (const std::string metric : {commits ? "processed_again" : "twice", commits ? "never_processed" : "missing"})
+    expect.push_back((commits ? metric + "(" + worker : "effects(" + worker + ", " + metric) +
+                     ") == " + std::to_string(crash.outcome.count_of(metric, worker)));
+  for (const RecordHarm& harm : crash.outcome.worse_than(baseline))
+    if (!harm.expectation.empty() && std::count(expect.begin(), expect.end(), harm.expectation) == 0)
+      expect.push_back(harm.expectation);
   return file.text({target, crash.point.at - kStart, downtime},
-                   say("explore.crash", {{"process", target}, {"phase", phase(crash.point.phase)}}),
-                   {expected(twice, crash.outcome.twice), expected(missing, crash.outcome.missing)});
+                   say("explore.crash", {{"process", target}, {"phase", phase(crash.point.phase)}}), expect);
 }
 
 std::optional<Exploration> explore(const ExplorePlan& plan, std::string& problem) {
@@ -161,8 +148,7 @@ std::optional<Exploration> explore(const ExplorePlan& plan, std::string& problem
          {{"partition", baseline_run.view().names().name(tp)}, {"first", range.first}, {"last", range.second - 1}}});
   found.baseline = run_to_outcome(baseline_run, plan.worker);
   if (!try_all(plan, file, found)) return std::nullopt;
-  add_example(file, SymptomKind::duplicated, &ProcessingOutcome::twice, found);
-  add_example(file, SymptomKind::skipped, &ProcessingOutcome::missing, found);
+  add_examples(file, found);
   return found;
 }
 

@@ -12,6 +12,7 @@
 #include "core/base/time.hpp"
 #include "sim/commands/explore/crash_points.hpp"
 #include "sim/commands/explore/crash_scenario.hpp"
+#include "sim/commands/explore/harms.hpp"
 #include "sim/record/result/finding.hpp"
 
 namespace kafkasim::sim {
@@ -25,23 +26,17 @@ struct ExplorePlan {
   std::function<bool(std::size_t done, std::size_t total)> go_on;
 };
 
-/// The input records that were not processed exactly once by the end of a run.
-struct ProcessingOutcome {
-  std::int64_t twice = 0;    // records that were processed more than once
-  std::int64_t missing = 0;  // records that will never be processed
-};
-
 struct CrashResult {
   CrashPoint point;
   ProcessingOutcome outcome;
-  bool harmful = false;  // the outcome is worse than without a crash
+  bool harmful = false;  // a harm has a higher count than without a crash
 };
 
-/// The crash with the most records of one harmful outcome, and what the analysis finds in its run.
+/// The crash with the most records of one kind of harm, and what the analysis finds in its run.
 struct ExampleCrash {
-  SymptomKind kind = SymptomKind::duplicated;  // duplicated or skipped
-  std::size_t crash = 0;                       // an index into Exploration::crashes
-  std::optional<Finding> finding;              // unset if the analysis has no finding of this kind for the worker
+  SymptomKind kind = SymptomKind::duplicated;
+  std::size_t crash = 0;           // an index into Exploration::crashes
+  std::optional<Finding> finding;  // unset if the analysis has no finding of this kind for the harmed client
 };
 
 /// The result of exploring one variant.

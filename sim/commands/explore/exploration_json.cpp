@@ -46,12 +46,21 @@ void write_phases(JsonWriter& json, const Exploration& found) {
   json.end_array();
 }
 
+void write_harms(JsonWriter& json, const std::vector<RecordHarm>& harms) {
+  json.begin_array();
+  for (const RecordHarm& harm : harms)
+    json.record({{"metric", harm.metric}, {"client", harm.client}, {"count", harm.count}});
+  json.end_array();
+}
+
 void write_examples(JsonWriter& json, const Exploration& found) {
   json.key("examples").begin_array();
   for (const ExampleCrash& example : found.examples) {
     const CrashPoint& point = found.crashes[example.crash].point;
     json.begin_object();
-    json.fields({{"outcome", example.kind == SymptomKind::duplicated ? "twice" : "missing"},
+    json.fields({{"outcome", example.kind == SymptomKind::duplicated ? "twice"
+                             : example.kind == SymptomKind::skipped  ? "missing"
+                                                                     : name(example.kind)},
                  {"at_s", JsonText{seconds_text(point.at - kStart)}},
                  {"crashes", found.path.participants[point.participant].target}});
     json.key("finding");
@@ -78,6 +87,7 @@ void write_exploration(JsonWriter& json, const Exploration& found, const std::ve
                {"ends_s", JsonText{seconds_text(found.path.ends - kStart)}}});
   write_participants(json, found.path.participants);
   json.key("without_a_crash").record({{"twice", found.baseline.twice}, {"missing", found.baseline.missing}});
+  write_harms(json.key("harms_without_a_crash"), found.baseline.harms);
   json.fields({{"tried", static_cast<std::int64_t>(found.crashes.size())},
                {"harmful", static_cast<std::int64_t>(found.harmful_count())}});
   write_phases(json, found);
@@ -92,6 +102,7 @@ void write_exploration(JsonWriter& json, const Exploration& found, const std::ve
                  {"crashes", found.path.participants[crash.point.participant].target}});
     write_phase(json, found.phase(crash.point.phase));
     json.fields({{"twice", crash.outcome.twice}, {"missing", crash.outcome.missing}, {"file", scenarios.at(next++)}});
+    write_harms(json.key("harms"), crash.outcome.worse_than(found.baseline));
     json.end_object();
   }
   json.end_array();

@@ -21,30 +21,35 @@ struct Range {
     most = std::max(most, records);
     ++crashes;
   }
-  std::string text(const char* id) const {
-    Message message{id, {{"low", least}}};
+  std::string text(const std::string& harm) const {
+    Message message{"explore.cell", {{"low", least}, {"harm", harm}}};
     if (most > least) message.set({"high", most});
     return message.text();
   }
 };
 
+// "processed again", or "lost (checkout)" for another client than the worker.
+std::string harm_label(const RecordHarm& harm, const std::string& worker) {
+  std::string words{harm.metric == "twice" ? "duplicated" : harm.metric};
+  std::replace(words.begin(), words.end(), '_', ' ');
+  return harm.client == worker ? words : words + " (" + harm.client + ")";
+}
+
 // The outcomes of one machine's crashes in one phase.
 struct Cell {
   std::size_t tried = 0;
-  Range twice, missing;
+  std::map<std::string, Range> harms;  // by label
 
-  void add(const CrashResult& crash) {
+  void add(const CrashResult& crash, const Exploration& found) {
     ++tried;
-    if (crash.harmful && crash.outcome.twice > 0) twice.add(crash.outcome.twice);
-    if (crash.harmful && crash.outcome.missing > 0) missing.add(crash.outcome.missing);
+    for (const RecordHarm& harm : crash.outcome.worse_than(found.baseline))
+      harms[harm_label(harm, found.worker)].add(harm.count);
   }
-  std::string text(bool pipeline) const {
+  std::string text() const {
     if (tried == 0) return "";
     std::vector<std::string> counts;
-    if (twice.crashes > 0)
-      counts.push_back(twice.text(pipeline ? "explore.cell.duplicated" : "explore.cell.reprocessed"));
-    if (missing.crashes > 0)
-      counts.push_back(missing.text(pipeline ? "explore.cell.missing" : "explore.cell.unprocessed"));
+    counts.reserve(harms.size());
+    for (const auto& [label, range] : harms) counts.push_back(range.text(label));
     return counts.empty() ? say("explore.cell.ok") : joined(counts);
   }
 };
@@ -67,15 +72,11 @@ Message mode_of(const Exploration& found) {
   }
 }
 
-std::vector<Message> outcome_of(const ProcessingOutcome& outcome, bool pipeline) {
-  std::vector<Message> counts;
-  if (outcome.twice > 0)
-    counts.push_back(
-        {pipeline ? "explore.outcome.duplicated" : "explore.outcome.reprocessed", {{"count", outcome.twice}}});
-  if (outcome.missing > 0)
-    counts.push_back(
-        {pipeline ? "explore.outcome.missing" : "explore.outcome.unprocessed", {{"count", outcome.missing}}});
-  return counts;
+std::vector<Message> statements_of(const std::vector<RecordHarm>& harms) {
+  std::vector<Message> statements;
+  statements.reserve(harms.size());
+  for (const RecordHarm& harm : harms) statements.push_back(harm.statement);
+  return statements;
 }
 
 class Writer {
@@ -92,7 +93,9 @@ class Writer {
   }
 
  private:
-  bool pipeline() const { return !found_.commits; }
+  std::string outcome_text(const CrashResult& crash) const {
+    return say("explore.outcome", {{"harms", statements_of(crash.outcome.worse_than(found_.baseline))}});
+  }
 
   void paragraph(const std::string& words) {
     for (const std::string& line : wrap(words, columns_ - 2)) text_ += "  " + line + "\n";
@@ -102,7 +105,10 @@ class Writer {
     const std::size_t harmful = found_.harmful_count();
     const std::string& name = found_.variant.empty() ? found_.worker : found_.variant;
     text_ += style_(Colour::bold, say("explore.heading", {{"name", name}, {"mode", mode_of(found_)}})) + "\n";
-    const Message verdict{harmful == 0 ? "explore.safe" : "explore.unsafe",
+    const bool reorders = std::any_of(found_.examples.begin(), found_.examples.end(),
+                                      [](const ExampleCrash& crash) { return crash.kind == SymptomKind::reordered; });
+    const char* const unsafe = reorders ? "explore.unsafe-order" : "explore.unsafe";
+    const Message verdict{harmful == 0 ? "explore.safe" : unsafe,
                           {{"harmful", harmful}, {"count", found_.crashes.size()}}};
     text_ += "  " + style_(harmful == 0 ? Colour::green : Colour::red, verdict.text()) + "\n";
     std::string method = say("explore.method", {{"inputs", found_.inputs},
@@ -110,8 +116,8 @@ class Writer {
                                                 {"end", clock_text(found_.path.ends)},
                                                 {"downtime", found_.downtime}});
     if (found_.faults_removed) method += " " + say("explore.faults-removed");
-    if (const std::vector<Message> baseline = outcome_of(found_.baseline, pipeline()); !baseline.empty())
-      method += " " + say("explore.baseline", {{"outcome", baseline}});
+    if (!found_.baseline.harms.empty())
+      method += " " + say("explore.baseline", {{"harms", statements_of(found_.baseline.harms)}});
     paragraph(method);
     text_ += "\n";
   }
@@ -122,7 +128,7 @@ class Writer {
     const std::vector<RoundParticipant>& participants = found_.path.participants;
     for (const CrashResult& crash : found_.crashes) {
       auto& row = rows.try_emplace(crash.point.phase, participants.size()).first->second;
-      row[crash.point.participant].add(crash);
+      row[crash.point.participant].add(crash, found_);
     }
     const std::string corner = say("explore.table-corner");
     std::size_t left = width(corner);
@@ -130,7 +136,7 @@ class Writer {
     std::vector<std::size_t> widths;
     for (std::size_t i = 0; i < participants.size(); ++i) {
       widths.push_back(width(participants[i].target));
-      for (const auto& [phase, row] : rows) widths.back() = std::max(widths.back(), row[i].text(pipeline()).size());
+      for (const auto& [phase, row] : rows) widths.back() = std::max(widths.back(), row[i].text().size());
     }
     text_ += "  " + pad_left(corner, left);
     for (std::size_t i = 0; i < participants.size(); ++i) text_ += "   " + pad_right(participants[i].target, widths[i]);
@@ -138,8 +144,8 @@ class Writer {
     for (const auto& [phase, row] : rows) {
       text_ += "  " + pad_right(found_.phase(phase).text(), left);
       for (std::size_t i = 0; i < row.size(); ++i) {
-        const bool affected = row[i].twice.crashes + row[i].missing.crashes > 0;
-        text_ += "   " + style_(affected ? Colour::red : Colour::plain, pad_right(row[i].text(pipeline()), widths[i]));
+        const bool affected = !row[i].harms.empty();
+        text_ += "   " + style_(affected ? Colour::red : Colour::plain, pad_right(row[i].text(), widths[i]));
       }
       end_line();
     }
@@ -167,9 +173,7 @@ class Writer {
       for (std::size_t i = 0; i < crashes.size();) {
         std::size_t end = i + 1;
         const CrashResult& first = *crashes[i].first;
-        while (end < crashes.size() && crashes[end].first->outcome.twice == first.outcome.twice &&
-               crashes[end].first->outcome.missing == first.outcome.missing)
-          ++end;
+        while (end < crashes.size() && outcome_text(*crashes[end].first) == outcome_text(first)) ++end;
         line(first, end - i, crashes[i].second, crashes[end - 1].second);
         i = end;
       }
@@ -186,9 +190,7 @@ class Writer {
   }
 
   void line(const CrashResult& crash, std::size_t count, std::size_t first_file, std::size_t last_file) {
-    Message point{
-        "explore.point",
-        {{"time", seconds_text(crash.point.at - kStart)}, {"outcome", outcome_of(crash.outcome, pipeline())}}};
+    Message point{"explore.point", {{"time", seconds_text(crash.point.at - kStart)}, {"outcome", outcome_text(crash)}}};
     if (count > 1) point.set({"count", count});
     text_ += "    " + point.text();
     if (!files_.empty())

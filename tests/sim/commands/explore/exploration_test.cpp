@@ -1,5 +1,6 @@
 // The crash points at which a pipeline loses or duplicates output. The scenario file of a crash point reproduces it.
 #include "sim/commands/explore/exploration.hpp"
+#include "sim/commands/runner/recorded_run.hpp"
 
 #include <algorithm>
 #include <memory>
@@ -158,6 +159,46 @@ variants:
     for (const ExampleCrash& example : found->examples) CHECK(example.finding);
     CHECK((twice > 0) == row.twice);
     CHECK((missing > 0) == row.missing);
+  }
+}
+
+TEST_CASE("a crash that makes run list a harm to any client is harmful, and a pause is not", "[explore]") {
+  struct Row {
+    const char *clients, *metric, *client;  // no crash is harmful if the metric is empty
+  };
+  const Row rows[] = {
+      {"consumers: { g: { topics: [t], group: random } }", "skipped", "g"},
+      {"consumers: { g: { topics: [t], deduplicate: offset, commit: none } }", "", ""},
+      {"consumers: { g: { topics: [t], commit: auto } }", "processed_again", "g"},
+      {"consumers: { g: { topics: [t], deduplicate: id } }\ncluster: { network: { latency: 100ms } }", "lost", "p"},
+  };
+  for (const Row& row : rows) {
+    CAPTURE(row.clients);
+    const bool loses = std::string{row.metric} == "lost";
+    const std::string text =
+        "name: n\nstart: warm\nduration: 8s\ntopics: { t: {} }\n"
+        "producers: { p: { topic: t, rate: 10/s, config: { acks: " +
+        std::string{loses ? "1" : "all"} + " } } }\n" + row.clients;
+    ExplorePlan plan{{"n.yaml", text, {}, "", 1, true}, "g", loses ? 30s : 5s, 2, {}};
+    std::string problem;
+    const std::optional<Exploration> found = explore(plan, problem);
+    REQUIRE(found);
+    std::int64_t most = 0;
+    for (const CrashResult& crash : found->crashes) {
+      const std::int64_t count = crash.outcome.count_of(row.metric, row.client);
+      if (count <= most) continue;
+      most = count;
+      CHECK(crash.harmful);
+      Loaded loaded = load_scenario("found.yaml", found->scenario_text(CrashScenario{plan.file}, crash));
+      REQUIRE(loaded.scenarios.size() == 1);
+      const std::optional<Result> run = run_recorded(std::make_shared<const Scenario>(loaded.scenarios.front()), {});
+      CHECK(run->holds());
+      CHECK(std::any_of(run->expectations.begin(), run->expectations.end(), [&](const ExpectationResult& line) {
+        return line.text == std::string{row.metric} + "(" + row.client + ") == " + std::to_string(count);
+      }));
+    }
+    CHECK((most > 0) == (*row.metric != '\0'));
+    CHECK((found->harmful_count() > 0) == (most > 0));
   }
 }
 
