@@ -1,7 +1,12 @@
 #include <algorithm>
+#include <chrono>
+#include <optional>
 #include <ostream>
+#include <utility>
 
 #include "sim/commands/cli/installed_files.hpp"
+#include "sim/commands/cli/interrupt.hpp"
+#include "sim/commands/cli/learn/judge_threads.hpp"
 #include "sim/commands/exercise/exercise.hpp"
 #include "sim/commands/runner/exit_code.hpp"
 #include "sim/commands/runner/load.hpp"
@@ -9,6 +14,7 @@
 #include "sim/commands/sweep/sweep_text.hpp"
 #include "sim/commands/sweep/text_table.hpp"
 #include "sim/common/text/number_format.hpp"
+#include "sim/common/util/output_error.hpp"
 #include "sim/present/terminal/warnings_text.hpp"
 #include "sim/record/result/warnings/warnings.hpp"
 #include "sim/run/simulation/focus_limits.hpp"
@@ -82,10 +88,28 @@ std::string predicted_warning_lines(const std::vector<ScenarioPtr>& variants) {
   return warning_lines(shown_warnings(runs));
 }
 
-bool is_valid_exercise(const std::string& file, const Terminal& terminal) {
-  const LoadedExercise loaded = read_exercise(file, true);
+// A student sees only verdicts, so the check runs an exercise to find the warnings that its teacher needs.
+std::string exercise_warning_lines(const Exercise& exercise, const std::vector<ScenarioPtr>& variants) {
+  constexpr auto kMostTime = 20s;
+  const auto deadline = std::chrono::steady_clock::now() + kMostTime;
+  const auto is_in_time = [deadline] { return std::chrono::steady_clock::now() < deadline; };
+  JudgeHost host = host_with_threads();
+  host.go_on = [&](Instant) { return !interrupted() && is_in_time(); };
+  std::string reason = "they take more than " + short_duration(kMostTime) + "; shorten the duration";
+  try {
+    const std::vector<ShownWarning> warnings = try_exercise(exercise, host);
+    if (is_in_time()) return warning_lines(warnings);
+  } catch (const OutputError& error) {
+    reason = error.what();
+  }
+  return predicted_warning_lines(variants) +
+         warning_lines({{{exercise.file}, "the runs of the exercise were not checked: " + reason}});
+}
+
+std::optional<Exercise> checked_exercise(const std::string& file, const Terminal& terminal) {
+  LoadedExercise loaded = read_exercise(file, true);
   terminal.err << render_within(loaded.findings, terminal.err_colours, static_cast<std::size_t>(terminal.err_columns));
-  return loaded.exercise.has_value();
+  return std::move(loaded.exercise);
 }
 
 }  // namespace
@@ -98,7 +122,9 @@ int check_command(const std::vector<std::string>& names, const std::vector<std::
   bool failed = sources.size() < requests.size();
   for (std::size_t i = 0; i < sources.size(); ++i) {
     const auto& [text, variants, needs_axes] = sources[i];
-    if (is_exercise(text) && !is_valid_exercise(requests[i].file, terminal)) {
+    const std::optional<Exercise> exercise =
+        is_exercise(text) ? checked_exercise(requests[i].file, terminal) : std::nullopt;
+    if (is_exercise(text) && !exercise) {
       failed = true;
       continue;
     }
@@ -109,10 +135,13 @@ int check_command(const std::vector<std::string>& names, const std::vector<std::
       if (!grid) continue;
       terminal.err << invalid_cells_text(grid->definition, terminal);
     }
-    if (!needs_axes) terminal.err << predicted_warning_lines(variants);
+    if (exercise && sets.empty())
+      terminal.err << exercise_warning_lines(*exercise, variants);
+    else if (!needs_axes)
+      terminal.err << predicted_warning_lines(variants);
     terminal.out << printable_line(requests[i].file) << ": ok";
     if (variants.size() > 1) terminal.out << ", " << variants.size() << " variants";
-    if (is_exercise(text)) terminal.out << ", an exercise";
+    if (exercise) terminal.out << ", an exercise";
     if (grid) terminal.out << ", a sweep of " << counted(grid->definition.runs(), "run");
     terminal.out << "\n";
     if (needs_axes) terminal.out << "  it is valid only with the values of its axes; give them to `run` with --set\n";

@@ -1,8 +1,8 @@
 #include "sim/commands/exercise/attempt.hpp"
 
 #include <algorithm>
-#include <cctype>
 
+#include "sim/commands/exercise/value_spelling.hpp"
 #include "sim/common/text/number_format.hpp"
 #include "sim/common/util/output_error.hpp"
 #include "sim/scenario/literals/number_parser.hpp"
@@ -12,21 +12,15 @@ namespace {
 
 constexpr std::int64_t kMillisecond = 1'000'000, kSecond = 1'000'000'000;
 
-// Names and values are compared without their case, and an underscore equals a hyphen.
-std::string comparable_word(std::string_view word) {
-  std::string text;
-  for (const char c : word) text += c == '_' ? '-' : static_cast<char>(std::tolower(static_cast<unsigned char>(c)));
-  return text;
-}
-
-// A number in the unit of the range: as it is written, or nanoseconds. A setting in ms also takes a duration.
+// A number in the unit of the range: as it is written, or nanoseconds.
 std::optional<std::int64_t> range_number(const ExerciseSetting& setting, const std::string& text) {
-  const bool is_whole = read_integer(setting.high).ok();
-  if (const Read<std::int64_t> number = read_integer(text); is_whole && number.ok()) return number.value;
-  const Read<Duration> time = read_duration(text);
-  if (!time.ok() || time.value.count() % kMillisecond != 0) return std::nullopt;
-  if (!is_whole) return time.value.count();
-  return setting.path.ends_with(".ms") ? std::optional{time.value.count() / kMillisecond} : std::nullopt;
+  const std::string value = comparable_value(setting.path, text);
+  if (read_integer(setting.high).ok()) {
+    const Read<std::int64_t> number = read_integer(value);
+    return number.ok() ? std::optional{number.value} : std::nullopt;
+  }
+  const Read<Duration> time = read_duration(setting.path.ends_with(".ms") ? value + "ms" : value);
+  return time.ok() && time.value.count() % kMillisecond == 0 ? std::optional{time.value.count()} : std::nullopt;
 }
 
 std::string range_text(const ExerciseSetting& setting, std::int64_t number) {
@@ -42,6 +36,14 @@ const std::string& yaml_of(const ExerciseSetting& setting, const std::string& va
 
 }  // namespace
 
+std::vector<std::string> sample_values(const ExerciseSetting& setting) {
+  if (setting.choices.empty()) return {setting.low, setting.high};
+  std::vector<std::string> values;
+  values.reserve(setting.choices.size());
+  for (const ExerciseSetting::Choice& choice : setting.choices) values.push_back(choice.name);
+  return values;
+}
+
 std::string offered_values(const ExerciseSetting& setting) {
   if (setting.choices.empty()) return setting.low + " to " + setting.high;
   std::string text;
@@ -50,13 +52,18 @@ std::string offered_values(const ExerciseSetting& setting) {
   return text;
 }
 
+const ExerciseSetting::Choice* choice_with_value(const ExerciseSetting& setting, const std::string& yaml) {
+  for (const ExerciseSetting::Choice& choice : setting.choices)
+    if (choice.yaml == yaml) return &choice;
+  for (const ExerciseSetting::Choice& choice : setting.choices)
+    if (comparable_value(setting.path, choice.yaml) == comparable_value(setting.path, yaml)) return &choice;
+  return nullptr;
+}
+
 std::string accepted_value(const ExerciseSetting& setting, const std::string& text) {
-  const auto unified = [&](std::string_view word) {
-    return setting.path.ends_with(".acks") && word == "-1" ? "all" : comparable_word(word);
-  };
-  for (const auto member : {&ExerciseSetting::Choice::name, &ExerciseSetting::Choice::yaml})
-    for (const ExerciseSetting::Choice& choice : setting.choices)
-      if (unified(choice.*member) == unified(text)) return choice.name;
+  for (const ExerciseSetting::Choice& choice : setting.choices)
+    if (comparable_word(choice.name) == comparable_word(text)) return choice.name;
+  if (const ExerciseSetting::Choice* choice = choice_with_value(setting, text)) return choice->name;
   if (setting.choices.empty()) {
     const std::optional<std::int64_t> number = range_number(setting, text);
     if (number && number >= range_number(setting, setting.low) && number <= range_number(setting, setting.high))
@@ -130,7 +137,7 @@ AttemptScenarios scenarios_of(const Exercise& exercise, const Attempt& attempt) 
   LoadedFiles loaded = read_files({exercise.file}, {sets_of(exercise, attempt), {}});
   for (const Diagnostic& finding : loaded.findings)
     if (finding.severity == Diagnostic::Severity::error) return {{}, finding.message};
-  return {std::move(loaded.scenarios.front()), ""};
+  return {std::move(loaded.scenarios.front()), "", std::move(loaded.findings)};
 }
 
 }  // namespace kafkasim::sim

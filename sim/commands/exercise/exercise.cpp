@@ -1,13 +1,16 @@
 #include "sim/commands/exercise/exercise.hpp"
 
 #include <algorithm>
+#include <filesystem>
 #include <tuple>
 
 #include "sim/commands/exercise/attempt.hpp"
 #include "sim/commands/exercise/setting_notes.hpp"
 #include "sim/common/util/output_error.hpp"
 #include "sim/scenario/literals/number_parser.hpp"
+#include "sim/scenario/reader/config_files.hpp"
 #include "sim/scenario/reader/goal_labels.hpp"
+#include "sim/scenario/reader/overrides.hpp"
 #include "sim/scenario/schema/option_table.hpp"
 #include "sim/scenario/yaml/tree.hpp"
 
@@ -36,9 +39,11 @@ class ExerciseReader {
 
   Exercise read(const std::vector<ScenarioPtr>& variants) {
     exercise_.file = variants.front()->file;
+    Diagnostics reported;  // when the scenario was loaded
+    expand_config_files(reported, expanded_, std::filesystem::path{exercise_.file}.parent_path().string());
     exercise_.title = variants.front()->name;
     exercise_.ticket = variants.front()->about;
-    check_keys();
+    if (!has_valid_keys()) return exercise_;
     exercise_.setup = text_of(section_.find("setup"));
     exercise_.chapter = text_of(section_.find("chapter"));
     exercise_.explanation = text_of(section_.find("explanation"));
@@ -77,7 +82,9 @@ class ExerciseReader {
 
   std::string text_of(const Node* node) {
     if (node != nullptr && !node->is_text())
-      diagnostics_.error(node->place, "this must be a text; put it in quotes if it contains ': '");
+      diagnostics_.error(node->place, node->is_map()    ? "this must be a text; put it in quotes if it contains ': '"
+                                      : node->is_list() ? "this must be a text, not a list"
+                                                        : "the item has no value");
     return node == nullptr ? "" : std::string{trimmed(node->text)};
   }
 
@@ -91,13 +98,23 @@ class ExerciseReader {
     return field == nullptr ? kNone : field->value.fields;
   }
 
-  void check_keys() {
+  bool has_valid_keys() {
     std::vector<std::string> known;
     for (const Option* option : options_below("exercise")) known.emplace_back(option->key());
-    for (const Field& field : section_.fields)
+    const auto require_value = [this](const Field& field) {
+      if (field.value.kind == Node::Kind::nothing)
+        diagnostics_.error(field.place, in_quotes(field.key) + " has no value; write one, or remove the key");
+    };
+    for (const Field& field : section_.fields) {
       if (std::count(known.begin(), known.end(), field.key) == 0)
         diagnostics_.error(field.place,
                            "unknown key " + in_quotes(field.key) + " under exercise" + hint(field.key, known));
+      else
+        require_value(field);
+      if (field.key == "change" || field.key == "faults" || field.key == "notes" || field.key == "budget")
+        std::for_each(field.value.fields.begin(), field.value.fields.end(), require_value);
+    }
+    return !diagnostics_.has_errors();
   }
 
   void read_faults() {
@@ -120,12 +137,13 @@ class ExerciseReader {
 
   void read_goals(const std::vector<ScenarioPtr>& variants) {
     constexpr const char* kAdvice =
-        "'expect' must be a list of goals with labels of several words, such as '- No order is lost: lost() == 0'";
+        "'expect' must be a list of goals, each with one label that is not the name of a variant, such as "
+        "'- No order is lost: lost() == 0'";
     const Node* expect = root_.find("expect");
     if (expect == nullptr || !expect->is_list())
       return diagnostics_.error(root_.find_field(expect == nullptr ? "exercise" : "expect")->place, kAdvice);
     for (const Node& item : expect->items) {
-      if (is_labelled_goal(item))
+      if (is_labelled_goal(root_, item))
         exercise_.goals.push_back({item.fields.front().key, item.fields.front().place});
       else
         diagnostics_.error(item.place, kAdvice);
@@ -156,29 +174,52 @@ class ExerciseReader {
                               : read_duration(setting.low).ok() && read_duration(setting.high).ok();
     if (setting.choices.empty() && !is_range)
       throw OutputError{"write a list of values, a map from names to values, or a range such as 1..12 or 100ms..5s"};
+    if (read_integer(setting.high).ok() ? read_integer(setting.low).value > read_integer(setting.high).value
+                                        : read_duration(setting.low).value > read_duration(setting.high).value)
+      throw OutputError{"a range begins with its lower bound; write " + setting.high + ".." + setting.low};
     for (const std::string& bound : {setting.low, setting.high})
       if (read_duration(bound).value % 1ms != Duration{}) throw OutputError{"a range must have whole milliseconds"};
   }
 
+  // A path that ends at the name of a properties file has that name as its value.
+  Node start_node(const ExerciseSetting& setting) const {
+    if (const Node* written = node_at(root_, setting.path)) return *written;
+    Diagnostics errors;
+    Node start = value_at_path(errors, expanded_, setting.path, setting.place);
+    if (errors.has_errors()) throw OutputError{errors.sorted().front().message};
+    if (start.kind == Node::Kind::nothing)
+      throw OutputError{"the scenario does not set " + setting.path + "; write its start value there"};
+    return start;
+  }
+
+  std::string start_of(const ExerciseSetting& setting) const {
+    const Node start = start_node(setting);
+    if (const ExerciseSetting::Choice* choice = choice_with_value(setting, yaml_text(start, YamlStyle::one_line)))
+      return choice->name;
+    try {
+      return accepted_value(setting, written_value(start));
+    } catch (const OutputError&) {
+      for (const ExerciseSetting::Choice& choice : setting.choices)
+        if (choice.name.find("..") != std::string::npos && written_value(start).find("..") == std::string::npos)
+          throw OutputError{"a range has no brackets and no other values; write " + choice.name + " alone"};
+      throw OutputError{"the start value " + in_quotes(written_value(start)) + " is not among the values of " +
+                        setting.name + " (" + offered_values(setting) + "); offer it here, or change the scenario"};
+    }
+  }
+
   void read_setting(const Field& field) {
-    ExerciseSetting setting{
-        .name = short_setting_name(field.key), .path = field.key, .place = field.place, .start = ""};
+    const SettingOwner owner = setting_owner(root_, field.key);
+    ExerciseSetting setting{.name = owner.key, .path = field.key, .owner = owner, .place = field.place, .start = ""};
     at(field.place, [&] {
       read_values(field.value, setting);
-      const Node* start = node_at(root_, field.key);
-      if (start == nullptr)
-        throw OutputError{"the scenario does not set " + field.key + "; write its start value there"};
-      const std::string yaml = yaml_text(*start, YamlStyle::one_line);
-      for (const ExerciseSetting::Choice& choice : setting.choices)
-        if (choice.yaml == yaml) setting.start = choice.name;
-      if (setting.start.empty()) setting.start = accepted_value(setting, written_value(*start));
+      setting.start = start_of(setting);
     });
     if (const Node* variants = root_.find("variants"))
       for (const Field& variant : variants->fields)
         if (node_at(variant.value, field.key) != nullptr)
           diagnostics_.error(field.place,
                              "the fault " + in_quotes(variant.key) + " also sets this; remove one of them");
-    const SettingNote note = setting_note(field.key);
+    const SettingNote note = setting_note(owner, field.key);
     setting.definition = note.definition;
     setting.step = note.step;
     exercise_.start.push_back(setting.start);
@@ -189,8 +230,8 @@ class ExerciseReader {
   void name_settings() {
     for (ExerciseSetting& setting : exercise_.settings)
       for (const ExerciseSetting& other : exercise_.settings)
-        if (&other != &setting && short_setting_name(other.path) == short_setting_name(setting.path))
-          setting.name = setting_owner(setting.path).name + "." + short_setting_name(setting.path);
+        if (&other != &setting && other.owner.key == setting.owner.key)
+          setting.name = setting.owner.name + "." + setting.owner.key;
   }
 
   static std::int64_t amount_of(const std::string& text) {
@@ -218,12 +259,17 @@ class ExerciseReader {
   Attempt read_answer(const std::string& key, bool is_required) {
     Attempt answer = exercise_.start;
     for (const Field& field : fields_of(key, is_required))
-      at(field.place,
-         [&] { answer = with_changes(exercise_, answer, {field.key + "=" + written_value(field.value)}); });
+      at(field.place, [&] {
+        const std::string value = written_value(field.value);
+        if (field.value.kind == Node::Kind::nothing && choice_with_value(setting_named(field.key), value) == nullptr)
+          throw OutputError{in_quotes(field.key) + " has no value"};
+        answer = with_changes(exercise_, answer, {field.key + "=" + value});
+      });
     return answer;
   }
 
   const Node &root_, &section_;
+  Node expanded_ = root_;  // with the settings of its properties files
   Diagnostics& diagnostics_;
   Exercise exercise_;
 };
@@ -234,10 +280,7 @@ void try_choices(const Exercise& exercise, const Place& solution, Diagnostics& d
     diagnostics.error(solution, "the solution is invalid: " + reason);
   for (std::size_t i = 0; i < exercise.settings.size(); ++i) {
     const ExerciseSetting& setting = exercise.settings[i];
-    std::vector<std::string> values;
-    for (const ExerciseSetting::Choice& choice : setting.choices) values.push_back(choice.name);
-    if (values.empty()) values = {setting.low, setting.high};
-    for (const std::string& value : values) {
+    for (const std::string& value : sample_values(setting)) {
       const auto rejection = [&](Attempt attempt) {
         attempt[i] = value;
         return scenarios_of(exercise, attempt).rejection;

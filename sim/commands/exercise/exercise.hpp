@@ -6,6 +6,7 @@
 #include <string>
 #include <vector>
 
+#include "sim/commands/exercise/setting_notes.hpp"
 #include "sim/commands/runner/load.hpp"
 
 namespace kafkasim::sim {
@@ -16,6 +17,7 @@ struct ExerciseSetting {
     std::string name, yaml;
   };
   std::string name, path;  // "acks" and "producers.checkout.config.acks"
+  SettingOwner owner;
   Place place;
   std::string start;  // the name of a choice, or a number
   std::vector<Choice> choices{};

@@ -1,19 +1,17 @@
 #include "sim/commands/exercise/exercise_json.hpp"
 
 #include "sim/commands/exercise/attempt.hpp"
-#include "sim/commands/exercise/setting_notes.hpp"
 
 namespace kafkasim::sim {
 namespace {
 
 void write_exercise_setting(JsonWriter& json, const ExerciseSetting& setting, const std::string& value) {
-  const SettingOwner owner = setting_owner(setting.path);
   std::vector<std::string> choices;
   choices.reserve(setting.choices.size());
   for (const ExerciseSetting::Choice& choice : setting.choices) choices.push_back(choice.name);
   json.record({{"name", setting.name},
-               {"section", owner.section},
-               {"owner", owner.name},
+               {"section", setting.owner.section},
+               {"owner", setting.owner.name},
                {"value", value},
                {"start", setting.start},
                {"choices", choices},
@@ -55,7 +53,7 @@ void write_exercise(JsonWriter& json, const Exercise& exercise, const Attempt& a
 
 void write_exercise_verdict(JsonWriter& json, const ExerciseVerdict& verdict) {
   json.begin_object();
-  json.fields({{"solved", verdict.is_solved()}, {"needless", verdict.needless}});
+  json.fields({{"solved", verdict.is_solved()}, {"needless", verdict.needless}, {"warnings", verdict.warnings}});
   json.key("goals").begin_array();
   for (const GoalRow& goal : verdict.goals) {
     json.begin_object();

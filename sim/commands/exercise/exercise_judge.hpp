@@ -8,6 +8,7 @@
 #include <vector>
 
 #include "sim/commands/exercise/exercise.hpp"
+#include "sim/present/terminal/warnings_text.hpp"
 
 namespace kafkasim::sim {
 
@@ -31,12 +32,13 @@ struct GoalRow {
 };
 
 struct ExerciseVerdict {
-  /// The exercise's goals. One more follows if a check inside a timeline fails.
+  /// The exercise's goals. One more follows if a check inside a timeline fails, or if a fault has no effect.
   std::vector<GoalRow> goals;
   std::int64_t cost = 0;
   bool is_within_budget = true;
   /// The changes without which the goals also hold, each taken back alone. Those of the solution are not tried.
   std::vector<std::string> needless{};
+  std::vector<std::string> warnings{};  // of the scenario and of its runs
   bool is_solved() const;
 };
 
@@ -49,5 +51,9 @@ struct JudgeHost {
 
 /// Throws OutputError if the settings are invalid together.
 ExerciseVerdict judge_attempt(const Exercise& exercise, const Attempt& attempt, const JudgeHost& host);
+
+/// For a teacher: the warnings of the runs with the start values and with the solution, and a warning if the solution
+/// does not solve the exercise.
+std::vector<ShownWarning> try_exercise(const Exercise& exercise, const JudgeHost& host);
 
 }  // namespace kafkasim::sim

@@ -28,6 +28,7 @@ constexpr SettingNoteRow kSettingNotes[] = {
      "value above the replication factor counts as that factor."},
     {"", "unclean.leader.election.enable", "min-insync-replicas",
      "Whether a replica that may lack committed records can become the leader if no in-sync replica is left."},
+    {"timeline", "for", "", "How long the effect of the entry lasts. This is a key of kafkasim's scenarios."},
     {"topics", "partitions", "more-partitions", "The number of partitions with which the topic is created."},
     {"topics", "replication.factor", "replicas", "The number of replicas of each partition."},
     {"topics", "retention.ms", "retention", "How long the topic keeps its records."},
@@ -89,24 +90,25 @@ constexpr SettingNoteRow kSettingNotes[] = {
 
 }  // namespace
 
-SettingOwner setting_owner(const std::string& path) {
-  if (const std::optional<SettingPath> setting = setting_path(path); setting && !setting->name.empty())
-    return {std::string{setting->top}, std::string{setting->name}};
+SettingOwner setting_owner(const Node& root, const std::string& path) {
+  if (const std::optional<SettingPath> setting = setting_path(path)) {
+    if (setting->name.empty()) return {"cluster", "cluster", std::string{setting->setting}};
+    return {std::string{setting->top}, std::string{setting->name}, std::string{setting->setting}};
+  }
   const std::size_t first = path.find('.');
-  const std::string section = path.substr(0, first);
-  if (find_option(section + "/*") == nullptr || first == std::string::npos) return {"cluster", "cluster"};
-  return {section, path.substr(first + 1, path.find('.', first + 1) - first - 1)};
+  if (first == std::string::npos) return {"cluster", "cluster", path};
+  const std::string section = path.substr(0, first), rest = path.substr(first + 1);
+  if (section != "timeline" && find_option(section + "/*") == nullptr)
+    return {"cluster", "cluster", section == "cluster" ? rest : path};
+  std::string name = rest.substr(0, rest.find('.'));
+  if (const Node* named = root.find(section))
+    for (const Field& field : named->fields)
+      if (field.key.size() > name.size() && (rest + ".").starts_with(field.key + ".")) name = field.key;
+  return {section, name, name == rest ? path : rest.substr(name.size() + 1)};
 }
 
-std::string short_setting_name(const std::string& path) {
-  if (const std::optional<SettingPath> setting = setting_path(path)) return std::string{setting->setting};
-  const SettingOwner owner = setting_owner(path);
-  const std::string prefix = owner.section == "cluster" ? "cluster." : owner.section + "." + owner.name + ".";
-  return path.starts_with(prefix) ? path.substr(prefix.size()) : path;
-}
-
-SettingNote setting_note(const std::string& path) {
-  const std::string section = setting_owner(path).section, name = short_setting_name(path);
+SettingNote setting_note(const SettingOwner& owner, const std::string& path) {
+  const std::string &section = owner.section, &name = owner.key;
   for (const SettingNoteRow& row : kSettingNotes)
     if (row.name == name && (row.section.empty() || row.section == section))
       return {std::string{row.definition}, std::string{row.step}};

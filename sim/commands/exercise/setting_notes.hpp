@@ -3,21 +3,22 @@
 
 #include <string>
 
+#include "sim/scenario/yaml/tree.hpp"
+
 namespace kafkasim::sim {
 
 struct SettingOwner {
   std::string section, name;  // "producers" and "checkout", or "cluster" twice
+  std::string key;            // the rest of the path, without "config"
 };
-SettingOwner setting_owner(const std::string& path);
-
-/// The path without its owner and without "config".
-std::string short_setting_name(const std::string& path);
+/// The tree of the scenario shows where a name with dots ends.
+SettingOwner setting_owner(const Node& root, const std::string& path);
 
 struct SettingNote {
   std::string definition;
   std::string step;  // of the course; it may be empty
 };
 /// A setting that the shipped exercises do not use has the text of the scenario reference.
-SettingNote setting_note(const std::string& path);
+SettingNote setting_note(const SettingOwner& owner, const std::string& path);
 
 }  // namespace kafkasim::sim

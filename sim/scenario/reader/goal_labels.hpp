@@ -5,8 +5,8 @@
 
 namespace kafkasim::sim {
 
-/// Whether the item is `LABEL: CONDITIONS`. A label contains a space, unlike the name of a variant.
-bool is_labelled_goal(const Node& item);
+/// Whether the item is `LABEL: CONDITIONS`. A label is any key except `any` and the name of a variant.
+bool is_labelled_goal(const Node& root, const Node& item);
 
 /// Replaces each labelled item by its conditions, if the scenario has the key `exercise`.
 void remove_goal_labels(Node& root);

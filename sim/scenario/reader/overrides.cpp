@@ -271,6 +271,20 @@ void set_path(Diagnostics& diagnostics, Node& root, std::string_view path, const
   merge(*step.node, value, step.pattern == "timeline");
 }
 
+Node value_at_path(Diagnostics& diagnostics, Node root, std::string_view path, const Place& place) {
+  std::optional<Node> value;
+  for (const std::string& each : paths_in_applications(root, path)) {
+    const std::optional<Step> step = follow_path(diagnostics, root, each, place);
+    if (!step) return {};
+    if (value && yaml_text(*value) != yaml_text(*step->node)) {
+      diagnostics.error(place, "the applications of this group have different values here; name one application");
+      return {};
+    }
+    value = *step->node;
+  }
+  return value.value_or(Node{});
+}
+
 void apply_set(Diagnostics& diagnostics, Node& root, const std::string& setting, const std::string& folder) {
   const std::size_t equals = setting.find('=');
   const std::string file = "--set " + redacted_set(setting);

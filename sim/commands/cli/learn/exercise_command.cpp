@@ -4,16 +4,15 @@
 #include <ostream>
 
 #include "sim/commands/cli/command_line.hpp"
-#include "sim/commands/cli/interrupt.hpp"
 #include "sim/commands/cli/learn/course.hpp"
 #include "sim/commands/cli/learn/exercise_text.hpp"
+#include "sim/commands/cli/learn/judge_threads.hpp"
 #include "sim/commands/cli/learn/pager.hpp"
 #include "sim/commands/cli/learn/shipped_exercises.hpp"
 #include "sim/commands/cli/learn/student_progress.hpp"
 #include "sim/commands/exercise/attempt.hpp"
 #include "sim/common/text/number_format.hpp"
 #include "sim/common/util/output_error.hpp"
-#include "sim/common/util/parallel.hpp"
 #include "sim/scenario/yaml/diagnostic_text.hpp"
 
 namespace kafkasim::sim {
@@ -72,15 +71,6 @@ int replay_fault(const Exercise& exercise, const Attempt& attempt, const Exercis
   run.sets = sets_of(exercise, attempt);
   run.seed = options.seed.value_or(1);
   return run_command(run, terminal);
-}
-
-JudgeHost host_with_threads() {
-  return {[](std::size_t count, const std::function<void(std::size_t)>& work) {
-            const auto go_on = [] { return !interrupted(); };
-            run_ordered(count, all_cores(), {work, [&](std::size_t) { return go_on(); }, go_on});
-            stop_if_interrupted();
-          },
-          [](Instant) { return !interrupted(); }};
 }
 
 int work_on(const ListedExercise& listed, const std::vector<std::string>& changes, const ExerciseOptions& options,

@@ -16,6 +16,7 @@ constexpr std::size_t kCellWidth = 6, kNumberWidth = 5;
 
 std::string owner_title(const SettingOwner& owner) {
   if (owner.section == "cluster") return "the cluster";
+  if (owner.section == "timeline") return "timeline entry " + owner.name;
   return (owner.section == "consumers" ? "group" : owner.section.substr(0, owner.section.size() - 1)) + " " +
          owner.name;
 }
@@ -37,7 +38,7 @@ std::string ExerciseText::heading() const {
 }
 
 std::string ExerciseText::command(const std::vector<std::string>& words) const {
-  std::string line = "kafkasim exercise " + shell_word(argument_);
+  std::string line = "kafkasim exercise " + shell_path(argument_);
   for (const std::string& word : words) line += " " + shell_word(word);
   return line;
 }
@@ -64,7 +65,7 @@ void ExerciseText::add_settings(const Attempt& attempt, std::vector<std::string>
   for (std::size_t i = 0; i < attempt.size(); ++i) {
     const ExerciseSetting& setting = exercise_.settings[i];
     std::string& text = blocks.emplace_back();
-    if (const std::string own = owner_title(setting_owner(setting.path)); own != std::exchange(owner, own))
+    if (const std::string own = owner_title(setting.owner); own != std::exchange(owner, own))
       text += text_.paragraph("Settings of " + own, 0, Colour::bold);
     const std::string start = attempt[i] == setting.start ? "" : "; at the start " + setting.start;
     const std::string step = setting.step.empty() ? "" : " Course: " + course.step(setting.step).number + ".";
@@ -160,7 +161,8 @@ std::string ExerciseText::verdict(const Attempt& attempt, const ExerciseVerdict&
   const std::vector<std::string> changes = changes_of(exercise_, attempt);
   std::string text = heading() + "\n";
   for (std::size_t fault = 0; fault < exercise_.faults.size(); ++fault) text += failures(attempt, verdict, fault);
-  text += grid(verdict) + "\n";
+  for (const std::string& warning : verdict.warnings) text += text_.paragraph("warning: " + warning, 0, Colour::yellow);
+  text += (verdict.warnings.empty() ? "" : "\n") + grid(verdict) + "\n";
   const std::string with = changes.empty() ? "without changes." : "with " + joined(changes) + ".";
   if (!verdict.is_solved()) return text + text_.paragraph("Not solved " + with, 0, Colour::bold);
   text += text_.paragraph("Solved " + with, 0, Colour::green);

@@ -284,6 +284,9 @@ class HarmFinder {
   void check_related_metrics() {
     for (const RelatedMetric& row : kRelatedMetrics) {
       if (row.written != metric_->name.name->name) continue;
+      if (const GroupSpec* group = view_.group_spec(metric_->name.subject.group);
+          row.written == "processed_again" && group != nullptr && group->prototype.deduplicate != Deduplicate::none)
+        continue;  // the metric then covers the duplicates in the log
       const std::size_t open = row.meant.find('(') + 1;
       const std::string rest = (row.meant.ends_with("S)") ? ", " + metric_->name.subject.word : "") + ")" +
                                (row.bound.empty() ? parts_.bound : std::string{row.bound});

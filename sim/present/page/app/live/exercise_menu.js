@@ -4,7 +4,9 @@ import { MenuDialog, addSettingRow } from "./menu_dialog.js";
 import { clientOf } from "./scenario_changes.js";
 
 /** @type {Record<string, string>} */
-const OWNER_NOUNS = { topics: "topic ", producers: "producer ", consumers: "group ", pipelines: "pipeline " };
+const OWNER_NOUNS = {
+  topics: "topic ", producers: "producer ", consumers: "group ", pipelines: "pipeline ", timeline: "timeline entry ",
+};
 
 /**
  * @typedef {object} MenuHost

@@ -19,7 +19,7 @@ function addGoal(list, holds, label) {
  * @param {(fault: number, seed: number) => void} replay
  * @returns {HTMLButtonElement[]} the failed cells
  */
-export function showVerdict(root, ticket, { solved, goals, needless }, replay) {
+export function showVerdict(root, ticket, { solved, goals, needless, warnings }, replay) {
   make(root, "h2", solved ? "holds" : "fails", solved ? "Solved" : "Not solved");
   const table = make(root, "table", "verdict-grid");
   const cause = make(root, "p", "cause");
@@ -50,6 +50,7 @@ export function showVerdict(root, ticket, { solved, goals, needless }, replay) {
     });
   });
   if (buttons.length) table.createCaption().textContent = "Click a failure to replay that run.";
+  for (const text of warnings) make(root, "p", "run-warning", `Warning: ${text}`);
   if (!solved) return buttons;
   for (const name of needless) make(root, "p", "", `The goals also hold without your change of ${name}.`);
   showExplanation(root, ticket);

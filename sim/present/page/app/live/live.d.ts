@@ -90,7 +90,7 @@ interface Ticket {
 }
 /** A goal has a cell for each fault. `failed` counts seeds, and the later fields describe the first of them. */
 interface ExerciseVerdict {
-  solved: boolean; needless: string[];
+  solved: boolean; needless: string[]; warnings: string[];
   goals: { label: string; cells: GoalCell[] }[];
 }
 interface GoalCell { checked: boolean; failed: number; seed: number; measured: string; cause: string }
