@@ -3,6 +3,7 @@
 
 #include "sim/analysis/causes/analyzer.hpp"
 #include "sim/analysis/causes/group_id_mistakes.hpp"
+#include "sim/run/check/rule_delivery.hpp"
 #include "sim/run/history/history.hpp"
 #include "sim/run/world/consumer_driver.hpp"
 #include "sim/scenario/model/scenario.hpp"
@@ -26,10 +27,9 @@ class PositionAnalysis {
     }
     const PartitionFact* added = added_after_start();
     const bool is_start = position_.first && position_.source == PositionSource::never_committed && added == nullptr;
-    // A group that starts at the end of the log would not have read the deleted records either.
-    const std::int64_t also_deleted =
-        is_start && position_.reset == PositionFact::Reset::latest ? position_.deleted : 0;
-    if (position_.deleted > also_deleted) {
+    // A group that starts at the end of the log would not have read the deleted and compacted records either.
+    const bool starts_at_end = is_start && position_.reset == PositionFact::Reset::latest;
+    if (position_.deleted > 0 && !starts_at_end) {
       const bool starts = position_.first && position_.source != PositionSource::out_of_range && !seeks_past_start();
       Finding finding =
           starts ? make_finding(SymptomKind::passed, FindingType::deleted_before_start, position_.deleted, 75)
@@ -38,11 +38,10 @@ class PositionAnalysis {
       analyzer_.add(std::move(finding));
       if (!starts) return;
     }
-    if (position_.skipped + also_deleted > 0) {
-      Finding finding =
-          is_start ? make_finding(SymptomKind::passed, FindingType::started_at_end, position_.skipped + also_deleted,
-                                  position_.stamp.at > kStart + 10s ? 88 : 60)
-                   : make_finding(SymptomKind::skipped, FindingType::skipped, position_.skipped, 88);
+    if (const std::int64_t passed = starts_at_end ? earlier_records() : position_.skipped; passed > 0) {
+      Finding finding = is_start ? make_finding(SymptomKind::passed, FindingType::started_at_end, passed,
+                                                position_.stamp.at > kStart + 10s ? 88 : 60)
+                                 : make_finding(SymptomKind::skipped, FindingType::skipped, passed, 88);
       if (added != nullptr && position_.first && !position_.topic_deletion)
         Analyzer::cite(finding.explanation, {"position.new-partition", {{"at", added->stamp.at}}}, added->stamp);
       explain_source(finding.explanation, Cause::told_to_go_forward);
@@ -55,6 +54,12 @@ class PositionAnalysis {
   }
 
  private:
+  std::int64_t earlier_records() const {
+    const View& view = analyzer_.index.view;
+    if (view.history().partition(position_.partition).was_deleted) return position_.deleted + position_.skipped;
+    return records_before_start(view, group_, position_.partition, position_.to.value(), false);
+  }
+
   Finding make_finding(SymptomKind kind, FindingType type, std::int64_t records, int weight) const {
     return {.kind = kind,
             .client = group_.name,

@@ -249,7 +249,7 @@ struct GroupHistory {
   /// record is hidden if a read_committed member has passed it, or will pass it.
   IntervalSet visible_offsets(const PartitionHistory& partition, TopicPartition tp, std::int64_t from,
                               std::int64_t to) const;
-  /// The same without the records that compaction removed from any replica.
+  /// The visible offsets without those whose records compaction removed from any replica.
   IntervalSet expected_offsets(const PartitionHistory& partition, TopicPartition tp, std::int64_t from,
                                std::int64_t to) const;
   /// The offsets of `span` that poll() has returned, if it has also returned their records.

@@ -323,7 +323,9 @@ constexpr Name kGroupsNames[] = {
      "at which the group started do not count, unless it skipped them with seek() or the partition was added while "
      "it was consuming. Records that retention deleted count. Transaction markers never count, and neither do records "
      "that compaction removed from any replica. An aborted record does not count if a read_committed member moved the "
-     "group's position past it. With a time scope, a record counts when the position passes it.",
+     "group's position past it. Only the final log and its deleted part count: a record whose offset a later leader "
+     "has reused is `lost`, or `removed` if retention had deleted it before. With a time scope, a record counts when "
+     "the position passes it.",
      judged<&DeliveryVerdict::skipped>, dates<&DeliveryVerdict::skipped>},
     {"out_of_order", "G, tp?", Measure::final, Dimension::count, domain::consumers,
      "The number of records that poll() returned after it had returned a higher offset of the same partition to the "

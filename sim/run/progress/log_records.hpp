@@ -22,7 +22,7 @@ const core::Log* authoritative_log(const View& view, TopicPartition tp);
 /// The number of data records at the offsets [from, to), where from <= to. With `read_committed`, aborted records do
 /// not count. Each deleted offset counts as one record, so take such offsets from GroupHistory::expected_offsets().
 std::int64_t records_in(const core::Log& log, std::int64_t from, std::int64_t to, bool read_committed);
-/// The same for those offsets of [from, to) that are in `offsets`.
+/// The number of data records at those offsets of [from, to) that are in `offsets`.
 std::int64_t records_at(const core::Log& log, const IntervalSet& offsets, std::int64_t from, std::int64_t to,
                         bool read_committed);
 

@@ -35,7 +35,8 @@ bool verbs::Crash::apply(World& world, std::size_t index) {
     crash(world, host);
     if (!starts) return;
     start_process(world, host);
-    std::erase_if(world.timeline.entries[index].in_force, [&](const FaultOn& one) { return one.host == host.index; });
+    std::erase_if(world.timeline.entries[index].in_force,
+                  [&](const FaultOn& fault) { return fault.host == host.index; });
   });
   return true;
 }

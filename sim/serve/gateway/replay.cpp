@@ -1,5 +1,7 @@
 #include "sim/serve/gateway/replay.hpp"
 
+#include <limits>
+
 #include "sim/run/simulation/simulation.hpp"
 #include "sim/scenario/model/outside_spec.hpp"
 #include "sim/serve/gateway/gateway.hpp"
@@ -41,6 +43,14 @@ std::shared_ptr<const Scenario> with_journal(const Scenario& scenario, Replay re
   if (replay.journal->version < 10) {
     use_rule(*served, &Rules::before_journal_10);
     served->cluster.host.delays_before_crash = true;
+  }
+  if (replay.journal->version < 12) {
+    use_rule(*served, &Rules::before_journal_12);
+    for (GroupSpec& group : served->consumers)
+      for (MemberSpec& member : group.members)
+        if (ConsumerConfig& config = member.config;
+            config.heartbeats_between_records && config.max_poll_records == std::numeric_limits<std::int32_t>::max())
+          config.max_poll_records = ConsumerConfig{}.max_poll_records;
   }
   served->plans_whole_polls = replay.journal->version < 8;
   served->flushes_warm_up = replay.journal->version >= 9;

@@ -43,7 +43,7 @@ struct DeliveredPartition {
   DatedCount out_of_order;                  // delivered below the highest offset so far
   std::map<std::int64_t, Dropped> dropped;  // by first offset; they do not overlap
   DatedCount aborted;                       // distinct records, dated by the later of delivery and abort
-  DatedCount aborted_read_committed, aborted_read_uncommitted;  // the same, by the member's isolation level
+  DatedCount aborted_read_committed, aborted_read_uncommitted;  // `aborted`, by the isolation level
   DatedCount skipped_earlier;               // in deleted topics with this name
   HostIndex last_member = 0;                // to which poll() last returned records
   friend bool operator==(const DeliveredPartition&, const DeliveredPartition&) = default;

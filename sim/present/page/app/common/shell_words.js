@@ -1,6 +1,6 @@
 // Quotes the words of suggested commands, with the same rules as shell_word() in sim/present/terminal/shell_text.cpp.
 
-const UNPRINTABLE = /[\0-\x1f\x7f-\x9f\u200e\u200f\u202a-\u202e\u2066-\u2069\ufffe\uffff]/;
+const UNPRINTABLE = /[\p{Cc}\u200e\u200f\u202a-\u202e\u2066-\u2069\ufffe\uffff]/u;
 
 /** @param {string} character */
 const octalBytes = character =>
