@@ -77,6 +77,21 @@ timeline: [{ at: 0s, slow_disk: SLOW, by: 100x }]
   }
 }
 
+TEST_CASE("the appends that wait for a slow disk continue at its normal speed when the fault ends", "[closed-forms]") {
+  const char* const text = R"(
+name: slow disk for two seconds
+start: warm
+duration: 5s
+cluster: { brokers: 2, disk: { throughput: 100MB/s }, config: { num.replica.fetchers: 4 } }
+topics: { t: { assignment: [[1, 2], [1, 2], [1, 2], [1, 2]] } }
+producers: { p: { topic: t, instances: 16, rate: 2/s, value.size: 100KB, partition: round_robin } }
+timeline: [{ at: 1s, slow_disk: SLOW, by: 10000x, for: 2s }]
+)";
+  // One append alone would take 10 s. The 64 batches of these two seconds then take 64 ms.
+  for (const char* slow : {"broker 1", "broker 2"})
+    CHECK(Run{with(text, "SLOW", slow), {"latency(p, max) between 1.5s and 2.2s", "failed(p) == 0"}, 1}.holds());
+}
+
 TEST_CASE("Q17: a consumer works off max.poll.records per poll and their processing", "[closed-forms]") {
   const char* const text = R"(
 name: one consumer

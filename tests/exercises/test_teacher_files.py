@@ -52,6 +52,18 @@ def test_a_fault_without_an_effect_solves_nothing(student, limit, solution, atte
     assert ("own.yaml:8: warning: " in checked.stderr) != is_sound
 
 
+@pytest.mark.parametrize(("entries", "is_solved"), [
+    ("{ at: 1s, thaw: broker 1 }", False),
+    ("{ at: 1s, freeze: broker 1, for: 0s }", False),
+    ("{ at: 1s, slow_disk: broker 1, by: 1x }", False),
+    ("{ at: 5s, crash: broker 1 }", False),  # the traffic ends at that time
+    ("{ at: 1s, freeze: broker 1, for: 1s }, { at: 3s, thaw: broker 1 }", True),
+])
+def test_an_entry_that_changes_nothing_solves_nothing(student, entries, is_solved):
+    write(student, variants=f"{{ fault: {{ duration: 5s, timeline: [{entries}] }} }}", exercise=RATE % "20/s")
+    assert student.exercise("own.yaml", "rate=20/s").returncode == (0 if is_solved else 1)
+
+
 def test_check_warns_of_a_solution_that_fails(student):
     write(student, expect="[Much is sent: sent(p) > 200]", exercise=RATE % "20/s")
     assert "sent(p) > 200" in student.run("check", "own.yaml").stderr

@@ -123,6 +123,13 @@ std::vector<std::string> all_metric_calls(const Scenario& scenario) {
     compile_condition(line, {}, scenario, errors, false);
     return render(errors, false).find("not defined for the share group") != std::string::npos;
   });
+  // A list that is never absent cannot be compared with `none`.
+  for (std::string& line : lines) {
+    std::vector<Diagnostic> errors;
+    if (compile_condition(line, {}, scenario, errors, false).line() != nullptr) continue;
+    const std::string call = line.substr(0, line.rfind(" != none"));
+    line = call + " == " + call;
+  }
   return lines;
 }
 

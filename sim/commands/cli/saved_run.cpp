@@ -15,6 +15,7 @@
 #include "sim/common/util/output_error.hpp"
 #include "sim/common/util/version.hpp"
 #include "sim/present/files/result_directory.hpp"
+#include "sim/present/terminal/shell_text.hpp"
 #include "sim/scenario/reader/saved_scenario.hpp"
 
 namespace kafkasim::sim {
@@ -118,7 +119,7 @@ RunOptions with_saved_run(RunOptions options, const Terminal& terminal) {
     throw OutputError{from +
                       ": this directory contains no saved run (kafkasim run FILE --out DIR saves one); to run the "
                       "scenarios in it, name the files: " +
-                      from + "/*.yaml"};
+                      shell_path(from) + "/*.yaml"};
   if (options.files.size() > 1)
     throw OutputError{from + ": a result directory cannot be rerun together with other files"};
   if (!document["journal"].string().empty()) options.journal = (fs::path{from} / kJournalFile).string();

@@ -7,6 +7,7 @@
 #include "sim/commands/exercise/attempt.hpp"
 #include "sim/commands/exercise/setting_notes.hpp"
 #include "sim/common/util/output_error.hpp"
+#include "sim/scenario/literals/hints.hpp"
 #include "sim/scenario/literals/number_parser.hpp"
 #include "sim/scenario/reader/config_files.hpp"
 #include "sim/scenario/reader/goal_labels.hpp"
@@ -187,9 +188,18 @@ class ExerciseReader {
     Diagnostics errors;
     Node start = value_at_path(errors, expanded_, setting.path, setting.place);
     if (errors.has_errors()) throw OutputError{errors.sorted().front().message};
-    if (start.kind == Node::Kind::nothing)
-      throw OutputError{"the scenario does not set " + setting.path + "; write its start value there"};
-    return start;
+    if (start.kind != Node::Kind::nothing) return start;
+    constexpr std::string_view kConfig = "config.";
+    std::string advice = "; write its start value there";
+    if (const std::size_t at = setting.path.rfind(kConfig); at != std::string::npos) {
+      const std::size_t name = at + kConfig.size();
+      std::vector<std::string> written;
+      const Node config = value_at_path(errors, expanded_, setting.path.substr(0, name - 1), setting.place);
+      for (const Field& field : config.fields) written.push_back(field.key);
+      if (const auto similar = nearest(setting.path.substr(name), written))
+        advice += ", or did you mean " + in_quotes(*similar) + "?";
+    }
+    throw OutputError{"the scenario does not set " + setting.path + advice};
   }
 
   std::string start_of(const ExerciseSetting& setting) const {

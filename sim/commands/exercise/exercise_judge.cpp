@@ -27,6 +27,27 @@ struct FaultRun {
   std::set<std::size_t> idle_entries{};  // the entries of the timeline that should disturb the run, and do not
 };
 
+// A harmless entry, such as `thaw`, may have nothing to do if another entry disturbs the run.
+std::set<std::size_t> idle_entries(const Scenario& variant, const Result& result) {
+  std::set<std::size_t> idle, harmless;
+  bool has_effect = false;
+  for (std::size_t i = 0; i < result.timeline.size(); ++i) {
+    const EntryResult& entry = result.timeline[i];
+    const Verb& verb = variant.timeline[i].verb();
+    if (verb.only_observes) continue;
+    // The settle phase ends a fault at once if it begins when the traffic ends.
+    const bool is_late =
+        entry.outcome == EntryOutcome::shortened && variant.duration && entry.at == kStart + *variant.duration;
+    if (entry.outcome == EntryOutcome::never_ran || is_late)
+      idle.insert(i);
+    else if (entry.outcome == EntryOutcome::no_target || entry.outcome == EntryOutcome::no_effect)
+      (verb.harmless ? harmless : idle).insert(i);
+    else
+      has_effect = true;
+  }
+  return idle.empty() && !has_effect ? harmless : idle;
+}
+
 FaultRun run_fault(const Exercise& exercise, const Scenario& variant, std::uint64_t seed, bool explains,
                    const JudgeHost& host) {
   auto scenario = std::make_shared<Scenario>(variant);
@@ -36,14 +57,7 @@ FaultRun run_fault(const Exercise& exercise, const Scenario& variant, std::uint6
   watch.go_on = [&](std::uint64_t, Instant now) { return host.go_on(now); };
   const std::optional<Result> result = run_recorded(scenario, watch);
   if (!result) return {explains};
-  FaultRun run{explains, {}, result->warnings};
-  for (std::size_t i = 0; i < result->timeline.size(); ++i) {
-    const EntryOutcome outcome = result->timeline[i].outcome;
-    const Verb& verb = variant.timeline[i].verb();
-    const bool is_idle = outcome == EntryOutcome::no_target || outcome == EntryOutcome::no_effect;
-    if (outcome == EntryOutcome::never_ran ? !verb.only_observes : is_idle && !verb.harmless)
-      run.idle_entries.insert(i);
-  }
+  FaultRun run{explains, {}, result->warnings, idle_entries(variant, *result)};
   for (std::size_t i = 0; i < result->expectations.size(); ++i) {
     const ExpectationResult& check = result->expectations[i];
     if (check.holds) continue;
@@ -110,7 +124,7 @@ GoalCell effect_cell(const Exercise& exercise, const Scenario& variant, std::siz
                      std::span<const FaultRun> runs, const JudgeHost& host) {
   for (const std::size_t entry : runs.front().idle_entries) {
     if (idle_seeds(runs, entry) < kExerciseSeeds) continue;
-    const bool is_avoided = idle_seeds_with(exercise, exercise.solution, fault, entry, host) == 0;
+    const bool is_avoided = idle_seeds_with(exercise, exercise.solution, fault, entry, host) < kExerciseSeeds;
     if (!is_avoided && can_have_effect(exercise, fault, deciding_entry(variant.timeline, entry), host)) continue;
     return {true, kExerciseSeeds, 1, "The entry " + entry_label(variant.timeline[entry]).text() + " has no effect.",
             is_avoided ? "These settings avoid the fault. A solution must meet the goals while the fault happens."

@@ -23,6 +23,8 @@ std::string comparable_scalar(const std::string& path, std::string_view text) {
   text = trimmed(text);
   if (path.ends_with(".acks") && text == "-1") return "all";
   if (const auto number = read_decimal(text); number.ok()) return lowest_terms(to_ratio(number.value));
+  if (const auto factor = read_decimal(text.substr(0, text.size() - 1)); text.ends_with('x') && factor.ok())
+    return lowest_terms(to_ratio(factor.value)) + "x";
   if (const auto time = read_duration(text, true); time.ok())
     return lowest_terms({time.value.count(), 1'000'000}) + (path.ends_with(".ms") || time.value == 0s ? "" : "ms");
   if (const auto size = read_size(text); size.ok()) return std::to_string(size.value);

@@ -25,6 +25,8 @@ constexpr Template kWarningTemplates[] = {
     {"warning.finished", "{hosts#producer} {hosts?sends|send} no more records"},
     {"warning.no-link", "its sides are the same machines"},
     {"warning.no-fault", "no fault that it can end is active"},
+    {"warning.normal-speed", "the disk keeps its normal speed"},
+    {"warning.no-time", "it lasts for 0 s"},
     {"warning.same-value", "{hosts#client} already {hosts?has|have} that value"},
     {"warning.no-message", "no message matches it while it lasts"},
     {"warning.result", "it ends with '{result}'"},

@@ -182,7 +182,27 @@ class TypeChecker {
                                                                           : ", or write a list" + shape));
   }
 
+  // The length of `owners`, or 0 if it can change.
+  int owned_partitions() const {
+    const Subject& subject = left_.name.subject;
+    if (!subject.topic.empty()) return subject.partition >= 0 ? 1 : fixed_partitions(scenario_, subject.topic);
+    int count = 0;
+    for (const GroupSpec& group : scenario_.consumers) {
+      if (group.name != subject.group) continue;
+      if (group.used_by_timeline || !group.assign.empty()) return 0;
+      for (const std::string& topic : group.topics) {
+        if (fixed_partitions(scenario_, topic) == 0) return 0;
+        count += fixed_partitions(scenario_, topic);
+      }
+    }
+    return count;
+  }
+
   std::string check_items(const Term& list) const {
+    if (left_.kind == Expression::Kind::name && left_.name.name->name == "owners")
+      if (const int length = owned_partitions(); length > 0 && length != std::ssize(list.children))
+        return error_text("it has one value for each partition; write a list of length " + std::to_string(length) +
+                          ", or use owner() for one partition");
     if (!lists_partitions(left_) && !lists_members(left_)) return "";
     const bool nested = lists_lists(left_);
     for (const Term& item : list.children) {

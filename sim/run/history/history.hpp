@@ -339,6 +339,8 @@ struct PartitionHistory {
   OffsetsByEpoch markers;    // transaction markers; kept only if a group or a mirror can read them
   // The leader epochs of the newest leader's log, including its deleted part. Kept only if there can be transactions.
   std::vector<EpochStart> epoch_starts;
+  // The epochs of each replica that has offsets which a later leader lacked, until it truncates them.
+  IdMap<HostIndex, std::vector<EpochStart>> diverged_epochs;
   // The batches that some replica has or had, and that the newest leader's log lacks. Such a batch is lost, also if
   // that replica deletes or compacts it later.
   IdMap<PayloadId, Offset> diverged;
@@ -355,8 +357,8 @@ struct PartitionHistory {
          unavailable, created, log_end, ends, appended, latest, overtaken, preloaded, preloaded_removed,
          preloaded_compacted, believed, leading, dead, truncations, under_replicated, under_min_isr, offline,
          under_replicated_since, under_min_isr_since, offline_since, compacted, undecided, aborted, read_and_lost,
-         read_and_lost_dates, was_deleted, markers, newest_leader, terms, term_start, reused, epoch_starts, diverged,
-         written)
+         read_and_lost_dates, was_deleted, markers, newest_leader, terms, term_start, reused, epoch_starts,
+         diverged_epochs, diverged, written)
 };
 
 class History {
@@ -439,8 +441,8 @@ class History {
   void member_started(HostIndex member, bool consumer_protocol, Instant now);
   /// The isolation level of the member's new process. A share group has one level for all members.
   void set_isolation(HostIndex member, bool read_committed);
-  /// A broker has become the leader with a higher epoch than all before. `replicas` are the other logs.
-  void compare_logs(TopicPartition tp, const core::Log& leader, const std::vector<const core::Log*>& replicas);
+  /// A broker has become the leader with a higher epoch than all before. `logs` has the log of each replica.
+  void compare_logs(TopicPartition tp, HostIndex elected, const IdMap<HostIndex, const core::Log*>& logs);
   /// The log of a new leader has these epochs. Call it for each epoch in ascending order.
   void leader_has_epoch(TopicPartition tp, LeaderEpoch epoch, Offset start) {
     partitions_[tp].start_epoch(epoch, start);

@@ -16,6 +16,7 @@ void forget_offsets(PartitionHistory& partition) {
   partition.markers.clear();
   partition.epoch_starts.clear();
   partition.diverged.clear();
+  partition.diverged_epochs.clear();
   partition.appended = {};
   partition.newest_leader = {};
   partition.reused = {};

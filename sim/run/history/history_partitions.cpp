@@ -116,6 +116,7 @@ void History::on(HostIndex broker, const LogDirFailed& /*note*/, Instant) { lack
 
 void History::on(HostIndex broker, const LogTruncated& note, Instant) {
   partitions_[note.partition].truncations[broker].push_back(note.to);
+  partitions_[note.partition].diverged_epochs.erase(broker);
 }
 
 void History::on(HostIndex broker, const BecameLeader& note, Instant now) {

@@ -191,15 +191,17 @@ struct Performer {
     const core::Log* log = view.log(tp, host.node);
     const LeaderEpoch newest = world.history.partition(tp).newest_leader.first;
     if (log == nullptr || elected.epoch < newest) return;
+    const PartitionRegistration* registration = view.metadata().partition(tp);
+    if (elected.epoch > newest && elected.epoch > LeaderEpoch{0} && registration != nullptr) {
+      IdMap<HostIndex, const core::Log*> logs;
+      logs[host.index] = log;
+      for (const BrokerId replica : registration->replicas)
+        if (const core::Log* other = view.log(tp, replica)) logs[view.broker_host(replica)->index] = other;
+      world.history.compare_logs(tp, host.index, logs);
+    }
     if (world.history.has_transactions())
       for (const core::EpochEntry& entry : log->epochs().entries())
         world.history.leader_has_epoch(tp, entry.epoch, entry.start);
-    const PartitionRegistration* registration = view.metadata().partition(tp);
-    if (elected.epoch == newest || elected.epoch == LeaderEpoch{0} || registration == nullptr) return;
-    std::vector<const core::Log*> others;
-    for (const BrokerId replica : registration->replicas)
-      if (const core::Log* other = view.log(tp, replica); other != nullptr && other != log) others.push_back(other);
-    world.history.compare_logs(tp, *log, others);
   }
 
   // Call it while View::log() still shows the logs of the topic.

@@ -1,8 +1,11 @@
 #include "sim/run/host/storage.hpp"
 
 #include <algorithm>
+#include <vector>
 
 #include "core/base/id_map.hpp"
+#include "sim/run/kernel/event_kind.hpp"
+#include "sim/run/kernel/wide.hpp"
 
 namespace kafkasim::sim {
 namespace {
@@ -196,6 +199,40 @@ Duration append_delay(const World& world, Host& host, const Response& response, 
       for (const Batch& batch : part.records)
         delay += delay_of(world, host, part.partition, batch.size_bytes, from + delay, choices);
   return delay;
+}
+
+// The end of each request and fetch response is scheduled when it arrives. All of them wait for the same queue, so
+// their remaining times shrink by the same factor, and their order stays.
+[[gnu::cold]] void reschedule_appends(World& world, Host& host, std::size_t dir, const DiskQueue& before) {
+  const Instant now = world.now();
+  DiskQueue& disk = host.disks.at(dir);
+  const auto ends_later = [&disk](const DiskQueue& other) { return other.appends_until > disk.appends_until; };
+  const Duration old_second = before.scaled(1s), new_second = disk.scaled(1s);
+  if (disk.appends_until <= now || new_second >= old_second) return;
+  const auto move = [&](Instant& at) {
+    if (at <= now) return;
+    const Wide scaled = static_cast<Wide>((at - now).count()) * static_cast<Wide>(new_second.count());
+    at = now + Duration{static_cast<std::int64_t>(scaled / static_cast<Wide>(old_second.count()))};
+  };
+  const bool decides = std::none_of(host.disks.begin(), host.disks.end(), ends_later);
+  move(disk.appends_until);
+  if (!decides) return;  // the threads wait for another slow disk
+  for (Instant& free_at : host.io_threads.free_at) {
+    const Instant planned = free_at;
+    move(free_at);
+    if (planned > now) host.load.io_blocked -= planned - free_at;
+  }
+  std::vector<Event> events = world.scheduler.queued();
+  for (Event& event : events) {
+    if (event.target != host.index || (event.kind != event_kind::served && event.kind != event_kind::handled)) continue;
+    move(event.at);
+    Envelope& envelope = world.network.envelopes().at(event.payload);
+    if (event.kind == event_kind::served)
+      move(envelope.began);
+    else
+      world.network.connection(envelope.connection).handled_until = event.at;
+  }
+  world.scheduler.skip_to(now, events);
 }
 
 void write_back(World& world, Host& host) {

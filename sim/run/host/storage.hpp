@@ -37,6 +37,8 @@ inline bool appends_at_full_speed(const World& world, const Host& host) {
 /// at `from`. `choices` are those of the connection.
 Duration append_delay(const World& world, Host& host, const Request& request, Instant from, Choices& choices);
 Duration append_delay(const World& world, Host& host, const Response& response, Instant from, Choices& choices);
+/// The disk `dir` had the state `before`, and may be faster now. The appends that wait for it then end sooner.
+void reschedule_appends(World& world, Host& host, std::size_t dir, const DiskQueue& before);
 /// The operating system's flusher looks at every log.
 void write_back(World& world, Host& host);
 /// Marks every log as written to disk, at no cost.

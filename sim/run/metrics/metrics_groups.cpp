@@ -320,8 +320,9 @@ constexpr Name kGroupsNames[] = {
      bytes_between_racks},
     {"skipped", "G, tp?", Measure::final, Dimension::count, domain::consumers,
      "The number of records below the group's final position that poll() never returned. Records below the offset "
-     "at which the group started do not count, unless it skipped them with seek() or the partition was added while "
-     "it was consuming. Records that retention deleted count. Transaction markers never count, and neither do records "
+     "at which the group started do not count, unless it skipped them with seek(), the partition was added while "
+     "it was consuming, or a new leader has written them at reused offsets. Records that retention deleted count. "
+     "Transaction markers never count, and neither do records "
      "that compaction removed from any replica. An aborted record does not count if a read_committed member moved the "
      "group's position past it. Only the final log and its deleted part count: a record whose offset a later leader "
      "has reused is `lost`, or `removed` if retention had deleted it before. With a time scope, a record counts when "

@@ -2,6 +2,7 @@
 #include "sim/run/timeline/verb_actions.hpp"
 
 #include <algorithm>
+#include <vector>
 
 #include "sim/run/host/life_cycle.hpp"
 #include "sim/run/host/storage.hpp"
@@ -42,6 +43,8 @@ bool affects_disk_of(const Entry& entry, const Host& host) {
 }
 
 void apply_disk_faults(World& world) {
+  std::vector<DiskQueue> before;
+  for (const Host& host : world.hosts) before.insert(before.end(), host.disks.begin(), host.disks.end());
   for (Host& host : world.hosts)
     for (std::size_t dir = 0; (host.role == Role::broker || host.voter) && dir < host.disks.size(); ++dir) {
       host.disks[dir].slower = host.disks[dir].than = 1;
@@ -67,6 +70,9 @@ void apply_disk_faults(World& world) {
       }
     }
   }
+  auto earlier = before.begin();
+  for (Host& host : world.hosts)
+    for (std::size_t dir = 0; dir < host.disks.size(); ++dir) reschedule_appends(world, host, dir, *earlier++);
   // A real quorum writes a record every metadata.max.idle.interval.ms, and a failed write halts the process.
   for (Host& host : world.hosts)
     if (host.metadata_disk_failed && host.up()) crash(world, host);

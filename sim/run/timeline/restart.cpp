@@ -105,6 +105,7 @@ void on_restart_step(World& world, std::size_t index, std::uint16_t step) {
       world.timeline.entries[*stop].prolongs = true;  // its end starts the process
       return;
     }
+    if (pending_restart(world, host.index)) return;  // the later of two restarts starts the process
     start_process(world, host);
     note_undone(world, {host.index}, Recovery::started);
   }

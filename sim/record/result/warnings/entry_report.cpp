@@ -10,6 +10,7 @@
 #include "sim/scenario/model/admin_verbs.hpp"
 #include "sim/scenario/model/client_verbs.hpp"
 #include "sim/scenario/model/control_verbs.hpp"
+#include "sim/scenario/model/machine_verbs.hpp"
 #include "sim/scenario/model/network_verbs.hpp"
 #include "sim/scenario/model/outside_verbs.hpp"
 #include "sim/scenario/model/process_verbs.hpp"
@@ -45,6 +46,7 @@ class EntryJudge {
       return {state_.miss.obstacle == EntryObstacle::no_target ? EntryOutcome::no_target : EntryOutcome::no_effect,
               reason ? reason : Message{"warning.no-message"}, target_advice()};
     }
+    if (const Message reason = empty_fault()) return {EntryOutcome::no_effect, reason};
     if (const Message error = call_error(); error && !is_expected && is_refused())
       return {EntryOutcome::no_effect, error, gets_advice()};
     if (const EntryReport report = shortening(); report.reason) return report;
@@ -69,6 +71,16 @@ class EntryJudge {
       if (entries_[i].id == when.id && states_[i].applied_at == kNever)
         return {"warning.follows", {{"entry", entry_label(entries_[i])}}};
     return {"warning.not-due", {{"end", traffic_end_}}};
+  }
+
+  // The reason if the entry's own values make it change nothing.
+  Message empty_fault() const {
+    const auto* slow = entry_.get_if<verbs::SlowDisk>();
+    if (slow != nullptr && slow->factor.numerator == slow->factor.denominator && slow->fsync == Duration{})
+      return {"warning.normal-speed"};
+    if ((slow != nullptr || entry_.is<verbs::Freeze>()) && state_.runs == 1 && state_.until == state_.applied_at)
+      return {"warning.no-time"};
+    return {};
   }
 
   // An error of a call that talks to a broker, such as a send or a commit, is a result of the run. That of an

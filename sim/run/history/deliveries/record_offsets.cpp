@@ -3,7 +3,6 @@
 #include <cstdint>
 #include <limits>
 #include <optional>
-#include <vector>
 
 #include "core/log/log.hpp"
 #include "sim/run/history/history.hpp"
@@ -35,16 +34,29 @@ bool shares_batch(const core::Log& log, const Batch& batch) {
 
 }  // namespace
 
-void History::compare_logs(TopicPartition tp, const core::Log& leader, const std::vector<const core::Log*>& replicas) {
-  IdMap<PayloadId, Offset>& diverged = partitions_[tp].diverged;
+void History::compare_logs(TopicPartition tp, HostIndex elected, const IdMap<HostIndex, const core::Log*>& logs) {
+  PartitionHistory& partition = partitions_[tp];
+  const core::Log& leader = *logs.at(elected);
+  IdMap<PayloadId, Offset>& diverged = partition.diverged;
   erase_if(diverged, [&leader](const auto& entry) {
     const Batch* held = entry.second < leader.first_held() ? nullptr : leader.batch_at(entry.second);
     return held != nullptr && held->payload == entry.first;
   });
-  for (const core::Log* log : replicas)
-    for (std::size_t i = log->batches().size(); i-- > 0 && !shares_batch(leader, log->batches()[i]);)
+  for (const auto& [broker, log] : logs) {
+    if (broker == elected) continue;
+    bool differs = log->log_end() > leader.log_end();
+    for (std::size_t i = log->batches().size(); i-- > 0 && !shares_batch(leader, log->batches()[i]);) {
+      differs = true;
       if (const Batch& batch = log->batches()[i]; producer_of(batch.payload))
         diverged[batch.payload] = batch.base_offset;
+    }
+    if (differs && has_transactions_) partition.diverged_epochs.try_emplace(broker, partition.epoch_starts);
+  }
+  // The leader's own epoch cache no longer has the epochs of its deleted segments.
+  if (const auto own = partition.diverged_epochs.find(elected); own != partition.diverged_epochs.end()) {
+    partition.epoch_starts = own->second;
+    partition.diverged_epochs.erase(elected);
+  }
 }
 
 void PartitionHistory::start_epoch(LeaderEpoch epoch, Offset offset) {

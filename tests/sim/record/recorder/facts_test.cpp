@@ -199,6 +199,16 @@ const std::vector<FactCase> kFactCases = {
          "producers: { p: { topic: t, rate: 5/s, on.refused: use_retry, config: { retries: 1 } } }\n" +
          timeline("{ at: 2s, crash: leader of t-0 }"),
      {"retries_refused subject=p"}},
+    {"sarama reaches no broker",
+     "duration: 12s\n" + kTopic +
+         "producers: { p: { topic: t, rate: 5/s, on.refused: use_retry, config: { retries: 100 } } }\n" +
+         timeline("{ at: 2s, crash: all brokers }"),
+     {"no_broker_reachable subject=p", "circuit_breaker_open subject=p"}},
+    {"sarama finds no leader",
+     "duration: 20s\ntopics: { t: { assignment: [[1]] } }\n"
+     "producers: { p: { topic: t, rate: 5/s, key: uniform(4), on.refused: use_retry, config: { retries: 1000 } } }\n" +
+         timeline("{ at: 2s, crash: broker 1 }"),
+     {"no_leader_found subject=p"}},
     {"the group is deleted",
      "duration: 15s\n" + kTenRecords + consumers("commit: sync") +
          timeline("{ at: 5s, shutdown: g/1 }, { delete_group: g }, { start: g/1 }"),

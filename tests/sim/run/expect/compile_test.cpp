@@ -88,6 +88,7 @@ TEST_CASE("no list of a whole topic can be compared with a value of another shap
       }
     }
   CHECK(lists > 30);
+  CHECK(mistake("owners(billing) != [none]") != "");
   for (const char* line : {"leader(orders-0) != none", "isr(orders-0) == none", "assignment(billing/1) == none"})
     CHECK(mistake(line, true) == "");
 }

@@ -102,7 +102,7 @@ TEST_CASE("each pair of overlapping entries gives the states of the table", "[fa
       CHECK(states_in(scenario_with(cells.at(0), cells.at(1), target)) == cells.at(2));
     }
   }
-  CHECK(rows == 120);
+  CHECK(rows == 121);
 }
 
 TEST_CASE("the printed timeline shows each return of a process once", "[fault][table]") {
