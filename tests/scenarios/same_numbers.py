@@ -51,6 +51,7 @@ def value_at(curve, time):
 class Run:
     def __init__(self, folder, summary):
         self.folder, self.summary = folder, cells(summary)
+        self.has_totals = "totals of all instances" in summary
         self.result = json.loads((folder / "result.json").read_text())
         self.page = json.loads((folder / "page.json").read_text())
         self.shown = {label: one["value"] for label, one in self.result.get("shown_values", {}).items()}
@@ -120,7 +121,10 @@ def compare_counts(run):
         counts = run.result["records"][producer]
         for figure, label in (("acked", "records acknowledged"), ("lost", "acknowledged, then lost"),
                               ("duplicated", "duplicates in the log")):
-            run.in_summary(figure, producer, label, counts[figure])
+            # The summary can have one row with the total of all instances.
+            instances = [other[figure] for name, other in run.result["records"].items()
+                         if name.rpartition("/")[0] == producer.rpartition("/")[0] != ""]
+            run.in_summary(figure, producer, label, sum(instances) if run.has_totals and instances else counts[figure])
             run.same(figure, f"{figure}({producer})", counts[figure], run.shown.get(f"{figure}({producer})"))
             run.same(figure, f"report, {producer}", counts[figure], of["counts"][figure])
             run.same(figure, f"records.csv, {producer}", counts[figure],
