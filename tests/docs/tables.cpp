@@ -6,14 +6,17 @@
 
 #include "sim/commands/cli/command_help.hpp"
 #include "sim/commands/cli/lessons.hpp"
+#include "sim/commands/whatif/symptom.hpp"
 #include "sim/common/util/json_writer.hpp"
 #include "sim/run/expect/type_check.hpp"
 #include "sim/run/metrics/metric_table.hpp"
 #include "sim/scenario/literals/text_file.hpp"
 #include "sim/scenario/model/limits.hpp"
+#include "sim/scenario/model/plot_names.hpp"
 #include "sim/scenario/schema/kafka_settings.hpp"
 #include "sim/scenario/schema/librdkafka_settings.hpp"
 #include "sim/scenario/schema/option_table.hpp"
+#include "sim/scenario/schema/releases.hpp"
 #include "sim/scenario/yaml/tree.hpp"
 
 namespace kafkasim::sim {
@@ -178,12 +181,14 @@ void write_commands(JsonWriter& json) {
   json.key("commands").begin_array();
   for (const CommandHelp& help : command_help()) {
     begin_row(json, {{"name", help.text->name},
+                     {"summary", help.text->summary},
                      {"usage", help.usage},
                      {"description", help.text->description},
                      {"statuses", help.text->statuses}});
     json.key("options").begin_array();
     for (const OptionHelp& option : help.options) {
-      begin_row(json, {{"names", option.names}, {"text", option.text}});
+      begin_row(json, {{"names", option.names}, {"text", option.text}, {"type", option.type}});
+      json.field("spellings", option.spellings);
       json.end_object();
     }
     json.end_array();
@@ -191,6 +196,17 @@ void write_commands(JsonWriter& json) {
     json.end_object();
   }
   json.end_array();
+}
+
+// The words that the shells complete.
+void write_words(JsonWriter& json) {
+  std::vector<std::string> plots{"overview"}, releases;
+  for (const PlotName& plot : kPlotNames) plots.emplace_back(plot.name);
+  for (int number = 0; number <= series_number(kNewestRelease); ++number) {
+    const std::string name = std::to_string(number / 256) + "." + std::to_string(number % 256);
+    if (read_release(name).ok()) releases.push_back(name);
+  }
+  json.key("words").record({{"plots", plots}, {"problems", subject_words()}, {"releases", releases}});
 }
 
 void write_lessons(JsonWriter& json) {
@@ -216,6 +232,7 @@ int main() {
   write_limits(json);
   write_commands(json);
   write_lessons(json);
+  write_words(json);
   json.end_object();
   std::cout << json.text();
 }

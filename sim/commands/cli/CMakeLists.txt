@@ -9,7 +9,7 @@ kafkasim_module(cli
     plot/plot_command.cpp report_command.cpp rules_command.cpp run_command.cpp
     run_output.cpp saved_run.cpp serve/serve_command.cpp serve/served_run.cpp serve/test_command.cpp
     shrink_command.cpp start_date.cpp state_command.cpp temporary_result.cpp
-    sweep_command.cpp why_command.cpp arguments/command_arguments.cpp learn/answers.cpp learn/course.cpp
+    sweep_command.cpp why_command.cpp arguments/argument_errors.cpp arguments/command_arguments.cpp learn/answers.cpp learn/course.cpp
     learn/definitions.cpp learn/exercise_command.cpp learn/exercise_text.cpp learn/shipped_exercises.cpp
     learn/pager.cpp new_command.cpp
     learn/explain_command.cpp learn/learn_command.cpp learn/playground.cpp learn/prompt.cpp learn/rehearsal.cpp

@@ -313,7 +313,7 @@ std::string program_help_text(std::size_t columns, bool has_playground) {
          "\nMain commands:\n" + help_table(first, columns) + "\nOther commands:\n" + help_table(others, columns) +
          "\nOptions:\n" +
          help_table({{"-h, --help", "Print this text. After a command, print the help of that command."},
-                     {"--version", "Print the version."}},
+                     {"--version", "Print the version. `-V` is the short form."}},
                     columns) +
          help_examples(program_examples()) + "\n" +
          help_paragraphs("Exit status: " + std::string{kProgramStatuses}, columns);

@@ -25,6 +25,8 @@ struct CommandText {
 struct OptionHelp {
   std::string names;  // "--seed N"
   std::string text;
+  std::vector<std::string> spellings{};  // with the aliases and the short form
+  std::string type{};                    // as CLI11 describes the value; it lists a fixed set of words as {A,B}
 };
 
 struct CommandHelp {

@@ -11,6 +11,7 @@
 #include <iostream>
 #include <new>
 
+#include "sim/commands/cli/arguments/argument_errors.hpp"
 #include "sim/commands/cli/arguments/command_arguments.hpp"
 #include "sim/commands/cli/command_help.hpp"
 #include "sim/commands/cli/interrupt.hpp"
@@ -84,7 +85,9 @@ CommandHelp help_of(const CLI::App& command) {
   bool has_options = false;
   for (const CLI::Option* option : command.get_options()) {
     if (option == command.get_help_ptr()) continue;
-    OptionHelp row{option->get_name(), option->get_description()};
+    OptionHelp row{option->get_name(), option->get_description(), {}, option->get_type_name()};
+    for (const std::string& name : option->get_lnames()) row.spellings.push_back("--" + name);
+    for (const std::string& name : option->get_snames()) row.spellings.push_back("-" + name);
     if (option->get_positional() && option->get_items_expected_max() > 1) row.names += "...";
     if (!option->get_option_text().empty()) row.names += " " + option->get_option_text();
     if (!option->get_snames().empty()) row.text += " `-" + option->get_snames().front() + "` is the short form.";
@@ -267,13 +270,12 @@ int run_command_line(int argc, const char* const* argv, std::ostream& out, std::
     out << (commands.empty() ? program_help_text(width, has_playground())
                              : command_help_text(help_of(*commands.front()), width));
     return exit_code::holds;
-  } catch (const CLI::RequiredError& error) {
-    const std::string text = missing_scenario_text(app);
-    if (text.empty()) app.exit(error, out, err);
-    err << text;
-    return exit_code::usage;
   } catch (const CLI::ParseError& error) {
-    return app.exit(error, out, err) == 0 ? exit_code::holds : exit_code::usage;
+    if (error.get_exit_code() == 0) return app.exit(error, out, err);  // --version
+    const bool is_missing = error.get_exit_code() == static_cast<int>(CLI::ExitCodes::RequiredError);
+    const std::string text = is_missing && !has_unknown_option(app) ? missing_scenario_text(app) : "";
+    err << (text.empty() ? "kafkasim: error: " + printable(parse_error_text(app, error)) + "\n" : text);
+    return exit_code::usage;
   } catch (const RunStopped& stopped) {
     return tell_stop(stopped, err);
   } catch (const OutputError& error) {

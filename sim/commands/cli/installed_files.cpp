@@ -111,7 +111,7 @@ std::string short_name(const std::string& file) {
 
 std::string scenario_file(const std::string& name) {
   std::error_code error;
-  if (fs::exists(name, error) || name.empty() || name.front() == '/' || name.front() == '.') return name;
+  if (fs::exists(name, error) || name.empty() || name == "-" || name.front() == '/' || name.front() == '.') return name;
   const bool place = name.starts_with("scenarios/");
   const bool word = name.find('/') == std::string::npos && fs::path{name}.extension() != ".yml";
   if (!place && !word) return name;

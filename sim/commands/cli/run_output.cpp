@@ -15,11 +15,10 @@ namespace fs = std::filesystem;
 
 constexpr std::size_t kLongestName = 150;  // in bytes; file systems allow 255
 
-// Makes a safe folder name from the name of a scenario file.
-std::string folder_word(const std::string& file) {
-  std::string word = fs::path{file}.stem().string();
+// Makes a safe folder name from the name of a scenario file or of a variant.
+std::string folder_word(std::string word) {
   for (char& c : word)
-    if (static_cast<unsigned char>(c) < 0x20 || c == 0x7f) c = '_';
+    if (static_cast<unsigned char>(c) < 0x20 || c == 0x7f || c == '/') c = '_';
   if (word.size() > kLongestName) {
     word.resize(kLongestName);
     while (!word.empty() && (static_cast<unsigned char>(word.back()) & 0x80U) != 0) word.pop_back();
@@ -55,8 +54,8 @@ void RunOutput::choose_names(const std::vector<std::vector<ScenarioPtr>>& files)
   std::set<std::string> taken{"", "scenario", "series", "latency", "result.json", "run.json"};
   for (std::size_t i = 0; i < files.size(); ++i)
     for (const ScenarioPtr& scenario : files[i]) {
-      std::string word = files.size() > 1 ? folder_word(options_.files[i]) : "";
-      if (!scenario->variant.empty()) word += (word.empty() ? "" : ".") + scenario->variant;
+      std::string word = files.size() > 1 ? folder_word(fs::path{options_.files[i]}.stem().string()) : "";
+      if (!scenario->variant.empty()) word += (word.empty() ? "" : ".") + folder_word(scenario->variant);
       std::string name = word;
       if (!word.empty())
         for (int other = 2; !taken.insert(name).second; ++other) name = word + "-" + std::to_string(other);

@@ -14,6 +14,7 @@
 #include "sim/commands/cli/interrupt.hpp"
 #include "sim/commands/runner/load.hpp"
 #include "sim/commands/runner/recorded_run.hpp"
+#include "sim/commands/runner/scenario_tree.hpp"
 #include "sim/commands/whatif/focused_reruns.hpp"
 #include "sim/commands/whatif/rerun_metric.hpp"
 #include "sim/commands/whatif/timeline_entries.hpp"
@@ -37,6 +38,7 @@
 #include "sim/run/world/host.hpp"
 #include "sim/scenario/literals/number_parser.hpp"
 #include "sim/scenario/model/client_names.hpp"
+#include "sim/scenario/reader/short_keys.hpp"
 #include "sim/scenario/yaml/diagnostics.hpp"
 
 namespace kafkasim::sim {
@@ -124,8 +126,10 @@ class WhyCommand {
     std::string text = "\n";
     for (const std::string& line : wrap(order.note.text(), static_cast<std::size_t>(terminal_.columns) - 2))
       text += "  " + line + "\n";
-    text += "    " + order.sets.front() + "\n";
-    if (order.sets.size() > 1) text += "    " + say("why.together-with", {{"set", order.sets.back()}}) + "\n";
+    const Node tree = tree_of_run(*runs_.variants.front(), runs_.text, runs_.options.sets, {});
+    text += "    " + shortest_set(tree, order.sets.front()) + "\n";
+    if (order.sets.size() > 1)
+      text += "    " + say("why.together-with", {{"set", shortest_set(tree, order.sets.back())}}) + "\n";
     return text;
   }
 
@@ -304,6 +308,7 @@ class WhyCommand {
     Remedies remedies = find_remedies(plan, baseline, symptom, focused ? focused->scenario : *scenario_, finding);
     if (plan.focus) confirm_with_whole_runs(plan, before, symptom, remedies.remedies);
     answer.remedies = std::move(remedies.remedies);
+    answer.tree = tree_of_run(*scenario_, runs_.text, runs_.options.sets, {});
     answer.blame = std::move(remedies.blame);
     if (!plan.shortened && !plan.focus && severity_of(symptom.kind) != SymptomSeverity::delay && finding.to != kNever &&
         !answer.blame.needed.empty())

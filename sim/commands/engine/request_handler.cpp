@@ -30,6 +30,7 @@
 #include "sim/present/page/page_file.hpp"
 #include "sim/present/terminal/shell_text.hpp"
 #include "sim/scenario/literals/text_file.hpp"
+#include "sim/scenario/reader/varied_values.hpp"
 #include "sim/scenario/yaml/diagnostic_text.hpp"
 
 namespace kafkasim::sim {
@@ -131,7 +132,7 @@ class RequestedScenario {
   void add(const std::vector<std::string>& entries) {
     const std::string text = loaded_.texts.front();
     const std::size_t count = variants().front()->timeline.size();
-    loaded_ = load(with_timeline_entries(text, variant_, entries));
+    loaded_ = load(with_timeline_entries(text, variant_of_file(variant_), entries));
     if (!is_valid()) {  // another variant may lack the entry's target, or end before its time
       LoadedFiles retried = load(with_timeline_entries(with_own_timeline(text, variant_), variant_, entries));
       if (retried.scenarios.empty()) return;

@@ -7,6 +7,7 @@
 #include "sim/commands/runner/scenario_tree.hpp"
 #include "sim/common/util/output_error.hpp"
 #include "sim/scenario/reader/overrides.hpp"
+#include "sim/scenario/reader/varied_values.hpp"
 #include "sim/scenario/yaml/tree.hpp"
 #include "sim/scenario/yaml/yaml_hints.hpp"
 
@@ -103,7 +104,8 @@ std::string with_settings(const Scenario& scenario, const std::string& text, con
     changes.push_back("seed=" + std::to_string(scenario.seed));
   changes.insert(changes.end(), edits.begin(), edits.end());
 
-  const bool stands_alone = must_stand_alone || variant_resists(original, scenario.variant, changes);
+  const bool stands_alone = must_stand_alone || variant_of_file(scenario.variant) != scenario.variant ||
+                            variant_resists(original, scenario.variant, changes);
   const std::string base = stands_alone ? standalone_scenario(scenario, text, sets, "My scenario") : text;
   const Node before = parse_yaml(scenario.file, base, diagnostics);
   Node after = before;

@@ -12,6 +12,7 @@
 #include "sim/common/util/utf8.hpp"
 #include "sim/run/expect/compiled.hpp"
 #include "sim/run/expect/condition.hpp"
+#include "sim/scenario/reader/varied_values.hpp"
 #include "sim/scenario/rewrites/rewrite_trial.hpp"
 #include "sim/scenario/yaml/diagnostic_text.hpp"
 #include "sim/scenario/yaml/private_values.hpp"
@@ -144,11 +145,12 @@ void keep_variants(std::vector<ScenarioPtr>& variants, const std::vector<std::st
   std::vector<std::string> names;
   for (const ScenarioPtr& scenario : variants) names.push_back(scenario->variant);
   for (const std::string& name : wanted)
-    if (name.empty() || std::find(names.begin(), names.end(), name) == names.end())
+    if (std::none_of(names.begin(), names.end(), [&](const auto& known) { return selects_variant(name, known); }))
       throw OutputError{"there is no variant '" + name + "'" +
                         (names.front().empty() ? ": the scenario has none" : hint(name, names))};
   std::erase_if(variants, [&](const ScenarioPtr& one) {
-    return std::find(wanted.begin(), wanted.end(), one->variant) == wanted.end();
+    return std::none_of(wanted.begin(), wanted.end(),
+                        [&](const auto& name) { return selects_variant(name, one->variant); });
   });
 }
 

@@ -9,6 +9,8 @@
 #include "sim/scenario/reader/config_files.hpp"
 #include "sim/scenario/reader/differences.hpp"
 #include "sim/scenario/reader/overrides.hpp"
+#include "sim/scenario/reader/short_keys.hpp"
+#include "sim/scenario/reader/varied_values.hpp"
 #include "sim/scenario/yaml/private_values.hpp"
 
 namespace kafkasim::sim {
@@ -59,12 +61,12 @@ Node tree_of_run(const Scenario& scenario, const std::string& text, const std::v
   Node source = parse_yaml(scenario.file, text, ignored);
   expand_config_files(ignored, source, folder);
   const Node common = source;
-  if (!scenario.variant.empty()) {
-    const Node variant = *source.find("variants")->find(scenario.variant);
+  if (const std::string name = variant_of_file(scenario.variant); !name.empty()) {
+    const Node variant = *source.find("variants")->find(name);
     for (const Field& setting : variant.fields) set_path(ignored, source, setting.key, setting.value, setting.place);
   }
-  for (const std::string& set : sets) {
-    const std::string key = set.substr(0, set.find('='));
+  for (const std::string& set : sets_of_variant(common, sets, scenario.variant)) {
+    const std::string key = full_path(source, set.substr(0, set.find('=')));
     // The reader also skips a setting that the variant's group protocol does not have.
     if (!is_excluded_by_protocol(source, key) || is_excluded_by_protocol(common, key))
       apply_set(ignored, source, set, folder);

@@ -7,35 +7,13 @@
 #include "sim/commands/sweep/unit_number.hpp"
 #include "sim/common/util/utf8.hpp"
 #include "sim/scenario/literals/number_parser.hpp"
+#include "sim/scenario/reader/varied_values.hpp"
 #include "sim/scenario/yaml/private_values.hpp"
 
 namespace kafkasim::sim {
 namespace {
 
 using ValueTexts = std::vector<std::string>;
-
-// Splits at the commas that are outside of brackets and quotes.
-ValueTexts split_values(std::string_view text) {
-  ValueTexts pieces(1);
-  int depth = 0;
-  char quote = 0;
-  for (const char c : text) {
-    if (quote != 0)
-      quote = c == quote ? '\0' : quote;
-    else if (c == '"' || c == '\'')
-      quote = c;
-    else if (c == '(' || c == '[' || c == '{')
-      ++depth;
-    else if (c == ')' || c == ']' || c == '}')
-      --depth;
-    if (c == ',' && depth == 0 && quote == 0)
-      pieces.emplace_back();
-    else
-      pieces.back() += c;
-  }
-  for (std::string& piece : pieces) piece = std::string{trimmed(piece)};
-  return pieces;
-}
 
 Read<ValueTexts> linear_range(UnitNumber low, const UnitNumber& high, std::string_view step_text) {
   std::optional<UnitNumber> step = read_unit_number(step_text);
@@ -201,6 +179,15 @@ SweepAxis read_axis(const std::string& path, const Node& values, const Place& pl
       problem = "the value " + in_quotes(value.text) + " occurs twice; remove one";
   if (!problem.empty()) diagnostics.error(place, problem);
   return axis;
+}
+
+Node option_values(std::string_view text) {
+  Diagnostics problems;
+  if (Node list = parse_yaml("", text, problems); list.is_list() && !problems.has_errors()) return list;
+  Node values;
+  values.kind = Node::Kind::text;
+  values.text = text;
+  return values;
 }
 
 }  // namespace kafkasim::sim

@@ -42,4 +42,7 @@ void infer_kind(SweepAxis& axis, const std::vector<std::size_t>& valid_values);
 /// `place`. They include a path that cannot be varied and a Kafka setting that is not modelled.
 SweepAxis read_axis(const std::string& path, const Node& values, const Place& place, Diagnostics& diagnostics);
 
+/// The VALUES of `--vary PATH=VALUES`, for read_axis().
+Node option_values(std::string_view text);
+
 }  // namespace kafkasim::sim

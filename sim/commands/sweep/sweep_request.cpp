@@ -5,6 +5,7 @@
 #include "sim/commands/sweep/boundary_search.hpp"
 #include "sim/commands/sweep/unit_number.hpp"
 #include "sim/scenario/literals/number_parser.hpp"
+#include "sim/scenario/reader/short_keys.hpp"
 
 namespace kafkasim::sim {
 namespace {
@@ -15,11 +16,11 @@ std::string assigned_path(const std::string& assignment) { return assignment.sub
 
 class RequestReader {
  public:
-  RequestReader(const SweepRequest& request, SweepDefinition& sweep, Diagnostics& diagnostics)
-      : request_{request}, sweep_{sweep}, diagnostics_{diagnostics}, places_(sweep.axes.size()) {}
+  RequestReader(const SweepRequest& request, const Node& root, SweepDefinition& sweep, Diagnostics& diagnostics)
+      : request_{request}, root_{root}, sweep_{sweep}, diagnostics_{diagnostics}, places_(sweep.axes.size()) {}
 
-  std::vector<Place> read(const Node& root) {
-    const Node* section = root.find("sweep");
+  std::vector<Place> read() {
+    const Node* section = root_.find("sweep");
     const Node empty;
     if (section != nullptr) check_keys(*section);
     const Node& keys = section == nullptr ? empty : *section;
@@ -42,14 +43,16 @@ class RequestReader {
   }
 
  private:
-  static bool is_assigned(const std::vector<std::string>& assignments, const std::string& path) {
-    return std::any_of(assignments.begin(), assignments.end(),
-                       [&](const std::string& assignment) { return assigned_path(assignment) == path; });
+  bool is_assigned(const std::vector<std::string>& assignments, const std::string& key) const {
+    const std::string path = full_path(root_, key);
+    return std::any_of(assignments.begin(), assignments.end(), [&](const std::string& assignment) {
+      return full_path(root_, assigned_path(assignment)) == path;
+    });
   }
 
   bool is_overridden(const std::string& path) const {
     return is_assigned(request_.sets, path) || is_assigned(request_.vary, path) ||
-           (request_.boundary && assigned_path(*request_.boundary) == path);
+           (request_.boundary && is_assigned({*request_.boundary}, path));
   }
 
   void check_keys(const Node& section) {
@@ -68,7 +71,8 @@ class RequestReader {
     return field->value.fields;
   }
 
-  void add_axis(const std::string& path, const Node& values, const Place& place) {
+  void add_axis(const std::string& key, const Node& values, const Place& place) {
+    const std::string path = full_path(root_, key);
     const bool repeated = std::any_of(sweep_.axes.begin(), sweep_.axes.end(),
                                       [&](const SweepAxis& axis) { return axis.name == path && path != kVariantAxis; });
     if (repeated || is_assigned(request_.sets, path))
@@ -82,13 +86,7 @@ class RequestReader {
     const Place place{"--vary " + path};
     if (path.empty() || path == option)
       return diagnostics_.error(place, "write PATH=VALUES, such as producers.checkout.config.linger.ms=0,5,20");
-    Node values;
-    values.kind = Node::Kind::text;
-    values.text = option.substr(path.size() + 1);
-    Diagnostics problems;
-    if (Node list = parse_yaml("", values.text, problems); list.is_list() && !problems.has_errors())
-      values = std::move(list);
-    add_axis(path, values, place);
+    add_axis(path, option_values(option.substr(path.size() + 1)), place);
   }
 
   void read_boundary_option(const std::string& option) {
@@ -122,7 +120,8 @@ class RequestReader {
   }
 
   // Returns the error, or "".
-  std::string add_baseline(const std::string& path, const std::string& text) {
+  std::string add_baseline(const std::string& key, const std::string& text) {
+    const std::string path = full_path(root_, key);
     std::vector<std::string> names;
     for (std::size_t i = 0; i < sweep_.axes.size(); ++i) {
       const SweepAxis& axis = sweep_.axes[i];
@@ -162,6 +161,7 @@ class RequestReader {
   }
 
   const SweepRequest& request_;
+  const Node& root_;
   SweepDefinition& sweep_;
   Diagnostics& diagnostics_;
   std::vector<Place> places_;
@@ -171,7 +171,7 @@ class RequestReader {
 
 std::vector<Place> read_request(const SweepRequest& request, const Node& root, SweepDefinition& sweep,
                                 Diagnostics& diagnostics) {
-  return RequestReader{request, sweep, diagnostics}.read(root);
+  return RequestReader{request, root, sweep, diagnostics}.read();
 }
 
 }  // namespace kafkasim::sim

@@ -265,6 +265,15 @@ std::string expectation_value(const Result& result, const Symptom& symptom) {
   return is_count(expected->value) ? grouped(std::stoll(expected->value)) : expected->value;
 }
 
+std::vector<std::string> subject_words() {
+  std::vector<std::string> words;
+  words.reserve(kWrongCountKinds.size() + kSymptomKinds);
+  for (const SymptomKind kind : kWrongCountKinds) words.emplace_back(wrong_count_metric(kind));
+  for (std::size_t i = 0; i < kSymptomKinds; ++i)
+    if (const auto kind = static_cast<SymptomKind>(i); kind != SymptomKind::passed) words.emplace_back(name(kind));
+  return words;
+}
+
 ParsedSubject read_subject(std::string_view text) {
   WhySubject asked;
   if (text.empty()) return {asked, ""};
@@ -284,15 +293,13 @@ ParsedSubject read_subject(std::string_view text) {
     asked.expectation = line ? *line : *occurrence;
     return {asked, ""};
   }
-  std::vector<std::string> words{"expectation:1"};
   for (const SymptomKind kind : kWrongCountKinds) {
-    if (word != words.emplace_back(wrong_count_metric(kind))) continue;
+    if (word != wrong_count_metric(kind)) continue;
     return {{.kind = kind, .record = {}, .wrong_count = true}, occurrence ? say("why.not-numbered") : ""};
   }
   for (std::size_t i = 0; i < kSymptomKinds; ++i) {
     const auto kind = static_cast<SymptomKind>(i);
     if (kind == SymptomKind::passed) continue;  // `skipped` finds it
-    words.emplace_back(name(kind));
     // The summary calls the duplicates of a group redelivered.
     const bool is_alias = (word == "redelivered" && kind == SymptomKind::duplicated) ||
                           (word == "missed" && kind == SymptomKind::skipped) ||
@@ -304,6 +311,8 @@ ParsedSubject read_subject(std::string_view text) {
     asked.number = occurrence.value_or(0);
     return {asked, ""};
   }
+  std::vector<std::string> words = subject_words();
+  words.insert(words.begin(), "expectation:1");
   return {asked, say("why.bad-subject", {{"subject", text}, {"hint", hint(text, words)}})};
 }
 

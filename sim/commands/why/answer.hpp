@@ -10,6 +10,7 @@
 #include "sim/commands/whatif/remedy.hpp"
 #include "sim/commands/whatif/symptom.hpp"
 #include "sim/commands/why/record_tracer.hpp"
+#include "sim/scenario/yaml/tree.hpp"
 
 namespace kafkasim::sim {
 
@@ -35,6 +36,7 @@ struct Answer {
   bool cause_is_open = false;  // the explanation is printed, and only the reruns can still show a cause
   bool from_journal = false;  // no change can be tried
   std::vector<Remedy> remedies;
+  Node tree;  // of the scenario; the text has the short keys that are valid there
   Blame blame;
   std::optional<FaultWindow> fault_window;
   std::string caveat;            // of a focused result

@@ -5,6 +5,7 @@
 #include "sim/commands/why/answer.hpp"
 #include "sim/common/text/number_format.hpp"
 #include "sim/record/result/reasons.hpp"
+#include "sim/scenario/reader/short_keys.hpp"
 
 namespace kafkasim::sim {
 namespace {
@@ -103,11 +104,11 @@ std::vector<Message> costs_of(const Remedy& remedy, const std::vector<Message>& 
   return costs;
 }
 
-std::string remedy_text(const Remedy& remedy, SymptomKind kind, std::size_t columns) {
-  std::string text = "    " + remedy.change.set + "\n";
+std::string remedy_text(const Remedy& remedy, const Answer& answer, std::size_t columns) {
+  std::string text = "    " + shortest_set(answer.tree, remedy.change.set) + "\n";
   if (!remedy.change.prerequisite.empty())
-    text += "    " + say("why.together-with", {{"set", remedy.change.prerequisite}}) + "\n";
-  text += paragraph(outcome_message(remedy, kind).text(), 6, columns);
+    text += "    " + say("why.together-with", {{"set", shortest_set(answer.tree, remedy.change.prerequisite)}}) + "\n";
+  text += paragraph(outcome_message(remedy, answer.symptom.kind).text(), 6, columns);
   for (const std::string& warning : remedy_warnings(remedy)) text += paragraph(warning, 6, columns);
   return text;
 }
@@ -126,7 +127,7 @@ std::string remedies_text(const Answer& answer, std::size_t columns, bool all_ch
   std::string text = "\n" + paragraph(say(none_helps ? "why.no-fix" : "why.fixes", {{"metric", metric}}), 2, columns);
   std::string weaker;
   for (const Remedy* remedy : shown)
-    (remedy->change.tradeoff.empty() ? text : weaker) += remedy_text(*remedy, answer.symptom.kind, columns);
+    (remedy->change.tradeoff.empty() ? text : weaker) += remedy_text(*remedy, answer, columns);
   if (hidden > 0) text += paragraph(say("why.without-effect", {{"count", hidden}}), 4, columns);
   if (weaker.empty()) return text;
   if (!shown.front()->change.tradeoff.empty()) text += paragraph(say("why.only-weaker"), 4, columns);

@@ -4,6 +4,7 @@
 #include <string_view>
 
 #include "sim/common/text/number_format.hpp"
+#include "sim/scenario/reader/varied_values.hpp"
 #include "sim/scenario/yaml/private_values.hpp"
 
 namespace kafkasim::sim {
@@ -50,12 +51,17 @@ std::string shell_word(const std::string& word) {
   return text + "'";
 }
 
-std::string shell_path(const std::string& path) { return shell_word(path.starts_with('-') ? "./" + path : path); }
+std::string shell_path(const std::string& path) {
+  return shell_word(path.starts_with('-') && path != "-" ? "./" + path : path);
+}
 
 std::string set_options(const std::vector<std::string>& sets) {
   std::string text;
   for (const std::string& set : sets)
-    if (!is_unmodelled_key(set.substr(0, set.find('=')))) text += " --set " + shell_word(repeatable_set(set));
+    if (is_varied(set))
+      text += " " + std::string{kVaryPrefix} + shell_word(set.substr(kVaryPrefix.size()));
+    else if (!is_unmodelled_key(set.substr(0, set.find('='))))
+      text += " --set " + shell_word(repeatable_set(set));
   return text;
 }
 

@@ -16,6 +16,11 @@ thread_local const MemoryFiles* active_memory_files = nullptr;
 std::string memory_file_key(const std::string& path) { return std::filesystem::path{path}.lexically_normal().string(); }
 
 std::optional<std::string> read_from_file_system(const std::string& path, std::size_t most_bytes) {
+  if (std::error_code error; path == "-" && !std::filesystem::exists(path, error)) {
+    // A command can load its scenario several times, but a pipe has the text only once.
+    static const std::optional<std::string> kStandardInput = read_from_file_system("/dev/stdin", kMaxFileBytes);
+    return kStandardInput;
+  }
   std::ifstream file{path, std::ios::binary};
   if (!file.is_open()) return std::nullopt;
   note_input(path);

@@ -2,4 +2,4 @@
 kafkasim_module(reader
   DEPENDS verbs
   SOURCES config_files.cpp differences.cpp goal_labels.cpp overrides.cpp reader.cpp saved_scenario.cpp
-    steady_keys.cpp)
+    short_keys.cpp steady_keys.cpp varied_values.cpp)

@@ -3,9 +3,11 @@
 #include <algorithm>
 #include <optional>
 #include <sstream>
+#include <utility>
 #include <vector>
 
 #include "sim/scenario/reader/config_files.hpp"
+#include "sim/scenario/reader/short_keys.hpp"
 #include "sim/scenario/schema/kafka_settings.hpp"
 #include "sim/scenario/schema/key_search.hpp"
 #include "sim/scenario/schema/option_table.hpp"
@@ -285,9 +287,10 @@ Node value_at_path(Diagnostics& diagnostics, Node root, std::string_view path, c
   return value.value_or(Node{});
 }
 
-void apply_set(Diagnostics& diagnostics, Node& root, const std::string& setting, const std::string& folder) {
+void apply_set(Diagnostics& diagnostics, Node& root, const std::string& setting, const std::string& folder,
+               std::string_view option) {
   const std::size_t equals = setting.find('=');
-  const std::string file = "--set " + redacted_set(setting);
+  const std::string file = std::string{option} + redacted_set(setting);
   const Place place{file, 0, 0};
   if (equals == std::string::npos || equals == 0 || equals + 1 == setting.size()) {
     diagnostics.error(place, "write PATH=VALUE, such as producers.checkout.config.acks=1");
@@ -306,7 +309,14 @@ void apply_set(Diagnostics& diagnostics, Node& root, const std::string& setting,
   };
   forget_places(forget_places, value);
   if (inner.has_errors()) return;
-  const std::string_view path = std::string_view(setting).substr(0, equals);
+  std::vector<std::string> paths = paths_of_key(root, setting.substr(0, equals));
+  if (paths.size() > 1) {
+    std::string keys;
+    for (const std::string& path : paths) keys += (keys.empty() ? "" : ", ") + shortest_key(root, path);
+    diagnostics.error(place, "this key has several meanings here; write one of: " + keys);
+    return;
+  }
+  const std::string path = std::move(paths.front());
   expand_config_file(diagnostics, path, value, folder);
   for (const std::string& each : paths_in_applications(root, path)) {
     if (value.kind != Node::Kind::nothing) set_path(diagnostics, root, each, value, place);

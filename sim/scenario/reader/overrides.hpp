@@ -17,8 +17,10 @@ void set_path(Diagnostics& diagnostics, Node& root, std::string_view path, const
 /// The value that `--set` would replace at `path`. Its kind is `nothing` if the tree has none, or after an error.
 Node value_at_path(Diagnostics& diagnostics, Node root, std::string_view path, const Place& place);
 
-/// `PATH=VALUE` of the command line; VALUE is read as YAML. Files that it names are looked for in `folder`.
+/// `PATH=VALUE` of the command line's `option`. PATH can be a short key, and VALUE is read as YAML. Files that it names
+/// are looked for in `folder`.
 /// The value `null` removes the key, also inside a map. A key that the tree lacks is no error.
-void apply_set(Diagnostics& diagnostics, Node& root, const std::string& setting, const std::string& folder);
+void apply_set(Diagnostics& diagnostics, Node& root, const std::string& setting, const std::string& folder,
+               std::string_view option = "--set ");
 
 }  // namespace kafkasim::sim

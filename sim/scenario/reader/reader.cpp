@@ -16,7 +16,9 @@
 #include "sim/scenario/reader/differences.hpp"
 #include "sim/scenario/reader/goal_labels.hpp"
 #include "sim/scenario/reader/overrides.hpp"
+#include "sim/scenario/reader/short_keys.hpp"
 #include "sim/scenario/reader/steady_keys.hpp"
+#include "sim/scenario/reader/varied_values.hpp"
 #include "sim/scenario/sections/check_limits.hpp"
 #include "sim/scenario/sections/config_rules.hpp"
 #include "sim/scenario/sections/group_ids.hpp"
@@ -257,19 +259,37 @@ class ExpectLines {
 /// the other variants. `root` is `common` with that variant's settings.
 bool applies_to_variant(Diagnostics& diagnostics, const std::string& setting, const Node& common, const Node& root,
                         const std::string& variant) {
-  const std::string key = setting.substr(0, setting.find('='));
+  const std::string key = full_path(root, setting.substr(0, setting.find('=')));
   if (!is_excluded_by_protocol(root, key) || is_excluded_by_protocol(common, key)) return true;
   diagnostics.warning({"--set " + setting, 0, 0}, "this setting does not apply to the variant '" + variant +
                                                       "', which has group.protocol: consumer");
   return false;
 }
 
-/// See LoadOptions::variants.
-bool loads_all_variants(const Node& base, const LoadOptions& options) {
-  const Node* variants = base.find("variants");
-  const auto is_unknown = [&](const std::string& name) { return variants == nullptr || !variants->find(name); };
-  return options.variants.empty() || (options.sets.empty() && options.change.empty()) ||
-         std::any_of(options.variants.begin(), options.variants.end(), is_unknown);
+/// A variant of the file with one combination of the values of --vary.
+struct PlannedVariant {
+  const Field* of_file = nullptr;  // null if the file has no variants
+  const VariedValues* values = nullptr;
+  std::string name;
+  bool is_wanted = true;  // see LoadOptions::variants
+};
+
+std::vector<PlannedVariant> plan_variants(const std::vector<const Field*>& variants,
+                                          const std::vector<VariedValues>& combinations, const LoadOptions& options) {
+  std::vector<PlannedVariant> plans;
+  for (const Field* variant : variants)
+    for (const VariedValues& values : combinations)
+      plans.push_back({variant, &values, variant_name(variant == nullptr ? "" : variant->key, values)});
+  if (options.variants.empty() || (options.sets.empty() && options.change.empty())) return plans;
+  std::vector<PlannedVariant> selected = plans;
+  for (PlannedVariant& plan : selected) plan.is_wanted = false;
+  for (const std::string& wanted : options.variants) {
+    bool is_known = false;
+    for (PlannedVariant& plan : selected)
+      if (selects_variant(wanted, plan.name)) is_known = plan.is_wanted = true;
+    if (!is_known) return plans;
+  }
+  return selected;
 }
 
 /// Reads one scenario for each variant. Throws InputTooLarge.
@@ -277,36 +297,40 @@ void read_variants(Diagnostics& diagnostics, const Node& base, const std::string
                    const LoadOptions& options, Loaded& loaded) {
   const std::vector<const Field*> variants = variants_of(diagnostics, base);
   const bool several = variants.front() != nullptr;
+  const std::vector<VariedValues> combinations = varied_values(base, options.sets);
+  const std::int64_t count = std::ssize(variants) * std::ssize(combinations);
+  const Place place = several ? base.find_field("variants")->place : Place{"--vary"};
+  require_within(InputLimit::variants, count, place);
   static const std::vector<const Field*> kNoVariants;
   Node common = base;  // to all variants: without their settings, which are many when they are
   if (several) common.find("variants")->fields.resize(1);
   const ExpectLines expect{common.find("expect")};
-  if (several) {
+  if (several || count > 1) {
     constexpr std::int64_t kValuesPerEntry = 20;  // an entry takes as much memory as so many values
     const Node* timeline = common.find("timeline");
     const std::int64_t entries = timeline == nullptr ? 0 : std::ssize(timeline->items);
     const std::int64_t each = count_yaml_values(common) + expect.common_values() + kValuesPerEntry * entries;
-    require_within(InputLimit::variant_values, each * std::ssize(variants), base.find_field("variants")->place);
+    require_within(InputLimit::variant_values, each * count, place);
   }
   InputUsage usage;
   std::vector<Node> trees;
-  const bool all = !several || loads_all_variants(base, options);
-  const auto is_wanted = [&](const std::string& name) {
-    return all || std::count(options.variants.begin(), options.variants.end(), name) > 0;
-  };
-  Diagnostics ignored;  // the other variants are read only to describe the differences
+  const std::vector<PlannedVariant> plans = plan_variants(variants, combinations, options);
+  std::vector<const Field*> fields;  // of each tree
+  Diagnostics ignored;               // the other variants are read only to describe the differences
   bool has_wanted = false;
-  for (const Field* variant : variants) {
+  for (const PlannedVariant& plan : plans) {
+    const Field* variant = fields.emplace_back(plan.of_file);
     const std::string name = variant == nullptr ? "" : variant->key;
-    const bool first = is_wanted(name) && !std::exchange(has_wanted, true);
-    Diagnostics& found = is_wanted(name) ? diagnostics : ignored;
+    const bool first = plan.is_wanted && !std::exchange(has_wanted, true);
+    Diagnostics& found = plan.is_wanted ? diagnostics : ignored;
     Node root = common;
     expect.put_into(root, name, first);
     if (variant != nullptr) apply_variant(found, root, *variant);
+    for (const std::string& setting : plan.values->sets) apply_set(found, root, setting, folder_of(path), kVaryPrefix);
     for (const std::string& setting : options.sets)
-      if (variant == nullptr || applies_to_variant(found, setting, common, root, name))
+      if (!is_varied(setting) && (plan.name.empty() || applies_to_variant(found, setting, common, root, plan.name)))
         apply_set(found, root, setting, folder_of(path));
-    if (!options.change.empty() && is_wanted(name)) apply_set(found, root, options.change, folder_of(path));
+    if (!options.change.empty() && plan.is_wanted) apply_set(found, root, options.change, folder_of(path));
     Context context{.diagnostics = found,
                     .folder = folder_of(path),
                     .variants = several ? variants : kNoVariants,
@@ -316,6 +340,7 @@ void read_variants(Diagnostics& diagnostics, const Node& base, const std::string
     Scenario scenario = read_scenario(context, root, options);
     usage = context.usage.for_next_variant();
     scenario.file = path;
+    scenario.variant = plan.name;
     scenario.unsteady_key = find_unsteady_key(root);
     scenario.question = question_of(text);
     if (options.seed) scenario.seed = *options.seed;
@@ -327,8 +352,10 @@ void read_variants(Diagnostics& diagnostics, const Node& base, const std::string
     for (const Node& tree : trees) loaded.faulty.add(tree, findings);
   }
   // The faults of an exercise have descriptions, and the student does not compare their settings.
-  if (base.find("exercise") == nullptr) describe_differences(loaded.scenarios, trees, variants);
-  std::erase_if(loaded.scenarios, [&](const Scenario& scenario) { return !is_wanted(scenario.variant); });
+  if (base.find("exercise") == nullptr) describe_differences(loaded.scenarios, trees, fields);
+  std::vector<Scenario> all = std::exchange(loaded.scenarios, {});
+  for (std::size_t i = 0; i < all.size(); ++i)
+    if (plans[i].is_wanted) loaded.scenarios.push_back(std::move(all[i]));
 }
 
 }  // namespace

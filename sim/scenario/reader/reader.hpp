@@ -14,7 +14,7 @@
 namespace kafkasim::sim {
 
 struct LoadOptions {
-  std::vector<std::string> sets;      // PATH=VALUE, applied in order after the variant's own settings
+  std::vector<std::string> sets;      // PATH=VALUE, applied in order after the variant's settings; see also is_varied()
   std::optional<std::uint64_t> seed;  // outranks the file and `sets`
   /// The variants that the caller will run. An override can be invalid in the others, so a load with overrides neither
   /// returns them nor reports their errors. If this is empty or has an unknown name, all variants are loaded.

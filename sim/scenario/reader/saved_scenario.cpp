@@ -5,6 +5,7 @@
 
 #include "sim/scenario/literals/spec_parser.hpp"
 #include "sim/scenario/reader/config_files.hpp"
+#include "sim/scenario/reader/varied_values.hpp"
 #include "sim/scenario/yaml/private_values.hpp"
 
 namespace kafkasim::sim {
@@ -73,11 +74,17 @@ std::vector<SavedFile> files_to_save(const std::string& path, std::string_view t
         "# The scenario as it was run. Comments and the values of unmodelled settings are omitted.\n" + yaml_text(root);
   std::erase_if(sets, [](const std::string& set) { return is_unmodelled_key(set.substr(0, set.find('='))); });
   for (std::string& set : sets) {
-    const std::size_t value = set.find('=') + 1;
-    Node node = parse_yaml("", std::string_view{set}.substr(value), ignored);
-    const bool inlined = expand_config_file(ignored, std::string_view{set}.substr(0, value - 1), node, folder.string());
-    const bool moved = collect_sample_files(node, folder, files) || inlined;
-    if (redact_values(node) || moved) set = set.substr(0, value) + yaml_text(node, YamlStyle::one_line);
+    const std::size_t start = set.find('=') + 1;
+    const std::size_t key = is_varied(set) ? kVaryPrefix.size() : 0;
+    std::string values;
+    for (const std::string& value : key > 0 ? split_values(set.substr(start)) : std::vector{set.substr(start)}) {
+      Node node = parse_yaml("", value, ignored);
+      const bool inlined = expand_config_file(ignored, set.substr(key, start - 1 - key), node, folder.string());
+      const bool moved = collect_sample_files(node, folder, files) || inlined;
+      values +=
+          (values.empty() ? "" : ",") + (redact_values(node) || moved ? yaml_text(node, YamlStyle::one_line) : value);
+    }
+    set.replace(start, std::string::npos, values);
   }
   return files;
 }

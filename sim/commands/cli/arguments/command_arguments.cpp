@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <charconv>
 
+#include "sim/commands/cli/arguments/argument_errors.hpp"
 #include "sim/commands/cli/command_help.hpp"
 #include "sim/commands/cli/start_date.hpp"
 #include "sim/common/util/version.hpp"
@@ -51,7 +52,22 @@ CLI::Option* add_seed(CLI::App& command, std::optional<std::uint64_t>& seed) {
 
 void add_sets(CLI::App& command, std::vector<std::string>& sets) {
   add(command, "--set", "PATH=VALUE", sets,
-      "Change one value of the scenario, as in `producers.checkout.config.acks=1`. You can repeat this option.");
+      "Change one value of the scenario, as in `acks=1` or `producers.checkout.config.acks=1`. You can repeat this "
+      "option.");
+}
+
+// Each value becomes a variant. The reader finds the option among the sets.
+void add_vary(CLI::App& command, std::vector<std::string>& sets) {
+  const auto take = [&sets](const std::vector<std::string>& options) {
+    for (const std::string& option : options) sets.push_back(varied_set(option, sets));
+  };
+  command
+      .add_option_function<std::vector<std::string>>("--vary", take,
+                                                     "Compare several values, as in `acks=0,1,all` or `members=1..4`. "
+                                                     "Each value becomes a variant. You can repeat "
+                                                     "this option.")
+      ->option_text("PATH=VALUES")
+      ->allow_extra_args(false);
 }
 
 void add_jobs(CLI::App& command, std::size_t& jobs) {
@@ -83,15 +99,10 @@ void add_time(CLI::App& command, const char* name, Time& time, const char* text)
 }
 
 void add_security_options(CLI::App& command, wire::SecurityOptions& options) {
-  const auto check_protocol = [](const std::string& text) -> std::string {
-    return std::count(std::begin(kSecurityProtocols), std::end(kSecurityProtocols), text) > 0
-               ? ""
-               : "write PLAINTEXT, SSL, SASL_PLAINTEXT or SASL_SSL";
-  };
   add(command, "--security", "PROTOCOL", options.protocol,
       "The security.protocol of the ports: PLAINTEXT, SSL, SASL_PLAINTEXT or SASL_SSL. An application in the scenario "
       "can have its own.")
-      ->check(check_protocol);
+      ->check(CLI::IsMember(std::vector<std::string>{std::begin(kSecurityProtocols), std::end(kSecurityProtocols)}));
   add(command, "--users", "FILE", options.users,
       "The SASL users, with NAME=PASSWORD in each line. By default each application has a random password.");
   add(command, "--certificate", "FILE", options.certificate,
@@ -205,10 +216,12 @@ void describe_serve(CLI::App& serve, CLI::App& tell, Arguments& arguments) {
 
 void describe_run(CLI::App& run, Arguments& arguments) {
   RunOptions& options = arguments.run;
-  run.add_option("FILE", options.files, "Scenario files or names of lessons. A result directory repeats its run.")
+  run.add_option("FILE", options.files,
+                 "Scenario files or names of lessons. A result directory repeats its run, and `-` is standard input.")
       ->required();
   add(run, "--variant", "NAME", options.variants, "Run only this variant. You can repeat this option.");
   add_sets(run, options.sets);
+  add_vary(run, options.sets);
   CLI::Option* seed = add_seed(run, options.seed);
   add(run, "--seeds", "N|A..B", arguments.seeds,
       "Run once with each random seed from 1 to N, or from A to B. Every expectation must hold for every seed.")
@@ -266,6 +279,7 @@ void describe_why(CLI::App& why, CLI::App& state, Arguments& arguments) {
   for (CLI::App* command : {&why, &state}) {
     add(*command, "--variant", "NAME", options.variant, "Use this variant.");
     add_sets(*command, options.sets);
+    add_vary(*command, options.sets);
     add_seed(*command, options.seed);
     command->add_flag("--json", options.json, "Print JSON.");
   }
@@ -360,6 +374,7 @@ void describe_plot(CLI::App& plot, PlotOptions& options) {
   add(plot, "--size", "WxH", options.size, "The size in pixels. The default is 1920x1080.");
   add(plot, "--title", "TEXT", options.title, "The title. The default is the scenario's name.");
   add_sets(plot, options.sets);
+  add_vary(plot, options.sets);
   add_seed(plot, options.seed);
 }
 
@@ -379,8 +394,10 @@ void describe_report(CLI::App& report, ReportOptions& options) {
   report.add_flag("--what-if,--cures", options.remedies, kWhatIf);
   add(report, "--variant", "NAME", options.variants, "Run only this variant. You can repeat this option.");
   add_sets(report, options.sets);
+  add_vary(report, options.sets);
   add_seed(report, options.seed);
-  for (const char* name : {"--what-if", "--variant", "--set", "--seed"}) report.get_option(name)->needs("SOURCE");
+  for (const char* name : {"--what-if", "--variant", "--set", "--vary", "--seed"})
+    report.get_option(name)->needs("SOURCE");
 }
 
 void describe_drill(CLI::App& drill, DrillOptions& options) {
@@ -476,7 +493,7 @@ Read<Duration> read_timeout(const std::string& text) {
 }
 
 void describe(CLI::App& app, Arguments& arguments) {
-  app.set_version_flag("--version", program_name() + " (commit " + program_commit() + ")");
+  app.set_version_flag("-V,--version", program_name() + " (commit " + program_commit() + ")");
   app.require_subcommand(1);
   for (const CommandText& text : command_texts()) app.add_subcommand(std::string{text.name});
   const auto command = [&app](const char* name) -> CLI::App& { return *app.get_subcommand(name); };

@@ -21,6 +21,7 @@
 #include "sim/present/plot/slide.hpp"
 #include "sim/scenario/literals/number_parser.hpp"
 #include "sim/scenario/model/plot_names.hpp"
+#include "sim/scenario/reader/varied_values.hpp"
 
 namespace kafkasim::sim {
 namespace {
@@ -102,11 +103,13 @@ std::vector<RunData> chosen_runs(const fs::path& directory, const std::vector<st
       terminal.err << printable_line(damage) << "\n";
     RunData run = read_run(directory, folder);
     known += (known.empty() ? "" : ", ") + run.variant;
-    if (variants.empty() || std::count(variants.begin(), variants.end(), run.variant) > 0)
+    if (variants.empty() || std::any_of(variants.begin(), variants.end(),
+                                        [&](const auto& name) { return selects_variant(name, run.variant); }))
       runs.push_back(std::move(run));
   }
   for (const std::string& variant : variants)
-    if (std::none_of(runs.begin(), runs.end(), [&](const RunData& run) { return run.variant == variant; }))
+    if (std::none_of(runs.begin(), runs.end(),
+                     [&](const RunData& run) { return selects_variant(variant, run.variant); }))
       throw OutputError{"--variant: the result has no variant '" + variant + "'; it has " +
                         (known.empty() ? "none" : known)};
   if (runs.empty())
@@ -139,7 +142,9 @@ int picture_command(const PlotOptions& given, const Terminal& terminal) {
   }
   // A name that the user has not chosen replaces only a picture of kafkasim.
   const bool is_named = !options.output.empty();
-  const std::string name = is_named ? options.output : fs::path{scenario_file(options.source)}.stem().string() + ".png";
+  const std::string name = is_named                ? options.output
+                           : options.source == "-" ? "scenario.png"
+                                                   : fs::path{scenario_file(options.source)}.stem().string() + ".png";
   const std::string format = picture_format(name);
   if (fs::is_directory(options.source)) note_result_files(options.source);
   const OutputFile picture{name, "-o", is_named ? any_author : png_author};

@@ -47,7 +47,7 @@ def test_the_report_quotes_as_the_program_does(kafkasim):
     script = f"{PAGE_MODULE.read_text()}\nconsole.log(JSON.stringify({json.dumps(names)}.map(shellPath)));"
     done = subprocess.run(["node", "--input-type=module"], input=script, capture_output=True, text=True, check=True)
     quoted = json.loads(done.stdout)
-    assert words_in_sh(" ".join(quoted)) == [re.sub("^-", "./-", name) for name in names]
+    assert words_in_sh(" ".join(quoted)) == [re.sub(r"^-(?!\Z)", "./-", name) for name in names]
     for name, word in list(dict(zip(names, quoted, strict=True)).items())[:40]:
         assert kafkasim("new", f"--out={name}").stdout.endswith(f"kafkasim run {word}\n")
 

@@ -15,7 +15,8 @@ export function shellWord(word) {
 }
 
 /** @param {string} path */
-export const shellPath = path => shellWord(path.replace(/^-/, "./-"));
+export const shellPath = path => shellWord(path.replace(/^-(?!$)/, "./-"));
 
-/** @param {string[]} sets in the form PATH=VALUE */
-export const setOptions = sets => sets.map(set => `--set ${shellWord(set)}`).join(" ");
+/** @param {string[]} sets in the form PATH=VALUE or "--vary PATH=VALUES" */
+export const setOptions = sets =>
+  sets.map(set => set.startsWith("--vary ") ? `--vary ${shellWord(set.replace("--vary ", ""))}` : `--set ${shellWord(set)}`).join(" ");

@@ -1,0 +1,114 @@
+#include "sim/scenario/reader/short_keys.hpp"
+
+#include <algorithm>
+#include <cstddef>
+#include <string_view>
+
+#include "sim/scenario/schema/kafka_settings.hpp"
+#include "sim/scenario/schema/option_table.hpp"
+
+namespace kafkasim::sim {
+namespace {
+
+struct KeyMeaning {
+  std::string_view section;
+  std::string path;
+  bool is_written = false;
+};
+
+bool begins_with_key(std::string_view path, std::string_view key) {
+  return path.starts_with(key) && (path.size() == key.size() || path[key.size()] == '.');
+}
+
+// The option below `pattern` with which the path begins, or null.
+const Option* first_option(std::string_view pattern, std::string_view path) {
+  for (const Option* option : options_below(pattern))
+    if (option->modelled && begins_with_key(path, option->key())) return option;
+  return nullptr;
+}
+
+bool is_setting_of(std::string_view section, std::string_view name) {
+  if (section == "cluster" || section == "topics")
+    return is_modelled(section == "cluster" ? Section::broker : Section::topic, name);
+  return (section != "consumers" &&
+          (is_modelled(Section::producer, name) || is_modelled(Section::librdkafka_producer, name))) ||
+         (section != "producers" && (is_modelled(Section::consumer, name) || is_modelled(Section::group, name) ||
+                                     is_modelled(Section::librdkafka_consumer, name)));
+}
+
+// `owner` is the cluster, a topic or a client at `path`. It is null for a cluster that the scenario does not describe.
+void add_meaning(std::string_view section, const std::string& path, const Node* owner, const std::string& key,
+                 std::vector<KeyMeaning>& meanings) {
+  const std::string pattern = section == "cluster" ? "cluster" : std::string{section} + "/*";
+  const Option* option = first_option(pattern, key);
+  // A setting can begin like a key: `partition.assignment.strategy`.
+  if (is_setting_of(section, key) && (option == nullptr || option->key() != key)) {
+    const Node* config = owner == nullptr ? nullptr : owner->find("config");
+    meanings.push_back({section, path + ".config." + key, config != nullptr && config->find(key) != nullptr});
+  } else if (option != nullptr && option->kind != ValueKind::config) {
+    meanings.push_back({section, path + "." + key, owner != nullptr && owner->find(option->key()) != nullptr});
+  }
+}
+
+std::vector<KeyMeaning> meanings_of(const Node& root, const std::string& key) {
+  std::vector<KeyMeaning> meanings;
+  if (first_option("", key) != nullptr) return meanings;
+  for (const std::string_view section : {"producers", "consumers", "pipelines", "topics"}) {
+    const Node* owners = root.find(section);
+    for (std::size_t i = 0; owners != nullptr && i < owners->fields.size(); ++i) {
+      const Field& owner = owners->fields[i];
+      const std::string path = std::string{section} + "." + owner.key;
+      add_meaning(section, path, &owner.value, key, meanings);
+      if (key.starts_with(owner.key + "."))
+        add_meaning(section, path, &owner.value, key.substr(owner.key.size() + 1), meanings);
+    }
+  }
+  add_meaning("cluster", "cluster", root.find("cluster"), key, meanings);
+  if (const Node* timeline = root.find("timeline"))
+    for (const Node& entry : timeline->items)
+      if (const Node* id = entry.find("id"); id != nullptr && key.starts_with(id->text + "."))
+        meanings.push_back({"timeline", "timeline." + key});
+  return meanings;
+}
+
+}  // namespace
+
+std::vector<std::string> paths_of_key(const Node& root, const std::string& key) {
+  const std::vector<KeyMeaning> meanings = meanings_of(root, key);
+  std::string_view writing_section;
+  bool has_several = false;
+  for (const KeyMeaning& meaning : meanings) {
+    if (!meaning.is_written) continue;
+    has_several = has_several || (!writing_section.empty() && writing_section != meaning.section);
+    writing_section = meaning.section;
+  }
+  std::vector<std::string> paths;
+  for (const KeyMeaning& meaning : meanings)
+    if (writing_section.empty() || has_several || meaning.section == writing_section) paths.push_back(meaning.path);
+  if (paths.empty()) paths.push_back(key);
+  return paths;
+}
+
+std::string full_path(const Node& root, const std::string& key) {
+  const std::vector<std::string> paths = paths_of_key(root, key);
+  return paths.size() == 1 ? paths.front() : key;
+}
+
+std::string shortest_key(const Node& root, const std::string& path) {
+  std::string rest = path.substr(path.find('.') + 1);  // with the name of the topic or client
+  if (const std::size_t config = ("." + rest).find(".config."); config != std::string::npos)
+    rest.erase(config, std::string_view{"config."}.size());
+  for (std::size_t start = rest.size(); start-- > 0;) {
+    if (start > 0 && rest[start - 1] != '.') continue;
+    const std::vector<KeyMeaning> meanings = meanings_of(root, rest.substr(start));
+    if (meanings.size() == 1 && meanings.front().path == path) return rest.substr(start);
+  }
+  return path;
+}
+
+std::string shortest_set(const Node& root, const std::string& set) {
+  const std::size_t equals = std::min(set.find('='), set.size());
+  return shortest_key(root, set.substr(0, equals)) + set.substr(equals);
+}
+
+}  // namespace kafkasim::sim

@@ -1,0 +1,24 @@
+// Short keys of --set and --vary: `acks` or `checkout.acks` for `producers.checkout.config.acks`.
+#pragma once
+
+#include <string>
+#include <vector>
+
+#include "sim/scenario/yaml/tree.hpp"
+
+namespace kafkasim::sim {
+
+/// The paths that a key stands for in the scenario `root`. A path that begins with a top-level key stands for itself,
+/// and so does an unknown key. If only one section of the scenario writes the key, the other sections do not count.
+std::vector<std::string> paths_of_key(const Node& root, const std::string& key);
+
+/// The only path of the key, or else the key itself.
+std::string full_path(const Node& root, const std::string& key);
+
+/// The shortest key that stands only for this path, whichever keys the scenario writes.
+std::string shortest_key(const Node& root, const std::string& path);
+
+/// PATH=VALUE with the shortest key.
+std::string shortest_set(const Node& root, const std::string& set);
+
+}  // namespace kafkasim::sim
