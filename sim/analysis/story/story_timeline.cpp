@@ -47,7 +47,7 @@ Message roles_of(const Narration& story, const Entry& entry, const EntryState& s
     roles.push_back(
         {state.hosts.size() == 1 && verbs::from_targets(entry).empty() ? "story.role.leader" : "story.role.leads",
          {{"broker", index.name(broker)}, {"partitions", index.names(partitions)}}});
-  return clauses(std::move(roles));
+  return clauses(roles);
 }
 
 // The meaning of an error code for this request.

@@ -1,6 +1,6 @@
 # Formats output for the terminal: the summary of a run, suggested commands, drill questions and the progress line.
 kafkasim_module(terminal
-  DEPENDS replay result
+  DEPENDS reader replay result
   SOURCES coverage_text.cpp summary_result.cpp
     incident_entries.cpp incident_grid.cpp incident_text.cpp
     command_text.cpp drill_setup.cpp drill_text.cpp progress.cpp

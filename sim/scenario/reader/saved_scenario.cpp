@@ -84,7 +84,7 @@ std::vector<SavedFile> files_to_save(const std::string& path, std::string_view t
       values +=
           (values.empty() ? "" : ",") + (redact_values(node) || moved ? yaml_text(node, YamlStyle::one_line) : value);
     }
-    set.replace(start, std::string::npos, values);
+    set.erase(start).append(values);
   }
   return files;
 }
