@@ -125,15 +125,17 @@ def early_commit_relay():
 
 
 def seeking_sink():
-    """It commits after the work, but it resumes up to 20 records beyond each committed offset."""
+    """It commits after the work, but it resumes at the end of each partition that has a committed offset."""
 
     def assigned(consumer, partitions):
         starts = consumer.committed(partitions)
         for start in starts:
             if start.offset > 0:
-                while consumer.get_watermark_offsets(start)[1] == start.offset and not stop:
-                    time.sleep(0.05)  # until there is a record to skip
-                start.offset = min(start.offset + 20, consumer.get_watermark_offsets(start)[1])
+                # The process before this one may have fetched all older records, so wait for a new record to skip.
+                old_end = consumer.get_watermark_offsets(start)[1]
+                while consumer.get_watermark_offsets(start)[1] == old_end and not stop:
+                    time.sleep(0.05)
+                start.offset = consumer.get_watermark_offsets(start)[1]
         consumer.assign(starts)
 
     consumer = Consumer(SERVERS | {"group.id": "g", "auto.offset.reset": "earliest", "enable.auto.commit": False})
